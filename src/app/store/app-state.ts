@@ -191,6 +191,8 @@ export interface AppState {
   readonly playing: boolean;
   /** The visitor's first action ends the greeting. */
   readonly showsGreeting: boolean;
+  /** True until a server, a link or a message has been clicked. */
+  readonly showsClickHint: boolean;
   /** The opening moment of a scenario, at which its description is the headline. */
   readonly describedMoment: Moment | null;
   /** The capability whose comparison covers the run; null if there is none. */

@@ -15,6 +15,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     logView: 'logs',
     playing: false,
     showsGreeting: false,
+    showsClickHint: true,
     describedMoment: null,
     comparison: null,
     liveSource: null,

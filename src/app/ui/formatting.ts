@@ -7,10 +7,15 @@ export function termColorClass(term: number): string {
 }
 
 /** A node as text: its name, role and term, and optional details such as the remaining time. */
-export function nodeAriaLabel(server: Server, words: Words, details = ''): string {
+export function nodeAriaLabel(
+  server: Server,
+  words: Words,
+  details = '',
+  role = words.roles[roleOrStatusOf(server)],
+): string {
   const term = wasNeverReached(server) ? null : server.node.currentTerm;
   const suffix = server.status === 'paused' ? words.stage.frozen : details;
-  return words.stage.nodeLabel(server.id, words.roles[roleOrStatusOf(server)], term, suffix);
+  return words.stage.nodeLabel(server.id, role, term, suffix);
 }
 
 /** Formats a time in ms, for example `1,486`. */

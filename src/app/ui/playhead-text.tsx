@@ -20,6 +20,11 @@ export function PlayheadSvgText({
   return <text ref={usePlayheadTextRef<SVGTextElement>(text)} {...attributes} />;
 }
 
+/** The same inside an SVG text. */
+export function PlayheadSvgSpan({ text }: Props) {
+  return <tspan ref={usePlayheadTextRef<SVGTSpanElement>(text)} />;
+}
+
 function usePlayheadTextRef<Element extends HTMLElement | SVGElement>(
   text: Props['text'],
 ): RefObject<Element | null> {

@@ -1,8 +1,9 @@
 /** Labels and controls of the capabilities. */
 export const enCapabilityLabels = {
-  asking: (term: number) => `Pre-vote, term ${term}`,
-  handing: (id: string) => `Hands over to ${id}`,
-  lease: (ms: number) => (ms > 0 ? `Lease: ${ms} ms` : 'No lease'),
+  preCandidate: 'Pre-candidate',
+  asking: (term: number) => `pre-vote for term ${term}`,
+  handing: (id: string) => `hands over to ${id}`,
+  lease: (ms: number) => (ms > 0 ? `lease ${ms} ms` : 'no lease'),
   handOver: (id: string) => `Hand over to ${id}`,
   snapshot: (id: string) => `Take a snapshot on ${id}`,
   retry: (client: string, sequence: number) => `Retry ${client} #${sequence}`,

@@ -5,7 +5,6 @@ export const enNodeKnowledge = {
   down: (id: string) => `${id} is down: it knows nothing.`,
   downWhy:
     'What it knew about the others was only in memory. After a restart, it knows only what is on its disk until it hears from the others.',
-  showAll: 'Show everything',
   /** Below a node, with little room. */
   heard: (ms: string) => `heard ${ms} ms ago`,
   now: 'heard just now',
@@ -13,7 +12,8 @@ export const enNodeKnowledge = {
   ago: (ms: string) => `${ms} ms ago`,
   never: 'nothing heard yet',
   neverLately: (ms: string) => `nothing heard for ${ms} ms`,
-  unheard: 'unheard',
+  unheard: 'no news',
+  noReply: 'no reply',
   role: 'Unknown',
   silent: {
     'connection-refused': (ms: string) => `connection refused ${ms} ms ago`,

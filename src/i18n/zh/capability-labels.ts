@@ -1,6 +1,7 @@
 import type { CapabilityLabelWords } from '../en/capability-labels.js';
 
 export const zhCapabilityLabels: CapabilityLabelWords = {
+  preCandidate: '预候选人',
   asking: (term) => `预投票：任期 ${term}`,
   handing: (id) => `正在转移给 ${id}`,
   lease: (ms) => (ms > 0 ? `租约 ${ms} ms` : '没有租约'),

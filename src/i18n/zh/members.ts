@@ -1,55 +1,59 @@
+import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { MemberWords } from '../en/members.js';
+import { zhCapabilityNames } from './capability-names.js';
 
 const and = (ids: readonly string[]) => ids.join('、');
 const or = (ids: readonly string[]) => ids.join(' 或 ');
 
+const namesOf = (names: readonly CapabilityName[]) =>
+  and(names.map((name) => zhCapabilityNames[name]));
+
 export const zhMembers: MemberWords = {
-  sets: { old: '旧', new: '新', only: '投票成员' },
+  sets: { old: '旧成员', new: '新成员', only: '投票成员' },
   count: (count, size) => `${count}/${size}`,
-  tally: {
-    title: (set, count) => `${set}：${count}`,
-    enough: '，已过半数',
-    notYet: '，尚未过半',
-    tooFew: '，未过半数',
-    for: (id) => ` 支持 ${id}`,
-    reply: ' 能通信',
-    idle: '目前不计数',
-    majority: '过半数',
-    copies: (index) => `条目 ${index}`,
-    about: (set, index) => `${set}，条目 ${index}`,
-    inWords: (set, ids, needed) =>
-      `${and(set)} 中要有 ${needed} 个才过半数。已计入：${and(ids) || '无'}。`,
+  counts: {
+    servers: (ids) => `：${ids.join(' ')}`,
+    enough: '已过半数',
+    needs: (needed) => `需要 ${needed} 台`,
+    votesFor: (id) => `支持 ${id}`,
+    majority: (needed, size) => `需要 ${needed}/${size}`,
+    inWords: (set, count, needed) => `${and(set)}：已有 ${count} 台，过半数需要 ${needed} 台。`,
   },
-  both: '同属两组',
-  uses: '采用',
-  steps: { old: '旧', joint: '旧 + 新', new: '新', none: '无配置', other: '其他' },
   usesInWords: (sets) => `采用的配置是 ${sets.map(and).join(' 加 ')}`,
   parts: { learner: '学习者', outsider: '集群外', removed: '已移除' },
   noTimer: '不计时',
   entries: (has, of) => `${has}/${of} 个条目`,
-  three: {
-    title: '分三步走，新旧两组就不会各自做决定',
-    direct: '从旧配置直接切换到新配置',
-    now: (leader) => (leader === undefined ? '当前' : `${leader} 在这一步`),
-    decide: (ids) => `由 ${and(ids)} 决定`,
-    agree: '两组都要同意',
-  },
-  actions: { change: '变更成员', bet: '猜猜提交需要哪些服务器', shutDown: (id) => `关闭 ${id}` },
-  plan: {
-    headline: (leaving, joining) =>
-      [leaving.length > 0 && `${and(leaving)} 离开`, joining.length > 0 && `${and(joining)} 加入`]
+  draft: {
+    label: '成员变更',
+    choose: '请点击要加入或离开的服务器',
+    title: ({ joining, learning, leaving }) =>
+      [
+        joining.length > 0 && `${and(joining)} 将加入`,
+        learning.length > 0 && `${and(learning)} 将成为学习者`,
+        leaving.length > 0 && `${and(leaving)} 将离开`,
+      ]
         .filter(Boolean)
-        .join('，') || '选择成员',
+        .join('，'),
     hint: '点击服务器即可添加或移除。开始变更之前，集群不会改变。',
-    allVote: '所有服务器都已是投票成员。开始变更之前，集群不会改变。',
-    tags: { stays: '移除', leaves: '保留', joins: '撤销', outside: '添加' },
-    statusLabels: { stays: '留下', leaves: '离开', joins: '加入', outside: '不是投票成员' },
-    title: '这次变更需要哪些多数派？',
-    voters: '选择投票成员',
-    learners: '选择学习者',
-    way: '变更方式',
-    ways: { joint: '联合共识', direct: '直接切换（不安全）', single: '单服务器变更' },
-    order: '先移除没有应答的服务器，再添加新服务器，最后移除正常的服务器。',
+    needs: (names) => `这需要开启${namesOf(names)}，因此会启动一个日志为空的新集群。`,
+    liveLacks: (names) => `这些服务器启动时没有开启${namesOf(names)}。`,
+    changesHistory: '多一台服务器会改变这次运行的历史，因此会启动一个日志为空的新集群。',
+    noVoters: '集群至少要有一个投票成员。',
+    noLeader: '只有正在运行的领导者才能变更成员。',
+    stuck: (leader, ids) => `变更会卡住，因为 ${leader} 收不到 ${and(ids)} 的应答。`,
+    vital: (ids) => `变更可以完成，但 ${and(ids)} 必须始终能应答。`,
+    start: '开始变更',
+    switchOn: '开启并开始',
+    restart: '启动新集群',
+    anyway: '仍然试一试',
+    effects: { voter: '将加入', learner: '当学习者', outsider: '将离开', none: '不加入' },
+    newServer: '新服务器',
+    voters: '投票成员',
+    learners: '学习者',
+    addAnother: '再加一台',
+    method: '变更方式',
+    methods: { joint: '联合共识', direct: '直接切换（不安全）', single: '单服务器变更' },
+    catchUp: '先以学习者身份追赶日志',
     phases: {
       copy: (ids) => [`${and(ids)} 接收日志`, '学习者不计入多数派'],
       learners: () => ['变更学习者', '投票成员不变'],
@@ -58,32 +62,11 @@ export const zhMembers: MemberWords = {
       add: (ids) => [`添加 ${and(ids)}`, '立即计入多数派'],
       remove: (ids) => [`移除 ${and(ids)}`, '从此不计入多数派'],
     },
-    catchUp: '新服务器先当学习者，以免因日志为空而拖慢提交',
-    can: '现在可以完成',
-    just: '现在可以完成，但没有余量',
-    vital: (ids) => `${and(ids)} 必须始终能应答。`,
-    stuck: (step) => `变更会卡在第 ${step} 步`,
-    silent: (leader, ids) => `${leader} 收不到 ${and(ids)} 的应答。`,
-    cannot: '现在不能开始',
-    noLeader: '只有正在运行的领导者才能变更成员。',
-    otherWay: '这种方式目前仅供对比。如需使用，请在运行参数中开启。',
-    underWay: '变更正在进行',
-    done: '变更已提交',
-    removed: '请关闭已移除的服务器：它们可能不知道自己已被移除，因而不断发起选举。',
-    start: '开始变更',
-    first: '开始第一次变更',
-    next: '开始下一次变更',
-    anyway: '仍然试一试',
-    cancel: '取消',
-    close: '关闭',
-    bet: '开始并猜一猜',
-    spare: '添加服务器',
-    restart: '启动更大的集群',
-    restarts: '模拟器添加服务器会改变这次运行的历史，所以要启动新集群。',
     products:
       '模拟始终遵循论文：配置一写入日志就生效，服务器也可以投票给配置之外的候选人。etcd 本身则要等条目应用之后才切换配置；hashicorp/raft 不给它不认识的服务器投票。',
   },
   bet: {
+    title: '哪些服务器就够了？',
     ask: (index) => `条目 ${index} 存到哪些服务器上就能提交？请点选`,
     about: (old, next) => `成员正从 ${and(old)} 变更为 ${and(next)}。`,
     servers: '存有该条目的服务器',
@@ -101,6 +84,7 @@ export const zhMembers: MemberWords = {
     spare: (ids) => `即使去掉 ${or(ids)} 也够。`,
     doubt: (count, all) => `共 ${all} 台服务器，任意 ${count} 个确认就能提交吗？`,
     apart: '新旧成员合起来算已过半数，但两组必须分别计数。试试这几种组合。',
+    example: (ids, answer) => `${ids.join(' ')}：${answer}`,
     examples: { enough: '够', few: '不够', open: '？' },
     all: '显示全部答案',
     show: '在运行中验证',

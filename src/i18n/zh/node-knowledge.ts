@@ -6,7 +6,6 @@ export const zhNodeKnowledge: NodeKnowledgeWords = {
   down: (id) => `${id} 已宕机，什么也不知道`,
   downWhy:
     '其他服务器的情况，它只记在内存中。重启后，它只知道磁盘上的内容，收到新消息才能重新了解其他服务器。',
-  showAll: '显示全部',
   heard: (ms) => `${ms} 毫秒前收到消息`,
   now: '刚刚收到消息',
   nowShort: '刚刚',
@@ -14,6 +13,7 @@ export const zhNodeKnowledge: NodeKnowledgeWords = {
   never: '还没有收到过消息',
   neverLately: (ms) => `已有 ${ms} 毫秒没收到消息`,
   unheard: '无消息',
+  noReply: '没有应答',
   role: '未知',
   silent: {
     'connection-refused': (ms) => `${ms} 毫秒前连接被拒绝`,

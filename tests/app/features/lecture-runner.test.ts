@@ -11,7 +11,7 @@ import {
   startPartitionTool,
 } from '../../../src/app/features/faults/fault-tools.js';
 import { loadCourseLessons } from '../../../src/app/features/lesson/syllabus.js';
-import { openMembershipChangeForm } from '../../../src/app/features/members/member-selection.js';
+import { startAddServerDraft } from '../../../src/app/features/members/draft-actions.js';
 import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
 import { togglePredictionMode } from '../../../src/app/features/predict/prediction-mode.js';
 import {
@@ -74,7 +74,7 @@ const TOOLS = Object.entries({
   startCutTool,
   startPartitionTool,
   startManualMode,
-  openMembershipChangeForm,
+  startAddServerDraft,
   togglePredictionMode,
 });
 

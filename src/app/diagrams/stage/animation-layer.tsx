@@ -1,8 +1,9 @@
-import { memo, useEffect, useLayoutEffect, useRef } from 'react';
+import { memo, useEffect, useRef } from 'react';
+import type { Server } from '../../../core/server/server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
-import { TEXT_UPDATE_INTERVAL_MS, type FrameCallback } from '../../ui/frame-loop.js';
+import { TEXT_UPDATE_INTERVAL_MS } from '../../ui/frame-loop.js';
 import { createCountdownLayer } from './countdown-layer.js';
-import type { ClientSpaceByNode, Box, StageGeometry } from './geometry.js';
+import type { Box, StageGeometry } from './geometry.js';
 import { createMessageLayer } from './message-layer.js';
 
 /** Duration of a frame at 60 Hz, in real ms. */
@@ -11,14 +12,15 @@ const FRAME_MS = 1000 / 60;
 /** Everything that the frame loop writes: countdowns and messages, in a separate drawing over React's. */
 export const StageAnimationLayer = memo(function StageAnimationLayer({
   geometry,
+  labelledGeometry,
   walls,
-  clientSpace,
   viewer,
 }: {
   readonly geometry: StageGeometry;
+  /** The same with only the labels that are shown. */
+  readonly labelledGeometry: StageGeometry;
   /** The space that walls take. */
   readonly walls: readonly Box[];
-  readonly clientSpace: ClientSpaceByNode;
   /** The node whose view is shown. It knows neither the others' timers nor their messages in flight. */
   readonly viewer: string | null;
 }) {
@@ -26,34 +28,29 @@ export const StageAnimationLayer = memo(function StageAnimationLayer({
   const words = useWords();
   const countdowns = useRef<SVGGElement>(null);
   const messages = useRef<SVGGElement>(null);
-  const clientSpaceRef = useRef(clientSpace);
-  const drawRings = useRef<FrameCallback>(null);
-  useLayoutEffect(() => {
-    clientSpaceRef.current = clientSpace;
-    drawRings.current?.(raftarium.visiblePlayhead());
-  }, [clientSpace, raftarium]);
   useEffect(() => {
-    if (countdowns.current === null || messages.current === null) return undefined;
-    const roots = [countdowns.current, messages.current] as const;
-    const isUnknown = (id: string) => viewer !== null && id !== viewer;
-    const countdown = createCountdownLayer(
-      roots[0],
-      geometry,
-      words,
-      ({ id }) => !isUnknown(id),
-      () => clientSpaceRef.current,
-    );
-    drawRings.current = countdown.rings;
-    const drawMessages = createMessageLayer(roots[1], {
+    const root = countdowns.current;
+    if (root === null) return undefined;
+    const isKnown = ({ id }: Server) => viewer === null || id === viewer;
+    const { rings, numbers } = createCountdownLayer(root, labelledGeometry, words, isKnown);
+    const unsubscribers = [frames.add(rings), frames.add(numbers, TEXT_UPDATE_INTERVAL_MS)];
+    return () => {
+      for (const unsubscribe of unsubscribers) unsubscribe();
+      root.replaceChildren();
+    };
+  }, [frames, labelledGeometry, viewer, words]);
+  useEffect(() => {
+    const root = messages.current;
+    if (root === null) return undefined;
+    const drawMessages = createMessageLayer(root, {
       geometry,
       words,
       walls,
-      hasClient: (id) => clientSpaceRef.current.has(id),
       minFlightMs() {
         const { playing, speed } = raftarium.store.getState();
         return playing ? FRAME_MS * speed : 0;
       },
-      isUnknown,
+      isUnknown: (id) => viewer !== null && id !== viewer,
       selected() {
         const { selection } = raftarium.store.getState();
         return selection?.kind === 'message' ? selection.exchange.id : null;
@@ -65,17 +62,10 @@ export const StageAnimationLayer = memo(function StageAnimationLayer({
         else raftarium.inspect({ kind: 'message', exchange, hasEnded: false });
       },
     });
-    const unsubscribers = [
-      frames.add((playhead) => {
-        countdown.rings(playhead);
-        drawMessages(playhead);
-      }),
-      frames.add(countdown.numbers, TEXT_UPDATE_INTERVAL_MS),
-    ];
+    const unsubscribe = frames.add(drawMessages);
     return () => {
-      drawRings.current = null;
-      for (const unsubscribe of unsubscribers) unsubscribe();
-      for (const root of roots) root.replaceChildren();
+      unsubscribe();
+      root.replaceChildren();
     };
   }, [frames, geometry, raftarium, viewer, walls, words]);
   return (

@@ -6,31 +6,29 @@ import { useWords, useAppState } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { StageGeometry, NodePlacement } from './geometry.js';
-import { placeInSpareArea, layOutNodeLabel, spareAreaTextProps } from './node-label-layout.js';
+import { layOutNodeLabel, lineIn, placeInNoteBox } from './node-label-layout.js';
+import { useVisibleClients } from './use-clients.js';
 
-/** In em: distance between ballots, ballot width, height of a row, and line height. */
-const [BALLOT_PITCH_EM, BALLOT_WIDTH_EM, ROW_HEIGHT_EM, LINE_HEIGHT_EM] = [1.92, 1.85, 1.65, 1.15];
-/** Gap between the number of votes and the timer, in em. */
-const GAP_EM = 0.35;
+/** In em: distance between ballots, ballot width, height of their row, and line height. */
+const [BALLOT_PITCH_EM, BALLOT_WIDTH_EM, ROW_HEIGHT_EM, LINE_HEIGHT_EM] = [1.8, 1.75, 1.65, 1.15];
+/** Width that "1 of 3 votes, needs 2" needs, in em. */
+const LONG_COUNT_WIDTH_EM = 9;
 /** Width of a ballot in its own drawing, in px. */
 const BALLOT_ICON_WIDTH_PX = 34;
 
 /**
- * A ballot for each voter and the number of votes, in a candidate's label; only the number where space is short. With
- * two sets of voters, the members feature draws their tallies instead.
+ * A ballot for each voter and the number of votes, beside a candidate; only the numbers where space is short, or with
+ * two sets of voters.
  */
 export function CandidateBallots({
   server,
   spot,
   geometry,
-  hasClient = false,
   countedOnly = false,
 }: {
   readonly server: Server;
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
-  /** True if a client needs the space of the ballots. */
-  readonly hasClient?: boolean;
   /** True to show only the votes that the candidate has counted, without those on their way. */
   readonly countedOnly?: boolean;
 }) {
@@ -38,32 +36,42 @@ export function CandidateBallots({
   const ballotStateOf = useBallotStateLookup(server, countedOnly);
   const rules = useAppState(({ moment }) => rulesOf(moment.world));
   const lines = layOutNodeLabel(spot, geometry);
-  const { em, level } = geometry;
+  const hasClient = useVisibleClients().some(({ node }) => node === server.id) && !countedOnly;
+  const { em } = geometry;
+  const { noteBox } = spot;
   const { candidacy, currentTerm } = server.node;
-  if (candidacy === null || lines === null || level === null) return null;
+  if (candidacy === null) return null;
   const sets = voterSetsOf(server.node);
   const [voters = []] = sets;
   const voterCount = voters.length;
-  const counts = sets.map((set) => tallyVoterSet(set, candidacy.granted).count);
-  const [votes = 0] = counts;
-  if (sets.length > 1 && !countedOnly) return null;
-  if (sets.length > 1 || hasClient || level.client === 'mark') {
-    // It replaces the role's shape but is wider, so it grows away from the text beside it.
-    const { x, y, anchor } = lines.textStart;
-    const [side, away] =
-      anchor === 'start' ? (['end', -GAP_EM] as const) : (['start', GAP_EM] as const);
+  const tallies = sets.map((set) => tallyVoterSet(set, candidacy.granted));
+  const votes = tallies[0]?.count ?? 0;
+  if (noteBox === undefined || hasClient) {
+    if (lines === null || (hasClient && noteBox === undefined)) return null;
+    const { x, y } = lines.mark;
     return (
-      <text className="ballots strong" textAnchor={side} x={x + away * em} y={y}>
-        {sets.length > 1 ? counts.join('|') : `${votes}/${voterCount}`}
+      <text
+        className="ballots strong"
+        textAnchor="middle"
+        x={x}
+        y={y}
+        dy="0.35em"
+        aria-hidden="true"
+      >
+        {sets.length > 1 ? tallies.map(({ count }) => count).join('|') : `${votes}/${voterCount}`}
       </text>
     );
   }
-  const showsBallots = voterCount <= level.ballots;
-  const box = placeInSpareArea(lines, {
-    width: ((voterCount - 1) * BALLOT_PITCH_EM + BALLOT_WIDTH_EM) * em,
+  const rowWidth = ((voterCount - 1) * BALLOT_PITCH_EM + BALLOT_WIDTH_EM) * em;
+  const showsBallots =
+    sets.length === 1 &&
+    rowWidth <= noteBox.width &&
+    noteBox.height >= (ROW_HEIGHT_EM + LINE_HEIGHT_EM) * em;
+  const box = placeInNoteBox(spot, noteBox, {
+    width: rowWidth,
     height: ((showsBallots ? ROW_HEIGHT_EM : 0) + LINE_HEIGHT_EM) * em,
   });
-  const isLong = level.client === 'all';
+  const isLong = sets.length === 1 && noteBox.width >= LONG_COUNT_WIDTH_EM * em;
   const formatCount = isPreCandidate(server.node) ? stage.support : stage.ballots;
   return (
     <g className={`ballots ${termColorClass(currentTerm)}`} aria-hidden="true">
@@ -76,11 +84,13 @@ export function CandidateBallots({
             <BallotIcon name={id} state={ballotStateOf(id)} />
           </g>
         ))}
-      <text {...spareAreaTextProps(lines, box.y + box.height - 0.3 * em)}>
+      <text {...lineIn(noteBox, box.y - noteBox.y + box.height - 0.25 * em)}>
         <tspan className="strong">
-          {isLong ? formatCount(votes, voterCount) : `${votes}/${voterCount}`}
+          {isLong
+            ? formatCount(votes, voterCount)
+            : tallies.map(({ count, size }) => `${count}/${size}`).join(' + ')}
         </tspan>
-        <tspan>{stage.needs(rules.majority(voterCount))}</tspan>
+        {sets.length === 1 && <tspan>{stage.needs(rules.majority(voterCount))}</tspan>}
       </text>
     </g>
   );

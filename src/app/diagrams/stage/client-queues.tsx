@@ -1,8 +1,8 @@
-import { useCallback, useLayoutEffect, useMemo } from 'react';
+import { useCallback } from 'react';
 import type { ClientCall } from '../../../core/history/client-calls.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
 import { clientWords } from '../../../i18n/catalogs/clients.js';
-import { partsHiddenByLesson, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useCatalogWords } from '../../ui/app-context.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { PlayheadSvgText } from '../../ui/playhead-text.js';
 import {
@@ -12,8 +12,9 @@ import {
   describeClientStatus,
   type ClientDisplayStatus,
 } from './client-labels.js';
-import type { ClientSpaceByNode, StageGeometry, Point, NodePlacement } from './geometry.js';
-import { placeInSpareArea, layOutNodeLabel, type NodeLabelLayout } from './node-label-layout.js';
+import type { Box, StageGeometry, Point, NodePlacement } from './geometry.js';
+import { unitVector } from './message-lanes.js';
+import { placeInNoteBox, layOutNodeLabel } from './node-label-layout.js';
 import { useVisibleClients } from './use-clients.js';
 import './client-queues.css';
 
@@ -24,13 +25,11 @@ const [FIGURE_PITCH_EM, BUBBLE_GAP_EM] = [1.55, 0.42];
 const [CHAR_WIDTH_EM, BUBBLE_PADDING_EM, SIGN_SIZE_EM] = [0.565, 1, 0.95];
 /** Height of a bubble, without and with the line below it. */
 const [BUBBLE_HEIGHT_EM, HEIGHT_WITH_STATUS_EM] = [1.65, 2.8];
-/** Space between the bubble and the node. */
-const ARROW_LENGTH_EM = 1.7;
 /** Maximum number of places in a queue, and minimum number of characters of the first client's command. */
 const MAX_QUEUE_SLOTS = 4;
 const MIN_COMMAND_CHARS = 3;
-/** Maximum number of characters in a client's state. */
-const MAX_STATUS_CHARS = 19;
+/** Width of a letter of a client's state. */
+const STATUS_CHAR_WIDTH_EM = 0.48;
 
 interface Props {
   /** The clients of this node, the first in front. */
@@ -39,34 +38,15 @@ interface Props {
   readonly geometry: StageGeometry;
 }
 
-/** `onSpaceUsed` reports which part of each node's label the clients take. */
-export function AllClientQueues({
-  geometry,
-  onSpaceUsed,
-}: {
-  readonly geometry: StageGeometry;
-  readonly onSpaceUsed: (usage: ClientSpaceByNode) => void;
-}) {
+export function AllClientQueues({ geometry }: { readonly geometry: StageGeometry }) {
   const clients = useVisibleClients();
-  const queues = useMemo(
-    () =>
-      geometry.spots.map((spot) => ({
-        spot,
-        queue: sortClients(clients.filter(({ node }) => node === spot.id)),
-      })),
-    [clients, geometry],
-  );
-  const usageJson = JSON.stringify(
-    queues.flatMap(({ spot, queue: [first] }) =>
-      first ? [[spot.id, spaceUsedBy(first, geometry)]] : [],
-    ),
-  );
-  useLayoutEffect(() => {
-    onSpaceUsed(new Map(JSON.parse(usageJson)));
-    return () => onSpaceUsed(new Map());
-  }, [onSpaceUsed, usageJson]);
-  return queues.map(({ spot, queue }) => (
-    <ClientQueue key={spot.id} clients={queue} spot={spot} geometry={geometry} />
+  return geometry.spots.map((spot) => (
+    <ClientQueue
+      key={spot.id}
+      clients={sortClients(clients.filter(({ node }) => node === spot.id))}
+      spot={spot}
+      geometry={geometry}
+    />
   ));
 }
 
@@ -76,48 +56,35 @@ const sortClients = (clients: readonly ClientCall[]) => [
   ...clients.filter(({ end }) => end !== null).toReversed(),
 ];
 
-function spaceUsedBy(
-  client: ClientCall,
-  { level }: StageGeometry,
-): ReturnType<ClientSpaceByNode['get']> {
-  if (level?.client !== 'mark') return 'rest';
-  const hasFailed = client.end !== null && client.end.answer !== 'done';
-  return hasFailed || shortClientLabel(client) !== null ? 'timer' : 'unit';
-}
-
 /**
  * The clients beside a node. The first one shows its command and status, and the others queue behind it. Clients
  * with a reply make room for waiting ones and for the command. If not all of those fit, the last place counts the others.
  */
 export function ClientQueue({ clients, spot, geometry }: Props) {
-  const lines = layOutNodeLabel(spot, geometry);
   const [first] = clients;
-  const { em, level } = geometry;
+  const { em, outerRadius, centre } = geometry;
+  const { noteBox } = spot;
   if (first === undefined) return null;
   const status = clientDisplayStatus(first);
-  if (lines === null || level === null) {
-    const away = (spot.x < geometry.centre.x ? -0.9 : 0.9) * geometry.outerRadius;
+  if (noteBox === undefined) {
+    const position = layOutNodeLabel(spot, geometry)?.mark ?? {
+      x: spot.x + (spot.x < centre.x ? -1 : 1) * (outerRadius + 0.7 * em),
+      y: spot.y,
+    };
     return (
-      <ClientFigure
-        look={figureStyleWithoutBubble(status)}
-        x={spot.x + away}
-        y={spot.y - 0.7 * geometry.outerRadius}
-        size={0.65 * em}
-      />
+      <g className={`client ${status}`} aria-hidden="true">
+        <ClientFigure
+          look={status === 'waits' ? 'behind' : status}
+          {...position}
+          size={0.6 * em}
+          hasEye={first.skipsLog === true}
+        />
+      </g>
     );
   }
-  if (level.client === 'mark')
-    return <CompactClient client={first} lines={lines} geometry={geometry} />;
-
-  const hasArrow = level.names;
-  const showsStatus = level.client !== 'command';
+  const showsStatus = noteBox.height >= HEIGHT_WITH_STATUS_EM * em;
   const sign = status === 'waits' ? 0 : SIGN_SIZE_EM;
-  const width =
-    lines.spareArea.width / em -
-    BUBBLE_GAP_EM -
-    BUBBLE_PADDING_EM -
-    sign -
-    (hasArrow ? ARROW_LENGTH_EM : 0);
+  const width = noteBox.width / em - BUBBLE_GAP_EM - BUBBLE_PADDING_EM - sign;
   const fittingSlots = Math.floor((width - MIN_COMMAND_CHARS * CHAR_WIDTH_EM) / FIGURE_PITCH_EM);
   const slots = Math.max(1, Math.min(MAX_QUEUE_SLOTS, fittingSlots));
   const waiting = clients.filter(({ end }) => end === null).length;
@@ -133,24 +100,20 @@ export function ClientQueue({ clients, spot, geometry }: Props) {
   const maxChars = Math.floor((width - queueWidth) / CHAR_WIDTH_EM);
   const command = shortenToFit(
     (showsStatus ? null : shortClientLabel(first)) ?? first.command,
-    level.client === 'all',
     maxChars,
   );
   const bubble = textWidthInChars(command) * CHAR_WIDTH_EM + BUBBLE_PADDING_EM + sign;
-  const box = placeInSpareArea(lines, {
-    width: (bubble + queueWidthWithGap + (hasArrow ? ARROW_LENGTH_EM : 0)) * em,
+  const box = placeInNoteBox(spot, noteBox, {
+    width: (bubble + queueWidthWithGap) * em,
     height: (showsStatus ? HEIGHT_WITH_STATUS_EM : BUBBLE_HEIGHT_EM) * em,
   });
-  const away = lines.spareArea.anchor === 'start' ? 1 : -1;
-  const near =
-    (away === 1 ? box.x : box.x + box.width) + away * (hasArrow ? ARROW_LENGTH_EM * em : 0);
+  const away = noteBox.anchor === 'start' ? 1 : -1;
+  const near = away === 1 ? box.x : box.x + box.width;
   const middle = box.y + 0.5 * BUBBLE_HEIGHT_EM * em;
   const left = away === 1 ? near : near - bubble * em;
   return (
     <g className={`client ${status}`} aria-hidden="true">
-      {hasArrow && (
-        <ClientArrow look={status} spot={spot} geometry={geometry} from={{ x: near, y: middle }} />
-      )}
+      {status !== 'gone' && <ClientConnection box={box} spot={spot} geometry={geometry} />}
       {first.tries > 1 && (
         <path
           className="bubble before"
@@ -203,59 +166,22 @@ export function ClientQueue({ clients, spot, geometry }: Props) {
         </text>
       )}
       {showsStatus && (
-        <ClientStatusText client={first} x={near} y={box.y + 2.62 * em} away={away} />
-      )}
-    </g>
-  );
-}
-
-/** Without a bubble, a waiting client is hollow, like those in a queue. */
-const figureStyleWithoutBubble = (status: ClientDisplayStatus) =>
-  status === 'waits' ? 'behind' : status;
-
-/** A client in the line of its node's timer: a small figure, with its value, its number or a cross. */
-function CompactClient({
-  client,
-  lines: { roleIcon, textStart, trailingIcon },
-  geometry,
-}: {
-  readonly client: ClientCall;
-  readonly lines: NodeLabelLayout;
-  readonly geometry: StageGeometry;
-}) {
-  const { em } = geometry;
-  const [status, label] = [clientDisplayStatus(client), shortClientLabel(client)];
-  // In the first lessons, the line has no timer, so the figure can stand right beside its node.
-  const hasNoTimer = useAppState((state) => partsHiddenByLesson(state).includes('elections'));
-  return (
-    <g className={`client ${status}`} aria-hidden="true">
-      <ClientFigure
-        look={figureStyleWithoutBubble(status)}
-        {...(hasNoTimer ? roleIcon : trailingIcon)}
-        size={(hasNoTimer ? 0.8 : 0.65) * em}
-        hasEye={client.skipsLog === true}
-      />
-      {status === 'refused' || status === 'gone' ? (
-        <path
-          className="sign"
-          d={CROSS_PATH}
-          transform={`translate(${(textStart.x + 2 * trailingIcon.x) / 3},${trailingIcon.y}) scale(${em / 14})`}
+        <ClientStatusText
+          client={first}
+          x={near}
+          y={box.y + 2.62 * em}
+          away={away}
+          maxChars={Math.floor(noteBox.width / em / STATUS_CHAR_WIDTH_EM)}
         />
-      ) : (
-        label !== null && (
-          <text className="command" x={textStart.x} y={textStart.y} textAnchor={textStart.anchor}>
-            {shortenToFit(label, true, 5)}
-          </text>
-        )
       )}
     </g>
   );
 }
 
 /** The longest form of a command that fits: whole, short, or cut off. */
-function shortenToFit(command: string, allowsFull: boolean, maxChars: number): string {
+function shortenToFit(command: string, maxChars: number): string {
   const short = shortCommand(command);
-  if (allowsFull && textWidthInChars(command) <= maxChars) return command;
+  if (textWidthInChars(command) <= maxChars) return command;
   return textWidthInChars(short) <= maxChars
     ? short
     : `${short.slice(0, Math.max(1, maxChars - 1))}…`;
@@ -265,22 +191,24 @@ function shortenToFit(command: string, allowsFull: boolean, maxChars: number): s
 function ClientStatusText({
   client,
   away,
+  maxChars,
   ...place
 }: {
   readonly client: ClientCall;
   readonly x: number;
   readonly y: number;
   readonly away: 1 | -1;
+  readonly maxChars: number;
 }) {
   const words = useCatalogWords(clientWords);
   const text = useCallback(
     (time: number) => {
       const { session, end, tries } = client;
-      const state = shortenToFit(describeClientStatus(client, time, words), true, MAX_STATUS_CHARS);
+      const state = shortenToFit(describeClientStatus(client, time, words), maxChars);
       if (session === undefined) return state;
       return `#${session.sequence} · ${end === null ? words.attempt(tries) : state}`;
     },
-    [client, words],
+    [client, maxChars, words],
   );
   return (
     <PlayheadSvgText
@@ -339,35 +267,25 @@ function bubblePath(x: number, y: number, width: number, height: number, to: 1 |
   ].join('');
 }
 
-/**
- * The line between a client's bubble and its node. It points to the node while the client waits, and back once there
- * is a reply.
- */
-function ClientArrow({
-  look,
+/** A dotted line from the nearest point of a client to the ring of its server. */
+function ClientConnection({
+  box,
   spot,
   geometry: { outerRadius, em },
-  from,
-}: {
-  readonly look: ClientDisplayStatus;
-  readonly spot: NodePlacement;
-  readonly geometry: StageGeometry;
-  readonly from: Point;
-}) {
-  const to = Math.sign(spot.x - from.x);
-  const up = from.y - spot.y;
-  const start = from.x + to * 0.3 * em;
-  const end = spot.x - to * Math.sqrt(Math.max(0, (outerRadius + 0.25 * em) ** 2 - up ** 2));
-  const isReply = look === 'done' || look === 'refused';
-  const [tail, head, ahead] = isReply ? [end, start, -to] : [start, end, to];
-  if (look === 'gone') return null;
+}: Omit<Props, 'clients'> & { readonly box: Box }) {
+  const from = {
+    x: Math.max(box.x, Math.min(spot.x, box.x + box.width)),
+    y: Math.max(box.y, Math.min(spot.y, box.y + box.height)),
+  };
+  const { x, y } = unitVector(spot, from);
+  const [gap, reach] = [0.15 * em, outerRadius + 0.15 * em];
   return (
-    <g className="way">
-      <path className={isReply ? 'back' : ''} d={`M${tail},${from.y}H${head - ahead * 0.5 * em}`} />
-      <path
-        className="arrow"
-        d={`M${head},${from.y}l${-ahead * 0.55 * em},${-0.36 * em}v${0.72 * em}Z`}
-      />
-    </g>
+    <line
+      className="connection"
+      x1={from.x - gap * x}
+      y1={from.y - gap * y}
+      x2={spot.x + reach * x}
+      y2={spot.y + reach * y}
+    />
   );
 }

@@ -1,4 +1,4 @@
-import { Suspense, useCallback, useMemo, useReducer, useState, type ReactNode } from 'react';
+import { Suspense, useCallback, useMemo, useReducer, type ReactNode } from 'react';
 import type { NodeView } from '../../../teaching/explain/node-view.js';
 import { isServerRunning, type Server } from '../../../core/server/server.js';
 import { findServer } from '../../../core/simulation/world.js';
@@ -22,8 +22,8 @@ import { TwoLeadersVoterBrackets } from '../../features/bug-lab/lazy.js';
 import { findViolationAt } from '../../ui/violation-at.js';
 import { useNodeView } from '../../ui/use-node-view.js';
 import { CandidateBallots } from './candidate-ballots.js';
-import type { ClientSpaceByNode, Box, StageGeometry, NodePlacement } from './geometry.js';
-import type { layOutStage } from './stage-layout.js';
+import { MAX_LABELLED_SERVERS, type Box, type StageGeometry } from './geometry.js';
+import { layOutStage } from './stage-layout.js';
 import { StaticNetworkLinks } from './network-links.js';
 import { StageAnimationLayer } from './animation-layer.js';
 import { SelectableNode, type NodeDecoration } from './node-disc.js';
@@ -33,27 +33,29 @@ import { NodeViewScreenReaderLists, NodeViewNodes } from '../../features/node-kn
 import { AllClientQueues } from './client-queues.js';
 import { StageScreenReaderLists } from './screen-reader-lists.js';
 
-const NO_CLIENTS: ClientSpaceByNode = new Map();
+/** In a narrower stage, the hint would run into the top server's label. */
+const MIN_WIDTH_FOR_HINT_EM = 47;
 
-/** All props except `arrange` are for clusters with capabilities. */
-interface Props<Layout extends StageGeometry> {
-  readonly arrange: (...room: Parameters<typeof layOutStage>) => Layout;
-  readonly decorationOf?: (server: Server, spot: NodePlacement, layout: Layout) => NodeDecoration;
-  /** Drawn before and after everything else. */
-  readonly renderUnder?: (layout: Layout) => ReactNode;
-  readonly renderOver?: (layout: Layout, clientSpace: ClientSpaceByNode) => ReactNode;
+const NO_SERVERS: readonly Server[] = [];
+
+/** All props are for clusters with capabilities. */
+interface Props {
+  /** Servers that a draft would add to the run. */
+  readonly draftServers?: readonly Server[];
+  readonly decorationOf?: (server: Server) => NodeDecoration;
+  /** Drawn before everything else. */
+  readonly renderUnder?: (geometry: StageGeometry) => ReactNode;
   /** Replaces the default action of a press on a node. */
   readonly onNodePress?: ((id: string) => void) | undefined;
 }
 
 /** The cluster in any size: clients, nodes, links and messages in flight. */
-export function ClusterDiagram<Layout extends StageGeometry>({
-  arrange,
+export function ClusterDiagram({
+  draftServers = NO_SERVERS,
   decorationOf,
   renderUnder,
-  renderOver,
   onNodePress,
-}: Props<Layout>) {
+}: Props) {
   const words = useWords();
   const { raftarium } = useApp();
   const world = useWorldIgnoringTimers();
@@ -63,13 +65,17 @@ export function ClusterDiagram<Layout extends StageGeometry>({
   const [box, size] = useElementSize<HTMLDivElement>();
   const em = useTextSize();
   const ids = useNodeIds();
-  const geometry = useMemo(() => arrange(ids, size, em), [arrange, ids, size, em]);
+  const geometry = useMemo(
+    () => layOutStage([...ids, ...draftServers.map(({ id }) => id)], size, em),
+    [ids, draftServers, size, em],
+  );
+  const labelled = useMemo(() => withShownLabels(geometry, selected), [geometry, selected]);
   const [walls, setWalls] = useReducer(replaceUnlessBothEmpty, []);
   const causalChain = useCausalChain();
   const nodeView = useNodeView();
   const tool = useAppState((state) => state.tool?.name);
   const groups = useAppState((state) => plannedGroupsOf(state.tool));
-  const [clientSpace, setClientSpace] = useState<ClientSpaceByNode>(NO_CLIENTS);
+  const showsHint = useAppState((state) => state.showsClickHint && state.tool === null);
 
   const pressNode = useCallback(
     (id: string) => {
@@ -119,12 +125,13 @@ export function ClusterDiagram<Layout extends StageGeometry>({
               </Suspense>
               {nodeView !== null && (
                 <Suspense>
-                  <NodeViewNodes view={nodeView} geometry={geometry} onPress={pressNode} />
+                  <NodeViewNodes view={nodeView} geometry={labelled} onPress={pressNode} />
                 </Suspense>
               )}
               {nodeView === null &&
-                geometry.spots.map((spot) => {
-                  const server = findServer(world, spot.id);
+                labelled.spots.map((spot) => {
+                  const server =
+                    findServer(world, spot.id) ?? draftServers.find(({ id }) => id === spot.id);
                   return (
                     server && (
                       <g key={spot.id}>
@@ -134,30 +141,20 @@ export function ClusterDiagram<Layout extends StageGeometry>({
                           geometry={geometry}
                           selected={selected === spot.id}
                           words={words}
-                          clientSpace={clientSpace.get(spot.id)}
                           onSelect={onNodePress ?? pressNode}
-                          {...decorationOf?.(server, spot, geometry)}
+                          {...decorationOf?.(server)}
                         />
-                        <CandidateBallots
-                          server={server}
-
-                          spot={spot}
-                          geometry={geometry}
-
-                          hasClient={clientSpace.has(spot.id)}
-                        />
+                        <CandidateBallots server={server} spot={spot} geometry={geometry} />
                       </g>
                     )
                   );
                 })}
-              {nodeView === null && (
-                <AllClientQueues geometry={geometry} onSpaceUsed={setClientSpace} />
-              )}
+              {nodeView === null && <AllClientQueues geometry={labelled} />}
             </svg>
             <StageAnimationLayer
               geometry={geometry}
+              labelledGeometry={labelled}
               walls={walls}
-              clientSpace={clientSpace}
               viewer={nodeView === null ? null : runningViewerId(nodeView)}
             />
             <svg className="over" role="presentation" width={size.width} height={size.height}>
@@ -173,7 +170,9 @@ export function ClusterDiagram<Layout extends StageGeometry>({
                 )}
               </Suspense>
             </svg>
-            {renderOver?.(geometry, clientSpace)}
+            {showsHint && size.width >= MIN_WIDTH_FOR_HINT_EM * em && (
+              <p className="stage-hint">{words.stage.hint}</p>
+            )}
           </>
         )}
       </div>
@@ -186,6 +185,16 @@ export function ClusterDiagram<Layout extends StageGeometry>({
       </Suspense>
     </section>
   );
+}
+
+/** Removes the labels that a large cluster does not show. */
+function withShownLabels(geometry: StageGeometry, selected: string | null): StageGeometry {
+  const { spots } = geometry;
+  if (spots.length <= MAX_LABELLED_SERVERS) return geometry;
+  return {
+    ...geometry,
+    spots: spots.map((spot) => (spot.id === selected ? spot : { ...spot, labelBox: null })),
+  };
 }
 
 /** Keeps the old empty list, so that nothing is rendered again. */

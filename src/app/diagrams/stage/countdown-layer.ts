@@ -1,104 +1,100 @@
 import { range, select } from 'd3';
-import type { Moment } from '../../../core/history/moment.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { Timer } from '../../../core/raft/node.js';
 import type { Server } from '../../../core/server/server.js';
+import type { World } from '../../../core/simulation/world.js';
 import type { Playhead } from '../../store/playhead.js';
 import { insertTextNode, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
-import {
-  findNodePlacement,
-  type ClientSpaceByNode,
-  type StageGeometry,
-  type NodePlacement,
-} from './geometry.js';
+import { findNodePlacement, type StageGeometry, type NodePlacement } from './geometry.js';
 import { selectionElement, appendSvgMarker, type SvgGroupSelection } from './message-glyphs.js';
 import { formatSvgPoints, pointOnCircle, roundToTenth } from './message-lanes.js';
-import { layOutNodeLabel } from './node-label-layout.js';
+import { layOutNodeLabel, type NodeLabelLayout } from './node-label-layout.js';
 import {
   TIMER_WARNING_FRACTION,
   heartbeatBeadRadius,
   countFilledBeads,
+  createArcScale,
   heartbeatBeadPositions,
+  longestTimeoutOf,
   remainingTimerFraction,
   formatShortTimeLeft,
   displayedTimerOf,
-  uncertainTimerFraction,
 } from './timer-display.js';
 
-/** One countdown. If its kind or its label changes, it is drawn again. */
-interface Countdown {
-  readonly kind: 'arc' | 'beads';
-  /** The text after the number; null if a client takes the place of both. */
-  readonly suffix: string | null;
-  readonly uncertainFraction: number;
+/** A countdown is drawn again if one of these changes. */
+interface CountdownForm {
+  readonly isHeartbeat: boolean;
+  /** The ms by which a timer that is estimated from outside can expire early. */
+  readonly unsure: number;
+  /** The ms that a full circle stands for. */
+  readonly longestTimeout: number;
+}
+
+interface Countdown extends CountdownForm {
   readonly element: SVGGElement;
-  /** Writes the remaining fraction of the duration. */
-  readonly writeRing: (fraction: number) => void;
-  /** Writes the remaining ms of a timer. */
+  readonly writeRing: (timer: Timer, time: number) => void;
   readonly writeNumber: (timer: Timer, time: number) => void;
   /** The timer whose number was written last. */
   lastWrittenTimer: Timer | null;
 }
 
+const formOf = ({ node }: Server, timer: Timer, longestTimeout: number): CountdownForm => ({
+  isHeartbeat: node.leadership !== null,
+  unsure: timer.unsure ?? 0,
+  longestTimeout,
+});
+
 /**
  * The countdowns, in a group that only this layer writes to: an arc for the election timer, dots for the heartbeat
- * timer, and the remaining ms.
+ * timer, and the remaining ms in words.
  */
 export function createCountdownLayer(
   root: SVGGElement,
   geometry: StageGeometry,
   words: Words,
   isShown: (server: Server) => boolean,
-  getClientSpace?: () => ClientSpaceByNode,
 ): { readonly rings: FrameCallback; readonly numbers: FrameCallback } {
   const countdowns = new Map<string, Countdown>();
   let syncedServers: readonly Server[] = [];
-  let clientSpace: ClientSpaceByNode | undefined;
   const shownTimerOf = (server: Server | undefined) =>
     server === undefined || server.status === 'paused' || !isShown(server)
       ? null
       : displayedTimerOf(server.node);
 
-  function syncElements(moment: Moment): void {
-    const { servers } = moment.world;
-    if (servers === syncedServers && getClientSpace?.() === clientSpace) return;
+  function syncElements(world: World): void {
+    const { servers } = world;
+    if (servers === syncedServers) return;
     syncedServers = servers;
-    clientSpace = getClientSpace?.();
     for (const [id, { element }] of countdowns) {
       const timer = shownTimerOf(servers.find((server) => server.id === id));
       if (timer !== null) continue;
       element.remove();
       countdowns.delete(id);
     }
+    const longestTimeout = longestTimeoutOf(world);
     for (const server of servers) {
       const spot = findNodePlacement(geometry, server.id);
       const timer = shownTimerOf(server);
       if (spot === undefined || timer === null) continue;
-      const kind = kindOf(server);
-      const suffix = { rest: timerSuffix(server, geometry, words), unit: '', timer: null }[
-        clientSpace?.get(server.id) ?? 'rest'
-      ];
+      const form = formOf(server, timer, longestTimeout);
       const old = countdowns.get(server.id);
-      const uncertainFraction = uncertainTimerFraction(timer);
       if (
-        old?.kind === kind &&
-        old.suffix === suffix &&
-        old.uncertainFraction === uncertainFraction
+        old?.isHeartbeat === form.isHeartbeat &&
+        old.unsure === form.unsure &&
+        old.longestTimeout === longestTimeout
       )
         continue;
       old?.element.remove();
-      const countdown = createCountdown(root, spot, geometry, kind, suffix, uncertainFraction);
-      countdowns.set(server.id, countdown);
+      countdowns.set(server.id, createCountdown(root, spot, geometry, words, form));
     }
   }
 
   function write(
-    { moment }: Playhead,
+    { moment: { world } }: Playhead,
     writeOne: (countdown: Countdown, timer: Timer) => void,
   ): void {
-    const { servers } = moment.world;
-    syncElements(moment);
-    for (const server of servers) {
+    syncElements(world);
+    for (const server of world.servers) {
       const timer = shownTimerOf(server);
       const countdown = countdowns.get(server.id);
       if (timer !== null && countdown !== undefined) writeOne(countdown, timer);
@@ -108,7 +104,7 @@ export function createCountdownLayer(
   return {
     rings(playhead) {
       write(playhead, (countdown, timer) => {
-        countdown.writeRing(remainingTimerFraction(timer, playhead.time));
+        countdown.writeRing(timer, playhead.time);
         // A ring and its number always show the same timer.
         if (countdown.lastWrittenTimer !== timer) countdown.writeNumber(timer, playhead.time);
       });
@@ -119,7 +115,7 @@ export function createCountdownLayer(
   };
 }
 
-/** The countdown of a node at one moment, for still pictures. */
+/** The countdown of a server at one moment, for still pictures. */
 export function drawCountdown(
   root: SVGGElement,
   server: Server,
@@ -130,71 +126,70 @@ export function drawCountdown(
   const timer = displayedTimerOf(server.node);
   const spot = findNodePlacement(geometry, server.id);
   if (timer === null || spot === undefined) return;
-  const suffix = timerSuffix(server, geometry, words);
-  const countdown = createCountdown(
-    root,
-    spot,
-    geometry,
-    kindOf(server),
-    suffix,
-    uncertainTimerFraction(timer),
-  );
-  countdown.writeRing(remainingTimerFraction(timer, time));
+  const form = formOf(server, timer, timer.duration);
+  const countdown = createCountdown(root, spot, geometry, words, form);
+  countdown.writeRing(timer, time);
   countdown.writeNumber(timer, time);
-}
-
-/** The unit of a timer, and its name if there is room. */
-function timerSuffix({ node }: Server, { level }: StageGeometry, { stage }: Words): string {
-  // A range leaves no room for the name.
-  if (displayedTimerOf(node)?.unsure) return ' s';
-  if (level?.names !== true) return ' ms';
-  return ` ${node.leadership === null ? stage.electionTimer : stage.heartbeatTimer}`;
-}
-
-function kindOf({ node }: Server): Countdown['kind'] {
-  return node.leadership === null ? 'arc' : 'beads';
 }
 
 function createCountdown(
   root: SVGGElement,
   spot: NodePlacement,
   geometry: StageGeometry,
-  kind: Countdown['kind'],
-  suffix: string | null,
-  uncertainFraction: number,
+  { stage }: Words,
+  form: CountdownForm,
 ): Countdown {
+  const { isHeartbeat, unsure, longestTimeout } = form;
   const group = select(root)
     .append('g')
     .attr('class', 'countdown')
     .attr('transform', `translate(${spot.x},${spot.y})`);
-  const line = layOutNodeLabel(spot, geometry)?.timer;
-  const text = group
-    .append('text')
-    .attr('x', (line?.x ?? 0) - spot.x)
-    .attr('y', (line?.y ?? 0) - spot.y)
-    .attr('text-anchor', line?.anchor ?? null)
-    .attr('display', line === undefined || suffix === null ? 'none' : null);
-  const number = insertTextNode(selectionElement(text.append('tspan').attr('class', 'ms')));
-  text.append('tspan').attr('class', 'unit').text(suffix);
-  const writeMs = skipUnchanged((ms: string) => {
-    number.data = ms;
-  });
+  const lines = layOutNodeLabel(spot, geometry);
+  const name = isHeartbeat ? stage.heartbeatIn : stage.electionIn;
+  const writeText = lines && appendText(group, spot, lines, name, unsure > 0 ? 's' : 'ms');
+  const arcScale = createArcScale(longestTimeout);
+  const writeFraction = isHeartbeat
+    ? appendBeads(group, geometry)
+    : appendArc(group, geometry, arcScale(unsure));
   return {
-    kind,
-    suffix,
-    uncertainFraction,
+    ...form,
     element: selectionElement(group),
-    writeRing: (kind === 'arc' ? appendArc : appendBeads)(
-      group,
-      { ...geometry, ...spot.size },
-      uncertainFraction,
-    ),
+    writeRing: (timer, time) =>
+      writeFraction(
+        isHeartbeat ? remainingTimerFraction(timer, time) : arcScale(timer.deadline - time),
+      ),
     writeNumber(timer, time) {
       this.lastWrittenTimer = timer;
-      writeMs(formatShortTimeLeft(timer, time));
+      writeText?.(formatShortTimeLeft(timer, time));
     },
     lastWrittenTimer: null,
   };
+}
+
+/** Appends "election in … ms", and returns a function that writes the number. */
+function appendText(
+  group: SvgGroupSelection,
+  spot: NodePlacement,
+  { status, secondLineY }: NodeLabelLayout,
+  name: string,
+  unit: string,
+): (remaining: string) => void {
+  const x = status.x - spot.x;
+  const text = group
+    .append('text')
+    .classed('narrow', secondLineY !== null)
+    .attr('x', x)
+    .attr('y', status.y - spot.y)
+    .attr('text-anchor', status.textAnchor);
+  text.append('tspan').text(name);
+  const rest = text.append('tspan');
+  if (secondLineY === null) rest.text(' ');
+  else rest.attr('x', x).attr('y', secondLineY - spot.y);
+  const number = insertTextNode(selectionElement(rest.append('tspan').attr('class', 'ms')));
+  rest.append('tspan').text(` ${unit}`);
+  return skipUnchanged((remaining: string) => {
+    number.data = remaining;
+  });
 }
 
 /** The arc is drawn in straight pieces of this many degrees, too short to be noticed. */

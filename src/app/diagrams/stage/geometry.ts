@@ -5,10 +5,12 @@ export interface Point {
   readonly y: number;
 }
 
-export interface Box extends Point {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
+
+export interface Box extends Point, Size {}
 
 /** The box for a node's text, outside the ring of nodes, and the side on which the text is aligned. */
 export interface NodeLabelBox extends Box {
@@ -17,26 +19,14 @@ export interface NodeLabelBox extends Box {
 
 export interface NodePlacement extends Point {
   readonly id: NodeId;
+  /** The place of its role and countdown; null if the stage is too small. */
   readonly labelBox: NodeLabelBox | null;
-  /** Set if it is drawn smaller than the others. */
-  readonly size?: Pick<StageGeometry, 'disc' | 'ring' | 'ringWidth' | 'outerRadius'>;
+  /** The place of its clients or ballots, if there is room for one. */
+  readonly noteBox?: NodeLabelBox;
 }
 
-/** The part of each node's label that clients take. If space is short, it is the timer's unit, or its number too. */
-export type ClientSpaceByNode = ReadonlyMap<NodeId, 'rest' | 'unit' | 'timer'>;
-
-/** The amount of detail for which the labels have room. */
-export interface LabelDetailLevel {
-  /** True if role and timer have names. If not, the role's shape and the number must do. */
-  readonly names: boolean;
-  /**
-   * Details about a client: command and status, the same with a short command, or only a short command. With 'mark',
-   * a client or the number of votes replaces the role's shape.
-   */
-  readonly client: 'all' | 'short' | 'command' | 'mark';
-  /** Maximum number of ballots shown separately. A larger number is only counted. */
-  readonly ballots: number;
-}
+/** In a larger cluster, only the selected server shows its role and countdown in words. */
+export const MAX_LABELLED_SERVERS = 5;
 
 /** The cluster's layout for a given space. All lengths are in px. */
 export interface StageGeometry {
@@ -44,8 +34,6 @@ export interface StageGeometry {
   readonly height: number;
   /** The text size, on which all other lengths depend. */
   readonly em: number;
-  /** Null if there are no labels. */
-  readonly level: LabelDetailLevel | null;
   /** Radius of a disc, radius of its ring (to the middle of the stroke), and width of that stroke. */
   readonly disc: number;
   readonly ring: number;
@@ -55,13 +43,12 @@ export interface StageGeometry {
   readonly spots: readonly NodePlacement[];
   /** The point towards which lanes bend. */
   readonly centre: Point;
-  /** Set if the nodes stand in columns instead of a ring: the space above them, which messages must leave free. */
-  readonly header?: Box;
 }
 
-/** The nodes that stand on the ring. Smaller ones stand apart from it. */
-export const nodesOnRing = ({ spots, header }: StageGeometry): readonly NodePlacement[] =>
-  spots.filter(({ size }) => !header && !size);
+export function scaleBox<Scaled extends Box>(box: Scaled, factor: number): Scaled {
+  const { x, y, width, height } = box;
+  return { ...box, x: x * factor, y: y * factor, width: width * factor, height: height * factor };
+}
 
 export function findNodePlacement(geometry: StageGeometry, id: NodeId): NodePlacement | undefined {
   return geometry.spots.find((spot) => spot.id === id);

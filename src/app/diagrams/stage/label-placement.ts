@@ -1,135 +1,148 @@
-import { range } from 'd3';
+import { cross, pairs, range } from 'd3';
 import {
-  distanceToBox,
   boxesCollide,
+  distanceToBox,
   type Box,
-  type Point,
   type NodeLabelBox,
+  type Point,
+  type Size,
 } from './geometry.js';
 
-/* All of these are in em. */
-/** Gap between a ring and a label, between two labels, and at the edge. */
+/* All lengths here are in em. */
+/** Free space at the stage's edge, which text needs only at its sides, and between a ring and its label. */
+export const STAGE_MARGIN_EM = 0.55;
 export const RING_LABEL_GAP_EM = 0.45;
-const LABEL_GAP_EM = 0.5;
-export const STAGE_MARGIN_EM = 0.4;
+const LABEL_GAP_EM = 0.15;
 /** Space that a message takes on both sides of a link. */
-const LANE_CLEARANCE_EM = 1.5;
-
-type Room = Pick<Box, 'width' | 'height'>;
-
-/** The size of the labels, and whether each needs a straight path to its disc for a client's arrow. */
-interface LabelSpec {
-  readonly labelSize: readonly [width: number, height: number];
-  readonly hasArrow?: true;
-}
-
-/**
- * The best free place for each node's text, in order; an empty list if one cannot be found. The left half mirrors the
- * right.
- */
-export function placeNodeLabels(
-  ring: readonly Point[],
-  room: Room,
-  reach: number,
-  spec: LabelSpec,
-  outwards: readonly Point[],
-): readonly NodeLabelBox[] {
-  const middle = room.width / 2;
-  const isFree = createIsFree(ring, room, reach);
-  const labels = ring.map((): NodeLabelBox | null => null);
-  for (const i of range(ring.length).toSorted((a, b) => ring[b]!.x - ring[a]!.x)) {
-    const at = ring[i]!;
-    const offsetX = at.x - middle;
-    if (offsetX < -EPSILON) break;
-    const isMiddle = offsetX < EPSILON;
-    const taken = labels.flatMap((label) => label ?? []);
-    const label = candidatesAround(at, outwards[i] as Point, reach, spec).find(
-      (candidate) =>
-        isFree(candidate, taken) && (isMiddle || candidate.x > middle + LABEL_GAP_EM / 2),
-    );
-    if (label === undefined) return [];
-    labels[i] = label;
-    if (isMiddle) continue;
-    const other = ring.findIndex(
-      ({ x, y }) => Math.hypot(x - middle + offsetX, y - at.y) < EPSILON,
-    );
-    labels[other] = mirrored(label, room.width);
-  }
-  return labels as readonly NodeLabelBox[];
-}
-
+const LANE_CLEARANCE_EM = 1.1;
 const EPSILON = 0.001;
 
-function mirrored(label: NodeLabelBox, width: number): NodeLabelBox {
-  const anchor = ({ start: 'end', middle: 'middle', end: 'start' } as const)[label.anchor];
-  return { ...label, x: width - label.x - label.width, anchor };
+/** The tabs "Cluster" and "Space-time" lie over this corner. */
+export const TABS_BOX_EM: Box = { x: 0, y: 0, width: 11.2, height: 2.7 };
+
+/** A role above "heartbeat in 100 ms". In the narrow label, the number has a line of its own. */
+export const WIDE_LABEL_EM: Size = { width: 9.1, height: 2.5 };
+export const NARROW_LABEL_EM: Size = { width: 5.5, height: 3.1 };
+
+/** Room for a client or for ballots, in order of preference. The taller ones have a second line. */
+const NOTE_SIZES_EM: readonly Size[] = cross(
+  [2.9, 1.9],
+  [WIDE_LABEL_EM.width, 7.4, NARROW_LABEL_EM.width],
+  (height, width) => ({
+    width,
+    height,
+  }),
+);
+
+/** A label is level with its server if it can be, and else this many radii higher or lower. */
+const LABEL_SHIFTS = range(-0.6, 0.61, 0.1).toSorted((a, b) => Math.abs(a) - Math.abs(b));
+
+/** The servers of a stage, each within a circle with the radius `reach`. */
+export interface Ring {
+  readonly room: Size;
+  readonly points: readonly Point[];
+  readonly reach: number;
 }
 
-/** Places to try along each side of a node: 0 is its middle, and at 1 and -1 they pass its corners. */
-const SIDE_OFFSETS = range(-1, 1.01, 0.2);
-/** Largest offset from the middle at which an arrow still reaches the disc. */
-const MAX_ARROW_OFFSET = 0.5;
-
-/** Places around a node, starting in its direction from the middle of the ring. */
-function candidatesAround(
-  { x, y }: Point,
-  outwards: Point,
-  reach: number,
-  { labelSize: [width, height], hasArrow }: LabelSpec,
-): readonly NodeLabelBox[] {
-  const away = {
-    x: width / 2 + reach + RING_LABEL_GAP_EM,
-    y: height / 2 + reach + RING_LABEL_GAP_EM,
-  };
-  const sides = [1, -1].flatMap((side) => [
-    ...SIDE_OFFSETS.filter((at) => !hasArrow || Math.abs(at) <= MAX_ARROW_OFFSET).map((at) => ({
-      x: side,
-      y: at,
-    })),
-    ...(hasArrow ? [] : SIDE_OFFSETS.map((at) => ({ x: at, y: side }))),
-  ]);
-  const scoreOf = (to: Point) =>
-    (to.x * outwards.x + to.y * outwards.y) / Math.hypot(to.x, to.y) - 0.1 * Math.abs(to.x * to.y);
-  return sides
-    .map((to) => ({ to, score: scoreOf(to) }))
-    .toSorted((a, b) => b.score - a.score)
-    .map(({ to }) => ({
-      x: x + to.x * away.x - width / 2,
-      y: y + to.y * away.y - height / 2,
-      width,
-      height,
-      anchor: to.x > 0.5 ? 'start' : to.x < -0.5 ? 'end' : 'middle',
-    }));
+/** Checks that a box is clear of the edge, the tabs, the servers, their links and the boxes that are taken. */
+export function createIsFree({
+  room,
+  points,
+  reach,
+}: Ring): (box: Box, taken: readonly Box[]) => boolean {
+  // Links between neighbours enclose all others.
+  const linkPoints = cross(
+    pairs([...points, ...points.slice(0, 1)]),
+    range(0, 1, 0.05),
+    ([a, b], t) => ({ x: a.x + t * (b.x - a.x), y: a.y + t * (b.y - a.y) }),
+  );
+  const margin = STAGE_MARGIN_EM - EPSILON;
+  return (box, taken) =>
+    Math.min(box.x, room.width - box.x - box.width) > margin &&
+    Math.min(box.y, room.height - box.y - box.height) >= 0 &&
+    !boxesCollide(box, TABS_BOX_EM) &&
+    !taken.some((other) => boxesCollide(box, other, LABEL_GAP_EM - EPSILON)) &&
+    points.every((at) => distanceToBox(box, at) > reach + LABEL_GAP_EM) &&
+    linkPoints.every((at) => distanceToBox(box, at) > LANE_CLEARANCE_EM);
 }
 
-/** Checks if a place is within the box, and clear of rings, links and other places. */
-function createIsFree(ring: readonly Point[], { width, height }: Room, reach: number) {
-  const [left, right] = [Math.min(...ring.map(({ x }) => x)), Math.max(...ring.map(({ x }) => x))];
-  const [top, bottom] = [Math.min(...ring.map(({ y }) => y)), Math.max(...ring.map(({ y }) => y))];
-  // Links between neighbours enclose all others. Clockwise, the outside is on the left.
-  const sides = ring.map((from, i) => {
-    const to = ring[(i + 1) % ring.length]!;
-    const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-    return { from, out: { x: (to.y - from.y) / length, y: (from.x - to.x) / length } };
+/** A box to the left or the right of a server. */
+function boxBeside(at: Point, side: -1 | 1, y: number, size: Size, reach: number): NodeLabelBox {
+  const near = at.x + side * (reach + RING_LABEL_GAP_EM);
+  return side === 1
+    ? { ...size, x: near, y, anchor: 'start' }
+    : { ...size, x: near - size.width, y, anchor: 'end' };
+}
+
+/** The side of the ring that a server is on; 0 at its top or bottom. */
+const sideOf = ({ x }: Point, { width }: Size) =>
+  Math.abs(x - width / 2) < EPSILON ? 0 : x > width / 2 ? 1 : -1;
+
+/**
+ * The place of each server's role and countdown: on its outer side, or else below it. Null for a server that has none.
+ * Labels that are shown one at a time may share their space.
+ */
+export function placeLabels(
+  ring: Ring,
+  size: Size,
+  areAllShown: boolean,
+): readonly (NodeLabelBox | null)[] {
+  const { room, points, reach } = ring;
+  const isFree = createIsFree(ring);
+  const taken: Box[] = [];
+  return points.map((at) => {
+    const side = sideOf(at, room);
+    // At the top and the bottom of the ring, half of the stage's width is free.
+    const own = side === 0 ? WIDE_LABEL_EM : size;
+    const heights = LABEL_SHIFTS.map((shift) => at.y + shift * reach - own.height / 2);
+    const candidates: NodeLabelBox[] = [
+      ...heights.map((y) => boxBeside(at, side === 0 ? 1 : side, y, own, reach)),
+      { ...own, x: at.x - own.width / 2, y: at.y + reach + 2 * LABEL_GAP_EM, anchor: 'middle' },
+    ];
+    const label = candidates.find((box) => isFree(box, taken)) ?? null;
+    if (label !== null && areAllShown) taken.push(label);
+    return label;
   });
-  const isOutsideRing = (box: Box) =>
-    box.x > right + LANE_CLEARANCE_EM ||
-    box.x + box.width < left - LANE_CLEARANCE_EM ||
-    box.y > bottom + LANE_CLEARANCE_EM ||
-    box.y + box.height < top - LANE_CLEARANCE_EM ||
-    sides.some(({ from, out }) => {
-      const nearest = {
-        x: (out.x > 0 ? box.x : box.x + box.width) - from.x,
-        y: (out.y > 0 ? box.y : box.y + box.height) - from.y,
-      };
-      return nearest.x * out.x + nearest.y * out.y > LANE_CLEARANCE_EM;
-    });
-  return (label: NodeLabelBox, taken: readonly NodeLabelBox[]) =>
-    label.x > STAGE_MARGIN_EM - EPSILON &&
-    label.y > STAGE_MARGIN_EM - EPSILON &&
-    label.x + label.width < width - STAGE_MARGIN_EM + EPSILON &&
-    label.y + label.height < height - STAGE_MARGIN_EM + EPSILON &&
-    ring.every((at) => distanceToBox(label, at) > reach + RING_LABEL_GAP_EM / 2) &&
-    (ring.length === 1 || isOutsideRing(label)) &&
-    !taken.some((other) => boxesCollide(label, other, LABEL_GAP_EM));
+}
+
+/** The largest free place for each server's client or ballots: next to its label, or else next to its ring. */
+export function placeNotes(
+  ring: Ring,
+  labels: readonly (NodeLabelBox | null)[],
+): readonly (NodeLabelBox | undefined)[] {
+  const { room, points, reach } = ring;
+  const isFree = createIsFree(ring);
+  const taken: Box[] = labels.filter((label) => label !== null);
+  function candidatesFor(at: Point, label: NodeLabelBox, size: Size): readonly NodeLabelBox[] {
+    const side = sideOf(at, room);
+    if (label.anchor === 'middle') {
+      const y = at.y - reach - RING_LABEL_GAP_EM - size.height;
+      return [
+        side === 1
+          ? { ...size, x: room.width - STAGE_MARGIN_EM - size.width, y, anchor: 'start' }
+          : { ...size, x: STAGE_MARGIN_EM, y, anchor: 'end' },
+      ];
+    }
+    const nextToLabel = [
+      label.y - 2 * LABEL_GAP_EM - size.height,
+      label.y + label.height + LABEL_GAP_EM,
+    ].map((y) => boxBeside(at, side === 0 ? 1 : side, y, size, reach));
+    if (side !== 0) return nextToLabel;
+    const opposite = [at.y - size.height / 2, label.y, TABS_BOX_EM.height].map((y) =>
+      boxBeside(at, -1, y, size, reach),
+    );
+    return [...opposite.filter(({ y }) => Math.abs(y - at.y) < reach), ...nextToLabel];
+  }
+  // The top server has the most choices, so it comes last.
+  return points
+    .toReversed()
+    .map((at, i) => {
+      const label = labels.at(-1 - i);
+      const note = NOTE_SIZES_EM.flatMap((size) =>
+        label ? candidatesFor(at, label, size) : [],
+      ).find((box) => isFree(box, taken));
+      if (note !== undefined) taken.push(note);
+      return note;
+    })
+    .toReversed();
 }

@@ -29,6 +29,8 @@ export type GlyphDetailLevel = 'whole' | 'small' | 'bead';
 /** Scale of each form. Letters keep their size. */
 const SCALE_BY_FORM = { whole: 1, small: 0.78, bead: 1 };
 
+const BEAD_REFUSAL_SCALE = 0.6;
+
 /** Text size in px for which glyphs are designed. */
 const DESIGN_TEXT_SIZE_PX = 14;
 
@@ -117,6 +119,12 @@ const isAboutVote = ({ request }: Exchange) => 'candidateId' in request;
 function drawBead(group: SvgGroupSelection, exchange: Exchange): GlyphExtent {
   const kind = exchange.phase === 'reply' ? 'outlined' : 'filled';
   const isVote = isAboutVote(exchange);
+  // A refusal keeps its cross at any size.
+  if (kind === 'outlined' && !hasPositiveReply(exchange))
+    return scaleExtent(
+      BEAD_REFUSAL_SCALE,
+      drawReply(group.append('g').attr('transform', `scale(${BEAD_REFUSAL_SCALE})`), exchange),
+    );
   if (!isVote && (kind === 'outlined' || isHeartbeat(exchange)))
     return drawCircle(group, 5.5, kind);
   const extent = { halfWidth: isVote ? 5.5 : 8, halfHeight: 5.5, cornerRadius: isVote ? 2 : 3.5 };

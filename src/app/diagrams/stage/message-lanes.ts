@@ -1,4 +1,4 @@
-import { range } from 'd3';
+import { pointRadial, range } from 'd3';
 import type { StageGeometry, Point, NodePlacement } from './geometry.js';
 
 /** The path from one node to another: a quadratic curve, or a straight line if its control point is in the middle. */
@@ -32,13 +32,11 @@ export function laneBetween(geometry: StageGeometry, from: Point, to: Point): Me
 }
 
 function curveBetween(geometry: StageGeometry, a: Point, b: Point, offset: number): MessageLane {
-  const gapAt = ({ size }: Partial<NodePlacement>) =>
-    (size ?? geometry).outerRadius + LINK_END_GAP_EM * geometry.em;
-  const [start, end] = [gapAt(a), gapAt(b)];
+  const gap = geometry.outerRadius + LINK_END_GAP_EM * geometry.em;
   const d = unitVector(a, b);
   const beside = { x: -d.y * offset, y: d.x * offset };
-  const from = { x: a.x + d.x * start + beside.x, y: a.y + d.y * start + beside.y };
-  const to = { x: b.x - d.x * end + beside.x, y: b.y - d.y * end + beside.y };
+  const from = { x: a.x + d.x * gap + beside.x, y: a.y + d.y * gap + beside.y };
+  const to = { x: b.x - d.x * gap + beside.x, y: b.y - d.y * gap + beside.y };
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   const { centre } = geometry;
   const bend = bendBetween(geometry, a, b);
@@ -123,8 +121,8 @@ export function formatSvgPoints(points: readonly Point[]): string {
 
 /** The point at an angle in degrees, clockwise from 12 o'clock, on a ring around the origin. */
 export function pointOnCircle(radius: number, degrees: number): Point {
-  const angle = (degrees * Math.PI) / 180;
-  return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
+  const [x, y] = pointRadial((degrees * Math.PI) / 180, radius);
+  return { x, y };
 }
 
 function isStraight({ from, control, to }: MessageLane): boolean {

@@ -8,7 +8,6 @@ import type { Box, StageGeometry } from './geometry.js';
 import { selectionElement, isHeartbeat, messageClassNames } from './message-glyphs.js';
 import { createMessageMover, type MessageMover } from './message-mover.js';
 import { messageLabelOf } from './message-labels.js';
-import { layOutNodeLabel } from './node-label-layout.js';
 
 interface DrawnMessage {
   readonly flight: StageFlight;
@@ -21,7 +20,6 @@ export interface MessageLayerOptions {
   readonly words: Words;
   /** The space that walls take. */
   readonly walls: readonly Box[];
-  readonly hasClient: (id: string) => boolean;
   /** Flights shorter than this, in simulated ms, would end before a frame could show them. */
   readonly minFlightMs: () => number;
   readonly selected: () => number | null;
@@ -43,8 +41,6 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   let drawnSelection: number | null = null;
   /** Ordered by importance, the most important first. */
   let drawn: readonly DrawnMessage[] = [];
-  /** Space that no message can take. */
-  let obstacles: readonly Box[] = [];
 
   function syncElements(exchanges: readonly Exchange[], minFlightMs: number): void {
     const previous = new Map(drawn.map((message) => [message.flight.key, message]));
@@ -78,9 +74,6 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
         element.classList.toggle('selected', isSelected);
         if (isSelected) bringToFront(element);
       }
-      obstacles = [...options.walls, ...nodeLabelBoxes(world, options)].concat(
-        geometry.header ?? [],
-      );
       drawnWorld = world;
       drawnMinFlightMs = minFlightMs;
       drawnSelection = selected;
@@ -91,7 +84,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       const tabIndex = minFlightMs === 0 ? '0' : '-1';
       if (element.getAttribute('tabindex') !== tabIndex) element.setAttribute('tabindex', tabIndex);
     }
-    const taken = obstacles.slice();
+    const taken = options.walls.slice();
     for (const message of drawn) {
       message.move(
         linesUp ? progressInQueue(message.flight, drawn) : progressOf(message.flight, time),
@@ -103,17 +96,6 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
 
 function focusNode(node: string): void {
   document.querySelector<SVGElement>(`[data-node="${node}"]`)?.focus();
-}
-
-/** The space of the nodes' text: the lines of a node, or its whole label if it has clients or ballots. */
-function nodeLabelBoxes(
-  { servers }: World,
-  { geometry, hasClient }: MessageLayerOptions,
-): readonly Box[] {
-  return geometry.spots.flatMap((spot, i) => {
-    const isFull = servers[i]?.node.candidacy != null || hasClient(spot.id);
-    return (isFull ? spot.labelBox : layOutNodeLabel(spot, geometry)?.box) ?? [];
-  });
 }
 
 /** The exchange of the last event, whose reply is now in flight. */
@@ -151,8 +133,7 @@ function looksSame(a: Exchange, b: Exchange): boolean {
     a.to === b.to &&
     a.path === b.path &&
     isDeepEqual(a.request, b.request) &&
-    isDeepEqual(a.reply?.body, b.reply?.body) &&
-    a.reply?.failure === b.reply?.failure
+    isDeepEqual(a.reply?.body, b.reply?.body)
   );
 }
 

@@ -12,6 +12,11 @@ export interface StageFlight {
   readonly arrivesAt: number;
 }
 
+/** A crashed server sends nothing. The caller's connection error only travels like a reply inside the simulation. */
+export function isConnectionError({ phase, reply }: Exchange): boolean {
+  return phase === 'reply' && reply?.failure != null;
+}
+
 /** Messages between nodes. If several wait at a frozen node, there is one for each sender. */
 export function stageFlightsOf(
   geometry: StageGeometry,
@@ -19,7 +24,7 @@ export function stageFlightsOf(
 ): readonly StageFlight[] {
   const heldLinks = new Set<string>();
   return exchanges.flatMap((exchange) => {
-    const flight = toStageFlight(exchange, geometry);
+    const flight = isConnectionError(exchange) ? null : toStageFlight(exchange, geometry);
     if (flight === null) return [];
     if (isInFlight(exchange)) return flight;
     const link = `${flight.from.id}>${flight.to.id}`;

@@ -1,14 +1,35 @@
 import { memo } from 'react';
+import { followersOf } from '../../../core/raft/quorum.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
 import type { StageGeometry, NodePlacement } from './geometry.js';
 import { linkCurveBetween, laneBetween, lanePathData, pointOnLane } from './message-lanes.js';
 
 /**
- * The links, whole or cut, until the ones that can be pressed are loaded. From six nodes on, only cut ones are
- * shown, since the others would hide the nodes.
+ * From four servers on, links across the ring would hide the rest. So a link between two followers that are not
+ * neighbours is only drawn while it is used or cut, or while one of its ends is selected.
  */
+export function isLinkDrawn(
+  { servers, cuts, exchanges }: World,
+  [a, b]: readonly [string, string],
+  selected: string | null,
+): boolean {
+  const ends = servers.filter(({ id }) => id === a || id === b);
+  const [first, second] = ends.map((end) => servers.indexOf(end));
+  if (first === undefined || second === undefined) return false;
+  const isEnd = (id: string | null) => id === a || id === b;
+  return (
+    [1, servers.length - 1].includes(second - first) ||
+    isEnd(selected) ||
+    ends.some(({ node }) => (node.leadership ?? node.candidacy) && followersOf(node).some(isEnd)) ||
+    cuts.includes(linkName(a, b)) ||
+    cuts.includes(linkName(b, a)) ||
+    exchanges.some(({ from, to }) => isEnd(from) && isEnd(to))
+  );
+}
+
+/** The links, whole or cut, until the ones that can be pressed are loaded. */
 export function StaticNetworkLinks({
-  world: { cuts },
+  world,
   geometry,
 }: {
   readonly world: World;
@@ -17,9 +38,9 @@ export function StaticNetworkLinks({
   return (
     <g className="links" aria-hidden="true">
       {nodePairs(geometry).map(([a, b]) => {
-        const there = cuts.includes(linkName(a.id, b.id));
-        const back = cuts.includes(linkName(b.id, a.id));
-        if (geometry.spots.length >= 6 && !there && !back) return null;
+        const there = world.cuts.includes(linkName(a.id, b.id));
+        const back = world.cuts.includes(linkName(b.id, a.id));
+        if (!isLinkDrawn(world, [a.id, b.id], null)) return null;
         return <NetworkLinkLine key={`${a.id}${b.id}`} {...{ geometry, a, b, there, back }} />;
       })}
     </g>

@@ -9,18 +9,20 @@ import {
 } from '../../../core/server/server.js';
 import { partsHiddenByLesson, useAppState } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
-import { CROWN_PATH, RoleShape } from '../../ui/icons.js';
+import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
 import { textWidthInChars } from '../../ui/text-width.js';
-import type { ClientSpaceByNode, StageGeometry, NodePlacement } from './geometry.js';
-import { layOutNodeLabel, type AnchoredTextPosition } from './node-label-layout.js';
+import type { StageGeometry, NodePlacement } from './geometry.js';
+import { layOutNodeLabel, wrapStatus, type NodeLabelLayout } from './node-label-layout.js';
 
 /** The changes that a capability makes to a node's appearance. */
 export interface NodeDecoration {
   readonly className?: string;
   /** Replaces the name of its role. */
   readonly roleName?: string;
-  /** Replaces the remaining time. */
+  /** Follows the role, unless the label is narrow. */
+  readonly roleDetail?: ReactNode;
+  /** Stands in for a countdown that does not run. */
   readonly note?: ReactNode;
   readonly ariaDetails?: string;
   /** Replaces the crown, in the same units. */
@@ -34,14 +36,12 @@ interface Props extends NodeDecoration {
   readonly geometry: StageGeometry;
   readonly selected: boolean;
   readonly words: Words;
-  /** The place that clients take beside it. */
-  readonly clientSpace?: ReturnType<ClientSpaceByNode['get']>;
   readonly onSelect: (id: string) => void;
 }
 
 /** A node's disc, and its role in the label. The frame loop draws its countdown. */
 export const SelectableNode = memo(function SelectableNode(props: Props) {
-  const { server, spot, selected, words, className = '', ariaDetails, onSelect } = props;
+  const { server, spot, selected, words, className = '', roleName, ariaDetails, onSelect } = props;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
@@ -54,7 +54,7 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
         role="button"
         tabIndex={0}
         aria-pressed={selected}
-        aria-label={nodeAriaLabel(server, words, ariaDetails)}
+        aria-label={nodeAriaLabel(server, words, ariaDetails, roleName)}
         data-node={server.id}
         onClick={() => onSelect(server.id)}
         onKeyDown={onKeyDown}
@@ -101,12 +101,15 @@ function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' |
   const hasTerm = useAppState((state) => !partsHiddenByLesson(state).includes('terms'));
   const hasRole = useAppState((state) => !partsHiddenByLesson(state).includes('elections'));
   const role = roleOrStatusOf(server);
-  const { disc, em, outerRadius } = { ...geometry, ...spot.size };
+  const { disc, em, outerRadius } = geometry;
   const dash = (2 * Math.PI * disc) / CANDIDATE_DASH_COUNT;
-  const hasCrown = hasRole && role === 'leader' && disc > 1.78 * em;
+  const hasCrown = hasRole && role === 'leader' && disc > 1.65 * em;
   const idSize = clamp(0.56 * disc, 0.95 * em, 1.85 * em);
   const termSize = clamp(0.32 * disc, 0.88 * em, 1.1 * em);
-  const idBaseline = 0.12 * idSize + (hasCrown ? 0.09 : -0.02) * disc;
+  const idBaseline = Math.min(
+    0.12 * idSize + (hasCrown ? 0.09 : -0.02) * disc,
+    0.7 * disc - 1.12 * termSize,
+  );
   const termBaseline = idBaseline + 1.12 * termSize;
   return (
     <g transform={`translate(${spot.x},${spot.y})`}>
@@ -159,68 +162,51 @@ function termTextThatFits(term: number, width: number, size: number, words: Word
   return textWidthInChars(fullText) * 0.56 * size < 0.95 * width ? fullText : `t${term}`;
 }
 
-/** A node's role as a shape, with its name if there is room, and a replacement for a timer that does not run. */
+/** A server's role in a word, and a text in place of a countdown that does not run. */
 function RoleLabel({
   server,
   spot,
   geometry,
   words,
-  clientSpace,
   roleName,
+  roleDetail,
   note,
-  crown,
 }: Omit<Props, 'onSelect' | 'selected'>) {
   const lines = layOutNodeLabel(spot, geometry);
-  if (lines === null || geometry.level === null) return null;
-  const role = roleOrStatusOf(server);
-  const { names, client } = geometry.level;
-  const isCandidate = server.node.candidacy !== null;
-  // The number of votes can replace the shape.
-  const showsRoleIcon = !(isCandidate && (clientSpace !== undefined || client === 'mark'));
-  const { roleIcon, textStart, timer } = lines;
-  const isStopped = server.status !== 'up';
+  if (lines === null) return null;
+  const isNarrow = lines.secondLineY !== null;
+  const status = note ?? (server.status === 'up' ? null : stoppedStatusText(server, words));
   return (
-    <g className="words">
-      {showsRoleIcon && (
-        <g
-          className="role-mark"
-          transform={`translate(${roleIcon.x},${roleIcon.y}) scale(${geometry.em / ROLE_ICON_DESIGN_PX})`}
-        >
-          {crown ?? <RoleShape role={role} />}
-        </g>
+    <g className={`words ${isNarrow ? 'narrow' : ''}`}>
+      <text {...lines.role}>
+        <tspan className="role">{roleName ?? words.roles[roleOrStatusOf(server)]}</tspan>
+        {roleDetail && !isNarrow && <tspan className="role-detail"> {roleDetail}</tspan>}
+      </text>
+      {status && (
+        <text className={server.panic === null ? 'note' : 'note panicked'} {...lines.status}>
+          {typeof status === 'string' ? <WrappedStatus text={status} lines={lines} /> : status}
+        </text>
       )}
-      {names && <LabelLine at={textStart} kind="role" text={roleName ?? words.roles[role]} />}
-      {clientSpace !== 'timer' &&
-        (note ??
-          (isStopped && (
-            <LabelLine
-              at={timer}
-              kind={server.panic === null ? 'note' : 'note panicked'}
-              text={
-                names ? stoppedStatusText(server, words) : shortStoppedStatusText(server, words)
-              }
-            />
-          )))}
     </g>
   );
 }
 
-/** Text size in px for which the shapes of the roles are designed. */
-const ROLE_ICON_DESIGN_PX = 16;
-
-function LabelLine({
-  at,
-  kind,
+function WrappedStatus({
   text,
+  lines: { status, secondLineY },
 }: {
-  readonly at: AnchoredTextPosition;
-  readonly kind: string;
   readonly text: string;
+  readonly lines: NodeLabelLayout;
 }) {
+  if (secondLineY === null) return text;
+  const [first, second] = wrapStatus(text);
   return (
-    <text className={kind} x={at.x} y={at.y} textAnchor={at.anchor}>
-      {text}
-    </text>
+    <>
+      {first}
+      <tspan x={status.x} y={secondLineY}>
+        {second.trim()}
+      </tspan>
+    </>
   );
 }
 
@@ -232,9 +218,4 @@ function stoppedStatusText(server: Server, { stage }: Words): string {
     return wasNeverReached(server) ? stage.neverSeen : stage.lastSeen;
   if (server.node.log.length > 0) return stage.kept;
   return server.node.currentTerm > 0 ? stage.noLog : stage.nothingKept;
-}
-
-/** The same in one word, used where the role has no name. */
-function shortStoppedStatusText(server: Server, { stage, roles }: Words): string {
-  return server.status === 'paused' ? stage.frozen : roles[roleOrStatusOf(server)];
 }

@@ -1,176 +1,119 @@
-import { range } from 'd3';
-import type { Box, LabelDetailLevel, Point, NodeLabelBox } from './geometry.js';
-import { RING_LABEL_GAP_EM, STAGE_MARGIN_EM, placeNodeLabels } from './label-placement.js';
+import { cross, extent, greatest, min, pairs, pointRadial, range, scaleLinear } from 'd3';
+import {
+  MAX_LABELLED_SERVERS,
+  distanceToBox,
+  type NodeLabelBox,
+  type Point,
+  type Size,
+} from './geometry.js';
+import {
+  NARROW_LABEL_EM,
+  RING_LABEL_GAP_EM,
+  STAGE_MARGIN_EM,
+  TABS_BOX_EM,
+  WIDE_LABEL_EM,
+  placeLabels,
+  type Ring,
+} from './label-placement.js';
 
 /** All lengths here are in em, so the same places work on a phone, on a projector and in a zoomed window. */
-export interface RingLayout {
-  readonly level: LabelDetailLevel | null;
+export interface RingLayout extends Ring {
   readonly disc: number;
-  /** In the order of the nodes, clockwise from the top. */
-  readonly positions: readonly RingPosition[];
+  readonly labels: readonly (NodeLabelBox | null)[];
 }
-
-export interface RingPosition extends Point {
-  readonly labelBox: NodeLabelBox | null;
-}
-
-type Room = Pick<Box, 'width' | 'height'>;
-
-/** One level of detail, with the space that it needs. */
-export interface RingLayoutOption {
-  /** The content of the labels, and their width and height. */
-  readonly level: LabelDetailLevel | null;
-  readonly labelSize: readonly [width: number, height: number];
-  /** True if a client's line leads from the label to the disc beside it. */
-  readonly hasArrow?: true;
-  /** Minimum radius of a disc. */
-  readonly disc: number;
-  /** Minimum space between two rings, for the messages. */
-  readonly minGap: number;
-}
-
-const NO_LABEL = [0, 0] as const;
-
-/** In order of preference, the most detailed first. */
-export const RING_LAYOUT_OPTIONS: readonly RingLayoutOption[] = [
-  {
-    level: { names: true, client: 'all', ballots: 5 },
-    labelSize: [11, 5.6],
-    hasArrow: true,
-    disc: 2.6,
-    minGap: 5,
-  },
-  {
-    level: { names: false, client: 'all', ballots: 5 },
-    labelSize: [9.6, 4.4],
-    disc: 2.2,
-    minGap: 3.4,
-  },
-  {
-    level: { names: false, client: 'short', ballots: 3 },
-    labelSize: [6.5, 4.3],
-    disc: 1.95,
-    minGap: 3,
-  },
-  {
-    level: { names: false, client: 'command', ballots: 0 },
-    labelSize: [5.8, 3.4],
-    disc: 1.6,
-    minGap: 2.4,
-  },
-  {
-    level: { names: false, client: 'mark', ballots: 0 },
-    labelSize: [5.4, 1.35],
-    disc: 1.35,
-    minGap: 1.5,
-  },
-  { level: null, labelSize: NO_LABEL, disc: 1.2, minGap: 1.2 },
-  { level: null, labelSize: NO_LABEL, disc: 1, minGap: 0.3 },
-];
 
 /** Radius of a ring with its stroke, for a disc with radius 1. */
-export const OUTER_RADIUS_RATIO = 1.43;
+export const OUTER_RADIUS_RATIO = 1.34;
 /** Maximum ratio of width to height and of height to width for half a ring. */
 const [MAX_WIDTH_RATIO, MAX_HEIGHT_RATIO] = [1.2, 2.2];
-/** Disc sizes are tried in these steps, from large to small. More nodes need smaller discs. */
-const DISC_STEP_EM = 0.2;
-const maxDiscRadius = (nodes: number) => (nodes <= 3 ? 3.5 : nodes <= 5 ? 3 : 2.4);
+/** A ring may always be this wide, so that a flat stage still has room for messages. */
+const FLAT_HALF_WIDTH_EM = 8;
+/** Radii of discs, from large to small. */
+const DISC_RADII_EM = range(3.6, 0.95, -0.1);
 
-const layoutCache = new Map<string, RingLayout>();
-
-/**
- * Places for a number of nodes in a given space. The nodes stand on a convex ring, with messages inside and a label for
- * each node outside. The result has the most detailed labels that fit, and is always the same for the same input.
- */
-export function placeNodesOnRing(nodes: number, width: number, height: number): RingLayout {
-  const key = `${nodes} in ${width} × ${height}`;
-  const layout = layoutCache.get(key) ?? searchLayout(nodes, { width, height });
-  layoutCache.set(key, layout);
-  return layout;
+/** The room that a ring leaves for its labels. */
+interface Arrangement {
+  readonly label: Size;
+  readonly place: 'beside' | 'below';
+  /** It is only chosen if its discs are this much larger than those of the first arrangement. */
+  readonly handicap: number;
 }
 
-function searchLayout(nodes: number, room: Room): RingLayout {
-  for (const option of RING_LAYOUT_OPTIONS) {
-    let best: RingLayout | null = null;
-    let bestScore = -Infinity;
-    for (const disc of range(maxDiscRadius(nodes), option.disc - DISC_STEP_EM / 2, -DISC_STEP_EM)) {
-      for (const ring of candidateRings(nodes, room, disc, option)) {
-        const gap = Math.min(minPairDistance(ring) - 2 * disc * OUTER_RADIUS_RATIO, 10);
-        const score = 4 * disc + gap;
-        if (gap < option.minGap || score <= bestScore) continue;
-        const labels =
-          option.level &&
-          placeNodeLabels(ring, room, disc * OUTER_RADIUS_RATIO, option, directions(nodes));
-        if (labels?.length === 0) continue;
-        const positions = ring.map((at, i) => ({ ...at, labelBox: labels?.[i] ?? null }));
-        best = { level: option.level, disc, positions };
-        bestScore = score;
-      }
+const ARRANGEMENTS: readonly Arrangement[] = [
+  { label: WIDE_LABEL_EM, place: 'beside', handicap: 0 },
+  { label: WIDE_LABEL_EM, place: 'below', handicap: 0.3 },
+  { label: NARROW_LABEL_EM, place: 'beside', handicap: 0.55 },
+];
+
+/** Places servers clockwise on a ring, with messages inside and labels outside, and as large as these allow. */
+export function placeServersOnRing(count: number, room: Size): RingLayout {
+  const areAllShown = count <= MAX_LABELLED_SERVERS;
+  // Larger discs come with larger messages, which need longer links.
+  const minGap = (disc: number) => Math.max(0.3, (areAllShown ? 1.5 : 1) * (disc ** 2 - 1));
+
+  function largestLayout({ label, place }: Arrangement, top: number): RingLayout | undefined {
+    for (const disc of DISC_RADII_EM) {
+      const reach = disc * OUTER_RADIUS_RATIO;
+      const rim = reach + STAGE_MARGIN_EM;
+      const points = pointsOnRing(count, room, {
+        side:
+          place === 'beside'
+            ? rim + RING_LABEL_GAP_EM + label.width
+            : Math.max(rim, STAGE_MARGIN_EM + label.width / 2) + RING_LABEL_GAP_EM,
+        top: top + rim,
+        bottom: place === 'beside' ? rim : rim + RING_LABEL_GAP_EM + label.height,
+      });
+      if (points.length === 0 || shortestLink(points) - 2 * reach < minGap(disc)) continue;
+      if (points.some((at) => distanceToBox(TABS_BOX_EM, at) < reach)) continue;
+      const ring = { room, points, reach };
+      const labels = placeLabels(ring, label, areAllShown);
+      if (!areAllShown || !labels.includes(null)) return { ...ring, disc, labels };
     }
-    if (best !== null) return best;
+    return undefined;
   }
-  return fallbackLayout(nodes, room);
-}
 
-/** For a space without room for labels: the nodes, as large as possible. */
-function fallbackLayout(nodes: number, { width, height }: Room): RingLayout {
-  const disc = Math.min(width, height) / (nodes + 3);
-  const [ring = []] = candidateRings(nodes, { width, height }, disc, RING_LAYOUT_OPTIONS.at(-1)!);
-  return { level: null, disc, positions: ring.map((at) => ({ ...at, labelBox: null })) };
-}
-
-/** Directions from the middle of the ring, clockwise. Two nodes are placed side by side. */
-function directions(nodes: number): readonly Point[] {
-  const first = nodes === 2 ? -Math.PI : -Math.PI / 2;
-  return range(nodes).map((i) => {
-    const angle = first + (2 * Math.PI * i) / nodes;
-    return { x: Math.cos(angle), y: Math.sin(angle) };
-  });
-}
-
-/** Rings that leave space around them: for no labels, for labels at the corners, and for full labels. */
-function candidateRings(
-  nodes: number,
-  { width, height }: Room,
-  disc: number,
-  { labelSize: [labelWidth, labelHeight] }: RingLayoutOption,
-): readonly (readonly Point[])[] {
-  const rim = disc * OUTER_RADIUS_RATIO + STAGE_MARGIN_EM;
-  const insets = (labelSize: number) =>
-    labelSize === 0
-      ? [rim]
-      : [rim, Math.max(rim, labelSize / 2 + rim / 2), rim + RING_LABEL_GAP_EM + labelSize];
-  const towards = directions(nodes);
-  const right = Math.max(...towards.map(({ x }) => x));
-  const heights = towards.map(({ y }) => y);
-  const [top, bottom] = [Math.min(...heights), Math.max(...heights)];
-  const isRow = bottom - top < EPSILON;
-  const upAndDown = cartesianProduct(insets(labelHeight), insets(labelHeight));
-  return cartesianProduct(insets(labelWidth), upAndDown).flatMap(([sideInset, [above, below]]) => {
-    const free = { x: width / 2 - sideInset, y: height - above - below };
-    if (free.x < 0 || free.y < 0) return [];
-    const rx = isRow ? free.x : Math.min(free.x, free.y * MAX_WIDTH_RATIO);
-    const ringHeight = isRow ? 0 : Math.min(free.y, rx * MAX_HEIGHT_RATIO);
-    const y = above + (free.y - ringHeight) / 2;
-    return [
-      towards.map((to) => ({
-        x: width / 2 + (to.x / Math.max(right, EPSILON)) * rx,
-        y: y + ((to.y - top) / Math.max(bottom - top, EPSILON)) * ringHeight,
-      })),
-    ];
-  });
-}
-
-const EPSILON = 1e-6;
-
-/** The smallest distance between the centres of two nodes. */
-export function minPairDistance(ring: readonly Point[]): number {
-  const gaps = ring.flatMap((a, i) =>
-    ring.slice(i + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)),
+  const arrangements = ARRANGEMENTS.filter(({ place }) => place === 'beside' || count <= 3);
+  const options = cross(arrangements, [0, TABS_BOX_EM.height - STAGE_MARGIN_EM]).flatMap(
+    ([arrangement, top]) => {
+      const layout = largestLayout(arrangement, top);
+      return layout ? { layout, score: layout.disc - arrangement.handicap } : [];
+    },
   );
-  return Math.min(Infinity, ...gaps);
+  return greatest(options, ({ score }) => score)?.layout ?? layoutWithoutLabels(count, room);
 }
 
-function cartesianProduct<A, B>(some: readonly A[], others: readonly B[]): (readonly [A, B])[] {
-  return some.flatMap((a) => others.map((b) => [a, b] as const));
+/** For a stage that is too small for labels: only the servers, as large as possible. */
+function layoutWithoutLabels(count: number, room: Size): RingLayout {
+  const disc = Math.min(1.2, Math.min(room.width, room.height) / (count + 3));
+  const reach = disc * OUTER_RADIUS_RATIO;
+  const points = pointsOnRing(count, room, { side: reach, top: reach, bottom: reach });
+  return { room, points, reach, disc, labels: points.map(() => null) };
+}
+
+/** Points on an ellipse within some insets; none if those leave no room. Two servers stand side by side. */
+function pointsOnRing(
+  count: number,
+  { width, height }: Size,
+  insets: { readonly side: number; readonly top: number; readonly bottom: number },
+): readonly Point[] {
+  const free = { x: width / 2 - insets.side, y: height - insets.top - insets.bottom };
+  if (free.x < 0 || free.y < 0) return [];
+  const y = insets.top + free.y / 2;
+  const halfWidth = Math.min(free.x, Math.max(FLAT_HALF_WIDTH_EM, free.y * MAX_WIDTH_RATIO));
+  if (count <= 2)
+    return (count === 1 ? [0] : [-1, 1]).map((to) => ({ x: width / 2 + to * halfWidth, y }));
+  const halfHeight = Math.min(free.y, halfWidth * MAX_HEIGHT_RATIO) / 2;
+  const circle = range(count).map((i) => pointRadial((2 * Math.PI * i) / count, 1));
+  const scaleOf = (axis: 0 | 1, middle: number, half: number) =>
+    scaleLinear(extent(circle, (point) => point[axis]) as [number, number], [
+      middle - half,
+      middle + half,
+    ]);
+  const [toX, toY] = [scaleOf(0, width / 2, halfWidth), scaleOf(1, y, halfHeight)];
+  return circle.map((point) => ({ x: toX(point[0]), y: toY(point[1]) }));
+}
+
+/** The smallest distance between the centres of two neighbours. */
+function shortestLink(points: readonly Point[]): number {
+  return min(pairs(points, (a, b) => Math.hypot(a.x - b.x, a.y - b.y))) ?? Infinity;
 }

@@ -5,6 +5,7 @@ import { nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleClients } from './use-clients.js';
 import { clientLetter, describeClientStatus, clientResultValue } from './client-labels.js';
 import { describeMessageInFlight } from './message-descriptions.js';
+import { isConnectionError } from './messages-in-flight.js';
 import { displayedTimerOf, formatTimeLeft } from './timer-display.js';
 
 /** Nodes, clients and messages in flight as text lists for screen readers. */
@@ -14,7 +15,7 @@ export function StageScreenReaderLists() {
   const appState = useScreenReaderState();
   const { world } = appState.moment;
   const clients = visibleClients(appState);
-  const flying = world.exchanges.filter(isInFlight);
+  const flying = world.exchanges.filter((one) => isInFlight(one) && !isConnectionError(one));
   return (
     <div className="in-words">
       <h2>{words.stage.nodes}</h2>

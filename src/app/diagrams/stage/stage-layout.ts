@@ -1,45 +1,52 @@
+import { mean } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { Box, StageGeometry, Point } from './geometry.js';
-import { placeNodesOnRing, OUTER_RADIUS_RATIO } from './ring-placement.js';
+import {
+  MAX_LABELLED_SERVERS,
+  scaleBox,
+  type NodeLabelBox,
+  type Size,
+  type StageGeometry,
+} from './geometry.js';
+import { STAGE_MARGIN_EM, WIDE_LABEL_EM, placeNotes } from './label-placement.js';
+import { placeServersOnRing, OUTER_RADIUS_RATIO } from './ring-placement.js';
 
 /** Radius of the ring and width of its stroke, for a disc with radius 1. */
-const RING = { radius: 1.28, width: 0.15 };
+const RING = { radius: 1.22, width: 0.14 };
 
-/** The available space is rounded down to steps of this many em, since smaller differences are not visible. */
-const SIZE_STEP_EM = 0.5;
-
-/** Lays out a cluster in a space, for the given text size in px. */
+/** Lays out a cluster in a space, for the given text size in px. The places do not depend on the state of the run. */
 export function layOutStage(
   ids: readonly NodeId[],
-  { width, height }: Pick<Box, 'width' | 'height'>,
+  { width, height }: Size,
   em: number,
 ): StageGeometry {
-  const roundDownToStep = (length: number) => Math.floor(length / em / SIZE_STEP_EM) * SIZE_STEP_EM;
-  const room = { width: roundDownToStep(width), height: roundDownToStep(height) };
-  const { level, disc, positions } = placeNodesOnRing(ids.length, room.width, room.height);
-  const margin = { x: (width - room.width * em) / 2, y: (height - room.height * em) / 2 };
-  const toPixels = ({ x, y }: Point) => ({ x: margin.x + x * em, y: margin.y + y * em });
-  const spots = positions.map(({ labelBox, ...place }, i) => ({
-    id: ids[i] ?? '',
-    ...toPixels(place),
-    labelBox: labelBox && {
-      ...labelBox,
-      ...toPixels(labelBox),
-      width: labelBox.width * em,
-      height: labelBox.height * em,
-    },
-  }));
+  const room = { width: width / em, height: height / em };
+  const ring = placeServersOnRing(ids.length, room);
+  const notes = placeNotes(ring, ring.labels);
+  // Only the selected server of a large cluster has a label, so a crowded ring can share this corner.
+  const corner: NodeLabelBox = {
+    ...WIDE_LABEL_EM,
+    x: room.width - STAGE_MARGIN_EM - WIDE_LABEL_EM.width,
+    y: 0,
+    anchor: 'end',
+  };
+  const spots = ring.points.map(({ x, y }, i) => {
+    const label = ring.labels[i] ?? (ids.length > MAX_LABELLED_SERVERS ? corner : null);
+    const note = notes[i];
+    return {
+      id: ids[i] ?? '',
+      x: x * em,
+      y: y * em,
+      labelBox: label && scaleBox(label, em),
+      ...(note && { noteBox: scaleBox(note, em) }),
+    };
+  });
   return {
     width,
     height,
     em,
-    level,
-    ...nodeRadiiFor(disc * em),
+    ...nodeRadiiFor(ring.disc * em),
     spots,
-    centre: {
-      x: spots.reduce((sum, { x }) => sum + x, 0) / spots.length,
-      y: spots.reduce((sum, { y }) => sum + y, 0) / spots.length,
-    },
+    centre: { x: mean(spots, ({ x }) => x) ?? 0, y: mean(spots, ({ y }) => y) ?? 0 },
   };
 }
 

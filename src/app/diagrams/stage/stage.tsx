@@ -2,19 +2,19 @@ import { Suspense } from 'react';
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import { useAppState } from '../../ui/app-context.js';
 import { ClusterDiagram } from './cluster-diagram.js';
-import { layOutStage } from './stage-layout.js';
 import { CapabilityStage } from '../../features/capabilities/lazy.js';
 
 export function Stage() {
   // A recorded run can have snapshots or changing members without naming capabilities.
   const hasCapabilities = useAppState(
-    ({ moment: { world } }) =>
+    ({ moment: { world }, tool }) =>
+      tool?.name === 'members' ||
       world.capabilities.length > 0 ||
       world.servers.some(({ node }) => node.log.start > 0 || !hasFixedMembers(node)),
   );
-  if (!hasCapabilities) return <ClusterDiagram arrange={layOutStage} />;
+  if (!hasCapabilities) return <ClusterDiagram />;
   return (
-    <Suspense fallback={<div className="stage" />}>
+    <Suspense fallback={<ClusterDiagram />}>
       <CapabilityStage />
     </Suspense>
   );

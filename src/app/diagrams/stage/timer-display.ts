@@ -1,5 +1,6 @@
-import { range } from 'd3';
+import { range, scaleLinear, type ScaleLinear } from 'd3';
 import type { RaftNode, Timer } from '../../../core/raft/node.js';
+import type { World } from '../../../core/simulation/world.js';
 import type { Point } from './geometry.js';
 import { pointOnCircle } from './message-lanes.js';
 
@@ -51,9 +52,17 @@ export function formatShortTimeLeft(timer: Timer, time: number): string {
   return [min, max].map((tenths) => (tenths / 10).toFixed(1)).join('–');
 }
 
-/** The fraction of a timer in which it can expire at any time. */
-export function uncertainTimerFraction({ duration, unsure = 0 }: Timer): number {
-  return unsure / duration;
+/** The longest election timeout in a cluster, in ms. Slow clocks and real servers can exceed the setting. */
+export function longestTimeoutOf({ settings, oddities, servers }: World): number {
+  return Math.max(
+    settings.electionTimeout[1] / Math.min(1, ...Object.values(oddities.clocks)),
+    ...servers.map(({ node }) => node.electionTimer?.duration ?? 0),
+  );
+}
+
+/** From the remaining ms to the fraction of a circle. All arcs share it, so the shortest one runs out first. */
+export function createArcScale(longestTimeout: number): ScaleLinear<number, number> {
+  return scaleLinear([0, longestTimeout], [0, 1]).clamp(true);
 }
 
 /** The remaining fraction of a timer, from 0 to 1. */

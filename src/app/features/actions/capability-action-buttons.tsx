@@ -3,7 +3,6 @@ import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.j
 import type { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
 import type { DiagramSelection } from '../../store/app-state.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
-import { MembershipActionButtons } from '../members/member-action-buttons.js';
 import { useDeepEqualSlice } from '../members/hooks.js';
 import { availableCapabilityActions } from './capability-actions.js';
 
@@ -27,7 +26,6 @@ export function CapabilityActionButtons({
   if (selection !== null && id === null) return basicButtons;
   const buttons = (
     <>
-      <MembershipActionButtons selectedNode={id} />
       {actions.map(({ label, command }) => (
         <button key={command.do} type="button" onClick={() => raftarium.dispatch(command)}>
           {label}

@@ -1,24 +1,23 @@
 import { useState, type KeyboardEvent } from 'react';
-import { followersOf } from '../../../core/raft/quorum.js';
 import { isServerRunning } from '../../../core/server/server.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import { nodesOnRing, type StageGeometry } from '../../diagrams/stage/geometry.js';
+import type { StageGeometry } from '../../diagrams/stage/geometry.js';
 import { linkCurveBetween, lanePathData } from '../../diagrams/stage/message-lanes.js';
-import { NetworkLinkLine, nodePairs } from '../../diagrams/stage/network-links.js';
+import { NetworkLinkLine, isLinkDrawn, nodePairs } from '../../diagrams/stage/network-links.js';
 import { describeLinkState } from './describe-link.js';
 import { useFaultWords } from './words.js';
 
 interface Props {
   readonly world: World;
   readonly geometry: StageGeometry;
-  /** True if two nodes are in different groups. On the ring, a wall already shows that. */
+  /** True if two nodes are in different groups. A wall already shows that. */
   readonly inDifferentGroups: (a: string, b: string) => boolean;
 }
 
 /**
- * Links that can be pressed. One is in the tab order; the up and down keys lead to the others. From six nodes on,
- * and off the ring, unused links only show on hover or focus.
+ * Links that can be pressed. One is in the tab order; the up and down keys lead to the others. A link that is
+ * not drawn shows on hover or focus.
  */
 export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Props) {
   const words = useFaultWords();
@@ -26,7 +25,7 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
   const selection = useAppState((state) => state.selection);
   const isCutTool = useAppState((state) => state.tool?.name === 'cut');
   const [focusIndex, setFocusIndex] = useState(0);
-  const ring = nodesOnRing(geometry);
+  const selectedServer = selection?.kind === 'node' ? selection.id : null;
   const pairs = nodePairs(geometry);
 
   function pressLink(from: string, to: string): void {
@@ -51,18 +50,7 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
         const isCutForward = world.cuts.includes(linkName(a.id, b.id));
         const isCutBackward = world.cuts.includes(linkName(b.id, a.id));
         const ends = world.servers.filter(({ id }) => id === a.id || id === b.id);
-        const inUse = ends.some(
-          ({ node }) =>
-            (node.leadership !== null || node.candidacy !== null) &&
-            ends.some(({ id }) => followersOf(node).includes(id)),
-        );
-        const isOnRing = ring.includes(a) && ring.includes(b);
-        // Off the ring, a partition's links would cross each other, so only those between neighbours show.
-        const passesOtherNodes =
-          !isOnRing && geometry.spots.some(({ x }) => (x - a.x) * (x - b.x) < -1);
-        const showsCut =
-          (isCutForward || isCutBackward) && (!passesOtherNodes || !inDifferentGroups(a.id, b.id));
-        const faint = (ring.length >= 6 || !isOnRing) && !inUse && !showsCut;
+        const faint = !isLinkDrawn(world, [a.id, b.id], selectedServer);
         return (
           <g
             key={`${a.id}${b.id}`}
@@ -95,7 +83,7 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
               b={b}
               there={isCutForward}
               back={isCutBackward}
-              slashed={!inDifferentGroups(a.id, b.id) || !(isOnRing || passesOtherNodes)}
+              slashed={!inDifferentGroups(a.id, b.id)}
               broken={!ends.every(isServerRunning)}
               faint={faint}
               selected={

@@ -1,7 +1,6 @@
 import { greatest, range } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
 import {
-  nodesOnRing,
   type StageGeometry,
   type Point,
   type NodePlacement,
@@ -27,7 +26,7 @@ export function layOutPartitionWalls(
   groups: readonly (readonly NodeId[])[],
   geometry: StageGeometry,
 ): readonly PartitionWall[] {
-  const spots = nodesOnRing(geometry);
+  const { spots } = geometry;
   const n = spots.length;
   const groupAt = spots.map(({ id }) => groups.findIndex((group) => group.includes(id)));
   const starts = groupAt.flatMap((group, i) => (group === groupAt[(i + n - 1) % n] ? [] : [i]));
@@ -44,7 +43,7 @@ export function layOutPartitionWalls(
       wallBetween(
         midway(spotAt(first - 1), spotAt(first)),
         midway(spotAt(next - 1), spotAt(next)),
-        { ...geometry, spots },
+        geometry,
       ),
     ];
   });

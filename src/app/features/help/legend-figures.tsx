@@ -20,44 +20,15 @@ import { drawDirectedGlyph, messageClassNames } from '../../diagrams/stage/messa
 import { nodeRadiiFor } from '../../diagrams/stage/stage-layout.js';
 import { ARROWHEAD_PATH, CUT_SLASHES_PATH } from '../../diagrams/stage/network-links.js';
 import { nodeClassNames, NodeShape } from '../../diagrams/stage/node-disc.js';
-import { layOutNodeLabel, type NodeLabelLayout } from '../../diagrams/stage/node-label-layout.js';
 import '../faults/faults.css';
 import '../../diagrams/space-time/space-time-diagram.css';
 
-/** Width and height of a node's label with only a timer, and with room for a client. */
-const [TIMER_LABEL_SIZE_EM, CLIENT_LABEL_SIZE_EM] = [
-  [5.4, 1.4],
-  [6.6, 3.2],
-] as const;
-
-/** A node with its label below it. The radius of its disc is in em. */
-function singleNodeGeometry(
-  disc: number,
-  size: readonly [number, number],
-  em: number,
-): StageGeometry {
-  const { outerRadius, ...nodeSizes } = nodeRadiiFor(disc * em);
-  const [width, height] = [size[0] * em, size[1] * em];
-  const totalWidth = Math.max(2 * outerRadius + em, width);
-  const middle = outerRadius + 0.5 * em;
-  const labelBox = {
-    x: (totalWidth - width) / 2,
-    y: 2 * middle,
-    width,
-    height,
-    anchor: 'middle',
-  } as const;
-  const spot = { id: 'S2', x: totalWidth / 2, y: middle, labelBox };
-  return {
-    ...nodeSizes,
-    outerRadius,
-    em,
-    width: totalWidth,
-    height: labelBox.y + height,
-    level: { names: false, client: 'command', ballots: 0 },
-    spots: [spot],
-    centre: spot,
-  };
+/** A node without a label. The radius of its disc is in em. */
+function singleNodeGeometry(disc: number, em: number): StageGeometry {
+  const radii = nodeRadiiFor(disc * em);
+  const middle = radii.outerRadius + 0.5 * em;
+  const spot = { id: 'S2', x: middle, y: middle, labelBox: null };
+  return { ...radii, em, width: 2 * middle, height: 2 * middle, spots: [spot], centre: spot };
 }
 
 /** A node as in the cluster diagram, with its timer at time 0; or only its ring. */
@@ -75,10 +46,7 @@ export function LegendNodeFigure({
   const words = useWords();
   const countdown = useRef<SVGGElement>(null);
   const em = useTextSize();
-  const geometry = useMemo(
-    () => singleNodeGeometry(ringOnly ? 1.4 : 2.6, TIMER_LABEL_SIZE_EM, em),
-    [ringOnly, em],
-  );
+  const geometry = useMemo(() => singleNodeGeometry(ringOnly ? 1.4 : 2.6, em), [ringOnly, em]);
   const spot = geometry.spots[0] as NodePlacement;
   useLayoutEffect(() => {
     const root = countdown.current;
@@ -104,12 +72,12 @@ export function LegendNodeFigure({
 /** A client beside a node with room for a short command. */
 export function LegendClientFigure({ client }: { readonly client: ClientCall }) {
   const em = useTextSize();
-  const geometry = useMemo(() => singleNodeGeometry(0, CLIENT_LABEL_SIZE_EM, em), [em]);
-  const spot = geometry.spots[0] as NodePlacement;
-  const { x, y, width, height } = (layOutNodeLabel(spot, geometry) as NodeLabelLayout).spareArea;
+  const [width, height] = [6.6 * em, 1.9 * em];
+  const noteBox = { x: 0, y: 0, width, height, anchor: 'start' } as const;
+  const spot = { id: 'S2', x: -em, y: 0, labelBox: null, noteBox };
   return (
-    <svg viewBox={`${x} ${y} ${width} ${height}`} width={width} height={height} aria-hidden="true">
-      <ClientQueue clients={[client]} spot={spot} geometry={geometry} />
+    <svg width={width} height={height} aria-hidden="true">
+      <ClientQueue clients={[client]} spot={spot} geometry={singleNodeGeometry(0.5, em)} />
     </svg>
   );
 }

@@ -19,7 +19,7 @@ export function NodeConfigurationSection({
   readonly world: World;
 }) {
   const words = useCatalogWords(inspectorWords).members;
-  const { sets, plan } = useMemberWords();
+  const { sets, draft } = useMemberWords();
   const hasCopies =
     !useUnrecordedFields().has('matchIndex') && node.leadership !== null && node.log.length > 0;
   if (hasFixedMembers(node)) return null;
@@ -65,7 +65,7 @@ export function NodeConfigurationSection({
       )}
       {learners.length > 0 && (
         <p className="field">
-          {plan.learners}
+          {draft.learners}
           <span>{learners.join(' ')}</span>
         </p>
       )}

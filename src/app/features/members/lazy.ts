@@ -10,16 +10,4 @@ export const MembershipPanel = lazyComponent(async () => (await loadMembers()).M
 export const MembershipHeadline = lazyComponent(
   async () => (await loadMembers()).MembershipHeadline,
 );
-export const MembershipActionButtons = lazyComponent(
-  async () => (await loadMembers()).MembershipActionButtons,
-  null,
-);
-export const StartQuorumQuizButton = lazyComponent(
-  async () => (await loadMembers()).StartQuorumQuizButton,
-  null,
-);
 export const InlineQuorumQuiz = lazyComponent(async () => (await loadMembers()).InlineQuorumQuiz);
-export const MembershipChangeSteps = lazyComponent(
-  async () => (await loadMembers()).MembershipChangeSteps,
-  null,
-);

@@ -2,28 +2,23 @@ import { createStore, useStore, type StoreApi } from 'zustand';
 import {
   allVotersOfChange,
   quizOutcome,
-  findQuorumQuiz,
   quizStartEvent,
   quizTrialCommands,
   type QuorumQuiz,
 } from '../../../teaching/explain/members/quorum-quiz.js';
 import {
   displayedConfiguration,
+  findVoterChange,
   withoutNodes,
   type NodeIds,
 } from '../../../teaching/explain/members/voter-change.js';
 import { withNodeToggled } from '../../../teaching/explain/members/membership-plan.js';
-import { newestVoterSet, type TargetMembers } from '../../../core/raft/configuration.js';
-import { rulesOf, type World } from '../../../core/simulation/world.js';
+import type { Moment } from '../../../core/history/moment.js';
+import { isChangingMembers } from '../../../core/raft/members.js';
+import type { World } from '../../../core/simulation/world.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
-
-export interface DesiredMembers {
-  readonly kind: 'wish';
-  readonly wanted: TargetMembers;
-  /** True once the change has started. The stage then shows the run again. */
-  readonly isRunning: boolean;
-}
+import { runningLeader, type MembershipDraft } from './draft-plan.js';
 
 /** The servers that the user thinks are enough to commit an entry. */
 export interface QuorumGuess {
@@ -37,7 +32,7 @@ export interface QuorumGuess {
   readonly isRunning: boolean;
 }
 
-export type MemberSelection = DesiredMembers | QuorumGuess | null;
+export type MemberSelection = MembershipDraft | QuorumGuess | null;
 
 /**
  * The stage and the panel share the selection. It is not part of the tool, because a lesson keeps its own tool during a
@@ -52,6 +47,9 @@ function storeOf(raftarium: Raftarium): StoreApi<MemberSelection> {
 }
 
 export const useMemberSelection = (): MemberSelection => useStore(storeOf(useApp().raftarium));
+
+export const memberSelectionOf = (raftarium: Raftarium): MemberSelection =>
+  storeOf(raftarium).getState();
 
 export const setMemberSelection = (raftarium: Raftarium, selection: MemberSelection): void =>
   storeOf(raftarium).setState(selection, true);
@@ -78,7 +76,7 @@ export const withGuessChecked = (guess: QuorumGuess, chosen = guess.chosen): Quo
   tried: [...guess.tried, chosen],
 });
 
-/** Adds a server to the selection, or removes it. In a cluster whose voters are fixed, it can only be a learner. */
+/** Adds a server to the selection, or removes it. */
 export function toggleSelectedMember(raftarium: Raftarium, id: string, asLearner = false): void {
   const selection = storeOf(raftarium).getState();
   if (selection?.kind === 'guess') {
@@ -90,25 +88,30 @@ export function toggleSelectedMember(raftarium: Raftarium, id: string, asLearner
       isChecked: false,
     });
   } else if (selection !== null) {
-    const { world } = raftarium.playhead().moment;
-    const isLearner = asLearner || rulesOf(world).changesVoters() === null;
-    const voters = isLearner
-      ? selection.wanted.voters
-      : withNodeToggled(selection.wanted.voters, id);
+    const { voters, learners } = selection.wanted;
     // A learner whose promotion is undone remains a learner.
-    const isToggled = isLearner || displayedConfiguration(world).learners.includes(id);
-    const learners = withoutNodes(
-      isToggled ? withNodeToggled(selection.wanted.learners, id) : selection.wanted.learners,
-      voters,
-    );
-    setMemberSelection(raftarium, { kind: 'wish', wanted: { voters, learners }, isRunning: false });
+    const staysLearner =
+      voters.includes(id) &&
+      displayedConfiguration(raftarium.playhead().moment.world).learners.includes(id);
+    const wanted =
+      asLearner || staysLearner
+        ? { voters: withoutNodes(voters, [id]), learners: withNodeToggled(learners, id) }
+        : { voters: withNodeToggled(voters, id), learners: withoutNodes(learners, [id]) };
+    setMemberSelection(raftarium, { ...selection, wanted, isRunning: false });
   }
 }
 
-/** Opens the membership panel until another tool or cluster replaces it, or safety is violated. */
-function startMembersTool(raftarium: Raftarium, initial: MemberSelection): void {
+function isChangePending(moment: Moment): boolean {
+  const leader = runningLeader(moment.world);
+  return leader === null ? findVoterChange(moment, 0) !== null : isChangingMembers(leader);
+}
+
+/** Opens a draft or a quiz until another tool or cluster replaces it, or safety is violated. */
+export function startMembersTool(raftarium: Raftarium, initial: MemberSelection): void {
   const { store } = raftarium;
   const { getState: current } = storeOf(raftarium);
+  // An earlier draft or quiz clears its selection when its tool ends.
+  if (store.getState().tool?.name === 'members') raftarium.setTool(null);
   const {
     tab,
     liveSource,
@@ -123,11 +126,18 @@ function startMembersTool(raftarium: Raftarium, initial: MemberSelection): void 
   raftarium.setTool({
     name: 'members',
     actionForDigit(digit) {
-      const id = store.getState().moment.world.servers[digit - 1]?.id;
-      return id === undefined || current()?.isRunning
+      const selection = current();
+      const isDrafted = selection?.kind === 'draft' && digit > 0 && digit <= selection.size;
+      const id =
+        store.getState().moment.world.servers[digit - 1]?.id ??
+        (isDrafted ? `S${digit}` : undefined);
+      return id === undefined || selection?.isRunning
         ? null
         : () => toggleSelectedMember(raftarium, id);
     },
+    // Only servers can be chosen.
+    onLinkPress() {},
+    onMessagePress() {},
     // A clicker first checks the guess, and then simulates it.
     onAdvance() {
       const selection = current();
@@ -140,27 +150,27 @@ function startMembersTool(raftarium: Raftarium, initial: MemberSelection): void 
   setMemberSelection(raftarium, initial);
   raftarium.selectTab('story');
   const ownTool = store.getState().tool;
-  const unsubscribe = store.subscribe(({ tool, moment: { world, safety } }, before) => {
+  const unsubscribe = store.subscribe(({ tool, moment }, before) => {
+    const { world, safety } = moment;
     const isSameCluster =
       liveSource !== null ||
       (world.capabilities.join() === capabilities.join() &&
         world.servers.length === before.moment.world.servers.length);
     const noNewViolation = safety.violations.length <= before.moment.safety.violations.length;
-    if (tool === ownTool && isSameCluster && noNewViolation) return;
+    if (tool === ownTool && isSameCluster && noNewViolation) {
+      const draft = current();
+      if (draft?.kind !== 'draft' || !draft.isRunning) return;
+      // After each of several single-server changes, the draft offers the next one.
+      if (!isChangePending(before.moment) || isChangePending(moment)) return;
+      setMemberSelection(raftarium, { ...draft, isRunning: false });
+      if (liveSource === null) raftarium.pause();
+      return;
+    }
     unsubscribe();
     setMemberSelection(raftarium, null);
     if (tool === ownTool) raftarium.setTool(null);
     if (store.getState().tool === null && store.getState().tab === 'story')
       raftarium.selectTab(tab);
-  });
-}
-
-export function openMembershipChangeForm(raftarium: Raftarium): void {
-  const members = displayedConfiguration(raftarium.playhead().moment.world);
-  startMembersTool(raftarium, {
-    kind: 'wish',
-    wanted: { voters: newestVoterSet(members), learners: members.learners },
-    isRunning: false,
   });
 }
 
@@ -183,15 +193,6 @@ const MAX_SKIPPED_EVENTS = 400;
 export function stepRunUntil(raftarium: Raftarium, condition: (world: World) => boolean): void {
   for (let i = 0; i < MAX_SKIPPED_EVENTS && !condition(raftarium.playhead().moment.world); i++)
     raftarium.stepEvent();
-}
-
-/** Skips to the next entry that needs two majorities, and starts the quiz about it. */
-export function skipToNextQuorumQuiz(raftarium: Raftarium): void {
-  stepRunUntil(raftarium, (world) => findQuorumQuiz(world) !== null);
-  const question = findQuorumQuiz(raftarium.playhead().moment.world);
-  if (question === null) return;
-  raftarium.setTool(null);
-  startQuorumQuiz(raftarium, question);
 }
 
 /** Goes back to the moment when the entry was appended; false if that is not possible. */
@@ -223,13 +224,4 @@ export function simulateQuorumGuess(raftarium: Raftarium, guess: QuorumGuess): v
     raftarium.dispatch(command);
   setMemberSelection(raftarium, { ...guess, isRunning: true });
   if (quizOutcome(question, chosen, raftarium.playhead().moment.world) === 'open') raftarium.play();
-}
-
-export function startAddServerDraft(raftarium: Raftarium): void {
-  openMembershipChangeForm(raftarium);
-}
-
-export function startRemoveServerDraft(raftarium: Raftarium, id: string): void {
-  openMembershipChangeForm(raftarium);
-  toggleSelectedMember(raftarium, id);
 }

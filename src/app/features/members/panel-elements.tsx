@@ -4,10 +4,10 @@ import type { NodeIds } from '../../../teaching/explain/members/voter-change.js'
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp } from '../../ui/app-context.js';
 import { toggleSelectedMember } from './member-selection.js';
-import './cards.css';
+import './members-panel.css';
 
 /** Takes the focus when it appears, because the button that opened it is gone. */
-export function MembershipCard({
+export function FocusedSection({
   label,
   children,
 }: {
@@ -19,7 +19,7 @@ export function MembershipCard({
     if (document.activeElement?.role !== 'tab') card.current?.focus({ preventScroll: true });
   }, []);
   return (
-    <section className="member-card" aria-label={label} tabIndex={-1} ref={card}>
+    <section className="members-panel" aria-label={label} tabIndex={-1} ref={card}>
       {children}
     </section>
   );

@@ -20,13 +20,12 @@ import {
 } from './member-selection.js';
 import { useDeepEqualSlice, useMemberWords } from './hooks.js';
 import {
-  MembershipCard,
+  FocusedSection,
   ServerPicker,
   QuorumOutcomeMessage,
   usePauseWhenDone,
   type QuorumOutcomeText,
 } from './panel-elements.js';
-import { MembershipChangeThumbnail } from './change-thumbnail.js';
 
 /** Says whether a guess is a quorum and, if not, which majority is missing. */
 function judgeGuess(
@@ -94,7 +93,7 @@ export function InlineQuorumQuiz({ onDone }: { readonly onDone?: (isRight: boole
     onDone?.(hasQuorum(guess.question.change, guess.chosen));
   };
   return (
-    <div className="member-card">
+    <div className="members-panel">
       <p>
         <b>{words.ask(guess.question.index)}</b>
       </p>
@@ -120,7 +119,7 @@ const ICON_BY_OUTCOME = {
 
 /** The quiz, its answer, and then the result of simulating the guess. */
 export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
-  const { bet: words, plan, actions } = useMemberWords();
+  const { bet: words } = useMemberWords();
   const { raftarium } = useApp();
   const { question, chosen, isChecked, isRunning, tried, start } = guess;
   const outcome = useAppState(({ moment }) => quizOutcome(question, chosen, moment.world));
@@ -131,7 +130,7 @@ export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
       ? [start === null ? words.goOn : words.show, () => simulateQuorumGuess(raftarium, guess)]
       : [words.check, () => setMemberSelection(raftarium, withGuessChecked(guess))];
   return (
-    <MembershipCard label={actions.bet}>
+    <FocusedSection label={words.title}>
       {isRunning ? (
         <QuorumOutcomeMessage
           outcome={[
@@ -147,16 +146,13 @@ export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
         <button type="button" className="primary" onClick={onClick}>
           {buttonLabel}
         </button>
-        <button type="button" onClick={() => raftarium.setTool(null)}>
-          {plan.close}
-        </button>
       </footer>
       {tried.length > 0 && !isRunning && <ExampleGuesses guess={guess} />}
-    </MembershipCard>
+    </FocusedSection>
   );
 }
 
-/** Thumbnails of groups that look like a majority. Those that the user has tried show their answer. */
+/** Groups that look like a majority. Those that the user has tried show their answer. */
 function ExampleGuesses({ guess }: { readonly guess: QuorumGuess }) {
   const words = useMemberWords().bet;
   const { raftarium } = useApp();
@@ -169,7 +165,7 @@ function ExampleGuesses({ guess }: { readonly guess: QuorumGuess }) {
     <>
       <h2>{words.doubt(needed, size)}</h2>
       <p className="note">{words.apart}</p>
-      <div className="bet-examples">
+      <div className="member-picks">
         {examples.map((ids) => {
           const isTried = tried.some((one) => isSameNodeSet(one, ids));
           const state = isTried ? (hasQuorum(change, ids) ? 'enough' : 'few') : 'open';
@@ -181,8 +177,7 @@ function ExampleGuesses({ guess }: { readonly guess: QuorumGuess }) {
               aria-current={isSameNodeSet(ids, chosen)}
               onClick={() => setMemberSelection(raftarium, withGuessChecked(guess, ids.toSorted()))}
             >
-              <MembershipChangeThumbnail change={change} ids={ids} />
-              <span className="in-words">{ids.join(' ')}</span> {words.examples[state]}
+              {words.example(ids, words.examples[state])}
             </button>
           );
         })}

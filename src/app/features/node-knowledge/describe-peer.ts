@@ -23,13 +23,17 @@ export function describeLastContact(
   return isComplete ? words.never : words.neverLately(ago(since));
 }
 
+/** The same for the label beside a server. */
 export function describeLastContactBriefly(
-  { heard }: PeerKnowledge,
+  { heard, silent }: PeerKnowledge,
   time: number,
   words: NodeKnowledgeWords,
+  isNarrow: boolean,
 ): string {
+  if (silent !== null) return words.noReply;
   if (heard === null) return words.unheard;
-  return time - heard.at < 1 ? words.nowShort : words.ago(formatMs(time - heard.at));
+  if (time - heard.at < 1) return isNarrow ? words.nowShort : words.now;
+  return (isNarrow ? words.ago : words.heard)(formatMs(time - heard.at));
 }
 
 /**

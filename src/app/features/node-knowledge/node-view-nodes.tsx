@@ -1,6 +1,5 @@
 import { useCallback } from 'react';
 import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { NodeKnowledge } from '../../../teaching/explain/node-knowledge.js';
 import type { NodeView } from '../../../teaching/explain/node-view.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { CandidateBallots } from '../../diagrams/stage/candidate-ballots.js';
@@ -11,12 +10,8 @@ import {
 } from '../../diagrams/stage/geometry.js';
 import { SelectableNode } from '../../diagrams/stage/node-disc.js';
 import { layOutNodeLabel } from '../../diagrams/stage/node-label-layout.js';
-import { PlayheadSvgText } from '../../ui/playhead-text.js';
-import {
-  describeLastContact,
-  describeLastContactBriefly,
-  useNodeViewWords,
-} from './describe-peer.js';
+import { PlayheadSvgSpan } from '../../ui/playhead-text.js';
+import { describeLastContactBriefly, useNodeViewWords } from './describe-peer.js';
 import './node-view.css';
 
 /** The cluster as one node knows it: its own state, and the last known state of the others with its age. */
@@ -30,6 +25,7 @@ export function NodeViewNodes({
   readonly onPress: (id: string) => void;
 }) {
   const words = useWords();
+  const viewWords = useNodeViewWords();
   const selected = useAppState(({ selection }) =>
     selection?.kind === 'node' ? selection.id : null,
   );
@@ -47,21 +43,15 @@ export function NodeViewNodes({
           selected={selected === id}
           words={words}
           onSelect={() => onPress(id)}
-          note={
-            peer && (
-              <LastContactAge peer={peer} knowledge={knowledge} spot={spot} geometry={geometry} />
-            )
-          }
+          {...(peer &&
+            server.status === 'unreachable' && {
+              className: 'role-unknown',
+              roleName: viewWords.role,
+            })}
+          note={peer && <LastContactAge peer={peer} spot={spot} geometry={geometry} />}
         />
         {peer === undefined && (
-          <CandidateBallots
-            server={server}
-
-            spot={spot}
-            geometry={geometry}
-
-            countedOnly
-          />
+          <CandidateBallots server={server} spot={spot} geometry={geometry} countedOnly />
         )}
       </g>
     );
@@ -71,34 +61,18 @@ export function NodeViewNodes({
 /** The age of the last known state, in place of the timer. */
 function LastContactAge({
   peer,
-  knowledge,
   spot,
   geometry,
 }: {
   readonly peer: PeerKnowledge;
-  readonly knowledge: NodeKnowledge;
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
 }) {
   const words = useNodeViewWords();
-  const line = layOutNodeLabel(spot, geometry)?.timer;
-  const isLong = geometry.level?.names === true;
+  const isNarrow = layOutNodeLabel(spot, geometry)?.secondLineY !== null;
   const text = useCallback(
-    (time: number) =>
-      isLong
-        ? describeLastContact(peer, knowledge, time, words)
-        : describeLastContactBriefly(peer, time, words),
-    [knowledge, peer, isLong, words],
+    (time: number) => describeLastContactBriefly(peer, time, words, isNarrow),
+    [peer, isNarrow, words],
   );
-  return (
-    line && (
-      <PlayheadSvgText
-        className="note"
-        text={text}
-        x={line.x}
-        y={line.y}
-        textAnchor={line.anchor}
-      />
-    )
-  );
+  return <PlayheadSvgSpan text={text} />;
 }

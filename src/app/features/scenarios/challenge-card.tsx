@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import { Suspense, useEffect, useMemo, type ComponentType, type ReactNode } from 'react';
+import { useEffect, useMemo, type ComponentType } from 'react';
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-schema.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { CustomChallenge, RunSubject } from '../../../teaching/scenarios/scenario-document.js';
@@ -14,7 +14,6 @@ import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { openRunDocument } from '../../store/run-document.js';
 import { SubmitChallengeForm } from '../lesson/lazy.js';
-import { MembershipActionButtons } from '../members/lazy.js';
 import { loadBestChallengeScores, saveChallengeScore } from './challenge-scores.js';
 import { GoalChecklist, useExpectationStatuses } from './goal-checklist.js';
 import {
@@ -35,8 +34,6 @@ interface ChallengeDetails {
   readonly fewest: number | null;
   readonly goals: readonly Expectation[];
   readonly begin: () => void;
-  /** Buttons for the actions that it needs. */
-  readonly tools?: ReactNode;
   /** Offered once it is solved, with the number of that event. */
   readonly FollowUp?: ComponentType<{ readonly solvedAt: number }>;
 }
@@ -69,7 +66,6 @@ function MembersPuzzle({ task }: { readonly task: ChallengeDetails }) {
       task={{
         ...task,
         FollowUp: JointConsensusReplayButton,
-        tools: <MembershipActionButtons selectedNode={null} />,
       }}
     />
   );
@@ -133,11 +129,6 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
   return (
     <>
       <p>{goal}</p>
-      {solvedAt === null && task.tools !== undefined && (
-        <div className="subject-actions">
-          <Suspense>{task.tools}</Suspense>
-        </div>
-      )}
       <p className={solvedAt === null ? 'note' : 'done'} ref={statusRef}>
         {solvedAt !== null && <Check size={17} strokeWidth={3} aria-hidden="true" />}
         {solvedAt === null

@@ -1,11 +1,9 @@
-import { Suspense } from 'react';
 import type { ScenarioDescription } from '../../../i18n/scenario-descriptions.js';
 import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
 import { useApp, useActiveToolTab, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
-import { StartQuorumQuizButton } from '../members/lazy.js';
 import { BuiltInChallengeCard, CustomChallengeCard } from './challenge-card.js';
 import { openScenario } from './open-scenario.js';
 import { useScenarioWords, useRunTitle, useLocalizedText } from './words.js';
@@ -35,7 +33,6 @@ export function RunDescriptionCard() {
 }
 
 function ScenarioCard({ subject }: { readonly subject: RunSubject }) {
-  const { raftarium } = useApp();
   const { descriptions } = useScenarioWords();
   const { name, watch } = subject;
   const story: ScenarioDescription | null =
@@ -43,13 +40,6 @@ function ScenarioCard({ subject }: { readonly subject: RunSubject }) {
   const whatToWatch = useLocalizedText(watch) ?? story?.watch;
   return (
     <>
-      {name === 'two-majorities' && (
-        <div className="subject-actions">
-          <Suspense>
-            <StartQuorumQuizButton rewind={() => openScenario(raftarium, name, false)} />
-          </Suspense>
-        </div>
-      )}
       {whatToWatch !== undefined && <p>{whatToWatch}</p>}
       {story?.products !== undefined && <p className="note">{story.products}</p>}
       <CompareButton name={name} />

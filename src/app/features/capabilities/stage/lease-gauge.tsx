@@ -6,10 +6,9 @@ import type { Playhead } from '../../../store/playhead.js';
 import { useApp, useCatalogWords } from '../../../ui/app-context.js';
 import { TEXT_UPDATE_INTERVAL_MS, skipUnchanged } from '../../../ui/frame-loop.js';
 import { CROWN_PATH } from '../../../ui/icons.js';
-import { PlayheadSvgText } from '../../../ui/playhead-text.js';
+import { PlayheadSvgSpan } from '../../../ui/playhead-text.js';
 import type { Point } from '../../../diagrams/stage/geometry.js';
 import { formatSvgPoints, roundToTenth } from '../../../diagrams/stage/message-lanes.js';
-import type { AnchoredTextPosition } from '../../../diagrams/stage/node-label-layout.js';
 
 const [CROWN_TOP, CROWN_BOTTOM] = [-7, 6.5];
 /** The corners of `CROWN_PATH`. */
@@ -61,19 +60,13 @@ export function LeaderCrownGauge({
   );
 }
 
-/** The remaining time of a leader's lease, in place of its role's name. */
-export function LeaseCountdownText({
-  id,
-  at,
-}: {
-  readonly id: string;
-  readonly at: AnchoredTextPosition;
-}) {
+/** The remaining time of a leader's lease, after its role. */
+export function LeaseCountdownText({ id }: { readonly id: string }) {
   const words = useCatalogWords(capabilityLabelWords);
   const { raftarium } = useApp();
   const text = useCallback(
     () => words.lease(Math.ceil(contactAt(raftarium.visiblePlayhead(), id)?.lease?.left ?? 0)),
     [id, raftarium, words],
   );
-  return <PlayheadSvgText className="lease" text={text} x={at.x} y={at.y} textAnchor={at.anchor} />;
+  return <PlayheadSvgSpan text={text} />;
 }

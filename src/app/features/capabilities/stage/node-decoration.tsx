@@ -1,38 +1,32 @@
 import { leaderQuorumContact } from '../../../../teaching/explain/members/leader-quorum-contact.js';
+import {
+  membershipRoleOf,
+  type VoterChange,
+} from '../../../../teaching/explain/members/voter-change.js';
 import type { MemberWords } from '../../../../i18n/en/members.js';
 import type { CapabilityLabelWords } from '../../../../i18n/en/capability-labels.js';
+import type { Configuration } from '../../../../core/raft/configuration.js';
 import { configurationOf, hasFixedMembers, isPreCandidate } from '../../../../core/raft/node.js';
 import { canLead } from '../../../../core/raft/quorum.js';
 import { isServerRunning, wasNeverReached, type Server } from '../../../../core/server/server.js';
 import { findLeader, type World } from '../../../../core/simulation/world.js';
 import { capitalizeName } from '../../../ui/formatting.js';
-import {
-  plannedChangeFor,
-  nonVoterRoleOf,
-  type MembershipScene,
-} from '../../members/member-labels.js';
-import type { StageGeometry, NodePlacement } from '../../../diagrams/stage/geometry.js';
+import type { MembershipDraft } from '../../members/draft-plan.js';
+import type { MemberSelection } from '../../members/member-selection.js';
 import type { NodeDecoration } from '../../../diagrams/stage/node-disc.js';
-import { layOutNodeLabel } from '../../../diagrams/stage/node-label-layout.js';
 import { LeaderCrownGauge, LeaseCountdownText } from './lease-gauge.js';
-
-interface PlacedServer {
-  readonly world: World;
-  readonly server: Server;
-  readonly spot: NodePlacement;
-  readonly geometry: StageGeometry;
-}
 
 /** Decorates a pre-candidate, a leader that transfers leadership, and a leader with a lease or CheckQuorum. */
 export function capabilityDecoration(
-  { world, server, spot, geometry }: PlacedServer,
+  world: World,
+  server: Server,
   words: CapabilityLabelWords,
 ): NodeDecoration {
   const { id, node, status } = server;
   if (!isServerRunning(server)) return {};
   if (isPreCandidate(node)) {
-    const roleName = words.asking(node.currentTerm + 1);
-    return { className: 'asking', roleName, ariaDetails: roleName };
+    const ariaDetails = words.asking(node.currentTerm + 1);
+    return { className: 'asking', roleName: words.preCandidate, ariaDetails };
   }
   const transfer = node.leadership?.beyond?.transfer;
   const contact = leaderQuorumContact(world, node, world.time);
@@ -42,60 +36,88 @@ export function capabilityDecoration(
       <LeaderCrownGauge id={id} isSent={isTimeoutNowSent} />
     ) : undefined;
   if (transfer)
-    return { crown, roleName: words.handing(transfer.to), ariaDetails: words.handing(transfer.to) };
-  const position =
-    geometry.level?.names && status === 'up' && layOutNodeLabel(spot, geometry)?.textStart;
-  return contact?.lease && position
-    ? { crown, roleName: '', note: <LeaseCountdownText id={id} at={position} /> }
+    return { crown, roleDetail: `→ ${transfer.to}`, ariaDetails: words.handing(transfer.to) };
+  return contact?.lease && status === 'up'
+    ? { crown, roleDetail: <LeaseCountdownText id={id} /> }
     : { crown };
 }
 
-/** Decorates a learner, a non-member, and a server that the user can select. */
+/** The state of membership that the stage draws. */
+interface MembershipScene {
+  readonly world: World;
+  readonly members: Configuration;
+  readonly change: VoterChange | null;
+  readonly choice: MemberSelection;
+}
+
+/** Decorates a learner, a server outside the cluster, and a server in a draft or a guess. */
 export function membershipDecoration(
-  { world, server, spot, geometry }: PlacedServer,
+  server: Server,
   scene: MembershipScene,
   words: MemberWords,
 ): NodeDecoration {
-  const { id, node, status } = server;
-  const { choice } = scene;
-  if (choice?.kind === 'guess') return { selected: choice.chosen.includes(id) };
+  const { choice, members, world } = scene;
+  const decoration = decorateByMembership(server, scene, words);
+  if (choice === null) return decoration;
+  if (choice.kind === 'guess') {
+    const selected = choice.chosen.includes(server.id);
+    return { ...decoration, selected, roleDetail: selected && words.bet.has };
+  }
+  const effect = effectOfDraft(server.id, choice, members);
+  const text = effect && words.draft.effects[effect];
+  if (world.servers.some(({ id }) => id === server.id))
+    return text === null ? decoration : { ...decoration, roleDetail: text, ariaDetails: text };
+  const note = text ?? words.draft.effects.none;
+  return { className: 'outsider', roleName: words.draft.newServer, note, ariaDetails: note };
+}
+
+function effectOfDraft(
+  id: string,
+  { wanted }: MembershipDraft,
+  members: Configuration,
+): 'voter' | 'learner' | 'outsider' | null {
+  const planned = membershipRoleOf({ ...wanted, voters: [wanted.voters] }, id);
+  return planned === membershipRoleOf(members, id) ? null : planned;
+}
+
+function decorateByMembership(
+  server: Server,
+  scene: MembershipScene,
+  words: MemberWords,
+): NodeDecoration {
+  const { node, status } = server;
   const role = wasNeverReached(server) ? null : nonVoterRoleOf(server, scene);
-  const className =
-    role === 'learner'
-      ? role
-      : role === null || node.leadership || node.candidacy
-        ? ''
-        : 'outsider';
-  if (choice !== null)
-    return {
-      className,
-      ariaDetails: words.plan.statusLabels[plannedChangeFor(id, choice, scene) ?? 'stays'],
-    };
   if (role === null && scene.change === null && hasFixedMembers(node)) return {};
   const { voters } = configurationOf(node);
-  const ariaDetails = [
-    role && words.parts[role],
-    voters.flat().length > 0 && words.usesInWords(voters),
-  ]
-    .filter(Boolean)
-    .join(', ');
-  const position = layOutNodeLabel(spot, geometry)?.timer;
-  if (status !== 'up' || canLead(node) || node.electionTimer || node.leadership || !position)
-    return { className, ariaDetails };
-  const note = (text: string) => (
-    <text x={position.x} y={position.y} textAnchor={position.anchor}>
-      {text}
-    </text>
-  );
-  if (role !== 'learner') return { className, ariaDetails, note: note(words.noTimer) };
-  const longestLog = Math.max(node.log.length, findLeader(world)?.node.log.length ?? 0);
-  const progress = geometry.level?.names
-    ? words.entries(node.log.length, longestLog)
-    : words.parts.learner;
-  return {
-    className,
-    ariaDetails,
-    roleName: capitalizeName(words.parts.learner),
-    note: note(progress),
+  const part = role && words.parts[role];
+  const decoration: NodeDecoration = {
+    ariaDetails: [part, voters.flat().length > 0 && words.usesInWords(voters)]
+      .filter(Boolean)
+      .join(', '),
+    ...(role !== null &&
+      !(node.leadership ?? node.candidacy) && {
+        className: role === 'learner' ? role : 'outsider',
+      }),
   };
+  // A removed server that does not know it yet still has a role and a countdown.
+  if (status !== 'up' || canLead(node) || node.electionTimer || node.leadership)
+    return part === null || status !== 'up' ? decoration : { ...decoration, roleDetail: part };
+  const longestLog = Math.max(node.log.length, findLeader(scene.world)?.node.log.length ?? 0);
+  return {
+    ...decoration,
+    ...(part !== null && { roleName: capitalizeName(part) }),
+    note: role === 'learner' ? words.entries(node.log.length, longestLog) : words.noTimer,
+  };
+}
+
+/** A server's role in the configuration; null if it is a voter or about to become one. */
+function nonVoterRoleOf(
+  { id, node }: Server,
+  { members, change, choice }: MembershipScene,
+): keyof MemberWords['parts'] | null {
+  const role = membershipRoleOf(members, id);
+  if (role !== 'outsider') return role === 'voter' ? null : role;
+  const isInChange = choice?.kind !== 'draft' && change?.flat().includes(id) === true;
+  if (isInChange || members.voters.flat().length === 0) return null;
+  return node.log.length > 0 ? 'removed' : 'outsider';
 }

@@ -1,0 +1,139 @@
+import { replayWithSpareServer } from '../../../teaching/explain/members/spare-server.js';
+import {
+  displayedConfiguration,
+  isSameNodeSet,
+} from '../../../teaching/explain/members/voter-change.js';
+import { membersOf, newestVoterSet } from '../../../core/raft/configuration.js';
+import { isValidClusterSize, type World } from '../../../core/simulation/world.js';
+import { loadWithProgress } from '../../store/load-with-progress.js';
+import type { Raftarium } from '../../store/store.js';
+import {
+  capabilitiesFor,
+  createDraft,
+  needsNewCluster,
+  planDraft,
+  requiredSize,
+  runningLeader,
+  type MembershipDraft,
+} from './draft-plan.js';
+import {
+  memberSelectionOf,
+  setMemberSelection,
+  startMembersTool,
+  stepRunUntil,
+  toggleSelectedMember,
+} from './member-selection.js';
+
+const worldOf = (raftarium: Raftarium) => raftarium.playhead().moment.world;
+
+/** The open draft, or else a new one. */
+function openDraft(raftarium: Raftarium): MembershipDraft {
+  const selection = memberSelectionOf(raftarium);
+  if (selection?.kind === 'draft' && !selection.isRunning) return selection;
+  const draft = createDraft(worldOf(raftarium));
+  startMembersTool(raftarium, draft);
+  return draft;
+}
+
+/** The next server to add: one that waits outside the cluster, or else a new one. Null if there can be none. */
+export function nextServerToAdd(
+  world: World,
+  { wanted, size }: MembershipDraft,
+  isLive: boolean,
+): string | null {
+  const used = [...membersOf(displayedConfiguration(world)), ...wanted.voters, ...wanted.learners];
+  const outsiders = world.servers.filter(({ id, status }) => !used.includes(id) && status === 'up');
+  const spare = outsiders.find(({ node }) => node.log.length === 0);
+  if (spare !== undefined) return spare.id;
+  for (let number = world.servers.length + 1; number <= size + 1; number++) {
+    if (!isLive && isValidClusterSize(number) && !used.includes(`S${number}`)) return `S${number}`;
+  }
+  return outsiders[0]?.id ?? null;
+}
+
+/** Begins a draft in which a server joins, or adds one more to the open draft. */
+export function startAddServerDraft(raftarium: Raftarium): void {
+  const draft = openDraft(raftarium);
+  const isLive = raftarium.store.getState().liveSource !== null;
+  const id = nextServerToAdd(worldOf(raftarium), draft, isLive);
+  if (id === null) return;
+  if (id === `S${draft.size + 1}`)
+    setMemberSelection(raftarium, { ...draft, size: draft.size + 1 });
+  toggleSelectedMember(raftarium, id);
+}
+
+/** Begins a draft in which a voter or a learner leaves. */
+export function startRemoveServerDraft(raftarium: Raftarium, id: string): void {
+  const { voters, learners } = openDraft(raftarium).wanted;
+  if (voters.includes(id) || learners.includes(id))
+    toggleSelectedMember(raftarium, id, learners.includes(id));
+}
+
+/** Gives the run the servers and capabilities that a draft needs, and asks the leader for the change. */
+export async function startDraftedChange(
+  raftarium: Raftarium,
+  draft: MembershipDraft,
+): Promise<void> {
+  const before = worldOf(raftarium);
+  const size = requiredSize(before, draft);
+  if (needsNewCluster(before, draft)) startNewCluster(raftarium, draft);
+  else if (size > before.servers.length && !(await addServers(raftarium, draft, size))) return;
+
+  const started = { ...draft, size, changesHistory: false };
+  const plan = planDraft(worldOf(raftarium), started);
+  // A new cluster may fail to elect a leader, for example if most messages are lost.
+  if (plan === null) return startMembersTool(raftarium, started);
+  raftarium.setTool(null);
+  raftarium.dispatch({
+    do: 'reconfigure',
+    ...plan.next,
+    ...(!draft.catchUp && { catchUp: false }),
+  });
+  if (!isSameNodeSet(plan.next.voters, draft.wanted.voters))
+    startMembersTool(raftarium, { ...started, isRunning: true });
+  raftarium.play();
+}
+
+function startNewCluster(raftarium: Raftarium, draft: MembershipDraft): void {
+  const world = worldOf(raftarium);
+  raftarium.setTool(null);
+  raftarium.dispatch({
+    do: 'cluster',
+    nodes: requiredSize(world, draft),
+    preset: world.preset,
+    capabilities: capabilitiesFor(world, draft),
+    members: newestVoterSet(displayedConfiguration(world)),
+  });
+  // A leader must commit its no-op before it can change the members.
+  stepRunUntil(raftarium, (later) => {
+    const leader = runningLeader(later);
+    return leader !== null && leader.commitIndex === leader.log.length;
+  });
+}
+
+/**
+ * A simulated cluster has a fixed number of processes, so the run is repeated with more. Returns false if the user
+ * gives up meanwhile, or if the run's past would change; the draft then says so.
+ */
+async function addServers(
+  raftarium: Raftarium,
+  draft: MembershipDraft,
+  size: number,
+): Promise<boolean> {
+  const { time } = raftarium.playhead();
+  let { moment } = raftarium.playhead();
+  let [run, branch] = [raftarium.run(), raftarium.branch()];
+  while (moment.world.servers.length < size) {
+    // oxlint-disable-next-line no-await-in-loop -- each replay starts from the one before
+    const grown = await loadWithProgress(raftarium, replayWithSpareServer(run, branch, moment));
+    if (grown === null || memberSelectionOf(raftarium) !== draft) return false;
+    if (grown === 'differs') {
+      setMemberSelection(raftarium, { ...draft, changesHistory: true });
+      return false;
+    }
+    ({ run, moment } = grown);
+    branch = run.branch(0);
+  }
+  raftarium.openRun(run, 0, { moment, time }, null);
+  return true;
+}

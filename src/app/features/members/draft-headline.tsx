@@ -1,0 +1,93 @@
+import {
+  displayedConfiguration,
+  withoutNodes,
+} from '../../../teaching/explain/members/voter-change.js';
+import type { MemberWords } from '../../../i18n/en/members.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { formatFact } from '../../../i18n/headlines.js';
+import { membersOf, newestVoterSet } from '../../../core/raft/configuration.js';
+import { whyCannotChangeMembers } from '../../../core/raft/members.js';
+import { rulesOf, type World } from '../../../core/simulation/world.js';
+import { useApp, useIsLive, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { startDraftedChange } from './draft-actions.js';
+import {
+  missingCapabilities,
+  planDraft,
+  runningLeader,
+  type MembershipDraft,
+} from './draft-plan.js';
+import { useMemberWords } from './hooks.js';
+
+/** A draft in words. `button` is null if the change cannot start. */
+interface DraftSummary {
+  readonly title: string;
+  readonly why: string;
+  readonly button: string | null;
+}
+
+export function summarizeDraft(
+  world: World,
+  draft: MembershipDraft,
+  isLive: boolean,
+  { draft: words }: MemberWords,
+  { facts }: Words,
+): DraftSummary {
+  const { voters, learners } = draft.wanted;
+  const members = displayedConfiguration(world);
+  const changes = {
+    joining: withoutNodes(voters, newestVoterSet(members)),
+    learning: withoutNodes(learners, members.learners),
+    leaving: withoutNodes(membersOf(members), [...voters, ...learners]),
+  };
+  if (Object.values(changes).flat().length === 0)
+    return { title: words.choose, why: words.hint, button: null };
+  const title = words.title(changes);
+  if (voters.length === 0) return { title, why: words.noVoters, button: null };
+  const missing = missingCapabilities(world, draft);
+  if (missing.length > 0) {
+    return isLive
+      ? { title, why: words.liveLacks(missing), button: null }
+      : { title, why: words.needs(missing), button: words.switchOn };
+  }
+  if (draft.changesHistory) return { title, why: words.changesHistory, button: words.restart };
+  const [leader, plan] = [runningLeader(world), planDraft(world, draft)];
+  if (leader === null || plan === null) return { title, why: words.noLeader, button: null };
+  const reason = whyCannotChangeMembers(leader, plan.next, rulesOf(world, leader.id));
+  if (reason !== null) {
+    const fact = {
+      kind: 'configuration-refused',
+      rule: 'members',
+      node: leader.id,
+      reason,
+    } as const;
+    return { title, why: formatFact(facts, fact).why ?? '', button: null };
+  }
+  if (plan.stuck !== null)
+    return { title, why: words.stuck(leader.id, plan.stuck.silent), button: words.anyway };
+  const why = plan.vital.length > 0 ? words.vital(plan.vital) : words.hint;
+  return { title, why, button: words.start };
+}
+
+/** Says what a draft would do, before the button that starts it. */
+export function DraftHeadline({ draft }: { readonly draft: MembershipDraft }) {
+  const { raftarium } = useApp();
+  const words = useMemberWords();
+  const world = useWorldIgnoringTimers();
+  const { title, why, button } = summarizeDraft(world, draft, useIsLive(), words, useWords());
+  return (
+    <>
+      <HeadlineText title={title} why={why} isAnnounced />
+      <div className="headline-actions">
+        <button
+          type="button"
+          className="primary"
+          disabled={button === null}
+          onClick={() => void startDraftedChange(raftarium, draft)}
+        >
+          {button ?? words.draft.start}
+        </button>
+      </div>
+    </>
+  );
+}

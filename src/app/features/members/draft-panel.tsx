@@ -1,0 +1,80 @@
+import {
+  displayedConfiguration,
+  withoutNodes,
+} from '../../../teaching/explain/members/voter-change.js';
+import { newestVoterSet } from '../../../core/raft/configuration.js';
+import { rulesOf } from '../../../core/simulation/world.js';
+import { useApp, useWorldIgnoringTimers, useIsLive } from '../../ui/app-context.js';
+import { nextServerToAdd, startAddServerDraft } from './draft-actions.js';
+import { draftServersOf, planDraft, type MembershipDraft } from './draft-plan.js';
+import { setMemberSelection } from './member-selection.js';
+import { useMemberWords } from './hooks.js';
+import { ServerPicker } from './panel-elements.js';
+import '../../ui/check.css';
+
+const METHODS = ['joint', 'single'] as const;
+
+/** The choices of a draft, and the steps that the change would take. */
+export function DraftPanel({ draft }: { readonly draft: MembershipDraft }) {
+  const words = useMemberWords().draft;
+  const { raftarium } = useApp();
+  const world = useWorldIgnoringTimers();
+  const isLive = useIsLive();
+  const { wanted, method, catchUp, size } = draft;
+  const ids = [...world.servers, ...draftServersOf(world.servers.length, size)].map(({ id }) => id);
+  const nonVoters = withoutNodes(ids, newestVoterSet(displayedConfiguration(world)));
+  const rules = rulesOf(world, world.servers[0]?.id);
+  const skipsJointStep = rules.changesVoters() === 'joint' && !rules.needsJoint(size);
+  const update = (changes: Partial<MembershipDraft>) =>
+    setMemberSelection(raftarium, { ...draft, ...changes });
+  return (
+    <section className="members-panel" aria-label={words.label}>
+      <div className="member-rows">
+        <ServerPicker label={words.voters} ids={ids} chosen={wanted.voters} />
+        {nonVoters.length > 0 && (
+          <ServerPicker label={words.learners} ids={nonVoters} chosen={wanted.learners} asLearner />
+        )}
+        {nextServerToAdd(world, draft, isLive) !== null && (
+          <button type="button" onClick={() => startAddServerDraft(raftarium)}>
+            {words.addAnother}
+          </button>
+        )}
+      </div>
+      <div className="member-rows">
+        <div className="switch" role="group" aria-label={words.method}>
+          {METHODS.map((option) => (
+            <button
+              key={option}
+              type="button"
+              aria-pressed={option === method}
+              onClick={() => update({ method: option })}
+            >
+              {words.methods[option === 'joint' && skipsJointStep ? 'direct' : option]}
+            </button>
+          ))}
+        </div>
+        {rules.hasLearners() && nonVoters.some((id) => wanted.voters.includes(id)) && (
+          <label className="check">
+            <input
+              type="checkbox"
+              checked={catchUp}
+              onChange={({ target }) => update({ catchUp: target.checked })}
+            />
+            {words.catchUp}
+          </label>
+        )}
+      </div>
+      <ol className="change-phases">
+        {planDraft(world, draft)?.phases.map((phase) => {
+          const [title, note] = words.phases[phase.kind](phase.ids);
+          return (
+            <li key={title}>
+              <b>{title}</b> <span className="note">{note}</span>
+            </li>
+          );
+        })}
+      </ol>
+      <p className="note">{words.products}</p>
+    </section>
+  );
+}

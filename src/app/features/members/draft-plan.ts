@@ -1,0 +1,103 @@
+import {
+  planMembershipChange,
+  type MembershipChangeMethod,
+  type MembershipPlan,
+} from '../../../teaching/explain/members/membership-plan.js';
+import {
+  displayedConfiguration,
+  isSameNodeSet,
+} from '../../../teaching/explain/members/voter-change.js';
+import { withRequiredCapabilities, type CapabilityName } from '../../../core/raft/capabilities.js';
+import { newestVoterSet, type TargetMembers } from '../../../core/raft/configuration.js';
+import { createEmptyNode, type RaftNode } from '../../../core/raft/node.js';
+import type { Server } from '../../../core/server/server.js';
+import { findLeader, rulesOf, type World } from '../../../core/simulation/world.js';
+
+/** A membership change that has not touched the run yet. */
+export interface MembershipDraft {
+  readonly kind: 'draft';
+  readonly wanted: TargetMembers;
+  /** The number of servers on the stage. Those beyond the run's exist only in the draft. */
+  readonly size: number;
+  readonly method: MembershipChangeMethod;
+  /** True if new voters join as learners first, in a cluster that has those. */
+  readonly catchUp: boolean;
+  /** True once it has turned out that one more server would change this run's past. */
+  readonly changesHistory: boolean;
+  /** True while one of several single-server changes is in progress. */
+  readonly isRunning: boolean;
+}
+
+/** A draft that changes nothing yet. */
+export function createDraft(world: World): MembershipDraft {
+  const members = displayedConfiguration(world);
+  return {
+    kind: 'draft',
+    wanted: { voters: newestVoterSet(members), learners: members.learners },
+    size: world.servers.length,
+    method: rulesOf(world).changesVoters() ?? 'joint',
+    catchUp: true,
+    changesHistory: false,
+    isRunning: false,
+  };
+}
+
+/** Stand-ins for the servers that a draft of this size adds to a run. */
+export function draftServersOf(runSize: number, size: number): readonly Server[] {
+  return Array.from({ length: size - runSize }, (_, i) => {
+    const id = `S${runSize + i + 1}`;
+    const node = createEmptyNode(id, []);
+    return { id, status: 'up', node, machine: {}, sessions: {}, waiting: [], panic: null };
+  });
+}
+
+/** The number of servers that the run needs for a draft. A new server that was clicked away again is left out. */
+export function requiredSize({ servers }: World, { wanted }: MembershipDraft): number {
+  const numbers = [...wanted.voters, ...wanted.learners].map((id) => Number(id.slice(1)));
+  return Math.max(servers.length, ...numbers);
+}
+
+const CAPABILITY_BY_METHOD = { joint: 'joint-consensus', single: 'single-server' } as const;
+
+/** The capabilities that a draft needs and the cluster lacks. */
+export function missingCapabilities(
+  world: World,
+  { wanted, method }: MembershipDraft,
+): readonly CapabilityName[] {
+  const rules = rulesOf(world);
+  const keepsVoters = isSameNodeSet(newestVoterSet(displayedConfiguration(world)), wanted.voters);
+  return [
+    ...(keepsVoters || rules.changesVoters() === method ? [] : [CAPABILITY_BY_METHOD[method]]),
+    ...(wanted.learners.length === 0 || rules.hasLearners() ? [] : (['learners'] as const)),
+  ];
+}
+
+/** The capabilities of a cluster that can make the change. One method of changing voters excludes the other. */
+export function capabilitiesFor(world: World, draft: MembershipDraft): readonly CapabilityName[] {
+  const missing = missingCapabilities(world, draft);
+  const replaced = missing.includes(CAPABILITY_BY_METHOD[draft.method])
+    ? CAPABILITY_BY_METHOD[draft.method === 'joint' ? 'single' : 'joint']
+    : null;
+  return withRequiredCapabilities([
+    ...world.capabilities.filter((name) => name !== replaced),
+    ...missing,
+  ]);
+}
+
+export const needsNewCluster = (world: World, draft: MembershipDraft): boolean =>
+  draft.changesHistory || missingCapabilities(world, draft).length > 0;
+
+export function runningLeader(world: World): RaftNode | null {
+  const leader = findLeader(world);
+  return leader?.status === 'up' ? leader.node : null;
+}
+
+/** The steps of a draft, as if the run had its servers and capabilities already; null without a running leader. */
+export function planDraft(world: World, draft: MembershipDraft): MembershipPlan | null {
+  const leader = runningLeader(world);
+  const servers = [...world.servers, ...draftServersOf(world.servers.length, draft.size)];
+  const prepared = { ...world, servers, capabilities: capabilitiesFor(world, draft) };
+  return (
+    leader && planMembershipChange(prepared, leader, draft.wanted, draft.method, draft.catchUp)
+  );
+}

@@ -1,0 +1,56 @@
+import { cross, mean, range } from 'd3';
+import type { VoterChange } from '../../../teaching/explain/members/voter-change.js';
+import { scaleBox, type Box, type StageGeometry } from '../../diagrams/stage/geometry.js';
+import { STAGE_MARGIN_EM, createIsFree } from '../../diagrams/stage/label-placement.js';
+
+/** The place of a set's count, in px. A small one has no room to list the servers. */
+export interface SetCountBox extends Box {
+  readonly isSmall: boolean;
+}
+
+/* All lengths here are in em. */
+const SMALL_SIZE = { width: 5.5, height: 2.3, isSmall: true };
+
+/** A long list of servers takes two lines. */
+const fullSizeFor = (servers: number) => ({
+  width: servers <= 3 ? 10 : 11.4,
+  height: servers <= 4 ? 3.6 : 4.7,
+  isSmall: false,
+});
+
+/** Places the two counts at the stage's edges, each on the side of its set, or else in the middle of the ring. */
+export function placeSetCounts(
+  { width, height, em, spots, outerRadius, centre }: StageGeometry,
+  change: VoterChange,
+): readonly SetCountBox[] {
+  const room = { width: width / em, height: height / em };
+  const points = spots.map(({ x, y }) => ({ x: x / em, y: y / em }));
+  const isFree = createIsFree({ room, points, reach: outerRadius / em });
+  const boxesOf = (key: 'labelBox' | 'noteBox') =>
+    spots.flatMap((spot) => spot[key] ?? []).map((box) => scaleBox(box, 1 / em));
+  const [taken, notes]: [Box[], Box[]] = [boxesOf('labelBox'), boxesOf('noteBox')];
+  const [oldX = 0, newX = 0] = change.map((set) =>
+    mean(spots, ({ id, x }) => (set.includes(id) ? x : undefined)),
+  );
+  const middles = range(0, room.height, 0.25).toSorted(
+    (a, b) => Math.abs(a - centre.y / em) - Math.abs(b - centre.y / em),
+  );
+  return change.map((set, i) => {
+    const isRight = (i === 0) === oldX >= newX;
+    const candidates = cross([fullSizeFor(set.length), SMALL_SIZE], [notes, []]).map(
+      ([size, avoided]) => {
+        const x = isRight ? room.width - STAGE_MARGIN_EM - size.width : STAGE_MARGIN_EM;
+        return middles
+          .map((y) => ({ ...size, x, y: y - size.height / 2 }))
+          .find((box) => isFree(box, [...taken, ...avoided]));
+      },
+    );
+    const box = candidates.find((one) => one !== undefined) ?? {
+      ...SMALL_SIZE,
+      x: centre.x / em - SMALL_SIZE.width / 2,
+      y: centre.y / em + (i - 1) * SMALL_SIZE.height,
+    };
+    taken.push(box);
+    return scaleBox(box, em);
+  });
+}
