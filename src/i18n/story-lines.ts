@@ -45,6 +45,8 @@ function shortLine({ fact, command }: StoryEvent, { lines }: FeedWords): StoryLi
         ? { text }
         : { text, detail: lines.withVotes(fact.votes, fact.clusterSize) };
     }
+    case 'client-asked':
+      return { text: lines.request(commandInSentence(fact.command), fact.node) };
     case 'committed': {
       const text =
         command === undefined

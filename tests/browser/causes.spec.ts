@@ -1,5 +1,4 @@
 import type { Locator } from '@playwright/test';
-import { languages } from '../support/languages.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
 import { firstUnlessSoak } from './support/soak.js';
@@ -23,10 +22,9 @@ async function commitFirstEntry(app: RaftariumPage): Promise<void> {
   await app.stepUntil('headline', factPattern('commits', { to: 1 }));
 }
 
-/** Presses Escape, leaves the tab, and checks that no highlight remains. */
+/** Presses Escape, and checks that no highlight remains. */
 async function closeCauses(app: RaftariumPage): Promise<void> {
   await app.page.keyboard.press('Escape');
-  await app.openTab('inspect');
   await expect(
     app.page.locator('.lit-way, .lit-node, .lit-cells, .lit-time, .lit-number'),
   ).toHaveCount(0);
@@ -104,7 +102,7 @@ test.describe('Causes', () => {
     await page.keyboard.press('Escape');
     await expect(diagram.locator('.lit, .lit-number')).toHaveCount(0);
     await expect(page.locator('.lit-time, .lit-cells')).toHaveCount(0);
-    await expect(app.panel).toContainText(words.causes.hint);
+    await expect(app.feed).toBeVisible();
     await page.keyboard.press('v');
     await expect(app.cluster).toBeVisible();
   });
@@ -151,25 +149,11 @@ test.describe('Causes', () => {
     await closeCauses(app);
   });
 
-  test('open from a line of the feed, a log cell or a space-time mark, and keep the selection', async ({
-    app,
-    page,
-  }) => {
+  test('open from a log cell or a space-time mark', async ({ app, page }) => {
     await app.openEmptyRun();
     const { leader } = await app.stepUntilLeader();
     await commitFirstEntry(app);
     await app.stepUntilQuiet();
-    await app.selectNode('S2');
-    await app.filterStory();
-    await app.feed
-      .getByRole('button', { name: factPattern('votes-for') })
-      .last()
-      .click();
-    await expect(page.locator('.lit-number').first()).toBeVisible();
-    await expect(app.headline).toHaveText(factPattern('votes-for'));
-    await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
-
-    await page.keyboard.press('End');
     await app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed')).click();
     await expect(causeSteps(app).first()).toContainText(
       factPattern('commits', { node: leader, to: 1 }),
@@ -221,9 +205,11 @@ test.describe('Causes', () => {
         await expect(page.locator('.lit-node').first()).toBeAttached();
         await expectNoAxeViolations(page, 'stage and log', 'main');
         await expectNoAxeViolations(page, 'panel', '.panel');
-        const { tabs } = locale === 'en-US' ? languages.en : languages.zh;
-        await page.getByRole('tab', { name: tabs.node, exact: true }).click();
-        await page.locator('.panel .look').click();
+        await page.keyboard.press('Escape');
+        await page.locator('[data-node="S1"]').first().click();
+        if (await page.locator('.panel-line').isVisible())
+          await page.locator('.panel-line').click();
+        await page.locator('.inspector-head > button').click();
         await expect(page.locator('.known-others')).toBeVisible();
         await expectNoAxeViolations(page, 'stage and log', 'main');
         await expectNoAxeViolations(page, 'panel', '.panel');
@@ -233,7 +219,7 @@ test.describe('Causes', () => {
 });
 
 test.describe('The cluster as one node knows it', () => {
-  test('follows the selected node, and closes with Escape or the button', async ({ app, page }) => {
+  test('follows the selected node, and closes with Exit', async ({ app, page }) => {
     const { leader, followers } = await openAtCommit(app);
     const [one = ''] = followers;
     await app.selectNode(leader);
@@ -242,11 +228,7 @@ test.describe('The cluster as one node knows it', () => {
     await page.keyboard.press(one.slice(1));
     await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
     await expect(nodeViewButton(app, one)).toHaveAttribute('aria-pressed', 'true');
-    await page.getByRole('button', { name: words.nodeKnowledge.showAll }).click();
-    await expect(app.headline).toContainText(factPattern('commits', { to: 1 }));
-    await nodeViewButton(app, one).click();
-    await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
-    await page.keyboard.press('Escape');
+    await app.exitButton.click();
     await expect(app.headline).toContainText(factPattern('commits', { to: 1 }));
   });
 
@@ -327,17 +309,13 @@ test.describe('The cluster as one node knows it', () => {
 test.describe('On a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('tapping an entry shows its causes in place of the log', async ({ app, page }) => {
+  test('tapping an entry shows its causes below the logs', async ({ app }) => {
     await app.openPaused();
     await app.advance(900);
     await app.entries('S1').first().tap();
-    await expect(page.getByRole('tab', { name: words.page.tabs.causes })).toHaveAttribute(
-      'aria-selected',
-      'true',
-    );
-    await expect(causeSteps(app)).not.toHaveCount(0);
-    // A tab chosen by the user stays open.
-    await page.getByRole('tab', { name: words.page.tabs.log }).tap();
+    await expect(causeSteps(app).first()).toBeInViewport();
     await expect(app.log).toBeVisible();
+    await app.panel.getByRole('button', { name: words.causes.close }).tap();
+    await expect(app.panel).toBeHidden();
   });
 });

@@ -1,3 +1,4 @@
+import { EDITABLE_LINES } from '../../src/core/edits/editable-lines.js';
 import { zhPseudocode } from '../../src/i18n/zh/pseudocode.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
@@ -10,6 +11,8 @@ async function selectMessage(app: RaftariumPage, label: RegExp): Promise<void> {
   await app.page.getByRole('button', { name: label }).first().dispatchEvent('click');
   await expect(app.panel).toContainText('POST /');
 }
+
+const EDITED_LINE = 'stale';
 
 /** The end of an empty log. */
 const EMPTY_LOG_END = { index: 0, term: 0 };
@@ -79,7 +82,9 @@ test.describe('The message inspector', () => {
     await selectMessage(app, /POST \/request_vote/);
     await app.stepUntil('headline', factPattern('votes-for'));
     await app.advance(6);
-    await app.actions.getByRole('button', { name: words.page.actions.names.drop }).click();
+    await app.page
+      .getByRole('button', { name: words.page.actions.names.drop, exact: true })
+      .click();
     await expect(app.panel).toContainText(
       textPattern(words.messageDetails.expected({ says: 'nothing' }, ANY_VALUE, ANY_VALUE)),
     );
@@ -121,30 +126,30 @@ test.describe('The message inspector', () => {
   });
 });
 
-test.describe('The code panel', () => {
+test.describe('Rules', () => {
   test('is reached with the arrow keys in the tab list, which do not step the run', async ({
     app,
     page,
   }) => {
     await app.openEmptyRun();
-    const state = page.getByRole('tab', { name: words.page.tabs.node });
-    const code = page.getByRole('tab', { name: words.page.tabs.code });
-    await app.openTab('inspect');
+    const story = page.getByRole('tab', { name: words.page.tabs.story });
+    const code = page.getByRole('tab', { name: words.page.tabs.rules });
+    await app.openTab('story');
     // After a click, the arrow keys of a clicker would step the run.
     await page.keyboard.press('Tab');
-    await state.focus();
+    await story.focus();
     await page.keyboard.press('ArrowLeft');
     await expect(code).toBeFocused();
     await expect(code).toHaveAttribute('aria-selected', 'true');
-    await expect(state).toHaveAttribute('tabindex', '-1');
-    await expect(page.getByRole('tabpanel', { name: words.page.tabs.code })).toContainText(
+    await expect(story).toHaveAttribute('tabindex', '-1');
+    await expect(page.getByRole('tabpanel', { name: words.page.tabs.rules })).toContainText(
       'on election timeout:',
     );
     expect(await app.time()).toBe(0);
     await page.keyboard.press('ArrowRight');
-    await expect(state).toBeFocused();
+    await expect(story).toBeFocused();
     await page.keyboard.press('ArrowRight');
-    await expect(page.getByRole('tab', { name: words.page.tabs.causes })).toBeFocused();
+    await expect(page.getByRole('tab', { name: words.page.tabs.inspect })).toBeFocused();
   });
 
   test('marks the lines that ran in the current event, with their values', async ({
@@ -177,6 +182,16 @@ test.describe('The code panel', () => {
     await expectNoAxeViolations(page, 'panel', '.panel');
   });
 
+  test('shows an edited line, and has no field to change it', async ({ app, page }) => {
+    await app.openEmptyRun();
+    const edit = { do: 'edit', edits: { [EDITED_LINE]: 'true' } };
+    await page.evaluate(`raftarium.dispatch(${JSON.stringify(edit)})`);
+    await app.openTab('rules');
+    await expect(app.panel.getByRole('deletion')).toHaveText(EDITABLE_LINES[EDITED_LINE].text);
+    await expect(app.panel.getByRole('insertion')).toHaveText('true');
+    await expect(app.panel.getByRole('textbox')).toHaveCount(0);
+  });
+
   test.describe('In Chinese', () => {
     test.use({ locale: 'zh-CN', contextOptions: { reducedMotion: 'reduce' } });
 
@@ -184,8 +199,8 @@ test.describe('The code panel', () => {
       await page.setViewportSize({ width: 390, height: 844 });
       await page.emulateMedia({ colorScheme: 'dark' });
       await page.goto('/');
-      await page.getByRole('tab', { name: '节点' }).click();
-      await page.getByRole('tab', { name: '代码' }).click();
+      await page.locator('.panel-line').click();
+      await page.getByRole('tab', { name: '规则' }).click();
       await page.waitForFunction(() => 'raftarium' in window);
       await page.evaluate('raftarium.advance(400)');
       await expect(page.getByText(zhPseudocode.procedures.election.why)).toBeAttached();
@@ -195,8 +210,58 @@ test.describe('The code panel', () => {
   });
 });
 
-test.describe('The feed', () => {
-  test('shows older lines when its button is pressed', async ({ app, page }) => {
+test.describe('Inspect', () => {
+  test('lasts while a server is selected, and then the earlier tab returns', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    const { leader, followers } = await app.stepUntilLeader();
+    const [follower = ''] = followers;
+    await app.advance(60);
+    await app.openTab('votes');
+    await app.node(follower).click();
+    await expect(app.panel.getByRole('heading', { level: 2 })).toHaveText(
+      words.inspector.titles.follows(follower, leader),
+    );
+    const { time, heardAt } = await page.evaluate<{ time: number; heardAt: number }>(
+      `({ time: ${await app.time()}, heardAt: raftarium.world().servers.find(({ id }) => id === '${follower}').node.leaderHeardAt })`,
+    );
+    await expect(app.panel).toContainText(words.inspector.heardAgo(time - heardAt));
+    await expectNoAxeViolations(page, 'panel', '.details-panel');
+    await page.keyboard.press('Escape');
+    await expect(app.votes).toBeVisible();
+    await app.openTab('inspect');
+    await expect(app.panel).toHaveText(words.page.tabs.nothingSelected);
+  });
+});
+
+test('Votes gives the count of the win, and says that another vote came later', async ({ app }) => {
+  await app.openEmptyRun();
+  await app.stepUntilLeader();
+  await app.openTab('votes');
+  await expect(app.headline).toContainText(factPattern('wins', { votes: 2 }));
+  await app.advance(60);
+  await expect(app.votes).toContainText(words.log.votes.wonWith(2, 3, 1));
+});
+
+test.describe('The Story', () => {
+  test('goes to the moment of a row, and keeps the later rows', async ({ app, page }) => {
+    await app.openPaused();
+    await app.advance(1000);
+    const rows = app.feed.getByRole('button');
+    await expect(rows).toHaveCount(6);
+    await rows.nth(1).click();
+    await expect(app.headline).toHaveText(factPattern('wins'));
+    await expect(rows.nth(1)).toHaveAttribute('aria-current', 'step');
+    await expect(rows).toHaveCount(6);
+    await expectNoAxeViolations(page, 'panel', '.details-panel');
+  });
+
+  test('shows earlier rows when its button is pressed, and follows the playhead', async ({
+    app,
+    page,
+  }) => {
     await app.openEmptyRun();
     const lines = app.feed.getByRole('listitem');
     await app.stepUntilLeader();
@@ -208,9 +273,10 @@ test.describe('The feed', () => {
       })()`);
     await app.filterStory();
     await expect(lines).toHaveCount(60);
+    await expect(lines.last()).toBeInViewport();
     await app.feed.getByRole('button', { name: words.feed.older }).click();
     await expect(lines).toHaveCount(120);
-    await expectNoAxeViolations(page, 'feed', '.feed');
+    await expectNoAxeViolations(page, 'story', '.story');
   });
 
   test('filters by node and topic, and keeps the filter in the phone layout', async ({
@@ -223,28 +289,28 @@ test.describe('The feed', () => {
     await app.sendCommand('SET x = 5');
     await app.advance(200);
     await page.evaluate("raftarium.dispatch({ do: 'cut', from: 'S1', to: 'S2' })");
-    await app.filterStory();
-    const topic = page.getByRole('combobox', { name: words.feed.topic });
-    const node = page.getByRole('combobox', { name: words.feed.node });
+    const { topics } = words.feed;
 
-    await topic.selectOption(words.feed.topics.elections);
-    await expect(lines.first()).toContainText(factPattern('follows'));
-    await expect(lines.filter({ hasText: factPattern('stores-command') })).toHaveCount(0);
-    await topic.selectOption(words.feed.topics.faults);
+    await app.filterStory(topics.elections);
+    await expect(lines.last()).toContainText('follows');
+    await expect(lines.filter({ hasText: 'x=5' })).toHaveCount(0);
+    await app.filterStory(topics.faults);
     await expect(lines).toHaveCount(1);
-    await expect(lines).toContainText(factPattern('you-cut-link', { link: 'S1 → S2' }));
-    await node.selectOption('S3');
+    await expect(lines).toContainText('S1 → S2');
+    await app.filterStory('S3');
     await expect(lines).toHaveCount(0);
     await expect(app.feed).toContainText(textPattern(words.feed.none(ANY_VALUE)));
-    await expectNoAxeViolations(page, 'feed', '.feed');
+    await expectNoAxeViolations(page, 'story', '.story');
 
-    await node.selectOption(leader);
-    await topic.selectOption(words.page.tabs.log);
-    await expect(lines.first()).toContainText(factPattern('commits', { node: leader, to: 1 }));
+    await app.filterStory();
+    await app.filterStory(leader);
+    await app.filterStory(topics.log);
     await page.setViewportSize({ width: 390, height: 844 });
-    await page.getByRole('tab', { name: words.page.tabs.events }).click();
-    await expect(topic).toHaveValue('log');
-    await expect(lines.first()).toContainText(factPattern('commits', { node: leader, to: 1 }));
-    await expectNoAxeViolations(page, 'feed', '.feed');
+    await app.openTab('story');
+    await expect(
+      page.getByRole('button', { name: words.feed.filterIs(`${leader} · ${topics.log}`) }),
+    ).toBeVisible();
+    await expect(lines).toHaveCount(2);
+    await expectNoAxeViolations(page, 'panel', '.details-panel');
   });
 });

@@ -10,6 +10,8 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
 
 const panel = (page: Page) => page.getByRole('region', { name: words.predict.title, exact: true });
 
+const predictSwitch = (page: Page) => page.getByRole('switch', { name: words.page.tabs.predict });
+
 /** Starts predictions with the key in a paused run, and waits for the first question. */
 async function startPredicting(app: RaftariumPage): Promise<Locator> {
   await app.page.keyboard.press('g');
@@ -25,10 +27,8 @@ async function openFastRun(app: RaftariumPage): Promise<void> {
 }
 
 test.describe('Prediction mode', () => {
-  test('opens its panel at once, even over a challenge', async ({ page }) => {
-    await page.goto('/scenario/lost-write/');
-    await expect(page.getByRole('tab', { name: 'Challenge' })).toBeVisible();
-    await page.evaluate(() => 'raftarium' in window);
+  test('opens its panel at once, even over a challenge', async ({ app, page }) => {
+    await app.open('/scenario/lost-write/');
     await page.keyboard.press('g');
     await expect(panel(page)).toBeVisible();
     await page.keyboard.press('g');
@@ -36,8 +36,7 @@ test.describe('Prediction mode', () => {
   });
 
   test('also asks about a decision that a timer triggers', async ({ app, page }) => {
-    await app.openPaused();
-    await app.openScenario(words.scenarios.descriptions['with-check-quorum'].title);
+    await app.open('/scenario/with-check-quorum/?play=no');
     // Just before the heartbeat at which S1 steps down.
     await page.evaluate(`raftarium.pause(); raftarium.advance(100);
       while (raftarium.world().servers[0].node.leadership) raftarium.advance(1);
@@ -76,13 +75,12 @@ test.describe('Prediction mode', () => {
     await expect(questionPanel).toHaveCount(0);
   });
 
-  test('starts from the scenario list, scores a wrong and a right answer, and explains the decision', async ({
+  test('starts with its switch, scores a wrong and a right answer, and explains the decision', async ({
     app,
     page,
   }) => {
     await openFastRun(app);
-    await app.openScenarioList();
-    await page.getByRole('button', { name: words.predict.start }).click();
+    await predictSwitch(page).click();
 
     const questionPanel = panel(page);
     await expect(app.headline).toContainText(/^S\d .*\?$/);
@@ -114,8 +112,7 @@ test.describe('Prediction mode', () => {
     await expect(questionPanel).toContainText(words.predict.right);
     await expect(questionPanel).toContainText(words.predict.score(1, 2));
 
-    await app.openScenarioList();
-    await page.getByRole('button', { name: words.predict.start, pressed: true }).click();
+    await predictSwitch(page).click();
     await expect(questionPanel).toHaveCount(0);
   });
 
@@ -152,30 +149,27 @@ test.describe('Prediction mode', () => {
     await expect(panel(page)).toHaveCount(0);
   });
 
-  test('hides a scenario’s expectations, and counts correct Raft’s answer as right when a bug is on', async ({
-    app,
-    page,
-  }) => {
-    await openFastRun(app);
-    const questionPanel = await startPredicting(app);
-    await app.openScenarioList();
-    await page
-      .getByRole('button', {
-        name: new RegExp(`^${words.scenarios.descriptions['figure-8-mistake'].title}`),
-      })
-      .click();
-    // It plays, because the run had only stopped for a question.
-    await expect(app.headline).toContainText('2');
-    await app.openTab('story');
-    const card = page.getByRole('region', {
-      name: words.scenarios.descriptions['figure-8-mistake'].title,
-    });
-    await expect(card).toContainText(words.scenarios.card.notesHidden);
-    await expect(card.getByRole('listitem')).toHaveCount(0);
-    await page.keyboard.press('g');
-    await expect(card.getByRole('listitem')).not.toHaveCount(0);
+  test('hides the coming stops', async ({ app, page }) => {
+    await app.open('/scenario/figure-8/?play=no');
+    const stops = app.feed.getByRole('listitem');
+    await stops.first().click();
+    await expect(stops).toHaveCount(4);
+    await predictSwitch(page).click();
+    await expect(stops).toHaveCount(1);
+  });
 
-    await page.evaluate('raftarium.pause()');
+  test('asks which servers are enough during a joint change', async ({ app, page }) => {
+    await app.open('/scenario/two-majorities/?play=no');
+    await page.evaluate(`while (raftarium.world().time < 1000 &&
+      !raftarium.world().servers[0].node.log.configured) raftarium.advance(1)`);
+    await predictSwitch(page).click();
+    await expect(app.headline).toHaveText(textPattern(words.members.bet.ask(ANY_VALUE)));
+    await expect(app.panel.getByRole('button', { name: words.members.bet.check })).toBeVisible();
+  });
+
+  test('counts correct Raft’s answer as right when a bug is on', async ({ app, page }) => {
+    await app.open('/scenario/figure-8-mistake/?play=no');
+    const questionPanel = panel(page);
     await app.advance(104 - (await app.time()));
     await page.keyboard.press('g');
     const waits = words.predict.outcomes.commit['earlier-term'];
@@ -204,19 +198,21 @@ test.describe('Prediction mode', () => {
   test.describe('on a phone', () => {
     test.use(PHONE);
 
-    test('shows the answers in place of the log, at least 44 px high', async ({ app, page }) => {
+    test('shows the answers below the logs, at least 44 px high', async ({ app, page }) => {
       await app.openPaused();
       for (let i = 0; i < 5; i++) await page.keyboard.press('+');
-      await app.openScenarioList();
-      await page.getByRole('button', { name: words.predict.start }).tap();
+      await app.openTab('story');
+      await predictSwitch(page).tap();
       const questionPanel = panel(page);
       await expect(app.headline).toContainText('?', { timeout: 20_000 });
+      await expect(app.node('S2')).toBeInViewport();
+      await expect(page.locator('.panel-line')).toHaveAttribute('aria-expanded', 'false');
       for (const button of await questionPanel.getByRole('button').all()) {
         expect((await boundingBoxOf(button)).height).toBeGreaterThanOrEqual(44);
       }
       await questionPanel.getByRole('button', { name: words.predict.show }).tap();
       await expect(questionPanel).toContainText(words.predict.shown);
-      await questionPanel.getByRole('button', { name: words.predict.stop }).tap();
+      await app.exitButton.tap();
       await expect(questionPanel).toHaveCount(0);
       await expect(app.playButton).toBeVisible();
     });

@@ -52,8 +52,7 @@ test('A pasted trace opens, and stays open when a dropped file is rejected', asy
   );
   await expect(app.panel).toContainText(textPattern(words.judge.unread(1, ANY_VALUE)));
   await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
-  await page.keyboard.press('i');
-  await expect(page.getByRole('tab')).toHaveCount(0);
+  await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
 test('A dropped trace shows its first wrong step, and what should have happened', async ({

@@ -14,7 +14,8 @@ export const enFeed = {
     entriesCommitted: (first: number, last: number) =>
       first === last ? `Entry ${last} is committed` : `Entries ${first} to ${last} are committed`,
     copies: (count: number, size: number, amongVoters: boolean) =>
-      `${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} confirmed`,
+      `${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} ${count === 1 ? 'has' : 'have'} it`,
+    request: (request: string, id: string) => `A client sends ${request} to ${id}`,
     requests: (count: number) => `Clients send ${count} requests`,
     sentTo: (ids: readonly string[]) => `to ${ids.join(', ')}`,
     snapshots: (count: number) => `${count} snapshots are taken`,

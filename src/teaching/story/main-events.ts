@@ -17,8 +17,8 @@ export const NO_MAIN_EVENTS: MainEvents = { feed: PersistentList.empty, items: [
 
 /** Events of these kinds share a line once there are this many of them, with no other kind in between. */
 const MERGED_FROM: Readonly<Partial<Record<StoryEventKind, number>>> = {
-  request: 3,
-  commit: 3,
+  request: 5,
+  commit: 4,
   snapshot: 3,
   election: 5,
 };

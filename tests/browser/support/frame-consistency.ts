@@ -57,7 +57,7 @@ export function recordFrames(): void {
         return `${kind} ${one.querySelector('.ms')?.textContent}`;
       }),
       logs: namesOf('.log-row'),
-      newest: textOf('.feed-lines time'),
+      newest: textOf('.story [aria-current] time').replace(' ms', ''),
     });
     // The page has asked for the next frame already, so it draws first.
     requestAnimationFrame(recordFrame);

@@ -116,11 +116,14 @@ function Rows({
 
 /** Scrolls the panel, never the page. While the run plays, the rows stay still for a user who has scrolled up. */
 function scrollToCurrentRow(panel: Element, playing: boolean): void {
-  const row = panel.querySelector('.story [aria-current]')?.getBoundingClientRect();
+  const item = panel.querySelector('.story li:has([aria-current])');
+  const row = item?.getBoundingClientRect();
   if (row === undefined) return;
   const { top, bottom } = panel.getBoundingClientRect();
   const isReadingAbove = playing && row.top > bottom + row.height && panel.matches(':hover');
   if (isReadingAbove) return;
+  // The next row shows what comes next.
+  const end = item?.nextElementSibling?.getBoundingClientRect().bottom ?? row.bottom;
   if (row.top < top) panel.scrollTop += row.top - top;
-  else if (row.bottom > bottom) panel.scrollTop += Math.ceil(row.bottom - bottom);
+  else if (end > bottom) panel.scrollTop += Math.ceil(Math.min(end - bottom, row.top - top));
 }

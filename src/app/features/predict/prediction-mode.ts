@@ -25,6 +25,8 @@ export function togglePredictionMode(raftarium: Raftarium): void {
     raftarium.setTool(createPredictionTool(raftarium, INITIAL_STATE));
     // The panel can still show something else, such as a challenge.
     raftarium.selectTab('story');
+    // On a phone, the questions are about the cluster that an expanded panel covers.
+    raftarium.setPanelExpanded(false);
     raftarium.play();
   }
 }

@@ -60,9 +60,12 @@ function scrollToProcedure(section: HTMLElement): void {
   const mark = section.querySelector('mark');
   if (scroller === null || mark === null) return;
   const outer = scroller.getBoundingClientRect();
+  // The status line stays at the top.
+  const start = outer.top + (scroller.querySelector('.code-now')?.clientHeight ?? 0);
+  const height = outer.bottom - start;
   const { top, bottom } = section.getBoundingClientRect();
-  if (top >= outer.top && bottom <= outer.bottom) return;
+  if (top >= start && bottom <= outer.bottom) return;
   const line = mark.getBoundingClientRect();
-  const fits = line.bottom - top < outer.height * (2 / 3);
-  scroller.scrollTop += (fits ? top : line.top - outer.height / 4) - outer.top;
+  const fits = line.bottom - top < height * (2 / 3);
+  scroller.scrollTop += (fits ? top : line.top - height / 4) - start;
 }
