@@ -24,7 +24,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await expect(app.headline).toHaveText(factPattern('you-crashed', { node: oldLeader }));
   await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'down', 1));
   await expect(app.entry(oldLeader, logCellName(1, 'SET x = 5', 1, 'kept'))).toBeVisible();
-  await expect(app.panel).toContainText(words.inspector.offDown);
+  await expect(app.panel).toContainText(words.inspector.titles.down(oldLeader));
 
   // A request to it is rejected with a reason.
   await app.sendCommand('SET x = 6');

@@ -71,9 +71,6 @@ const refutationTexts = defineEnglishTexts<RefutationPhrase>()({
 /** The mode in which the user predicts each decision. */
 export const enPredict = {
   title: 'Predict',
-  about: 'The run pauses before each decision, and you say what will happen.',
-  start: 'Predict what happens',
-  on: 'The run will pause and ask you to predict the next decision.',
   waits:
     'The run will pause and ask you to predict the next decision. If every server already follows a leader, send a request or break something.',
   score: (right: number, answers: number) => `${right} of ${answers} right`,

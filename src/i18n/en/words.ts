@@ -277,10 +277,7 @@ export const en = {
     inspect: 'Inspect',
     rules: 'Rules',
     title: 'Details',
-    log: 'Log',
-    'by-hand': 'By hand',
     predict: 'Predict',
-    members: 'Members',
     votes: 'Votes',
     node: 'Server',
     nothingSelected:

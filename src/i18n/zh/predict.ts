@@ -65,9 +65,6 @@ const refutationTexts = defineChineseTexts<RefutationPhrase>()({
 
 export const zhPredict: PredictWords = {
   title: '先预测',
-  about: '每当有服务器要做决定，运行会先暂停，让你预测结果。',
-  start: '预测接下来会发生什么',
-  on: '下次有服务器要做决定时，运行会暂停，让你来预测。',
   waits:
     '下次有服务器要做决定时，运行会暂停，让你来预测。如果集群已经稳定，请发送一个请求，或者制造一个故障。',
   score: (right, answers) => `共 ${answers} 题，答对 ${right} 题`,

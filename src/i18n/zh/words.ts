@@ -263,10 +263,7 @@ export const zh: Words = {
     inspect: '查看',
     rules: '规则',
     title: '详情',
-    log: '日志',
-    'by-hand': '手动',
     predict: '预测',
-    members: '成员',
     votes: '投票',
     node: '服务器',
     nothingSelected:
