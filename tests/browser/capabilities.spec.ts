@@ -1,6 +1,4 @@
-import type { Locator } from '@playwright/test';
 import { enCapabilityComparisons } from '../../src/i18n/en/capability-comparisons.js';
-import { enStateMachine as fold } from '../../src/i18n/en/state-machine.js';
 import { enLog as log } from '../../src/i18n/en/log.js';
 import { enCapabilities as which } from '../../src/i18n/en/capabilities.js';
 import { words } from '../support/words.js';
@@ -59,59 +57,7 @@ test('In presenter mode, a clicker steps through a comparison, and its arrow ope
   await expect(page.getByRole('banner')).toContainText(name);
 });
 
-const centreOf = (element: Locator) =>
-  element.evaluate((one) => {
-    const { x, y, width, height } = one.getBoundingClientRect();
-    return [x + width / 2, y + height / 2] as const;
-  });
-
-test('A snapshot opens as a table, whose boundary stops at lastApplied and shows which follower would need it', async ({
-  app,
-  page,
-}) => {
-  await app.openEmptyRun();
-  await page.evaluate(`(async () => {
-    const { dispatch, advance } = raftarium;
-    dispatch({ do: 'cluster', nodes: 3, preset: 'figure-2', capabilities: ['snapshots'] });
-    dispatch({ do: 'time-out', node: 'S1' });
-    for (const [i, key] of [...'xyxzy'].entries()) {
-      await advance(150);
-      if (i === 3) dispatch({ do: 'kill', node: 'S2' });
-      dispatch({ do: 'request', to: 'S1', command: 'SET ' + key + ' = ' + (i + 1) });
-    }
-    dispatch({ do: 'compact', node: 'S1', index: 1 });
-  })()`);
-  await page.getByRole('button', { name: log.opens('S1', 1, 1) }).press('Enter');
-  const view = page.getByRole('region', { name: fold.name });
-  await expect(view.getByRole('group', { name: fold.title('S1') })).toBeFocused();
-  await expect(view.getByRole('cell')).toHaveText(['1', '3', '–', '2', '–', '4']);
-  await view
-    .getByRole('slider', { name: fold.entries('S3') })
-    .getByText('y=2')
-    .hover();
-  await expect(view.locator('.pointed')).toHaveText(['2']);
-
-  const edge = view.getByRole('slider', { name: fold.edge('S1') });
-  const [x, y] = await centreOf(edge);
-  await page.mouse.move(x, y);
-  await page.mouse.down();
-  await page.mouse.move(x + 700, y);
-  await page.mouse.up();
-  await expect(edge).toHaveAttribute('aria-valuenow', '4');
-  await expect(view).toContainText(fold.needs('S2', true));
-  await expect(view.locator('.pointed')).toHaveText(['y=2', '2', '2']);
-
-  await page.keyboard.press('Tab');
-  await edge.press('ArrowLeft');
-  await expect(view).not.toContainText('InstallSnapshot');
-  const start = 'raftarium.world().servers[0].node.log.start';
-  expect(await page.evaluate(start)).toBe(1);
-  await view.getByRole('button', { name: fold.take(3) }).click();
-  expect(await page.evaluate(start)).toBe(3);
-  await expectNoAxeViolations(page, 'the log beside the table', '.folding');
-});
-
-test('Beside an entry, each set of voters has its own tally', async ({ app, page }) => {
+test('In the table of votes, each set of voters has its own tally', async ({ app, page }) => {
   await app.openEmptyRun();
   const [old, next] = [
     ['S1', 'S2', 'S3'],
@@ -126,9 +72,6 @@ test('Beside an entry, each set of voters has its own tally', async ({ app, page
     dispatch({ do: 'reconfigure', voters: ${JSON.stringify(next)} });
     await advance(100);
   })()`);
-  for (const name of [log.tally(2, old, 3, 2), log.tally(2, next, 1, 2)]) {
-    await expect(app.logRow('S1').getByRole('img', { name })).toBeInViewport({ ratio: 1 });
-  }
   await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: 'S2' }); raftarium.advance(60)`);
   await app.openTab('votes');
   await expect(

@@ -8,12 +8,10 @@ test('A saved picture crosses out a duplicate entry without covering it', async 
   await app.advance(2000);
   const duplicates = page.locator('.cell.skipped');
   await expect(duplicates.first()).toBeVisible();
-  await page.getByRole('button', { name: words.page.share.title }).click();
+  await app.openShare('picture');
   const svg = (await downloadWith(page, words.export.svg)).toString();
   // Each line is an outline with four corners.
   expect(svg.match(/d="M([\d.]+,){7}[\d.]+Z"/g)).toHaveLength(await duplicates.count());
-  await page.keyboard.press('Escape');
-  await expect(app.sheet()).toBeHidden();
 });
 
 test('A saved picture is plain SVG, has all the text of its moment, and nothing outside its edges', async ({
@@ -32,7 +30,7 @@ test('A saved picture is plain SVG, has all the text of its moment, and nothing 
       ),
     );
   const headline = await app.headline.textContent();
-  await page.getByRole('button', { name: words.page.share.title }).click();
+  await app.openShare('picture');
   const svg = (await downloadWith(page, words.export.svg)).toString();
   expect(svg).not.toMatch(/var\(|foreignObject|class=|NaN|undefined/);
 
@@ -66,11 +64,10 @@ test('A saved picture is plain SVG, has all the text of its moment, and nothing 
 test('A saved clip is identical on a slower machine', async ({ app, page }) => {
   await app.openEmptyRun(7);
   await app.advance(30);
-  await page.getByRole('button', { name: words.page.share.title }).click();
+  await app.openShare('clip');
   await page
     .getByRole('combobox', { name: words.export.subject })
     .selectOption(words.settings.servers);
-  await page.getByText(words.export.clip.title, { exact: true }).click();
   await page.getByRole('combobox', { name: words.page.playback.speed }).selectOption('1/20×');
   const clip = await downloadWith(page, words.export.clip.make);
   const session = await page.context().newCDPSession(page);

@@ -111,3 +111,84 @@ test('GET and DEL go through the log, and return the committed value', async ({ 
   await expect(app.entries(leader)).toHaveCount(4);
   await expect(app.panel.getByRole('definition')).toHaveCount(0);
 });
+
+test('A crashed follower says how far behind it is, and match and next appear while it catches up', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await app.advance(1500);
+  await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
+  for (let i = 3; i <= 7; i++) {
+    await app.sendCommand(`SET x = ${i}`);
+    await app.advance(100);
+  }
+  await expect(app.entries('S3')).toHaveCount(7);
+  await expect(app.entries('S1')).toHaveCount(2);
+  for (const entry of await app.log.getByRole('button', { name: /^S\d, / }).all()) {
+    await expect(entry).toBeInViewport({ ratio: 1 });
+  }
+  await expect(app.logRow('S1').getByText(words.page.log.behind(5))).toBeInViewport({ ratio: 1 });
+  await expect(app.logRow('S1')).toContainText(`${words.page.log.term} 1`);
+  await expect(app.logRow('S1')).toContainText(`${words.page.log.voted} S3`);
+
+  const marks = app.log.getByText(words.page.log.next, { exact: true });
+  await expect(marks).toHaveCount(0);
+  await page.evaluate(`raftarium.dispatch({ do: 'restart', node: 'S1' })`);
+  await expect(marks).toHaveCount(1);
+  await app.advance(200);
+  await expect(marks).toHaveCount(0);
+  await app.node('S3').click();
+  await expect(marks).toHaveCount(2);
+});
+
+for (const [device, viewport] of Object.entries({
+  laptop: { width: 1366, height: 625 },
+  phone: { width: 390, height: 664 },
+})) {
+  test(`On a ${device}, nine logs of 200 entries fold instead of scrolling, and a fold opens`, async ({
+    app,
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await app.openEmptyRun();
+    await page.evaluate(`(async () => {
+      const { dispatch, advance } = raftarium;
+      dispatch({ do: 'cluster', nodes: 9, preset: 'figure-2' });
+      dispatch({ do: 'time-out', node: 'S1' });
+      await advance(150);
+      for (let i = 1; i <= 200; i++) {
+        dispatch({ do: 'request', to: 'S1', command: 'SET x = ' + i });
+        if (i % 20 === 0) await advance(100);
+      }
+      await advance(300);
+    })()`);
+    const entry = (index: number) =>
+      app.entry('S9', logCellName(index, `SET x = ${index}`, 1, 'committed'));
+    for (const index of [1, 199, 200]) await expect(entry(index)).toBeInViewport({ ratio: 1 });
+    await expect(entry(2)).toHaveCount(0);
+    const overflow = await app.log
+      .getByRole('group', { name: words.page.log.title })
+      .evaluate((rows) => [
+        rows.scrollWidth - rows.clientWidth,
+        rows.scrollHeight - rows.clientHeight,
+      ]);
+    expect(overflow).toEqual([0, 0]);
+
+    await app
+      .logRow('S9')
+      .getByRole('button', { name: textPattern(words.page.log.fold(2, ANY_VALUE)) })
+      .click();
+    for (const index of [1, 2, 3, 199, 200])
+      await expect(entry(index)).toBeInViewport({ ratio: 1 });
+  });
+}
+
+test('The safety line opens the list of the five properties', async ({ app }) => {
+  await app.openPaused();
+  const { safety } = words.page;
+  await app.log.getByRole('button', { name: safety.hold }).click();
+  await expect(
+    app.log.getByRole('group', { name: safety.title }).getByRole('listitem'),
+  ).toContainText(Object.values(safety.properties).slice(0, 5));
+});

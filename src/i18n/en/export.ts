@@ -2,7 +2,7 @@
 export const enExport = {
   title: 'A picture for a slide',
   subject: 'Shows',
-  subjects: { all: 'Everything', stage: 'Servers', log: 'Logs', 'space-time': 'Space and time' },
+  subjects: { all: 'Everything', stage: 'Cluster', log: 'Logs', 'space-time': 'Space-time' },
   /** By file type. */
   svg: 'Save as SVG',
   png: 'Save as PNG',

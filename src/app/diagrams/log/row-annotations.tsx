@@ -28,7 +28,9 @@ export function BehindNote({
   const fits = box.width >= BEHIND_WORDS_EM * useTextSize();
   return (
     <p className="log-behind" style={box} title={text}>
+      <i />
       {fits ? text : `−${behind}`}
+      <i />
     </p>
   );
 }

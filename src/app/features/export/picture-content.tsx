@@ -25,8 +25,12 @@ export function PictureContent({
   readonly note: string;
 }) {
   const shows = (view: PictureView) => subject === view || subject === 'all';
+  const servers = useAppState(({ moment }) => moment.world.servers.length);
   return (
-    <div className={`composition of-${subject} ${note === '' ? '' : 'noted'}`}>
+    <div
+      className={`composition of-${subject} ${note === '' ? '' : 'noted'}`}
+      style={{ '--nodes': servers }}
+    >
       <HatchPattern />
       {note !== '' && <p className="note-on-picture">{note}</p>}
       {subject === 'all' && <PictureHeadline />}

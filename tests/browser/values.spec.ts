@@ -1,0 +1,81 @@
+import { enLog as log } from '../../src/i18n/en/log.js';
+import { enStateMachine as values } from '../../src/i18n/en/state-machine.js';
+import { words } from '../support/words.js';
+import { expectNoAxeViolations } from './support/axe.js';
+import { expect, test } from './support/fixtures.js';
+
+test('A snapshot opens the values, and a preview stops at lastApplied and names the follower that would need it', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await page.evaluate(`(async () => {
+    const { dispatch, advance } = raftarium;
+    dispatch({ do: 'cluster', nodes: 3, preset: 'figure-2', capabilities: ['snapshots'] });
+    dispatch({ do: 'time-out', node: 'S1' });
+    for (const [i, key] of [...'xyxzy'].entries()) {
+      await advance(150);
+      if (i === 3) dispatch({ do: 'kill', node: 'S2' });
+      dispatch({ do: 'request', to: 'S1', command: 'SET ' + key + ' = ' + (i + 1) });
+    }
+    dispatch({ do: 'compact', node: 'S1', index: 1 });
+  })()`);
+  await page.getByRole('button', { name: log.opens('S1', 1, 1) }).press('Enter');
+  const view = page.getByRole('region', { name: values.name, exact: true });
+  await expect(view.getByRole('group', { name: values.heading })).toBeFocused();
+  const row = (id: string) => view.getByRole('listitem', { name: values.row(id) });
+  // The last value is the one in the snapshot.
+  await expect(row('S1').getByRole('code')).toHaveText(['x=3', 'y=2', 'z=4', 'x=1']);
+  await expect(row('S2')).toContainText(values.down);
+
+  await view.getByRole('button', { name: values.take, exact: true }).click();
+  const form = view.getByRole('group', { name: values.take });
+  const lastEntry = form.getByRole('slider', { name: values.lastEntry });
+  await lastEntry.press('End');
+  await expect(lastEntry).toHaveValue('4');
+  await expect(form).toContainText(values.wouldNeed('S2', 4));
+  await lastEntry.press('ArrowLeft');
+  await expect(form).toContainText(values.wouldDrop('S1', 2, 3));
+  await expect(form.getByRole('code')).toHaveText(['x=3', 'y=2']);
+  await expect(form).not.toContainText('InstallSnapshot');
+  await expectNoAxeViolations(page, 'the preview of a snapshot', '.values-view');
+
+  const start = 'raftarium.world().servers[0].node.log.start';
+  expect(await page.evaluate(start)).toBe(1);
+  await form.getByRole('button', { name: values.takeUpTo(3) }).click();
+  expect(await page.evaluate(start)).toBe(3);
+  await expect(row('S1')).toContainText(values.snapshotUpTo(3, 1));
+});
+
+test('Without snapshots, the values are shown, and the page warns before it switches snapshots on', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await app.advance(1500);
+  await page.getByRole('tab', { name: words.page.logView.names.values }).click();
+  const view = page.getByRole('region', { name: values.name, exact: true });
+  await expect(view.getByText('x=1', { exact: true })).toHaveCount(3);
+
+  await view.getByRole('button', { name: values.take }).click();
+  await expect(view).toContainText(values.startsNewCluster);
+  expect(await page.evaluate('raftarium.world().capabilities')).toEqual([]);
+  await view.getByRole('button', { name: values.switchOn }).click();
+  expect(await page.evaluate('raftarium.world().capabilities')).toEqual(['snapshots']);
+  await expect(view.getByText(values.noValues)).toHaveCount(3);
+});
+
+test('Each server lists the last request of each client', async ({ app, page }) => {
+  await app.open('/scenario/with-sessions/?play=no');
+  await app.advance(2000);
+  await page.getByRole('tab', { name: words.page.logView.names.values }).click();
+  const [client = '', { sequence } = { sequence: 0 }] =
+    Object.entries(
+      await page.evaluate<Record<string, { sequence: number }>>(
+        'raftarium.world().servers[1].sessions',
+      ),
+    )[0] ?? [];
+  await expect(page.getByRole('listitem', { name: values.row('S2') })).toContainText(
+    values.session(client, sequence),
+  );
+});
