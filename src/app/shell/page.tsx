@@ -1,4 +1,5 @@
 import { Suspense, useLayoutEffect } from 'react';
+import { LessonStepTrack } from '../features/lesson/lazy.js';
 import { ActionBar } from '../features/actions/action-bar.js';
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../store/app-state.js';
@@ -24,6 +25,7 @@ export function Page() {
   const comparison = useAppState((state) => state.comparison);
   const isIdle = useAppState(isPanelIdle);
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
+  const showsSteps = useAppState((state) => partsHiddenByLesson(state).includes('time'));
   useApplyDocumentSettings();
   return (
     <>
@@ -43,7 +45,7 @@ export function Page() {
           <ActionBar />
           <LogView />
           <DetailsPanel />
-          <PlaybackBar />
+          <PlaybackBar track={showsSteps ? <Suspense><LessonStepTrack /></Suspense> : undefined} />
         </main>
         {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}
       </div>
