@@ -45,7 +45,15 @@ export function Page() {
           <ActionBar />
           <LogView />
           <DetailsPanel />
-          <PlaybackBar track={showsSteps ? <Suspense><LessonStepTrack /></Suspense> : undefined} />
+          <PlaybackBar
+            track={
+              showsSteps ? (
+                <Suspense>
+                  <LessonStepTrack />
+                </Suspense>
+              ) : undefined
+            }
+          />
         </main>
         {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}
       </div>
