@@ -144,15 +144,35 @@ test('A frame on the same origin neither restores the last run nor writes to sto
   expect(await readStorage()).toBe(before);
 });
 
-test('A page limited to some parts has no panel beside them, however wide it is', async ({
-  page,
-}) => {
+test('A page limited to some parts shows the panel only while it is needed', async ({ page }) => {
   await page.setViewportSize({ width: 1600, height: 900 });
   await page.goto('/scenario/figure-8/?parts=stage,log');
   await expect(page.locator('.log')).toBeVisible();
-  await expect(page.locator('.panel')).toHaveCount(0);
+  await expect(page.locator('.panel')).toBeHidden();
+  await page.waitForFunction(() => 'raftarium' in window);
+  await page.keyboard.press('i');
+  await expect(page.locator('.panel')).toBeVisible();
   // Horizontal scrolling through time must not leave the page.
   await expect(page.locator('html')).toHaveCSS('overscroll-behavior-x', 'none');
+});
+
+test('A frame keeps its scenario on Escape, and shows the link if it may not open a tab', async ({
+  page,
+  serve,
+}) => {
+  await page.goto(
+    await serve(
+      '<iframe src="https://raftarium.example/scenario/figure-8/" sandbox="allow-scripts allow-same-origin" width="800" height="580"></iframe>',
+    ),
+  );
+  await waitForRun(page.frames()[1] as Frame);
+  await page.frames()[1]?.evaluate('window.open = () => null');
+  const frame = page.frameLocator('iframe');
+  const link = frame.getByRole('link', { name: words.page.top.wholePage });
+  await link.press('Escape');
+  await expect(frame.locator('.mode-name')).toContainText('Figure 8');
+  await link.click();
+  await expect(frame.getByRole('textbox', { name: words.share.link })).toHaveValue(/#run=/);
 });
 
 test('An embedded lesson leaves the focus and the scroll position to the page around it', async ({

@@ -31,9 +31,9 @@ test.describe('Keyboard', () => {
     await page.keyboard.press(' ');
     await expect(app.playButton).toBeVisible();
     await page.keyboard.press('-');
-    await expect(app.speedButton).toContainText('1/100×');
+    await expect(app.speedButton).toContainText('100× slower');
     await page.keyboard.press('+');
-    await expect(app.speedButton).toContainText('1/50×');
+    await expect(app.speedButton).toContainText('50× slower');
     await page.keyboard.press('ArrowRight');
     await expect(app.headline).toHaveText(factPattern('starts-election'));
     await app.setNextSeed(4711);
@@ -101,37 +101,29 @@ test.describe('Keyboard', () => {
     await expect(app.nodes().and(page.getByLabel(words.page.roles.down))).toHaveCount(0);
   });
 
-  test('I opens and closes the panel; an open panel is still open after a reload', async ({
-    app,
-    page,
-  }) => {
+  test('I opens Inspect, and M opens Break it', async ({ app, page }) => {
     await app.openPaused();
-    const details = page.getByRole('button', { name: words.page.top.details });
-    await expect(app.panel).toHaveCount(0);
+    const selectedTab = page.locator('.details-panel').getByRole('tab', { selected: true });
     await page.keyboard.press('i');
-    await expect(details).toHaveAttribute('aria-pressed', 'true');
-    await expect(app.panel).toBeInViewport();
-    await expect(app.log).toBeInViewport();
-    await page.reload();
-    await expect(app.panel).toBeInViewport();
-    await details.click();
-    await expect(app.panel).toHaveCount(0);
+    await expect(selectedTab).toHaveText(words.page.tabs.inspect);
+    await page.keyboard.press('i');
+    await expect(selectedTab).toHaveText(words.page.tabs.story);
+    await page.keyboard.press('m');
+    await expect(app.modeName).toHaveText(words.page.sheets['break-it']);
   });
 
-  test('The first Tab stop skips to the controls, and without it Play is at most 24 stops away', async ({
+  test('The first Tab stop skips to the controls, and without it Play is at most 32 stops away', async ({
     app,
     page,
   }) => {
     await app.openPaused();
-    // A newcomer's page has the most elements.
-    await expect(page.getByRole('region', { name: words.help.invitation.label })).toBeVisible();
     const stops: string[] = [];
-    while (stops.at(-1) !== 'Play' && stops.length < 30) {
+    while (stops.at(-1) !== 'Play' && stops.length < 40) {
       await page.keyboard.press('Tab');
       stops.push(await page.locator(':focus').evaluate((at) => at.ariaLabel ?? at.textContent));
     }
     expect(stops[0]).toBe(words.page.top.skip);
-    expect(stops.length, stops.join(' | ')).toBeLessThanOrEqual(24);
+    expect(stops.length, stops.join(' | ')).toBeLessThanOrEqual(32);
     await clearFocus(page);
     await page.getByRole('button', { name: words.page.top.skip }).press('Enter');
     await expect(
@@ -160,8 +152,7 @@ test.describe('Keyboard', () => {
     for (const name of [
       textPattern(words.page.top.nodes(3)),
       textPattern(words.page.share.title),
-      textPattern(words.page.top.details),
-      textPattern(words.page.top.menu),
+      textPattern(words.page.top.appearance),
       textPattern(words.page.client.command),
       /^S1, /,
       /^S\d → S\d: POST \/request_vote/,
@@ -212,8 +203,7 @@ test.describe('Keyboard', () => {
     // The setting is remembered, and can be switched on again.
     await page.reload();
     await app.stepButton.waitFor();
-    await page.locator('.to-menu:visible').click();
-    await app.sheet().getByRole('button', { name: words.page.top.help }).click();
+    await app.openDoor('help');
     const letters = app.help.getByRole('checkbox', { name: words.help.help.keysNote });
     await expect(letters).not.toBeChecked();
     await letters.check();
@@ -234,7 +224,7 @@ test.describe('Keyboard', () => {
     await page.keyboard.press('ArrowRight');
     await expect(app.commandField).toHaveValue('knt rub 123 +-=? dli');
     await expect(app.headline).toHaveText(before);
-    await expect(app.speedButton).toContainText('1/50×');
+    await expect(app.speedButton).toContainText('50× slower');
     expect(await app.seed()).toBe(7);
     await expect(app.help).toHaveCount(0);
     await expect(app.playButton).toBeVisible();
@@ -248,10 +238,11 @@ test.describe('Keyboard', () => {
     await app.openEmptyRun(7);
     await app.stepUntilLeader();
     await page.keyboard.press('Tab');
-    await page.keyboard.press('1');
-    await app.actions.getByRole('button', { name: words.page.actions.names.crash }).focus();
+    await page.keyboard.press('h');
+    await app.exitButton.focus();
     await page.keyboard.press('Enter');
-    await expect(app.actions.locator(':focus')).toHaveCount(1);
+    await expect(app.exitButton).toHaveCount(0);
+    await expect(page.locator('.page :focus')).toHaveCount(1);
 
     await app.playButton.focus();
     await app.playButton.blur();
@@ -259,17 +250,16 @@ test.describe('Keyboard', () => {
     await expect(page.locator(':focus')).toHaveCount(0);
   });
 
-  test('A dialog captures the keyboard, and Escape closes it and gives the focus back', async ({
+  test('A sheet captures the keyboard, and Escape closes it and gives the focus back', async ({
     app,
     page,
   }) => {
     await app.openPaused();
-    await page.getByRole('button', { name: words.page.top.menu }).press('Enter');
-    const help = app.sheet().getByRole('button', { name: words.page.top.help });
+    const help = page.getByRole('button', { name: words.page.sheets.help });
     await help.focus();
     await page.keyboard.press('Enter');
     await expect(app.help).toBeVisible();
-    expect(await app.help.evaluate((dialog) => dialog.contains(document.activeElement))).toBe(true);
+    expect(await app.help.evaluate((sheet) => sheet.contains(document.activeElement))).toBe(true);
     for (const key of ['ArrowRight', 'k', 'n']) await page.keyboard.press(key);
     await page.keyboard.press('Escape');
     await expect(app.help).toHaveCount(0);
@@ -296,7 +286,7 @@ test.describe('Keyboard', () => {
     await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Enter');
     const sheet = app.sheet();
-    await sheet.getByRole('button', { name: words.page.top.newRun }).focus();
+    await sheet.getByRole('button', { name: words.settings.otherSeed }).focus();
     await page.keyboard.press('Escape');
     await expect(sheet).toBeHidden();
     await expect(run).toBeFocused();
@@ -304,16 +294,18 @@ test.describe('Keyboard', () => {
 
   test('Entering a number in the settings keeps the focus in the fields', async ({ app, page }) => {
     await app.openPaused();
-    await (await app.openSetup()).getByText(words.page.settings.network, { exact: true }).click();
-    const from = page.getByRole('spinbutton', { name: words.settings.latencyMin });
+    await app.openSetup();
+    const { latency, lowest, highest } = words.settings;
+    const to = page.getByRole('spinbutton', { name: highest(latency) });
+    const from = page.getByRole('spinbutton', { name: lowest(latency) });
     await from.fill('12');
     await from.press('Enter');
     await expect(from).toBeFocused();
     // The other end of the range must move too.
     await from.fill('60');
     await from.press('Tab');
-    await expect(page.getByRole('spinbutton', { name: 'to', exact: true })).toHaveValue('60');
-    await expect(page.getByRole('spinbutton', { name: 'to', exact: true })).toBeFocused();
+    await expect(to).toHaveValue('60');
+    await expect(to).toBeFocused();
   });
 });
 

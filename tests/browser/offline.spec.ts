@@ -5,7 +5,7 @@ import { expect, test } from './support/fixtures.js';
 
 test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } });
 
-test('After one visit, scenario addresses, the lab and the other language work offline', async ({
+test('After one visit, scenario addresses, Break it and the other language work offline', async ({
   app,
   page,
 }) => {
@@ -17,7 +17,7 @@ test('After one visit, scenario addresses, the lab and the other language work o
   await page.goto('/scenario/figure-8/');
   await expect(app.nodes()).toHaveCount(5);
   await page.keyboard.press('m');
-  await expect(page.getByRole('dialog', { name: words.page.top.lab })).toBeVisible();
+  await expect(app.sheet().getByRole('heading').first()).toBeVisible();
   await page.keyboard.press('Escape');
   await app.switchLanguage('中文');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { SCENARIOS_BY_TOPIC } from '../../src/teaching/scenarios/scenario-names.js';
-import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
-import { factPattern, situationPattern, words } from '../support/words.js';
+import { factPattern, lessonTitle, situationPattern, words } from '../support/words.js';
 import { nodeName } from './support/accessible-names.js';
 import { boundingBoxOf } from './support/bounding-box.js';
 import { expect, test } from './support/fixtures.js';
 import { WINDOW_SIZES } from './support/window-sizes.js';
+
+const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup', 'help'] as const;
 
 for (const locale of ['en', 'zh-CN']) {
   test.describe(`In ${locale}`, () => {
@@ -30,31 +30,86 @@ for (const locale of ['en', 'zh-CN']) {
   });
 }
 
-test('Every sheet fits beside the stage and the log', async ({ app, page }) => {
-  await page.setViewportSize({ width: 1366, height: 625 });
-  await app.openPaused();
-  const sheet = page.locator('.sheet');
-  // Only the setup takes the place of the log, for its list of capabilities.
-  await page.getByRole('button', { name: '3 nodes', exact: true }).click();
-  await expect(sheet.locator('.capabilities')).toBeVisible();
-  await expect(app.node('S1')).toBeVisible();
-  expect(await sheet.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
-  for (const name of [
-    `Scenarios ${Object.values(SCENARIOS_BY_TOPIC).flat().length}`,
-    'Share',
-    'More',
-    'Lessons',
-    words.lesson.make.open,
-  ]) {
-    await page.getByRole('button', { name, exact: true }).click();
-    await expect(sheet).toBeVisible();
-    await expect(app.log, name).toBeVisible();
-    await expect(app.node('S1')).toBeVisible();
-  }
-  await sheet.getByRole('button', { name: words.lesson.make.begin }).click();
-  await sheet.getByRole('radio').first().waitFor();
-  expect(await sheet.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
-});
+for (const [width, height] of [
+  [1366, 625],
+  [900, 600],
+  [390, 664],
+] as const) {
+  test.describe(`At ${width} × ${height}`, () => {
+    test.use({ viewport: { width, height } });
+
+    test('regions and servers keep their places when anything opens', async ({ app, page }) => {
+      await app.openPaused();
+      await app.advance(652);
+      const before = await placesOfRegions(page);
+      const openers = {
+        'a server': () => app.node('S1').locator('.disc').click(),
+        Votes: () => app.openTab('votes'),
+        Rules: () => app.openTab('rules'),
+        Share: () => app.openShare(),
+        More: () => app.actions.getByRole('button', { name: words.page.actions.more }).click(),
+        Setup: () => app.openSetup(),
+        'a scenario': () => app.openScenario(words.scenarios.descriptions.replication.title),
+      };
+      for (const [name, open] of Object.entries(openers)) {
+        await open();
+        await app.waitForFrame();
+        expect.soft(await placesOfRegions(page), name).toEqual(before);
+        await page.keyboard.press('Escape');
+      }
+    });
+
+    test('Exit is at the same spot in every sheet and mode, beside its name', async ({
+      app,
+      page,
+    }) => {
+      const { modes, sheets, top } = words.page;
+      await app.openPaused();
+      await app.advance(652);
+      await expect(app.exitButton).toHaveCount(0);
+      const { title } = words.scenarios.descriptions['figure-8'];
+      const openers: readonly (readonly [string, () => Promise<unknown>])[] = [
+        ...SHEETS.map((sheet) => [sheets[sheet], () => app.openDoor(sheet)] as const),
+        [modes['by-hand'], () => page.keyboard.press('h')],
+        [modes.predict, () => page.keyboard.press('g')],
+        [title, () => app.openScenario(title)],
+        [lessonTitle('majority'), () => page.evaluate(`location.hash = 'lesson=majority'`)],
+        [
+          words.page.branches.number(2),
+          async () => {
+            await app.seek(300);
+            await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
+          },
+        ],
+      ];
+      const spots = new Set<string>();
+      for (const [name, open] of openers) {
+        await open();
+        await expect(app.modeName).toContainText(name);
+        spots.add(JSON.stringify(await boundingBoxOf(app.exitButton)));
+        await app.exitButton.click();
+        await expect(app.exitButton).toHaveCount(0);
+      }
+      expect([...spots]).toHaveLength(1);
+      // Presenter mode enlarges Exit, which still covers the same point.
+      await app.openDoor('present');
+      await expect(app.modeName).toContainText(top.present);
+      const spot = JSON.parse([...spots].join()) as DOMRect;
+      await page.mouse.click(spot.x + spot.width / 2, spot.y + spot.height / 2);
+      await expect(app.exitButton).toHaveCount(0);
+    });
+
+    test('no sheet is wider than the window', async ({ app }) => {
+      await app.openPaused();
+      for (const name of SHEETS) {
+        await app.openDoor(name);
+        await app.sheet().getByRole('heading').first().waitFor();
+        const overflow = await app.sheet().evaluate((one) => one.scrollWidth - one.clientWidth);
+        expect.soft(overflow, name).toBe(0);
+      }
+    });
+  });
+}
 
 test('Presenter mode shows the same page, large enough for the back row, and can be left again', async ({
   app,
@@ -65,7 +120,11 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   await app.advance(652);
   const time = await app.time();
   await page.keyboard.press('p');
-  await expect(page.getByRole('banner')).toBeHidden();
+  await expect(page.getByRole('banner').getByRole('button')).toHaveText([
+    words.page.top.skip,
+    words.page.top.exit,
+    words.page.top.presenterWindow,
+  ]);
   await expect(app.log).toBeInViewport();
   expect(Math.round(await smallestFontSize(page))).toBeGreaterThanOrEqual(19);
   expect(await findMisplacedRegions(page)).toEqual([]);
@@ -73,20 +132,13 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   await expect(app.panel.getByRole('button', { name: words.causes.previous })).toBeVisible();
   expect(Math.round(await smallestFontSize(page, '.panel'))).toBeGreaterThanOrEqual(19);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: words.page.playback.act, exact: true }).click();
-  await app
-    .sheet()
-    .getByRole('button', { name: textPattern(words.page.actions.crashLeader(ANY_VALUE)) })
-    .click();
+  await app.actions.getByRole('button', { name: words.page.actions.crashLeader }).click();
   await expect(app.headline).toHaveText(factPattern('you-crashed'));
-  // The first closes the sheet, the second ends the detour, and the third must not leave presenter mode.
+  // The first ends the detour, and the others must not leave presenter mode.
   for (let i = 0; i < 3; i++) await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: words.presenter.stopPresenting }).click();
-  await expect(
-    page
-      .getByRole('banner')
-      .getByRole('button', { name: words.page.top.presentWord, pressed: false }),
-  ).toBeVisible();
+  await expect(app.modeName).toHaveText(words.page.top.present);
+  await app.exitButton.click();
+  await expect(page.getByRole('button', { name: words.page.top.presentWord })).toBeVisible();
   expect(await app.time()).toBe(time);
 });
 
@@ -102,23 +154,23 @@ test.describe('On a touch screen', () => {
     // Large controls leave room for a line of text with the terms.
     expect((await boundingBoxOf(page.locator('.timeline'))).height).toBeGreaterThan(18);
     expect.soft(await findShortControls(page), 'the log').toEqual([]);
-    for (const tab of await page.getByRole('tab').all()) {
-      await tab.tap();
-      expect.soft(await findShortControls(page), await tab.innerText()).toEqual([]);
+    for (const tab of ['inspect', 'votes', 'rules', 'story'] as const) {
+      await app.openTab(tab);
+      expect.soft(await findShortControls(page), tab).toEqual([]);
     }
-    await page.getByRole('tab', { name: words.page.tabs.log }).tap();
-    for (const sheet of ['.to-scenarios', '.to-act', '.to-time', '.to-menu']) {
-      await page.locator(`${sheet}:visible`).first().tap();
-      await app.sheet().waitFor();
-      expect.soft(await findShortControls(page), sheet).toEqual([]);
+    await page.locator('.panel-line').tap();
+    for (const door of [...SHEETS, 'share'] as const) {
+      await app.openDoor(door);
+      await page.locator('.sheet :is(h2, h3), .share input').first().waitFor();
+      expect.soft(await findShortControls(page), door).toEqual([]);
     }
-    await page.locator('.to-act:visible').first().tap();
-    await app.sheet().getByRole('textbox').fill('SET x = 5');
-    await app.sheet().getByRole('button', { name: words.page.client.send }).tap();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
+    await app.exitButton.tap();
+    await app.actions.getByRole('button', { name: words.page.client.send }).tap();
     await expect(app.headline).toHaveText(factPattern('stores-command', { command: 'x=5' }));
-    await app.sheet().getByRole('button', { name: words.page.sheets.close }).tap();
     await app.node('S1').locator('.disc').tap();
-    await app.panel.getByRole('button', { name: words.page.actions.names.crash }).tap();
+    await page.getByRole('button', { name: words.page.actions.names.crash, exact: true }).tap();
     await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 1));
   });
 });
@@ -154,10 +206,24 @@ test('A screen reader gets one sentence for each step, forward or back, and hear
   await expect(liveRegion).toHaveText(/^S2, /);
 });
 
+/** The boxes of the page's regions and of the servers, also behind a sheet. */
+function placesOfRegions(page: Page): Promise<readonly string[]> {
+  return page
+    .locator('.page > .bar, .page > main > *, main .stage .node .disc')
+    .evaluateAll((parts) =>
+      parts.map((part) => {
+        const { x, y, width, height } = part.getBoundingClientRect();
+        return [x + width / 2, y + height / 2, part instanceof SVGElement ? 0 : height]
+          .map(Math.round)
+          .join(' ');
+      }),
+    );
+}
+
 /** Regions that overlap or leave the window, and controls that leave their region. */
 function findMisplacedRegions(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
-    const names = '.bar .sentence .stage .acts .tabs .log .panel .transport'.split(' ');
+    const names = '.bar .sentence .main-view .acts .log-view .details-panel .transport'.split(' ');
     const regions = names.flatMap((name) => {
       const one = document.querySelector(`.page ${name}`);
       return one?.checkVisibility({ visibilityProperty: true })
@@ -215,8 +281,8 @@ function findShortControls(page: Page): Promise<readonly string[]> {
     [...document.querySelectorAll('button, select, summary, input, [role="tab"]')].flatMap(
       (control) => {
         if (!control.checkVisibility({ visibilityProperty: true })) return [];
-        // Glossary terms are text, the clock is a single button, and the grabber is as wide as the page.
-        if (control.matches('.explained, .ask, .skip, .clock *, .grabber')) return [];
+        // Glossary terms are text, and the clock is a single button.
+        if (control.matches('.explained, .ask, .skip, .clock *')) return [];
         const { height } = (control.closest('label') ?? control).getBoundingClientRect();
         return height < 43.5 ? [`${control.ariaLabel ?? control.textContent}: ${height}`] : [];
       },

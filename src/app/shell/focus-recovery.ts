@@ -1,7 +1,8 @@
 const FIELD_SELECTOR = 'input:enabled, select:enabled, textarea:enabled';
 
 /** Named parts of the page, which a screen reader announces. */
-const REGION_SELECTOR = 'section[aria-label], form[aria-label], dialog, [role="tabpanel"], main';
+const REGION_SELECTOR =
+  'section[aria-label], form[aria-label], dialog, [role="tabpanel"], main, .bar';
 
 /** The region around a focused control, and the control's index among the fields there. */
 interface FocusFallback {
