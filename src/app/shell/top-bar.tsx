@@ -96,6 +96,19 @@ function PresenterWindowButton() {
   );
 }
 
+function SpaceTimeDoor() {
+  const { raftarium } = useApp();
+  function show(): void {
+    raftarium.toggleSheet(null);
+    raftarium.showView('space-time');
+  }
+  return (
+    <button type="button" className="to-space-time" onClick={show}>
+      {useWords().view.names['space-time']}
+    </button>
+  );
+}
+
 function AppearanceMenu() {
   const { appearance } = useWords().top;
   return (
@@ -129,6 +142,7 @@ function OverflowMenu() {
               if ((target as Element).closest('.doors > button:not(.to-share)') !== null) close();
             }}
           >
+            <SpaceTimeDoor />
             <LearningDoors />
             <ToolDoors />
           </div>

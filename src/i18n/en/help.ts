@@ -1,31 +1,11 @@
-/** The help dialog, its legend, and the invitations for newcomers. */
+/** Help and its legend. */
 export const enHelp = {
-  invitation: {
-    label: 'For newcomers',
-    title: 'New to Raft?',
-    text: (lessons: number) => `${lessons} short lessons. First: are two servers safer than one?`,
-    take: 'Start lesson 1',
-    continueLessons: 'Continue the lessons',
-    decline: 'Hide for good',
-  },
-  teaching: {
-    title: 'Teaching Raft?',
-    text: (scenarios: number) => `${scenarios} scenarios. Only have ten minutes? Try these three.`,
-    all: 'All scenarios',
-    points: {
-      'leader-crash': 'Who takes over?',
-      'split-vote': 'Two votes each, no leader',
-      'figure-8': 'A majority is not enough',
-    },
-    leads: (leader: string, term: number) => `${leader}, term ${term}`,
-  },
-
   help: {
     title: 'How to read this page',
     intro:
       'The servers S1, S2, … run the Raft algorithm in your browser and talk over a simulated HTTP network.',
     covers:
-      'By default, they follow Figure 2 of the Raft paper: elections, log replication and safety (§5). Under “This run” in the menu, you can add fast log backup (§5.3), membership changes (§6) and snapshots (§7). You can also add no-op entries, client sessions and reads that skip the log (all §8). Pre-vote, CheckQuorum, leadership transfer and learners come from Ongaro’s dissertation.',
+      'By default, they follow Figure 2 of the Raft paper: elections, log replication and safety (§5). In Setup, you can add fast log repair (§5.3), membership changes (§6) and snapshots (§7). You can also add no-op entries, client sessions and reads that skip the log (all §8). Pre-vote, CheckQuorum, leadership transfer and learners come from Ongaro’s thesis.',
     principles: [
       ['Colour', 'shows the term. Only red and yellow mean something else.'],
       ['Shape', 'shows a server’s role or a message’s type.'],
@@ -35,10 +15,10 @@ export const enHelp = {
     ] as readonly (readonly [string, string])[],
     touch: 'Touch',
     touchList: [
-      ['Tap a server, link or message', 'see its details'],
+      ['Tap a server, link or message', 'see its actions and details'],
       ['Drag the timeline', 'move through the run'],
-      ['Pinch the space-time diagram', 'zoom in and out'],
-      ['Go back in the browser', 'close what is open, then return to your previous run'],
+      ['Pinch in Space-time', 'zoom in and out'],
+      ['Go back in the browser', 'the same as Exit'],
     ] as readonly (readonly [string, string])[],
     keys: 'Keyboard',
     keysNote: 'Shortcuts with letters, digits and symbols',
@@ -56,7 +36,7 @@ export const enHelp = {
       ['Q', 'skip quiet periods, on and off'],
       ['[ ]', 'timeline: zoom out, zoom in'],
       ['W', 'why this happened; press again for earlier causes, with Shift for later ones'],
-      ['V', 'switch between cluster and space-time diagram'],
+      ['V', 'switch between Cluster and Space-time'],
       ['− +', 'slower, faster'],
       ['1–9', 'select a server'],
       ['R', 'client request to the selected server, or to the leader'],
@@ -68,13 +48,13 @@ export const enHelp = {
       ['D L S N', 'drop, delay, duplicate, deliver the selected message'],
       ['G', 'predict: before each decision, say what will happen'],
       ['H', 'by hand: choose what happens next'],
-      ['I', 'open or close the panel'],
+      ['I', 'Inspect, and back to Story'],
       ['P', 'presenter mode, on and off'],
-      ['M', 'bug lab'],
+      ['M', 'Break it'],
       ['Shift N', 'new run with another seed'],
       ['Tab', 'move through controls, servers, messages and log cells'],
       ['↑ ↓', 'from link to link'],
-      ['Esc', 'close; return from a detour; clear the selection'],
+      ['Esc', 'close a menu or clear the selection; then Exit, except from presenter mode'],
       ['?', 'this help'],
     ] as readonly (readonly [string, string])[],
     paper:
@@ -103,18 +83,19 @@ export const enHelp = {
     },
     roles: {
       title: 'Roles',
+      names: { frozen: 'Frozen', selected: 'Selected' },
       follower: 'pale disc, thin rim',
       candidate: 'pale disc, dashed rim',
       leader: 'solid disc, crown',
       down: 'hatched, no ring',
-      unreachable: 'hatched, with “?”: a real process that cannot be reached',
+      unreachable: 'hatched: a real server that does not reply',
       frozen: 'two bars: its timers are stopped',
       selected: 'yellow halo',
     },
     timers: {
       title: 'Two timers',
       election:
-        'Election timeout: an arc that shrinks towards the mark. When it is gone, the server starts an election. §5.2',
+        'Election timer: an arc that shrinks towards the mark. A full circle is the longest timeout. When the arc is gone, the server starts an election. §5.2',
       heartbeat: 'Heartbeat: ten beads, each a tenth of the interval. Only a leader has them. §5.2',
     },
     messages: {
@@ -129,12 +110,11 @@ export const enHelp = {
       entries: 'several, each in its term’s colour',
       stored: 'stored',
       mismatch: 'rejected',
-      forwarded: 'a client’s command, forwarded',
+      forwarded: 'a client’s request, forwarded',
       lost: 'lost on the way',
-      failed: 'no reply',
       cut: 'the link is cut',
       oneWay: 'cut one way',
-      wall: 'a wall between two groups',
+      wall: 'a partition',
     },
     ballots: {
       title: 'Ballots',
@@ -148,7 +128,7 @@ export const enHelp = {
       title: 'Clients',
       note: 'Clients appear next to the server they contact. They have no colour, because they belong to no term.',
       waits: 'is waiting',
-      done: 'got its answer',
+      done: 'got a reply',
       refused: 'was rejected',
       gone: 'got no reply',
     },

@@ -1,31 +1,11 @@
 import type { HelpWords } from '../en/help.js';
 
 export const zhHelp: HelpWords = {
-  invitation: {
-    label: '新手指引',
-    title: '第一次接触 Raft？',
-    text: (lessons) => `${lessons} 节短课。第一课：两台服务器比一台更安全吗？`,
-    take: '开始第一课',
-    continueLessons: '继续学习',
-    decline: '不再显示',
-  },
-  teaching: {
-    title: '准备用来讲课？',
-    text: (scenarios) => `共 ${scenarios} 个场景。只有十分钟？就讲这三个。`,
-    all: '全部场景',
-    points: {
-      'leader-crash': '谁来接替？',
-      'split-vote': '各得两票，选不出领导者',
-      'figure-8': '过半数还不够',
-    },
-    leads: (leader, term) => `${leader}，任期 ${term}`,
-  },
-
   help: {
     title: '怎样看懂这个页面',
     intro: 'S1、S2 等服务器在浏览器里运行 Raft，通过模拟的 HTTP 网络通信。',
     covers:
-      '服务器默认按 Raft 论文的图 2 运行，包括选举、日志复制和安全性（§5）。扩展可在菜单的“这次运行”中启用。日志快速回退（§5.3）、成员变更（§6）、快照（§7）、空操作条目、客户端会话和不写日志的读取（§8）出自这篇论文。预投票、多数派检查（CheckQuorum）、领导权转移和学习者出自 Ongaro 的博士论文。',
+      '服务器默认按 Raft 论文的图 2 运行，包括选举、日志复制和安全性（§5）。其他功能可在“设置”中启用。日志快速修复（§5.3）、成员变更（§6）、快照（§7）、空操作条目、客户端会话和不写日志的读取（§8）出自这篇论文。预投票、多数派检查（CheckQuorum）、领导权转移和学习者出自 Ongaro 的博士论文。',
     principles: [
       ['颜色', '表示任期；只有红色和黄色另有含义。'],
       ['形状', '表示角色，或消息的种类。'],
@@ -35,10 +15,10 @@ export const zhHelp: HelpWords = {
     ],
     touch: '触摸',
     touchList: [
-      ['点一下服务器、链路或消息', '查看详情'],
+      ['点一下服务器、链路或消息', '查看操作和详情'],
       ['拖动时间线', '前进或后退'],
       ['在时空图上双指缩放', '放大或缩小'],
-      ['浏览器的后退按钮', '先关闭当前的面板，再按则回到之前的运行'],
+      ['浏览器的后退按钮', '与“退出”相同'],
     ],
     keys: '键盘',
     keysNote: '字母、数字和符号快捷键',
@@ -68,13 +48,13 @@ export const zhHelp: HelpWords = {
       ['D L S N', '丢弃、延迟、重复发送、送达所选消息'],
       ['G', '预测：服务器做决定之前，先说出结果'],
       ['H', '手动：选择接下来发生什么'],
-      ['I', '打开或关闭详情'],
+      ['I', '在“查看”和“经过”之间切换'],
       ['P', '进入或退出演示模式'],
-      ['M', '错误实验室'],
+      ['M', '改坏它'],
       ['Shift N', '用另一个种子新建一次运行'],
       ['Tab', '在控件、服务器、消息和日志格之间移动'],
       ['↑ ↓', '在链路之间移动'],
-      ['Esc', '关闭；回到原来的运行；取消选择'],
+      ['Esc', '关闭菜单或取消选择；再按则退出（演示模式除外）'],
       ['?', '本帮助'],
     ],
     paper: '规则编号出自 Raft 论文扩展版（Ongaro 和 Ousterhout，2014）的图 2。',
@@ -98,13 +78,14 @@ export const zhHelp: HelpWords = {
     },
     roles: {
       title: '角色',
+      names: { frozen: '已冻结', selected: '已选中' },
       follower: '浅色圆形，细线轮廓',
       candidate: '浅色圆形，虚线轮廓',
       leader: '实心圆形，带王冠',
       down: '斜线阴影，没有外圈',
-      unreachable: '斜线阴影，带问号：连不上的真实进程',
+      unreachable: '斜线阴影：没有应答的真实服务器',
       frozen: '两条竖杠：计时器已停止',
-      selected: '黄色光晕：已选中',
+      selected: '黄色光晕',
     },
     timers: {
       title: '两个计时器',
@@ -123,12 +104,11 @@ export const zhHelp: HelpWords = {
       entries: '多个条目，颜色表示各自的任期',
       stored: '已存储',
       mismatch: '拒绝',
-      forwarded: '转发的客户端命令',
+      forwarded: '转发的客户端请求',
       lost: '途中丢失',
-      failed: '没有应答',
       cut: '链路已切断',
       oneWay: '单向切断',
-      wall: '两组之间的分界',
+      wall: '网络分区',
     },
     ballots: {
       title: '选票',

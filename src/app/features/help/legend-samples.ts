@@ -159,11 +159,6 @@ export const SAMPLE_MESSAGES = {
   granted: { ...vote, ...repliedWith({ term: TERM, voteGranted: true }) },
   denied: { ...vote, ...repliedWith({ term: TERM, voteGranted: false }) },
   lost: { ...vote, lost: 'chance' },
-  failed: {
-    ...vote,
-    phase: 'reply',
-    reply: { ...replyTimes, status: null, body: null, failure: 'connection-refused' },
-  },
   heartbeat: append(),
   heard: { ...append(), ...repliedWith({ term: TERM, success: true, matchIndex: 4 }) },
   entry: append(...newestEntry),

@@ -67,19 +67,18 @@ function RolesSection({ words }: Props) {
         {shown.map((role) => (
           <li key={role}>
             <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE[role]} selected={false} />
-            {/* A node that is not running has its name in the figure. */}
-            <b className={SAMPLE_SERVERS_BY_ROLE[role].status === 'up' ? undefined : 'in-words'}>
-              {names[role]}{' '}
-            </b>
+            <b>{names[role]} </b>
             {words.roles[role]}
           </li>
         ))}
         <li>
           <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE.frozen} selected={false} />
+          <b>{words.roles.names.frozen} </b>
           {words.roles.frozen}
         </li>
         <li>
           <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE.follower} selected />
+          <b>{words.roles.names.selected} </b>
           {words.roles.selected}
         </li>
       </ul>
