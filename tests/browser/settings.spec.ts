@@ -31,7 +31,7 @@ test('A memory-only node loses its log when it is killed', async ({ app, page })
   await app.openPaused();
   await chooseMemoryOnly(app);
   await app.startNewRun(1);
-  await app.openTab('inspect');
+  await app.selectNode('S1');
   await expect(app.panel).toContainText(words.inspector.persistentMemory);
 
   const { followers } = await app.stepUntilLeader();

@@ -87,12 +87,14 @@ export const enScenarios = {
     watch: 'Watch it',
     stop: (number: number, count: number) => `Stop ${number} of ${count}`,
     nextStop: 'Next stop',
-    playOn: 'Keep watching',
+    playOn: 'Play on',
     replay: 'Replay',
     next: (title: string) => `Next: ${title}`,
     comparison: 'Compare with and without',
     /** From (d) of Figure 8 to (e), which is a different continuation. */
     'other-ending': 'See (e)',
+    /** On a phone. */
+    brief: { next: 'Next', comparison: 'Compare', 'other-ending': 'See (e)' },
   },
 
   recorded: {

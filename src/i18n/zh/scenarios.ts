@@ -65,6 +65,7 @@ export const zhScenarios: ScenarioWords = {
     next: (title) => `下一个：${title}`,
     comparison: '对比开启和关闭',
     'other-ending': '看 (e)',
+    brief: { next: '下一个', comparison: '对比', 'other-ending': '看 (e)' },
   },
 
   recorded: {

@@ -35,7 +35,7 @@ function ButtonsOfScenario({ name }: { readonly name: StoryName }) {
   const isInLecture = useAppState(({ presenting, lecture }) => presenting && lecture !== null);
   const nextStop = stops[passed];
 
-  function suggestion(): readonly [label: string, act: () => void] | null {
+  function suggestion(): readonly [label: string, act: () => void, briefLabel?: string] | null {
     if (nextStop !== undefined) return [buttons.nextStop, () => goToStop(raftarium, nextStop)];
     if (isAtStart) return [buttons.watch, () => raftarium.play()];
     if (!hasEnded) return passed > 0 ? [buttons.playOn, () => raftarium.play()] : null;
@@ -44,10 +44,10 @@ function ButtonsOfScenario({ name }: { readonly name: StoryName }) {
     if (sequel === null || (sequel.kind === 'next' && isInLecture)) return null;
     const label =
       sequel.kind === 'next' ? buttons.next(descriptions[sequel.name].title) : buttons[sequel.kind];
-    return [label, () => openSequel(raftarium, sequel)];
+    return [label, () => openSequel(raftarium, sequel), buttons.brief[sequel.kind]];
   }
 
-  const [label, act] = suggestion() ?? [];
+  const [label, act, briefLabel = label] = suggestion() ?? [];
   const offersReplay = hasEnded && !isAtStart;
   if (label === undefined && !offersReplay) return null;
   return (
@@ -61,8 +61,11 @@ function ButtonsOfScenario({ name }: { readonly name: StoryName }) {
         </button>
       )}
       {label !== undefined && (
-        <button type="button" className="primary" onClick={act}>
-          {label} <ArrowRight size="1.1em" aria-hidden="true" />
+        <button type="button" className="primary" aria-label={label} onClick={act}>
+          <span data-brief={briefLabel}>
+            <span>{label}</span>
+          </span>{' '}
+          <ArrowRight size="1.1em" aria-hidden="true" />
         </button>
       )}
     </div>
