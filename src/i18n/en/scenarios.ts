@@ -478,7 +478,7 @@ export const enScenarios = {
     copies: ({ node, needed, voters, count }: MissingQuorum) =>
       `To commit the change, ${node} needs it on ${needed} of ${voters.join(', ')}. It knows of ${count}.`,
     none: 'Right now, no server is waiting for the old or the new majority. Use the timeline to find a moment when one is.',
-    back: 'Back to the direct switch',
+    back: 'Show the direct switch',
   },
 
   challenges: {

@@ -442,7 +442,7 @@ export const zhScenarios: ScenarioWords = {
     copies: ({ node, needed, voters, count }) =>
       `${node} 要提交变更，需要 ${voters.join('、')} 中有 ${needed} 份副本，目前确认了 ${count} 份。`,
     none: '此刻没有服务器在等待新配置或旧配置的多数派。可以沿时间线查看其他时刻。',
-    back: '回到直接切换',
+    back: '查看直接切换',
   },
 
   challenges: {
