@@ -15,7 +15,7 @@ const LESSON = {
         { say: 'Two', reply: 'No.' },
       ],
     },
-    { ask: 'Why?', points: ['Each node has one vote.'] },
+    { ask: 'Why?', points: ['Each server has one vote.'] },
   ],
 };
 
@@ -37,7 +37,7 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
     await app.open(`/?lesson=${baseURL}/own.json`);
     const lesson = page.locator('.lesson-card');
     await lesson.getByRole('button', { name: choice }).click();
-    await lesson.locator('.primary').press('Enter');
+    await page.locator('.lesson-controls .primary').press('Enter');
     await lesson.locator('textarea').fill(`${student} counts votes`);
     if (student === 'Ann') await page.reload();
     await lesson.getByRole('button', { name: words.lesson.compare }).press('Enter');
@@ -49,19 +49,12 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
   // Only the name matters in the line that will be damaged.
   await page.getByLabel(submit.who).fill('Cleo');
   lines.push(await page.getByLabel(submit.line).inputValue());
-  // In a small window, a sheet takes the place of the step, not of the cluster.
-  const size = page.viewportSize()!;
-  await page.setViewportSize({ width: 800, height: 580 });
-  await app.open(`/?lesson=${baseURL}/own.json`);
-  await page.locator('.to-menu:visible').first().click();
-  expect((await app.sheet().boundingBox())!.x).toBeGreaterThan(400);
-  await page.setViewportSize(size);
   const [ann = '', bob = '', cleo = ''] = lines;
   const softBreaks = ann.replaceAll(/.{70}/g, '$&=\n');
 
-  await page.locator('.to-lessons:visible').first().click();
+  await app.openDoor('lessons');
   const results = page.locator('.check-results');
-  await results.getByText(check.title).click();
+  await page.getByRole('button', { name: words.page.sheets.results }).click();
   await results.getByRole('textbox').fill(`Hello!\n${softBreaks}\n\n> ${bob}\n${cleo.slice(10)}`);
   await expect(results.getByRole('row').filter({ hasText: 'Ann' }).first()).toContainText('1/1');
   await expect(results.getByRole('row').filter({ hasText: 'Bob' }).first()).toContainText('0/1');
@@ -90,9 +83,7 @@ test('A challenge can be submitted while its run plays on, even without a clipbo
     (route) => route.fulfill({ json }),
   );
   await app.open(`/?speed=1&lesson=${baseURL}/own.json`);
-  // The actions cover the challenge until it is solved.
-  await page.locator('.to-act:visible').first().click();
-  await expect(app.sheet()).toBeVisible();
+  await expect(app.exitButton).toBeVisible();
   await page.evaluate("raftarium.dispatch({ do: 'time-out', node: 'S1' }); raftarium.play()");
   const { submit } = words.lesson;
   await page.getByLabel(submit.who).fill('Ann');
@@ -105,7 +96,7 @@ test('A challenge can be submitted while its run plays on, even without a clipbo
   const line = await page.getByLabel(submit.line).inputValue();
   await page.evaluate('raftarium.pause()');
   await page.locator('.to-lessons').press('Enter');
-  await page.getByText(words.lesson.check.title).press('Enter');
+  await page.getByRole('button', { name: words.page.sheets.results }).press('Enter');
   await page.getByLabel(words.lesson.check.lines).fill(line);
   await expect(
     app.sheet().getByRole('cell', { name: words.lesson.check.steps(1), exact: true }),

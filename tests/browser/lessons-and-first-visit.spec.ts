@@ -7,11 +7,13 @@ import { switchLesson } from './support/switch-lesson.js';
 import { expect, test } from './support/fixtures.js';
 
 /** The headline at time 0, without a greeting. */
-const START_HEADLINE = 'Three nodes, no leader yet.';
+const START_HEADLINE = 'Three servers, no leader yet.';
+
+const NEXT_BUTTON = '.lesson-controls .primary';
 
 const VARIANTS = [
   { viewport: { width: 390, height: 664 }, locale: 'zh-CN' },
-  { viewport: { width: 1440, height: 900 }, locale: 'en' },
+  { viewport: { width: 1366, height: 625 }, locale: 'en' },
   { viewport: { width: 800, height: 580 }, locale: 'zh-CN' },
 ] as const;
 
@@ -23,8 +25,8 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
       const lesson = page.locator('.lesson-card');
       await page.goto('/#lesson=one-two');
       for (const press of ['act', 'next', 'act', 'next']) {
-        await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
-        await lesson.locator('.primary').click();
+        await expect(page.locator(NEXT_BUTTON)).toBeInViewport({ ratio: 1 });
+        await page.locator(NEXT_BUTTON).click();
         await expect(lesson.locator('.seen')).toHaveCount(press === 'act' ? 1 : 0);
       }
       await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
@@ -40,7 +42,7 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
       await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
       // Stage, step and logs each have their own place.
       await switchLesson(page, 'own-term');
-      await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator(NEXT_BUTTON)).toBeInViewport({ ratio: 1 });
       expect((await boundingBoxOf(page.locator('.stage'))).width).toBeGreaterThan(
         viewport.width / 3,
       );
@@ -52,36 +54,34 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
     }) => {
       const lesson = page.locator('.lesson-card');
       await page.goto('/#lesson=write');
-      await lesson.locator('.primary').click();
+      await page.locator(NEXT_BUTTON).click();
       for (const step of [2, 3]) {
-        await lesson.locator(':has(.seen) ~ footer .primary').click();
-        await expect(lesson.locator('header')).toContainText(` ${step} `);
-        await expect(lesson.locator('header')).toBeInViewport({ ratio: 1 });
+        await expect(lesson.locator('.seen')).toBeVisible();
+        await page.locator(NEXT_BUTTON).click();
+        await expect(page.locator('.step-number')).toContainText(` ${step} `);
+        await expect(page.locator('.step-number')).toBeInViewport({ ratio: 1 });
         await lesson.locator('.answers button').last().click();
         await expect(lesson.locator('.seen')).toBeInViewport({ ratio: 1 });
-        if (viewport.width < 400)
-          await expect(lesson.locator('header > button')).toBeInViewport({ ratio: 1 });
-        await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
+        await expect(page.locator(NEXT_BUTTON)).toBeInViewport({ ratio: 1 });
       }
     });
   });
 }
 
 test('The space bar leads through a lesson, but waits for each answer', async ({ page }) => {
-  const lesson = page.locator('.lesson-card');
   await page.goto('/lesson/write/');
   for (const [step, stops] of [
-    [1, ['.primary', '.seen']],
+    [1, [NEXT_BUTTON, '.seen']],
     [2, ['.answers', '.seen']],
     [3, ['.answers', '.seen']],
     [4, ['.answers']],
   ] as const) {
     for (const stop of stops) {
-      await expect(lesson.locator(stop)).toBeVisible();
-      await expect(lesson.locator('header')).toContainText(`step ${step} of`);
+      await expect(page.locator(stop)).toBeVisible();
+      await expect(page.locator('.step-number')).toContainText(`Step ${step} of`);
       await page.keyboard.press('Space');
       if (stop !== '.answers') continue;
-      await expect(lesson.locator(stop)).toBeVisible();
+      await expect(page.locator(stop)).toBeVisible();
       await page.keyboard.press('1');
     }
   }
@@ -94,9 +94,75 @@ test('Time runs during a detour from a lesson, and the lesson resumes where it w
   await app.open('/lesson/leader-dies/');
   await page.getByRole('button', { name: words.page.actions.crashLeader('S1') }).click();
   await expect(page.getByRole('button', { name: words.page.playback.pause })).toBeVisible();
-  await page.getByRole('button', { name: words.lesson.comeBack }).click();
+  await app.exitButton.click();
   await expect(page.getByRole('button', { name: words.page.playback.play })).toBeVisible();
-  await expect(page.locator('.lesson-card .primary')).toHaveText('Ask S1 to write x = 2');
+  await expect(page.locator(NEXT_BUTTON)).toHaveText('Ask S1 to write x = 2');
+  await expect(app.modeName).toContainText(words.page.modes.numberedLesson(5));
+  await app.exitButton.click();
+  await expect(page.locator('.lesson-card')).toHaveCount(0);
+});
+
+for (const [path, viewport] of [
+  ['/', { width: 1366, height: 625 }],
+  ['/', { width: 390, height: 664 }],
+  ['/?present=yes', { width: 1024, height: 768 }],
+] as const) {
+  test(`Each question of the longest lesson fits at ${viewport.width} × ${viewport.height}`, async ({
+    app,
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await app.open(`${path}#lesson=own-term`);
+    const [answers, stepNumber] = [page.locator('.answers'), page.locator('.step-number')];
+    let questions = 0;
+    while ((await stepNumber.innerText()) !== words.lesson.step(14, 14)) {
+      if ((await answers.count()) > 0) {
+        questions++;
+        await expect(page.locator('.step')).toBeInViewport({ ratio: 0.99 });
+        await expect(stepNumber).toBeInViewport({ ratio: 1 });
+      }
+      await page.keyboard.press('PageDown');
+    }
+    expect(questions).toBeGreaterThan(5);
+  });
+}
+
+test('The cluster stays in place when a lesson introduces the logs, the actions and the timeline', async ({
+  app,
+  page,
+}) => {
+  await app.open('/lesson/leader/');
+  await expect(page.locator('.answers')).toBeVisible();
+  await expect(page.locator('.log')).toBeHidden();
+  await expect(page.locator('.step-track button:enabled')).toHaveCount(1);
+  const place = await boundingBoxOf(page.locator('.stage'));
+  await switchLesson(page, 'two-leaders');
+  await expect(page.locator('.log')).toBeVisible();
+  await expect(page.locator('.timeline')).toBeVisible();
+  expect(await boundingBoxOf(page.locator('.stage'))).toEqual(place);
+});
+
+test('A teacher picks a moment in the lesson editor, and shares the lesson from there', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await app.openDoor('lessons');
+  const sheet = app.sheet();
+  await sheet.getByRole('button', { name: words.page.sheets.make }).click();
+  const { make } = words.lesson;
+  await sheet.getByRole('button', { name: words.page.playback.step }).click();
+  await sheet.getByLabel(make.title).fill('My lesson');
+  await sheet.getByRole('button', { name: make.begin }).click();
+  await sheet.getByLabel(make.say).fill('Watch the timers.');
+  await sheet.getByRole('button', { name: words.page.share.title }).click();
+  const link = sheet.getByRole('textbox', { name: words.share.link });
+  await expect(link).toHaveValue(/#run=/);
+  const student = await page.context().newPage();
+  await student.goto(await link.inputValue());
+  await expect(student.getByRole('region', { name: 'My lesson' })).toContainText(
+    'Watch the timers.',
+  );
 });
 
 test('A quiz ends with the wrong answers, the right ones, and a link to the lesson for each', async ({
@@ -106,7 +172,7 @@ test('A quiz ends with the wrong answers, the right ones, and a link to the less
   const lesson = page.locator('.lesson-card');
   await app.open('/#lesson=test-a');
   for (let question = 1; question <= 14; question++) {
-    await expect(lesson.locator('header')).toContainText(`step ${question} of 14`);
+    await expect(page.locator('.step-number')).toContainText(`Step ${question} of 14`);
     await lesson.locator('.answers button').first().click();
   }
   const wrong = lesson.locator('.mistaken > li');
@@ -205,47 +271,24 @@ test.describe('A newcomer', () => {
     await expect(frame.getByRole('heading', { level: 1 })).toHaveText(START_HEADLINE);
     await expect(frame.getByRole('button', { name: /^Scenarios/ })).toHaveCount(0);
     await frame.getByRole('button', { name: words.page.playback.step }).waitFor();
-    await waitUntilIdle(page);
-    await expect(frame.getByRole('region', { name: words.help.invitation.label })).toHaveCount(0);
+    await expect(frame.getByRole('button', { name: words.page.greeting.startLesson })).toHaveCount(
+      0,
+    );
   });
 });
 
-test.describe('The invitation', () => {
-  test('leads to the first lesson, which continues after a reload', async ({ app, page }) => {
-    await app.openPaused();
-    await page.getByRole('button', { name: words.help.invitation.take }).click();
-    const lesson = page.getByRole('region', { name: lessonTitle('one-two') });
-    await lesson.getByRole('button', { name: lessonActionLabel('one-two', 1) }).click();
-    await lesson.getByRole('button', { name: words.lesson.next }).click();
-    await expect(lesson).toContainText(words.lesson.step(2, 13));
-    await page.reload();
-    await expect(lesson).toContainText(words.lesson.step(2, 13));
-  });
-
-  test('appears on the first visit, and never again once declined', async ({ app, page }) => {
-    await app.openPaused();
-
-    const invitation = page.getByRole('region', { name: words.help.invitation.label });
-    await expect(invitation).toBeVisible();
-    await invitation.getByRole('button', { name: words.help.invitation.decline }).click();
-    await expect(invitation).toHaveCount(0);
-    await page.reload();
-    await app.stepButton.waitFor();
-    await waitUntilIdle(page);
-    await expect(invitation).toHaveCount(0);
-  });
+test('The greeting leads to the first lesson, which continues after a reload', async ({
+  app,
+  page,
+}) => {
+  await app.open('/');
+  await page.getByRole('button', { name: words.page.greeting.startLesson }).click();
+  await page.getByRole('button', { name: lessonActionLabel('one-two', 1) }).click();
+  await page.getByRole('button', { name: words.lesson.next }).click();
+  await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 13));
+  await page.reload();
+  await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 13));
 });
-
-/** Resolves when everything that waits for an idle page has loaded. */
-async function waitUntilIdle(page: Page): Promise<void> {
-  await page.waitForLoadState('networkidle');
-  await page.evaluate(
-    () =>
-      new Promise<void>((done) => {
-        requestIdleCallback(() => requestAnimationFrame(() => done()));
-      }),
-  );
-}
 
 function pageOverflow(page: Page): Promise<readonly number[]> {
   return page.evaluate(() => [

@@ -1,6 +1,6 @@
 import { enUncommittedEntry } from '../../src/i18n/en/uncommitted-entry.js';
 import { formatPhrase, phrase } from '../../src/i18n/phrases.js';
-import { factPattern, words } from '../support/words.js';
+import { factPattern, lessonTitle, words } from '../support/words.js';
 import { countTextSizeReads } from './support/text-size-reads.js';
 import { logCellName } from './support/accessible-names.js';
 import { expect, test } from './support/fixtures.js';
@@ -19,11 +19,6 @@ test('A clicker’s keys step forward, step back and blank the screen, whichever
   const places = {
     timeline: () => page.locator('.scrubber').click({ position: { x: 200, y: 10 } }),
     'text field': () => app.commandField.click(),
-    list: async () => {
-      await page.getByRole('button', { name: words.page.top.nodes(3) }).click();
-      await page.locator('.sheet select').first().click();
-      await page.keyboard.press('Enter');
-    },
   };
   for (const [place, click] of Object.entries(places)) {
     await click();
@@ -49,7 +44,6 @@ test('The presenter’s window has the controls, and the projector shows only th
   page,
 }) => {
   await app.open('/scenario/replication/?present=yes&play=no');
-  await page.getByRole('button', { name: words.page.top.menu }).last().click();
   const [presenterWindow] = await Promise.all([
     page.context().waitForEvent('page'),
     page.getByRole('button', { name: words.page.top.presenterWindow }).click(),
@@ -77,10 +71,11 @@ test('The presenter’s window has the controls, and the projector shows only th
   await presenterWindow.getByText(words.presenter.black).click();
   // The presenter's window and its button to end the detour survive a reload.
   await page.reload();
-  await presenterWindow.getByRole('button', { name: words.presenter.detour.toRun }).click();
+  await presenterWindow.getByRole('button', { name: words.page.top.exit }).click();
   await expect(app.headline).toHaveText(headlineBeforeDetour);
-  await presenterWindow.getByRole('button', { name: words.page.sheets.run }).click();
+  await presenterWindow.getByRole('button', { name: words.page.sheets.setup }).click();
   await presenterWindow.getByRole('combobox', { name: words.settings.servers }).selectOption('4');
+  await presenterWindow.getByRole('button', { name: words.settings.start }).click();
   await expect(app.nodes()).toHaveCount(4);
   await expect(app.sheet()).toHaveCount(0);
   await presenterWindow.close();
@@ -95,15 +90,38 @@ test('In class, a detour from a lesson stays paused, shows its headline, and sur
   const card = page.locator('.lesson-card');
   const question = await card.locator('.ask').innerText();
   await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S2' })");
-  await expect(card).toContainText(factPattern('you-crashed'));
+  await expect(app.headlineRegion).toContainText(factPattern('you-crashed'));
   await page.reload();
-  await expect(card).toContainText(factPattern('you-crashed'));
+  await expect(app.headlineRegion).toContainText(factPattern('you-crashed'));
   await expect(app.playButton).toBeVisible();
-  await card.getByRole('button', { name: words.lesson.comeBack }).click();
+  await app.exitButton.click();
   await expect(card.locator('.ask')).toHaveText(question);
   await page.keyboard.press('PageDown');
   await expect(card.locator('.told')).toBeVisible();
   expect(await card.textContent()).not.toContain(words.lesson.skipped);
+});
+
+test('A clicker leads from one item of a class to the next, and the class’s menu skips to any', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await app.open('/#class=scenario/replication,lesson/write,scenario/figure-8');
+  const className = page.locator('.lecture-name');
+  await expect(className).toContainText('1/3');
+  await expect(page.getByRole('banner').getByRole('button').filter({ visible: true })).toHaveText([
+    words.page.top.skip,
+    /1\/3/,
+    words.page.top.exit,
+    words.page.top.presenterWindow,
+  ]);
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(className).toContainText('3/3', { timeout: 1 });
+  }).toPass({ intervals: [30] });
+  await className.click();
+  await page.getByRole('button', { name: lessonTitle('write') }).click();
+  await expect(page.locator('.step-number')).toHaveText(words.lesson.step(1, 8));
 });
 
 /** The headline about an entry of x = 1. */
@@ -125,9 +143,12 @@ test('Clicking an uncommitted entry says why it is not committed yet', async ({ 
   }
   await app.page.keyboard.press('PageDown');
   await expect(app.headline).not.toHaveText(uncommittedHeadline('withheld'));
-  // Its causes cover the logs until Escape.
-  await app.page.keyboard.press('w');
-  await expect(entry).toBeHidden();
+  // Its causes open the panel until Escape.
+  const panel = app.page.getByRole('tabpanel');
   await app.page.keyboard.press('Escape');
-  await expect(entry).toBeVisible();
+  await app.page.keyboard.press('w');
+  await expect(panel).toBeVisible();
+  await expect(entry).toBeInViewport();
+  await app.page.keyboard.press('Escape');
+  await expect(panel).toBeHidden();
 });

@@ -7,6 +7,7 @@ import {
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { validateLessonStep } from '../../../src/teaching/scenarios/validate-lesson.js';
 import { LESSON_NAMES } from '../../../src/teaching/scenarios/lessons.js';
+import { isNarratedByLesson } from '../../../src/app/ui/app-context.js';
 import { toRunDocument } from '../../../src/app/store/run-document.js';
 import { parseRunFile, formatRunFile } from '../../../src/formats/run-file.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
@@ -157,6 +158,28 @@ describe('A lesson', () => {
     expect(activeStep(raftarium).phase).toBe('acts');
     expect(toRunDocument(raftarium).subject?.lesson).toBeDefined();
   });
+
+  it('leaves the learner’s branch on the first Exit, and the lesson on the second', () => {
+    const { raftarium } = startLesson();
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    raftarium.exit();
+    expect(activeStep(raftarium).phase).toBe('acts');
+    raftarium.exit();
+    expect(raftarium.store.getState()).toMatchObject({ subject: null, tool: null });
+  });
+
+  it.each([
+    ['majority', true],
+    ['write', false],
+  ] as const)(
+    'shows the run’s headlines on a detour only once terms are explained (%s)',
+    (name, staysNarrated) => {
+      const { raftarium } = startLesson(name);
+      expect(isNarratedByLesson(raftarium.store.getState())).toBe(true);
+      raftarium.dispatch({ do: 'kill', node: 'S3' });
+      expect(isNarratedByLesson(raftarium.store.getState())).toBe(staysNarrated);
+    },
+  );
 
   it('waits at a question, accepts a number key as the answer, and asks again when the step is reopened', () => {
     const { raftarium, subject } = startLesson('majority', 2);
