@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { stageFlightsOf } from '../../../src/app/diagrams/stage/messages-in-flight.js';
@@ -28,6 +29,13 @@ describe('The messages on the stage', () => {
       `${leader}>${frozen}`,
       `${leader}>${other}`,
     ]);
+  });
+
+  it('end at a crashed server, from which nothing comes back', () => {
+    const crashed = applyUserCommand(start, { do: 'kill', node: frozen });
+    const routes = range(0, 250, 5).flatMap((ms) => routesIn(playFor(crashed, ms)));
+    expect(routes).toContain(`${leader}>${frozen}`);
+    expect(routes).not.toContain(`${frozen}>${leader}`);
   });
 
   it('are drawn as one per sender when they wait at a frozen node', () => {

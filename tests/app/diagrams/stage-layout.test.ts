@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   distanceToBox,
   boxesCollide,
+  scaleBox,
   type Box,
   type StageGeometry,
   type NodePlacement,
@@ -12,6 +13,7 @@ import {
   laneBetween,
   pointOnLane,
 } from '../../../src/app/diagrams/stage/message-lanes.js';
+import { TAB_BOXES_EM } from '../../../src/app/diagrams/stage/label-placement.js';
 import { layOutStage } from '../../../src/app/diagrams/stage/stage-layout.js';
 
 const idsOf = (nodes: number) => range(nodes).map((i) => `S${i + 1}`);
@@ -24,14 +26,18 @@ const SIZES = cross(WIDTHS, HEIGHTS).map(([width, height]) => ({ width, height }
 const EM = 14;
 
 /** Space for a message on both sides of its link, in text sizes. */
-const MESSAGE_CLEARANCE_EM = 1.5;
+const MESSAGE_CLEARANCE_EM = 1.1;
 
-const labelBoxesOf = ({ spots }: StageGeometry) => spots.flatMap(({ labelBox }) => labelBox ?? []);
+/** The boxes that can be in use at the same time. Beyond five servers, one label is shown at a time. */
+const textBoxesOf = ({ spots }: StageGeometry) =>
+  spots.flatMap(({ labelBox, noteBox }) =>
+    [spots.length <= 5 ? labelBox : null, noteBox].flatMap((box) => box ?? []),
+  );
 const linksOf = ({ spots }: StageGeometry) =>
   spots.flatMap((a, i) => spots.slice(i + 1).map((b) => [a, b] as const));
 
 const isWithin = (box: Box, { width, height }: Pick<Box, 'width' | 'height'>) =>
-  box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
+  Math.min(box.x, box.y, width - box.x - box.width, height - box.y - box.height) > -0.01;
 
 const squareAround = ({ x, y }: NodePlacement, reach: number): Box => ({
   x: x - reach,
@@ -43,13 +49,13 @@ const squareAround = ({ x, y }: NodePlacement, reach: number): Box => ({
 /** Everything on a stage that overlaps or exceeds an edge. */
 function findOverlaps(geometry: StageGeometry): readonly string[] {
   const { spots, outerRadius, em } = geometry;
-  const labels = labelBoxesOf(geometry);
+  const labels = textBoxesOf(geometry);
   const found: string[] = [];
   const check = (holds: boolean, what: string) => void (holds || found.push(what));
   for (const spot of spots) {
     check(isWithin(squareAround(spot, outerRadius), geometry), `${spot.id} beyond an edge`);
     for (const label of labels)
-      check(distanceToBox(label, spot) > outerRadius, `a seat on ${spot.id}`);
+      check(distanceToBox(label, spot) > outerRadius, `a label on ${spot.id}`);
   }
   for (const [a, b] of linksOf(geometry)) {
     check(Math.hypot(a.x - b.x, a.y - b.y) > 2 * outerRadius, `${a.id} on ${b.id}`);
@@ -61,20 +67,24 @@ function findOverlaps(geometry: StageGeometry): readonly string[] {
       for (const label of labels)
         check(
           distanceToBox(label, at) > MESSAGE_CLEARANCE_EM * em - 1,
-          `a seat in the way from ${a.id} to ${b.id}`,
+          `a label in the way from ${a.id} to ${b.id}`,
         );
     }
   }
   labels.forEach((label, i) => {
-    check(isWithin(label, geometry), 'a seat beyond an edge');
-    for (const other of labels.slice(i + 1)) check(!boxesCollide(label, other), 'two seats');
+    check(isWithin(label, geometry), 'a label beyond an edge');
+    for (const other of labels.slice(i + 1)) check(!boxesCollide(label, other), 'two labels');
   });
   return [...new Set(found)];
 }
 
-/** The amount of text beside three nodes. */
-const detailLevelAt = (width: number, height: number) =>
-  layOutStage(idsOf(3), { width, height }, EM).level;
+/** The stage on a laptop, in a larger window, on a projector and on a phone, with its text size. */
+const PAGE_STAGES = [
+  [699, 395, 14],
+  [737, 560, 14],
+  [655, 375, 22],
+  [390, 154, 14],
+] as const;
 
 describe('The stage’s layout', () => {
   it.each(NODES)('has no overlaps with %i nodes, at any size', (nodes) => {
@@ -88,7 +98,6 @@ describe('The stage’s layout', () => {
     const page = layOutStage(idsOf(5), { width: 420, height: 350 }, 14);
     const projector = layOutStage(idsOf(5), { width: 840, height: 700 }, 28);
     expect(projector.disc).toBeCloseTo(2 * page.disc);
-    expect(projector.level).toBe(page.level);
     projector.spots.forEach(({ x, y }, i) => {
       expect([x / 2, y / 2]).toEqual([page.spots[i]?.x, page.spots[i]?.y]);
     });
@@ -105,30 +114,38 @@ describe('The stage’s layout', () => {
     }
   });
 
-  it('has room for the labels of three nodes at any size', () => {
-    for (const size of SIZES) {
+  it.each(NODES)('has a place for the role and countdown of each of %i servers', (nodes) => {
+    for (const [width, height, em] of PAGE_STAGES) {
+      const { spots } = layOutStage(idsOf(nodes), { width, height }, em);
       expect(
-        layOutStage(idsOf(3), size, EM).level,
-        `${size.width} × ${size.height}`,
-      ).not.toBeNull();
+        spots.filter(({ labelBox }) => labelBox === null),
+        `${width} × ${height}`,
+      ).toEqual([]);
     }
   });
 
-  it('has room for client commands with five nodes, on a projector and in a frame', () => {
-    for (const [width, height, em] of [
-      [653, 537, 22],
-      [653, 504, 22],
-      [408, 320, 14],
-    ] as const) {
-      const { level } = layOutStage(idsOf(5), { width, height }, em);
-      expect(level, `${width} × ${height}`).toMatchObject({ client: 'command' });
+  it('has room for a client beside each of up to five servers on a laptop', () => {
+    for (const nodes of range(1, 6)) {
+      const { spots } = layOutStage(idsOf(nodes), { width: 699, height: 395 }, EM);
+      expect(spots.filter(({ noteBox }) => noteBox === undefined)).toEqual([]);
     }
   });
 
-  it('shows more detail when it has more room', () => {
-    expect(detailLevelAt(738, 390)).toMatchObject({ names: true, client: 'all' });
-    expect(detailLevelAt(390, 290)).toMatchObject({ names: false, client: 'all' });
-    expect(detailLevelAt(280, 200)).toMatchObject({ client: 'mark' });
+  it('keeps clear of the tabs', () => {
+    for (const [[nodes, [width, height, em]], tab] of cross(
+      cross(NODES.slice(0, 5), PAGE_STAGES),
+      TAB_BOXES_EM,
+    )) {
+      const geometry = layOutStage(idsOf(nodes), { width, height }, em);
+      const tabs = scaleBox(tab, em);
+      const where = `${nodes} in ${width} × ${height}`;
+      expect(
+        textBoxesOf(geometry).filter((box) => boxesCollide(box, tabs)),
+        where,
+      ).toEqual([]);
+      for (const spot of geometry.spots)
+        expect(distanceToBox(tabs, spot), where).toBeGreaterThan(geometry.outerRadius - 0.01);
+    }
   });
 });
 

@@ -17,8 +17,12 @@ const LABEL_GAP_EM = 0.15;
 const LANE_CLEARANCE_EM = 1.1;
 const EPSILON = 0.001;
 
-/** The tabs "Cluster" and "Space-time" lie over this corner. */
-export const TABS_BOX_EM: Box = { x: 0, y: 0, width: 11.2, height: 2.7 };
+/** The tabs "Cluster" and "Space-time" lie over this corner. On a touch screen, the first one's underline is lower. */
+export const TABS_HEIGHT_EM = 2.6;
+export const TAB_BOXES_EM: readonly Box[] = [
+  { x: 0, y: 0, width: 11.4, height: TABS_HEIGHT_EM },
+  { x: 0, y: 0, width: 5.2, height: 3.25 },
+];
 
 /** A role above "heartbeat in 100 ms". In the narrow label, the number has a line of its own. */
 export const WIDE_LABEL_EM: Size = { width: 9.1, height: 2.5 };
@@ -26,7 +30,7 @@ export const NARROW_LABEL_EM: Size = { width: 5.5, height: 3.1 };
 
 /** Room for a client or for ballots, in order of preference. The taller ones have a second line. */
 const NOTE_SIZES_EM: readonly Size[] = cross(
-  [2.9, 1.9],
+  [2.9, 1.75],
   [WIDE_LABEL_EM.width, 7.4, NARROW_LABEL_EM.width],
   (height, width) => ({
     width,
@@ -36,6 +40,9 @@ const NOTE_SIZES_EM: readonly Size[] = cross(
 
 /** A label is level with its server if it can be, and else this many radii higher or lower. */
 const LABEL_SHIFTS = range(-0.6, 0.61, 0.1).toSorted((a, b) => Math.abs(a) - Math.abs(b));
+
+/** On a flat ring, a label moves outwards to clear the links. */
+const LABEL_OFFSETS_EM = [0, 0.6, 1.2, 1.8];
 
 /** The servers of a stage, each within a circle with the radius `reach`. */
 export interface Ring {
@@ -60,7 +67,7 @@ export function createIsFree({
   return (box, taken) =>
     Math.min(box.x, room.width - box.x - box.width) > margin &&
     Math.min(box.y, room.height - box.y - box.height) >= 0 &&
-    !boxesCollide(box, TABS_BOX_EM) &&
+    !TAB_BOXES_EM.some((tab) => boxesCollide(box, tab)) &&
     !taken.some((other) => boxesCollide(box, other, LABEL_GAP_EM - EPSILON)) &&
     points.every((at) => distanceToBox(box, at) > reach + LABEL_GAP_EM) &&
     linkPoints.every((at) => distanceToBox(box, at) > LANE_CLEARANCE_EM);
@@ -90,15 +97,19 @@ export function placeLabels(
   const { room, points, reach } = ring;
   const isFree = createIsFree(ring);
   const taken: Box[] = [];
+  const lowest = Math.max(...points.map(({ y }) => y));
   return points.map((at) => {
     const side = sideOf(at, room);
     // At the top and the bottom of the ring, half of the stage's width is free.
     const own = side === 0 ? WIDE_LABEL_EM : size;
     const heights = LABEL_SHIFTS.map((shift) => at.y + shift * reach - own.height / 2);
-    const candidates: NodeLabelBox[] = [
-      ...heights.map((y) => boxBeside(at, side === 0 ? 1 : side, y, own, reach)),
-      { ...own, x: at.x - own.width / 2, y: at.y + reach + 2 * LABEL_GAP_EM, anchor: 'middle' },
-    ];
+    const candidates = cross(LABEL_OFFSETS_EM, heights, (offset, y) =>
+      boxBeside(at, side === 0 ? 1 : side, y, own, reach + offset),
+    );
+    if (at.y > lowest - EPSILON) {
+      const y = at.y + reach + 2 * LABEL_GAP_EM;
+      candidates.push({ ...own, x: at.x - own.width / 2, y, anchor: 'middle' });
+    }
     const label = candidates.find((box) => isFree(box, taken)) ?? null;
     if (label !== null && areAllShown) taken.push(label);
     return label;
@@ -116,7 +127,7 @@ export function placeNotes(
   function candidatesFor(at: Point, label: NodeLabelBox, size: Size): readonly NodeLabelBox[] {
     const side = sideOf(at, room);
     if (label.anchor === 'middle') {
-      const y = at.y - reach - RING_LABEL_GAP_EM - size.height;
+      const y = at.y - reach - 2 * LABEL_GAP_EM - size.height;
       return [
         side === 1
           ? { ...size, x: room.width - STAGE_MARGIN_EM - size.width, y, anchor: 'start' }
@@ -128,7 +139,7 @@ export function placeNotes(
       label.y + label.height + LABEL_GAP_EM,
     ].map((y) => boxBeside(at, side === 0 ? 1 : side, y, size, reach));
     if (side !== 0) return nextToLabel;
-    const opposite = [at.y - size.height / 2, label.y, TABS_BOX_EM.height].map((y) =>
+    const opposite = [at.y - size.height / 2, label.y, TABS_HEIGHT_EM].map((y) =>
       boxBeside(at, -1, y, size, reach),
     );
     return [...opposite.filter(({ y }) => Math.abs(y - at.y) < reach), ...nextToLabel];

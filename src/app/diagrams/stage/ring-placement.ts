@@ -10,7 +10,8 @@ import {
   NARROW_LABEL_EM,
   RING_LABEL_GAP_EM,
   STAGE_MARGIN_EM,
-  TABS_BOX_EM,
+  TABS_HEIGHT_EM,
+  TAB_BOXES_EM,
   WIDE_LABEL_EM,
   placeLabels,
   type Ring,
@@ -35,14 +36,14 @@ const DISC_RADII_EM = range(3.6, 0.95, -0.1);
 interface Arrangement {
   readonly label: Size;
   readonly place: 'beside' | 'below';
-  /** It is only chosen if its discs are this much larger than those of the first arrangement. */
-  readonly handicap: number;
+  /** The arrangement with the largest discs wins, after their size is multiplied by this. */
+  readonly weight: number;
 }
 
 const ARRANGEMENTS: readonly Arrangement[] = [
-  { label: WIDE_LABEL_EM, place: 'beside', handicap: 0 },
-  { label: WIDE_LABEL_EM, place: 'below', handicap: 0.3 },
-  { label: NARROW_LABEL_EM, place: 'beside', handicap: 0.55 },
+  { label: WIDE_LABEL_EM, place: 'beside', weight: 1 },
+  { label: WIDE_LABEL_EM, place: 'below', weight: 0.9 },
+  { label: NARROW_LABEL_EM, place: 'beside', weight: 0.8 },
 ];
 
 /** Places servers clockwise on a ring, with messages inside and labels outside, and as large as these allow. */
@@ -61,10 +62,10 @@ export function placeServersOnRing(count: number, room: Size): RingLayout {
             ? rim + RING_LABEL_GAP_EM + label.width
             : Math.max(rim, STAGE_MARGIN_EM + label.width / 2) + RING_LABEL_GAP_EM,
         top: top + rim,
-        bottom: place === 'beside' ? rim : rim + RING_LABEL_GAP_EM + label.height,
+        bottom: place === 'beside' ? rim : reach + RING_LABEL_GAP_EM + label.height,
       });
       if (points.length === 0 || shortestLink(points) - 2 * reach < minGap(disc)) continue;
-      if (points.some((at) => distanceToBox(TABS_BOX_EM, at) < reach)) continue;
+      if (points.some((at) => TAB_BOXES_EM.some((tab) => distanceToBox(tab, at) < reach))) continue;
       const ring = { room, points, reach };
       const labels = placeLabels(ring, label, areAllShown);
       if (!areAllShown || !labels.includes(null)) return { ...ring, disc, labels };
@@ -73,10 +74,10 @@ export function placeServersOnRing(count: number, room: Size): RingLayout {
   }
 
   const arrangements = ARRANGEMENTS.filter(({ place }) => place === 'beside' || count <= 3);
-  const options = cross(arrangements, [0, TABS_BOX_EM.height - STAGE_MARGIN_EM]).flatMap(
+  const options = cross(arrangements, [0, TABS_HEIGHT_EM - STAGE_MARGIN_EM]).flatMap(
     ([arrangement, top]) => {
       const layout = largestLayout(arrangement, top);
-      return layout ? { layout, score: layout.disc - arrangement.handicap } : [];
+      return layout ? { layout, score: layout.disc * arrangement.weight } : [];
     },
   );
   return greatest(options, ({ score }) => score)?.layout ?? layoutWithoutLabels(count, room);

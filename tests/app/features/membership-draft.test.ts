@@ -1,0 +1,113 @@
+import { describe, expect, it } from 'vitest';
+import {
+  startAddServerDraft,
+  startDraftedChange,
+  startRemoveServerDraft,
+} from '../../../src/app/features/members/draft-actions.js';
+import { summarizeDraft } from '../../../src/app/features/members/draft-headline.js';
+import type { MembershipDraft } from '../../../src/app/features/members/draft-plan.js';
+import {
+  memberSelectionOf,
+  toggleSelectedMember,
+} from '../../../src/app/features/members/member-selection.js';
+import { describeSetCount } from '../../../src/app/features/members/voter-set-bands.js';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
+import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
+import { displayedConfiguration } from '../../../src/teaching/explain/members/voter-change.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+import { words } from '../../support/words.js';
+
+const { draft: text } = words.members;
+const worldOf = (raftarium: Raftarium) => raftarium.playhead().moment.world;
+const draftOf = (raftarium: Raftarium) => memberSelectionOf(raftarium) as MembershipDraft;
+const summaryOf = (raftarium: Raftarium) =>
+  summarizeDraft(worldOf(raftarium), draftOf(raftarium), false, words.members, words.page);
+const commandsOnS1 = (raftarium: Raftarium) =>
+  [...(worldOf(raftarium).servers[0]?.node.log ?? [])].map(({ command }) => command);
+
+function advance(raftarium: Raftarium, ms: number): void {
+  const end = raftarium.playhead().time + ms;
+  while (raftarium.playhead().time < end) raftarium.advanceTowards(end);
+}
+
+/** Three servers led by S1, with one committed request. */
+function ledCluster(...capabilities: readonly CapabilityName[]): Raftarium {
+  const raftarium = createRaftarium({ seed: 1, capabilities }, returningVisitorPreferences);
+  raftarium.dispatch({ do: 'time-out', node: 'S1' });
+  advance(raftarium, 100);
+  raftarium.sendClientRequest('SET x = 1');
+  advance(raftarium, 100);
+  return raftarium;
+}
+
+async function finishChange(raftarium: Raftarium) {
+  await startDraftedChange(raftarium, draftOf(raftarium));
+  advance(raftarium, 600);
+  return displayedConfiguration(worldOf(raftarium));
+}
+
+describe('A membership draft', () => {
+  it('leaves no trace when it is given up', () => {
+    const raftarium = ledCluster('no-op', 'joint-consensus');
+    const [run, world] = [raftarium.run(), worldOf(raftarium)];
+    startAddServerDraft(raftarium);
+    expect(summaryOf(raftarium).title).toBe('S4 will join.');
+    raftarium.setTool(null);
+    expect(memberSelectionOf(raftarium)).toBeNull();
+    expect(raftarium.run()).toBe(run);
+    expect(worldOf(raftarium)).toBe(world);
+  });
+
+  it('adds two servers to the run and keeps its log', async () => {
+    const raftarium = ledCluster('no-op', 'joint-consensus');
+    startAddServerDraft(raftarium);
+    startAddServerDraft(raftarium);
+    expect(summaryOf(raftarium).button).toBe(text.start);
+    expect((await finishChange(raftarium)).voters).toEqual([['S1', 'S2', 'S3', 'S4', 'S5']]);
+    expect(commandsOnS1(raftarium)).toContain('SET x = 1');
+    expect(raftarium.store.getState().tool).toBeNull();
+  });
+
+  it('says beforehand that a missing capability starts a new cluster, and then makes the change', async () => {
+    const raftarium = ledCluster();
+    startAddServerDraft(raftarium);
+    expect(summaryOf(raftarium)).toMatchObject({
+      why: text.needs(['joint-consensus']),
+      button: text.switchOn,
+    });
+    expect((await finishChange(raftarium)).voters).toEqual([['S1', 'S2', 'S3', 'S4']]);
+    expect(commandsOnS1(raftarium)).not.toContain('SET x = 1');
+  });
+
+  it('switches on only learners for a learner', async () => {
+    const raftarium = ledCluster();
+    startAddServerDraft(raftarium);
+    toggleSelectedMember(raftarium, 'S4', true);
+    expect(summaryOf(raftarium).title).toBe('S4 will be a learner.');
+    expect((await finishChange(raftarium)).learners).toEqual(['S4']);
+    expect(worldOf(raftarium).capabilities).toEqual(['learners']);
+  });
+
+  it('says that a change would get stuck, which it then does, with one count for each set', async () => {
+    const raftarium = ledCluster('no-op', 'joint-consensus');
+    raftarium.dispatch({ do: 'kill', node: 'S3' });
+    startRemoveServerDraft(raftarium, 'S2');
+    expect(summaryOf(raftarium).why).toBe(text.stuck('S1', ['S3']));
+    const { voters } = await finishChange(raftarium);
+    expect(
+      voters.map((set) =>
+        describeSetCount(set, null, raftarium.playhead().moment, true, words.members),
+      ),
+    ).toEqual([
+      ['2 of 3', 'enough'],
+      ['1 of 2', 'needs 2'],
+    ]);
+  });
+
+  it('cannot start without a leader', () => {
+    const raftarium = ledCluster('no-op', 'single-server');
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    startRemoveServerDraft(raftarium, 'S1');
+    expect(summaryOf(raftarium)).toMatchObject({ why: text.noLeader, button: null });
+  });
+});
