@@ -64,8 +64,6 @@ test.describe('Playback', () => {
 
   test('The space bar plays and pauses', async ({ app, page }) => {
     await app.openPaused();
-    await page.getByRole('button', { name: words.page.top.menu }).focus();
-    await page.evaluate(() => (document.activeElement as HTMLElement).blur());
     await page.keyboard.press(' ');
     await expect(app.pauseButton).toBeVisible();
     await expect.poll(() => app.time()).toBeGreaterThan(0);
@@ -88,34 +86,49 @@ test.describe('Playback', () => {
     page,
   }) => {
     await app.openPaused();
-    await expect(app.speedButton).toContainText('1/50×');
+    await expect(app.speedButton).toContainText('50× slower');
     await page.keyboard.press('+');
-    await expect(app.speedButton).toContainText('1/20×');
+    await expect(app.speedButton).toContainText('20× slower');
     await page.keyboard.press('-');
     await page.keyboard.press('-');
-    await expect(app.speedButton).toContainText('1/100×');
+    await expect(app.speedButton).toContainText('100× slower');
     await pressRepeatedly(page, '-', 20);
-    await expect(app.speedButton).toContainText('1/1000×');
+    await expect(app.speedButton).toContainText('1000× slower');
     await pressRepeatedly(page, '+', 20);
-    await expect(app.speedButton).toContainText(/(?<!\/)20×/);
+    await expect(app.speedButton).toContainText('20× faster');
     await app.speedButton.click();
-    const sheet = app.sheet();
     // After a pointer click, the keys of a clicker step the run.
     await page.keyboard.press('Tab');
-    const slider = sheet.getByRole('slider', { name: words.page.playback.speed });
+    const slider = page.getByRole('slider', { name: words.page.playback.speed });
     await slider.press('Home');
-    await expect(app.speedButton).toContainText('1/1000×');
+    await expect(app.speedButton).toContainText('1000× slower');
     await slider.press('ArrowRight');
-    await expect(app.speedButton).toContainText('1/500×');
+    await expect(app.speedButton).toContainText('500× slower');
     expect(await app.time()).toBe(0);
 
     // At 20×, the time visibly runs.
     await slider.press('End');
     await app.playButton.click();
     await expect.poll(() => app.time()).toBeGreaterThan(5000);
-    await app.step();
+  });
+
+  test('The speed menu switches quiet periods and heartbeats, and closes with Escape', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await app.stepUntilLeader();
+    await app.stepUntilQuiet();
     await app.speedButton.click();
-    await expect(app.log).toContainText(words.page.safety.hold);
+    const { skipQuiet, everyEvent } = words.page.playback;
+    await expect(page.getByRole('switch', { name: skipQuiet })).toBeChecked();
+    await page.getByRole('switch', { name: everyEvent }).check();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('switch', { name: everyEvent })).toBeHidden();
+    const countEvents = () => page.evaluate<number>('raftarium.world().events');
+    const before = await countEvents();
+    await app.stepThrough(4);
+    expect(await countEvents()).toBe(before + 4);
   });
 
   test('A paused run requests no animation frames', async ({ app, page }) => {

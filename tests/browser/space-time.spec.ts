@@ -97,6 +97,21 @@ test.describe('The space-time diagram', () => {
     await expect(app.panel.getByRole('heading', { level: 2 })).toContainText('S2');
   });
 
+  test('draws a partition as one labelled band, without a label for each lost message', async ({
+    app,
+    page,
+  }) => {
+    const diagram = await openDiagram(app);
+    await page.evaluate("raftarium.dispatch({ do: 'partition', groups: [['S1', 'S2'], ['S3']] })");
+    await app.advance(110);
+    await expect(diagram.getByText(words.spaceTime.partition)).toBeVisible();
+    await expect(diagram.locator('.partition-band')).toHaveCount(1);
+    await expect(diagram.locator('.way.astray').first()).toBeVisible();
+    await expect(diagram.getByText(words.spaceTime.short.lost, { exact: true })).toHaveCount(0);
+    await page.getByRole('tab', { name: words.page.view.names.cluster }).click();
+    await expect(app.cluster).toBeVisible();
+  });
+
   test('scrolls with the playhead', async ({ app, page }) => {
     const diagram = await openDiagram(app);
     // At a tenth of real time, 60 ms take less than a second.

@@ -24,12 +24,11 @@ test.describe('Time travel', () => {
     await expect(page.getByRole('button', { name: words.page.playback.back })).toBeDisabled();
     await page.keyboard.press('End');
     await expect(app.headline).toHaveText(sentence);
+    await page.getByRole('button', { name: words.page.playback.start }).click();
+    expect(await app.time()).toBe(0);
   });
 
-  test('Keys and buttons jump to elections, commits and the user’s actions', async ({
-    app,
-    page,
-  }) => {
+  test('Keys jump to elections, commits and the user’s actions', async ({ app, page }) => {
     await app.openEmptyRun();
     await app.stepUntilLeader();
     await app.stepUntilQuiet();
@@ -39,30 +38,42 @@ test.describe('Time travel', () => {
     await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
     await page.keyboard.press('c');
     await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
+    const committedAt = await app.time();
     await page.keyboard.press('Shift+A');
-    await app.filterStory();
-    await expect(app.feed.getByRole('button').first()).toContainText(
-      factPattern('stores-command', { command: 'x=5', index: 1 }),
-    );
-    await app.speedButton.click();
-    await page.getByRole('button', { name: words.playback.commit.next }).click();
-    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
-    await expect(page.getByRole('button', { name: words.playback.election.next })).toBeDisabled();
-    await page.keyboard.press('Escape');
-    await expect(app.sheet()).toBeHidden();
+    expect(await app.time()).toBeLessThan(committedAt);
+    await expect(app.headlineRegion).toContainText(/x ?= ?5/);
   });
 
-  test('Clicking a line of the feed seeks to its event', async ({ app }) => {
+  test('Clicking a line of the Story or a mark on the timeline seeks to its event', async ({
+    app,
+    page,
+  }) => {
     await app.openEmptyRun();
-    await app.stepUntilLeader();
-    await app.filterStory();
+    const { leader } = await app.stepUntilLeader();
+    const wonAt = await app.time();
     await app.advance(500);
-    const line = app.feed.getByRole('button', { name: factPattern('wins', { term: 1 }) });
-    await line.click();
+    await app.panel.getByRole('button', { name: /leader of term 1|leads term 1/ }).click();
     await expect(app.headline).toHaveText(factPattern('wins', { term: 1 }));
-    await expect(app.feed.getByRole('button').first()).toContainText(
-      factPattern('wins', { term: 1 }),
-    );
+    await app.seek(0);
+    const mark = page.locator('.timeline-marks g', {
+      hasText: words.page.playback.marks.elected(leader),
+    });
+    await mark.locator('circle').click();
+    expect(await app.time()).toBe(wonAt);
+  });
+
+  test('A scenario’s stops are numbered buttons, which also lead beyond the run so far', async ({
+    app,
+    page,
+  }) => {
+    await app.open('/scenario/figure-8/?play=no');
+    await app.stop('c').click();
+    await expect(app.stop('c')).toHaveText('3');
+    await expect(app.stop('c')).toHaveAttribute('aria-current', 'true');
+    await expect(app.headline).toContainText('(c)');
+    await app.stop('a').click();
+    await expect(app.headline).toContainText('(a)');
+    await expect(page.locator('.timeline-stops [aria-current="true"]')).toHaveText('1');
   });
 
   test('The timeline works as a slider that can be dragged, zoomed, and read by a screen reader', async ({
@@ -74,7 +85,7 @@ test.describe('Time travel', () => {
     const slider = page.getByRole('slider', { name: words.page.playback.timeline });
     const box = await slider.boundingBox();
     if (box === null) throw new Error('no timeline');
-    const xOfTime = (ms: number) => box.x + 9 + ((box.width - 23) * ms) / 1000;
+    const xOfTime = (ms: number) => box.x + 14 + ((box.width - 28) * ms) / 1000;
     await page.mouse.move(xOfTime(700), box.y + 10);
     await page.mouse.down();
     await page.mouse.move(xOfTime(300), box.y + 10, { steps: 8 });
@@ -86,12 +97,12 @@ test.describe('Time travel', () => {
     );
     for (let turn = 0; turn < 6; turn++) await page.mouse.wheel(0, -100);
     // A zoomed timeline follows the playhead, not the mouse.
-    const playhead = page.locator('.playhead polygon:not(.veil)');
+    const playhead = page.locator('.timeline .playhead');
     await page.mouse.move(box.x + 60, box.y + 10);
     for (const ms of [40, 640, 300]) {
       await app.seek(ms);
       await app.waitForFrame();
-      await expect(playhead).toHaveAttribute('points', /\d/);
+      await expect(playhead).toHaveAttribute('d', /\d/);
     }
     // It also follows if its layout changes before the next frame.
     for (const [ms, factor] of [
@@ -102,26 +113,14 @@ test.describe('Time travel', () => {
         `raftarium.seek(${ms}); document.documentElement.style.setProperty('--text', ${factor})`,
       );
       await app.waitForFrame();
-      await expect(playhead).toHaveAttribute('points', /\d/);
+      await expect(playhead).toHaveAttribute('d', /\d/);
     }
-    const showAllButton = page.getByRole('button', { name: words.playback.whole });
-    await app.speedButton.click();
+    const showAllButton = page.getByRole('button', { name: words.page.playback.wholeRun });
     await showAllButton.click();
     await expect(showAllButton).toHaveCount(0);
     await slider.focus();
     await page.keyboard.press('Shift+ArrowRight');
     expect(Math.abs((await app.time()) - 310)).toBeLessThan(15);
-
-    // Pulling it up opens the large view.
-    await page.mouse.move(xOfTime(300), box.y + 10);
-    await page.mouse.down();
-    await page.mouse.move(xOfTime(300), box.y - 100, { steps: 4 });
-    await page.mouse.up();
-    await expect(page.getByRole('region', { name: words.spaceTime.label })).toBeVisible();
-    await page.getByRole('button', { name: words.spaceTime.close }).click();
-    await expect(app.cluster).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(app.sheet()).toBeHidden();
   });
 
   test('Acting in the past starts a branch, which can be named, compared, deleted and restored', async ({
@@ -135,7 +134,7 @@ test.describe('Time travel', () => {
     await app.selectNode(leader);
     await page.keyboard.press('k');
     await app.advance(500);
-    await app.speedButton.click();
+    await app.openBranches();
     const names = page.getByRole('textbox', { name: words.branches.name });
     await expect(names).toHaveCount(2);
     await names.nth(1).fill('The leader dies');
@@ -144,14 +143,13 @@ test.describe('Time travel', () => {
     await page
       .getByRole('button', { name: words.branches.compareWith(words.page.branches.first) })
       .click();
-    const dialog = page.getByRole('dialog', { name: words.branches.compare.title });
-    await expect(dialog).toContainText(
+    const comparison = page.getByRole('region', { name: words.branches.compare.title });
+    await expect(comparison).toContainText(
       textPattern(words.branches.compare.parting('300', ANY_VALUE)),
     );
-    await expect(dialog.getByRole('row', { name: new RegExp(`^${leader} role Down`) })).toHaveClass(
-      'different',
-    );
-    await page.keyboard.press('Escape');
+    await expect(
+      comparison.getByRole('row', { name: new RegExp(`^${leader} role Down`) }),
+    ).toHaveClass('different');
 
     await page
       .getByRole('button', { name: words.branches.goTo(words.page.branches.first) })
@@ -180,7 +178,7 @@ test.describe('Sharing and saving', () => {
     await app.stepUntil('sentence', /200/);
     const sentence = await app.headline.innerText();
     const time = await app.time();
-    await page.getByRole('button', { name: words.page.share.title }).click();
+    await app.openShare();
     const field = page.getByRole('textbox', { name: words.share.link });
     const link = await field.inputValue();
     expect(link.length).toBeLessThan(300);
@@ -206,11 +204,9 @@ test.describe('Sharing and saving', () => {
     await expect(otherTab.getByRole('heading', { level: 1 })).toBeVisible();
     await otherTab.keyboard.press('ArrowLeft');
     await expect(sentenceThere).toContainText('committed</b>');
-    await page.getByRole('button', { name: words.page.share.title }).click();
-    await expect(app.sheet()).toBeHidden();
   });
 
-  test('A link leads to where the run is when it is copied, not where it was when the sheet opened', async ({
+  test('A link leads to where the run is when it is copied, not where it was when the menu opened', async ({
     app,
     page,
     context,
@@ -218,7 +214,7 @@ test.describe('Sharing and saving', () => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await app.openEmptyRun(2);
     const otherTab = await context.newPage();
-    await page.getByRole('button', { name: words.page.share.title }).click();
+    await app.openShare();
     const link = page.getByRole('textbox', { name: words.share.link });
     const early = await link.inputValue();
     await page.evaluate('raftarium.advance(400)');
@@ -235,8 +231,6 @@ test.describe('Sharing and saving', () => {
     await expect.poll(() => otherTab.evaluate('raftarium.world().seed')).toBe(2);
     expect(await timeOn(otherTab)).toBeGreaterThanOrEqual(before);
     await otherTab.close();
-    await page.keyboard.press('Escape');
-    await expect(app.sheet()).toBeHidden();
   });
 
   test('A run is saved to a file and opened again, and an invalid file leaves the run unchanged', async ({
@@ -246,7 +240,7 @@ test.describe('Sharing and saving', () => {
     await app.openEmptyRun(7);
     await app.stepUntilLeader();
     const sentence = await app.headline.innerText();
-    await page.getByRole('button', { name: words.page.share.title }).click();
+    await app.openShare('file');
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: words.share.save }).click();
     const file = await download;
@@ -255,14 +249,14 @@ test.describe('Sharing and saving', () => {
     await page.keyboard.press('Escape');
 
     await app.startNewRun(8);
-    await page.getByRole('button', { name: words.page.share.title }).click();
+    await app.openScenarioList();
     const open = page.getByLabel(words.scenarios.gallery.openFile);
     await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
     await expect(app.headline).toHaveText(sentence);
     expect(await app.seed()).toBe(7);
     await expect(open).toBeHidden();
 
-    await page.getByRole('button', { name: words.page.share.title }).click();
+    await app.openScenarioList();
     const broken = Buffer.from(buffer.toString().replace('"seed": 7', '"seed": "seven"'));
     await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer: broken });
     await expect(page.getByRole('alert')).toContainText('seed');

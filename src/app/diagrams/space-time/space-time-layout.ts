@@ -27,10 +27,10 @@ export interface SpaceTimeLayout {
 }
 
 /* All of these are in em. */
-const NAME_WIDTHS_EM = { wide: 6.6, narrow: 4.3 };
+const NAME_WIDTHS_EM = { wide: 5.4, narrow: 4.8 };
 /** Minimum width of the picture for wide names. */
 const WIDE_LAYOUT_EM = 43;
-const AXIS_HEIGHT_EM = 2.2;
+const AXIS_HEIGHT_EM = 1.7;
 /** Maximum distance between lanes. More would only add empty space. */
 const MAX_PITCH_EM = 10.7;
 const MAX_LANE_THICKNESS_EM = 1.15;
@@ -38,6 +38,8 @@ const MAX_TIMER_HEIGHT_EM = 2.7;
 /** Scale of messages, compared with a large diagram. If the lanes are closer than this, messages have no glyphs. */
 export const SMALL_GLYPH_SCALE = 0.78;
 const MIN_GLYPH_PITCH_EM = 2.6;
+/** Space above the first lane, as a fraction of the height at most. */
+const MAX_TOP_FRACTION = 0.12;
 /** Space below the last lane, as a fraction of the distance between lanes. */
 const BOTTOM_MARGIN_FRACTION = 0.4;
 
@@ -50,7 +52,8 @@ export function layOutSpaceTime(
   const px = (length: number) => length * em;
   const namesWidth = px(width < px(WIDE_LAYOUT_EM) ? NAME_WIDTHS_EM.narrow : NAME_WIDTHS_EM.wide);
   const axisTop = height - px(AXIS_HEIGHT_EM);
-  const top = ids.length === 1 ? axisTop / 2 : px(Math.min(3.1, 1.3 + 6.4 / ids.length));
+  const margin = Math.min(px(Math.min(3.1, 1.3 + 6.4 / ids.length)), MAX_TOP_FRACTION * height);
+  const top = ids.length === 1 ? axisTop / 2 : margin;
   const pitch = Math.max(
     px(0.57),
     Math.min(px(MAX_PITCH_EM), (axisTop - top) / (ids.length - 1 + BOTTOM_MARGIN_FRACTION)),

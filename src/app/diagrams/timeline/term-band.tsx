@@ -1,5 +1,5 @@
 import { group } from 'd3';
-import { memo, useId } from 'react';
+import { memo, useCallback, useId } from 'react';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { SEGMENT_PADDING_EM, segmentLabel, type BandSegment } from './band-segments.js';
@@ -10,6 +10,7 @@ import {
   type TimelineLayout,
   type TimeScale,
 } from './timeline-layout.js';
+import { usePlayheadValue } from './use-playhead-value.js';
 
 interface Props {
   readonly segments: readonly BandSegment[];
@@ -60,8 +61,11 @@ const LABEL_STEP_PX = 12;
 export function TermLabels({ segments, layout, scale }: Props & { readonly scale: TimeScale }) {
   const words = useWords();
   const { bandTop, bandHeight, fontSize } = layout;
-  const end = useAppState(
-    (state) => Math.floor(scale(revealedEnd(state)) / LABEL_STEP_PX) * LABEL_STEP_PX,
+  const end = usePlayheadValue(
+    useCallback(
+      (state, time) => Math.floor(scale(revealedEnd(state, time)) / LABEL_STEP_PX) * LABEL_STEP_PX,
+      [scale],
+    ),
   );
   const violationAt = useAppState(({ branch }) => branch.tip.safety.violations[0]?.at ?? null);
   const flag = violationFlagEdges(violationAt, words.playback.stopped, scale, fontSize);

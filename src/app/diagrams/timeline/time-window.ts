@@ -15,8 +15,8 @@ export function wholeRunLength({ branch, subject }: AppState, time: number): num
 }
 
 /** The band shows the run up to this time, in ms. A lesson must not reveal what comes next. */
-export function revealedEnd({ branch, moment, tool }: AppState): number {
-  return (lessonProgressOf(tool) === undefined ? branch.tip : moment).world.time;
+export function revealedEnd({ branch, tool }: AppState, time: number): number {
+  return lessonProgressOf(tool) === undefined ? Math.max(time, branch.tip.world.time) : time;
 }
 
 /**

@@ -38,11 +38,11 @@ export function TimelinePlayhead({
     );
     return frames.add(({ time }) => {
       keepInView(time);
-      const end = revealedEnd(raftarium.store.getState());
+      const end = revealedEnd(raftarium.store.getState(), time);
       const x = Math.round(scale(time));
       writePlayhead(x);
       writeVeil(end > time ? x : right);
-      writeCover(Math.max(x, Math.round(scale(end))));
+      writeCover(Math.round(scale(end)));
     });
   }, [bandHeight, bandTop, edges, fontSize, frames, keepInView, raftarium, scale]);
   return (

@@ -1,6 +1,5 @@
-import { useEffect, useMemo, useState, type ReactNode } from 'react';
-import { useApp, useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
-import { skipUnchanged, TEXT_UPDATE_INTERVAL_MS } from '../../ui/frame-loop.js';
+import { useMemo, type ReactNode } from 'react';
+import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { useTextSize } from '../../ui/use-text-size.js';
@@ -23,6 +22,7 @@ import {
 } from './timeline-layout.js';
 import { StopButtons, TimelineMarks } from './timeline-marks.js';
 import { TimelinePlayhead } from './timeline-playhead.js';
+import { usePlayheadValue } from './use-playhead-value.js';
 import { useScrubbing } from './use-scrubbing.js';
 
 interface Props {
@@ -41,7 +41,7 @@ export function Timeline({ items }: Props) {
   const textSize = useTextSize();
   const layout = useMemo(() => layOutTimeline(size, textSize), [size, textSize]);
   const zoomedWindow = useAppState((state) => state.timeWindow);
-  const length = useWholeRunLength();
+  const length = usePlayheadValue(wholeRunLength);
   const scale = useMemo(
     () => createTimeScale(zoomedWindow ?? [0, length], layout.edges),
     [layout, length, zoomedWindow],
@@ -76,22 +76,6 @@ export function Timeline({ items }: Props) {
       )}
     </div>
   );
-}
-
-/** The playhead can pass the end of the timeline between two events, so the frame loop watches it. */
-function useWholeRunLength(): number {
-  const { frames, raftarium } = useApp();
-  const [length, setLength] = useState(() =>
-    wholeRunLength(raftarium.store.getState(), raftarium.playhead().time),
-  );
-  useEffect(() => {
-    const update = skipUnchanged(setLength);
-    return frames.add(
-      ({ time }) => update(wholeRunLength(raftarium.store.getState(), time)),
-      TEXT_UPDATE_INTERVAL_MS,
-    );
-  }, [frames, raftarium]);
-  return length;
 }
 
 function Scrubber({

@@ -1,0 +1,19 @@
+import { useLayoutEffect, useState } from 'react';
+import type { AppState } from '../../store/app-state.js';
+import { useApp } from '../../ui/app-context.js';
+import { skipUnchanged, TEXT_UPDATE_INTERVAL_MS } from '../../ui/frame-loop.js';
+
+/**
+ * A number that depends on the playhead's time, which also moves between the store's changes. The component renders
+ * again only when the number changes. `select` must keep its identity.
+ */
+export function usePlayheadValue(select: (state: AppState, time: number) => number): number {
+  const { frames, raftarium } = useApp();
+  const { getState } = raftarium.store;
+  const [value, setValue] = useState(() => select(getState(), raftarium.playhead().time));
+  useLayoutEffect(() => {
+    const update = skipUnchanged(setValue);
+    return frames.add(({ time }) => update(select(getState(), time)), TEXT_UPDATE_INTERVAL_MS);
+  }, [frames, getState, select]);
+  return value;
+}
