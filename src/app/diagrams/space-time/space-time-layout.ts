@@ -30,7 +30,7 @@ export interface SpaceTimeLayout {
 const NAME_WIDTHS_EM = { wide: 5.4, narrow: 4.8 };
 /** Minimum width of the picture for wide names. */
 const WIDE_LAYOUT_EM = 43;
-const AXIS_HEIGHT_EM = 1.7;
+const AXIS_HEIGHT_EM = 2;
 /** Maximum distance between lanes. More would only add empty space. */
 const MAX_PITCH_EM = 10.7;
 const MAX_LANE_THICKNESS_EM = 1.15;

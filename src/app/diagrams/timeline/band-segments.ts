@@ -97,7 +97,7 @@ function rolePriority({ role }: RolePeriod): number {
   return role === 'candidate' ? 1 : 0;
 }
 
-/** Space on either side of a segment's label, in em. */
+/** Space before a segment's label, in em. */
 export const SEGMENT_PADDING_EM = 0.7;
 
 /** The longest label that fits between the segment's start and `end`, in px; null if none does. */
@@ -107,7 +107,7 @@ export function segmentLabel(
   fontSize: number,
   words: Words,
 ): string | null {
-  const room = Math.min(segment.until, end) - segment.x - 2 * SEGMENT_PADDING_EM * fontSize;
+  const room = Math.min(segment.until, end) - segment.x - SEGMENT_PADDING_EM * fontSize;
   if (room <= 0) return null;
   return labelsOf(segment, words).find((text) => estimateTextWidth(text, fontSize) <= room) ?? null;
 }
