@@ -257,7 +257,6 @@ export const en = {
     election: (term: number) => `term ${term} · election`,
     noLeader: 'no leader',
     hidden: 'Paused while the tab was hidden.',
-    act: 'Act',
   },
 
   share: {

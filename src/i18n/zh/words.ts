@@ -244,7 +244,6 @@ export const zh: Words = {
     election: (term) => `任期 ${term} · 选举中`,
     noLeader: '没有领导者',
     hidden: '标签页在后台时，这次运行暂停了。',
-    act: '操作',
   },
 
   share: {
@@ -308,7 +307,6 @@ export const zh: Words = {
     results: '查看全班的结果',
     run: '这次运行',
     share: '分享',
-    act: '操作',
     time: '时间',
     menu: '菜单',
     class: '安排一堂课',

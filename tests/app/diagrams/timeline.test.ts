@@ -193,25 +193,33 @@ const anyItems = (kinds: readonly TimelineItem['kind'][], maxLength: number) =>
     })
     .map((items) => items.map((item) => itemAt(...item)).toSorted((a, b) => a.at - b.at));
 
-function expectNoOverlap(labels: readonly PlacedText[]): void {
+/** The labels that overlap the one before them or an edge. */
+function overlapping(labels: readonly PlacedText[]): readonly PlacedText[] {
   let free = 0;
-  for (const { text, x } of labels.toSorted((a, b) => a.x - b.x)) {
-    const radius = estimateTextWidth(text, layout.fontSize) / 2;
-    expect(x - radius).toBeGreaterThan(free - 0.01);
-    free = x + radius;
-  }
-  expect(free).toBeLessThan(layout.width + 0.01);
+  return labels
+    .toSorted((a, b) => a.x - b.x)
+    .filter(({ text, x }) => {
+      const radius = estimateTextWidth(text, layout.fontSize) / 2;
+      const startsEarly = x - radius < free - 0.01;
+      free = x + radius;
+      return startsEarly || free > layout.width + 0.01;
+    });
 }
+
+const request = (at: number) =>
+  ({ at, command: { do: 'request', to: CURRENT_LEADER, command: `SET x = ${at}` } }) as const;
 
 describe('The marks under the band', () => {
   it('have labels that overlap neither each other, the times nor an edge', () => {
     fc.assert(
       fc.property(anyItems(['crash', 'major', 'medium', 'minor'], 80), (items) => {
         const placed = placeEvents(items, wholeRun, layout);
-        expectNoOverlap([
-          ...placed.flatMap(({ label }) => label ?? []),
-          ...placeTicks(placed, wholeRun, layout),
-        ]);
+        expect(
+          overlapping([
+            ...placed.flatMap(({ label }) => label ?? []),
+            ...placeTicks(placed, wholeRun, layout),
+          ]),
+        ).toEqual([]);
       }),
     );
   });
@@ -234,14 +242,12 @@ describe('The marks under the band', () => {
           expect(x - (placed[i - 1]?.x ?? -Infinity)).toBeGreaterThan(stopWidth(layout) - 0.01);
         }
         expect(placed[index]?.label?.text ?? '').toBe(stops[index]?.label ?? '');
-        expectNoOverlap(placed.flatMap(({ label }) => label ?? []));
+        expect(overlapping(placed.flatMap(({ label }) => label ?? []))).toEqual([]);
       }),
     );
   });
 
   it('name the server, the request or the entries of each main event', () => {
-    const request = (at: number) =>
-      ({ at, command: { do: 'request', to: CURRENT_LEADER, command: `SET x = ${at}` } }) as const;
     const run = playedRun({
       seed: 1,
       agenda: [

@@ -9,6 +9,8 @@ import type { TimelineLayout, TimeScale } from './timeline-layout.js';
 /** A press within this many px of a mark's middle belongs to the mark, until it has moved as far. */
 const HIT_RADIUS_PX = 10;
 
+const locate = (event: PointerEvent | WheelEvent) => pointerPositionIn(event.currentTarget, event);
+
 /** Press or drag to seek, turn the wheel to zoom, and double-click for the whole run. */
 export function useScrubbing(
   scale: TimeScale,
@@ -17,8 +19,6 @@ export function useScrubbing(
 ): DOMAttributes<HTMLElement> {
   const { raftarium } = useApp();
   const pressed = useRef<PlacedItem | null>(null);
-  const locate = (event: PointerEvent | WheelEvent) =>
-    pointerPositionIn(event.currentTarget, event);
   return {
     onPointerDown(event) {
       if (event.buttons !== 1) return;

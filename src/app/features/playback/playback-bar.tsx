@@ -10,12 +10,10 @@ import { useTimelineItems } from './use-timeline-items.js';
 interface Props {
   /** Takes the timeline's place, as a lesson's steps do. */
   readonly track?: ReactNode;
-  /** Placed at the right end, which is under the thumb on a phone. */
-  readonly children?: ReactNode;
 }
 
 /** The bar at the bottom of the page. On a narrow page, the timeline is above the buttons. */
-export function PlaybackBar({ track, children }: Props) {
+export function PlaybackBar({ track }: Props) {
   const words = useWords().playback;
   const { raftarium } = useApp();
   const playing = useAppState((state) => state.playing);
@@ -36,7 +34,6 @@ export function PlaybackBar({ track, children }: Props) {
         <SpeedMenu />
       </div>
       <div className="transport-track">{track ?? <RunTrack />}</div>
-      <div className="transport-end">{children}</div>
     </section>
   );
 }
