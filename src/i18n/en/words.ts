@@ -322,7 +322,6 @@ export const en = {
     results: 'Check a class’s results',
     run: 'This run',
     share: 'Share',
-    act: 'Actions',
     time: 'Time',
     menu: 'Menu',
     class: 'Plan a class',

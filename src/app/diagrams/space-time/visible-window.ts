@@ -2,7 +2,7 @@ import type { TimeWindow } from '../../store/app-state.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 
 /** Em per ms. At this scale, a message of 10 to 25 ms is legible. */
-const EM_PER_MS = 0.314;
+const EM_PER_MS = 0.25;
 /** Minimum and maximum length of the visible part, in ms. */
 const WINDOW_LENGTH_LIMITS_MS = [110, 300] as const;
 /** The fraction of the visible part that lies before the playhead. */
