@@ -2,5 +2,5 @@ import { enBugLab, type BugLabWords } from '../en/bug-lab.js';
 import type { Language } from '../languages.js';
 import { zhBugLab } from '../zh/bug-lab.js';
 
-/** Loaded with the bug lab. */
+/** Loaded with Break it. */
 export const bugLabWords: Readonly<Record<Language, BugLabWords>> = { en: enBugLab, zh: zhBugLab };

@@ -1,17 +1,17 @@
 /** The dialog, bar and notices for real nodes. */
 export const enAttached = {
   dialog: {
-    title: 'Attach to real servers',
+    title: 'Connect to running servers',
     intro:
       'The servers can also run as real processes, using the same code and talking over HTTP. Run “npm run cluster” to start three of them, then open the link it prints to watch them here.',
     label: 'Addresses',
     note: 'One address is enough: each server knows the others.',
-    asks: 'These addresses come from a link and are not on this computer. The page connects to them only if you click “Attach”.',
-    attach: 'Attach',
+    asks: 'These addresses come from a link and are not on this computer. The page connects to them only if you click “Connect”.',
+    attach: 'Connect',
     looking: 'Looking for the servers …',
     permission:
-      'Your browser may now ask whether this page can access your device or local network. Choose “Allow” to attach.',
-    more: 'Attach to real servers …',
+      'Your browser may now ask whether this page can access your device or local network. Choose “Allow” to connect.',
+    more: 'Connect to running servers …',
   },
   problems: {
     'no-address': 'Enter the address of a server, such as 127.0.0.1:7001.',
@@ -27,10 +27,8 @@ export const enAttached = {
     stranger: (address: string) => `The other servers do not recognise ${address}.`,
   },
   bar: {
-    attached: 'Attached to real servers',
+    attached: 'Connected to real servers',
     etcd: (version: string) => `A real etcd ${version}`,
-    detach: 'Detach',
-    detachNote: 'Back to the simulation, where you left it',
     live: 'Live',
     follow: 'Back to the present',
   },
@@ -42,7 +40,7 @@ export const enAttached = {
       'etcd does not reveal its exact election timeouts, so the page shows when each timer could expire, as a range.',
     again: 'Play the same faults in the simulation',
     againTitle: 'The same faults, simulated',
-    againNote: 'The simulation opens in a new tab, and this one stays attached.',
+    againNote: 'The simulation opens in a new tab, and this one stays connected.',
     againWatch: (leaders: string) =>
       `These simulated servers use etcd’s timer settings. After their first election, they get the same requests and faults as the real etcd, at the same intervals. ${leaders}`,
     sameLeaders:
@@ -72,7 +70,7 @@ export const enAttached = {
     'in-the-past':
       'You are looking at the past, and real processes can’t be rewound. Click “Live” to make changes.',
     'only-simulated':
-      'This doesn’t work with real processes. Click “Detach” to return to the simulation.',
+      'This doesn’t work with real processes. Click “Exit” to return to the simulation.',
     'no-leader':
       'There is no known leader to send this to. Choose a server, or wait for the election.',
     'no-restart': (id: string) =>
@@ -81,21 +79,12 @@ export const enAttached = {
     refused: (id: string) => `${id} rejected the request, so nothing was changed.`,
     unfinished: (id: string) =>
       `${id} did not complete the action in time. It may still take effect.`,
-    'capability-off': 'These servers were started without that feature (--capabilities).',
+    'capability-off': 'These servers were started without that capability (--capabilities).',
     'no-tab':
       'Your browser did not open a new tab. Allow pop-ups and storage for this page, then try again.',
     mixed: (a: string, b: string) =>
-      `${a} and ${b} run with different features. Start all servers with the same --capabilities.`,
+      `${a} and ${b} run with different capabilities. Start all servers with the same --capabilities.`,
     'no-answer': (id: string) => `${id} cannot be reached, so nothing was done.`,
-  },
-  actions: {
-    stop: 'Stop',
-    pause: 'Pause',
-    resume: 'Resume',
-    start: 'Restart',
-    cut: (peer: string) => `Cut ${peer}`,
-    heal: (peer: string) => `Heal ${peer}`,
-    noFaults: 'started without --allow-faults',
   },
 };
 

@@ -3,20 +3,30 @@ import type { RunMetrics } from '../../teaching/bug-lab/metrics.js';
 import type { BugGroupName } from '../../teaching/bug-lab/repros.js';
 import type { BugName } from '../../core/edits/bugs.js';
 
+type Situation = 'counting' | 'voting' | 'timeout' | 'elected' | 'heartbeat' | 'terms' | 'receiving' | 'replicating' | 'committing' | 'following' | 'restarting';
+
 export interface BugLabWords {
   readonly title: string;
   readonly intro: string;
+  readonly search: string;
+  readonly editFreely: string;
   readonly list: string;
+  readonly count: (bugs: number) => string;
+  readonly topicList: string;
+  readonly topics: Readonly<
+    Record<'elections' | 'log' | 'commitment' | 'disk' | 'capabilities', string>
+  >;
+  /** Headings for the rules of Figure 2. */
+  readonly situations: Readonly<Record<Situation, string>>;
   readonly groups: Readonly<Record<BugGroupName, string>>;
   /** Each bug in two sentences. */
   readonly descriptions: Readonly<Record<BugName, string>>;
   readonly needs: string;
   /** Says what adding a bug does to a cluster that lacks its capability. */
   readonly restarts: string;
-  readonly breaks: string;
+  readonly breaks: (property: string) => string;
   /** For bugs that break no property of Figure 3. */
   readonly symptoms: Readonly<Record<Extract<BugSymptom, 'panic' | keyof RunMetrics>, string>>;
-  readonly code: string;
   readonly wrong: string;
   readonly right: string;
   readonly reportedIn: string;
@@ -24,8 +34,9 @@ export interface BugLabWords {
   readonly addToRun: string;
   readonly removeFromRun: string;
   readonly where: string;
-  readonly everywhere: string;
-  readonly on: (node: string | null) => string;
+  readonly onServers: (node: string | null) => string;
+  readonly edited: (lines: number) => string;
+  readonly on: (node: string | null, bug: string) => string;
   readonly rerunFixed: string;
   readonly rerunFixedNote: string;
   readonly metrics: {
@@ -39,15 +50,33 @@ export interface BugLabWords {
 }
 
 export const enBugLab: BugLabWords = {
-  title: 'Bug lab',
-  intro: 'Common bugs in Raft implementations. Each makes the servers break one of Raft’s rules.',
-  list: 'Bugs',
+  title: 'Change a rule. Does Raft survive?',
+  intro: 'Pick a known bug, or type in any box.',
+  search: 'Search bugs and rules',
+  editFreely: 'Edit a rule yourself',
+  list: 'Known bugs',
+  count: (bugs) => (bugs === 1 ? '1 known bug' : `${bugs || 'No'} known bugs`),
+  topicList: 'Rules by topic',
+  topics: { elections: 'Elections', log: 'The log', commitment: 'Commitment', disk: 'Disk', capabilities: 'Capabilities' },
+  situations: {
+    counting: 'A candidate counts votes',
+    voting: 'A server is asked for its vote',
+    timeout: 'An election timer runs out',
+    elected: 'A candidate becomes leader',
+    heartbeat: 'A server hears from a leader',
+    terms: 'Any message arrives',
+    receiving: 'A follower receives entries',
+    replicating: 'A leader replicates its log',
+    committing: 'A leader counts copies',
+    following: 'A follower learns what is committed',
+    restarting: 'A server restarts',
+  },
   groups: {
-    first: 'The first five',
+    first: 'Common first bugs',
     elections: 'Elections',
     log: 'The log',
     commitment: 'Commitment',
-    leaders: 'Beyond Figure 2: leaders',
+    leaders: 'Leaders, beyond Figure 2',
     reads: 'Reads and leases',
     state: 'Snapshots and sessions',
     members: 'Membership changes',
@@ -181,19 +210,18 @@ export const enBugLab: BugLabWords = {
       'The leader starts a change before the previous one is committed. Together, the changes add or remove two servers, so the old and new majorities need not overlap.',
   },
   needs: 'Needs',
-  restarts: 'Adding this bug starts a new cluster with the features it needs.',
-  breaks: 'What breaks',
+  restarts: 'Adding it starts a new cluster with the capabilities it needs.',
+  breaks: (property) => `No. It breaks ${property}.`,
   symptoms: {
-    panic: 'A server crashes because of its own bug',
-    elections: 'Liveness: election after election',
-    leaderless: 'Liveness: no leader',
-    stale: 'Liveness: a stale leader',
-    committed: 'Liveness: nothing is committed',
-    successors: 'Liveness: a healthy leader is deposed',
-    repeated: 'Efficiency: entries are sent twice',
-    votes: 'One vote per term',
+    panic: 'No. A server crashes because of its own bug.',
+    elections: 'No. One election follows another.',
+    leaderless: 'No. The cluster is left without a leader.',
+    stale: 'No. A stale leader keeps leading.',
+    committed: 'No. Entries are not committed.',
+    successors: 'No. A healthy leader is deposed.',
+    repeated: 'Yes, but entries are sent twice.',
+    votes: 'No. A server votes twice in one term.',
   },
-  code: 'The code',
   wrong: 'wrong',
   right: 'right',
   reportedIn: 'Reported in',
@@ -201,13 +229,14 @@ export const enBugLab: BugLabWords = {
   addToRun: 'Add it to my run',
   removeFromRun: 'Remove it',
   where: 'Which servers',
-  everywhere: 'all servers',
-  on: (node) => (node === null ? 'All servers have this bug.' : `${node} has this bug.`),
+  onServers: (node) => `on ${node ?? 'all servers'}`,
+  edited: (lines) => `Your run has ${lines === 1 ? 'a changed rule' : `${lines} changed rules`}.`,
+  on: (node, bug) => `${bug}, on ${node ?? 'all servers'} in your run.`,
   rerunFixed: 'Fix it and run again',
   rerunFixedNote: 'Replays the same actions on a new branch, using correct Raft.',
   metrics: {
     title: 'Measured just now, over ten seconds',
-    figure: 'Figure',
+    figure: 'Measurement',
     withIt: 'With the bug',
     without: 'Correct',
     measuring: 'Measuring …',

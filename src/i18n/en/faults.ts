@@ -1,49 +1,39 @@
 /** Controls that break nodes, links and timers. */
 export const enFaults = {
   gone: 'Select a server or a message.',
-  breakIt: {
-    links: 'Links',
-    cut: 'Cut a link',
-    partition: 'Partition',
-    healAll: 'Heal all',
-    nothingCut: 'No link is cut.',
-    noLinks: 'A single server has no links.',
-    timers: 'Election timers',
-    meet: 'Expire all at once',
-    meetNote: 'They all run out together, which can split the vote.',
-    spread: 'Expire one at a time',
-    spreadNote: 'They run out one after another.',
-    noTimers: 'No election timer is running.',
+  more: {
+    to: 'Send requests to',
+    leader: 'the leader',
+    stream: 'Automatic requests',
+    streamNote: 'A client sends SET x=1, SET x=2 and so on.',
+    every: (ms: number) => `every ${ms} ms`,
     randomFaults: 'Random faults',
-    strengths: { off: 'Off', light: 'Light', rough: 'Rough', storm: 'Storm' },
+    strengths: { off: 'off', light: 'light', rough: 'rough', storm: 'storm' },
     randomFaultsNote:
       'The run’s seed determines the faults. “Off” stops them, heals all links and restarts any crashed servers.',
-    hand: 'By hand',
-    choose: 'Choose each event',
-    handNote: 'Time stops, and you choose what happens next.',
   },
 
-  stream: {
-    title: 'Automatic requests',
-    rhythm: 'SET x = 1, 2, 3 …',
-    off: 'off',
-    every: (ms: number) => `every ${ms} ms`,
-    to: 'To',
-    note: 'A client sends SET x = 1, SET x = 2 and so on.',
-    leader: 'the leader',
+  menu: {
+    of: (name: string) => `Actions for ${name}`,
+    message: 'Actions for this message',
+  },
+
+  /** The effects of the less obvious actions. */
+  notes: {
+    meet: 'All election timers run out together, which can split the vote.',
+    spread: 'The election timers run out one after another.',
+    wipe: 'The server crashes and loses its disk. Raft is not designed to survive that.',
+    heartbeat: 'Send a heartbeat without waiting for the timer.',
+    askAgain: 'Resend the request to every server that has not replied.',
   },
 
   node: {
-    wipe: 'Wipe its disk',
-    wipeNote: 'It crashes and loses its disk. Raft is not designed to survive that.',
-    beat: 'Heartbeat now',
-    beatNote: 'Send a heartbeat without waiting for the timer.',
-    askAgain: 'Ask again now',
-    askAgainNote: 'Resend the request to every server that has not replied.',
     clock: 'Clock speed',
     rate: (rate: number) => `${RATES[rate] ?? rate}×`,
-    clockAt: (rate: number) => `clock ${RATES[rate] ?? rate}×`,
+    clockAt: (rate: number) => `Clock ${RATES[rate] ?? rate}×`,
     clockNote: 'Applies to timers set from now on.',
+    needsTransfer:
+      'This needs leadership transfer. Switching it on starts a new cluster, with empty logs.',
   },
 
   link: {
@@ -58,8 +48,6 @@ export const enFaults = {
       oneWay: (from: string, to: string) => `cut from ${from} to ${to}`,
     },
     links: 'Links',
-    cutOne: 'Cut this way',
-    healOne: 'Heal this way',
     latency: 'Latency',
     loss: 'Loss',
     like: (range: string, percent: number) => `Same as the network: ${range}, ${percent}% loss.`,
@@ -69,21 +57,17 @@ export const enFaults = {
       percent === 0 ? range : `${range}, ${percent}% loss`,
   },
 
-  tool: {
-    cut: 'Press a link, or the servers at its two ends, to cut or heal it.',
-    partition: 'Press a server to move it to the other group.',
-    done: 'Done',
-    split: 'Split',
-    oneGroup: 'All servers are in one group.',
-    cancel: 'Cancel',
-    inGroup: (id: string, group: number) => `${id} is in group ${group}.`,
-    groups: (all: readonly (readonly string[])[]) => all.map((ids) => ids.join(', ')).join(' | '),
+  partition: {
+    title: 'Click a server to move it to another group.',
+    start: 'Start the partition',
+    oneGroup: 'All servers are still in one group.',
+    groups: ([first = [], ...others]: readonly (readonly string[])[]) =>
+      `This will cut ${first.join(', ')} off from ${others.map((ids) => ids.join(', ')).join(' and from ')}.`,
   },
 
   hand: {
     title: 'By hand',
     note: 'Time has stopped. Choose what happens next, here or in the diagram.',
-    leave: 'Leave',
     messages: 'Messages in flight',
     noMessages: 'No messages in flight.',
     deliver: 'Deliver',
@@ -92,13 +76,13 @@ export const enFaults = {
     dropThis: (message: string) => `Drop: ${message}`,
     timers: 'Timers',
     noTimers: 'No timer is running: restart or thaw a server.',
-    runOut: 'Expire',
+    runOut: 'Time out',
     kinds: {
-      election: 'election timeout',
+      election: 'election timer',
       heartbeat: 'heartbeat timer',
       retry: 'next request for votes',
     },
-    runOutThis: (node: string, kind: string) => `Expire now: ${node}, ${kind}`,
+    runOutThis: (node: string, kind: string) => `Time out: ${node}, ${kind}`,
     left: (ms: number) => `${ms} ms left`,
   },
 };

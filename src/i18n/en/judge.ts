@@ -235,7 +235,7 @@ export const enJudge: JudgeWords = {
     remark: 'Allowed, but odd:',
   },
   again: (places, more) => `Also on ${list(more === 0 ? places : [...places, `${more} more`])}.`,
-  matchingBugs: (names) => `This bug from the bug lab has the same effect: ${names.join('; or ')}.`,
+  matchingBugs: (names) => `This known bug has the same effect: ${names.join('; or ')}.`,
   consequences: 'Consequences:',
   violation: formatSafetyViolation,
   nothing: (steps) =>

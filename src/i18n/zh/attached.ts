@@ -2,7 +2,7 @@ import type { AttachedWords } from '../en/attached.js';
 
 export const zhAttached: AttachedWords = {
   dialog: {
-    title: '连接真实服务器',
+    title: '连接运行中的服务器',
     intro:
       '服务器也可以作为独立进程运行，代码不变，进程间通过 HTTP 通信。npm run cluster 会启动三个进程，并输出一个链接。打开链接，就能在本页看到它们的运行情况。',
     label: '地址',
@@ -17,7 +17,7 @@ export const zhAttached: AttachedWords = {
   problems: {
     'no-address': '请输入一台服务器的地址，例如 127.0.0.1:7001。',
     'bad-address': (text) => `“${text}”不是有效地址。请输入主机和端口，例如 127.0.0.1:7001。`,
-    'too-many': (most) => `服务器数超出上限，最多只能显示 ${most} 个。`,
+    'too-many': (most) => `服务器数超出上限，最多只能显示 ${most} 台。`,
     'nobody-answers': (origin) =>
       `这个地址没有应答。请确认服务器在运行，且允许本页访问（--cors ${origin}）。`,
     'not-allowed':
@@ -29,8 +29,6 @@ export const zhAttached: AttachedWords = {
   bar: {
     attached: '已连接真实服务器',
     etcd: (version: string) => `真实的 etcd ${version}`,
-    detach: '断开',
-    detachNote: '回到模拟，从上次离开的地方继续',
     live: '实时',
     follow: '回到此刻',
   },
@@ -69,7 +67,7 @@ export const zhAttached: AttachedWords = {
     title: '未执行',
     dismiss: '知道了',
     'in-the-past': '真实进程的历史只能回看，不能改变。请先按“实时”回到最新状态，再操作。',
-    'only-simulated': '这个操作只能在模拟中进行。断开连接即可回到模拟。',
+    'only-simulated': '这个操作只能在模拟中进行。点击“退出”即可回到模拟。',
     'no-leader': '还不知道领导者是谁。请选择一台服务器，或等待选举结束。',
     'no-restart': (id) => `网页不能启动进程：请在终端里重新启动 ${id}。`,
     'no-faults': (id) => `${id} 启动时没有加 --allow-faults。`,
@@ -80,14 +78,5 @@ export const zhAttached: AttachedWords = {
     mixed: (a: string, b: string) =>
       `${a} 和 ${b} 启用的扩展不同。请用相同的 --capabilities 启动所有服务器。`,
     'no-answer': (id) => `无法连接 ${id}，操作没有执行。`,
-  },
-  actions: {
-    stop: '停止',
-    pause: '暂停',
-    resume: '恢复运行',
-    start: '重启',
-    cut: (peer) => `切断 ${peer}`,
-    heal: (peer) => `恢复 ${peer}`,
-    noFaults: '启动时没有加 --allow-faults',
   },
 };

@@ -1,11 +1,29 @@
 import type { BugLabWords } from '../en/bug-lab.js';
 
 export const zhBugLab: BugLabWords = {
-  title: '错误实验室',
-  intro: 'Raft 实现中常见的错误。每个错误都违反 Raft 的一条规则。',
-  list: '错误',
+  title: '改一条规则，Raft 还行吗？',
+  intro: '选一个已知的 bug，或者直接在任意方框里修改。',
+  search: '搜索 bug 和规则',
+  editFreely: '自己改一条规则',
+  list: '已知的 bug',
+  count: (bugs) => (bugs === 0 ? '没有找到已知的 bug' : `${bugs} 个已知的 bug`),
+  topicList: '按主题查看规则',
+  topics: { elections: '选举', log: '日志', commitment: '提交', disk: '磁盘', capabilities: '扩展' },
+  situations: {
+    counting: '候选人计票',
+    voting: '服务器收到投票请求',
+    timeout: '选举计时器到期',
+    elected: '候选人当选',
+    heartbeat: '服务器收到领导者的消息',
+    terms: '收到任何消息',
+    receiving: '跟随者收到条目',
+    replicating: '领导者复制日志',
+    committing: '领导者统计副本',
+    following: '跟随者得知哪些条目已提交',
+    restarting: '服务器重启',
+  },
   groups: {
-    first: '先看这五个',
+    first: '初学者常见的 bug',
     elections: '选举',
     log: '日志',
     commitment: '提交',
@@ -41,7 +59,7 @@ export const zhBugLab: BugLabWords = {
     'votes-counted-twice':
       '候选人只数同意投票的应答，不按服务器去重。同一个应答到达两次，就计两票。',
     'vote-freed-on-yielding':
-      '候选人得知本任期已有领导者，转为跟随者时清空了 votedFor，于是能在这个任期再投一次票。不过，选出领导者的那个多数派不会改投，所以单是这个错误还不会产生第二个领导者。',
+      '候选人得知本任期已有领导者，转为跟随者时清空了 votedFor，于是能在这个任期再投一次票。不过，选出领导者的那个多数派不会改投，所以单是这个 bug 还不会产生第二个领导者。',
     'candidate-keeps-term':
       '候选人发起选举时不进入新的任期。它即使在这个任期已经投过票，也会再投给自己，所以同一个任期可能有两个领导者。',
     'timeouts-not-random':
@@ -55,7 +73,7 @@ export const zhBugLab: BugLabWords = {
     'log-forgotten':
       '日志只保存在内存中。假设某个已提交的条目只有两台服务器存有。其中一台服务器重启后丢了日志，就可能帮缺少该条目的候选人当选。',
     'log-cut-on-stepping-down':
-      '有这个错误的领导者退位时，会删除自己尚未提交的条目。但前任领导者可能已经提交了这些条目，这一删，已提交的条目就少了一份副本。',
+      '有这个 bug 的领导者退位时，会删除自己尚未提交的条目。但前任领导者可能已经提交了这些条目，这一删，已提交的条目就少了一份副本。',
     'heartbeats-unchecked':
       '心跳不带条目，代码就跳过了一致性检查。跟随者直接按领导者的 commitIndex 提交，就可能把冲突的条目也提交了。',
     'always-truncates':
@@ -140,19 +158,18 @@ export const zhBugLab: BugLabWords = {
       '上一次变更还没有提交，领导者就开始下一次。两次变更一共增减了两台服务器，所以最初配置与最终配置的多数派不一定相交。',
   },
   needs: '需要',
-  restarts: '加入这个错误会启动新集群，并启用所需的扩展。',
-  breaks: '破坏了什么',
+  restarts: '加入后会启动新集群，并启用所需的扩展。',
+  breaks: (property) => `不行。它违反了“${property}”。`,
   symptoms: {
-    panic: '服务器因为自己代码里的错误而崩溃',
-    elections: '活性：选举接连不断',
-    leaderless: '活性：没有领导者',
-    stale: '活性：过期的领导者',
-    committed: '活性：条目无法提交',
-    successors: '活性：正常的领导者被迫退位',
-    repeated: '效率：条目被重复发送',
-    votes: '每个任期只投一票',
+    panic: '不行。服务器因为自己的 bug 而崩溃。',
+    elections: '不行。选举接连不断。',
+    leaderless: '不行。集群迟迟没有领导者。',
+    stale: '不行。过期的领导者不退位。',
+    committed: '不行。条目无法提交。',
+    successors: '不行。正常的领导者被迫退位。',
+    repeated: '还行，但条目会被重复发送。',
+    votes: '不行。服务器在一个任期内投了两票。',
   },
-  code: '代码',
   wrong: '错误',
   right: '正确',
   reportedIn: '见于',
@@ -160,15 +177,15 @@ export const zhBugLab: BugLabWords = {
   addToRun: '加入我的运行',
   removeFromRun: '移除',
   where: '哪些服务器',
-  everywhere: '所有服务器',
-  on: (node) =>
-    node === null ? '所有服务器的代码里都有这个错误。' : `${node} 的代码里有这个错误。`,
+  onServers: (node) => (node === null ? '用于所有服务器' : `只用于 ${node}`),
+  edited: (lines) => `你的运行改动了 ${lines} 条规则。`,
+  on: (node, bug) => `${node === null ? '所有服务器都' : `${node} `}有这个 bug：${bug}。`,
   rerunFixed: '修正并重新运行',
   rerunFixedNote: '在新的分支上，用正确的 Raft 重复同样的操作。',
   metrics: {
     title: '刚刚测得，各运行十秒',
     figure: '指标',
-    withIt: '有这个错误',
+    withIt: '有这个 bug',
     without: '正确',
     measuring: '正在测量……',
     names: {

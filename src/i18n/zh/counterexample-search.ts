@@ -30,13 +30,13 @@ const actions: SearchActionWords = {
 export const zhCounterexampleSearch: CounterexampleSearchWords = {
   undo: '撤销',
   space: '',
-  was: '原为',
+  was: 'Raft 的规则是',
   canUse: '可以使用',
   title: '这样改，Raft 还安全吗？',
   find: '查一查',
-  again: '重新查找',
+  survived: '目前没有发现问题。',
   stop: '停止',
-  what: '页面会尝试找出一个违反安全性质的运行过程。',
+  what: '改一条规则，再点击“查一查”，页面就会尝试找出一个违反安全性质的运行过程。',
   searching: '正在寻找违反安全性质的运行过程……',
   shorter: '正在寻找更短的运行……',
   progress: (count, nodes, runs) =>

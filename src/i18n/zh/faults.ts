@@ -2,48 +2,33 @@ import type { FaultWords } from '../en/faults.js';
 
 export const zhFaults: FaultWords = {
   gone: '选择一台服务器或一条消息。',
-  breakIt: {
-    links: '链路',
-    cut: '切断链路',
-    partition: '网络分区',
-    healAll: '全部恢复',
-    nothingCut: '没有链路被切断。',
-    noLinks: '只有一台服务器，没有链路。',
-    timers: '选举计时器',
-    meet: '同时到期',
-    meetNote: '所有选举计时器同时到期，选票可能分裂。',
-    spread: '依次到期',
-    spreadNote: '选举计时器一个接一个地到期。',
-    noTimers: '没有正在运行的选举计时器。',
+  more: {
+    to: '请求发给',
+    leader: '领导者',
+    stream: '自动发送请求',
+    streamNote: '客户端依次发送 SET x=1、SET x=2……',
+    every: (ms) => `每 ${ms} 毫秒`,
     randomFaults: '随机故障',
     strengths: { off: '关', light: '少量', rough: '较多', storm: '大量' },
     randomFaultsNote: '故障由本次的随机种子决定。关闭随机故障后，链路全部恢复，宕机的服务器重启。',
-    hand: '手动',
-    choose: '逐个选择事件',
-    handNote: '时间停止，由你决定接下来发生什么。',
   },
 
-  stream: {
-    title: '自动发送请求',
-    rhythm: 'SET x = 1、2、3……',
-    off: '关',
-    every: (ms) => `每 ${ms} 毫秒`,
-    to: '发给',
-    note: '客户端依次发送 SET x = 1、SET x = 2……',
-    leader: '领导者',
+  menu: { of: (name) => `对 ${name} 的操作`, message: '对这条消息的操作' },
+
+  notes: {
+    meet: '所有选举计时器同时到期，选票可能分裂。',
+    spread: '选举计时器一个接一个地到期。',
+    wipe: '服务器宕机，并丢失磁盘上的数据。Raft 不能容忍这种故障。',
+    heartbeat: '不等计时器到期就发送心跳。',
+    askAgain: '向还没有应答的服务器再次请求投票。',
   },
 
   node: {
-    wipe: '清空磁盘',
-    wipeNote: '服务器宕机，并丢失磁盘上的数据。Raft 不能容忍这种故障。',
-    beat: '立即发送心跳',
-    beatNote: '不等计时器到期就发送心跳。',
-    askAgain: '立即再次请求投票',
-    askAgainNote: '向还没有应答的服务器再次请求投票。',
     clock: '时钟速度',
     rate: (rate) => `${RATES[rate] ?? rate}×`,
     clockAt: (rate) => `时钟 ${RATES[rate] ?? rate}×`,
     clockNote: '此后启动的计时器按这个速度计时。',
+    needsTransfer: '这需要启用领导权转移。启用后会启动新集群，日志从头开始。',
   },
 
   link: {
@@ -58,8 +43,6 @@ export const zhFaults: FaultWords = {
       oneWay: (from, to) => `从 ${from} 到 ${to} 已切断`,
     },
     links: '链路',
-    cutOne: '切断这个方向',
-    healOne: '恢复这个方向',
     latency: '延迟',
     loss: '丢包',
     like: (range, percent) => `与网络的设置相同：${range}，丢包 ${percent}%。`,
@@ -68,21 +51,16 @@ export const zhFaults: FaultWords = {
     quality: (range, percent) => (percent === 0 ? range : `${range}，丢包 ${percent}%`),
   },
 
-  tool: {
-    cut: '点击链路，或先后点击它两端的服务器，可切断或恢复链路。',
-    partition: '点击服务器，把它移到另一组。',
-    done: '完成',
-    split: '分区',
-    oneGroup: '所有服务器都在同一组。',
-    cancel: '取消',
-    inGroup: (id, group) => `${id} 在第 ${group} 组。`,
-    groups: (all) => all.map((ids) => ids.join('、')).join(' | '),
+  partition: {
+    title: '点击服务器，把它移到另一组。',
+    start: '开始分区',
+    oneGroup: '所有服务器还在同一组。',
+    groups: (all) => `分区后，这几组之间无法通信：${all.map((ids) => ids.join('、')).join('；')}。`,
   },
 
   hand: {
     title: '手动',
     note: '时间已停止。在这里或在图上选择接下来发生什么。',
-    leave: '退出',
     messages: '在途消息',
     noMessages: '没有在途消息。',
     deliver: '送达',
@@ -91,9 +69,9 @@ export const zhFaults: FaultWords = {
     dropThis: (message) => `丢弃：${message}`,
     timers: '计时器',
     noTimers: '没有正在运行的计时器，请重启或解冻一台服务器。',
-    runOut: '到期',
-    kinds: { election: '选举超时', heartbeat: '心跳计时器', retry: '再次请求投票' },
-    runOutThis: (node, kind) => `立即到期：${node}，${kind}`,
+    runOut: '超时',
+    kinds: { election: '选举计时器', heartbeat: '心跳计时器', retry: '再次请求投票' },
+    runOutThis: (node, kind) => `超时：${node}，${kind}`,
     left: (ms) => `还剩 ${ms} 毫秒`,
   },
 };

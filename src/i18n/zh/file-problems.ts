@@ -104,7 +104,7 @@ export const zhFileProblems: FileProblemWords = {
     branch: '至少一个分支',
     node: '本集群的一台服务器，例如 "S1"',
     flag: ' true 或 false',
-    mistake: '错误实验室所列的名称，例如 "one-timer"',
+    mistake: '已知 bug 的名称，例如 "one-timer"',
     agreement: '已提交的条目数；这些条目须与其他服务器磁盘上的一致',
     'node-or-leader': ' "leader" 或本集群的一台服务器，例如 "S1"',
     scenario: '一个场景的名称，例如 "figure-8"',

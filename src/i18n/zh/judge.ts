@@ -183,7 +183,7 @@ export const zhJudge: JudgeWords = {
   },
   again: (places, more) =>
     `同样的问题：${places.join('、')}${more === 0 ? '' : `，以及另外 ${more} 处`}。`,
-  matchingBugs: (names) => `在错误实验室里，以下错误会造成同样的结果：${names.join('；或者：')}。`,
+  matchingBugs: (names) => `以下已知的 bug 会造成同样的结果：${names.join('；或者：')}。`,
   consequences: '造成的后果：',
   violation: formatSafetyViolation,
   nothing: (steps) =>

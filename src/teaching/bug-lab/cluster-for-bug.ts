@@ -3,6 +3,7 @@ import { BUG_EDITS, type BugName } from '../../core/edits/bugs.js';
 import {
   areCapabilitiesCompatible,
   withRequiredCapabilities,
+  type CapabilityName,
 } from '../../core/raft/capabilities.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import { initialMembersOf } from '../../core/simulation/initial-members.js';
@@ -10,17 +11,30 @@ import { type World } from '../../core/simulation/world.js';
 
 /** The command that starts the same cluster with the capabilities that a bug needs; null if it has them. */
 export function clusterCommandForBug(bug: BugName, world: World): SimulationCommand | null {
+  return clusterCommandWith(capabilitiesNeededByEdits(BUG_EDITS[bug]), world);
+}
+
+/** The command that starts the same cluster with these capabilities too; null if it has them. */
+export function clusterCommandWith(
+  required: readonly CapabilityName[],
+  world: World,
+): SimulationCommand | null {
   const { servers, preset, capabilities } = world;
-  const required = capabilitiesNeededByEdits(BUG_EDITS[bug]);
   if (required.every((capability) => capabilities.includes(capability))) return null;
-  const kept = capabilities.filter((capability) =>
-    areCapabilitiesCompatible([capability, ...required]),
-  );
   return {
     do: 'cluster',
     nodes: servers.length,
     preset,
-    capabilities: withRequiredCapabilities([...kept, ...required]),
+    capabilities: capabilitiesWith(required, capabilities),
     ...initialMembersOf(world),
   };
+}
+
+/** The required capabilities, and those of the current ones that are compatible with them. */
+export function capabilitiesWith(
+  required: readonly CapabilityName[],
+  current: readonly CapabilityName[],
+): readonly CapabilityName[] {
+  const kept = current.filter((capability) => areCapabilitiesCompatible([capability, ...required]));
+  return withRequiredCapabilities([...kept, ...required]);
 }

@@ -1,48 +1,47 @@
-import { ChevronDown } from 'lucide-react';
-import type { DiagramSelection } from '../../store/app-state.js';
-import { useWords, useAppState } from '../../ui/app-context.js';
-import { ClientForm } from '../client/client-form.js';
+import { ChevronUp } from 'lucide-react';
+import { useAppState, useWords } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
-import { MoreActions } from './more-actions.js';
-import { ActionButtons } from './action-buttons.js';
-import { actionableSelection } from './available-actions.js';
-import { useSingleLineRowRef } from './use-single-line-row.js';
+import { ClientForm } from '../client/client-form.js';
+import { useRequestDraft } from '../client/use-request-draft.js';
+import { CommandButton } from './action-button.js';
+import { isSameAction, type ActionName } from './action.js';
+import { AddServerButton, PartitionOrHealButton } from './cluster-buttons.js';
+import {
+  crashLeaderAction,
+  lastCrashedServer,
+  restartAction,
+  suggestedAction,
+} from './fixed-actions.js';
+import { MoreActions } from './lazy.js';
 
-/** The client's command field, the actions for the selected element or suggested ones, and a button for all others. */
+/** The fixed actions. They keep their places and widths, whatever happens in the run. */
 export function ActionBar() {
   const words = useWords().actions;
-  const row = useSingleLineRowRef();
-  const selection = useAppState((state) => actionableSelection(state.selection));
+  const draft = useRequestDraft();
+  const crashLeader = useAppState(({ moment }) => crashLeaderAction(moment), isSameAction);
+  const lastCrashed = useAppState(({ moment }) => lastCrashedServer(moment));
+  const suggested = useAppState(suggestedAction);
+  const emphasis = (name: ActionName) => (name === suggested ? 'primary' : '');
   return (
     <section className="acts" aria-label={words.title}>
-      <div className="fitting" ref={row}>
-        {selection !== null && <b>{formatSelection(selection)}</b>}
-        {(selection === null || selection.kind === 'node') && (
-          <ClientForm to={selection?.id ?? null} />
-        )}
-        <ActionButtons selection={selection} />
-      </div>
+      <ClientForm draft={draft} />
+      <CommandButton className={`crash-leader ${emphasis('crashLeader')}`} action={crashLeader} />
+      <CommandButton className={`restart ${emphasis('restart')}`} action={restartAction(lastCrashed)}>
+        {lastCrashed === null ? words.names.restart : words.restart(lastCrashed)}
+      </CommandButton>
+      <PartitionOrHealButton className={emphasis('heal')} />
+      <AddServerButton className="" />
       <MenuButton
+        className="more"
         label={words.more}
         button={
           <>
-            {words.more} <ChevronDown size="1.1em" aria-hidden="true" />
+            {words.more} <ChevronUp size="1.1em" aria-hidden="true" />
           </>
         }
       >
-        {() => <MoreActions />}
+        {(close) => <MoreActions draft={draft} close={close} />}
       </MenuButton>
     </section>
   );
-}
-
-function formatSelection(selection: DiagramSelection): string {
-  switch (selection.kind) {
-    case 'node':
-      return selection.id;
-    case 'link':
-      return `${selection.from} – ${selection.to}`;
-    case 'message':
-      return `${selection.exchange.from} → ${selection.exchange.to}`;
-  }
 }

@@ -1,58 +1,163 @@
-import { ActionButtons } from './action-buttons.js';
+import { CURRENT_LEADER } from '../../../core/simulation/command.js';
+import { useApp, useAppState, useIsLive, useNodeIds, useWords } from '../../ui/app-context.js';
 import { ClientForm } from '../client/client-form.js';
-import { useApp, useNodeIds, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
-import { FaultControls } from '../faults/fault-controls.js';
-import { NodeFaultControls } from '../faults/node-fault-controls.js';
-import { RequestStreamFields } from '../faults/request-stream-fields.js';
-import { findServer } from '../../../core/simulation/world.js';
+import type { RequestDraft } from '../client/use-request-draft.js';
+import { startManualMode } from '../faults/fault-tools.js';
+import { useFaultWords } from '../faults/words.js';
+import { CommandButton } from './action-button.js';
+import { AddServerButton, PartitionOrHealButton } from './cluster-buttons.js';
 
-/** All actions: a command, suggestions, and actions on nodes, links and timers. */
-export function MoreActions() {
-  const isLive = useIsLive();
+interface Props {
+  readonly draft: RequestDraft;
+  readonly close: () => void;
+}
+
+/** The menu More. It starts with the fixed actions for which the bar has no room. */
+export function MoreActions({ draft, close }: Props) {
   return (
-    <div className="act-sheet">
-      <div>
-        <div className="row">
-          <ClientForm />
-          <ActionButtons selection={null} />
-        </div>
-        <NodeFields />
-        {!isLive && <RequestStreamFields />}
-      </div>
-      {!isLive && <FaultControls />}
+    <div className="more-actions">
+      <ClientForm draft={draft} onSent={close} />
+      <PartitionOrHealButton className="menu-item" onDone={close} />
+      <AddServerButton className="menu-item" onDone={close} />
+      <hr className="add-server" />
+      <TargetPicker draft={draft} />
+      {!useIsLive() && (
+        <>
+          <RequestStreamPicker draft={draft} />
+          <RandomFaultPicker />
+          <hr />
+          <TimerButtons close={close} />
+          <hr />
+          <ManualModeButton close={close} />
+        </>
+      )}
     </div>
   );
 }
 
-/** One node at a time, starting with the selected or the first one. */
-function NodeFields() {
-  const words = useWords().tabs;
+function TargetPicker({ draft }: Pick<Props, 'draft'>) {
+  const words = useFaultWords().more;
   const { raftarium } = useApp();
   const ids = useNodeIds();
-  const selection = useAppState((state) => state.selection);
-  const id = (selection?.kind === 'node' ? selection.id : ids[0]) ?? '';
-  const server = useAppState(({ moment }) => findServer(moment.world, id));
-  const isLive = useIsLive();
-  if (server === undefined) return null;
+  const stream = useAppState((state) => state.moment.world.stream);
   return (
-    <section>
-      <h3>{words.node}</h3>
-      <div className="row">
-        <div className="switch" role="group" aria-label={words.node}>
-          {ids.map((nodeId) => (
-            <button
-              key={nodeId}
-              type="button"
-              aria-pressed={nodeId === id}
-              onClick={() => raftarium.select({ kind: 'node', id: nodeId })}
-            >
-              {nodeId}
-            </button>
-          ))}
-        </div>
-        <ActionButtons selection={{ kind: 'node', id }} />
-        {!isLive && <NodeFaultControls server={server} />}
-      </div>
-    </section>
+    <MenuPicker
+      label={words.to}
+      value={draft.to}
+      options={[CURRENT_LEADER, ...ids].map((id) => [id, ids.includes(id) ? id : words.leader])}
+      onChange={(to) => {
+        draft.setTarget(to);
+        if (stream !== null) raftarium.dispatch({ do: 'stream', to, every: stream.every });
+      }}
+    />
+  );
+}
+
+/** Intervals between automatic requests; 0 stands for none. */
+const INTERVALS_MS = [0, 500, 200, 100, 50];
+
+function RequestStreamPicker({ draft: { to } }: Pick<Props, 'draft'>) {
+  const words = useFaultWords().more;
+  const { raftarium } = useApp();
+  const every = useAppState((state) => state.moment.world.stream?.every ?? 0);
+  return (
+    <MenuPicker
+      label={words.stream}
+      note={words.streamNote}
+      value={`${every}`}
+      options={[...new Set([...INTERVALS_MS, every])].map((ms) => [
+        `${ms}`,
+        ms === 0 ? words.strengths.off : words.every(ms),
+      ])}
+      onChange={(ms) => raftarium.dispatch({ do: 'stream', to, every: Number(ms) || null })}
+    />
+  );
+}
+
+const RANDOM_FAULT_STRENGTHS = { off: 0, light: 0.1, rough: 0.4, storm: 1 } as const;
+type StrengthName = keyof typeof RANDOM_FAULT_STRENGTHS;
+
+function nameOfStrength(strength: number): StrengthName {
+  if (strength === 0) return 'off';
+  return strength <= 0.2 ? 'light' : strength <= 0.7 ? 'rough' : 'storm';
+}
+
+function RandomFaultPicker() {
+  const words = useFaultWords().more;
+  const { raftarium } = useApp();
+  const current = useAppState(({ moment }) => nameOfStrength(moment.world.weather?.strength ?? 0));
+  const names = Object.keys(RANDOM_FAULT_STRENGTHS) as StrengthName[];
+  return (
+    <MenuPicker
+      label={words.randomFaults}
+      note={words.randomFaultsNote}
+      value={current}
+      options={names.map((name) => [name, words.strengths[name]])}
+      onChange={(name) =>
+        raftarium.dispatch({ do: 'weather', strength: RANDOM_FAULT_STRENGTHS[name] })
+      }
+    />
+  );
+}
+
+function TimerButtons({ close }: Pick<Props, 'close'>) {
+  const { notes } = useFaultWords();
+  const hasTimers = useAppState(({ moment: { world } }) =>
+    world.servers.some(({ status, node }) => status === 'up' && node.electionTimer !== null),
+  );
+  return (['meet', 'spread'] as const).map((name) => (
+    <CommandButton
+      key={name}
+      className="menu-item"
+      note={notes[name]}
+      action={{ name, command: { do: name }, impossible: hasTimers ? undefined : 'noTimers' }}
+      onDone={close}
+    />
+  ));
+}
+
+function ManualModeButton({ close }: Pick<Props, 'close'>) {
+  const { names } = useWords().actions;
+  const { raftarium } = useApp();
+  return (
+    <button
+      type="button"
+      className="menu-item"
+      aria-keyshortcuts="H"
+      onClick={() => {
+        startManualMode(raftarium);
+        close();
+      }}
+    >
+      {names.byHand} <small aria-hidden="true">H</small>
+    </button>
+  );
+}
+
+interface PickerProps<Value extends string> {
+  readonly label: string;
+  readonly note?: string;
+  readonly value: Value;
+  readonly options: readonly (readonly [value: Value, text: string])[];
+  readonly onChange: (value: Value) => void;
+}
+
+function MenuPicker<Value extends string>(props: PickerProps<Value>) {
+  const { label, note, value, options, onChange } = props;
+  return (
+    <label className="menu-item" title={note}>
+      {label}
+      <select
+        aria-label={label}
+        value={value}
+        onChange={({ target }) => onChange(target.value as Value)}
+      >
+        {options.map(([option, text]) => (
+          <option key={option} value={option}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }

@@ -1,4 +1,3 @@
-export { LiveNodeActions } from './live-node-actions.js';
 export { AttachedStatusBar } from './attached-status-bar.js';
 export { AttachDialog } from './attach-dialog.js';
 export { LiveActionErrorNotice } from './action-error-notice.js';

@@ -13,7 +13,3 @@ export const SaveRecordingButton = lazyComponent(
   async () => (await loadAttached()).SaveRecordingButton,
   null,
 );
-export const LiveNodeActions = lazyComponent(
-  async () => (await loadAttached()).LiveNodeActions,
-  null,
-);

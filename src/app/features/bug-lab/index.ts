@@ -1,6 +1,5 @@
 export { TwoLeadersVoterBrackets } from './voter-brackets.js';
 export { ViolationHeadline } from './violation-headline.js';
 export { ConflictingEntryMark } from './conflicting-entry-mark.js';
-export { BugLabDialog } from './bug-lab-dialog.js';
 export { ViolationPanel } from './violation-panel.js';
 export { openRerunWithoutBug } from './rerun-without-bug.js';

@@ -2,7 +2,6 @@ import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadBugLab = () => import('./index.js');
 
-export const BugLabDialog = lazyComponent(async () => (await loadBugLab()).BugLabDialog);
 export const ViolationHeadline = lazyComponent(async () => (await loadBugLab()).ViolationHeadline);
 export const ViolationPanel = lazyComponent(async () => (await loadBugLab()).ViolationPanel);
 export const TwoLeadersVoterBrackets = lazyComponent(

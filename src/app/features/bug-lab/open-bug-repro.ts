@@ -3,9 +3,14 @@ import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
 import type { BugName } from '../../../core/edits/bugs.js';
 import type { Raftarium } from '../../store/store.js';
 
-/** Opens the shortest run that shows a bug. It plays unless the user prefers reduced motion. */
+/** Opens the shortest run that shows a bug. */
 export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
   raftarium.startNewRun(originOfRepro(bug, BUG_REPROS[bug]));
+  playFromStart(raftarium);
+}
+
+/** Plays the run that was just opened, unless the user prefers reduced motion. */
+export function playFromStart(raftarium: Raftarium): void {
   raftarium.showView('cluster');
   raftarium.pause();
   if (!window.matchMedia('(prefers-reduced-motion: reduce)').matches) raftarium.play();

@@ -39,6 +39,7 @@ export function ViolationHeadline() {
   const { why = '' } = formatViolation(words.facts, violation);
   const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);
   return (
+    <>
     <HeadlineText
       title={title}
       why={words.headline.broken(name, why)}
@@ -48,10 +49,9 @@ export function ViolationHeadline() {
           : section
       }
     >
-      <Suspense>
-        {isInChallenge ? <ChallengeGoalButton>{rerunButton}</ChallengeGoalButton> : rerunButton}
-      </Suspense>{' '}
       <WhyButton />
     </HeadlineText>
+<div className="headline-actions"><Suspense>        {isInChallenge ? <ChallengeGoalButton>{rerunButton}</ChallengeGoalButton> : rerunButton}
+      </Suspense></div></>
   );
 }

@@ -23,7 +23,6 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
   const words = useFaultWords();
   const { raftarium } = useApp();
   const selection = useAppState((state) => state.selection);
-  const isCutTool = useAppState((state) => state.tool?.name === 'cut');
   const [focusIndex, setFocusIndex] = useState(0);
   const selectedServer = selection?.kind === 'node' ? selection.id : null;
   const pairs = nodePairs(geometry);
@@ -45,7 +44,7 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
   }
 
   return (
-    <g className={`links ${isCutTool ? 'offered' : ''}`} role="group" aria-label={words.link.links}>
+    <g className="links" role="group" aria-label={words.link.links}>
       {pairs.map(([a, b], i) => {
         const isCutForward = world.cuts.includes(linkName(a.id, b.id));
         const isCutBackward = world.cuts.includes(linkName(b.id, a.id));

@@ -2,28 +2,12 @@ import { listNextEventChoices } from '../../../core/simulation/next-event-choice
 import { findPartitionGroups, moveToNextGroup } from '../../../core/simulation/partition-groups.js';
 import type { Tool } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { toggleLinkCut } from './toggle-link.js';
 
 /** Tools only work on the cluster view. */
 function startTool(raftarium: Raftarium, tool: Tool): void {
   raftarium.showView('cluster');
   raftarium.toggleSheet(null);
   raftarium.setTool(tool);
-}
-
-/** With this tool, pressing a link, or its two nodes one after the other, cuts or heals it. */
-export function startCutTool(raftarium: Raftarium): void {
-  raftarium.select(null);
-  startTool(raftarium, {
-    name: 'cut',
-    onLinkPress: (from, to) => toggleLinkCut(raftarium, from, to),
-    onNodePress(id) {
-      const { selection } = raftarium.store.getState();
-      const isSecond = selection?.kind === 'node' && selection.id !== id;
-      raftarium.select(isSecond ? null : { kind: 'node', id });
-      if (isSecond) toggleLinkCut(raftarium, selection.id, id);
-    },
-  });
 }
 
 /** With this tool, pressing a node moves it to another group of the planned partition. */

@@ -4,5 +4,5 @@ export { PartitionGroupNumbers } from './partition-preview.js';
 export { StageFaultLayer, FrozenAndClockRateMarks } from './fault-layer.js';
 export { ManualModePanel } from './manual-mode-panel.js';
 export { LinkInspector } from './link-inspector.js';
-export { FaultToolInstructions } from './tool-instructions.js';
-export { toggleManualMode } from './fault-tools.js';
+export { PartitionHeadline } from './partition-headline.js';
+export { startPartitionTool, toggleManualMode } from './fault-tools.js';

@@ -17,6 +17,6 @@ export const PartitionGroupNumbers = lazyComponent(
 );
 export const LinkInspector = lazyComponent(async () => (await loadFaults()).LinkInspector);
 export const ManualModePanel = lazyComponent(async () => (await loadFaults()).ManualModePanel);
-export const FaultToolInstructions = lazyComponent(
-  async () => (await loadFaults()).FaultToolInstructions,
+export const PartitionHeadline = lazyComponent(
+  async () => (await loadFaults()).PartitionHeadline,
 );

@@ -1,6 +1,5 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { linkName, type LinkQuality } from '../../../core/simulation/world.js';
-import { ActionButtons } from '../actions/action-buttons.js';
 import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
 import { LatencyAndLossFields } from '../settings/latency-loss-fields.js';
 import { useFaultWords } from './words.js';
@@ -26,9 +25,6 @@ export function LinkInspector({ from, to }: LinkEnds) {
     <>
       <header className="inspector-head">
         <h2>{words.title(from, to)}</h2>
-        <div className="actions">
-          <ActionButtons selection={{ kind: 'link', from, to }} />
-        </div>
       </header>
       <p className="why">
         {isCutForward && isCutBackward
@@ -55,7 +51,6 @@ function DirectionSettings({ from, to }: LinkEnds) {
   const words = useFaultWords().link;
   const { settings: network } = useWords();
   const { raftarium } = useApp();
-  const isCut = useIsCut(from, to);
   const settings = useAppState((state) => state.moment.world.settings);
   const override = useAppState((state) => state.moment.world.oddities.links[linkName(from, to)]);
   const setQuality = (quality: LinkQuality) =>
@@ -66,12 +61,6 @@ function DirectionSettings({ from, to }: LinkEnds) {
     <section className="group" aria-label={`${from} → ${to}`}>
       <h3>
         {from} → {to}
-        <button
-          type="button"
-          onClick={() => raftarium.dispatch({ do: isCut ? 'heal' : 'cut', from, to })}
-        >
-          {isCut ? words.healOne : words.cutOne}
-        </button>
       </h3>
       {override === undefined ? (
         <p className="field">

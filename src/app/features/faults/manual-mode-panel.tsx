@@ -17,12 +17,6 @@ export function ManualModePanel() {
   const { messages, timers } = listNextEventChoices(world);
   return (
     <section className="hand-panel" aria-label={words.title}>
-      <header>
-        <h2>{words.title}</h2>
-        <button type="button" onClick={() => raftarium.setTool(null)}>
-          {words.leave}
-        </button>
-      </header>
       <p className="note">{words.note}</p>
       <h3>{words.messages}</h3>
       {messages.length === 0 && <p className="note">{words.noMessages}</p>}

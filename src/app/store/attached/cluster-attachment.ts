@@ -169,6 +169,26 @@ export class ClusterAttachment implements LiveSource {
     return command.do !== 'compact' || !this.store.getState().nodes.some(isEtcd);
   }
 
+  /** The reason why these nodes will not take a fault, if that is known beforehand. */
+  refusalOf(command: SimulationCommand): 'onlySimulated' | 'noRestart' | 'noFaults' | undefined {
+    const { nodes } = this.store.getState();
+    switch (command.do) {
+      case 'request':
+      case 'transfer':
+      case 'compact':
+      case 'reconfigure':
+        return undefined;
+      case 'restart':
+        return nodes.some(isEtcd) ? undefined : 'noRestart';
+      default: {
+        const faults = faultRequestsFor(command, nodes);
+        if (faults === null) return 'onlySimulated';
+        const isAllowed = faults.some(({ node }) => this.#findNode(node)?.info?.allowsFaults);
+        return isAllowed ? undefined : 'noFaults';
+      }
+    }
+  }
+
   showUnsupportedNotice(): void {
     this.showNotice({ kind: 'only-simulated' });
   }

@@ -5,7 +5,6 @@ import type {
   ModelCheckResult,
 } from '../../../teaching/model-check/find-counterexample.js';
 import type { Origin } from '../../../core/simulation/world.js';
-import type { RunPosition } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { yieldToBrowser, startTimeSlice } from '../../store/time-slicing.js';
 import { runSearchJob, type SearchProgressUpdate } from './search-job.js';
@@ -17,13 +16,13 @@ export interface CounterexampleSearchState extends ModelCheckResult {
   readonly state: 'searching' | 'stopped' | 'done';
 }
 
-/** Equal for a run and a query that have the same search result. */
-export const searchKeyOf = ({ edits, capabilities }: Omit<ModelCheckQuery, 'nodes'>): string =>
+/** Equal for queries that have the same search result. */
+export const searchKeyOf = ({ edits, capabilities }: ModelCheckQuery): string =>
   JSON.stringify([edits, capabilities]);
 
 const controllers = new WeakMap<Raftarium, SearchController>();
 
-/** Each page has one controller, so a search continues while its panel is closed. */
+/** Each page has one controller, so the last verdict is still there when the sheet opens again. */
 export function searchControllerFor(raftarium: Raftarium): SearchController {
   const controller = controllers.get(raftarium) ?? new SearchController(raftarium);
   controllers.set(raftarium, controller);
@@ -37,8 +36,6 @@ class SearchController {
   #cancel: () => void = () => {};
   /** The origin of the last counterexample that was opened. */
   #openedOrigin: Origin | null = null;
-  /** The user's run, which the counterexample replaced, and the previous run that the page offered there. */
-  #userRun: { readonly place: RunPosition; readonly before: RunPosition | null } | null = null;
 
   constructor(raftarium: Raftarium) {
     this.#raftarium = raftarium;
@@ -46,75 +43,37 @@ class SearchController {
 
   start(question: ModelCheckQuery): void {
     this.#cancel();
-    const raftarium = this.#raftarium;
-    const editsAtStart = raftarium.playhead().moment.world.edits;
     const searched = { nodes: question.nodes, steps: 0, randomRuns: 0 };
     this.store.setState({ question, searched, broken: null, costs: null, state: 'searching' });
-    this.#cancel = searchInWorker(question, (update, isDone) => {
-      this.store.setState({ ...update, state: isDone ? 'done' : 'searching' });
-      // A user who has moved on to another run or edit is left there.
-      const isWaiting =
-        this.#isOnUnchangedCounterexample() ||
-        raftarium.playhead().moment.world.edits === editsAtStart;
-      if (update.broken != null && isWaiting) this.showStep(update.broken.steps.length - 1);
-    });
+    this.#cancel = searchInWorker(question, (update, isDone) =>
+      this.store.setState({ ...update, state: isDone ? 'done' : 'searching' }),
+    );
   }
 
   stop(): void {
     this.#cancel();
-    this.store.setState({ state: 'stopped' });
+    if (this.store.getState()?.state === 'searching') this.store.setState({ state: 'stopped' });
   }
 
-  /** Discards the result and leaves its counterexample, because a line is being changed. */
-  reset(): void {
-    const search = this.store.getState();
-    if (search === null) return;
-    this.#cancel();
-    this.store.setState(null, true);
+  /** An earlier counterexample only becomes the "previous run" if the user has acted in it. */
+  openCounterexample(): void {
+    const origin = this.store.getState()?.broken?.origin;
+    if (origin === undefined) return;
     const raftarium = this.#raftarium;
-    const hasSameEdits =
-      searchKeyOf(raftarium.playhead().moment.world) === searchKeyOf(search.question);
-    if (hasSameEdits && raftarium.run().origin === this.#openedOrigin) this.#returnToUserRun();
-  }
-
-  /** The counterexample only becomes the "previous run" if the user has acted in it. */
-  #returnToUserRun(): void {
-    if (this.#userRun === null) return;
-    const raftarium = this.#raftarium;
-    const { place, before: previousRun } = this.#userRun;
-    const { tab } = raftarium.store.getState();
-    const isUntouched = this.#isOnUnchangedCounterexample();
-    raftarium.restorePosition(place);
+    const { previousRun } = raftarium.store.getState();
+    const run = raftarium.run();
+    const isUntouched =
+      run.origin === this.#openedOrigin && run.branches.every(({ actions }) => actions.length === 0);
+    this.#openedOrigin = origin;
+    raftarium.startNewRun(origin);
     if (isUntouched) raftarium.store.setState({ previousRun });
-    raftarium.selectTab(tab);
   }
 
-  isCounterexampleShown(): boolean {
-    return (
-      this.#isOnUnchangedCounterexample() &&
-      this.#openedOrigin === this.store.getState()?.broken?.origin
-    );
-  }
-
-  #isOnUnchangedCounterexample(): boolean {
-    const { origin, branches } = this.#raftarium.run();
-    return origin === this.#openedOrigin && branches.every(({ actions }) => actions.length === 0);
-  }
-
-  /** Opens the counterexample if necessary, and seeks to the event of a step. */
-  showStep(step: number): void {
-    const broken = this.store.getState()?.broken;
-    const event = broken?.steps[step]?.event;
-    if (broken == null || event === undefined) return;
+  /** Opens the counterexample, paused at one of its events. */
+  showEvent(event: number): void {
     const raftarium = this.#raftarium;
-    if (!this.isCounterexampleShown()) {
-      if (this.#isOnUnchangedCounterexample()) this.#returnToUserRun();
-      const { tab, previousRun } = raftarium.store.getState();
-      this.#userRun = { place: raftarium.simulatedPosition(), before: previousRun };
-      this.#openedOrigin = broken.origin;
-      raftarium.startNewRun(broken.origin);
-      raftarium.selectTab(tab);
-    }
+    this.openCounterexample();
+    raftarium.pause();
     const { id, tip } = raftarium.branch();
     let last = tip;
     for (let i = tip.world.events; i < event; i++) last = raftarium.run().next(id, last);

@@ -4,7 +4,7 @@ import { measureRun, type RunMetrics } from '../../../teaching/bug-lab/metrics.j
 import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
 import type { BugName } from '../../../core/edits/bugs.js';
 import { formatMs } from '../../ui/formatting.js';
-import { useBugLabWords } from './words.js';
+import { useBugLabWords } from '../bug-lab/words.js';
 import './bug-metrics-table.css';
 
 interface MetricsComparison {

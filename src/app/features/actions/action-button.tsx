@@ -1,0 +1,70 @@
+import { useEffect, useState, type ReactNode } from 'react';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import { withLiveLimits, type Action, type ImpossibleReason } from './action.js';
+
+/** The reason for a refusal stays this long, in ms. */
+const REASON_DISPLAY_MS = 5000;
+
+interface Props {
+  readonly className?: string | undefined;
+  /** The effect of the action. */
+  readonly note?: string | undefined;
+  readonly impossible?: ImpossibleReason | undefined;
+  readonly onPress: () => void;
+  readonly children: ReactNode;
+}
+
+/** An impossible action keeps its place and the focus. It turns grey, and says why when it is pressed. */
+export function ActionButton({ className, note, impossible, onPress, children }: Props) {
+  const { reasons } = useWords().actions;
+  const [refusal, setRefusal] = useState<ImpossibleReason | null>(null);
+  useEffect(() => {
+    if (refusal === null) return undefined;
+    const timer = setTimeout(() => setRefusal(null), REASON_DISPLAY_MS);
+    return () => clearTimeout(timer);
+  }, [refusal]);
+  return (
+    <>
+      <button
+        type="button"
+        className={className}
+        aria-disabled={impossible !== undefined}
+        title={impossible === undefined ? note : reasons[impossible]}
+        onClick={() => (impossible === undefined ? onPress() : setRefusal(impossible))}
+      >
+        {children}
+      </button>
+      {refusal === impossible && (
+        <p className="action-hint" role="alert">
+          {reasons[refusal]}
+        </p>
+      )}
+    </>
+  );
+}
+
+interface CommandProps extends Pick<Props, 'className' | 'note'> {
+  readonly action: Action;
+  readonly onDone?: (() => void) | undefined;
+  /** Replaces the action's name. */
+  readonly children?: ReactNode;
+}
+
+/** A button that carries out an action's command. */
+export function CommandButton({ action, onDone, children, ...props }: CommandProps) {
+  const { names } = useWords().actions;
+  const { raftarium } = useApp();
+  const impossible = useAppState(({ liveSource }) => withLiveLimits(action, liveSource).impossible);
+  return (
+    <ActionButton
+      {...props}
+      impossible={impossible}
+      onPress={() => {
+        raftarium.dispatch(action.command);
+        onDone?.();
+      }}
+    >
+      {children ?? names[action.name]}
+    </ActionButton>
+  );
+}

@@ -1,0 +1,26 @@
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import type { Words } from '../../../i18n/en/words.js';
+import type { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
+import type { LiveSource } from '../../store/live-source.js';
+
+export type ActionName = keyof Words['actions']['names'];
+
+export type ImpossibleReason = keyof Words['actions']['reasons'];
+
+/** Something that the user can do to the cluster, or the reason why that is impossible now. */
+export interface Action {
+  readonly name: ActionName;
+  readonly command: SimulationCommand;
+  readonly impossible?: ImpossibleReason | undefined;
+}
+
+/** Adds the limits of real servers to an action. */
+export function withLiveLimits(action: Action, liveSource: LiveSource | null): Action {
+  // Only its type is imported, so that a simulated run does not load it.
+  const refusal = (liveSource as ClusterAttachment | null)?.refusalOf(action.command);
+  const impossible = refusal === 'onlySimulated' ? refusal : (action.impossible ?? refusal);
+  return { ...action, impossible };
+}
+
+export const isSameAction = (a: Action, b: Action): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);

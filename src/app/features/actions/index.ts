@@ -1,0 +1,2 @@
+export { MoreActions } from './more-actions.js';
+export { SelectionMenu } from './selection-menu.js';

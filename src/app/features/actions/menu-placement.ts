@@ -1,0 +1,52 @@
+import type { Box } from '../../diagrams/stage/geometry.js';
+
+/** In px, between a menu and its element or the edge of the window. */
+const GAP = 8;
+
+interface Surroundings {
+  /** The menu should stay inside this box. */
+  readonly region: Box;
+  /** The menu must stay inside this one. */
+  readonly viewport: Box;
+  /** The menu should not cover these. */
+  readonly obstacles: readonly Box[];
+}
+
+/** The place beside an element at which a menu of this size hides the least. */
+export function placeMenuBeside(
+  anchor: Box,
+  { width, height }: Pick<Box, 'width' | 'height'>,
+  { region, viewport, obstacles }: Surroundings,
+): Box {
+  const [above, below] = [anchor.y - GAP - height, anchor.y + anchor.height + GAP];
+  const [left, right] = [anchor.x - GAP - width, anchor.x + anchor.width + GAP];
+  // Centred, or flush with either edge of the element.
+  const corners = [0.5, 0, 1].flatMap((share) => {
+    const x = anchor.x + share * (anchor.width - width);
+    const y = anchor.y + share * (anchor.height - height);
+    return [
+      { x, y: above },
+      { x, y: below },
+      { x: right, y },
+      { x: left, y },
+    ];
+  });
+  const places = corners.map(({ x, y }) => ({
+    x: Math.max(GAP, Math.min(x, viewport.width - width - GAP)),
+    y: Math.max(GAP, Math.min(y, viewport.height - height - GAP)),
+    width,
+    height,
+  }));
+  // Hiding the element itself is worst, and hiding a neighbour is worse than leaving the region.
+  const cost = (place: Box) =>
+    100 * overlap(place, anchor) +
+    4 * obstacles.reduce((sum, obstacle) => sum + overlap(place, obstacle), 0) -
+    overlap(place, region);
+  return places.reduce((best, place) => (cost(place) < cost(best) - 1 ? place : best));
+}
+
+function overlap(a: Box, b: Box): number {
+  const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
+  const height = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
+  return Math.max(0, width) * Math.max(0, height);
+}

@@ -1,0 +1,83 @@
+import { membersOf } from '../../../core/raft/configuration.js';
+import { configurationOf, type NodeId } from '../../../core/raft/node.js';
+import { otherVotersOf } from '../../../core/raft/quorum.js';
+import type { Server } from '../../../core/server/server.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
+import { findLeader, linkName, type World } from '../../../core/simulation/world.js';
+import type { Action, ImpossibleReason } from './action.js';
+
+/** The faults of a server. An action and its opposite have the same position. */
+export function serverFaults(world: World, server: Server): readonly Action[] {
+  const { id: node, status } = server;
+  const notRunning = status === 'up' ? undefined : 'notRunning';
+  return [
+    status === 'down'
+      ? { name: 'restart', command: { do: 'restart', node } }
+      : { name: 'crash', command: { do: 'kill', node } },
+    server.node.leadership === null
+      ? { name: 'timeOut', command: { do: 'time-out', node }, impossible: notRunning }
+      : { name: 'heartbeat', command: { do: 'beat', node }, impossible: notRunning },
+    isCutOff(world, node)
+      ? { name: 'heal', command: { do: 'heal-all' } }
+      : {
+          name: 'cutOff',
+          command: { do: 'partition', groups: [[node]] },
+          impossible: world.servers.length < 2 ? 'noLinks' : undefined,
+        },
+    status === 'paused'
+      ? { name: 'thaw', command: { do: 'thaw', node } }
+      : { name: 'freeze', command: { do: 'freeze', node }, impossible: notRunning },
+    { name: 'wipe', command: { do: 'wipe', node } },
+  ];
+}
+
+function isCutOff({ servers, cuts }: World, node: NodeId): boolean {
+  const others = servers.filter(({ id }) => id !== node);
+  return others.length > 0 && others.every(({ id }) => cuts.includes(linkName(node, id)));
+}
+
+export function makeLeaderAction(world: World, to: NodeId): Action {
+  return {
+    name: 'makeLeader',
+    command: { do: 'transfer', to },
+    impossible: obstacleToTransfer(findLeader(world), to),
+  };
+}
+
+function obstacleToTransfer(leader: Server | null, to: NodeId): ImpossibleReason | undefined {
+  if (leader?.status !== 'up') return 'noLeader';
+  if (leader.id === to) return 'isLeader';
+  if (!otherVotersOf(leader.node).includes(to)) return 'notVoter';
+  return leader.node.leadership?.beyond?.transfer ? 'transferring' : undefined;
+}
+
+export function obstacleToRemoval(world: World, server: Server): ImpossibleReason | undefined {
+  const members = membersOf(configurationOf((findLeader(world) ?? server).node));
+  if (!members.includes(server.id)) return 'notMember';
+  return members.length < 2 ? 'lastMember' : undefined;
+}
+
+/** Cuts a link in one direction, or heals it. */
+export function directionAction({ cuts }: World, from: NodeId, to: NodeId): Action {
+  const name = cuts.includes(linkName(from, to)) ? 'heal' : 'cut';
+  return { name, command: { do: name, from, to } };
+}
+
+/** Cuts a link in both directions, or heals it if either direction is cut. */
+export function linkAction({ cuts }: World, from: NodeId, to: NodeId): Action {
+  const isCut = cuts.includes(linkName(from, to)) || cuts.includes(linkName(to, from));
+  const name = isCut ? 'heal' : 'cut';
+  return { name, command: { do: name, from, to, both: true } };
+}
+
+const MESSAGE_DELAY_MS = 50;
+
+export function messageActions({ id: exchange, lost }: Exchange): readonly Action[] {
+  const impossible = lost === null ? undefined : 'lost';
+  return [
+    { name: 'drop', command: { do: 'drop', exchange }, impossible },
+    { name: 'deliver', command: { do: 'deliver', exchange } },
+    { name: 'delay', command: { do: 'delay', exchange, by: MESSAGE_DELAY_MS }, impossible },
+    { name: 'duplicate', command: { do: 'duplicate', exchange }, impossible },
+  ];
+}

@@ -1,0 +1,106 @@
+import { useCallback, useEffect, useState } from 'react';
+import type { NodeId } from '../../../core/raft/node.js';
+import { isInFlight } from '../../../core/simulation/exchange.js';
+import type { AppState, DiagramSelection } from '../../store/app-state.js';
+import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
+import { useFaultWords } from '../faults/words.js';
+import { CommandButton } from './action-button.js';
+import { directionAction, linkAction, messageActions } from './selection-actions.js';
+import { ServerButtons } from './server-buttons.js';
+import { useMenuAnchor } from './use-menu-anchor.js';
+import './selection-menu.css';
+
+/**
+ * The actions of the selected server, link or message, beside it. This is not a popover, so the letter keys keep
+ * working. Dismissing it keeps the selection, for Inspect.
+ */
+export function SelectionMenu() {
+  const { raftarium } = useApp();
+  const selection = useAppState(actionableSelection);
+  const [dismissed, setDismissed] = useState<DiagramSelection | null>(null);
+  const dismiss = useCallback(() => setDismissed(raftarium.store.getState().selection), [raftarium]);
+  const view = useAppState((state) => state.view);
+  if (selection === null || selection === dismissed) return null;
+  return <Menu key={`${view} ${nameOf(selection)}`} selection={selection} dismiss={dismiss} />;
+}
+
+/** A message that has arrived has no actions, and some modes give a selection another meaning. */
+function actionableSelection({ selection, tool, viewpoint }: AppState): DiagramSelection | null {
+  const isChoosing =
+    tool?.name === 'partition' ||
+    tool?.name === 'members' ||
+    (tool?.name === 'predict' && tool.prediction.pending?.answer === null);
+  const hasArrived =
+    selection?.kind === 'message' && (selection.hasEnded || !isInFlight(selection.exchange));
+  return isChoosing || hasArrived || viewpoint !== null ? null : selection;
+}
+
+function nameOf(selection: DiagramSelection): string {
+  switch (selection.kind) {
+    case 'node':
+      return selection.id;
+    case 'link':
+      return `${selection.from} – ${selection.to}`;
+    case 'message':
+      return `#${selection.exchange.id}`;
+  }
+}
+
+interface MenuProps {
+  readonly selection: DiagramSelection;
+  readonly dismiss: () => void;
+}
+
+function Menu({ selection, dismiss }: MenuProps) {
+  const words = useFaultWords().menu;
+  const { raftarium } = useApp();
+  const { kind } = selection;
+  const menu = useMenuAnchor(kind, dismiss);
+  // A message would arrive before the user has chosen an action.
+  useEffect(() => {
+    const { playing, liveSource } = raftarium.store.getState();
+    if (kind === 'message' && playing && liveSource === null) raftarium.pause();
+  }, [kind, raftarium]);
+  return (
+    <div
+      ref={menu}
+      className="selection-menu selection-actions"
+      role="group"
+      aria-label={kind === 'message' ? words.message : words.of(nameOf(selection))}
+    >
+      {kind === 'node' && <ServerButtons id={selection.id} onDone={dismiss} />}
+      {kind === 'link' && <LinkButtons from={selection.from} to={selection.to} onDone={dismiss} />}
+      {kind === 'message' &&
+        messageActions(selection.exchange).map((action) => (
+          <CommandButton key={action.name} action={action} onDone={dismiss} />
+        ))}
+    </div>
+  );
+}
+
+interface LinkProps {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly onDone: () => void;
+}
+
+function LinkButtons({ from, to, onDone }: LinkProps) {
+  const { names } = useWords().actions;
+  const world = useWorldIgnoringTimers();
+  const isLive = useAppState(({ liveSource }) => liveSource !== null);
+  const directionButton = (sender: NodeId, receiver: NodeId) => {
+    const action = directionAction(world, sender, receiver);
+    return (
+      <CommandButton action={action} onDone={onDone}>
+        {names[action.name]} {sender} → {receiver}
+      </CommandButton>
+    );
+  };
+  return (
+    <>
+      <CommandButton className="wide" action={linkAction(world, from, to)} onDone={onDone} />
+      {!isLive && directionButton(from, to)}
+      {!isLive && directionButton(to, from)}
+    </>
+  );
+}

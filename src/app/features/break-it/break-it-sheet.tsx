@@ -1,0 +1,95 @@
+import { useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useStore } from 'zustand';
+import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
+import { capabilitiesNeededByEdits, type LineEdits } from '../../../core/edits/editable-lines.js';
+import { capabilitiesWith } from '../../../teaching/bug-lab/cluster-for-bug.js';
+import {
+  DEFAULT_CLUSTER_SIZES,
+  type ModelCheckQuery,
+} from '../../../teaching/model-check/find-counterexample.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { BugIndex } from './bug-index.js';
+import { draftOf, editsOf, findKnownBug, type RuleDraft } from './rule-draft.js';
+import { RuleEditor } from './rule-editor.js';
+import { topicOf } from './rule-topics.js';
+import { searchControllerFor, searchKeyOf } from './search-controller.js';
+import { Verdict } from './verdict.js';
+import '../../ui/gallery.css';
+import './break-it-sheet.css';
+
+/** Known bugs, Raft's rules as boxes, and the verdict on the changed ones. A known bug is just such a change. */
+export function BreakItSheet() {
+  const { raftarium } = useApp();
+  const controller = searchControllerFor(raftarium);
+  const sheet = useRef<HTMLDivElement>(null);
+  const [draft, setDraft] = useState(() => draftOf(raftarium.playhead().moment));
+  const [topic, setTopic] = useState(() => topicOf(Object.keys(draft)));
+  const [query, setQuery] = useState('');
+  const capabilities = useAppState((state) => state.moment.world.capabilities);
+  const edits = editsOf(draft);
+  const bug = edits && findKnownBug(edits);
+  const questionAbout = (changed: LineEdits): ModelCheckQuery => ({
+    edits: changed,
+    capabilities: capabilitiesWith(capabilitiesNeededByEdits(changed), capabilities),
+    nodes: DEFAULT_CLUSTER_SIZES,
+  });
+  const question = edits && Object.keys(edits).length > 0 ? questionAbout(edits) : null;
+  const search = useStore(controller.store, (last) =>
+    last && question && searchKeyOf(last.question) === searchKeyOf(question) ? last : null,
+  );
+  useEffect(() => () => controller.stop(), [controller]);
+
+  const find = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector);
+  const reveal = (selector: string) => find(selector)?.scrollIntoView({ block: 'nearest' });
+
+  function change(changed: RuleDraft): void {
+    controller.stop();
+    setDraft(changed);
+  }
+
+  function pickBug(picked: BugName): void {
+    flushSync(() => {
+      change(BUG_EDITS[picked]);
+      setTopic(topicOf(Object.keys(BUG_EDITS[picked])));
+    });
+    reveal('.rule.edited');
+    reveal('.rule-verdict h2');
+  }
+
+  function editFreely(): void {
+    flushSync(() => {
+      if (bug !== null) change({});
+      setQuery('');
+    });
+    find('.rule textarea')?.focus();
+  }
+
+  function findOut(): void {
+    if (question !== null) {
+      controller.start(question);
+      reveal('.rule-verdict');
+      return;
+    }
+    const invalid = Object.entries(draft).find(([name, text]) => !editsOf({ [name]: text }));
+    if (invalid !== undefined) flushSync(() => setTopic(topicOf(invalid)));
+    find('[aria-invalid="true"]')?.focus();
+  }
+
+  return (
+    <div className="break-it" ref={sheet}>
+      <BugIndex {...{ query, bug }} onQuery={setQuery} onPick={pickBug} onEdit={editFreely} />
+      <RuleEditor
+        {...{ draft, topic, query }}
+        isAnswered={search !== null || bug !== null}
+        onChange={change}
+        onTopic={(picked) => {
+          setTopic(picked);
+          setQuery('');
+        }}
+        onFindOut={findOut}
+      />
+      <Verdict {...{ question, bug, search }} />
+    </div>
+  );
+}

@@ -1,0 +1,80 @@
+import { ArrowRight, Pencil } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
+import { BUG_GROUPS, type BugGroupName } from '../../../teaching/bug-lab/repros.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import { capitalizeName } from '../../ui/formatting.js';
+import { useBugLabWords } from '../bug-lab/words.js';
+import { matchesQuery } from './matches-query.js';
+
+const GROUPS = Object.entries(BUG_GROUPS) as readonly [BugGroupName, readonly BugName[]][];
+
+interface Props {
+  readonly query: string;
+  /** The bug that is in the boxes. */
+  readonly bug: BugName | null;
+  readonly onQuery: (query: string) => void;
+  readonly onPick: (bug: BugName) => void;
+  readonly onEdit: () => void;
+}
+
+/** The known bugs by topic, with a search, and the way to the challenges. */
+export function BugIndex({ query, bug: current, onQuery, onPick, onEdit }: Props) {
+  const words = useBugLabWords();
+  const { bugNames, sheets } = useWords();
+  const { raftarium } = useApp();
+  const active = useAppState((state) => state.moment.world.oddities.mistakes);
+  const list = useRef<HTMLElement>(null);
+  useEffect(() => {
+    list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const groups = GROUPS.map(([group, bugs]) => ({
+    group,
+    bugs: bugs.filter((bug) => matchesQuery(query, [bugNames[bug], words.descriptions[bug]])),
+  })).filter(({ bugs }) => bugs.length > 0);
+  const isSearching = query.trim() !== '';
+  const count = isSearching ? groups.flatMap(({ bugs }) => bugs) : Object.keys(BUG_EDITS);
+  return (
+    <div className="gallery-index bug-index">
+      <input
+        type="search"
+        aria-label={words.search}
+        placeholder={words.search}
+        value={query}
+        onChange={({ target }) => onQuery(target.value)}
+      />
+      <nav ref={list} aria-label={words.list}>
+        <button type="button" className="index-item edit-freely" onClick={onEdit}>
+          <Pencil size="1em" aria-hidden="true" /> {words.editFreely}
+        </button>
+        <p className="bug-count" role="status">
+          {words.count(count.length)}
+        </p>
+        {groups.map(({ group, bugs }) => (
+          <details
+            key={group}
+            open={isSearching || (current === null ? group === 'first' : bugs.includes(current))}
+          >
+            <summary>
+              {words.groups[group]} <small>{bugs.length}</small>
+            </summary>
+            {bugs.map((bug) => (
+              <button
+                key={bug}
+                type="button"
+                className={`index-item ${Object.values(active).includes(bug) ? 'on' : ''}`}
+                aria-current={bug === current}
+                onClick={() => onPick(bug)}
+              >
+                {capitalizeName(bugNames[bug])}
+              </button>
+            ))}
+          </details>
+        ))}
+      </nav>
+      <button type="button" onClick={() => raftarium.toggleSheet('challenges')}>
+        {sheets.challenges} <ArrowRight size="1em" aria-hidden="true" />
+      </button>
+    </div>
+  );
+}

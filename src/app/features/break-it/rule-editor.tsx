@@ -1,0 +1,85 @@
+import { useId } from 'react';
+import { EDITABLE_LINES, type EditableLineName } from '../../../core/edits/editable-lines.js';
+import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { capitalizeName } from '../../ui/formatting.js';
+import { TabList } from '../../ui/tab-list.js';
+import { useBugLabWords } from '../bug-lab/words.js';
+import { matchesQuery } from './matches-query.js';
+import { RuleBox } from './rule-box.js';
+import type { RuleDraft } from './rule-draft.js';
+import { RULE_GROUPS, RULE_TOPICS, topicOf, type RuleGroup, type RuleTopic } from './rule-topics.js';
+
+interface Props {
+  readonly draft: RuleDraft;
+  readonly topic: RuleTopic;
+  readonly query: string;
+  /** True if the verdict on the draft is already shown. */
+  readonly isAnswered: boolean;
+  readonly onChange: (draft: RuleDraft) => void;
+  readonly onTopic: (topic: RuleTopic) => void;
+  readonly onFindOut: () => void;
+}
+
+/** The rules of one topic as boxes. A search shows the matching rules of all topics instead. */
+export function RuleEditor({ draft, topic, query, onChange, onTopic, ...boxProps }: Props) {
+  const words = useBugLabWords();
+  const capabilityNames = useCatalogWords(capabilityWords).names;
+  const id = useId();
+  const titleOf = (group: RuleGroup) =>
+    'situation' in group
+      ? words.situations[group.situation]
+      : capitalizeName(capabilityNames[group.capability]);
+  const isFound = (group: RuleGroup, line: EditableLineName) =>
+    query.trim() !== '' &&
+    matchesQuery(query, [titleOf(group), EDITABLE_LINES[line].label, EDITABLE_LINES[line].text]);
+  const hasFound = RULE_GROUPS.some((group) => group.lines.some((line) => isFound(group, line)));
+  const isShown = (group: RuleGroup, line: EditableLineName) =>
+    hasFound ? line in draft || isFound(group, line) : group.topic === topic;
+  const editedTopics = new Set(Object.keys(draft).map((line) => topicOf([line])));
+
+  function setLine(line: EditableLineName, text: string): void {
+    const { [line]: _, ...others } = draft;
+    onChange(text === EDITABLE_LINES[line].text ? others : { ...draft, [line]: text });
+  }
+
+  return (
+    <section className="rule-editor" aria-labelledby={`${id}-title`}>
+      <h2 id={`${id}-title`}>{words.title}</h2>
+      <p>{words.intro}</p>
+      <TabList
+        label={words.topicList}
+        id={id}
+        controls={`${id}-rules`}
+        tabs={RULE_TOPICS.map((name) => [
+          name,
+          editedTopics.has(name) ? `${words.topics[name]} •` : words.topics[name],
+        ])}
+        selected={topic}
+        onSelect={onTopic}
+      />
+      <div className="rules" id={`${id}-rules`} role="tabpanel" aria-labelledby={`${id}-${topic}`}>
+        {RULE_GROUPS.map((group) => {
+          const lines = group.lines.filter((line) => isShown(group, line));
+          return (
+            lines.length > 0 && (
+              <div key={titleOf(group)} role="group" aria-label={titleOf(group)}>
+                <h3>{titleOf(group)}</h3>
+                {lines.map((line) => (
+                  <RuleBox
+                    key={line}
+                    name={line}
+                    text={draft[line] ?? EDITABLE_LINES[line].text}
+                    isLastEdit={line === Object.keys(draft).at(-1)}
+                    onChange={(text) => setLine(line, text)}
+                    {...boxProps}
+                  />
+                ))}
+              </div>
+            )
+          );
+        })}
+      </div>
+    </section>
+  );
+}
