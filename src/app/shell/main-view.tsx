@@ -1,6 +1,7 @@
 import { Suspense, useId } from 'react';
 import { SpaceTimeDiagram } from '../diagrams/space-time/lazy.js';
 import { Stage } from '../diagrams/stage/stage.js';
+import { SelectionMenu } from '../features/actions/lazy.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
 
@@ -12,6 +13,7 @@ export function MainView() {
   const { raftarium } = useApp();
   const id = useId();
   const view = useAppState((state) => state.view);
+  const hasSelection = useAppState((state) => state.selection !== null);
   return (
     <div className="main-view">
       <TabList
@@ -23,6 +25,7 @@ export function MainView() {
         onSelect={(name) => raftarium.showView(name)}
       />
       <Suspense>{view === 'cluster' ? <Stage /> : <SpaceTimeDiagram />}</Suspense>
+      <Suspense>{hasSelection && <SelectionMenu />}</Suspense>
     </div>
   );
 }

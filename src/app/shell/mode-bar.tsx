@@ -1,6 +1,5 @@
 import { X } from 'lucide-react';
 import { Suspense } from 'react';
-import { AttachedStatusBar } from '../features/attached/lazy.js';
 import { LectureMenu } from '../features/presenter/lazy.js';
 import { ScenarioTitle } from '../features/scenarios/lazy.js';
 import { currentMode } from '../store/modes.js';
@@ -21,7 +20,6 @@ export function ModeBar() {
     <div className={mode === null ? 'mode-bar' : 'mode-bar in-mode'}>
       <ModeName />
       <Suspense>{isInClass && <LectureMenu />}</Suspense>
-      <Suspense>{mode === 'live' && <AttachedStatusBar />}</Suspense>
       <ActiveBugBadge />
       {hasExit && (
         <button

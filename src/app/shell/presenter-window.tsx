@@ -9,6 +9,7 @@ import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { ScenarioTitle } from '../features/scenarios/index.js';
 import { useScenarioWords } from '../features/scenarios/words.js';
 import { ActionBar } from '../features/actions/action-bar.js';
+import { ServerMenus } from '../features/actions/server-menus.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { ModeBar } from './mode-bar.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
@@ -101,6 +102,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
               <NowAndNext />
             </Suspense>
             <PresenterNotes />
+            <ServerMenus />
             <ActionBar />
           </main>
           {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}

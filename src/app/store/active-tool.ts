@@ -33,7 +33,7 @@ export function delegateToTool(
     tool.suspendedLesson !== undefined &&
     tool.name !== 'predict' &&
     !isOnDetour(state);
-  const coversHeadline = presenting && (tool.name === 'cut' || tool.name === 'partition');
+  const coversHeadline = presenting && tool.name === 'partition';
   if (!coversStep && !coversHeadline) return false;
   setActiveTool(cursor, null);
   return delegateToTool(cursor, handles);

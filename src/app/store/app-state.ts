@@ -45,7 +45,7 @@ export interface LessonTool extends ToolHandlers {
 }
 
 type ToolData =
-  | { readonly name: 'cut' | 'by-hand' | 'members' }
+  | { readonly name: 'by-hand' | 'members' }
   | { readonly name: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly name: 'predict'; readonly prediction: PredictionState };
 

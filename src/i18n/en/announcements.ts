@@ -4,7 +4,6 @@ export const enAnnouncements = {
   groups: (all: readonly (readonly string[])[], button: string) =>
     `${all.map((ids, i) => `Group ${i + 1}: ${ids.join(', ')}.`).join(' ')} Press ${button} to separate them.`,
   back: 'Back in the original run. What you tried is kept as a branch.',
-  cutDone: 'Finished cutting links.',
   freePlay: 'Back in free play.',
   asks: 'Choose an answer first, or press the right arrow to skip the question.',
   link: (a: string, b: string, isCut: boolean) => `Link ${a} – ${b}, ${isCut ? 'cut' : 'open'}`,

@@ -27,7 +27,6 @@ export const enAttached = {
     stranger: (address: string) => `The other servers do not recognise ${address}.`,
   },
   bar: {
-    attached: 'Connected to real servers',
     etcd: (version: string) => `A real etcd ${version}`,
     live: 'Live',
     follow: 'Back to the present',

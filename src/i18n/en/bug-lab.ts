@@ -3,7 +3,18 @@ import type { RunMetrics } from '../../teaching/bug-lab/metrics.js';
 import type { BugGroupName } from '../../teaching/bug-lab/repros.js';
 import type { BugName } from '../../core/edits/bugs.js';
 
-type Situation = 'counting' | 'voting' | 'timeout' | 'elected' | 'heartbeat' | 'terms' | 'receiving' | 'replicating' | 'committing' | 'following' | 'restarting';
+type Situation =
+  | 'counting'
+  | 'voting'
+  | 'timeout'
+  | 'elected'
+  | 'heartbeat'
+  | 'terms'
+  | 'receiving'
+  | 'replicating'
+  | 'committing'
+  | 'following'
+  | 'restarting';
 
 export interface BugLabWords {
   readonly title: string;
@@ -57,7 +68,13 @@ export const enBugLab: BugLabWords = {
   list: 'Known bugs',
   count: (bugs) => (bugs === 1 ? '1 known bug' : `${bugs || 'No'} known bugs`),
   topicList: 'Rules by topic',
-  topics: { elections: 'Elections', log: 'The log', commitment: 'Commitment', disk: 'Disk', capabilities: 'Capabilities' },
+  topics: {
+    elections: 'Elections',
+    log: 'The log',
+    commitment: 'Commitment',
+    disk: 'Disk',
+    capabilities: 'Capabilities',
+  },
   situations: {
     counting: 'A candidate counts votes',
     voting: 'A server is asked for its vote',

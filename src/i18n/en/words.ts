@@ -60,7 +60,6 @@ export const en = {
 
   /** The names beside Exit. */
   modes: {
-    cut: 'Cut a link',
     partition: 'Partition',
     'by-hand': 'By hand',
     members: 'Change the members',

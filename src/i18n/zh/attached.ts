@@ -27,7 +27,6 @@ export const zhAttached: AttachedWords = {
     stranger: (address) => `其他服务器不认识 ${address}。`,
   },
   bar: {
-    attached: '已连接真实服务器',
     etcd: (version: string) => `真实的 etcd ${version}`,
     live: '实时',
     follow: '回到此刻',

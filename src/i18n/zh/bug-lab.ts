@@ -8,7 +8,13 @@ export const zhBugLab: BugLabWords = {
   list: '已知的 bug',
   count: (bugs) => (bugs === 0 ? '没有找到已知的 bug' : `${bugs} 个已知的 bug`),
   topicList: '按主题查看规则',
-  topics: { elections: '选举', log: '日志', commitment: '提交', disk: '磁盘', capabilities: '扩展' },
+  topics: {
+    elections: '选举',
+    log: '日志',
+    commitment: '提交',
+    disk: '磁盘',
+    capabilities: '扩展',
+  },
   situations: {
     counting: '候选人计票',
     voting: '服务器收到投票请求',

@@ -58,7 +58,6 @@ export const zh: Words = {
   },
 
   modes: {
-    cut: '切断链路',
     partition: '网络分区',
     'by-hand': '手动模式',
     members: '变更成员',

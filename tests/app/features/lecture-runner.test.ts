@@ -6,7 +6,6 @@ import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { isStepStop } from '../../../src/app/store/stepping.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
-  startCutTool,
   startManualMode,
   startPartitionTool,
 } from '../../../src/app/features/faults/fault-tools.js';
@@ -71,7 +70,6 @@ async function openAtSummary(name: string): Promise<Raftarium> {
 }
 
 const TOOLS = Object.entries({
-  startCutTool,
   startPartitionTool,
   startManualMode,
   startAddServerDraft,

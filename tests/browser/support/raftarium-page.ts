@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { enClients } from '../../../src/i18n/en/clients.js';
+import { enFaults } from '../../../src/i18n/en/faults.js';
 import { enLog } from '../../../src/i18n/en/log.js';
 import { enShare } from '../../../src/i18n/en/share.js';
 import { ANY_VALUE, textPattern } from '../../support/text-pattern.js';
@@ -18,6 +19,8 @@ const TEXT_SELECTORS = {
   clients: '.stage .in-words',
   cluster: '.stage',
 } as const;
+
+type ActionName = keyof typeof words.page.actions.names;
 
 type TextRegion = keyof typeof TEXT_SELECTORS;
 
@@ -66,7 +69,7 @@ export class RaftariumPage {
     this.feed = page.getByRole('log', { name: words.feed.title });
     this.actions = page.getByRole('region', { name: actions.title });
     this.commandField = this.actions.getByRole('textbox', { name: client.command });
-    this.sendButton = this.actions.getByRole('button', { name: client.send, exact: true });
+    this.sendButton = this.actions.getByRole('button', { name: new RegExp(`^${client.send}`) });
     this.clients = this.cluster.getByRole('listitem').filter({
       hasText: textPattern(enClients.inWords(ANY_VALUE, ANY_VALUE, ANY_VALUE, ANY_VALUE)),
     });
@@ -359,6 +362,55 @@ export class RaftariumPage {
   async sendCommand(command: string): Promise<void> {
     await this.commandField.fill(command);
     await this.sendButton.click();
+  }
+
+  /** A fixed action under the cluster. Restart also names its server. */
+  action(name: ActionName): Locator {
+    const label = new RegExp(`^${words.page.actions.names[name]}( S\\d)?$`);
+    return this.actions.getByRole('button', { name: label });
+  }
+
+  /** Opens the menu More, and returns it. */
+  async openMore(): Promise<Locator> {
+    const name = words.page.actions.more;
+    const menu = this.actions.getByRole('group', { name });
+    if (!(await menu.isVisible())) await this.actions.getByRole('button', { name }).click();
+    return menu;
+  }
+
+  /** The small menu beside the selected server, link or message. */
+  selectionMenu(): Locator {
+    return this.page.locator('.selection-menu');
+  }
+
+  /** An action in that menu. */
+  selectionAction(name: ActionName): Locator {
+    const label = words.page.actions.names[name];
+    return this.selectionMenu().getByRole('button', { name: label, exact: true });
+  }
+
+  /** Clicks a server, and then one of its actions. */
+  async actOnServer(id: string, name: ActionName): Promise<void> {
+    await this.node(id).click();
+    await this.selectionAction(name).click();
+  }
+
+  /** Cuts these servers off from the others. */
+  async partition(...ids: readonly string[]): Promise<void> {
+    await this.action('partition').click();
+    const start = this.headlineRegion.getByRole('button', { name: enFaults.partition.start });
+    await expect(start).toBeVisible();
+    for (const id of ids) await this.node(id).click();
+    await start.click();
+  }
+
+  /** Opens Break it, picks a known bug, and returns the verdict. */
+  async pickBug(bug: keyof typeof words.page.bugNames): Promise<Locator> {
+    if (!(await this.page.locator('.break-it').isVisible())) await this.openDoor('break-it');
+    const name = words.page.bugNames[bug];
+    await this.sheet().getByRole('searchbox').fill(name);
+    await this.sheet().getByRole('navigation').getByRole('button', { name }).first().click();
+    return this.sheet().locator('.rule-verdict');
   }
 
   async selectNode(id: string): Promise<void> {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { capabilitiesNeededByEdits } from '../../../src/core/edits/editable-lines.js';
 import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
-import { clusterCommandForBug } from '../../../src/teaching/bug-lab/cluster-for-bug.js';
+import { clusterCommandWith } from '../../../src/teaching/bug-lab/required-capabilities.js';
 import {
   originOfRepro,
   type BugRepro,
@@ -112,8 +112,8 @@ it.each(CAPABILITY_NAMES)('%s has at least two bugs of its own', (capability) =>
 it('the cluster for a bug gains the capabilities that it needs, and keeps the rest', () => {
   const cluster = { nodes: 4, members: ['S1', 'S2'] };
   const world = createWorld({ seed: 1, ...cluster, capabilities: ['pre-vote', 'single-server'] });
-  expect(clusterCommandForBug('pre-vote-is-vote', world)).toBeNull();
-  expect(clusterCommandForBug('no-joint', world)).toMatchObject({
+  expect(clusterCommandWith(['pre-vote'], world)).toBeNull();
+  expect(clusterCommandWith(['joint-consensus'], world)).toMatchObject({
     ...cluster,
     capabilities: ['no-op', 'pre-vote', 'joint-consensus'],
   });

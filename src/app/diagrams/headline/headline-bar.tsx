@@ -1,7 +1,7 @@
 import { Suspense } from 'react';
 import { currentBookmark, visibleSenderNote } from '../../store/view-actions.js';
 import { predictionOf, type AppState } from '../../store/app-state.js';
-import { LiveActionErrorNotice } from '../../features/attached/lazy.js';
+import { LiveActionErrorNotice, LiveButtons } from '../../features/attached/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
 import {
   isNarratedByLesson,
@@ -40,6 +40,7 @@ export function HeadlineBar() {
       </Suspense>
       <Suspense>{followsScenario && <ScenarioButtons />}</Suspense>
       <Suspense>{useIsLive() && <LiveActionErrorNotice />}</Suspense>
+      <Suspense>{useIsLive() && <LiveButtons />}</Suspense>
       <Suspense>{useAppState(isLesson) && <LessonControls />}</Suspense>
     </section>
   );
@@ -65,7 +66,7 @@ function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {
   )
     return 'lesson';
   if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
-  if (tool?.name === 'cut' || tool?.name === 'partition') return 'tool';
+  if (tool?.name === 'partition') return 'tool';
   const pending = predictionOf(tool)?.pending;
   if (pending?.answer === null && pending.moment === moment) return 'question';
   if (viewpoint !== null) return 'sight';

@@ -1,5 +1,5 @@
 import { useIsRecorded } from '../../ui/app-context.js';
-import { FaultToolInstructions } from '../../features/faults/lazy.js';
+import { PartitionHeadline } from '../../features/faults/lazy.js';
 import { ViolationHeadline } from '../../features/bug-lab/lazy.js';
 import { WrongStepHeadline } from '../../features/trace-report/lazy.js';
 import { BookmarkCaption, DescriptionHeadline } from '../../features/scenarios/lazy.js';
@@ -19,7 +19,7 @@ const HEADLINE_COMPONENTS = {
   notes: LoadNotesBanner,
   remark: SenderNoteHeadline,
   broken: ViolationHeadline,
-  tool: FaultToolInstructions,
+  tool: PartitionHeadline,
   question: PredictionHeadline,
   sight: NodeViewHeadline,
   entry: UncommittedEntryHeadline,

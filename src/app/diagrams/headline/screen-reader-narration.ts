@@ -47,7 +47,6 @@ export function startScreenReaderNarration(
       announcer.announceNow(sentence);
     if (isOnDetour(before) && now.branch.id === before.detourStart?.branch)
       announcer.announceNow(hints().back);
-    if (before.tool?.name === 'cut' && now.tool === null) announcer.announceNow(hints().cutDone);
     const hasMoved = now.moment !== before.moment;
     // Queued announcements are outdated once the user leaves their moment.
     if (hasMoved && !now.playing) announcer.clearQueue();

@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import type { ClientCall } from '../../../core/history/client-calls.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
 import { clientWords } from '../../../i18n/catalogs/clients.js';
-import { useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { PlayheadSvgText } from '../../ui/playhead-text.js';
 import {
@@ -40,13 +40,20 @@ interface Props {
 
 export function AllClientQueues({ geometry }: { readonly geometry: StageGeometry }) {
   const clients = useVisibleClients();
+  const { raftarium } = useApp();
+  // A client's Retry is among the actions of its server, which the keyboard can also reach.
   return geometry.spots.map((spot) => (
-    <ClientQueue
+    <g
       key={spot.id}
-      clients={sortClients(clients.filter(({ node }) => node === spot.id))}
-      spot={spot}
-      geometry={geometry}
-    />
+      className="clients"
+      onClick={() => raftarium.inspect({ kind: 'node', id: spot.id })}
+    >
+      <ClientQueue
+        clients={sortClients(clients.filter(({ node }) => node === spot.id))}
+        spot={spot}
+        geometry={geometry}
+      />
+    </g>
   ));
 }
 

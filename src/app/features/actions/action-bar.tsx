@@ -26,7 +26,10 @@ export function ActionBar() {
     <section className="acts" aria-label={words.title}>
       <ClientForm draft={draft} />
       <CommandButton className={`crash-leader ${emphasis('crashLeader')}`} action={crashLeader} />
-      <CommandButton className={`restart ${emphasis('restart')}`} action={restartAction(lastCrashed)}>
+      <CommandButton
+        className={`restart ${emphasis('restart')}`}
+        action={restartAction(lastCrashed)}
+      >
         {lastCrashed === null ? words.names.restart : words.restart(lastCrashed)}
       </CommandButton>
       <PartitionOrHealButton className={emphasis('heal')} />

@@ -18,7 +18,10 @@ export function SelectionMenu() {
   const { raftarium } = useApp();
   const selection = useAppState(actionableSelection);
   const [dismissed, setDismissed] = useState<DiagramSelection | null>(null);
-  const dismiss = useCallback(() => setDismissed(raftarium.store.getState().selection), [raftarium]);
+  const dismiss = useCallback(
+    () => setDismissed(raftarium.store.getState().selection),
+    [raftarium],
+  );
   const view = useAppState((state) => state.view);
   if (selection === null || selection === dismissed) return null;
   return <Menu key={`${view} ${nameOf(selection)}`} selection={selection} dismiss={dismiss} />;

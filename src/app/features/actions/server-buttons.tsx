@@ -3,7 +3,7 @@ import { sessionRequestsSince } from '../../../core/history/client-calls.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findServer, rulesOf } from '../../../core/simulation/world.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
-import { clusterCommandWith } from '../../../teaching/bug-lab/cluster-for-bug.js';
+import { clusterCommandWith } from '../../../teaching/bug-lab/required-capabilities.js';
 import {
   partsHiddenByLesson,
   useApp,

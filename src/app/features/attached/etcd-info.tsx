@@ -10,7 +10,7 @@ import { simulateLiveFaultsInNewTab } from './simulate-live-faults.js';
 import { useAttachmentState } from './use-attachment.js';
 import { useLiveWords } from './words.js';
 
-/** Says in the top bar that this is a real etcd. A click explains it, and how to write with etcdctl. */
+/** Says that this is a real etcd. A click explains it, and how to write with etcdctl. */
 export function EtcdInfoButton({
   attachment,
   version,
@@ -25,7 +25,7 @@ export function EtcdInfoButton({
 
   return (
     <>
-      <button type="button" className="attached" onClick={() => setOpen(true)}>
+      <button type="button" onClick={() => setOpen(true)}>
         {bar.etcd(version)}
       </button>
       {isOpen && (

@@ -3,9 +3,7 @@ import { lazyComponent } from '../../ui/lazy-component.js';
 const loadAttached = () => import('./index.js');
 
 export const AttachDialog = lazyComponent(async () => (await loadAttached()).AttachDialog);
-export const AttachedStatusBar = lazyComponent(
-  async () => (await loadAttached()).AttachedStatusBar,
-);
+export const LiveButtons = lazyComponent(async () => (await loadAttached()).LiveButtons);
 export const LiveActionErrorNotice = lazyComponent(
   async () => (await loadAttached()).LiveActionErrorNotice,
 );

@@ -41,7 +41,12 @@ function QuestionLink({ question: { edits, capabilities } }: Props) {
   return (
     <div className="ask-class">
       <p>{words.askNote}</p>
-      <CopyableTextField label={words.link} value={link} getLatest={updateLink} onCopied={setCopied}>
+      <CopyableTextField
+        label={words.link}
+        value={link}
+        getLatest={updateLink}
+        onCopied={setCopied}
+      >
         {words.copy}
       </CopyableTextField>
       <p role="status">{copied !== '' && copied === link && words.copied}</p>

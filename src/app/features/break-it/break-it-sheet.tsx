@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
 import { capabilitiesNeededByEdits, type LineEdits } from '../../../core/edits/editable-lines.js';
-import { capabilitiesWith } from '../../../teaching/bug-lab/cluster-for-bug.js';
+import { capabilitiesWith } from '../../../teaching/bug-lab/required-capabilities.js';
 import {
   DEFAULT_CLUSTER_SIZES,
   type ModelCheckQuery,

@@ -8,7 +8,13 @@ import { useBugLabWords } from '../bug-lab/words.js';
 import { matchesQuery } from './matches-query.js';
 import { RuleBox } from './rule-box.js';
 import type { RuleDraft } from './rule-draft.js';
-import { RULE_GROUPS, RULE_TOPICS, topicOf, type RuleGroup, type RuleTopic } from './rule-topics.js';
+import {
+  RULE_GROUPS,
+  RULE_TOPICS,
+  topicOf,
+  type RuleGroup,
+  type RuleTopic,
+} from './rule-topics.js';
 
 interface Props {
   readonly draft: RuleDraft;

@@ -4,7 +4,7 @@ import { capabilitiesNeededByEdits, type LineEdits } from '../../../core/edits/e
 import { activeBugsAt } from '../../../core/history/corrected-rerun.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
-import { clusterCommandWith } from '../../../teaching/bug-lab/cluster-for-bug.js';
+import { clusterCommandWith } from '../../../teaching/bug-lab/required-capabilities.js';
 import { useApp, useAppState, useNodeIds, useWords } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { openRerunWithoutBug } from '../bug-lab/rerun-without-bug.js';
@@ -29,7 +29,9 @@ export function AddToRunControls({ edits, bug, children }: Props) {
   function add(): void {
     raftarium.toggleSheet(null);
     if (newCluster !== null) raftarium.dispatch(newCluster);
-    raftarium.dispatch(bug === null ? { do: 'edit', edits } : { do: 'mistake', mistake: bug, node });
+    raftarium.dispatch(
+      bug === null ? { do: 'edit', edits } : { do: 'mistake', mistake: bug, node },
+    );
   }
 
   return (

@@ -63,7 +63,8 @@ class SearchController {
     const { previousRun } = raftarium.store.getState();
     const run = raftarium.run();
     const isUntouched =
-      run.origin === this.#openedOrigin && run.branches.every(({ actions }) => actions.length === 0);
+      run.origin === this.#openedOrigin &&
+      run.branches.every(({ actions }) => actions.length === 0);
     this.#openedOrigin = origin;
     raftarium.startNewRun(origin);
     if (isUntouched) raftarium.store.setState({ previousRun });

@@ -39,7 +39,10 @@ function SearchOutcome({ search: { state, searched } }: Props) {
 }
 
 /** The steps of the counterexample, and the progress of the search. */
-export function SearchDetails({ search, isAnswerShown }: Props & { readonly isAnswerShown: boolean }) {
+export function SearchDetails({
+  search,
+  isAnswerShown,
+}: Props & { readonly isAnswerShown: boolean }) {
   const { broken, state } = search;
   return (
     <>

@@ -40,18 +40,23 @@ export function ViolationHeadline() {
   const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);
   return (
     <>
-    <HeadlineText
-      title={title}
-      why={words.headline.broken(name, why)}
-      cite={
-        FIGURE_3_PROPERTIES.some((one) => one === violation.property)
-          ? `${section}, Figure 3`
-          : section
-      }
-    >
-      <WhyButton />
-    </HeadlineText>
-<div className="headline-actions"><Suspense>        {isInChallenge ? <ChallengeGoalButton>{rerunButton}</ChallengeGoalButton> : rerunButton}
-      </Suspense></div></>
+      <HeadlineText
+        title={title}
+        why={words.headline.broken(name, why)}
+        cite={
+          FIGURE_3_PROPERTIES.some((one) => one === violation.property)
+            ? `${section}, Figure 3`
+            : section
+        }
+      >
+        <WhyButton />
+      </HeadlineText>
+      <div className="headline-actions">
+        <Suspense>
+          {' '}
+          {isInChallenge ? <ChallengeGoalButton>{rerunButton}</ChallengeGoalButton> : rerunButton}
+        </Suspense>
+      </div>
+    </>
   );
 }

@@ -17,6 +17,4 @@ export const PartitionGroupNumbers = lazyComponent(
 );
 export const LinkInspector = lazyComponent(async () => (await loadFaults()).LinkInspector);
 export const ManualModePanel = lazyComponent(async () => (await loadFaults()).ManualModePanel);
-export const PartitionHeadline = lazyComponent(
-  async () => (await loadFaults()).PartitionHeadline,
-);
+export const PartitionHeadline = lazyComponent(async () => (await loadFaults()).PartitionHeadline);

@@ -32,7 +32,7 @@ async function openParsedRun(
   if (!isLesson && subject !== undefined) raftarium.selectTab('story');
   // Without a description, the edited lines are what the run is about.
   if (subject === undefined && Object.keys(raftarium.run().origin.edits ?? {}).length > 0)
-    raftarium.selectTab('rules');
+    raftarium.toggleSheet('break-it');
   const { ignored = [] } = result;
   const garbled = text === null ? null : findUndecodableCharacter(text);
   const lessonProblems =

@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useRef, type ReactNode } from 'react';
-import { BugLabDialog } from '../../features/bug-lab/lazy.js';
+import { BreakItSheet } from '../../features/break-it/lazy.js';
 import { ClusterSetupForm } from '../../features/settings/lazy.js';
 import { HelpSheet } from '../../features/help/lazy.js';
 import {
@@ -21,7 +21,7 @@ const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
   class: LecturePlaylistEditor,
   results: StudentResultsChecker,
   scenarios: ScenarioGallery,
-  'break-it': BugLabDialog,
+  'break-it': BreakItSheet,
   challenges: ChallengeList,
   setup: ClusterSetupForm,
   help: HelpSheet,

@@ -1,5 +1,3 @@
-import { capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
-import { BUG_EDITS, type BugName } from '../../core/edits/bugs.js';
 import {
   areCapabilitiesCompatible,
   withRequiredCapabilities,
@@ -8,11 +6,6 @@ import {
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import { initialMembersOf } from '../../core/simulation/initial-members.js';
 import { type World } from '../../core/simulation/world.js';
-
-/** The command that starts the same cluster with the capabilities that a bug needs; null if it has them. */
-export function clusterCommandForBug(bug: BugName, world: World): SimulationCommand | null {
-  return clusterCommandWith(capabilitiesNeededByEdits(BUG_EDITS[bug]), world);
-}
 
 /** The command that starts the same cluster with these capabilities too; null if it has them. */
 export function clusterCommandWith(
