@@ -1,6 +1,7 @@
 import { membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf } from '../../../core/raft/node.js';
-import { findLeader, MAX_NODES } from '../../../core/simulation/world.js';
+import { MAX_NODES } from '../../../';
+import { findLeader } from '../../../core/simulation/world.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { loadFaults } from '../faults/lazy.js';
 import { loadMembers } from '../members/lazy.js';

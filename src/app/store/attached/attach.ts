@@ -62,9 +62,3 @@ export async function attachToCluster(
   );
   return null;
 }
-
-export function detachFromCluster(raftarium: Raftarium): void {
-  const { pathname, search } = window.location;
-  window.history.replaceState(window.history.state, '', `${pathname}${search}`);
-  raftarium.detachLiveSource();
-}

@@ -16,6 +16,7 @@ import type { LiveNode } from './node-addresses.js';
 import { fetchNodeInfo, postToLiveNode } from './http-requests.js';
 import { NodeConnection } from './node-connection.js';
 import { faultRequestsFor, type LiveFaultName } from './fault-requests.js';
+import { ATTACH_HASH_PREFIX } from './url-hash.js';
 import { LiveEventRecorder } from './event-recorder.js';
 
 /** The reason why an action on real nodes is not possible, or failed. */
@@ -139,6 +140,10 @@ export class ClusterAttachment implements LiveSource {
     this.#closed = true;
     clearInterval(this.#timer);
     for (const connection of this.#connections) connection.close();
+    // A reload must not connect again.
+    const { pathname, search, hash } = window.location;
+    if (hash.startsWith(ATTACH_HASH_PREFIX))
+      window.history.replaceState(window.history.state, '', pathname + search);
   }
 
   dispatch(command: SimulationCommand): void {
