@@ -40,7 +40,7 @@ import { ANY_VALUE, textPattern } from './text-pattern.js';
  * test:
  *
  *     page.getByRole('button', { name: words.page.actions.names.crash })     // "Crash"
- *     page.getByText(words.page.actions.crashLeader('S1'))             // "Crash S1, the leader"
+ *     page.getByText(words.page.actions.restart('S1'))                        // "Restart S1"
  *     page.getByText(words.lesson.runs)
  *
  * `factPattern` and `situationPattern` find a headline by its key in `en/headlines`. A value that is left out can be anything:

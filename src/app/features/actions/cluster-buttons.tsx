@@ -1,7 +1,6 @@
 import { membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf } from '../../../core/raft/node.js';
-import { MAX_NODES } from '../../../';
-import { findLeader } from '../../../core/simulation/world.js';
+import { findLeader, isValidClusterSize } from '../../../core/simulation/world.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { loadFaults } from '../faults/lazy.js';
 import { loadMembers } from '../members/lazy.js';
@@ -39,7 +38,10 @@ export function AddServerButton({ className, onDone }: Props) {
   const { raftarium } = useApp();
   const isFull = useAppState(({ moment: { world } }) => {
     const server = findLeader(world) ?? world.servers[0];
-    return server !== undefined && membersOf(configurationOf(server.node)).length >= MAX_NODES;
+    return (
+      server !== undefined &&
+      !isValidClusterSize(membersOf(configurationOf(server.node)).length + 1)
+    );
   });
   function press(): void {
     void loadMembers().then(({ startAddServerDraft }) => startAddServerDraft(raftarium));
