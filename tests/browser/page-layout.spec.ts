@@ -132,7 +132,7 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   await expect(app.panel.getByRole('button', { name: words.causes.previous })).toBeVisible();
   expect(Math.round(await smallestFontSize(page, '.panel'))).toBeGreaterThanOrEqual(19);
   await page.keyboard.press('Escape');
-  await app.actions.getByRole('button', { name: words.page.actions.crashLeader }).click();
+  await app.actions.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
   await expect(app.headline).toHaveText(factPattern('you-crashed'));
   // The first ends the detour, and the others must not leave presenter mode.
   for (let i = 0; i < 3; i++) await page.keyboard.press('Escape');
