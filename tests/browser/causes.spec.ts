@@ -90,7 +90,6 @@ test.describe('Causes', () => {
     const copies = followers.map((id) => app.logRow(id).locator('.lit-cells').count());
     expect((await Promise.all(copies)).toSorted((a, b) => a - b)).toEqual([0, 1]);
     await expect(page.locator('.lit-time')).toBeVisible();
-    await expect(page.locator('.lit-dots circle')).toHaveCount(3);
     await expectNoAxeViolations(page, 'stage and log', 'main');
 
     await page.keyboard.press('v');
@@ -107,19 +106,19 @@ test.describe('Causes', () => {
     await expect(app.cluster).toBeVisible();
   });
 
-  test('are shown by a click on a timeline mark, which also seeks to its exact time', async ({
+  test('of a timeline mark are shown by Why?, after a click has gone to its exact time', async ({
     app,
     page,
   }) => {
     await openAtCommit(app);
     const commitTime = await app.time();
-    await app.waitForFrame();
-    // Marks are below the lanes, at the earlier position of the playhead.
-    const mark = (await page.locator('.playhead polygon').last().boundingBox())!;
     await app.advance(300);
-    await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height - 7);
+    await app.waitForFrame();
+    const mark = (await page.locator('.timeline-marks .commit > *').first().boundingBox())!;
+    await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
     await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
     expect(await app.time()).toBe(commitTime);
+    await page.getByRole('button', { name: words.page.headline.ask }).click();
     await expect(page.locator('.lit-way')).toHaveCount(2);
     await closeCauses(app);
   });

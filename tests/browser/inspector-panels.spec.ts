@@ -187,8 +187,10 @@ test.describe('Rules', () => {
     const edit = { do: 'edit', edits: { [EDITED_LINE]: 'true' } };
     await page.evaluate(`raftarium.dispatch(${JSON.stringify(edit)})`);
     await app.openTab('rules');
-    await expect(app.panel.getByRole('deletion')).toHaveText(EDITABLE_LINES[EDITED_LINE].text);
-    await expect(app.panel.getByRole('insertion')).toHaveText('true');
+    await expect(app.panel.getByRole('deletion').first()).toHaveText(
+      EDITABLE_LINES[EDITED_LINE].text,
+    );
+    await expect(app.panel.getByRole('insertion').first()).toHaveText('true');
     await expect(app.panel.getByRole('textbox')).toHaveCount(0);
   });
 

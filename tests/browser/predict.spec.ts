@@ -66,12 +66,10 @@ test.describe('Prediction mode', () => {
     await expect(questionPanel).toContainText(words.predict.score(1, 1));
     await page.keyboard.press(' ');
     await expect(questionPanel.getByRole('button', { name: words.predict.show })).toBeVisible();
-    // A digit chooses an answer. Escape clears the selection, and predictions continue.
+    // A digit chooses an answer. Escape leaves the mode.
     await page.keyboard.press('1');
     await expect(questionPanel).toContainText(textPattern(words.predict.score(ANY_VALUE, 2)));
     await page.keyboard.press('Escape');
-    await expect(questionPanel).toBeVisible();
-    await page.keyboard.press('g');
     await expect(questionPanel).toHaveCount(0);
   });
 
