@@ -275,7 +275,6 @@ export const en = {
     title: 'Details',
     predict: 'Predict',
     votes: 'Votes',
-    node: 'Server',
     nothingSelected:
       'Click a server, link or message to see its details. Click a log entry, or “Why?” after the headline, to see its causes.',
   },

@@ -261,7 +261,6 @@ export const zh: Words = {
     title: '详情',
     predict: '预测',
     votes: '投票',
-    node: '服务器',
     nothingSelected:
       '点击服务器、链路或消息，可以查看详情。点击日志条目或标题后的“为什么？”，可以查看原因。',
   },

@@ -42,7 +42,7 @@ function CauseList({ chain, words }: Props) {
     <div className="causes-panel">
       <header>
         <p className="why" ref={text}>
-          {formatFact(facts, chain.fact).title}
+          <span>{formatFact(facts, chain.fact).title}</span>
           <small>
             {chain.steps.length === 1 && chain.steps[0]?.ends === 'far'
               ? words.ends.far

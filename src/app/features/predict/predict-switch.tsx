@@ -2,12 +2,13 @@ import { useActiveToolTab, useApp, useIsLive, useWords } from '../../ui/app-cont
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { loadPredict } from './lazy.js';
 
-/** Real servers cannot be paused for a question, so there is no switch for them. */
+/** Real servers cannot be paused for a question, and another tool's choices would be lost, so both hide the switch. */
 export function PredictSwitch() {
   const { raftarium } = useApp();
   const { tabs } = useWords();
-  const isOn = useActiveToolTab() === 'predict';
-  if (useIsLive()) return null;
+  const tool = useActiveToolTab();
+  const isOn = tool === 'predict';
+  if (useIsLive() || (tool !== null && !isOn)) return null;
   return (
     <ToggleSwitch
       checked={isOn}

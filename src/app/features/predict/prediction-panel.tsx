@@ -77,6 +77,10 @@ function OutcomeButtons({ question: { decision } }: { readonly question: Predict
   );
 }
 
+/** Scrolling to the button would hide the result above it. */
+const focusInPlace = (button: HTMLButtonElement | null): void =>
+  button?.focus({ preventScroll: true });
+
 function PredictionFooter({ pending }: { readonly pending: PendingQuestion | null }) {
   const words = usePredictWords();
   const { raftarium } = useApp();
@@ -93,8 +97,7 @@ function PredictionFooter({ pending }: { readonly pending: PendingQuestion | nul
         <button
           type="button"
           className="primary"
-          // oxlint-disable-next-line jsx-a11y/no-autofocus
-          autoFocus={pending !== null}
+          ref={pending === null ? undefined : focusInPlace}
           onClick={() => raftarium.play()}
         >
           {words.goOn}
