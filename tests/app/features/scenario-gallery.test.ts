@@ -35,6 +35,7 @@ describe('The gallery', () => {
     ['快照', 'snapshots'],
     ['pre-vote', 'pre-vote'],
     ['PreVote', 'pre-vote'],
+    ['noop', 'no-op'],
     ['预投票', 'pre-vote'],
     ['etcd', 'real-etcd'],
     [' crash  LEADER ', 'leader-crash'],
