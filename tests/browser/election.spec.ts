@@ -140,3 +140,53 @@ test('Each event happens at the time that its timer or message showed', async ({
     expect(await app.time()).toBe(before + Math.min(...arrivals));
   }
 });
+
+for (const [name, address, width, height] of [
+  ['a laptop', '/?play=no', 1366, 625],
+  ['a phone', '/?play=no', 390, 664],
+  ['a projector', '/?play=no&present=yes', 1280, 720],
+] as const) {
+  test(`On ${name}, five servers name their roles and countdowns beside a client, and keep their places`, async ({
+    app,
+    page,
+  }) => {
+    const { roles, stage } = words.page;
+    await page.setViewportSize({ width, height });
+    await app.open(address);
+    await page.evaluate(
+      `raftarium.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2', capabilities: ['lease-reads'] })`,
+    );
+    await expect(app.nodes()).toHaveCount(5);
+    const place = () => app.node('S2').locator('> g').getAttribute('transform');
+    const before = await place();
+    await app.advance(700);
+    await page.evaluate(
+      `raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = 5' })`,
+    );
+    const shown = (text: string | RegExp) =>
+      page.locator('.stage-box text').filter({ hasText: text, visible: true });
+    await expect(page.locator('.stage .person')).toBeVisible();
+    await expect(shown(roles.follower)).toHaveCount(4);
+    await expect(shown(roles.leader)).toHaveCount(1);
+    await expect(shown(new RegExp(`^${stage.electionIn} ?\\d+ ms$`))).toHaveCount(4);
+    await expect(shown(new RegExp(`^${stage.heartbeatIn} ?\\d+ ms$`))).toHaveCount(1);
+    expect(await place()).toBe(before);
+  });
+}
+
+test('Of seven servers, only the clicked one is labelled, and the click ends the hint', async ({
+  app,
+  page,
+}) => {
+  const { roles, stage } = words.page;
+  await app.openPaused();
+  await page.evaluate(`raftarium.dispatch({ do: 'cluster', nodes: 7, preset: 'figure-2' })`);
+  const labels = page
+    .locator('.stage-box text')
+    .filter({ hasText: new RegExp(`${roles.follower}|${stage.electionIn}`) });
+  await expect(app.cluster.getByText(stage.hint)).toBeVisible();
+  await expect(labels).toHaveCount(0);
+  await app.node('S4').click();
+  await expect(labels).toHaveCount(2);
+  await expect(app.cluster.getByText(stage.hint)).toBeHidden();
+});

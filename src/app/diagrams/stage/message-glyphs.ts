@@ -141,8 +141,7 @@ export function messageClassNames(exchange: Exchange): string {
   const vote = isAboutVote(exchange) ? 'vote' : '';
   const tentative = exchange.path === '/pre_vote' ? 'tentative' : '';
   const doomed = exchange.lost ? 'doomed' : '';
-  const failed = exchange.phase === 'reply' && exchange.reply?.failure != null ? 'failed' : '';
-  return `message ${exchange.phase} ${termColorClass(messageTerm(exchange))} ${heartbeat}${vote} ${tentative} ${doomed} ${failed}`;
+  return `message ${exchange.phase} ${termColorClass(messageTerm(exchange))} ${heartbeat}${vote} ${tentative} ${doomed}`;
 }
 
 /** Number of markers so far, for unique names. */

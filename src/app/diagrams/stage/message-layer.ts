@@ -133,7 +133,8 @@ function looksSame(a: Exchange, b: Exchange): boolean {
     a.to === b.to &&
     a.path === b.path &&
     isDeepEqual(a.request, b.request) &&
-    isDeepEqual(a.reply?.body, b.reply?.body)
+    isDeepEqual(a.reply?.body, b.reply?.body) &&
+    a.reply?.failure === b.reply?.failure
   );
 }
 

@@ -14,7 +14,7 @@ export interface StageFlight {
 
 /** A crashed server sends nothing. The caller's connection error only travels like a reply inside the simulation. */
 export function isConnectionError({ phase, reply }: Exchange): boolean {
-  return phase === 'reply' && reply?.failure != null;
+  return phase === 'reply' && reply?.failure != null && reply.failure !== 'bad-answer';
 }
 
 /** Messages between nodes. If several wait at a frozen node, there is one for each sender. */

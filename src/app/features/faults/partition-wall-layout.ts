@@ -40,26 +40,25 @@ export function layOutPartitionWalls(
     if (groupAt[first] === unwalledGroup) return [];
     const next = starts[(i + 1) % starts.length] as number;
     return [
-      wallBetween(
-        midway(spotAt(first - 1), spotAt(first)),
-        midway(spotAt(next - 1), spotAt(next)),
-        geometry,
-      ),
+      wallBetween([spotAt(first - 1), spotAt(first)], [spotAt(next - 1), spotAt(next)], geometry),
     ];
   });
 }
 
 const midway = (a: Point, b: Point) => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
 
+/** Two neighbours in clockwise order. */
+type Link = readonly [Point, Point];
+
 function wallBetween(
-  a: Point,
-  b: Point,
+  first: Link,
+  last: Link,
   { spots, centre, outerRadius, em }: StageGeometry,
 ): PartitionWall {
-  if (a.x === b.x && a.y === b.y) return wallAcrossLink(a, spots, outerRadius);
-  const [from, to] = [a, b].map((end) => {
-    const out = unitVector(centre, end);
-    return { x: end.x + OVERHANG_EM * em * out.x, y: end.y + OVERHANG_EM * em * out.y };
+  if (spots.length === 2) return wallAcrossLink(midway(...first), spots, outerRadius);
+  const [from, to] = [first, last].map((link) => {
+    const [end, along] = [midway(...link), unitVector(...link)];
+    return { x: end.x + OVERHANG_EM * em * along.y, y: end.y - OVERHANG_EM * em * along.x };
   }) as [Point, Point];
   const middle = midway(from, to);
   const curves = BEND_FACTORS.map((bend) => ({
