@@ -4,7 +4,7 @@ import { expectNoAxeViolations } from './support/axe.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 import { expect, test } from './support/fixtures.js';
 
-const { actions, bet, plan, tally } = words.members;
+const { bet, draft } = words.members;
 
 const dispatch = ({ page }: RaftariumPage, command: SimulationCommand) =>
   page.evaluate(`void raftarium.dispatch(${JSON.stringify(command)})`);
@@ -12,6 +12,8 @@ const dispatch = ({ page }: RaftariumPage, command: SimulationCommand) =>
 /** By keyboard, because the page ignores a click right after its button has changed. */
 const press = ({ page }: RaftariumPage, name: string) =>
   page.getByRole('button', { name, exact: true }).first().press('Enter');
+
+const setCounts = ({ page }: RaftariumPage) => page.locator('.set-count');
 
 test('A dead server is replaced by two single-server changes, and can then be shut down', async ({
   app,
@@ -23,58 +25,80 @@ test('A dead server is replaced by two single-server changes, and can then be sh
   await dispatch(app, { do: 'time-out', node: 'S1' });
   await app.advance(120);
   await dispatch(app, { do: 'freeze', node: 'S3' });
-  await press(app, actions.change);
-  await expect(app.headline).toHaveText(plan.headline([], []));
-  await app.node('S2').press('Enter');
-  await expect(app.panel).toContainText(plan.silent('S1', ['S3']));
+  await app.actOnServer('S2', 'remove');
+  await expect(app.headlineRegion).toContainText(draft.stuck('S1', ['S3']));
   for (const key of '234') await page.keyboard.press(key);
-  await expect(app.headline).toHaveText(plan.headline(['S3'], ['S4']));
-  await expect(app.panel).toContainText(plan.vital(['S2']));
-  await expectNoAxeViolations(page, 'a planned change', '.stage, .panel');
-  for (const name of [plan.first, plan.next]) {
-    await press(app, name);
-    await app.advance(80);
-  }
-  await expect(app.panel).toContainText(plan.done);
-  await press(app, actions.shutDown('S3'));
+  await expect(app.headline).toHaveText('S4 will join; S3 will leave.');
+  await expect(app.headlineRegion).toContainText(draft.vital(['S2']));
+  await expectNoAxeViolations(page, 'a drafted change', '.stage, .panel');
+  await press(app, draft.start);
+  await expect(app.headline).not.toContainText('will');
+  await app.advance(80);
+  await expect(app.headline).toHaveText('S4 will join.');
+  await press(app, draft.start);
+  await expect(app.exitButton).toBeHidden();
+  await app.advance(80);
+  await app.actOnServer('S3', 'crash');
   await expect(app.node('S3')).toHaveAccessibleName(
     new RegExp(`${words.page.roles.down}.*${words.members.parts.removed}`),
   );
-  await page.keyboard.press('i');
-  await expect(page.getByRole('tab')).toHaveCount(0);
 });
 
-test('A cluster without a spare node can add one to replace a dead server, and offers a quiz on the change', async ({
+test('Add server offers the capability that it needs, and Exit leaves no trace', async ({
   app,
+  page,
 }) => {
   await app.openEmptyRun();
-  const capabilities = ['learners', 'joint-consensus'] as const;
-  await dispatch(app, { do: 'cluster', nodes: 3, preset: 'figure-2', capabilities });
-  await dispatch(app, { do: 'time-out', node: 'S1' });
-  await app.advance(120);
-  await dispatch(app, { do: 'kill', node: 'S3' });
-  await press(app, actions.change);
-  await app.node('S3').press('Enter');
-  await press(app, plan.spare);
-  await expect(app.headline).toHaveText(plan.headline(['S3'], ['S4']));
-  await expect(app.panel).toContainText(plan.vital(['S2']));
-  await press(app, plan.bet);
-  await expect(app.headline).toHaveText(bet.ask(3));
+  await app.advance(400);
+  const before = await page.evaluate('JSON.stringify(raftarium.world())');
+  await app.action('addServer').click();
+  await expect(app.headlineRegion).toContainText(draft.needs(['joint-consensus']));
+  await expect(app.nodes()).toHaveCount(4);
+  await app.exitButton.click();
+  await expect(app.nodes()).toHaveCount(3);
+  expect(await page.evaluate('JSON.stringify(raftarium.world())')).toBe(before);
+
+  await app.action('addServer').click();
+  await press(app, draft.switchOn);
+  await expect(setCounts(app)).toContainText([/S1 S2 S3 \d of 3/, /S1 S2 S3 S4 \d of 4/]);
+  await app.advance(600);
+  await expect(setCounts(app)).toHaveCount(0);
+  await expect(app.node('S4')).toHaveAccessibleName(/Follower.*S1, S2, S3 and S4/);
 });
 
-test('The quorum quiz fills the tallies, and a clicker leads to its answer and back to the run', async ({
+test('A joint change keeps the ring, with one band and one count for each set', async ({
+  app,
+  page,
+}) => {
+  await app.open('/?play=no#scenario=two-majorities');
+  await expect(app.nodes()).toHaveCount(5);
+  const places = () =>
+    app
+      .nodes()
+      .evaluateAll((nodes) =>
+        nodes.map((node) => node.firstElementChild?.getAttribute('transform')),
+      );
+  await app.seek(60);
+  const before = await places();
+  await app.seek(150);
+  await expect(setCounts(app)).toHaveText([
+    'Old set: S1 S2 S3 1 of 3 needs 2',
+    'New set: S1 S4 S5 3 of 3 enough',
+  ]);
+  await expect(page.locator('.set-band')).toHaveCount(2);
+  expect(await places()).toEqual(before);
+});
+
+test('Predict asks which servers are enough, and a clicker leads to the answer and back to the run', async ({
   app,
   page,
 }) => {
   await app.open('/?play=no#scenario=two-majorities');
   await app.seek(105);
-  await expect(app.cluster).toContainText(tally.copies(2));
-  await press(app, actions.bet);
+  await page.keyboard.press('g');
   await expect(app.headline).toHaveText(bet.ask(2));
   for (const id of ['S2', 'S3']) await app.node(id).press('Enter');
-  const old = ['S1', 'S2', 'S3'];
-  await expect(app.cluster.getByRole('img', { name: tally.inWords(old, old, 2) })).toBeVisible();
-  await expect(app.cluster).not.toContainText(tally.enough);
+  await expect(setCounts(app)).toHaveText(['Old set: S1 S2 S3 3 of 3', 'New set: S1 S4 S5 1 of 3']);
   await page.keyboard.press('PageDown');
   await expect(app.panel).toContainText(bet.wrong.new + bet.lacks(1, ['S4', 'S5']));
   await page.keyboard.press('PageDown');
@@ -84,15 +108,11 @@ test('The quorum quiz fills the tallies, and a clicker leads to its answer and b
 
 test('A challenge that violates several properties explains the one in the headline', async ({
   app,
-  page,
 }) => {
-  await app.openPaused();
   const { properties, violatedAt } = words.page.safety;
-  const { challenges, challengeDescriptions } = words.scenarios;
-  const { title, goal } = challengeDescriptions['change-the-members'];
-  const list = await app.openScenarioList();
-  await list.getByRole('button', { name: challenges.title }).click();
-  await page.getByRole('button', { name: title }).click();
+  const { challengeDescriptions } = words.scenarios;
+  const { goal } = challengeDescriptions['change-the-members'];
+  await app.open('/scenario/change-the-members/');
   await expect(app.panel).toContainText(goal);
   await dispatch(app, { do: 'partition', groups: [['S2', 'S3']] });
   await dispatch(app, { do: 'reconfigure', voters: ['S1', 'S4', 'S5'] });
@@ -120,6 +140,7 @@ test('Buttons retry a request, choose a local read, take a snapshot, and transfe
   await dispatch(app, { do: 'time-out', node: 'S1' });
   await app.advance(120);
   await app.commandField.press('Enter');
+  await app.node('S1').press('Enter');
   await press(app, capabilityLabels.retry('C1', 1));
   await app.advance(120);
   await app.commandField.fill('GET x');
@@ -128,10 +149,13 @@ test('Buttons retry a request, choose a local read, take a snapshot, and transfe
   await expect(app.clients.last()).toContainText(
     `GET x: ${clients.doneWith(clients.value('x', '1'))}`,
   );
-  await app.node('S1').press('Enter');
-  await press(app, capabilityLabels.snapshot('S1'));
+  await page.getByRole('tab', { name: words.stateMachine.name }).click();
+  await press(app, words.stateMachine.take);
+  await press(app, words.stateMachine.takeUpTo(3));
+  await app.selectNode('S1');
   await expect(app.nodeField('lastIncludedIndex')).toHaveText('lastIncludedIndex3');
-  await press(app, capabilityLabels.handOver('S2'));
+  await app.node('S2').press('Enter');
+  await app.selectionAction('makeLeader').click();
   await app.advance(100);
   await expect(app.node('S2')).toHaveAccessibleName(new RegExp(words.page.roles.leader));
 });

@@ -7,7 +7,7 @@ export const CROWN_PATH = 'M-9,6.5V-5L-4.5,0.5L0,-7L4.5,0.5L9,-5V6.5Z';
  * The shape of a role, 18 × 18 px: crown, dashed circle or circle; a cross for a node that is down, and a question
  * mark if its state is unknown.
  */
-export function RoleShape({ role }: { readonly role: RoleOrStatus }) {
+function RoleShape({ role }: { readonly role: RoleOrStatus }) {
   switch (role) {
     case 'leader':
       return <path d={CROWN_PATH} fill="currentColor" />;

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import {
   distanceToBox,
   boxesCollide,
-  scaleBox,
   type Box,
   type StageGeometry,
   type NodePlacement,
@@ -13,7 +12,6 @@ import {
   laneBetween,
   pointOnLane,
 } from '../../../src/app/diagrams/stage/message-lanes.js';
-import { TAB_BOXES_EM } from '../../../src/app/diagrams/stage/label-placement.js';
 import { layOutStage } from '../../../src/app/diagrams/stage/stage-layout.js';
 
 const idsOf = (nodes: number) => range(nodes).map((i) => `S${i + 1}`);
@@ -132,19 +130,18 @@ describe('The stage’s layout', () => {
   });
 
   it('keeps clear of the tabs', () => {
-    for (const [[nodes, [width, height, em]], tab] of cross(
-      cross(NODES.slice(0, 5), PAGE_STAGES),
-      TAB_BOXES_EM,
-    )) {
-      const geometry = layOutStage(idsOf(nodes), { width, height }, em);
-      const tabs = scaleBox(tab, em);
-      const where = `${nodes} in ${width} × ${height}`;
+    for (const [nodes, [width, height, em]] of cross(NODES, PAGE_STAGES.slice(0, -1))) {
+      const tabs = { x: 0, y: 0, width: 11.4 * em, height: 2.3 * em };
+      const geometry = layOutStage(idsOf(nodes), { width, height }, em, tabs);
+      expect(geometry.spots.filter(({ labelBox }) => labelBox === null)).toEqual([]);
       expect(
         textBoxesOf(geometry).filter((box) => boxesCollide(box, tabs)),
-        where,
+        `${nodes} in ${width} × ${height}`,
       ).toEqual([]);
       for (const spot of geometry.spots)
-        expect(distanceToBox(tabs, spot), where).toBeGreaterThan(geometry.outerRadius - 0.01);
+        expect(distanceToBox(tabs, spot), `${nodes} in ${width} × ${height}`).toBeGreaterThan(
+          geometry.outerRadius - 0.01,
+        );
     }
   });
 });

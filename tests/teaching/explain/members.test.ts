@@ -9,8 +9,6 @@ import {
 import {
   findVoterChange,
   displayedConfiguration,
-  findRemovedServers,
-  phaseOfConfiguration,
   type NodeIds,
 } from '../../../src/teaching/explain/members/voter-change.js';
 import { leaderQuorumContact } from '../../../src/teaching/explain/members/leader-quorum-contact.js';
@@ -80,7 +78,7 @@ const withRivalCandidates = (first: Moment) =>
   );
 
 describe('The displayed membership change', () => {
-  it('lasts from the first learner to the last commit, and only then lists removed servers', () => {
+  it('lasts from the first learner to the last commit', () => {
     let moment = clusterWithLeader('joint-consensus', 'learners');
     expect(findVoterChange(moment, 0)).toBeNull();
     const steps = new Set<string>();
@@ -90,17 +88,15 @@ describe('The displayed membership change', () => {
       moment = nextMoment(moment)
     ) {
       expect(findVoterChange(moment, 0)).toEqual([OLD, NEW]);
-      expect(findRemovedServers(moment)).toEqual([]);
-      steps.add(phaseOfConfiguration(displayedConfiguration(moment.world), [OLD, NEW]));
+      steps.add(displayedConfiguration(moment.world).voters.join(' + '));
     }
-    expect([...steps]).toEqual(['old', 'joint', 'new']);
+    expect([...steps]).toEqual([[OLD], [OLD, NEW], [NEW]].map((sets) => sets.join(' + ')));
     expect([findVoterChange(moment, 0), findVoterChange(moment, 80)]).toEqual([null, [OLD, NEW]]);
-    expect(findRemovedServers(moment)).toEqual(['S2', 'S3']);
   });
 
   it('counts acknowledged copies, not those in flight', () => {
     const sent = after(clusterWithLeader('joint-consensus'), SPLIT, REPLACE, 15);
-    expect(phaseOfConfiguration(configurationOf(nodeOf(sent, 'S4')), [OLD, NEW])).toBe('joint');
+    expect(configurationOf(nodeOf(sent, 'S4')).voters).toEqual([OLD, NEW]);
     expect(quorumProgressIn(NEW, sent)).toMatchObject({ by: 'S1', index: 2, ids: ['S1'] });
     expect(quorumProgressIn(NEW, playFor(sent, 20))?.ids).toEqual(NEW);
   });

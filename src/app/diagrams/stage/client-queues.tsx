@@ -25,6 +25,8 @@ const [FIGURE_PITCH_EM, BUBBLE_GAP_EM] = [1.55, 0.42];
 const [CHAR_WIDTH_EM, BUBBLE_PADDING_EM, SIGN_SIZE_EM] = [0.565, 1, 0.95];
 /** Height of a bubble, without and with the line below it. */
 const [BUBBLE_HEIGHT_EM, HEIGHT_WITH_STATUS_EM] = [1.65, 2.8];
+/** In a narrower box, even "waited 120 ms" would be cut off. */
+const WIDTH_WITH_STATUS_EM = 6.5;
 /** Maximum number of places in a queue, and minimum number of characters of the first client's command. */
 const MAX_QUEUE_SLOTS = 4;
 const MIN_COMMAND_CHARS = 3;
@@ -89,7 +91,8 @@ export function ClientQueue({ clients, spot, geometry }: Props) {
       </g>
     );
   }
-  const showsStatus = noteBox.height >= HEIGHT_WITH_STATUS_EM * em;
+  const showsStatus =
+    noteBox.height >= HEIGHT_WITH_STATUS_EM * em && noteBox.width >= WIDTH_WITH_STATUS_EM * em;
   const sign = status === 'waits' ? 0 : SIGN_SIZE_EM;
   const width = noteBox.width / em - BUBBLE_GAP_EM - BUBBLE_PADDING_EM - sign;
   const fittingSlots = Math.floor((width - MIN_COMMAND_CHARS * CHAR_WIDTH_EM) / FIGURE_PITCH_EM);

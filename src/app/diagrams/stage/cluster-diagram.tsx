@@ -63,11 +63,12 @@ export function ClusterDiagram({
     selection?.kind === 'node' ? selection.id : null,
   );
   const [box, size] = useElementSize<HTMLDivElement>();
+  const [tabsRoom, tabs] = useElementSize<HTMLDivElement>();
   const em = useTextSize();
   const ids = useNodeIds();
   const geometry = useMemo(
-    () => layOutStage([...ids, ...draftServers.map(({ id }) => id)], size, em),
-    [ids, draftServers, size, em],
+    () => layOutStage([...ids, ...draftServers.map(({ id }) => id)], size, em, tabs),
+    [ids, draftServers, size, em, tabs],
   );
   const labelled = useMemo(() => withShownLabels(geometry, selected), [geometry, selected]);
   const [walls, setWalls] = useReducer(replaceUnlessBothEmpty, []);
@@ -95,6 +96,7 @@ export function ClusterDiagram({
       className={`stage ${tool ?? ''} ${causalChain === null ? '' : 'lit'}`}
       aria-label={words.stage.label}
     >
+      <div className="tabs-room" ref={tabsRoom} />
       <div className="stage-box" ref={box}>
         {size.width > 0 && (
           <>

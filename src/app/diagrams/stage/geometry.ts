@@ -34,6 +34,8 @@ export interface StageGeometry {
   readonly height: number;
   /** The text size, on which all other lengths depend. */
   readonly em: number;
+  /** The size of the tabs that lie over the top left corner. */
+  readonly tabs?: Size;
   /** Radius of a disc, radius of its ring (to the middle of the stroke), and width of that stroke. */
   readonly disc: number;
   readonly ring: number;

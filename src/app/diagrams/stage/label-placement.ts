@@ -17,13 +17,6 @@ const LABEL_GAP_EM = 0.15;
 const LANE_CLEARANCE_EM = 1.1;
 const EPSILON = 0.001;
 
-/** The tabs "Cluster" and "Space-time" lie over this corner. On a touch screen, the first one's underline is lower. */
-export const TABS_HEIGHT_EM = 2.6;
-export const TAB_BOXES_EM: readonly Box[] = [
-  { x: 0, y: 0, width: 11.4, height: TABS_HEIGHT_EM },
-  { x: 0, y: 0, width: 5.2, height: 3.25 },
-];
-
 /** A role above "heartbeat in 100 ms". In the narrow label, the number has a line of its own. */
 export const WIDE_LABEL_EM: Size = { width: 9.1, height: 2.5 };
 export const NARROW_LABEL_EM: Size = { width: 5.5, height: 3.1 };
@@ -47,6 +40,7 @@ const LABEL_OFFSETS_EM = [0, 0.6, 1.2, 1.8];
 /** The servers of a stage, each within a circle with the radius `reach`. */
 export interface Ring {
   readonly room: Size;
+  readonly tabs: Box;
   readonly points: readonly Point[];
   readonly reach: number;
 }
@@ -54,6 +48,7 @@ export interface Ring {
 /** Checks that a box is clear of the edge, the tabs, the servers, their links and the boxes that are taken. */
 export function createIsFree({
   room,
+  tabs,
   points,
   reach,
 }: Ring): (box: Box, taken: readonly Box[]) => boolean {
@@ -67,7 +62,7 @@ export function createIsFree({
   return (box, taken) =>
     Math.min(box.x, room.width - box.x - box.width) > margin &&
     Math.min(box.y, room.height - box.y - box.height) >= 0 &&
-    !TAB_BOXES_EM.some((tab) => boxesCollide(box, tab)) &&
+    !boxesCollide(box, tabs) &&
     !taken.some((other) => boxesCollide(box, other, LABEL_GAP_EM - EPSILON)) &&
     points.every((at) => distanceToBox(box, at) > reach + LABEL_GAP_EM) &&
     linkPoints.every((at) => distanceToBox(box, at) > LANE_CLEARANCE_EM);
@@ -139,7 +134,7 @@ export function placeNotes(
       label.y + label.height + LABEL_GAP_EM,
     ].map((y) => boxBeside(at, side === 0 ? 1 : side, y, size, reach));
     if (side !== 0) return nextToLabel;
-    const opposite = [at.y - size.height / 2, label.y, TABS_HEIGHT_EM].map((y) =>
+    const opposite = [at.y - size.height / 2, label.y, ring.tabs.height].map((y) =>
       boxBeside(at, -1, y, size, reach),
     );
     return [...opposite.filter(({ y }) => Math.abs(y - at.y) < reach), ...nextToLabel];

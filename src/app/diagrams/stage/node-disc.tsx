@@ -20,7 +20,7 @@ export interface NodeDecoration {
   readonly className?: string;
   /** Replaces the name of its role. */
   readonly roleName?: string;
-  /** Follows the role, unless the label is narrow. */
+  /** Follows the role, if there is room. */
   readonly roleDetail?: ReactNode;
   /** Stands in for a countdown that does not run. */
   readonly note?: ReactNode;
@@ -175,12 +175,14 @@ function RoleLabel({
   const lines = layOutNodeLabel(spot, geometry);
   if (lines === null) return null;
   const isNarrow = lines.secondLineY !== null;
+  // Without a box of its own, a client takes the end of the role's line.
+  const hasRoomForDetail = !isNarrow && spot.noteBox !== undefined;
   const status = note ?? (server.status === 'up' ? null : stoppedStatusText(server, words));
   return (
     <g className={`words ${isNarrow ? 'narrow' : ''}`}>
       <text {...lines.role}>
         <tspan className="role">{roleName ?? words.roles[roleOrStatusOf(server)]}</tspan>
-        {roleDetail && !isNarrow && <tspan className="role-detail"> {roleDetail}</tspan>}
+        {roleDetail && hasRoomForDetail && <tspan className="role-detail"> {roleDetail}</tspan>}
       </text>
       {status && (
         <text className={server.panic === null ? 'note' : 'note panicked'} {...lines.status}>

@@ -2,6 +2,7 @@ import { cross, extent, greatest, min, pairs, pointRadial, range, scaleLinear } 
 import {
   MAX_LABELLED_SERVERS,
   distanceToBox,
+  type Box,
   type NodeLabelBox,
   type Point,
   type Size,
@@ -10,8 +11,6 @@ import {
   NARROW_LABEL_EM,
   RING_LABEL_GAP_EM,
   STAGE_MARGIN_EM,
-  TABS_HEIGHT_EM,
-  TAB_BOXES_EM,
   WIDE_LABEL_EM,
   placeLabels,
   type Ring,
@@ -47,7 +46,7 @@ const ARRANGEMENTS: readonly Arrangement[] = [
 ];
 
 /** Places servers clockwise on a ring, with messages inside and labels outside, and as large as these allow. */
-export function placeServersOnRing(count: number, room: Size): RingLayout {
+export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLayout {
   const areAllShown = count <= MAX_LABELLED_SERVERS;
   // Larger discs come with larger messages, which need longer links.
   const minGap = (disc: number) => Math.max(0.3, (areAllShown ? 1.5 : 1) * (disc ** 2 - 1));
@@ -65,8 +64,8 @@ export function placeServersOnRing(count: number, room: Size): RingLayout {
         bottom: place === 'beside' ? rim : reach + RING_LABEL_GAP_EM + label.height,
       });
       if (points.length === 0 || shortestLink(points) - 2 * reach < minGap(disc)) continue;
-      if (points.some((at) => TAB_BOXES_EM.some((tab) => distanceToBox(tab, at) < reach))) continue;
-      const ring = { room, points, reach };
+      if (points.some((at) => distanceToBox(tabs, at) < reach)) continue;
+      const ring = { room, tabs, points, reach };
       const labels = placeLabels(ring, label, areAllShown);
       if (!areAllShown || !labels.includes(null)) return { ...ring, disc, labels };
     }
@@ -74,21 +73,19 @@ export function placeServersOnRing(count: number, room: Size): RingLayout {
   }
 
   const arrangements = ARRANGEMENTS.filter(({ place }) => place === 'beside' || count <= 3);
-  const options = cross(arrangements, [0, TABS_HEIGHT_EM - STAGE_MARGIN_EM]).flatMap(
-    ([arrangement, top]) => {
-      const layout = largestLayout(arrangement, top);
-      return layout ? { layout, score: layout.disc * arrangement.weight } : [];
-    },
-  );
-  return greatest(options, ({ score }) => score)?.layout ?? layoutWithoutLabels(count, room);
+  const options = cross(arrangements, new Set([0, tabs.height])).flatMap(([arrangement, top]) => {
+    const layout = largestLayout(arrangement, top);
+    return layout ? { layout, score: layout.disc * arrangement.weight } : [];
+  });
+  return greatest(options, ({ score }) => score)?.layout ?? layoutWithoutLabels(count, room, tabs);
 }
 
 /** For a stage that is too small for labels: only the servers, as large as possible. */
-function layoutWithoutLabels(count: number, room: Size): RingLayout {
+function layoutWithoutLabels(count: number, room: Size, tabs: Box): RingLayout {
   const disc = Math.min(1.2, Math.min(room.width, room.height) / (count + 3));
   const reach = disc * OUTER_RADIUS_RATIO;
   const points = pointsOnRing(count, room, { side: reach, top: reach, bottom: reach });
-  return { room, points, reach, disc, labels: points.map(() => null) };
+  return { room, tabs, points, reach, disc, labels: points.map(() => null) };
 }
 
 /** Points on an ellipse within some insets; none if those leave no room. Two servers stand side by side. */

@@ -13,14 +13,17 @@ import { placeServersOnRing, OUTER_RADIUS_RATIO } from './ring-placement.js';
 /** Radius of the ring and width of its stroke, for a disc with radius 1. */
 const RING = { radius: 1.22, width: 0.14 };
 
+const NO_TABS: Size = { width: 0, height: 0 };
+
 /** Lays out a cluster in a space, for the given text size in px. The places do not depend on the state of the run. */
 export function layOutStage(
   ids: readonly NodeId[],
   { width, height }: Size,
   em: number,
+  tabs: Size = NO_TABS,
 ): StageGeometry {
   const room = { width: width / em, height: height / em };
-  const ring = placeServersOnRing(ids.length, room);
+  const ring = placeServersOnRing(ids.length, room, scaleBox({ ...tabs, x: 0, y: 0 }, 1 / em));
   const notes = placeNotes(ring, ring.labels);
   // Only the selected server of a large cluster has a label, so a crowded ring can share this corner.
   const corner: NodeLabelBox = {
@@ -44,6 +47,7 @@ export function layOutStage(
     width,
     height,
     em,
+    tabs,
     ...nodeRadiiFor(ring.disc * em),
     spots,
     centre: { x: mean(spots, ({ x }) => x) ?? 0, y: mean(spots, ({ y }) => y) ?? 0 },

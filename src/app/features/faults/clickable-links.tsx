@@ -1,6 +1,6 @@
 import { useState, type KeyboardEvent } from 'react';
 import { isServerRunning } from '../../../core/server/server.js';
-import { linkName, type World } from '../../../core/simulation/world.js';
+import { findServer, linkName, type World } from '../../../core/simulation/world.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { StageGeometry } from '../../diagrams/stage/geometry.js';
 import { linkCurveBetween, lanePathData } from '../../diagrams/stage/message-lanes.js';
@@ -25,7 +25,7 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
   const selection = useAppState((state) => state.selection);
   const [focusIndex, setFocusIndex] = useState(0);
   const selectedServer = selection?.kind === 'node' ? selection.id : null;
-  const pairs = nodePairs(geometry);
+  const pairs = nodePairs(geometry).filter((ends) => ends.every(({ id }) => findServer(world, id)));
 
   function pressLink(from: string, to: string): void {
     const { tool } = raftarium.store.getState();

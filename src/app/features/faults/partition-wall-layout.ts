@@ -26,7 +26,8 @@ export function layOutPartitionWalls(
   groups: readonly (readonly NodeId[])[],
   geometry: StageGeometry,
 ): readonly PartitionWall[] {
-  const { spots } = geometry;
+  // A server that exists only in a draft is in no group.
+  const spots = geometry.spots.filter(({ id }) => groups.some((group) => group.includes(id)));
   const n = spots.length;
   const groupAt = spots.map(({ id }) => groups.findIndex((group) => group.includes(id)));
   const starts = groupAt.flatMap((group, i) => (group === groupAt[(i + n - 1) % n] ? [] : [i]));

@@ -113,7 +113,7 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
   // An earlier draft or quiz clears its selection when its tool ends.
   if (store.getState().tool?.name === 'members') raftarium.setTool(null);
   const {
-    tab,
+    baseTab,
     liveSource,
     moment: {
       world: { capabilities },
@@ -170,7 +170,7 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
     setMemberSelection(raftarium, null);
     if (tool === ownTool) raftarium.setTool(null);
     if (store.getState().tool === null && store.getState().tab === 'story')
-      raftarium.selectTab(tab);
+      raftarium.selectTab(baseTab);
   });
 }
 

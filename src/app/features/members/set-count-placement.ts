@@ -1,4 +1,4 @@
-import { cross, mean, range } from 'd3';
+import { mean, range } from 'd3';
 import type { VoterChange } from '../../../teaching/explain/members/voter-change.js';
 import { scaleBox, type Box, type StageGeometry } from '../../diagrams/stage/geometry.js';
 import { STAGE_MARGIN_EM, createIsFree } from '../../diagrams/stage/label-placement.js';
@@ -9,7 +9,7 @@ export interface SetCountBox extends Box {
 }
 
 /* All lengths here are in em. */
-const SMALL_SIZE = { width: 5.5, height: 2.3, isSmall: true };
+const SMALL_SIZE = { width: 5.3, height: 2.3, isSmall: true };
 
 /** A long list of servers takes two lines. */
 const fullSizeFor = (servers: number) => ({
@@ -18,14 +18,19 @@ const fullSizeFor = (servers: number) => ({
   isSmall: false,
 });
 
-/** Places the two counts at the stage's edges, each on the side of its set, or else in the middle of the ring. */
+/** Places the two counts at the stage's edges, if possible each on the side of its set, or else in the middle of the ring. */
 export function placeSetCounts(
-  { width, height, em, spots, outerRadius, centre }: StageGeometry,
+  { width, height, em, spots, outerRadius, centre, tabs }: StageGeometry,
   change: VoterChange,
 ): readonly SetCountBox[] {
   const room = { width: width / em, height: height / em };
   const points = spots.map(({ x, y }) => ({ x: x / em, y: y / em }));
-  const isFree = createIsFree({ room, points, reach: outerRadius / em });
+  const isFree = createIsFree({
+    room,
+    tabs: scaleBox({ x: 0, y: 0, width: 0, height: 0, ...tabs }, 1 / em),
+    points,
+    reach: outerRadius / em,
+  });
   const boxesOf = (key: 'labelBox' | 'noteBox') =>
     spots.flatMap((spot) => spot[key] ?? []).map((box) => scaleBox(box, 1 / em));
   const [taken, notes]: [Box[], Box[]] = [boxesOf('labelBox'), boxesOf('noteBox')];
@@ -37,19 +42,30 @@ export function placeSetCounts(
   );
   return change.map((set, i) => {
     const isRight = (i === 0) === oldX >= newX;
-    const candidates = cross([fullSizeFor(set.length), SMALL_SIZE], [notes, []]).map(
-      ([size, avoided]) => {
-        const x = isRight ? room.width - STAGE_MARGIN_EM - size.width : STAGE_MARGIN_EM;
-        return middles
-          .map((y) => ({ ...size, x, y: y - size.height / 2 }))
-          .find((box) => isFree(box, [...taken, ...avoided]));
-      },
-    );
-    const box = candidates.find((one) => one !== undefined) ?? {
-      ...SMALL_SIZE,
-      x: centre.x / em - SMALL_SIZE.width / 2,
-      y: centre.y / em + (i - 1) * SMALL_SIZE.height,
+    const findPlace = (
+      size: typeof SMALL_SIZE,
+      onRight: boolean,
+      inset: number,
+      avoided: readonly Box[],
+    ) => {
+      const offset = STAGE_MARGIN_EM + inset;
+      const x = onRight ? room.width - offset - size.width : offset;
+      const obstacles = [...taken, ...avoided];
+      return middles
+        .map((y) => ({ ...size, x, y: y - size.height / 2 }))
+        .find((box) => isFree(box, obstacles));
     };
+    const box = findPlace(fullSizeFor(set.length), isRight, 0, notes) ??
+      findPlace(fullSizeFor(set.length), isRight, 0, []) ??
+      findPlace(SMALL_SIZE, isRight, 0, notes) ??
+      findPlace(SMALL_SIZE, !isRight, 0, notes) ??
+      // On a phone, both counts stand side by side in the top left corner, where a client may cover them.
+      findPlace(SMALL_SIZE, false, 0, []) ??
+      findPlace(SMALL_SIZE, false, SMALL_SIZE.width + 0.2, []) ?? {
+        ...SMALL_SIZE,
+        x: centre.x / em - SMALL_SIZE.width / 2,
+        y: centre.y / em + (i - 1) * SMALL_SIZE.height,
+      };
     taken.push(box);
     return scaleBox(box, em);
   });

@@ -132,37 +132,10 @@ export function findVoterChange(moment: Moment, lingerMs: number): VoterChange |
   );
 }
 
-export type VoterChangePhase = 'old' | 'joint' | 'new' | 'none' | 'other';
-
-export function phaseOfConfiguration(
-  { voters }: Configuration,
-  change: VoterChange,
-): VoterChangePhase {
-  if (voters.flat().length === 0) return 'none';
-  if (areSameVoterSets(voters, change)) return 'joint';
-  if (areSameVoterSets(voters, [change[0]])) return 'old';
-  return areSameVoterSets(voters, [change[1]]) ? 'new' : 'other';
-}
-
 export function membershipRoleOf(
   members: Configuration,
   id: NodeId,
 ): 'voter' | 'learner' | 'outsider' {
   if (isVoter(members, id)) return 'voter';
   return members.learners.includes(id) ? 'learner' : 'outsider';
-}
-
-/** Running servers that have a log but are no longer members. Until the change is committed, they may be needed. */
-export function findRemovedServers(moment: Moment): NodeIds {
-  const { world } = moment;
-  if (findVoterChange(moment, 0) !== null) return [];
-  const members = displayedConfiguration(world);
-  return world.servers
-    .filter(
-      (server) =>
-        isServerRunning(server) &&
-        server.node.log.length > 0 &&
-        membershipRoleOf(members, server.id) === 'outsider',
-    )
-    .map(({ id }) => id);
 }
