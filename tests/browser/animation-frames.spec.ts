@@ -6,9 +6,9 @@ import { returningVisitorPreferences } from '../support/preferences.js';
 import { recordFrames, findFrameMismatches } from './support/frame-consistency.js';
 import { expect, test } from './support/fixtures.js';
 
-/** Nine nodes with as many faults as possible, and a request every 200 ms. */
+/** The most servers that all show their countdowns, with as many faults as possible, and a request every 200 ms. */
 const STORM: readonly SimulationCommand[] = [
-  { do: 'cluster', nodes: 9, preset: 'figure-2' },
+  { do: 'cluster', nodes: 5, preset: 'figure-2' },
   { do: 'weather', strength: 1 },
   { do: 'stream', to: 'leader', every: 200 },
 ];

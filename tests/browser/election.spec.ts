@@ -129,7 +129,7 @@ test('Each event happens at the time that its timer or message showed', async ({
   await app.step();
   expect(await app.time()).toBe(Math.min(...timers));
   await app.filterStory();
-  await expect(app.feed.getByRole('time').first()).toHaveText(`${Math.min(...timers)}`);
+  await expect(app.feed.getByRole('time').first()).toHaveText(`${Math.min(...timers)} ms`);
 
   // Then from message to message.
   for (let event = 0; event < 5; event++) {

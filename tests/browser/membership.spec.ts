@@ -1,4 +1,5 @@
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
+import { enStateMachine } from '../../src/i18n/en/state-machine.js';
 import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
@@ -48,6 +49,7 @@ test('Add server offers the capability that it needs, and Exit leaves no trace',
   app,
   page,
 }) => {
+  await page.setViewportSize({ width: 1366, height: 625 });
   await app.openEmptyRun();
   await app.advance(400);
   const before = await page.evaluate('JSON.stringify(raftarium.world())');
@@ -149,9 +151,9 @@ test('Buttons retry a request, choose a local read, take a snapshot, and transfe
   await expect(app.clients.last()).toContainText(
     `GET x: ${clients.doneWith(clients.value('x', '1'))}`,
   );
-  await page.getByRole('tab', { name: words.stateMachine.name }).click();
-  await press(app, words.stateMachine.take);
-  await press(app, words.stateMachine.takeUpTo(3));
+  await page.getByRole('tab', { name: enStateMachine.name }).click();
+  await press(app, enStateMachine.take);
+  await press(app, enStateMachine.takeUpTo(3));
   await app.selectNode('S1');
   await expect(app.nodeField('lastIncludedIndex')).toHaveText('lastIncludedIndex3');
   await app.node('S2').press('Enter');

@@ -26,7 +26,7 @@ export function findStageOverlaps(page: Pick<Page, 'evaluate'>): Promise<readonl
           one.closest('marker') === null &&
           one.getBoundingClientRect().width > 0,
       );
-    const groups = '.client, .press, .ballots, .message';
+    const groups = '.client, .countdown, .press, .ballots, .message';
     const groupOf = (one: Element) => one.closest(groups) ?? one;
     const boxOf = (one: Element, name: string, top = 0, bottom = 0): NamedBox => {
       const box = one.getBoundingClientRect();
@@ -68,9 +68,10 @@ export function findStageOverlaps(page: Pick<Page, 'evaluate'>): Promise<readonl
       ...boxOf(one, `node ${one.closest('[data-node]')?.getAttribute('data-node') ?? ''}`),
       isRound: true,
     }));
-    const texts = visibleElements('text').map((one) =>
-      boxOf(one, `“${one.textContent}”`, 0.28, 0.25),
-    );
+    // A countdown can have two lines of different lengths.
+    const texts = visibleElements(
+      'text:not(.countdown > .narrow), .countdown > .narrow > tspan',
+    ).map((one) => boxOf(one, `“${one.textContent}”`, 0.28, 0.25));
     const ballotsAndClients = visibleElements('.ballots > g, .person').map((one) =>
       boxOf(one, one.matches('.person') ? 'a client' : 'a ballot'),
     );

@@ -34,7 +34,7 @@ import { AllClientQueues } from './client-queues.js';
 import { StageScreenReaderLists } from './screen-reader-lists.js';
 
 /** In a narrower stage, the hint would run into the top server's label. */
-const MIN_WIDTH_FOR_HINT_EM = 47;
+const MIN_WIDTH_FOR_HINT_EM = 46;
 
 const NO_SERVERS: readonly Server[] = [];
 

@@ -30,7 +30,7 @@ export function layOutNodeLabel(
     role: lineIn(labelBox, (isNarrow ? 0.85 : 1) * em),
     status: lineIn(labelBox, (isNarrow ? 1.85 : 2.22) * em),
     secondLineY: isNarrow ? y + 2.88 * em : null,
-    mark: { x: x + (anchor === 'end' ? em : width - em), y: y + (isNarrow ? 2.65 : 0.62) * em },
+    mark: { x: x + (anchor === 'end' ? em : width - em), y: y + (isNarrow ? 2.55 : 0.68) * em },
   };
 }
 

@@ -31,6 +31,11 @@ const FLAT_HALF_WIDTH_EM = 8;
 /** Radii of discs, from large to small. */
 const DISC_RADII_EM = range(3.6, 0.95, -0.1);
 
+/** Larger discs are not worth a worse place for the labels. */
+const AMPLE_DISC_EM = 2.4;
+/** Room for a client's figure beside a server without a label. */
+const CLIENT_ROOM_EM = 1.2;
+
 /** The room that a ring leaves for its labels. */
 interface Arrangement {
   readonly label: Size;
@@ -75,7 +80,9 @@ export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLa
   const arrangements = ARRANGEMENTS.filter(({ place }) => place === 'beside' || count <= 3);
   const options = cross(arrangements, new Set([0, tabs.height])).flatMap(([arrangement, top]) => {
     const layout = largestLayout(arrangement, top);
-    return layout ? { layout, score: layout.disc * arrangement.weight } : [];
+    return layout
+      ? { layout, score: Math.min(layout.disc, AMPLE_DISC_EM) * arrangement.weight }
+      : [];
   });
   return greatest(options, ({ score }) => score)?.layout ?? layoutWithoutLabels(count, room, tabs);
 }
@@ -84,7 +91,11 @@ export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLa
 function layoutWithoutLabels(count: number, room: Size, tabs: Box): RingLayout {
   const disc = Math.min(1.2, Math.min(room.width, room.height) / (count + 3));
   const reach = disc * OUTER_RADIUS_RATIO;
-  const points = pointsOnRing(count, room, { side: reach, top: reach, bottom: reach });
+  const points = pointsOnRing(count, room, {
+    side: reach + CLIENT_ROOM_EM,
+    top: reach,
+    bottom: reach,
+  });
   return { room, tabs, points, reach, disc, labels: points.map(() => null) };
 }
 
