@@ -212,7 +212,7 @@ const request = (at: number) =>
 describe('The marks under the band', () => {
   it('have labels that overlap neither each other, the times nor an edge', () => {
     fc.assert(
-      fc.property(anyItems(['crash', 'major', 'medium', 'minor'], 80), (items) => {
+      fc.property(anyItems(['fault', 'major', 'medium', 'minor'], 80), (items) => {
         const placed = placeEvents(items, wholeRun, layout);
         expect(
           overlapping([
@@ -226,7 +226,7 @@ describe('The marks under the band', () => {
 
   it('keep a crash and its label among thousands of requests', () => {
     const items = upTo(END_MS).map((at) =>
-      at === 1234 ? itemAt(at, 'crash', 'S1 crashes') : itemAt(at, 'minor', 'x=1 sent'),
+      at === 1234 ? itemAt(at, 'fault', 'S1 crashes') : itemAt(at, 'minor', 'x=1 sent'),
     );
     const placed = placeEvents(items, wholeRun, layout);
     expect(placed.length).toBeLessThan(120);

@@ -14,7 +14,7 @@ export interface TimelineItem {
   /** Empty for a mark without words. */
   readonly label: string;
   /** Events get their marks and labels in this order. */
-  readonly kind: 'stop' | 'crash' | 'major' | 'medium' | 'minor';
+  readonly kind: 'stop' | 'fault' | 'major' | 'medium' | 'minor';
   readonly onPress: () => void;
 }
 
@@ -37,7 +37,7 @@ const TICK_GAP_EM = 12;
 /** Width of a stop's button, in em and at least in px (WCAG 2.2, 2.5.8). */
 const STOP_WIDTH = { em: 1.6, px: 24 };
 
-const KINDS_BY_PRIORITY = ['crash', 'major', 'medium', 'minor'] as const;
+const KINDS_BY_PRIORITY = ['fault', 'major', 'medium', 'minor'] as const;
 
 /** Marks for the visible events, from left to right. Neither marks nor labels overlap; the less important ones go. */
 export function placeEvents(

@@ -39,8 +39,8 @@ export const TimelineMarks = memo(function TimelineMarks({
       ))}
       {placed.map(({ item, x, label }) => (
         <g key={x} className={item.kind === 'stop' ? stopState(item, current) : item.kind}>
-          {item.kind === 'crash' && <path d={crossPath(x, y, radius)} />}
-          {item.kind !== 'crash' && (item.kind !== 'stop' || !hasMarkRow) && (
+          {item.kind === 'fault' && <path d={crossPath(x, y, radius)} />}
+          {item.kind !== 'fault' && (item.kind !== 'stop' || !hasMarkRow) && (
             <circle cx={x} cy={y} r={radius} />
           )}
           {label !== null && (

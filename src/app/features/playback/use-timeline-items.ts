@@ -7,10 +7,10 @@ import { loadCauses } from '../causes/lazy.js';
 import { eventMarkLabel, stopMarkLabel } from './mark-labels.js';
 
 const MARK_KINDS: Readonly<Record<StoryEventKind, TimelineItem['kind']>> = {
-  crash: 'crash',
+  crash: 'fault',
   elected: 'major',
   restart: 'major',
-  cut: 'major',
+  cut: 'fault',
   heal: 'major',
   commit: 'medium',
   snapshot: 'medium',

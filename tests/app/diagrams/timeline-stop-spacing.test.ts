@@ -2,11 +2,11 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { spreadWithoutOverlap } from '../../../src/app/diagrams/timeline/mark-placement.js';
 
-it('Bookmarks keep their positions when they have room', () => {
+it('Stops keep their positions when they have room', () => {
   expect(spreadWithoutOverlap([40, 100, 130], 24, 500)).toEqual([40, 100, 130]);
 });
 
-it('Crowded bookmarks never overlap or pass the right edge', () => {
+it('Crowded stops never overlap or pass the right edge', () => {
   const arbitraryTimes = fc.array(fc.integer({ min: 0, max: 400 }), {
     minLength: 1,
     maxLength: 12,
