@@ -254,7 +254,7 @@ describe('The marks under the band', () => {
         request(500),
         { at: 700, command: { do: 'kill', node: 'S1' } },
         { at: 750, command: { do: 'restart', node: 'S1' } },
-        ...[1500, 1700, 1900].map(request),
+        ...[1500, 1700, 1900, 2100, 2300, 2500].map(request),
       ],
     });
     const leader = findAllLeaders(run.atTime(0, 500).world)[0]?.id;
@@ -269,6 +269,6 @@ describe('The marks under the band', () => {
       'S1 crashes',
       'S1 restarts',
     ]);
-    expect(labels.at(-1)).toBe('entries 2–4 committed');
+    expect(labels.at(-1)).toBe('entries 2–7 committed');
   });
 });
