@@ -38,6 +38,8 @@ test('All parts of an animation frame show the same moment, at every speed', asy
   }
   await app.filterStory();
   await runClockUntil(() => app.feed.isVisible());
+  // Space would open the focused filter again.
+  await page.locator('.story-filter').blur();
   await page.evaluate(recordFrames);
   for (let i = PLAYBACK_SPEEDS.indexOf(DEFAULT_PLAYBACK_SPEED); i > 0; i--)
     await page.keyboard.press('-');

@@ -81,7 +81,7 @@ test('An election shows the candidate’s requests, each vote, and the new leade
     factPattern('wins', { node: candidate, term: 1, votes: 2, clusterSize: 3 }),
   );
   await expect(app.node(candidate)).toHaveAccessibleName(nodeName(candidate, 'leader', 1));
-  await expect(ballots).toContainText(new RegExp(`${candidate} won\\s*2 of 3`));
+  await expect(ballots).toContainText(new RegExp(`${candidate} won\\s*with 2 of 3`));
   await expect(
     ballots.getByRole('img', {
       name: textPattern(words.log.votes.cell(ANY_VALUE, candidate, words.log.votes.states.counted)),
