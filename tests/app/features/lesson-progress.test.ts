@@ -94,7 +94,6 @@ describe('Progress saved by the first release', () => {
     ['reworked', reworked],
   ])('is loaded for a lesson that is %s', async (_, revised) => {
     const page = await loadPageWith(saved.storage);
-    expect(page.hasStartedAnyLesson()).toBe(true);
     const savedAnswers = (subject: RunSubject) =>
       page
         .questionsWithSavedAnswers(revised(subject))

@@ -7,10 +7,5 @@ export { LessonListSheet } from './lesson-list.js';
 export { StudentResultsChecker } from './results-checker.js';
 export { resumeLessonOnDetour } from './lesson-runner.js';
 export { LessonEditorSheet } from './lesson-editor.js';
-export {
-  findCustomLessonProblems,
-  resumeLesson,
-  continueCourse,
-  openLessonByName,
-} from './open-lesson.js';
+export { findCustomLessonProblems, resumeLesson, openLessonByName } from './open-lesson.js';
 export { WarnIfLessonHasProblems } from './lesson-problems-gate.js';

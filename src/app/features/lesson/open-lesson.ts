@@ -12,15 +12,8 @@ import {
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps, cachedStepRanges } from './step-lookup.js';
 import { loadLessonProgress } from './progress-storage.js';
-import { loadCourseLessons, loadLessonFile, firstUnfinishedLesson } from './syllabus.js';
+import { loadLessonFile } from './syllabus.js';
 import { openLessonStep } from './lesson-runner.js';
-
-/** Opens the first unfinished lesson, or the first one if all are finished. */
-export async function continueCourse(raftarium: Raftarium): Promise<void> {
-  const course = await loadCourseLessons();
-  const next = firstUnfinishedLesson(course) ?? course[0];
-  if (next !== undefined) continueOrRestartLesson(raftarium, next);
-}
 
 /** Continues a lesson where the learner stopped. A finished one starts over. */
 export function continueOrRestartLesson(raftarium: Raftarium, subject: RunSubject): void {

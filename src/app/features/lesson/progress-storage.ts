@@ -71,10 +71,6 @@ export function lessonIdOf({ title, lesson }: RunSubject): string {
   return lesson?.name ?? stableLessonName(textInFirstLanguage(title ?? ''));
 }
 
-export function hasStartedAnyLesson(): boolean {
-  return Object.keys(loadAllProgress()).length > 0;
-}
-
 export function loadLessonProgress(subject: RunSubject): StoredProgress {
   const name = lessonIdOf(subject);
   const legacy = findLegacyLesson(name);
