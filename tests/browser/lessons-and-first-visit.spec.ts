@@ -92,7 +92,7 @@ test('Time runs during a detour from a lesson, and the lesson resumes where it w
   page,
 }) => {
   await app.open('/lesson/leader-dies/');
-  await page.getByRole('button', { name: words.page.actions.crashLeader('S1') }).click();
+  await page.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
   await expect(page.getByRole('button', { name: words.page.playback.pause })).toBeVisible();
   await app.exitButton.click();
   await expect(page.getByRole('button', { name: words.page.playback.play })).toBeVisible();
@@ -196,7 +196,7 @@ test.describe('A newcomer', () => {
     await expect(
       page.getByRole('banner').getByRole('button', { name: /^Scenarios/ }),
     ).toBeVisible();
-    await app.actions.getByRole('button', { name: words.page.actions.crashLeader('S3') }).click();
+    await app.actions.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
     await expect(app.node('S3')).toHaveAccessibleName(/Down/);
     await expect(app.headline).not.toHaveText(words.page.greeting.title);
   });
