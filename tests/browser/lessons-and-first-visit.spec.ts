@@ -95,7 +95,7 @@ test('Time runs during a detour from a lesson, and the lesson resumes where it w
   await page.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
   await expect(page.getByRole('button', { name: words.page.playback.pause })).toBeVisible();
   await app.exitButton.click();
-  await expect(page.getByRole('button', { name: words.page.playback.play })).toBeVisible();
+  await expect(app.playButton).toBeVisible();
   await expect(page.locator(NEXT_BUTTON)).toHaveText('Ask S1 to write x = 2');
   await expect(app.modeName).toContainText(words.page.modes.numberedLesson(5));
   await app.exitButton.click();
@@ -156,6 +156,8 @@ test('A teacher picks a moment in the lesson editor, and shares the lesson from 
   await sheet.getByRole('button', { name: make.begin }).click();
   await sheet.getByLabel(make.say).fill('Watch the timers.');
   await sheet.getByRole('button', { name: words.page.share.title }).click();
+  // The step has nothing to do or to answer.
+  await sheet.getByRole('button', { name: make.shareAnyway }).click();
   const link = sheet.getByRole('textbox', { name: words.share.link });
   await expect(link).toHaveValue(/#run=/);
   const student = await page.context().newPage();
@@ -201,7 +203,7 @@ test.describe('A newcomer', () => {
     await expect(app.headline).not.toHaveText(words.page.greeting.title);
   });
 
-  test('finds every shape in the help: each kind of message, role, cell, ballot, lane and mark', async ({
+  test('finds every shape in the help: each kind of message, role, cell and ballot, and the timeline', async ({
     app,
     page,
   }) => {
@@ -228,16 +230,7 @@ test.describe('A newcomer', () => {
       await expect(help.locator(`.cell.${cell}`)).not.toHaveCount(0);
     }
     await expect(help.locator('.slip')).toHaveCount(4);
-    // Four lanes and six marks, none of them blank.
-    const drawn = await help.locator('canvas').evaluateAll((swatches) =>
-      swatches.map((swatch) => {
-        const { width, height } = swatch as HTMLCanvasElement;
-        const context = new OffscreenCanvas(width, height).getContext('2d');
-        context?.drawImage(swatch as HTMLCanvasElement, 0, 0);
-        return context?.getImageData(0, 0, width, height).data.some((value) => value > 0);
-      }),
-    );
-    expect(drawn).toEqual(Array.from({ length: 10 }, () => true));
+    await expect(help).toContainText(words.help.legend.time.note);
   });
 
   test('is not greeted if the address says how the run opens', async ({ app }) => {

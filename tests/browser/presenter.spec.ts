@@ -74,7 +74,10 @@ test('The presenter’s window has the controls, and the projector shows only th
   await presenterWindow.getByRole('button', { name: words.page.top.exit }).click();
   await expect(app.headline).toHaveText(headlineBeforeDetour);
   await presenterWindow.getByRole('button', { name: words.page.sheets.setup }).click();
-  await presenterWindow.getByRole('combobox', { name: words.settings.servers }).selectOption('4');
+  await presenterWindow
+    .getByRole('group', { name: words.settings.servers })
+    .getByRole('button', { name: '4' })
+    .click();
   await presenterWindow.getByRole('button', { name: words.settings.start }).click();
   await expect(app.nodes()).toHaveCount(4);
   await expect(app.sheet()).toHaveCount(0);
