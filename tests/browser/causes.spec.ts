@@ -114,7 +114,7 @@ test.describe('Causes', () => {
     const commitTime = await app.time();
     await app.advance(300);
     await app.waitForFrame();
-    const mark = (await page.locator('.timeline-marks .commit > *').first().boundingBox())!;
+    const mark = (await page.locator('.timeline-marks circle').last().boundingBox())!;
     await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
     await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
     expect(await app.time()).toBe(commitTime);

@@ -13,9 +13,9 @@ export function createCommandActions(cursor: RunCursor) {
      * so that the script can continue unchanged afterwards.
      */
     dispatch(command: SimulationCommand): void {
-      const { liveSource, tool, sheet, tab } = get();
-      // The cluster must be visible to show the command's effect.
-      if (sheet === null && tab === 'inspect') set({ isPanelExpanded: false });
+      const { liveSource, tool, presenting } = get();
+      // On a phone, the expanded panel covers the command's effect. In presenter mode it lies beside the cluster.
+      if (!presenting && get().isPanelExpanded) set({ isPanelExpanded: false });
       if (liveSource !== null) {
         liveSource.dispatch(command);
         return;

@@ -16,11 +16,11 @@ export const enFeed = {
     copies: (count: number, size: number, amongVoters: boolean) =>
       `${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} ${count === 1 ? 'has' : 'have'} it`,
     request: (request: string, id: string) => `A client sends ${request} to ${id}`,
-    requests: (count: number) => `Clients send ${count} requests`,
+    requests: (count: number) => `Clients send ${count} ${count === 1 ? 'request' : 'requests'}`,
     sentTo: (ids: readonly string[]) => `to ${ids.join(', ')}`,
     snapshots: (count: number) => `${count} snapshots are taken`,
     by: (ids: readonly string[]) => `by ${ids.join(', ')}`,
-    elections: (count: number) => `${count} elections start`,
+    elections: (count: number) => `${count} ${count === 1 ? 'election starts' : 'elections start'}`,
     lastElection: (id: string, term: number) => `the last by ${id}, in term ${term}`,
   },
   filter: 'Show',

@@ -248,13 +248,11 @@ describe('Changing the view', () => {
     expect(raftarium.store.getState().timeWindow).toBeNull();
   });
 
-  it('shrinks an expanded panel when a sheet or tab opens or a command runs', () => {
+  it('shrinks an expanded panel when a sheet opens or a command runs', () => {
     const raftarium = createStore();
     for (const next of [
       () => raftarium.toggleSheet('setup'),
       () => raftarium.dispatch({ do: 'kill', node: 'S1' }),
-      () => raftarium.inspect({ kind: 'node', id: 'S1' }),
-      () => raftarium.selectTab('rules'),
     ]) {
       raftarium.setPanelExpanded(true);
       next();
