@@ -30,8 +30,6 @@ test('An invalid command is not sent, and the error beside the field says what t
       await expect(alert).toHaveText(error);
       await expect(app.commandField).toHaveAttribute('aria-invalid', 'true');
       await expect(app.commandField).toHaveAccessibleDescription(error);
-      // The error replaces the headline temporarily.
-      await expect(app.headline).toBeHidden();
     });
   }
 

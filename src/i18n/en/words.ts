@@ -39,11 +39,9 @@ export const en = {
     exit: 'Exit',
     home: 'Raftarium: back to free play',
     appearance: 'Language and appearance',
-    lab: 'Bug lab',
     bugCount: (count: number) => `${count} bugs`,
     edited: (count: number) => (count === 1 ? '1 line changed' : `${count} lines changed`),
     skip: 'Skip to the controls',
-    details: 'Details',
     nodes: (count: number) => (count === 1 ? '1 server' : `${count} servers`),
     language: 'Language',
     themes: { title: 'Colours', light: 'Light', dark: 'Dark' },
@@ -52,7 +50,6 @@ export const en = {
     /** The short form in the bar. */
     presentWord: 'Present',
     presenterWindow: 'Lecturer’s window',
-    help: 'Help',
     menu: 'Menu',
     /** For the link from a frame to the page itself. */
     wholePage: 'Whole page',
@@ -342,20 +339,10 @@ export const en = {
     lessons: 'Lessons',
     make: 'Turn this run into a lesson',
     results: 'Check a class’s results',
-    run: 'This run',
-    share: 'Share',
-    time: 'Time',
-    menu: 'Menu',
     class: 'Plan a class',
-    close: 'Close',
-    larger: 'Pull up',
-    smaller: 'Pull down',
   },
 
-  help: {
-    title: 'How to read this page',
-    close: 'Close',
-  },
+  close: 'Close',
 };
 
 export type Words = typeof en;

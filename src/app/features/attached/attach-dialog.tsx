@@ -13,7 +13,7 @@ import './attached.css';
  */
 export function AttachDialog({ initialAddresses }: { readonly initialAddresses: string }) {
   const words = useLiveWords();
-  const { close } = useWords().help;
+  const { close } = useWords();
   const { raftarium } = useApp();
   const [text, setText] = useState(initialAddresses);
   const [busy, setBusy] = useState<'looking' | 'permission' | null>(null);

@@ -19,7 +19,7 @@ export function EtcdInfoButton({
   readonly version: string;
 }) {
   const { bar, etcd: words } = useLiveWords();
-  const { close } = useWords().help;
+  const { close } = useWords();
   const [isOpen, setOpen] = useState(false);
   const { raftarium } = useApp();
 

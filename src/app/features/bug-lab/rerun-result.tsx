@@ -12,7 +12,7 @@ import { AvoidedWrongStepNote } from '../trace-report/lazy.js';
 /** Shown on a branch that reruns another one without its bug: the first difference, and a link back. */
 export function RerunWithoutBugResult({ originalBranch }: { readonly originalBranch: number }) {
   const words = useProofWords().rerun;
-  const { help } = useWords();
+  const { close } = useWords();
   const { raftarium } = useApp();
   const [isOpen, setOpen] = useState(true);
   const endTime = useAppState((state) => state.branch.tip.world.time);
@@ -37,12 +37,7 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
     <section className="mended" role="status">
       <p>
         <Check size={16} strokeWidth={3} aria-hidden="true" /> {words.title}
-        <button
-          type="button"
-          className="icon"
-          aria-label={help.close}
-          onClick={() => setOpen(false)}
-        >
+        <button type="button" className="icon" aria-label={close} onClick={() => setOpen(false)}>
           <X size={18} />
         </button>
       </p>

@@ -30,7 +30,10 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
     while (at < depth - initialDepth) history.pushState({ at: ++at }, '');
   }
   addEntries();
-  store.subscribe(addEntries);
+  // Leaving a mode takes several changes of the state, and those must not add the entry again.
+  store.subscribe((state, before) => {
+    if (modeDepth(state) !== modeDepth(before)) addEntries();
+  });
 
   window.addEventListener('popstate', ({ state }) => {
     const before = at;

@@ -1,4 +1,5 @@
 import { Suspense, useEffect, useRef, type ReactNode } from 'react';
+import { LoadProblemsBanner } from '../../diagrams/headline/load-banners.js';
 import { BreakItSheet } from '../../features/break-it/lazy.js';
 import { ClusterSetupForm } from '../../features/settings/lazy.js';
 import { HelpSheet } from '../../features/help/lazy.js';
@@ -11,7 +12,7 @@ import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { useApp, useWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import './sheets.css';
 
@@ -32,9 +33,12 @@ export function SheetFrame({ sheet }: { readonly sheet: SheetName }) {
   const { raftarium } = useApp();
   const section = useRef<HTMLElement>(null);
   useEffect(() => moveFocusIntoSheet(section.current, raftarium), [raftarium]);
+  const hasProblems = useAppState(({ problems }) => problems.length > 0);
   const Content = CONTENT_BY_SHEET[sheet];
   return (
     <section className="sheet" aria-label={words[sheet]} ref={section} tabIndex={-1}>
+      {/* The sheet covers the headline, where these are shown otherwise. */}
+      {hasProblems && <LoadProblemsBanner />}
       <Suspense>
         <Content />
       </Suspense>
