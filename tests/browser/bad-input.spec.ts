@@ -42,7 +42,7 @@ test('An invalid command is not sent, and the error beside the field says what t
   // The error disappears with the text, and an empty field sends the example it shows.
   await app.commandField.fill('');
   await expect(alert).toHaveCount(0);
-  await expect(app.commandField).toHaveAttribute('placeholder', 'SET x = 5');
+  await expect(app.commandField).toHaveAttribute('placeholder', 'SET x=5');
   await app.sendButton.click();
   await expect(app.headline).toBeVisible();
   await expect(app.clients).toHaveText(
@@ -50,7 +50,7 @@ test('An invalid command is not sent, and the error beside the field says what t
   );
 });
 
-test('Send is disabled while there is no leader, unless a node is selected', async ({
+test('Send is disabled while there is no leader, unless a server is chosen', async ({
   app,
   page,
 }) => {
@@ -60,16 +60,18 @@ test('Send is disabled while there is no leader, unless a node is selected', asy
   await app.commandField.press('Enter');
   await expect(app.clients).toHaveCount(0);
 
-  await app.commandField.blur();
-  await page.keyboard.press('1');
-  await expect(app.sendButton).toHaveText(words.page.client.send);
+  await expect(page.getByRole('alert')).toHaveText(words.page.actions.reasons.noLeader);
+
+  const sendTo = async (label: string) => {
+    const menu = await app.openMore();
+    await menu.getByRole('combobox', { name: words.faults.more.to }).selectOption({ label });
+    await app.headline.click();
+  };
+  await sendTo('S1');
   await app.sendCommand('SET x = 5');
   await expect(app.headline).toHaveText(factPattern('answers-no-leader', { node: 'S1' }));
 
-  await app.commandField.blur();
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('r');
-  await expect(page.getByRole('alert')).toHaveText(factPattern('wait-or-choose'));
+  await sendTo(words.faults.more.leader);
   await app.stepUntilLeader();
   await expect(app.sendButton).toBeEnabled();
   await expect(page.getByRole('alert')).toHaveCount(0);

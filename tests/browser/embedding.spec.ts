@@ -69,6 +69,7 @@ test('The example in docs/embed.md controls a frame from another origin, and rec
   await expect(page).toHaveTitle('PageDown');
   // After typing, the first one returns the focus.
   await page.evaluate(`document.title = ''`);
+  await frame.getByRole('button', { name: words.page.actions.more }).click();
   await frame.getByRole('textbox', { name: words.page.client.command }).click();
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');

@@ -59,7 +59,8 @@ test.describe('The tooltip of a Raft term', () => {
 
   test('is the accessible description of the focused control', async ({ app, page }) => {
     await app.openPaused();
-    await app.selectNode('S1');
+    // Only a leader has all of these.
+    await app.selectNode((await app.stepUntilLeader()).leader);
     for (const [region, name, description] of [
       [app.panel, 'currentTerm', /Figure 2, §5\.1$/],
       [app.panel, 'nextIndex[]', /Figure 2, §5\.3$/],
@@ -73,7 +74,7 @@ test.describe('The tooltip of a Raft term', () => {
       await expect(control).toHaveAccessibleDescription(description);
     }
     await app.openSetup();
-    await focusByKey(app.sheet().getByRole('button', { pressed: true }));
+    await focusByKey(app.sheet().locator('button[data-field][aria-pressed="true"]').first());
     await expect(page.getByRole('tooltip')).toContainText('currentTerm');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('tooltip')).toHaveCount(0);

@@ -77,7 +77,7 @@ test.describe('Keyboard', () => {
     expect(await app.time()).toBe(0);
     // Without a leader, there is no receiver. The field shows the error.
     await page.keyboard.press('r');
-    await expect(page.getByRole('alert')).toHaveText(factPattern('wait-or-choose'));
+    await expect(page.getByRole('alert')).toHaveText(words.page.actions.reasons.noLeader);
     await expect(app.clients).toHaveCount(0);
 
     await page.keyboard.press('2');

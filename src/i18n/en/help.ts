@@ -39,7 +39,7 @@ export const enHelp = {
       ['V', 'switch between Cluster and Space-time'],
       ['− +', 'slower, faster'],
       ['1–9', 'select a server'],
-      ['R', 'client request to the selected server, or to the leader'],
+      ['R', 'send a request, as Send does'],
       ['K', 'crash the selected server'],
       ['U', 'restart the selected server'],
       ['T', 'time out the selected server now'],
