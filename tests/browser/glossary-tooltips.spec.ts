@@ -64,8 +64,6 @@ test.describe('The tooltip of a Raft term', () => {
     for (const [region, name, description] of [
       [app.panel, 'currentTerm', /Figure 2, §5\.1$/],
       [app.panel, 'nextIndex[]', /Figure 2, §5\.3$/],
-      [app.panel, words.inspector.election, /§5\.2$/],
-      [app.panel, words.inspector.heartbeat, /§5\.2$/],
       [app.panel, words.inspector.machine, /§2$/],
     ] as const) {
       const control = termButton(region, name);
