@@ -67,7 +67,7 @@ test('A saved clip is identical on a slower machine', async ({ app, page }) => {
   await app.openShare('clip');
   await page
     .getByRole('combobox', { name: words.export.subject })
-    .selectOption(words.settings.servers);
+    .selectOption(words.export.subjects.stage);
   await page.getByRole('combobox', { name: words.page.playback.speed }).selectOption('1/20×');
   const clip = await downloadWith(page, words.export.clip.make);
   const session = await page.context().newCDPSession(page);

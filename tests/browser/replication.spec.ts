@@ -117,10 +117,11 @@ test('A crashed follower says how far behind it is, and match and next appear wh
   page,
 }) => {
   await app.openPaused();
-  await app.advance(1500);
+  // The default run has two entries by now, and sends its third request soon.
+  await app.advance(1200);
   await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
-  for (let i = 3; i <= 7; i++) {
-    await app.sendCommand(`SET x = ${i}`);
+  for (let i = 1; i <= 4; i++) {
+    await app.sendCommand(`SET z = ${i}`);
     await app.advance(100);
   }
   await expect(app.entries('S3')).toHaveCount(7);

@@ -31,6 +31,8 @@ test('A snapshot opens the values, and a preview stops at lastApplied and names 
   await view.getByRole('button', { name: values.take, exact: true }).click();
   const form = view.getByRole('group', { name: values.take });
   const lastEntry = form.getByRole('slider', { name: values.lastEntry });
+  // After a click, the arrow keys would step through the run.
+  await page.keyboard.press('Tab');
   await lastEntry.press('End');
   await expect(lastEntry).toHaveValue('4');
   await expect(form).toContainText(values.wouldNeed('S2', 4));
@@ -52,7 +54,7 @@ test('Without snapshots, the values are shown, and the page warns before it swit
   page,
 }) => {
   await app.openPaused();
-  await app.advance(1500);
+  await app.advance(1200);
   await page.getByRole('tab', { name: words.page.logView.names.values }).click();
   const view = page.getByRole('region', { name: values.name, exact: true });
   await expect(view.getByText('x=1', { exact: true })).toHaveCount(3);

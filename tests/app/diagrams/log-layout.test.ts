@@ -21,11 +21,12 @@ const WIDTH = { laptop: 450, phone: 214 };
 
 /** A log with one entry for each of these terms. */
 function withLog(terms: readonly number[]): Server {
-  const server = createServer('S1', []);
+  const empty = createServer('S1', []);
   const log = Log.of(terms.map((term) => ({ term, command: 'SET x = 1' })));
-  return { ...server, node: { ...server.node, log } };
+  return { ...empty, node: { ...empty.node, log } };
 }
 
+const server = ({ world }: Moment, id: string) => findServer(world, id) as Server;
 const repeat = (term: number, count: number) => Array.from({ length: count }, () => term);
 const foldsOf = ({ ranges }: LogColumns) => ranges.filter(({ from, to }) => from < to);
 const isUnfolded = ({ ranges }: LogColumns, index: number) =>
@@ -165,7 +166,6 @@ it('The rows of one to nine servers fit, and each cell fits in its row', () => {
 });
 
 it('A repair lasts from the restart of a follower that is behind until the leader knows that it has caught up', () => {
-  const server = ({ world }: Moment, id: string) => findServer(world, id) as Server;
   const repaired = (now: Moment) =>
     ['S2', 'S3'].filter((id) => isRepairing(server(now, 'S1'), server(now, id)));
   let moment = playFor(
