@@ -58,7 +58,8 @@ export function LogPanel() {
     return isLesson || isRepairing(leader, server) ? leader : null;
   }
 
-  const fullLength = leader?.node.log.length ?? max(servers, ({ node }) => node.log.length) ?? 0;
+  // Without a leader, the longest log may be the wrong one, so only committed entries count.
+  const fullLength = leader?.node.log.length ?? max(servers, ({ node }) => node.commitIndex) ?? 0;
   function entriesBehind(server: Server): number {
     const behind = fullLength - server.node.log.length;
     // Every running follower is one entry behind after each request.
