@@ -68,7 +68,7 @@ test('A saved clip is identical on a slower machine', async ({ app, page }) => {
   await page
     .getByRole('combobox', { name: words.export.subject })
     .selectOption(words.export.subjects.stage);
-  await page.getByRole('combobox', { name: words.page.playback.speed }).selectOption('1/20×');
+  await page.getByRole('combobox', { name: words.page.playback.speed }).selectOption('20× slower');
   const clip = await downloadWith(page, words.export.clip.make);
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 3 });

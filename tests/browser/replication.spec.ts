@@ -117,10 +117,10 @@ test('A crashed follower says how far behind it is, and match and next appear wh
   page,
 }) => {
   await app.openPaused();
-  // The default run has two entries by now, and sends its third request soon.
+  // The default run has two entries by now.
   await app.advance(1200);
   await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
-  for (let i = 1; i <= 4; i++) {
+  for (let i = 1; i <= 5; i++) {
     await app.sendCommand(`SET z = ${i}`);
     await app.advance(100);
   }

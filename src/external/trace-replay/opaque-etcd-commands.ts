@@ -1,7 +1,7 @@
 import type { Log } from '../../core/raft/log.js';
 
 /** True for an etcd entry that can change keys without naming them (src/node/etcd/describe-entries.ts). */
-export const isOpaqueEtcdCommand = (command: string): boolean =>
+const isOpaqueEtcdCommand = (command: string): boolean =>
   /^(?:DEL \S+ and more|transaction|lease ends|unknown entry)$/.test(command);
 
 /** The index of the latest opaque entry up to an index, even if a snapshot has replaced it; 0 if there is none. */

@@ -5,6 +5,7 @@ import {
   withRequiredCapabilities,
   type CapabilityName,
 } from '../../../src/core/raft/capabilities.js';
+import { lastOpaqueEntryIndex } from '../../../src/external/trace-replay/opaque-etcd-commands.js';
 import type { Server } from '../../../src/core/server/server.js';
 import { findServer, type Origin } from '../../../src/core/simulation/world.js';
 import {
@@ -34,6 +35,17 @@ const cellLooks = (moment: Moment, id: string) =>
   [...server(moment, id).node.log].map((_, i) =>
     entryAppearancesOf(server(moment, id), moment, enLog)(i + 1),
   );
+
+it.each(['DEL p/ and more', 'transaction', 'lease ends'])(
+  'The values are uncertain after the foreign command %s',
+  (text) => {
+    const foreign = sendCommands(sendCommands(ledByS1([]), ['SET p/1 = a']), [text], {
+      foreign: true,
+    });
+    const { log } = server(foreign, 'S1').node;
+    expect([1, 2].map((index) => lastOpaqueEntryIndex(log, index))).toEqual([0, 2]);
+  },
+);
 
 it.each([1, 2, 3, 4])(
   'A snapshot preview at index %i marks a follower exactly when it would then get InstallSnapshot',

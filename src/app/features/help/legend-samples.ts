@@ -73,6 +73,7 @@ export const SAMPLE_TIMER_SERVERS = {
  */
 export const SAMPLE_LOG_SERVERS: readonly Server[] = [
   sampleServer('S1', {
+    votedFor: 'S1',
     log: Log.of(entries),
     commitIndex: 4,
     lastApplied: 3,
@@ -84,7 +85,12 @@ export const SAMPLE_LOG_SERVERS: readonly Server[] = [
       beyond: null,
     },
   }),
-  sampleServer('S2', { log: Log.of(entries.slice(0, 4)), commitIndex: 2, lastApplied: 2 }),
+  sampleServer('S2', {
+    votedFor: 'S1',
+    log: Log.of(entries.slice(0, 4)),
+    commitIndex: 2,
+    lastApplied: 2,
+  }),
   {
     ...createServer('S3', []),
     node: { ...createEmptyNode('S3', []), currentTerm: 2, log: Log.of(entries.slice(0, 2)) },

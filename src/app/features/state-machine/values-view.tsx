@@ -6,7 +6,6 @@ import { findLeader, findServer } from '../../../core/simulation/world.js';
 import {
   useAppState,
   useCatalogWords,
-  useIsRecorded,
   useUnrecordedFields,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
@@ -65,11 +64,10 @@ interface RowProps {
 function ValuesRow({ server, isSelected, showsSnapshot }: RowProps) {
   const words = useCatalogWords(stateMachineWords);
   const { log, lastApplied } = server.node;
-  const isRecorded = useIsRecorded();
   const isUnrecorded = useUnrecordedFields().has('log');
   const lastOpaque = useMemo(
-    () => (isRecorded ? lastOpaqueEntryIndex(log, lastApplied) : 0),
-    [isRecorded, log, lastApplied],
+    () => (showsSnapshot ? lastOpaqueEntryIndex(log, lastApplied) : 0),
+    [showsSnapshot, log, lastApplied],
   );
   const isDown = server.status === 'down';
   return (
@@ -84,7 +82,7 @@ function ValuesRow({ server, isSelected, showsSnapshot }: RowProps) {
           ) : (
             <StateContents state={server} />
           )}
-          {showsSnapshot && lastOpaque > 0 && <small>{words.unfollowed(lastOpaque)}</small>}
+          {lastOpaque > 0 && <small>{words.unfollowed(lastOpaque)}</small>}
         </p>
         {showsSnapshot && log.snapshot !== null && <SnapshotContents snapshot={log.snapshot} />}
       </div>
