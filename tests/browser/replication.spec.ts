@@ -15,7 +15,7 @@ test('The leader stores a request, replicates it and commits it, and the followe
   await expect(app.clients).toHaveText(
     textPattern(words.clients.inWords('A', leader, 'SET x = 5', words.clients.waits(ANY_VALUE, 1))),
   );
-  await expect(app.commandField).toHaveAttribute('placeholder', 'SET x = 6');
+  await expect(app.commandField).toHaveAttribute('placeholder', 'SET x=6');
 
   // At first, only the leader has the entry.
   await expect(app.headline).toHaveText(
@@ -65,7 +65,9 @@ test('A follower forwards a request to the leader, and the client still gets its
   await app.stepUntilQuiet();
   const [follower = ''] = followers;
 
-  await app.node(follower).click();
+  const more = await app.openMore();
+  await more.getByRole('combobox', { name: words.faults.more.to }).selectOption(follower);
+  await app.page.keyboard.press('Escape');
   await app.sendCommand('SET x 5');
   await expect(app.headline).toHaveText(
     factPattern('passes-on', { node: follower, command: 'x=5', leader }),

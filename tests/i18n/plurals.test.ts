@@ -21,7 +21,6 @@ const NEVER_SINGULAR = [
   /\bfacts\.(?:nodes|split|no-winner|needs|replicating|copies|hearers)$/,
   /\bgreeting\.now\./,
   /\btop\.bugCount$/,
-  /\bsafety\.hold$/,
   /\.(?:invitation|teaching)\.text$/,
   /\blesson\.check\.attempts$/,
   /\btoo-?(?:many|long|far|manyServers)\b/i,

@@ -165,9 +165,10 @@ it('The rows of one to nine servers fit, and each cell fits in its row', () => {
   );
 });
 
+const repaired = (now: Moment) =>
+  ['S2', 'S3'].filter((id) => isRepairing(server(now, 'S1'), server(now, id)));
+
 it('A repair lasts from the restart of a follower that is behind until the leader knows that it has caught up', () => {
-  const repaired = (now: Moment) =>
-    ['S2', 'S3'].filter((id) => isRepairing(server(now, 'S1'), server(now, id)));
   let moment = playFor(
     applyUserCommand(createFirstMoment({ seed: 1 }), { do: 'time-out', node: 'S1' }),
     200,

@@ -32,6 +32,8 @@ export function PicturePreview({
       isCurrent = false;
       clearTimeout(timer);
     };
+    // The picture reads the moment from the store, so a new one must redraw it.
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies
   }, [raftarium, subject, theme, language, note, pausedMoment]);
   return (
     <div
