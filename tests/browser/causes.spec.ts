@@ -119,7 +119,7 @@ test.describe('Causes', () => {
     await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
     expect(await app.time()).toBe(commitTime);
     await page.getByRole('button', { name: words.page.headline.ask }).click();
-    await expect(page.locator('.lit-way')).toHaveCount(2);
+    await expect(causeSteps(app)).toHaveCount(3);
     await closeCauses(app);
   });
 

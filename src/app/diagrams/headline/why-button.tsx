@@ -1,4 +1,4 @@
-import { useCausalChain } from '../../ui/use-causal-chain.js';
+import { visibleCausalChain } from '../../ui/use-causal-chain.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { loadCauses } from '../../features/causes/lazy.js';
 
@@ -9,7 +9,10 @@ export function WhyButton() {
   const isAvailable = useAppState(
     ({ playing, moment }) => !playing && moment.world.event.facts.length > 0,
   );
-  const showsCauses = useCausalChain() !== null;
+  // A click on a mark only highlights its causes, so the button is still needed to list them.
+  const showsCauses = useAppState(
+    (state) => state.tab === 'inspect' && visibleCausalChain(state) !== null,
+  );
   if (!isAvailable || showsCauses) return null;
   const showCauses = async () => (await loadCauses()).explainCurrentEvent(raftarium);
   return (
