@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { BUG_EDITS, type BugName } from '../../src/core/edits/bugs.js';
 import { capitalizeName } from '../../src/app/ui/formatting.js';
 import { languages } from '../support/languages.js';
@@ -10,39 +10,32 @@ import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 
-const lab = (page: Page) => page.getByRole('dialog', { name: words.page.top.lab });
-const card = (page: Page, bug: string) => lab(page).getByRole('region', { name: bug });
+const lab = (page: Page) => page.locator('.break-it');
 const proof = (page: Page) => page.getByRole('region', { name: words.violationProof.title });
 /** The name of a bug in the list. */
 const bugTitle = (bug: BugName) => capitalizeName(words.page.bugNames[bug]);
 /** The name of the active bug, in red. */
 const bugBadge = (page: Page) => page.locator('.mistake-mark');
 
-async function chooseBug(page: Page, bug: string): Promise<Locator> {
-  await page.keyboard.press('m');
-  await lab(page).getByRole('button', { name: bug, exact: true }).click();
-  return card(page, bug);
-}
-
 /** Opens the run of a bug and plays it until a property breaks. */
-async function playUntilViolation(app: RaftariumPage, bug: string): Promise<void> {
+async function playUntilViolation(app: RaftariumPage, bug: BugName): Promise<void> {
   const { page } = app;
-  const bugCard = await chooseBug(page, bug);
+  const bugCard = await app.pickBug(bug);
   await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
   await expect(lab(page)).toHaveCount(0);
   for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
   await expect(app.headlineRegion).toContainText(words.page.safety.violatedAt(''));
 }
 
-test('The lab opens with M or from the menu, lists every bug under its heading, and closes with Escape', async ({
+test('Break it opens with M or from the top bar, lists and finds the known bugs, and closes with Escape', async ({
   app,
   page,
 }) => {
   await app.openPaused();
   await page.keyboard.press('m');
   const list = lab(page).getByRole('navigation', { name: words.bugLab.list });
-  await expect(list.getByRole('button')).toHaveCount(Object.keys(BUG_EDITS).length);
-  const first = list.getByRole('region', { name: words.bugLab.groups.first });
+  await expect(list.locator('details button')).toHaveCount(Object.keys(BUG_EDITS).length);
+  const first = list.getByRole('group').filter({ hasText: words.bugLab.groups.first });
   await expect(first.getByRole('button')).toHaveText([
     bugTitle('one-timer'),
     bugTitle('log-from-zero'),
@@ -52,20 +45,19 @@ test('The lab opens with M or from the menu, lists every bug under its heading, 
   ]);
   await page.keyboard.press('Escape');
   await expect(lab(page)).toHaveCount(0);
-  await page.getByRole('button', { name: words.page.top.menu }).click();
-  await page.getByRole('button', { name: words.page.top.lab }).click();
-  await expect(lab(page)).toBeVisible();
+  await app.openDoor('break-it');
+  await lab(page).getByRole('searchbox').fill('half majority');
+  await expect(list.locator('details button')).toHaveText([bugTitle('half-is-majority')]);
+  await lab(page).getByRole('button', { name: words.page.sheets.challenges }).click();
+  await expect(app.modeName).toContainText(words.page.sheets.challenges);
 });
 
-test('The card of a liveness bug shows measurements with and without the bug', async ({
+test('The verdict on a liveness bug shows measurements with and without the bug', async ({
   app,
   page,
 }) => {
   await app.openPaused();
-  await page.keyboard.press('m');
-  const name = bugTitle('heartbeats-do-not-count');
-  await lab(page).getByRole('button', { name, exact: true }).click();
-  const bugCard = card(page, name);
+  const bugCard = await app.pickBug('heartbeats-do-not-count');
   await expect(bugCard).toContainText(words.bugLab.metrics.title);
   const row = bugCard.getByRole('row', { name: words.bugLab.metrics.names.elections });
   const [wrong, right] = await row.getByRole('cell').allInnerTexts();
@@ -81,11 +73,11 @@ test('A bug can be put into one node of the user’s run, is shown in red at the
 }) => {
   await app.openEmptyRun();
   const { leader } = await app.stepUntilLeader();
-  const bugCard = await chooseBug(page, bugTitle('log-from-zero'));
+  const bugCard = await app.pickBug('log-from-zero');
   await bugCard.getByRole('combobox', { name: words.bugLab.where }).selectOption(leader);
   await bugCard.getByRole('button', { name: words.bugLab.addToRun }).click();
   await expect(bugBadge(page)).toHaveText(textPattern(bugTitle('log-from-zero')));
-  await expect(bugBadge(page)).toHaveCSS('border-color', 'rgb(200, 16, 46)');
+  await expect(bugBadge(page)).toHaveCSS('color', 'rgb(200, 16, 46)');
   await app.filterStory();
   await expect(app.feed).toContainText(factPattern('mistake-in', { node: leader }));
 
@@ -100,7 +92,7 @@ test('A bug can be put into one node of the user’s run, is shown in red at the
   );
 
   await page.keyboard.press('m');
-  await expect(lab(page)).toContainText(words.bugLab.on(leader));
+  await expect(lab(page)).toContainText(words.bugLab.on(leader, bugTitle('log-from-zero')));
   await lab(page).getByRole('button', { name: words.bugLab.removeFromRun }).click();
   await expect(bugBadge(page)).toHaveCount(0);
   await app.advance(400);
@@ -114,7 +106,7 @@ test('A node whose code throws goes down with its error, and the others keep run
   page,
 }) => {
   await app.openPaused();
-  const bugCard = await chooseBug(page, bugTitle('no-bounds-check'));
+  const bugCard = await app.pickBug('no-bounds-check');
   await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
   await app.pauseButton.click();
   await page.evaluate('raftarium.seek(0)');
@@ -135,20 +127,13 @@ test('A violation shows its proof, and does not recur when the run is repeated w
   await app.openPaused();
 
   await test.step('A violation stops the run and shows its proof: evidence, the two majorities, and the lines', async () => {
-    const bugCard = await chooseBug(page, bugTitle('vote-forgotten'));
+    const bugCard = await app.pickBug('vote-forgotten');
     await expect(bugCard).toContainText(
-      `${words.bugLab.breaks} ${words.page.safety.properties['election-safety']}`,
+      words.bugLab.breaks(words.page.safety.properties['election-safety']),
     );
-    // Each line also has a visible label.
-    for (const [which, code] of [
-      ['wrong', 'null'],
-      ['right', 'votedFor'],
-    ] as const) {
-      const line = bugCard.getByRole('listitem').filter({ hasText: new RegExp(`^${which}`) });
-      await expect(line).toContainText(code);
-      const label = await line.getByText(which).boundingBox();
-      expect(label?.width).toBeGreaterThan(20);
-    }
+    const rule = lab(page).locator('.rule.edited');
+    await expect(rule.getByRole('textbox')).toHaveValue('null');
+    await expect(rule.locator('.rule-note')).toContainText('votedFor');
     await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
 
     // It starts and stops by itself, at a higher speed than for viewers.
@@ -191,7 +176,9 @@ test('A violation shows its proof, and does not recur when the run is repeated w
       ),
     });
     await expect(majorities).toHaveCount(1);
+    await app.openTab('votes');
     await expect(app.votes).toContainText(words.log.votes.rivals);
+    await app.openTab('inspect');
 
     // Each line is a link to its moment, and the proof stays until the user returns.
     await lines.filter({ hasText: /^45\D/ }).getByRole('button').click();
@@ -220,7 +207,7 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'candidate', 1));
 
     await verdict.getByRole('button', { name: words.violationProof.rerun.compare }).click();
-    const compared = page.getByRole('dialog', { name: words.branches.compare.title });
+    const compared = page.getByRole('group', { name: words.violationProof.rerun.compare });
     await expect(compared.getByRole('columnheader')).toHaveText([
       words.branches.compare.at('90'),
       words.violationProof.rerun.branch(words.page.bugNames['vote-forgotten']),
@@ -231,7 +218,7 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     ).toContainText(words.branches.compare.roleIn(words.page.roles.leader, 1));
     await page.keyboard.press('Escape');
 
-    await verdict.getByRole('button', { name: words.violationProof.rerun.back }).click();
+    await app.exitButton.click();
     await expect(app.headlineRegion).toContainText(
       words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
     );
@@ -243,7 +230,7 @@ test('The bug of Figure 8 violates Leader Completeness, and the log marks the co
   page,
 }) => {
   await app.openPaused();
-  await playUntilViolation(app, bugTitle('commits-old-terms'));
+  await playUntilViolation(app, 'commits-old-terms');
   await expect(app.headlineRegion).toContainText(
     words.page.safety.violatedAt(words.page.safety.properties['leader-completeness']),
   );
@@ -288,7 +275,7 @@ test('A violation by memory-only nodes does not recur when the run is repeated w
     factPattern('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),
   );
   expect(await page.evaluate('raftarium.world().preset')).toBe('figure-2');
-  await verdict.getByRole('button', { name: words.violationProof.rerun.back }).click();
+  await app.exitButton.click();
   await expect(app.headlineRegion).toContainText(
     words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
   );
@@ -301,25 +288,17 @@ const VARIANTS = [
 
 for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
   test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
-    const isPhone = viewport.width < 768;
     test.use({ viewport, locale, contextOptions: { reducedMotion: 'reduce' } });
 
-    test('the lab, the proof and the rerun pass axe, and fit the window', async ({ app, page }) => {
+    test('Break it, the proof and the rerun pass axe, and fit the window', async ({ app, page }) => {
       await app.open();
       await page.evaluate('raftarium.pause()');
       await page.keyboard.press('m');
-      const dialog = page.getByRole('dialog');
-      if (isPhone) await dialog.getByRole('combobox').first().selectOption('vote-forgotten');
-      else
-        await dialog
-          .getByRole('button', {
-            name: capitalizeName(
-              (locale === 'en' ? languages.en : languages.zh).bugNames['vote-forgotten'],
-            ),
-          })
-          .click();
-      await expectNoAxeViolations(page, 'the lab', 'dialog');
-      await dialog.locator('.choices .primary').click();
+      const name = (locale === 'en' ? languages.en : languages.zh).bugNames['vote-forgotten'];
+      await lab(page).getByRole('searchbox').fill(name);
+      await lab(page).getByRole('button', { name }).first().click();
+      await expectNoAxeViolations(page, 'Break it', '.sheet');
+      await lab(page).locator('.primary').click();
       await app.advance(200);
       await page.locator('.by-broken').waitFor();
       await page.keyboard.press('w');

@@ -2,45 +2,39 @@ import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 
 test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can be shared without that run', async ({
+  app,
   page,
 }) => {
-  await page.goto('/?play=no');
-  await page.getByRole('button', { name: 'Details' }).click();
-  await page.getByRole('tab', { name: 'Code' }).click();
-  await page.getByRole('button', { name: 'Change: if votedFor ∉ {null, candidateId}:' }).click();
+  await app.open();
+  await app.openDoor('break-it');
   const line = page.getByRole('textbox', { name: 'grant the vote if' });
-  await expect(line).toBeFocused();
   await line.fill('votedfor = null');
   await expect(page.getByText('Did you mean “votedFor”?')).toBeVisible();
   // No search starts while the line has an error.
   await page.getByRole('button', { name: 'Find out' }).click();
   await expect(line).toBeFocused();
-  await line.fill('true');
+  await line.fill('true or true');
   await line.press('Enter');
-  await page.getByRole('button', { name: 'Find out' }).click();
   await expect(page.getByText('after 2 steps')).toBeInViewport();
-  await expect(page.getByRole('button', { name: 'Ask again' })).toBeVisible();
-  await expect(page.locator('.edited.decides')).toBeInViewport();
-  // The run that was found is on the stage, and its steps lead back into it.
-  await expect(page.locator('.mistake-mark')).toBeVisible();
-  const steps = page.locator('.survival .steps button');
-  await steps.first().click();
-  await expect(steps.first()).toHaveAttribute('aria-current', 'step');
   await expect(page.getByText('Entries committed')).toBeVisible();
-  await expect(page.locator('.edited.decides')).toHaveCount(0);
-  await expectNoAxeViolations(page, 'the answer', '.listing:has(.survival)');
+  await expectNoAxeViolations(page, 'the answer', '.sheet');
+  // The run stays as it is until the user asks for a change.
+  expect(await page.evaluate('raftarium.world().edits')).toEqual({});
 
-  // Another edit clears the answer and its run, and the first click after it counts.
-  await steps.last().click();
+  // A step leads to its moment in the run that was found, and the verdict is still there afterwards.
+  await page.locator('.search-steps button').last().click();
+  await expect(page.locator('.by-broken')).toBeVisible();
+  await page.locator('.mistake-mark').click();
+  await expect(page.getByText('after 2 steps')).toBeVisible();
+
+  // Another edit clears the answer.
   const long = `true${' and votedFor = votedFor'.repeat(3)}`;
   await line.fill(long);
   expect(await line.evaluate((field) => field.scrollHeight - field.clientHeight)).toBeLessThan(2);
-  await expect(
-    page.getByText(/after 2 steps|is violated/).and(page.locator('.survival *, .sentence *')),
-  ).toHaveCount(0);
+  await expect(page.getByText('after 2 steps')).toHaveCount(0);
 
   // A student gets the line without the answer.
-  await page.getByText('Ask your class').click();
+  await page.getByRole('button', { name: 'Ask your class' }).click();
   const link = page.getByRole('textbox', { name: 'Link with this question' });
   await expect(link).toHaveValue(/#/);
   const address = await link.inputValue();
@@ -48,4 +42,22 @@ test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can 
   await page.goto(address);
   await expect(line).toHaveValue(long);
   await expect(page.getByRole('button', { name: 'Find out' })).toBeInViewport();
+});
+
+test('Exit discards a typed rule, and only "Add it to my run" changes the run', async ({ app, page }) => {
+  const line = page.getByRole('textbox', { name: 'votes or copies needed' });
+  const edits = () => page.evaluate('raftarium.world().edits');
+  await app.open();
+  await app.openDoor('break-it');
+  await line.fill('n');
+  await app.exitButton.click();
+  expect(await edits()).toEqual({});
+  await app.openDoor('break-it');
+  await expect(line).toHaveValue('⌊n / 2⌋ + 1');
+  await line.fill('n');
+  await page.getByRole('button', { name: 'Add it to my run' }).click();
+  expect(await edits()).toEqual({ majority: 'n' });
+  await page.locator('.mistake-mark').click();
+  await page.getByRole('button', { name: 'Remove it' }).click();
+  expect(await edits()).toEqual({});
 });

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { enStateMachine } from '../../src/i18n/en/state-machine.js';
 import { findEtcd } from '../../src/node/etcd/find-etcd.js';
 import { areEndpointsFree } from '../../src/node/http/local-cluster.js';
 import { buildCli } from '../support/real-processes.js';
@@ -16,7 +17,7 @@ test('A real etcd can be stopped and restarted from the page, and ends when the 
 }) => {
   test.skip(etcd === null, 'etcd is not installed');
   const { path, version } = etcd!;
-  const { bar, actions, etcd: about } = words.attached;
+  const { bar, etcd: about } = words.attached;
   const args = ['--nodes=1', `--page=${baseURL}`, ...(path === 'etcd' ? [] : [`--etcd=${path}`])];
   const program = spawn(process.execPath, [await buildCli(), 'etcd', ...args]);
   const printed = String(await once(program.stdout, 'data'));
@@ -28,11 +29,9 @@ test('A real etcd can be stopped and restarted from the page, and ends when the 
     await page.goto(link);
     await expect(app.log).toContainText('S1 is ready');
     await page.keyboard.press('1');
-    await press(actions.stop);
-    await press(actions.start);
-    await expect(
-      page.getByRole('button', { name: actions.stop, exact: true }).first(),
-    ).toBeVisible();
+    await press(words.page.actions.names.crash);
+    await press(words.page.actions.restart('S1'));
+    await expect(app.action('restart')).toBeDisabled();
 
     await press(bar.etcd(version));
     await expect(page.getByLabel(about.write)).toHaveValue(`etcdctl put x 5 --endpoints=${client}`);
@@ -41,10 +40,10 @@ test('A real etcd can be stopped and restarted from the page, and ends when the 
     await expect(simulated.getByText(about.againWatch(about.sameLeaders))).toBeVisible();
     await simulated.close();
     await expect(page.getByRole('button', { name: bar.etcd(version) })).toBeVisible();
-    await expect(
-      page.getByRole('button', { name: words.capabilityLabels.snapshot('S1') }),
-    ).toBeHidden();
-    await press(bar.detach);
+    await page.getByRole('tab', { name: words.page.logView.names.values }).click();
+    await expect(page.locator('.state-machine')).toBeVisible();
+    await expect(page.getByRole('button', { name: enStateMachine.take })).toBeHidden();
+    await press(words.page.top.exit);
     expect(await areEndpointsFree([{ id: 'S1', url: client }])).toBe(false);
   } finally {
     program.kill('SIGKILL');

@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
 import { clientReplyText, logCellName, nodeName } from './support/accessible-names.js';
@@ -9,20 +9,11 @@ import { expect, test } from './support/fixtures.js';
 // Wide enough for all buttons.
 test.use({ viewport: { width: 1440, height: 900 } });
 
-async function openActionsSheet(page: Page): Promise<Locator> {
-  await page.locator('.to-act:visible').first().click();
-  return page.locator('.sheet');
-}
+const { names, reasons } = words.page.actions;
+const { more, partition } = words.faults;
 
 function link(app: RaftariumPage, a: string, b: string): Locator {
   return app.cluster.getByRole('button', { name: new RegExp(`^Link ${a} – ${b}: `) });
-}
-
-/** Closes the sheet and clears the selection. */
-async function closeAll(page: Page): Promise<void> {
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Escape');
-  await expect(page.locator('.sheet')).toBeHidden();
 }
 
 /** Uses the keyboard, because a link is a thin line that messages can cover. */
@@ -38,16 +29,12 @@ test('A leader in the minority of a partition commits nothing, and steps down af
   await app.openEmptyRun();
   const { leader, followers } = await app.stepUntilLeader();
   await app.stepUntilQuiet();
-  await (
-    await openActionsSheet(page)
-  )
-    .getByRole('button', { name: words.faults.breakIt.partition })
-    .click();
-  const split = app.headlineRegion.getByRole('button', { name: words.faults.tool.split });
+  await app.action('partition').click();
+  const split = app.headlineRegion.getByRole('button', { name: partition.start });
   await expect(split).toBeDisabled();
-  await expect(app.headlineRegion).toContainText(words.faults.tool.oneGroup);
+  await expect(app.headlineRegion).toContainText(partition.oneGroup);
   await app.node(leader).click();
-  await expect(app.headlineRegion).toContainText(`${followers.join(', ')} | ${leader}`);
+  await expect(app.headlineRegion).toContainText(partition.groups([followers, [leader]]));
   await split.click();
   await expect(app.headline).toHaveText(factPattern('you-split-network'));
   await expect(page.locator('.wall')).toHaveCount(1);
@@ -62,16 +49,11 @@ test('A leader in the minority of a partition commits nothing, and steps down af
     );
   }
 
-  await page.keyboard.press(leader.slice(1));
   await app.sendCommand('SET x = 5');
   await app.commandField.blur();
   await app.stepUntil('headline', factPattern('wins', { votes: 2, clusterSize: 3 }));
   await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-  await (
-    await openActionsSheet(page)
-  )
-    .getByRole('button', { name: words.faults.breakIt.healAll })
-    .click();
+  await app.action('heal').click();
   await expect(app.headline).toHaveText(factPattern('you-healed-network'));
   await expect(page.locator('.wall')).toHaveCount(0);
   await app.stepUntil(
@@ -80,10 +62,9 @@ test('A leader in the minority of a partition commits nothing, and steps down af
       `${factPattern('learns-term', { node: leader }).source.slice(0, -2)}|${factPattern('follows', { node: leader }).source}`,
     ),
   );
-  await closeAll(page);
 });
 
-test('A link is cut and healed both ways with X, one way in its panel, and with the tool', async ({
+test('A link is cut and healed both ways with X, and one way in its menu', async ({
   app,
   page,
 }) => {
@@ -99,7 +80,7 @@ test('A link is cut and healed both ways with X, one way in its panel, and with 
   await expect(app.headline).toHaveText(factPattern('you-healed-link', { link: 'S1 ↔ S2' }));
 
   const oneWay = app.panel.getByRole('region', { name: 'S2 → S1' });
-  await oneWay.getByRole('button', { name: words.faults.link.cutOne }).click();
+  await app.selectionMenu().getByRole('button', { name: `${names.cut} S2 → S1` }).click();
   await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
     words.faults.link.label('S1', 'S2', words.faults.link.states.oneWay('S2', 'S1')),
   );
@@ -111,27 +92,69 @@ test('A link is cut and healed both ways with X, one way in its panel, and with 
   );
   await oneWay.getByRole('button', { name: words.faults.link.useDefaults }).click();
   await expect(app.headline).toHaveText(factPattern('link-is-usual', { from: 'S2', to: 'S1' }));
-  await app.actions.getByRole('button', { name: words.page.actions.names.healLink }).click();
+  await app.action('heal').click();
   await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
     words.faults.link.label('S1', 'S2', words.faults.link.states.open),
   );
 
-  // Arrow keys move from link to link while a tool is active.
-  await (
-    await openActionsSheet(page)
-  )
-    .getByRole('button', { name: words.faults.breakIt.cut })
-    .click();
-  await expect(app.headline).toHaveText(words.faults.tool.cut);
+  // Arrow keys move from link to link, and the focus returns there from the menu.
   await link(app, 'S1', 'S2').focus();
   await page.keyboard.press('ArrowDown');
   await expect(link(app, 'S1', 'S3')).toBeFocused();
   await page.keyboard.press('Enter');
+  await expect(app.selectionAction('cut')).toBeFocused();
+  await page.keyboard.press('Enter');
   await expect(link(app, 'S1', 'S3')).toHaveAccessibleName(
     words.faults.link.label('S1', 'S3', words.faults.link.states.cut),
   );
-  await page.keyboard.press('Escape');
-  await expect(app.headline).not.toHaveText(words.faults.tool.cut);
+  await expect(link(app, 'S1', 'S3')).toBeFocused();
+});
+
+test('The fixed actions keep their places, and an impossible one says why', async ({ app, page }) => {
+  const buttons = app.actions.getByRole('button');
+  const places = () =>
+    buttons.evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+  await app.openEmptyRun();
+  const atStart = await places();
+  expect(atStart).toHaveLength(6);
+  await app.action('restart').press('Enter');
+  await expect(app.actions.getByRole('alert')).toHaveText(reasons.nobodyDown);
+  const { leader, followers } = await app.stepUntilLeader();
+  await app.action('crashLeader').click();
+  await app.actOnServer(followers[0] ?? '', 'cutOff');
+  await expect(app.action('heal')).toBeEnabled();
+  await expect(app.action('crashLeader')).toBeDisabled();
+  await expect(page.locator('main .primary')).toHaveText([words.page.actions.restart(leader)]);
+  expect(await places()).toEqual(atStart);
+
+  await app.commandField.fill('PUT x');
+  await app.commandField.press('Enter');
+  const error = app.actions.getByText(words.page.client.errors['unknown-verb']);
+  const [above, field] = [await error.boundingBox(), await app.commandField.boundingBox()];
+  expect(field!.y - above!.y - above!.height).toBeGreaterThan(0);
+  expect(field!.y - above!.y - above!.height).toBeLessThan(12);
+});
+
+test('Exit leaves a planned partition without a trace', async ({ app, page }) => {
+  await app.openEmptyRun();
+  await app.action('partition').click();
+  await expect(app.headline).toHaveText(partition.title);
+  await app.node('S2').click();
+  await app.exitButton.click();
+  await expect(page.locator('.wall, .wall-to-be, .group-number')).toHaveCount(0);
+  expect(await page.evaluate('raftarium.world().events')).toBe(0);
+});
+
+test('Make leader offers a cluster with leadership transfer, and then works', async ({ app }) => {
+  await app.openEmptyRun();
+  const { followers } = await app.stepUntilLeader();
+  await app.actOnServer(followers[0] ?? '', 'makeLeader');
+  await expect(app.selectionMenu()).toContainText(words.faults.node.needsTransfer);
+  await app.selectionAction('newCluster').click();
+  const [next = ''] = (await app.stepUntilLeader()).followers;
+  await app.actOnServer(next, 'makeLeader');
+  await app.advance(300);
+  await expect(app.node(next)).toHaveAccessibleName(nodeName(next, 'leader', 2));
 });
 
 test('Messages to a frozen node wait, and arrive when it is thawed', async ({ app, page }) => {
@@ -153,8 +176,7 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await app.filterStory();
   await expect(app.feed).toContainText(factPattern('is-held', { receiver: frozen }));
 
-  await app.selectNode(frozen);
-  await app.actions.getByRole('button', { name: words.page.actions.names.thaw }).click();
+  await app.actOnServer(frozen, 'thaw');
   await expect(app.headline).toHaveText(factPattern('you-thawed', { node: frozen }));
   await app.stepUntil('headline', factPattern('stores', { node: frozen }));
   // The same with a key; the others notice that the leader is frozen.
@@ -168,23 +190,22 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await app.stepUntil('headline', factPattern('wins'));
 });
 
-test('The actions sheet slows a node’s clock, cuts the node off, and wipes its disk', async ({
+test('A server’s menu slows its clock, cuts it off, and wipes its disk', async ({
   app,
   page,
 }) => {
   await app.openEmptyRun();
   expect(await app.time()).toBe(0);
   await app.stepUntilLeader();
-  await app.selectNode('S1');
-  const sheet = await openActionsSheet(page);
-  await sheet.getByRole('combobox', { name: words.faults.node.clock }).selectOption('½×');
+  await app.node('S1').click();
+  await app.selectionMenu().getByLabel(words.faults.node.clock).selectOption('0.5');
   await expect(app.headline).toHaveText(factPattern('clock-runs-at', { node: 'S1', rate: 0.5 }));
   await expect(app.cluster).toContainText(words.faults.node.clockAt(0.5));
-  await sheet.getByRole('button', { name: words.page.actions.names.cutOff, exact: true }).click();
+  await app.selectionAction('cutOff').click();
   await expect(app.headline).toHaveText(
     factPattern('you-split-network', { groups: 'S1 | S2, S3' }),
   );
-  await sheet.getByRole('button', { name: words.faults.node.wipe }).click();
+  await app.actOnServer('S1', 'wipe');
   await expect(app.headline).toHaveText(factPattern('you-wiped', { node: 'S1' }));
   await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 0));
 });
@@ -199,7 +220,7 @@ test('Delivering messages by hand elects a leader and commits an entry while tim
   const { deliverThis, dropThis } = words.faults.hand;
   const { append } = words.messageDescriptions;
   const pressFirst = (name: string) => hand.getByRole('button', { name }).first().click();
-  await expect(hand).toContainText(words.page.stage.noMessages);
+  await expect(hand).toContainText(words.faults.hand.noMessages);
   await pressFirst(words.faults.hand.runOutThis('S2', words.faults.hand.kinds.election));
   await expect(app.headline).toHaveText(factPattern('starts-election', { node: 'S2', term: 1 }));
   await pressFirst(dropThis('S2 → S1, '));
@@ -240,7 +261,7 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
   const time = await app.time();
   await app.messages().first().focus();
   await page.keyboard.press('Enter');
-  await app.actions.getByRole('button', { name: words.page.actions.names.drop }).click();
+  await app.selectionAction('drop').click();
   await expect(app.headline).toHaveText(factPattern('you-dropped'));
   await expect(
     app.inFlight().filter({
@@ -250,17 +271,16 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
   // Immediately, not only when its arrival was due.
   await expect(page.locator('.message.gone')).toHaveCount(1);
   // A lost message can only be restored.
+  await app.messages().and(page.locator('.doomed')).press('Enter');
   await expect(
-    app.actions.getByRole('button', { name: words.page.actions.names.deliver }),
+    app.selectionAction('deliver'),
   ).toBeVisible();
-  await expect(
-    app.actions.getByRole('button', { name: words.page.actions.names.drop }),
-  ).toHaveCount(0);
+  await expect(app.selectionAction('drop')).toBeDisabled();
 
   await app.messages().and(page.locator(':not(.doomed)')).focus();
   await page.keyboard.press('Enter');
   await expect(
-    app.actions.getByRole('button', { name: words.page.actions.names.deliver }),
+    app.selectionAction('deliver'),
   ).toBeVisible();
   await page.keyboard.press('n');
   await expect(app.headline).toHaveText(factPattern('votes-for', { term: 1 }));
@@ -271,32 +291,26 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
 
 test('Aligning the election timers causes a split vote', async ({ app, page }) => {
   await app.openEmptyRun();
-  await (
-    await openActionsSheet(page)
-  )
-    .getByRole('button', { name: words.faults.breakIt.meet })
-    .click();
+  await (await app.openMore()).getByRole('button', { name: names.meet }).click();
   await expect(app.headline).toHaveText(factPattern('timers-meet'));
   await app.step();
   await app.step();
   await app.step();
   await expect(app.nodes().and(page.getByLabel(words.page.roles.candidate))).toHaveCount(3);
-  await closeAll(page);
 });
 
-test('A stream of requests fills the log until it is switched off', async ({ app, page }) => {
+test('A stream of requests fills the log until it is switched off', async ({ app }) => {
   await app.openEmptyRun();
   expect(await app.time()).toBe(0);
   await app.stepUntilLeader();
-  const interval = (await openActionsSheet(page)).getByRole('combobox', {
-    name: words.faults.stream.rhythm,
+  const interval = (await app.openMore()).getByRole('combobox', {
+    name: more.stream,
   });
-  await interval.selectOption(words.faults.stream.every(100));
+  await interval.selectOption(more.every(100));
   await expect(app.headline).toHaveText(factPattern('stream-to-leader', { every: 100 }));
   await app.advance(1000);
   await interval.selectOption('off');
   await expect(app.headline).toHaveText(factPattern('no-stream'));
-  await closeAll(page);
   await expect(app.entries('S1').last()).toHaveAccessibleName(/ ([6-9]|\d\d):/);
 });
 
@@ -306,8 +320,11 @@ test('Random faults occur while they are switched on, and switching them off rep
 }) => {
   await app.openEmptyRun();
   expect(await app.time()).toBe(0);
-  const fields = await openActionsSheet(page);
-  await fields.getByRole('button', { name: words.faults.breakIt.strengths.storm }).click();
+  const chooseStrength = async (strength: keyof typeof more.strengths) => {
+    await (await app.openMore()).getByLabel(more.randomFaults).selectOption(strength);
+    await page.keyboard.press('Escape');
+  };
+  await chooseStrength('storm');
   await expect(app.headline).toHaveText(factPattern('rough'));
   await app.advance(3000);
   await app.filterStory();
@@ -318,11 +335,7 @@ test('Random faults occur while they are switched on, and switching them off rep
         .join('|'),
     ),
   );
-  await (
-    await openActionsSheet(page)
-  )
-    .getByRole('button', { name: words.faults.breakIt.strengths.off, exact: true })
-    .click();
+  await chooseStrength('off');
   await expect(app.headline).toHaveText(factPattern('fair'));
   for (const node of await app.nodes().all()) {
     await expect(node).not.toHaveAccessibleName(
@@ -346,13 +359,14 @@ test.describe('In Chinese', () => {
     page,
   }) => {
     await app.open();
-    await (await openActionsSheet(page)).getByRole('button', { name: '网络分区' }).click();
+    await page.getByRole('button', { name: '网络分区' }).click();
+    await page.locator('.by-tool .primary').waitFor();
     await page.locator('[data-node="S1"]').click();
     await expectNoAxeViolations(page, 'a planned partition', 'main');
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^链路 S1 – S2/ }).focus();
     await page.keyboard.press('Enter');
-    await expectNoAxeViolations(page, 'a link', '.panel');
+    await expectNoAxeViolations(page, 'a link', 'main');
     await page.keyboard.press('h');
     await page.locator('[data-node="S1"]').click();
     await expectNoAxeViolations(page, 'by hand', 'main');
@@ -366,27 +380,24 @@ test.describe('On a phone', () => {
     isMobile: true,
   });
 
-  test('a partition and delivery by hand work by touch, from the actions sheet', async ({
+  test('a partition and delivery by hand work by touch, from More', async ({
     app,
     page,
   }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await app.open();
-    await (
-      await openActionsSheet(page)
-    )
-      .getByRole('button', { name: words.faults.breakIt.partition })
+    await (await app.openMore())
+      .getByRole('button', { name: names.partition })
       .tap();
+    await expect(app.headline).toHaveText(partition.title);
     await app.node('S2').tap();
-    await app.headlineRegion.getByRole('button', { name: words.faults.tool.split }).tap();
+    await app.headlineRegion.getByRole('button', { name: partition.start }).tap();
     await expect(app.headline).toHaveText(
       factPattern('you-split-network', { groups: 'S1, S3 | S2' }),
     );
 
-    await (
-      await openActionsSheet(page)
-    )
-      .getByRole('button', { name: words.faults.breakIt.choose })
+    await (await app.openMore())
+      .getByRole('button', { name: names.byHand })
       .tap();
     const hand = page.getByRole('region', { name: words.faults.hand.title });
     await hand
@@ -398,7 +409,7 @@ test.describe('On a phone', () => {
     await expect(app.headline).toHaveText(
       factPattern('votes-for', { node: 'S3', candidate: 'S1', term: 1 }),
     );
-    await hand.getByRole('button', { name: words.faults.hand.leave }).tap();
+    await app.exitButton.tap();
     await expect(hand).toHaveCount(0);
   });
 });

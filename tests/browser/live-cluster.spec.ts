@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { LocalCluster } from '../../src/node/http/local-cluster.js';
-import { enCapabilityLabels } from '../../src/i18n/en/capability-labels.js';
+import { enStateMachine } from '../../src/i18n/en/state-machine.js';
 import {
   createNodeClient,
   electLeader,
@@ -78,7 +78,7 @@ test.describe('The page attached to a real cluster', () => {
     real,
   }) => {
     await attach(page, real);
-    await expect(page.getByText(words.attached.bar.attached)).toBeVisible();
+    await expect(app.modeName).toContainText(words.page.modes.live);
     const leader = await waitForLeader(page);
     await app.sendCommand('SET x = 5');
     await expect(app.clients).toContainText(`SET x = 5: ${words.clients.done}`);
@@ -93,7 +93,9 @@ test.describe('The page attached to a real cluster', () => {
         ),
       );
     }
-    await page.keyboard.press((NODES.find((id) => id !== leader) ?? '').slice(1));
+    const follower = NODES.find((id) => id !== leader) ?? '';
+    await (await app.openMore()).getByLabel(words.faults.more.to).selectOption(follower);
+    await page.keyboard.press('Escape');
     await app.sendCommand('GET x');
     await expect(app.clients.last()).toContainText(`GET x: ${words.clients.done}`);
     await app.filterStory();
@@ -168,14 +170,13 @@ test.describe('The page attached to a real cluster', () => {
       await expect(app.entries(leader)).toHaveCount(2);
     });
 
-    await test.step('Pause and Stop work, and actions that a real node cannot do are explained', async () => {
+    await test.step('Freeze and Crash work, and actions that a real node cannot do are explained', async () => {
       // The former leader is now a follower.
-      await app.selectNode(leader);
-      await app.panel.getByRole('button', { name: words.page.playback.pause }).click();
-      await app.panel.getByRole('button', { name: words.attached.actions.resume }).click();
+      await app.actOnServer(leader, 'freeze');
+      await app.actOnServer(leader, 'thaw');
       await page.keyboard.press('t');
       await expect(page.getByRole('alert')).toContainText(words.attached.notices['only-simulated']);
-      await app.panel.getByRole('button', { name: words.attached.actions.stop }).click();
+      await app.actOnServer(leader, 'crash');
       await expect(app.node(leader)).toHaveAccessibleName(
         textPattern(words.page.roles.unreachable),
       );
@@ -190,8 +191,6 @@ test.describe('The page attached to a real cluster', () => {
       await page.reload();
       await waitForLeader(page);
       await expect(app.node(leader)).toHaveAccessibleName(nodeName(leader, 'unreachable'));
-      // There may be no room for it beside the panel.
-      await page.keyboard.press('i');
       await expect(app.cluster).toContainText(words.page.stage.neverSeen);
     });
   });
@@ -208,7 +207,6 @@ test('The page shows a snapshot, a new member, a leadership transfer and a read 
   const options = [capabilities, '--election=60000-60000', `--cors=${baseURL}`];
   const real = new LocalCluster(await buildCli(), places, options, folder);
   const first = createNodeClient(real.urlOf('S1'));
-  const press = (name: string) => app.panel.getByRole('button', { name }).click();
   try {
     await Promise.all(NODES.map((id) => real.startNode(id)));
     await electLeader(first);
@@ -216,15 +214,16 @@ test('The page shows a snapshot, a new member, a leadership transfer and a read 
     await page.goto(`/#attach=${first.url},${real.urlOf('S4')}`);
     await expect(liveButton(page)).toBeVisible();
     await app.selectNode('S1');
-    await press(enCapabilityLabels.snapshot('S1'));
+    await page.getByRole('tab', { name: words.page.logView.names.values }).click();
+    await page.getByRole('button', { name: enStateMachine.take, exact: true }).click();
+    await page.getByRole('button', { name: enStateMachine.takeUpTo(2) }).click();
     await expect.poll(first.state).toMatchObject({ lastIncludedIndex: 2 });
     await expect(app.node('S3')).toHaveCount(0);
     await first.post('/members', { voters: NODES, addresses: { S3: real.urlOf('S3') } });
     await expect(app.node('S3')).toHaveAccessibleName(
       textPattern(nodeName(ANY_VALUE, 'follower', ANY_VALUE)),
     );
-    await app.selectNode('S3');
-    await press(enCapabilityLabels.handOver('S3'));
+    await app.actOnServer('S3', 'makeLeader');
     await expect(app.node('S3')).toHaveAccessibleName(
       textPattern(nodeName(ANY_VALUE, 'leader', ANY_VALUE)),
     );
@@ -255,8 +254,7 @@ test.describe('Without --allow-faults', () => {
     const time = await app.time();
 
     await test.step('The dialog explains each bad address, and attaches to a good one', async () => {
-      await page.getByRole('button', { name: words.page.share.title }).click();
-      await page.getByRole('button', { name: words.attached.dialog.more }).click();
+      await (await app.openScenarioList()).getByRole('button', { name: words.attached.dialog.title }).click();
       const dialog = page.getByRole('dialog', { name: words.attached.dialog.title });
       const addresses = dialog.getByRole('textbox', { name: words.attached.dialog.label });
       const button = dialog.getByRole('button', { name: words.attached.dialog.attach });
@@ -290,17 +288,17 @@ test.describe('Without --allow-faults', () => {
 
     await test.step('The fault controls say why they do nothing', async () => {
       await app.selectNode('S1');
-      const stop = app.panel.getByRole('button', { name: words.attached.actions.stop });
+      const stop = app.selectionAction('crash');
       await expect(stop).toBeDisabled();
-      await expect(stop).toHaveAttribute('title', words.attached.actions.noFaults);
+      await expect(stop).toHaveAttribute('title', words.page.actions.reasons.noFaults);
       await page.keyboard.press('k');
       await expect(page.getByRole('alert')).toContainText(
         words.attached.notices['no-faults']('S1'),
       );
     });
 
-    await test.step('Detaching returns to the run as it was', async () => {
-      await page.getByRole('button', { name: words.attached.bar.detach }).click();
+    await test.step('Exit returns to the run as it was', async () => {
+      await app.exitButton.click();
       expect(await app.seed()).toBe(7);
       await expect(app.headline).toHaveText(sentence);
       expect(await app.time()).toBe(time);

@@ -27,10 +27,14 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await expect(app.panel).toContainText(words.inspector.titles.down(oldLeader));
 
   // A request to it is rejected with a reason.
-  await app.sendCommand('SET x = 6');
+  const chooseTarget = async (to: string) => {
+    await (await app.openMore()).getByLabel(words.faults.more.to).selectOption(to);
+    await page.keyboard.press('Escape');
+  };
+  await chooseTarget(oldLeader);
+  await app.commandField.press('Enter');
   await expect(page.getByRole('alert')).toHaveText(words.page.client.down(oldLeader));
-  await app.commandField.blur();
-  await page.keyboard.press('Escape');
+  await chooseTarget(words.faults.more.leader);
   await expect(app.sendButton).toBeDisabled();
 
   // Another leader in a higher term has the committed entry and accepts more.
@@ -64,26 +68,21 @@ test('Buttons crash a node, restart it, and expire its election timer', async ({
   await app.openEmptyRun();
   const { leader: oldLeader } = await app.stepUntilLeader();
   await app.node(oldLeader).click();
-  await expect(
-    app.actions.getByRole('button', { name: words.page.actions.names.timeOut }),
-  ).toHaveCount(0);
-  await app.actions.getByRole('button', { name: words.page.actions.names.crash }).click();
+  await expect(app.selectionAction('heartbeat')).toBeVisible();
+  await expect(app.selectionAction('timeOut')).toHaveCount(0);
+  await app.selectionAction('crash').click();
+  await expect(app.selectionMenu()).toHaveCount(0);
   await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'down', 1));
 
   const { leader } = await app.stepUntilLeader();
   expect(leader).not.toBe(oldLeader);
-  await app.actions.getByRole('button', { name: words.page.actions.names.restart }).click();
+  await app.action('restart').click();
   await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'follower', 1));
 
-  // Actions that fit the moment are offered without a selection. A double click does not press the button that appears
-  // next.
   await page.keyboard.press('Escape');
-  await app.actions
-    .getByRole('button', { name: words.page.actions.crashLeader(leader) })
-    .dblclick();
+  await app.action('crashLeader').click();
   await expect(app.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, Down`));
-  await app.node(oldLeader).click();
-  await app.panel.getByRole('button', { name: words.page.actions.names.timeOut }).click();
+  await app.actOnServer(oldLeader, 'timeOut');
   await expect(app.node(oldLeader)).toHaveAccessibleName(new RegExp(`^${oldLeader}, Candidate`));
   // The headline gives the user's action as the reason, not the missing leader.
   const headline = page.locator('.headline');

@@ -11,7 +11,6 @@ export const enAttached = {
     looking: 'Looking for the servers …',
     permission:
       'Your browser may now ask whether this page can access your device or local network. Choose “Allow” to connect.',
-    more: 'Connect to running servers …',
   },
   problems: {
     'no-address': 'Enter the address of a server, such as 127.0.0.1:7001.',

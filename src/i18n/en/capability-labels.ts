@@ -4,8 +4,6 @@ export const enCapabilityLabels = {
   asking: (term: number) => `pre-vote for term ${term}`,
   handing: (id: string) => `hands over to ${id}`,
   lease: (ms: number) => (ms > 0 ? `lease ${ms} ms` : 'no lease'),
-  handOver: (id: string) => `Hand over to ${id}`,
-  snapshot: (id: string) => `Take a snapshot on ${id}`,
   retry: (client: string, sequence: number) => `Retry ${client} #${sequence}`,
   read: 'How to read',
   ways: {

@@ -12,7 +12,6 @@ export const zhAttached: AttachedWords = {
     looking: '正在寻找服务器……',
     permission:
       '浏览器可能会询问是否允许本页访问这台设备或本地网络。请选择“允许”，以便连接服务器。',
-    more: '连接真实服务器……',
   },
   problems: {
     'no-address': '请输入一台服务器的地址，例如 127.0.0.1:7001。',

@@ -5,8 +5,6 @@ export const zhCapabilityLabels: CapabilityLabelWords = {
   asking: (term) => `预投票：任期 ${term}`,
   handing: (id) => `正在转移给 ${id}`,
   lease: (ms) => (ms > 0 ? `租约 ${ms} ms` : '没有租约'),
-  handOver: (id) => `把领导权转移给 ${id}`,
-  snapshot: (id) => `让 ${id} 生成快照`,
   retry: (client, sequence) => `重试 ${client} #${sequence}`,
   read: '读取方式',
   ways: { log: '通过日志', index: 'ReadIndex', lease: '租约读', local: '本地读（可能过期）' },
