@@ -290,7 +290,10 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
   test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
     test.use({ viewport, locale, contextOptions: { reducedMotion: 'reduce' } });
 
-    test('Break it, the proof and the rerun pass axe, and fit the window', async ({ app, page }) => {
+    test('Break it, the proof and the rerun pass axe, and fit the window', async ({
+      app,
+      page,
+    }) => {
       await app.open();
       await page.evaluate('raftarium.pause()');
       await page.keyboard.press('m');

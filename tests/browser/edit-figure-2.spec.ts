@@ -44,7 +44,10 @@ test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can 
   await expect(page.getByRole('button', { name: 'Find out' })).toBeInViewport();
 });
 
-test('Exit discards a typed rule, and only "Add it to my run" changes the run', async ({ app, page }) => {
+test('Exit discards a typed rule, and only "Add it to my run" changes the run', async ({
+  app,
+  page,
+}) => {
   const line = page.getByRole('textbox', { name: 'votes or copies needed' });
   const edits = () => page.evaluate('raftarium.world().edits');
   await app.open();

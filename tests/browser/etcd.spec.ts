@@ -41,7 +41,7 @@ test('A real etcd can be stopped and restarted from the page, and ends when the 
     await simulated.close();
     await expect(page.getByRole('button', { name: bar.etcd(version) })).toBeVisible();
     await page.getByRole('tab', { name: words.page.logView.names.values }).click();
-    await expect(page.locator('.state-machine')).toBeVisible();
+    await expect(page.locator('.values-view')).toBeVisible();
     await expect(page.getByRole('button', { name: enStateMachine.take })).toBeHidden();
     await press(words.page.top.exit);
     expect(await areEndpointsFree([{ id: 'S1', url: client }])).toBe(false);

@@ -80,7 +80,10 @@ test('A link is cut and healed both ways with X, and one way in its menu', async
   await expect(app.headline).toHaveText(factPattern('you-healed-link', { link: 'S1 ↔ S2' }));
 
   const oneWay = app.panel.getByRole('region', { name: 'S2 → S1' });
-  await app.selectionMenu().getByRole('button', { name: `${names.cut} S2 → S1` }).click();
+  await app
+    .selectionMenu()
+    .getByRole('button', { name: `${names.cut} S2 → S1` })
+    .click();
   await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
     words.faults.link.label('S1', 'S2', words.faults.link.states.oneWay('S2', 'S1')),
   );
@@ -110,7 +113,10 @@ test('A link is cut and healed both ways with X, and one way in its menu', async
   await expect(link(app, 'S1', 'S3')).toBeFocused();
 });
 
-test('The fixed actions keep their places, and an impossible one says why', async ({ app, page }) => {
+test('The fixed actions keep their places, and an impossible one says why', async ({
+  app,
+  page,
+}) => {
   const buttons = app.actions.getByRole('button');
   const places = () =>
     buttons.evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
@@ -190,10 +196,7 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await app.stepUntil('headline', factPattern('wins'));
 });
 
-test('A server’s menu slows its clock, cuts it off, and wipes its disk', async ({
-  app,
-  page,
-}) => {
+test('A server’s menu slows its clock, cuts it off, and wipes its disk', async ({ app, page }) => {
   await app.openEmptyRun();
   expect(await app.time()).toBe(0);
   await app.stepUntilLeader();
@@ -272,16 +275,12 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
   await expect(page.locator('.message.gone')).toHaveCount(1);
   // A lost message can only be restored.
   await app.messages().and(page.locator('.doomed')).press('Enter');
-  await expect(
-    app.selectionAction('deliver'),
-  ).toBeVisible();
+  await expect(app.selectionAction('deliver')).toBeVisible();
   await expect(app.selectionAction('drop')).toBeDisabled();
 
   await app.messages().and(page.locator(':not(.doomed)')).focus();
   await page.keyboard.press('Enter');
-  await expect(
-    app.selectionAction('deliver'),
-  ).toBeVisible();
+  await expect(app.selectionAction('deliver')).toBeVisible();
   await page.keyboard.press('n');
   await expect(app.headline).toHaveText(factPattern('votes-for', { term: 1 }));
   await app.filterStory();
@@ -380,15 +379,10 @@ test.describe('On a phone', () => {
     isMobile: true,
   });
 
-  test('a partition and delivery by hand work by touch, from More', async ({
-    app,
-    page,
-  }) => {
+  test('a partition and delivery by hand work by touch, from More', async ({ app, page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await app.open();
-    await (await app.openMore())
-      .getByRole('button', { name: names.partition })
-      .tap();
+    await (await app.openMore()).getByRole('button', { name: names.partition }).tap();
     await expect(app.headline).toHaveText(partition.title);
     await app.node('S2').tap();
     await app.headlineRegion.getByRole('button', { name: partition.start }).tap();
@@ -396,9 +390,7 @@ test.describe('On a phone', () => {
       factPattern('you-split-network', { groups: 'S1, S3 | S2' }),
     );
 
-    await (await app.openMore())
-      .getByRole('button', { name: names.byHand })
-      .tap();
+    await (await app.openMore()).getByRole('button', { name: names.byHand }).tap();
     const hand = page.getByRole('region', { name: words.faults.hand.title });
     await hand
       .getByRole('button', {

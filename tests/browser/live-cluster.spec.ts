@@ -254,7 +254,11 @@ test.describe('Without --allow-faults', () => {
     const time = await app.time();
 
     await test.step('The dialog explains each bad address, and attaches to a good one', async () => {
-      await (await app.openScenarioList()).getByRole('button', { name: words.attached.dialog.title }).click();
+      await (
+        await app.openScenarioList()
+      )
+        .getByRole('button', { name: words.attached.dialog.title })
+        .click();
       const dialog = page.getByRole('dialog', { name: words.attached.dialog.title });
       const addresses = dialog.getByRole('textbox', { name: words.attached.dialog.label });
       const button = dialog.getByRole('button', { name: words.attached.dialog.attach });

@@ -82,7 +82,7 @@ test('A dropped trace shows its first wrong step, and what should have happened'
 
   await page.reload();
   await expect(app.panel).toContainText(textPattern(words.violationProof.rerun.not(ANY_VALUE)));
-  await app.panel.getByRole('button', { name: words.violationProof.rerun.back }).click();
+  await app.exitButton.click();
   await expect(app.headline).toContainText(deletes);
   await expect(first).toHaveAttribute('aria-current', 'step');
 });

@@ -61,7 +61,7 @@ function placeMenu(menu: HTMLElement, button: HTMLElement): void {
   const { clientWidth, clientHeight } = button.ownerDocument.documentElement;
   const { left, right, top, bottom } = button.getBoundingClientRect();
   const opensDown = top < clientHeight - bottom;
-  const x = left < clientWidth - right ? left : right - menu.offsetWidth;
+  const x = left < clientWidth / 3 ? left : right - menu.offsetWidth;
   Object.assign(menu.style, {
     left: `${Math.max(GAP, Math.min(x, clientWidth - menu.offsetWidth - GAP))}px`,
     top: opensDown ? `${bottom + GAP}px` : 'auto',

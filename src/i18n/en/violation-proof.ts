@@ -35,9 +35,6 @@ export interface ViolationProofWords {
   readonly edited: string;
   readonly rerunFixed: string;
   readonly goTo: (ms: string) => string;
-  readonly goOn: string;
-  readonly more: string;
-  readonly close: string;
   /** The argument why correct Raft keeps the property, and why it failed here; `nodes` is null if the members can change. */
   readonly why: (
     property: SafetyProperty,
@@ -56,7 +53,6 @@ export interface ViolationProofWords {
     readonly not: (ms: string) => string;
     readonly watch: string;
     readonly compare: string;
-    readonly back: string;
     readonly branch: (name: string) => string;
     readonly onDisk: string;
     readonly unedited: string;
@@ -159,9 +155,6 @@ export const enViolationProof: ViolationProofWords = {
   edited: 'Your change to Figure 2',
   rerunFixed: 'Fix it and run again',
   goTo: (ms) => `Go to ${ms} ms`,
-  goOn: 'Continue anyway',
-  more: 'Evidence',
-  close: 'Close the evidence',
   why: (property, gap, nodes) => ({
     title: gap.kind === 'other-state' ? 'Why all servers reach the same state' : TITLES[property],
     text: formatPhrases(argumentTexts, safetyArgumentPhrases(property, gap, nodes)),
@@ -178,7 +171,6 @@ export const enViolationProof: ViolationProofWords = {
     not: (ms) => `At ${ms} ms, this no longer happens:`,
     watch: 'Watch',
     compare: 'Compare',
-    back: 'Back to the broken run',
     branch: (name) => `Without: ${name}`,
     onDisk: 'Figure 2: kept on disk',
     unedited: 'Figure 2 without changes',

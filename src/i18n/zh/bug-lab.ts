@@ -179,7 +179,7 @@ export const zhBugLab: BugLabWords = {
   wrong: '错误',
   right: '正确',
   reportedIn: '见于',
-  showIt: '演示',
+  showIt: '看一看',
   addToRun: '加入我的运行',
   removeFromRun: '移除',
   where: '哪些服务器',

@@ -106,9 +106,6 @@ export const zhViolationProof: ViolationProofWords = {
   edited: '你对图 2 的改动',
   rerunFixed: '修正并重新运行',
   goTo: (ms) => `跳到 ${ms} 毫秒`,
-  goOn: '仍然继续',
-  more: '证据',
-  close: '关闭证据',
   why: (property, gap, nodes) => ({
     title: gap.kind === 'other-state' ? '为什么所有服务器的状态都相同' : TITLES[property],
     text: formatPhrases(argumentTexts, safetyArgumentPhrases(property, gap, nodes)),
@@ -125,7 +122,6 @@ export const zhViolationProof: ViolationProofWords = {
     not: (ms) => `${ms} 毫秒时，不再发生：`,
     watch: '观看',
     compare: '比较',
-    back: '回到出错的运行',
     branch: (name) => `修正：${name}`,
     onDisk: '图 2：写入磁盘',
     unedited: '未改动的图 2',

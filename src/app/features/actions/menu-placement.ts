@@ -39,8 +39,8 @@ export function placeMenuBeside(
   }));
   // Hiding the element itself is worst, and hiding a neighbour is worse than leaving the region.
   const cost = (place: Box) =>
-    100 * overlap(place, anchor) +
-    4 * obstacles.reduce((sum, obstacle) => sum + overlap(place, obstacle), 0) -
+    500 * overlap(place, anchor) +
+    20 * obstacles.reduce((sum, obstacle) => sum + overlap(place, obstacle), 0) -
     overlap(place, region);
   return places.reduce((best, place) => (cost(place) < cost(best) - 1 ? place : best));
 }

@@ -76,13 +76,15 @@ export function RuleBox({ name, text, isLastEdit, isAnswered, onChange, onFindOu
         </span>
         {isEdited && (
           <span className="rule-buttons">
-            <button
-              type="button"
-              className={isLastEdit && !isAnswered ? 'primary' : undefined}
-              onClick={onFindOut}
-            >
-              {words.find}
-            </button>
+            {isLastEdit && (
+              <button
+                type="button"
+                className={isAnswered ? undefined : 'primary'}
+                onClick={onFindOut}
+              >
+                {words.find}
+              </button>
+            )}
             <button type="button" className="plain" onClick={undo}>
               {words.undo}
             </button>

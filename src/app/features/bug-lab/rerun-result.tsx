@@ -1,5 +1,5 @@
-import { Check, X } from 'lucide-react';
-import { Suspense, useMemo, useState } from 'react';
+import { Check } from 'lucide-react';
+import { Suspense, useMemo } from 'react';
 import { firstRerunDifference } from '../../../core/history/corrected-rerun.js';
 import { formatFact } from '../../../i18n/headlines.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
@@ -9,24 +9,12 @@ import { MenuButton } from '../../ui/menu.js';
 import { BranchComparison } from '../branches/branch-comparison.js';
 import { AvoidedWrongStepNote } from '../trace-report/lazy.js';
 
-/** Shown on a branch that reruns another one without its bug: the first difference, and a link back. */
+/** Shown on a branch that reruns another one without its bug: the first difference. */
 export function RerunWithoutBugResult({ originalBranch }: { readonly originalBranch: number }) {
   const words = useProofWords().rerun;
-  const { close } = useWords();
   const { raftarium } = useApp();
-  const [isOpen, setOpen] = useState(true);
   const endTime = useAppState((state) => state.branch.tip.world.time);
   const { isRecorded } = raftarium.run();
-  if (!isOpen) return null;
-
-  function goBack(): void {
-    const { fork } = raftarium.branch();
-    raftarium.goToBranch(originalBranch);
-    if (!isRecorded) return;
-    // In a recorded run, the first difference is the wrong step, which has its own tab.
-    raftarium.seekEvent(fork + 1);
-    raftarium.selectTab('story');
-  }
 
   function playFromFork(): void {
     raftarium.seekEvent(raftarium.branch().fork);
@@ -37,9 +25,6 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
     <section className="mended" role="status">
       <p>
         <Check size={16} strokeWidth={3} aria-hidden="true" /> {words.title}
-        <button type="button" className="icon" aria-label={close} onClick={() => setOpen(false)}>
-          <X size={18} />
-        </button>
       </p>
       <h2>{words.holds(formatMs(endTime))}</h2>
       <Suspense>
@@ -56,9 +41,6 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
         <MenuButton label={words.compare} button={words.compare}>
           {() => <BranchComparison otherBranchId={originalBranch} />}
         </MenuButton>
-        <button type="button" onClick={goBack}>
-          {words.back}
-        </button>
       </div>
     </section>
   );

@@ -16,7 +16,6 @@ import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { PseudocodeDiff } from './pseudocode-diff.js';
-import { RerunWithoutBugButton } from './rerun-button.js';
 import { useBugLabWords, useProofWords } from './words.js';
 
 /** The steps that led to a violation, the bug behind it, and the proof. */
@@ -132,7 +131,7 @@ interface EvidenceButtonsProps {
   readonly firstWrongStep: { readonly at: number; readonly event: number } | undefined;
 }
 
-/** Buttons to rerun without the bug, and to jump to the first wrong step or to the violation. */
+/** Buttons to jump to the first wrong step or to the violation. */
 function EvidenceButtons({ violation, firstWrongStep }: EvidenceButtonsProps) {
   const words = useProofWords();
   const { raftarium } = useApp();
@@ -140,7 +139,6 @@ function EvidenceButtons({ violation, firstWrongStep }: EvidenceButtonsProps) {
   const { event, at } = violation;
   return (
     <div className="choices">
-      <RerunWithoutBugButton violation={violation} />
       {firstWrongStep !== undefined && firstWrongStep.event !== event && (
         <button type="button" onClick={() => raftarium.seekEvent(firstWrongStep.event)}>
           {words.goTo(formatMs(firstWrongStep.at))}

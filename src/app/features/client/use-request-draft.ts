@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { nextClientSequence } from '../../../core/history/client-calls.js';
 import { formatKvCommand, parseKvCommand, toHalfWidth } from '../../../core/kv/command.js';
 import type { NodeId } from '../../../core/raft/node.js';
@@ -6,6 +6,9 @@ import { chooseReadMode, READ_MODES, supportsReadMode } from '../../../core/serv
 import { CURRENT_LEADER } from '../../../core/simulation/command.js';
 import { findLeader, findServer, rulesOf } from '../../../core/simulation/world.js';
 import { useApp, useAppState, useNodeIds, useWords } from '../../ui/app-context.js';
+
+/** An error covers a part of the cluster, so it goes after this time. */
+const ERROR_DISPLAY_MS = 8000;
 
 type ReadMode = (typeof READ_MODES)[number];
 
@@ -57,6 +60,11 @@ export function useRequestDraft(): RequestDraft {
       ? READ_MODES.filter((mode) => supportsReadMode(mode, rules))
       : [];
   const read = readModes.find((mode) => mode === chosenReadMode);
+  useEffect(() => {
+    if (!hasFailed) return undefined;
+    const timer = setTimeout(() => setFailed(false), ERROR_DISPLAY_MS);
+    return () => clearTimeout(timer);
+  }, [hasFailed]);
 
   function send(): boolean {
     setFailed(problem !== null);

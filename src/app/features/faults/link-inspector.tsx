@@ -34,10 +34,10 @@ export function LinkInspector({ from, to }: LinkEnds) {
             : words.open}
       </p>
       {!isLive && (
-        <>
+        <div className="link-directions">
           <DirectionSettings from={from} to={to} />
           <DirectionSettings from={to} to={from} />
-        </>
+        </div>
       )}
     </>
   );
@@ -58,12 +58,12 @@ function DirectionSettings({ from, to }: LinkEnds) {
   const { latency, loss } = settings;
   const quality = { latency: override?.latency ?? latency, loss: override?.loss ?? loss };
   return (
-    <section className="group" aria-label={`${from} → ${to}`}>
+    <section aria-label={`${from} → ${to}`}>
       <h3>
         {from} → {to}
       </h3>
       {override === undefined ? (
-        <p className="field">
+        <p>
           <span className="note">
             {words.like(network.range(...latency), Math.round(100 * loss))}
           </span>

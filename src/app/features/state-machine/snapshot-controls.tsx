@@ -2,7 +2,8 @@ import { useMemo, useState } from 'react';
 import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
 import type { Server } from '../../../core/server/server.js';
 import { findLeader, findServer, rulesOf, type World } from '../../../core/simulation/world.js';
-import { useApp, useCatalogWords, useIsLive, useIsRecorded } from '../../ui/app-context.js';
+import type { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
+import { useApp, useCatalogWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { restartClusterWith } from '../settings/restart-cluster.js';
 import { indexNeedingSnapshot, worldAfterSnapshot } from './snapshot-preview.js';
@@ -14,11 +15,18 @@ interface Props {
   readonly initialId: string;
 }
 
-/** Takes a snapshot, or switches snapshots on. Real and recorded servers decide that for themselves. */
+/** Takes a snapshot, or switches snapshots on. Recorded servers and etcd decide that for themselves. */
 export function SnapshotControls({ world, initialId }: Props) {
   const words = useCatalogWords(stateMachineWords);
-  if ([useIsLive(), useIsRecorded()].includes(true)) return null;
   const isOn = rulesOf(world).compacts();
+  // Only the attachment's type is imported, so that a simulated run does not load it.
+  const isAllowed = useAppState(
+    ({ liveSource }) =>
+      liveSource === null ||
+      (isOn &&
+        (liveSource as ClusterAttachment).supportsCommand({ do: 'compact', node: initialId })),
+  );
+  if (useIsRecorded() || !isAllowed) return null;
   return (
     <footer>
       <p>{isOn ? words.idea : words.off}</p>
