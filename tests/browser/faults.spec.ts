@@ -196,7 +196,7 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await app.stepUntil('headline', factPattern('wins'));
 });
 
-test('A server’s menu slows its clock, cuts it off, and wipes its disk', async ({ app, page }) => {
+test('A server’s menu slows its clock, cuts it off, and wipes its disk', async ({ app }) => {
   await app.openEmptyRun();
   expect(await app.time()).toBe(0);
   await app.stepUntilLeader();

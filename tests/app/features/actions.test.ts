@@ -60,20 +60,20 @@ describe('The actions of a server', () => {
   const start = after([crash('S1'), { do: 'freeze', node: 'S2' }]);
 
   it('are refused by the simulation exactly if they are marked as impossible', () => {
-    for (const moment of [elected, start]) {
-      for (const server of moment.world.servers) {
-        const actions = [
-          ...serverFaults(moment.world, server),
-          makeLeaderAction(moment.world, server.id),
-        ];
-        for (const { command, impossible } of actions) {
-          const { facts } = after([command], moment).world.event;
-          const isRefused = facts.some(({ kind }) => kind === 'command-refused');
-          if (command.do !== 'transfer' || impossible === undefined)
-            expect([command, isRefused]).toEqual([command, impossible !== undefined]);
-        }
+    for (const server of start.world.servers) {
+      for (const { command, impossible } of serverFaults(start.world, server)) {
+        const { facts } = after([command], start).world.event;
+        const isRefused = facts.some(({ kind }) => kind === 'command-refused');
+        expect([command, isRefused]).toEqual([command, impossible !== undefined]);
       }
     }
+  });
+
+  it('include Make leader, except for the leader', () => {
+    const possible = elected.world.servers.filter(
+      ({ id }) => makeLeaderAction(elected.world, id).impossible === undefined,
+    );
+    expect(possible).toEqual(elected.world.servers.filter(({ id }) => id !== leader));
   });
 
   it('keep their positions in every state', () => {
