@@ -1,7 +1,7 @@
 import { findServer } from '../../core/simulation/world.js';
 import { isRunHeld } from '../store/modes.js';
 import type { Raftarium } from '../store/store.js';
-import { toggleLinkCut } from '../features/faults/toggle-link.js';
+import { toggleLinkCut } from '../features/actions/toggle-link.js';
 import { playbackActionOf, type Player } from '../features/playback/player.js';
 import { startRunWithNewSeed } from '../features/settings/new-run.js';
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
