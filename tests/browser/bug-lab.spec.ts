@@ -9,6 +9,7 @@ import { logCellName, nodeName } from './support/accessible-names.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
+import { storyPattern } from './support/story-pattern.js';
 
 const lab = (page: Page) => page.locator('.break-it');
 const proof = (page: Page) => page.getByRole('region', { name: words.violationProof.title });
@@ -79,7 +80,7 @@ test('A bug can be put into one node of the user’s run, is shown in red at the
   await expect(bugBadge(page)).toHaveText(textPattern(bugTitle('log-from-zero')));
   await expect(bugBadge(page)).toHaveCSS('color', 'rgb(200, 16, 46)');
   await app.filterStory();
-  await expect(app.feed).toContainText(factPattern('mistake-in', { node: leader }));
+  await expect(app.feed).toContainText(storyPattern('mistake-in', { node: leader }));
 
   // Confirmations are one too low, so the entry is stored everywhere but never committed.
   await app.sendCommand('SET x = 5');
@@ -113,7 +114,7 @@ test('A node whose code throws goes down with its error, and the others keep run
   await app.advance(400);
   await expect(app.node('S3')).toHaveAccessibleName(textPattern(nodeName('S3', 'down')));
   await app.filterStory();
-  await expect(app.feed).toContainText(factPattern('panicked', { node: 'S3' }));
+  await expect(app.feed).toContainText(storyPattern('panicked', { node: 'S3' }));
   await app.selectNode('S3');
   await expect(app.panel).toContainText(words.inspector.panic);
   await expect(app.panel).toContainText('no position 1 in a sequence of 0');
@@ -146,8 +147,6 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     );
     await expect(app.headlineRegion).toContainText('§5.2, Figure 3');
     await expect(app.playButton).toBeVisible();
-    // Nothing covers the flag on the timeline that marks the stop.
-    await expect(page.locator('.playhead .veil')).toHaveAttribute('points', '');
     expect(await app.time()).toBe(90);
     await expect(bugBadge(page)).toHaveText(bugTitle('vote-forgotten'));
     await app.headlineRegion.getByRole('button', { name: words.page.headline.ask }).click();

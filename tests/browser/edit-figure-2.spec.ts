@@ -16,7 +16,7 @@ test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can 
   await line.fill('true or true');
   await line.press('Enter');
   await expect(page.getByText('after 2 steps')).toBeInViewport();
-  await expect(page.getByText('Entries committed')).toBeVisible();
+  await expect(page.getByRole('rowheader', { name: 'Entries committed' })).toBeVisible();
   await expectNoAxeViolations(page, 'the answer', '.sheet');
   // The run stays as it is until the user asks for a change.
   expect(await page.evaluate('raftarium.world().edits')).toEqual({});

@@ -5,6 +5,7 @@ import { clientReplyText, logCellName, nodeName } from './support/accessible-nam
 import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
+import { storyPattern } from './support/story-pattern.js';
 
 // Wide enough for all buttons.
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -180,7 +181,7 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await app.stepUntil('sentence', clientReplyText(1, '5'));
   await expect(app.entries(frozen)).toHaveCount(0);
   await app.filterStory();
-  await expect(app.feed).toContainText(factPattern('is-held', { receiver: frozen }));
+  await expect(app.feed).toContainText(storyPattern('is-held', { receiver: frozen }));
 
   await app.actOnServer(frozen, 'thaw');
   await expect(app.headline).toHaveText(factPattern('you-thawed', { node: frozen }));
@@ -284,7 +285,7 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
   await page.keyboard.press('n');
   await expect(app.headline).toHaveText(factPattern('votes-for', { term: 1 }));
   await app.filterStory();
-  await expect(app.feed).toContainText(factPattern('you-delivered'));
+  await expect(app.feed).toContainText(storyPattern('you-delivered'));
   expect(await app.time()).toBe(time);
 });
 
@@ -330,7 +331,7 @@ test('Random faults occur while they are switched on, and switching them off rep
   await expect(app.feed).toContainText(
     new RegExp(
       (['is-frozen', 'crashes', 'link-is-cut', 'clock-runs-at'] as const)
-        .map((key) => factPattern(key).source)
+        .map((key) => storyPattern(key).source)
         .join('|'),
     ),
   );

@@ -19,6 +19,7 @@ import { factPattern, words } from '../support/words.js';
 import { nodeName } from './support/accessible-names.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test as base } from './support/fixtures.js';
+import { storyPattern } from './support/story-pattern.js';
 
 const NODES = ['S1', 'S2', 'S3'] as const;
 
@@ -100,7 +101,7 @@ test.describe('The page attached to a real cluster', () => {
     await expect(app.clients.last()).toContainText(`GET x: ${words.clients.done}`);
     await app.filterStory();
     await expect(
-      app.feed.getByRole('button', { name: factPattern('passes-on', { command: 'get x' }) }),
+      app.feed.getByRole('button', { name: storyPattern('passes-on', { command: 'get x' }) }),
     ).toHaveCount(1);
     await expect(app.log).toContainText(words.page.safety.hold);
 
@@ -162,7 +163,7 @@ test.describe('The page attached to a real cluster', () => {
       );
       await app.filterStory();
       await expect(
-        app.feed.getByRole('button', { name: factPattern('seen-restarted') }),
+        app.feed.getByRole('button', { name: storyPattern('seen-restarted') }),
       ).toHaveCount(1);
       await app.sendCommand('SET y = 6');
       await expect(app.clients.last()).toContainText(`SET y = 6: ${words.clients.done}`);

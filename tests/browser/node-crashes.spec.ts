@@ -6,6 +6,7 @@ import {
   nodeName,
 } from './support/accessible-names.js';
 import { expect, test } from './support/fixtures.js';
+import { storyPattern } from './support/story-pattern.js';
 
 test('A leader that is killed is replaced in a higher term, and catches up once it is back', async ({
   app,
@@ -57,7 +58,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await app.stepUntil('headline', factPattern('learns-commit', { node: oldLeader }));
   await app.filterStory();
   await expect(app.feed).toContainText(
-    factPattern('stores', { node: oldLeader, range: singleIndexPhrase(2) }),
+    storyPattern('stores', { node: oldLeader, range: singleIndexPhrase(2) }),
   );
   await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'follower', term));
   await expect(app.entry(oldLeader, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
@@ -111,5 +112,5 @@ test('A request times out when a majority is down, and the headline says why', a
   await app.step();
   await app.stepUntil('headline', factPattern('client-gives-up'));
   await app.filterStory();
-  await expect(app.feed).toContainText(factPattern('cannot-be-delivered'));
+  await expect(app.feed).toContainText(storyPattern('cannot-be-delivered'));
 });
