@@ -292,7 +292,7 @@ test.describe('Without --allow-faults', () => {
     });
 
     await test.step('The fault controls say why they do nothing', async () => {
-      await app.selectNode('S1');
+      await app.node('S1').click();
       const stop = app.selectionAction('crash');
       await expect(stop).toBeDisabled();
       await expect(stop).toHaveAttribute('title', words.page.actions.reasons.noFaults);
