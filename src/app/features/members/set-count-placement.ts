@@ -9,7 +9,8 @@ export interface SetCountBox extends Box {
 }
 
 /* All lengths here are in em. */
-const SMALL_SIZE = { width: 5.3, height: 2.3, isSmall: true };
+const SMALL_SIZE = { width: 5.5, height: 2.3, isSmall: true };
+const LINE_SIZE = { width: 9.4, height: 1.3, isSmall: true };
 
 /** A long list of servers takes two lines. */
 const fullSizeFor = (servers: number) => ({
@@ -18,7 +19,7 @@ const fullSizeFor = (servers: number) => ({
   isSmall: false,
 });
 
-/** Places the two counts at the stage's edges, if possible each on the side of its set, or else in the middle of the ring. */
+/** Places the two counts at the stage's edges, if possible each on the side of its set, or else as two lines at the top left. */
 export function placeSetCounts(
   { width, height, em, spots, outerRadius, centre, tabs }: StageGeometry,
   change: VoterChange,
@@ -40,33 +41,26 @@ export function placeSetCounts(
   const middles = range(0, room.height, 0.25).toSorted(
     (a, b) => Math.abs(a - centre.y / em) - Math.abs(b - centre.y / em),
   );
-  return change.map((set, i) => {
+  const boxes = change.map((set, i) => {
     const isRight = (i === 0) === oldX >= newX;
-    const findPlace = (
-      size: typeof SMALL_SIZE,
-      onRight: boolean,
-      inset: number,
-      avoided: readonly Box[],
-    ) => {
-      const offset = STAGE_MARGIN_EM + inset;
-      const x = onRight ? room.width - offset - size.width : offset;
+    const findPlace = (size: typeof SMALL_SIZE, onRight: boolean, avoided: readonly Box[]) => {
+      const x = onRight ? room.width - STAGE_MARGIN_EM - size.width : STAGE_MARGIN_EM;
       const obstacles = [...taken, ...avoided];
       return middles
         .map((y) => ({ ...size, x, y: y - size.height / 2 }))
         .find((box) => isFree(box, obstacles));
     };
-    const box = findPlace(fullSizeFor(set.length), isRight, 0, notes) ??
-      findPlace(fullSizeFor(set.length), isRight, 0, []) ??
-      findPlace(SMALL_SIZE, isRight, 0, notes) ??
-      findPlace(SMALL_SIZE, !isRight, 0, notes) ??
-      // On a phone, both counts stand side by side in the top left corner, where a client may cover them.
-      findPlace(SMALL_SIZE, false, 0, []) ??
-      findPlace(SMALL_SIZE, false, SMALL_SIZE.width + 0.2, []) ?? {
-        ...SMALL_SIZE,
-        x: centre.x / em - SMALL_SIZE.width / 2,
-        y: centre.y / em + (i - 1) * SMALL_SIZE.height,
-      };
-    taken.push(box);
-    return scaleBox(box, em);
+    const box =
+      findPlace(fullSizeFor(set.length), isRight, notes) ??
+      findPlace(fullSizeFor(set.length), isRight, []) ??
+      findPlace(SMALL_SIZE, isRight, notes) ??
+      findPlace(SMALL_SIZE, !isRight, notes);
+    if (box !== undefined) taken.push(box);
+    return box;
+  });
+  const allFit = boxes.every((box) => box !== undefined);
+  return boxes.map((box, i) => {
+    const y = (tabs?.height ?? 0) / em + i * (LINE_SIZE.height + 0.1);
+    return scaleBox(allFit && box ? box : { ...LINE_SIZE, x: STAGE_MARGIN_EM, y }, em);
   });
 }
