@@ -5,7 +5,7 @@ import type { Point } from './geometry.js';
 import { pointOnCircle } from './message-lanes.js';
 
 /** Number of beads in a heartbeat interval. */
-export const HEARTBEAT_BEAD_COUNT = 10;
+const HEARTBEAT_BEAD_COUNT = 10;
 
 /** Positions of the beads on a ring around the origin. */
 export function heartbeatBeadPositions(ring: number): readonly Point[] {

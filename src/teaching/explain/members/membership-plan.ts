@@ -29,7 +29,7 @@ export interface MembershipPlan {
 }
 
 /** The servers that can reply to a node now, with the node itself. */
-export function findResponsiveServers({ servers, cuts }: World, to: NodeId): NodeIds {
+function findResponsiveServers({ servers, cuts }: World, to: NodeId): NodeIds {
   return servers
     .filter(
       ({ id, status }) =>
