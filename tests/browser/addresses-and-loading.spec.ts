@@ -118,6 +118,7 @@ test('The browser’s Back leaves one level, as Exit does, and then the page', a
   app,
   page,
 }) => {
+  await page.goto('/icon.svg');
   await app.openEmptyRun(7);
   await app.advance(300);
   const { title } = words.scenarios.descriptions['split-vote'];
@@ -140,7 +141,7 @@ test('The browser’s Back leaves one level, as Exit does, and then the page', a
   // The entry of a mode that was left with Exit is skipped.
   await app.exitButton.click();
   await page.evaluate(() => history.back());
-  await expect(page).toHaveURL('about:blank');
+  await expect(page).toHaveURL('/icon.svg');
 });
 
 test('Back returns to free play after a reload in a scenario', async ({ app, page }) => {

@@ -101,6 +101,8 @@ test.describe('The tooltip of a Raft term', () => {
       await app.selectNode('S1');
       await termButton(app.panel, 'currentTerm').tap();
       await expect(page.getByRole('tooltip')).toContainText('§5.1');
+      // The explanation covers the next name.
+      await app.headline.tap();
       await termButton(app.panel, 'votedFor').tap();
       await expect(page.getByRole('tooltip')).toContainText('§5.2');
       await app.headline.tap();

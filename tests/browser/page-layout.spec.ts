@@ -161,7 +161,7 @@ test.describe('On a touch screen', () => {
     await page.locator('.panel-line').tap();
     for (const door of [...SHEETS, 'share'] as const) {
       await app.openDoor(door);
-      await page.locator('.sheet :is(h2, h3), .share input').first().waitFor();
+      await page.locator('.sheet :is(h2, h3):visible, .share input').first().waitFor();
       expect.soft(await findShortControls(page), door).toEqual([]);
     }
     await page.keyboard.press('Escape');
