@@ -38,7 +38,7 @@ test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can 
   const link = page.getByRole('textbox', { name: 'Link with this question' });
   await expect(link).toHaveValue(/#/);
   const address = await link.inputValue();
-  await page.goto('about:blank');
+  await app.open('/scenario/figure-8/?play=no');
   await page.goto(address);
   await expect(line).toHaveValue(long);
   await expect(page.getByRole('button', { name: 'Find out' })).toBeInViewport();
