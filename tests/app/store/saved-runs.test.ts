@@ -24,7 +24,7 @@ const actions: Readonly<Record<string, (raftarium: Raftarium, n: number) => void
   seekTime: (raftarium, n) => raftarium.seekTime(n + 0.5 * (n % 2)),
   toEnd: (raftarium) => raftarium.seekEnd(),
   untilNext(raftarium) {
-    raftarium.setTool({ name: 'cut', stopAt: () => 'before' });
+    raftarium.setTool({ name: 'members', stopAt: () => 'before' });
     raftarium.stepEvent();
     raftarium.setTool(null);
   },
