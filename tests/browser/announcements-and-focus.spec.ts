@@ -1,4 +1,6 @@
 import { enAnnouncements } from '../../src/i18n/en/announcements.js';
+import { zhAnnouncements } from '../../src/i18n/zh/announcements.js';
+import { zh } from '../../src/i18n/zh/words.js';
 import { factPattern, words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -7,13 +9,14 @@ test('A screen reader hears each lesson step, its answers and the feedback, each
 }) => {
   await page.goto('/lesson/write/');
   const card = page.locator('.lesson-card');
+  const next = page.locator('.lesson-controls .primary');
   const liveRegion = page.getByRole('status').first();
   const step = await card.locator('.step p').innerText();
   await expect(liveRegion).toHaveText(step);
-  await card.locator('.primary').press('Enter');
+  await next.press('Enter');
   await expect(liveRegion).toContainText(await card.locator('.seen').innerText());
   await expect(liveRegion).not.toContainText(step);
-  await card.locator('.primary').press('Enter');
+  await next.press('Enter');
   const question = await card.locator('.ask').innerText();
   await expect(liveRegion).toContainText(question);
   await expect(liveRegion).toContainText(/ 1: .* 2: /);
@@ -30,7 +33,7 @@ test('A step is announced even when the headline is hidden', async ({ app, page 
   }
 });
 
-test('The focus moves from a delivered message to its node, and stays on a button that turns from Freeze into Thaw', async ({
+test('The focus moves from a delivered message to its server, into the server’s menu, and back', async ({
   app,
   page,
 }) => {
@@ -40,10 +43,11 @@ test('The focus moves from a delivered message to its node, and stays on a butto
   await app.messages().first().focus();
   await app.stepUntil('headline', factPattern('votes-for'));
   await expect(page.locator('[data-node]:focus')).toHaveCount(1);
-  await page.keyboard.press('2');
-  const { names } = words.page.actions;
-  await app.actions.getByRole('button', { name: names.freeze }).press('Enter');
-  await expect(app.actions.getByRole('button', { name: names.thaw })).toBeFocused();
+  await app.node('S2').press('Enter');
+  await expect(app.selectionAction('crash')).toBeFocused();
+  await app.selectionAction('freeze').press('Enter');
+  await expect(app.node('S2')).toBeFocused();
+  await expect(app.node('S2')).toHaveAccessibleName(new RegExp(words.page.stage.frozen, 'i'));
 });
 
 test('Opening a scenario or lesson from a list announces it and focuses its next control', async ({
@@ -57,21 +61,85 @@ test('Opening a scenario or lesson from a list announces it and focuses its next
   const { title } = words.scenarios.descriptions['split-vote'];
   await page.locator('.to-scenarios').press('Enter');
   const entry = app.sheet().getByRole('button', { name: new RegExp(`^${title}`) });
-  await entry.waitFor();
-  // These letters are shortcuts elsewhere, and the space would press the entry.
-  await page.keyboard.type(title.slice(0, 7));
-  await expect(entry).toBeFocused();
-  await page.keyboard.press('Enter');
+  // These letters are shortcuts elsewhere.
+  await app.sheet().getByRole('searchbox').pressSequentially(title);
+  await entry.first().press('Enter');
   await expect(liveRegion).toContainText(title);
   await expect(liveRegion).toContainText(enAnnouncements.paused);
   await expect(app.playButton).toBeFocused();
   await page.keyboard.press('1');
   await page.keyboard.press('k');
+  // The first clears the selection.
+  await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
   await expect(liveRegion).toContainText(enAnnouncements.back);
   await page.locator('.to-lessons').press('Enter');
   await app.sheet().locator('.next').press('Enter');
-  await expect(page.locator('.lesson-card .primary')).toBeFocused();
+  await expect(page.locator('.lesson-controls .primary')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(liveRegion).toContainText(words.lesson.did(''));
 });
+
+test('A sheet takes the focus, and Escape returns it to the door, as it does from a menu', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  for (const name of ['lessons', 'scenarios', 'break-it', 'setup', 'help']) {
+    const door = page.locator(`.bar .to-${name}`);
+    await door.press('Enter');
+    await expect(page.locator('.sheet:focus-within')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(door).toBeFocused();
+  }
+  const menu = page.locator('.menu:popover-open');
+  for (const opener of ['.to-share', '.to-appearance', '.more', '.speed-button', '.story-filter']) {
+    await page.locator(opener).press('Enter');
+    await menu.locator('button:visible').first().waitFor();
+    await page.keyboard.press('Tab');
+    await expect(menu.locator(':focus')).toHaveCount(1);
+    await page.keyboard.press('Escape');
+    await expect(page.locator(opener)).toBeFocused();
+  }
+});
+
+test('On a phone, the focus returns from a sheet to ☰', async ({ app, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await app.openPaused();
+  await page.locator('.to-menu').press('Enter');
+  await page.locator('.doors .to-setup').press('Enter');
+  await expect(page.locator('.sheet:focus-within')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.to-menu')).toBeFocused();
+});
+
+for (const [locale, { modes, top }, aloud] of [
+  ['en', words.page, enAnnouncements],
+  ['zh-CN', zh, zhAnnouncements],
+] as const) {
+  test.describe(`In ${locale}`, () => {
+    test.use({ locale });
+
+    test('entering and leaving a mode is announced, and Exit does not drop the focus', async ({
+      app,
+      page,
+    }) => {
+      await app.open();
+      await app.advance(652);
+      const liveRegion = page.getByRole('status').first();
+      for (const [name, selector, key] of [
+        [modes.partition, '.acts > .partition', 'Enter'],
+        [modes.members, '.acts > .add-server', 'Enter'],
+        [modes['by-hand'], '.transport .play', 'h'],
+        [modes.predict, '.transport .play', 'g'],
+        [top.present, '.to-present', 'Enter'],
+      ] as const) {
+        await page.locator(selector).press(key);
+        await expect(liveRegion).toContainText(aloud.state(name, true));
+        await page.getByRole('button', { name: top.exit, exact: true }).press('Enter');
+        await expect(liveRegion).toContainText(aloud.state(name, false));
+        await expect(page.locator('.page :focus')).toHaveCount(1);
+      }
+    });
+  });
+}

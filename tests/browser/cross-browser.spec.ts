@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { factPattern } from '../support/words.js';
+import { factPattern, words } from '../support/words.js';
 import { clientReplyText, nodeName } from './support/accessible-names.js';
 import { visibleOutlineFraction } from './support/glyph-outline.js';
 import { findStageOverlaps } from './support/stage-overlap.js';
@@ -28,7 +28,7 @@ test('A leader is elected, commits a request, crashes and is replaced', async ({
   await visitor.expectText('[data-node=S3]', nodeName('S3', 'leader', 1));
   await expectReadableLayout(visitor);
 
-  await visitor.click('[aria-label="Client’s command"]');
+  await visitor.click(`[aria-label="${words.page.client.command}"]`);
   for (const key of ['x', '=', '7', 'Enter']) await visitor.press(key);
   await visitor.expectText(
     'h1',

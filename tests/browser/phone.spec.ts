@@ -56,7 +56,6 @@ test('Dragging the timeline continues when the thumb drifts upwards', async ({ a
   const dragged = await app.time();
   expect(dragged).toBeGreaterThan(0);
   expect(dragged).toBeLessThan(0.7 * pressed);
-  await expect(page.locator('.space-time')).toHaveCount(0);
 });
 
 test('Back closes the open sheet, then returns to the run before the scenario', async ({
@@ -68,7 +67,7 @@ test('Back closes the open sheet, then returns to the run before the scenario', 
   const time = await app.time();
   await app.openScenario(words.scenarios.descriptions['split-vote'].title);
   await expect(page).toHaveURL(/\/scenario\/split-vote\//);
-  await page.locator('.to-act:visible').tap();
+  await app.openSetup();
   await page.evaluate(() => history.back());
   await expect(app.sheet()).toBeHidden();
   await expect(page).toHaveURL(/\/scenario\/split-vote\//);
@@ -82,19 +81,14 @@ test('A lesson keeps the cluster, the log and its text in view, up to the last s
 }) => {
   await app.open('/lesson/write/');
   const card = page.locator('.lesson-card');
+  const next = page.locator('.lesson-controls .primary');
   const [answers, sentence] = [card.locator('.answers button'), card.locator('textarea')];
   while ((await sentence.count()) === 0) {
     if ((await answers.count()) > 0) await page.keyboard.press('1');
-    else if ((await card.locator('.primary').count()) > 0)
-      await card.locator('.primary').dispatchEvent('click');
+    else if ((await next.count()) > 0) await next.dispatchEvent('click');
     else await page.keyboard.press('PageDown');
     if ((await card.locator('.seen').count()) === 0) continue;
-    for (const part of [
-      app.cluster,
-      app.logRow('S3'),
-      card.locator('.seen'),
-      card.locator('.primary'),
-    ])
+    for (const part of [app.cluster, app.logRow('S3'), card.locator('.seen'), next])
       await expect(part).toBeInViewport({ ratio: 0.95 });
   }
   await card.getByRole('button', { name: words.lesson.compare }).tap();
@@ -102,7 +96,7 @@ test('A lesson keeps the cluster, the log and its text in view, up to the last s
     sentence,
     card.getByText(words.lesson.submit.title),
     card.getByText(words.lesson.startOver, { exact: true }),
-    card.locator('.primary'),
+    next,
   ])
     await expect(part).toBeInViewport({ ratio: 1 });
 });

@@ -11,7 +11,7 @@ for (const [where, address, width, height] of [
   test.describe(where, () => {
     test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
 
-    test('no text is cut off or overlaps, in a long run or in a dialog', async ({ app, page }) => {
+    test('no text is cut off or overlaps, in a long run or in a sheet', async ({ app, page }) => {
       await app.open(address);
       await app.seek(SEVEN_DIGIT_TIME_MS);
       await app.waitForFrame();
@@ -19,11 +19,10 @@ for (const [where, address, width, height] of [
       expect.soft(await findUnreadableText(page), 'the page').toEqual([]);
       for (const key of ['?', 'm']) {
         await page.keyboard.press(key);
-        const dialog = page.locator('dialog[open]');
-        await expect(dialog.locator('svg').first()).toBeVisible();
-        expect.soft(await findUnreadableText(page, 'dialog[open]'), `after ${key}`).toEqual([]);
+        await expect(app.sheet().locator('svg').first()).toBeVisible();
+        expect.soft(await findUnreadableText(page, '.sheet'), `after ${key}`).toEqual([]);
         await page.keyboard.press('Escape');
-        await expect(dialog).toBeHidden();
+        await expect(app.sheet()).toBeHidden();
       }
     });
   });
@@ -70,11 +69,11 @@ test('All of the help can be read on a projector', async ({ app, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await app.open('/?present=yes');
   await page.keyboard.press('?');
-  const legend = page.locator('dialog[open] .legend');
+  const legend = page.locator('.sheet .legend');
   await expect(legend.locator('svg').first()).toBeVisible();
   for (const section of await legend.locator('section').all()) {
     // Text that is scrolled out of view is not checked.
     await section.evaluate((one) => one.scrollIntoView({ block: 'center' }));
-    expect.soft(await findUnreadableText(page, 'dialog[open] .legend')).toEqual([]);
+    expect.soft(await findUnreadableText(page, '.sheet .legend')).toEqual([]);
   }
 });

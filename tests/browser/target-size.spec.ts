@@ -1,8 +1,6 @@
-import { words } from '../support/words.js';
+import { boundingBoxOf } from './support/bounding-box.js';
 import { findSmallTargets } from './support/target-size.js';
 import { expect, test } from './support/fixtures.js';
-
-const SHEETS = ['run', 'scenarios', 'lessons', 'act', 'time', 'menu'] as const;
 
 for (const device of [
   { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true },
@@ -10,45 +8,6 @@ for (const device of [
 ]) {
   test.describe(`On ${device.viewport.width} × ${device.viewport.height}`, () => {
     test.use(device);
-
-    test('every click target is at least 24 px in each direction, in every tab, sheet and dialog', async ({
-      app,
-      page,
-    }) => {
-      const found: string[] = [];
-      const collectSmallTargets = async (where: string, within?: string) => {
-        for (const target of await findSmallTargets(page, within))
-          found.push(`${where}: ${target}`);
-      };
-      await app.openPaused();
-      await collectSmallTargets('the start');
-      await app.advance(400);
-      await app.waitForFrame();
-      await collectSmallTargets('a run');
-      await page.keyboard.press('i');
-      for (const tab of await page.getByRole('tab').all()) {
-        await tab.click();
-        await collectSmallTargets(`the tab ${await tab.innerText()}`, '.panel');
-      }
-      for (const sheet of SHEETS) {
-        if (sheet === 'run') await app.openSetup();
-        else await page.locator(`.to-${sheet}:visible`).first().click();
-        await app.sheet().locator('h2').first().waitFor();
-        for (const more of await app.sheet().locator('summary').all()) await more.click();
-        await collectSmallTargets(`the sheet ${sheet}`, '.sheet');
-      }
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('?');
-      await app.help.waitFor();
-      await collectSmallTargets('help', 'dialog');
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('p');
-      await collectSmallTargets('presenter mode');
-      await page.keyboard.press('v');
-      await page.locator('.space-time').waitFor();
-      await collectSmallTargets('space-time');
-      expect(found).toEqual([]);
-    });
 
     test('every click target of a lesson is at least 24 px, before and after an answer', async ({
       app,
@@ -69,12 +28,12 @@ for (const device of [
 test.describe('On a touch screen', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('tapping two nodes with the cut tool cuts the link between them', async ({ app, page }) => {
+  test('tapping a link between two servers offers to cut it', async ({ app, page }) => {
     await app.openEmptyRun();
-    await page.locator('.to-act:visible').tap();
-    await app.sheet().getByRole('button', { name: words.faults.breakIt.cut }).tap();
-    await app.node('S1').tap();
-    await app.node('S3').tap();
+    const link = page.locator('.pressable-link').nth(1);
+    const { x, y, width, height } = await boundingBoxOf(link.locator('.reach'));
+    await page.touchscreen.tap(x + width / 2, y + height / 2);
+    await app.selectionAction('cut').tap();
     expect(await page.evaluate('raftarium.world().cuts')).toEqual(['S1>S3', 'S3>S1']);
   });
 });

@@ -20,7 +20,10 @@ export async function expectNoAxeViolations(
         resultTypes: ['violations'],
         // The page has no media.
         preload: false,
-        ...(rules !== undefined && { runOnly: rules }),
+        // The one rule of WCAG 2.2 is off by default.
+        ...(rules === undefined
+          ? { rules: { 'target-size': { enabled: true } } }
+          : { runOnly: rules }),
       });
       return violations.map(({ id, nodes }) => ({
         rule: id,

@@ -1,4 +1,5 @@
 import { expect, test as base, type ViewportSize } from '@playwright/test';
+import { situationPattern, words } from '../../support/words.js';
 import {
   launchOtherBrowser,
   type DrivenBrowser,
@@ -42,7 +43,7 @@ export class Visitor {
   async stepUntilHeadline(headline: RegExp): Promise<void> {
     for (let now = ''; !headline.test(now); now = await this.textOf('h1')) {
       const before = await this.textOf('h1');
-      await this.click('[aria-label="One event forward"]');
+      await this.click(`[aria-label="${words.page.playback.step}"]`);
       await expect.poll(() => this.textOf('h1'), FAST_POLLING).not.toBe(before);
     }
   }
@@ -72,7 +73,7 @@ export const test = base.extend<
       const page = await anyBrowser.newPage({ viewport });
       await page.goto(`${baseURL}/?play=no`);
       const visitor = new Visitor(page);
-      await visitor.expectText('h1', 'Three nodes, no leader yet.');
+      await visitor.expectText('h1', situationPattern('three-nodes'));
       return visitor;
     });
   },

@@ -30,7 +30,8 @@ export function findUnreadableText(
       for (
         let ancestor: Element | null = of;
         ancestor !== null;
-        ancestor = ancestor.parentElement
+        // An open menu lies above the page, so the regions around it do not cut it off.
+        ancestor = ancestor.matches(':popover-open') ? null : ancestor.parentElement
       ) {
         const { overflowX, overflowY, textOverflow, display, clipPath, contain } =
           getComputedStyle(ancestor);
