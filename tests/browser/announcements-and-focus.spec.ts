@@ -118,7 +118,7 @@ for (const [locale, { modes, top }, aloud] of [
   ['zh-CN', zh, zhAnnouncements],
 ] as const) {
   test.describe(`In ${locale}`, () => {
-    test.use({ locale });
+    test.use({ locale, viewport: { width: 1366, height: 625 } });
 
     test('entering and leaving a mode is announced, and Exit does not drop the focus', async ({
       app,

@@ -52,7 +52,8 @@ type ToolData =
 interface ToolHandlers {
   readonly onNodePress?: (id: NodeId) => void;
   readonly onMessagePress?: (exchange: Exchange) => void;
-  readonly onLinkPress?: (from: NodeId, to: NodeId) => void;
+  /** True if links are only drawn, and cannot be pressed. */
+  readonly ignoresLinks?: boolean;
   /** Decides whether the run stops for a question about the event after a moment. */
   readonly stopAt?: ((moment: Moment) => StopTiming) | undefined;
   /** The action of a number key; null for the default action. */

@@ -1,4 +1,12 @@
-import { Suspense, useId, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import {
+  Suspense,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ReactNode,
+  type ToggleEvent,
+} from 'react';
 import './menu.css';
 
 /** In px, between a menu and its button or the edge of the window. */
@@ -29,6 +37,12 @@ export function MenuButton({ label, button, buttonLabel, className, children }: 
     observer.observe(menu);
     return () => observer.disconnect();
   }, [isOpen, menu]);
+  function onBeforeToggle({ newState, target }: ToggleEvent): void {
+    if (target !== menu) return;
+    // The browser would return the focus only later, when the focused item is already gone.
+    if (menu.querySelector(':focus-visible') !== null) anchor.current?.focus();
+    setOpen(newState === 'open');
+  }
   return (
     <>
       <button
@@ -48,7 +62,7 @@ export function MenuButton({ label, button, buttonLabel, className, children }: 
         popover="auto"
         role="group"
         aria-label={label}
-        onBeforeToggle={({ newState, target }) => target === menu && setOpen(newState === 'open')}
+        onBeforeToggle={onBeforeToggle}
       >
         <Suspense>{isOpen && children(() => menu?.hidePopover())}</Suspense>
       </div>

@@ -63,7 +63,11 @@ const tourMenus: Tour = async (app, check) => {
   const { branches } = await wordsOf(app);
   const menu = page.locator(OPEN_MENU);
   async function checkMenu(name: string, selector = OPEN_MENU): Promise<void> {
-    await page.locator(`${selector} :is(button, input, li)`).locator('visible=true').first().waitFor();
+    await page
+      .locator(`${selector} :is(button, input, li)`)
+      .locator('visible=true')
+      .first()
+      .waitFor();
     await expect.soft(page.locator(selector), name).toBeInViewport({ ratio: 0.99 });
     await check(name, selector);
   }

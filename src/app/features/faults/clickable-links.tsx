@@ -23,15 +23,12 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
   const words = useFaultWords();
   const { raftarium } = useApp();
   const selection = useAppState((state) => state.selection);
+  const isIgnored = useAppState(({ tool }) => tool?.ignoresLinks === true);
   const [focusIndex, setFocusIndex] = useState(0);
   const selectedServer = selection?.kind === 'node' ? selection.id : null;
   const pairs = nodePairs(geometry).filter((ends) => ends.every(({ id }) => findServer(world, id)));
 
-  function pressLink(from: string, to: string): void {
-    const { tool } = raftarium.store.getState();
-    if (tool?.onLinkPress === undefined) raftarium.inspect({ kind: 'link', from, to });
-    else tool.onLinkPress(from, to);
-  }
+  const pressLink = (from: string, to: string) => raftarium.inspect({ kind: 'link', from, to });
 
   function onKeyDown(event: KeyboardEvent<SVGGElement>, i: number): void {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
@@ -50,15 +47,30 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
         const isCutBackward = world.cuts.includes(linkName(b.id, a.id));
         const ends = world.servers.filter(({ id }) => id === a.id || id === b.id);
         const faint = !isLinkDrawn(world, [a.id, b.id], selectedServer);
+        const isSelected =
+          selection?.kind === 'link' && selection.from === a.id && selection.to === b.id;
+        const line = (
+          <NetworkLinkLine
+            key={`${a.id}${b.id}`}
+            geometry={geometry}
+            a={a}
+            b={b}
+            there={isCutForward}
+            back={isCutBackward}
+            slashed={!inDifferentGroups(a.id, b.id)}
+            broken={!ends.every(isServerRunning)}
+            faint={faint}
+            selected={isSelected}
+          />
+        );
+        if (isIgnored) return line;
         return (
           <g
             key={`${a.id}${b.id}`}
             className="pressable-link"
             role="button"
             tabIndex={i === focusIndex ? 0 : -1}
-            aria-pressed={
-              selection?.kind === 'link' && selection.from === a.id && selection.to === b.id
-            }
+            aria-pressed={isSelected}
             aria-label={words.link.label(
               a.id,
               b.id,
@@ -76,19 +88,7 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
               className={`reach ${Math.hypot(a.x - b.x, a.y - b.y) - 2 * geometry.outerRadius < MIN_TOUCH_GAP_PX ? 'short' : ''}`}
               d={lanePathData(linkCurveBetween(geometry, a, b), 1)}
             />
-            <NetworkLinkLine
-              geometry={geometry}
-              a={a}
-              b={b}
-              there={isCutForward}
-              back={isCutBackward}
-              slashed={!inDifferentGroups(a.id, b.id)}
-              broken={!ends.every(isServerRunning)}
-              faint={faint}
-              selected={
-                selection?.kind === 'link' && selection.from === a.id && selection.to === b.id
-              }
-            />
+            {line}
           </g>
         );
       })}

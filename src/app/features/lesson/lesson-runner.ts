@@ -258,7 +258,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       hiddenPagePartsAt(lesson, progress.step).includes('details') && {
         onNodePress: (id: string) => raftarium.select({ kind: 'node', id }),
         onMessagePress: () => {},
-        onLinkPress: () => {},
+        ignoresLinks: true,
       }),
     onCommand(command) {
       const current = getCurrent();

@@ -136,7 +136,7 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
         : () => toggleSelectedMember(raftarium, id);
     },
     // Only servers can be chosen.
-    onLinkPress() {},
+    ignoresLinks: true,
     onMessagePress() {},
     // A clicker first checks the guess, and then simulates it.
     onAdvance() {
