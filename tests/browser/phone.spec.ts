@@ -123,7 +123,7 @@ test('Lesson steps about logs, snapshots and members show their subject and a bu
     localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
   });
   await app.open('/lesson/five-logs/');
-  await expect(app.logRow('S5').getByText(words.page.log.next)).toBeInViewport({ ratio: 1 });
+  await expect(app.logRow('S5').getByTitle(/^nextIndex/)).toBeInViewport({ ratio: 1 });
   // Play is the largest button, and must not give the answer away.
   await app.playButton.tap();
   await expect(page.locator('.answers button').first()).toBeVisible();

@@ -29,6 +29,11 @@ async function expandPanel({ page }: RaftariumPage): Promise<void> {
   if (await line.isVisible()) await line.click();
 }
 
+async function pickFirstBug(app: RaftariumPage): Promise<void> {
+  await app.openDoor('break-it');
+  await app.sheet().locator('details[open] .index-item').first().click();
+}
+
 const tourTabs: Tour = async (app, check) => {
   const { page } = app;
   await app.open();
@@ -60,7 +65,7 @@ const tourTabs: Tour = async (app, check) => {
 const tourMenus: Tour = async (app, check) => {
   const { page } = app;
   await openReplicatedRun(app);
-  const { branches } = await wordsOf(app);
+  const { branches, logView } = await wordsOf(app);
   const menu = page.locator(OPEN_MENU);
   async function checkMenu(name: string, selector = OPEN_MENU): Promise<void> {
     await page
@@ -108,6 +113,17 @@ const tourMenus: Tour = async (app, check) => {
     await menu.getByRole('tabpanel').getByRole('button').first().waitFor();
     await checkMenu(`Share, ${await tab.innerText()}`);
   }
+  // On a phone, ☰ is open behind Share.
+  while ((await menu.count()) > 0) await page.keyboard.press('Escape');
+
+  await page.getByRole('tab', { name: logView.names.values }).click();
+  await visit('Take a snapshot', page.locator('.values-view [popovertarget]'));
+  await pickFirstBug(app);
+  await visit('Ask your class', page.locator('.rule-verdict [popovertarget]'));
+  await app.open('/lesson/write/');
+  await visit('the steps of a lesson', page.locator('.step-number'));
+  await app.open('/#class=scenario/replication,lesson/write');
+  await visit('the items of a class', page.locator('.lecture-name'));
 };
 
 const tourSheets: Tour = async (app, check) => {
@@ -191,9 +207,19 @@ const tourModes: Tour = async (app, check) => {
     // Closes the phone's panel.
     await page.keyboard.press('Escape');
   }
+
+  await pickFirstBug(app);
+  await page.locator('.rule-verdict .primary').click();
+  await app.advance(REPLICATED_MS);
+  await page.locator('.by-broken').waitFor();
+  await check('a violation', 'body');
+  await page.locator('.sentence .primary').click();
+  await expect(page.locator('.by-broken')).toHaveCount(0);
+  await page.evaluate('raftarium.pause()');
+  await check('the repaired run, on a branch', 'body');
 };
 
-/** Together, these show every tab, small menu, sheet and mode. */
+/** Together, these show the tabs, small menus, sheets and modes of a simulated run. */
 export const TOURS: Readonly<Record<string, Tour>> = {
   tab: tourTabs,
   'small menu': tourMenus,

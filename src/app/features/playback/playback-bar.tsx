@@ -6,6 +6,7 @@ import { CurrentTime } from './current-time.js';
 import { PlaybackButtons } from './playback-buttons.js';
 import { SpeedMenu } from './speed-menu.js';
 import { useTimelineItems } from './use-timeline-items.js';
+import { useTogglePlayback } from './use-toggle-playback.js';
 
 interface Props {
   /** Takes the timeline's place, as a lesson's steps do. */
@@ -17,6 +18,7 @@ export function PlaybackBar({ track }: Props) {
   const words = useWords().playback;
   const { raftarium } = useApp();
   const playing = useAppState((state) => state.playing);
+  const toggle = useTogglePlayback();
   const atStart = useAppState(
     ({ moment, tool }) => moment.world.events === 0 && tool?.onStepBack === undefined,
   );
@@ -26,7 +28,7 @@ export function PlaybackBar({ track }: Props) {
         playing={playing}
         isAtStart={atStart}
         toStart={() => raftarium.seekStart()}
-        toggle={() => raftarium.togglePlayback()}
+        toggle={toggle}
         step={(direction) => raftarium.stepOver(direction)}
       />
       <div className="clock">

@@ -1,9 +1,10 @@
 import { ChevronFirst, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { MouseEvent, ReactNode } from 'react';
 import { useWords } from '../../ui/app-context.js';
 import type { Player } from './player.js';
 
-interface Props extends Pick<Player, 'toStart' | 'toggle' | 'step'> {
+interface Props extends Pick<Player, 'toStart' | 'step'> {
+  readonly toggle: (event: MouseEvent) => void;
   readonly playing: boolean;
   readonly isAtStart?: boolean;
 }
@@ -36,7 +37,7 @@ function RoundButton({
   readonly label: string;
   readonly className?: string;
   readonly disabled?: boolean;
-  readonly onClick: () => void;
+  readonly onClick: (event: MouseEvent) => void;
   readonly children: ReactNode;
 }) {
   return (

@@ -1,0 +1,30 @@
+import { useEffect, useRef, type MouseEvent } from 'react';
+import { useApp } from '../../ui/app-context.js';
+
+/** Time that a user needs to notice that Pause has turned into Play, in ms. */
+const REACTION_TIME_MS = 300;
+
+/** The handler of the play button. A click that was meant for Pause does not resume a run that just paused by itself. */
+export function useTogglePlayback(): (event: MouseEvent) => void {
+  const { raftarium } = useApp();
+  const pausedAt = useRef(-Infinity);
+  useEffect(() => {
+    const listening = new AbortController();
+    // A pause that the user caused is no surprise. The window hears of the input after its effects.
+    for (const type of ['click', 'keyup'])
+      window.addEventListener(type, () => (pausedAt.current = -Infinity), {
+        signal: listening.signal,
+      });
+    const unsubscribe = raftarium.store.subscribe(({ playing }, before) => {
+      if (playing !== before.playing) pausedAt.current = playing ? -Infinity : performance.now();
+    });
+    return () => {
+      listening.abort();
+      unsubscribe();
+    };
+  }, [raftarium]);
+  return ({ detail: clicks }) => {
+    if (clicks === 0 || performance.now() - pausedAt.current > REACTION_TIME_MS)
+      raftarium.togglePlayback();
+  };
+}
