@@ -95,7 +95,7 @@ test('A sheet takes the focus, and Escape returns it to the door, as it does fro
   const menu = page.locator('.menu:popover-open');
   for (const opener of ['.to-share', '.to-appearance', '.more', '.speed-button', '.story-filter']) {
     await page.locator(opener).press('Enter');
-    await menu.locator('button:visible').first().waitFor();
+    await menu.locator(':is(button, input):visible').first().waitFor();
     await page.keyboard.press('Tab');
     await expect(menu.locator(':focus')).toHaveCount(1);
     await page.keyboard.press('Escape');

@@ -172,6 +172,12 @@ const tourModes: Tour = async (app, check) => {
     await expandPanel(app);
     await app.panel.getByRole('button', { name: modes.viewpoint('S1') }).click();
   }
+  async function predict(): Promise<void> {
+    await page.keyboard.press('g');
+    await page.locator('.predict-panel').waitFor();
+    // The run has played on for an unknown time.
+    await app.seek(REPLICATED_MS);
+  }
   const goTo = (hash: string) => page.evaluate(`location.hash = '${hash}'`);
   async function compare(): Promise<void> {
     await app.openDoor('scenarios');
@@ -189,8 +195,8 @@ const tourModes: Tour = async (app, check) => {
       ['Add server', () => pressAction('.add-server'), '.headline-actions'],
       ['What S1 knows', showKnowledge, '.exit'],
       ['By hand', () => page.keyboard.press('h'), '.exit'],
-      ['Predict', () => page.keyboard.press('g'), '.predict-panel'],
-      ['a comparison', compare, '.half .node'],
+      ['Predict', predict, '.predict-panel'],
+      ['a comparison', compare, '.half'],
       ['a scenario', () => goTo('scenario=figure-8'), '.scenario-buttons'],
       ['a challenge', () => goTo('scenario=change-the-members'), '.subject'],
       ['a recording', openRecording, '.exit'],

@@ -96,5 +96,5 @@ export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Pr
   );
 }
 
-/** A smaller gap between two rings is too narrow for a finger. */
-const MIN_TOUCH_GAP_PX = 44;
+/** In a smaller gap between two rings, the servers and the other links leave no room for a finger. */
+const MIN_TOUCH_GAP_PX = 64;

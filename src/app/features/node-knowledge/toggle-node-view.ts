@@ -8,4 +8,6 @@ const computeView = createNodeViewCache();
 export function toggleNodeView(raftarium: Raftarium, node: NodeId): void {
   const isOn = raftarium.store.getState().viewpoint?.node === node;
   raftarium.setViewpoint(isOn ? null : { node, computeView });
+  // On a phone, an expanded panel covers the cluster.
+  raftarium.setPanelExpanded(false);
 }
