@@ -32,6 +32,8 @@ export default defineConfig(({ mode }) => ({
     chunkSizeWarningLimit: 700,
     rolldownOptions: {
       output: {
+        // Chromium then compiles the page's script while it downloads, instead of function by function on the main thread.
+        postBanner: ({ isEntry }) => (isEntry ? '//# allFunctionsCalledOnLoad' : ''),
         // Without groups, each set of lazy features that share a module would get a file of its own.
         codeSplitting: {
           groups: [

@@ -21,7 +21,7 @@ const NEVER_SINGULAR = [
   /\bfacts\.(?:nodes|split|no-winner|needs|replicating|copies|hearers)$/,
   /\bgreeting\.now\./,
   /\btop\.bugCount$/,
-  /\.(?:invitation|teaching)\.text$/,
+  /\bplayback\.marks\.(?:requests|elections)$/,
   /\blesson\.check\.attempts$/,
   /\btoo-?(?:many|long|far|manyServers)\b/i,
 ];

@@ -3,8 +3,8 @@ import { useEffect, useState } from 'react';
 /** True if the page has been idle since it opened. */
 let hasBeenIdle = false;
 
-/** Maximum delay in ms. Some browsers never report that a frame is idle. */
-const IDLE_TIMEOUT_MS = 500;
+/** In ms. A slow device is never idle while the run plays, and its first frames must not wait for other work. */
+const IDLE_TIMEOUT_MS = 1500;
 
 export function runWhenIdle(callback: () => void): void {
   if ('requestIdleCallback' in window) requestIdleCallback(callback, { timeout: IDLE_TIMEOUT_MS });

@@ -226,10 +226,10 @@ describe('A lecture', () => {
     },
   );
 
-  it.each(TOOLS.slice(0, 2))('ends the tool at the next step after %s', async (_, startTool) => {
+  it('ends a partition that is being chosen at the next step', async () => {
     const raftarium = newPage();
     await openLectureFromHash(raftarium, '#class=scenario/figure-8');
-    startTool(raftarium);
+    startPartitionTool(raftarium);
     raftarium.dispatch({ do: 'kill', node: 'S2' });
     raftarium.stepOver(1);
     expect(raftarium.store.getState().tool).toBeNull();

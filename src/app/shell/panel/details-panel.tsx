@@ -1,5 +1,6 @@
 import { Suspense, useId } from 'react';
-import { StoryFilterMenu, VotesByTerm } from '../../features/feed/lazy.js';
+import { VoteTable } from '../../diagrams/log/vote-table.js';
+import { StoryFilterMenu } from '../../features/feed/story-filter-menu.js';
 import { PredictSwitch } from '../../features/predict/predict-switch.js';
 import { PseudocodePanel } from '../../features/pseudocode/lazy.js';
 import type { AppState } from '../../store/app-state.js';
@@ -54,7 +55,7 @@ export function DetailsPanel() {
           <Suspense>
             {tab === 'story' && <StoryTab filter={filter} isFilterPicked={isPicked} />}
             {tab === 'inspect' && <InspectTab />}
-            {tab === 'votes' && <VotesByTerm />}
+            {tab === 'votes' && <VoteTable />}
             {tab === 'rules' && <PseudocodePanel />}
           </Suspense>
         </section>

@@ -1,6 +1,6 @@
 import { ChevronUp } from 'lucide-react';
 import { Suspense } from 'react';
-import { CurrentStoryItem } from '../../features/feed/lazy.js';
+import { CurrentStoryItem } from '../../features/feed/current-story-item.js';
 import type { AppState } from '../../store/app-state.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 
