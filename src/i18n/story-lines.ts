@@ -54,7 +54,10 @@ function shortLine({ fact, command }: StoryEvent, { lines }: FeedWords): StoryLi
           : lines.requestCommitted(commandInSentence(command));
       // In a joint change, one count would leave out the other set.
       return fact.old === undefined && fact.copies > 0
-        ? { text, detail: lines.copies(fact.copies, fact.clusterSize, isAmongVoters(fact)) }
+        ? {
+            text,
+            detail: lines.copies(fact.node, fact.copies, fact.clusterSize, isAmongVoters(fact)),
+          }
         : { text };
     }
     default:

@@ -158,18 +158,18 @@ test.describe('Rules', () => {
   }) => {
     await app.openEmptyRun();
     await app.openTab('rules');
-    await expect(app.panel.locator('.code-now')).toHaveText(words.pseudocode.nothing);
+    await expect(app.panel.locator('.code-now p')).toHaveText(words.pseudocode.nothing);
     await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
     const ran = app.panel.locator('mark');
     await expect(ran.first()).toHaveText(
       new RegExp(`^${words.pseudocode.ran}: convert to candidate\\d+ ms$`),
     );
-    await expect(app.panel.locator('.code-now')).toHaveText(
+    await expect(app.panel.locator('.code-now p')).toHaveText(
       textPattern(words.pseudocode.at(ANY_VALUE, [words.pseudocode.procedures.election.name])),
     );
 
     const { leader } = await app.stepUntilLeader();
-    await expect(app.panel.locator('.code-now')).toHaveText(
+    await expect(app.panel.locator('.code-now p')).toHaveText(
       words.pseudocode.at(leader, [
         words.pseudocode.procedures['vote-reply'].name,
         words.pseudocode.procedures.leader.name,

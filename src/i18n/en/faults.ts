@@ -2,6 +2,8 @@
 export const enFaults = {
   gone: 'Select a server or a message.',
   more: {
+    /** A shortcut to Values, where snapshots are taken. */
+    snapshots: 'Snapshots',
     to: 'Send requests to',
     leader: 'the leader',
     stream: 'Automatic requests',

@@ -13,8 +13,9 @@ export const enFeed = {
     requestCommitted: (request: string) => `${request} is committed`,
     entriesCommitted: (first: number, last: number) =>
       first === last ? `Entry ${last} is committed` : `Entries ${first} to ${last} are committed`,
-    copies: (count: number, size: number, amongVoters: boolean) =>
-      `${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} ${count === 1 ? 'has' : 'have'} it`,
+    /** The leader's count, which a bug can make wrong. */
+    copies: (id: string, count: number, size: number, amongVoters: boolean) =>
+      `by ${id}’s count, ${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} ${count === 1 ? 'has' : 'have'} it`,
     request: (request: string, id: string) => `A client sends ${request} to ${id}`,
     requests: (count: number) => `Clients send ${count} ${count === 1 ? 'request' : 'requests'}`,
     sentTo: (ids: readonly string[]) => `to ${ids.join(', ')}`,

@@ -47,7 +47,7 @@ export const enMembers = {
         .join('; ')}.`,
     hint: 'Click a server to add or remove it. Nothing happens until you start the change.',
     needs: (names: readonly CapabilityName[]) =>
-      `This needs ${namesOf(names)}, so it starts a new cluster with empty logs.`,
+      `This cluster runs without ${namesOf(names)}, so the change starts in a new one, with empty logs.`,
     liveLacks: (names: readonly CapabilityName[]) =>
       `These servers were started without ${namesOf(names)}.`,
     changesHistory:

@@ -14,6 +14,8 @@ export interface PseudocodeWords {
   readonly nothing: string;
   /** Before the text that replaces a part of a line in this run. */
   readonly edited: string;
+  /** A shortcut to Break it. */
+  readonly edit: string;
   readonly at: (node: string, names: readonly string[]) => string;
   readonly procedures: Readonly<Record<ProcedureId, ProcedureWords>>;
 }
@@ -21,6 +23,7 @@ export interface PseudocodeWords {
 export const enPseudocode: PseudocodeWords = {
   ran: 'ran just now',
   edited: 'edited',
+  edit: 'Edit a rule',
   otherwise: 'not as written',
   nothing: 'No server took a step in this event.',
   at: (node, names) => `${node}: ${names.join(', ')}.`,

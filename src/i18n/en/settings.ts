@@ -10,7 +10,7 @@ export const enSettings = {
   headline: {
     cluster: (count: number, kind: string, failures: string) =>
       `${servers(count)}, ${kind}. ${failures}`,
-    'figure-2': 'as in Figure 2',
+    'figure-2': 'with the rules of Figure 2',
     etcd: 'as etcd runs Raft',
     with: (name: string) => `with ${name}`,
     capabilities: (count: number) => `${inWords(count)} capabilities`,

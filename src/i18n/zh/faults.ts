@@ -3,6 +3,7 @@ import type { FaultWords } from '../en/faults.js';
 export const zhFaults: FaultWords = {
   gone: '选择一台服务器或一条消息。',
   more: {
+    snapshots: '快照',
     to: '请求发给',
     leader: '领导者',
     stream: '自动发送请求',

@@ -12,10 +12,10 @@ export const zhFeed: FeedWords = {
     requestCommitted: (request) => `${request} 已提交`,
     entriesCommitted: (first, last) =>
       first === last ? `条目 ${last} 已提交` : `条目 ${first} 到 ${last} 已提交`,
-    copies: (count, size, amongVoters) =>
+    copies: (id, count, size, amongVoters) =>
       amongVoters
-        ? `${size} 个投票成员中有 ${count} 个已存储`
-        : `${size} 台服务器中有 ${count} 台已存储`,
+        ? `按 ${id} 的统计，${size} 个投票成员中有 ${count} 个已存储`
+        : `按 ${id} 的统计，${size} 台服务器中有 ${count} 台已存储`,
     request: (request, id) => `客户端向 ${id} 发送 ${request}`,
     requests: (count) => `客户端发出 ${count} 个请求`,
     sentTo: (ids) => `发往 ${ids.join('、')}`,

@@ -35,7 +35,7 @@ export const zhMembers: MemberWords = {
         .filter(Boolean)
         .join('，'),
     hint: '点击服务器即可添加或移除。开始变更之前，集群不会改变。',
-    needs: (names) => `这需要开启${namesOf(names)}，因此会启动一个日志为空的新集群。`,
+    needs: (names) => `当前集群没有开启${namesOf(names)}，因此变更会在一个日志为空的新集群中进行。`,
     liveLacks: (names) => `这些服务器启动时没有开启${namesOf(names)}。`,
     changesHistory: '多一台服务器会改变这次运行的历史，因此会启动一个日志为空的新集群。',
     noVoters: '集群至少要有一个投票成员。',

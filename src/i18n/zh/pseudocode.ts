@@ -2,6 +2,7 @@ import type { PseudocodeWords } from '../en/pseudocode.js';
 
 export const zhPseudocode: PseudocodeWords = {
   edited: '已修改',
+  edit: '修改规则',
   ran: '刚刚执行',
   otherwise: '没有照此执行',
   nothing: '这个事件中没有服务器执行任何步骤。',

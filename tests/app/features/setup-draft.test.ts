@@ -43,7 +43,7 @@ describe('The headline of Setup', () => {
       draft({ nodes: 5, capabilities: ['pre-vote'] }),
       'Five servers, with pre-vote. Any two of them may fail.',
     ],
-    [draft({ nodes: 2 }), 'Two servers, as in Figure 2. A majority needs both.'],
+    [draft({ nodes: 2 }), 'Two servers, with the rules of Figure 2. A majority needs both.'],
     [withOutsiders, 'Five servers, as etcd runs Raft. Any one of the three voters may fail.'],
     [
       draft({ preset: 'memory-only' }),

@@ -28,6 +28,7 @@ export function MoreActions({ draft, close }: Props) {
           <hr />
           <TimerButtons close={close} />
           <hr />
+          <SnapshotsButton close={close} />
           <ManualModeButton close={close} />
         </>
       )}
@@ -114,6 +115,23 @@ function TimerButtons({ close }: Pick<Props, 'close'>) {
       onDone={close}
     />
   ));
+}
+
+function SnapshotsButton({ close }: Pick<Props, 'close'>) {
+  const words = useFaultWords().more;
+  const { raftarium } = useApp();
+  return (
+    <button
+      type="button"
+      className="menu-item"
+      onClick={() => {
+        raftarium.showLogView('values');
+        close();
+      }}
+    >
+      {words.snapshots}
+    </button>
+  );
 }
 
 function ManualModeButton({ close }: Pick<Props, 'close'>) {

@@ -1,5 +1,5 @@
 import type { Words } from '../../../i18n/en/words.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
+import { commandInSentence, shortCommand } from '../../../i18n/short-forms.js';
 import type { StoryEvent, StoryStop } from '../../../teaching/story/story-items.js';
 
 /** A single letter is written as in the paper's figures: (a). */
@@ -12,7 +12,9 @@ export function eventMarkLabel(event: StoryEvent, words: Words['playback']['mark
   const { kind, fact, first, count, nodes, command } = event;
   const [node] = nodes;
   if (fact.kind === 'committed' && first.fact.kind === 'committed') {
-    if (command !== undefined) return words.committed(shortCommand(command));
+    // A command in plain words, such as etcd's “S1 is ready”, would read as part of the label.
+    if (command !== undefined && !commandInSentence(command).includes(' '))
+      return words.committed(shortCommand(command));
     return words.entriesCommitted(first.fact.from + 1, fact.to);
   }
   if (fact.kind === 'client-asked') {

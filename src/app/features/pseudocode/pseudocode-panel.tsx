@@ -3,7 +3,7 @@ import { proceduresForCapabilities } from '../../../teaching/explain/figure-2.js
 import { markLineForFacts } from '../../../teaching/explain/pseudocode.js';
 import { pseudocodeWords } from '../../../i18n/catalogs/pseudocode.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useCatalogWords, useIsLive } from '../../ui/app-context.js';
 import { ProcedureListing, type MarkedProcedure } from './procedure-listing.js';
 import './pseudocode-panel.css';
 
@@ -13,6 +13,8 @@ import './pseudocode-panel.css';
  */
 export function PseudocodePanel() {
   const words = useCatalogWords(pseudocodeWords);
+  const { raftarium } = useApp();
+  const isLive = useIsLive();
   const event = useAppState((state) => state.moment.world.event);
   const capabilities = useAppState((state) => state.moment.world.capabilities);
   const procedures = proceduresForCapabilities(capabilities).map((procedure): MarkedProcedure => {
@@ -39,14 +41,21 @@ export function PseudocodePanel() {
   const node = event.facts.find((fact) => 'rule' in fact)?.node;
   return (
     <div className="code" ref={panel}>
-      <p className="code-now" ref={statusRef}>
-        {node === undefined
-          ? words.nothing
-          : words.at(
-              node,
-              executed.map(({ procedure }) => words.procedures[procedure.id].name),
-            )}
-      </p>
+      <div className="code-now">
+        <p ref={statusRef}>
+          {node === undefined
+            ? words.nothing
+            : words.at(
+                node,
+                executed.map(({ procedure }) => words.procedures[procedure.id].name),
+              )}
+        </p>
+        {!isLive && (
+          <button type="button" onClick={() => raftarium.toggleSheet('break-it')}>
+            {words.edit}
+          </button>
+        )}
+      </div>
       {procedures.map((marked) => (
         <ProcedureListing key={marked.procedure.id} marked={marked} words={words} edits={edits} />
       ))}
