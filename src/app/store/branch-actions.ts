@@ -45,8 +45,8 @@ export function createBranchActions(cursor: RunCursor, viewActions: ViewActions)
       cursor.publishBranches();
     },
 
-    /** Marks the open branch as a detour again after a reload. */
-    resumeDetour(detourStart: DetourStart): void {
+    /** Marks the open branch as a detour, from which Exit returns to `detourStart`. */
+    markAsDetour(detourStart: DetourStart): void {
       set({ detourStart });
     },
 

@@ -187,7 +187,10 @@ export const en = {
   safety: {
     title: 'Safety rules',
     hold: 'No safety rule is broken',
-    broken: (properties: readonly string[]) => `Broken: ${properties.join(', ')}`,
+    broken: (properties: readonly string[]) =>
+      properties.length === 1
+        ? `Broken: ${properties.join()}`
+        : `${properties.length} safety rules are broken`,
     properties: {
       'election-safety': 'Election Safety',
       'leader-append-only': 'Leader Append-Only',

@@ -180,7 +180,10 @@ export const zh: Words = {
   safety: {
     title: '安全性质',
     hold: '安全性质都成立',
-    broken: (properties) => `已违反：${properties.join('、')}`,
+    broken: (properties) =>
+      properties.length === 1
+        ? `已违反：${properties.join()}`
+        : `已违反 ${properties.length} 条安全规则`,
     properties: {
       'election-safety': '选举安全性',
       'leader-append-only': '领导者只追加',

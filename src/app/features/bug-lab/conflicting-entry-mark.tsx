@@ -36,13 +36,11 @@ export function ConflictingEntryMark({ node, violation, columns }: Props) {
   const box = boxOf(columns, { from: index, to: index });
   const [end, rowWidth] = [columns.x(Math.max(length, index)), columns.x(Infinity)];
   const labelWidth = (label.length * CHAR_EM + 1) * em;
-  // The label stands after the log if there is room, and otherwise beside the entry. It never leaves the cells.
-  const left =
-    [end, box.left - labelWidth].find((x) => x >= 0 && x + labelWidth <= rowWidth) ??
-    Math.max(0, Math.min(box.left + box.width, rowWidth - labelWidth));
+  // The label stands after the log. Without room there it would cover entries, so the frames stand alone.
+  const hasRoom = end + labelWidth <= rowWidth;
   return (
     <span className="conflict" style={box}>
-      {node === other && <b style={{ left: left - box.left }}>{label}</b>}
+      {node === other && hasRoom && <b style={{ left: end - box.left }}>{label}</b>}
     </span>
   );
 }

@@ -19,5 +19,5 @@ export async function openRerunWithoutBug(
   raftarium.renameBranch(branch.id, branchName);
   const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
   raftarium.goToBranch(branch.id);
-  raftarium.store.setState({ detourStart });
+  raftarium.markAsDetour(detourStart);
 }

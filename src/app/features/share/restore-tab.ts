@@ -18,7 +18,7 @@ export async function restoreSavedTab(
   // The run that is opened next keeps this one as the previous run.
   const previous = previousRun === null ? null : parseRunFile(previousRun, previousRun.length);
   if (previous?.ok === true) await openRunDocumentWithProgress(raftarium, previous.value);
-  if (typeof run !== 'string') return restoreTraceFiles(raftarium, run);
+  if (typeof run !== 'string') return restoreTraceFiles(raftarium, run, detour);
   const result = parseRunFile(run, run.length);
   if (!result.ok) return false;
   const problems = await openRunDocumentWithProgress(raftarium, result.value);
@@ -39,6 +39,7 @@ export async function restoreSavedTab(
 async function restoreTraceFiles(
   raftarium: Raftarium,
   { names, packed, cluster, branches, branch, events }: StoredTraceFiles,
+  detour: SavedTab['detour'],
 ): Promise<boolean> {
   const texts = await Promise.all(
     (packed ?? []).map((one) => inflateFromBase64Url(one, MAX_OPENED_BYTES)),
@@ -60,6 +61,7 @@ async function restoreTraceFiles(
   await loadWithProgress(raftarium, new SavedRunReplay(run).play(branches));
   raftarium.goToBranch(run.branches[branch]?.id ?? 0);
   raftarium.seekEvent(events);
+  if (detour !== null) await restoreStoredDetour(raftarium, detour);
   // That tab shows the difference from the recorded run.
   if (branch > 0) raftarium.selectTab('inspect');
   return true;

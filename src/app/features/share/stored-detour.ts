@@ -55,7 +55,7 @@ export async function restoreStoredDetour(
   const branch = run.branches[branchIndex];
   if (branch === undefined || branch.tip.world.events < events) return;
   const playhead = { moment: run.at(branch.id, events), time };
-  raftarium.resumeDetour({ branch: branch.id, playhead, tab: panelTabFromStored(tab) });
+  raftarium.markAsDetour({ branch: branch.id, playhead, tab: panelTabFromStored(tab) });
   if (lesson === null) return;
   const [file, progress] = lesson;
   const parsed = parseRunFile(file, file.length);

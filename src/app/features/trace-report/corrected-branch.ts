@@ -2,6 +2,7 @@ import { extractFaultCommands } from '../../../external/trace-replay/extract-fau
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
+import { detourStartAt } from '../../store/detour.js';
 import type { Raftarium } from '../../store/store.js';
 import type { TraceStep } from '../../../external/traces/trace.js';
 
@@ -11,7 +12,7 @@ const BRANCH_LENGTH_MS = 1000;
 
 /**
  * Shows what correct Raft would have done instead of a step. On a new branch, the page's own nodes continue from the
- * moment before, with the same messages in flight.
+ * moment before, with the same messages in flight. The branch is a detour, so Exit returns to the recording.
  */
 export function openCorrectedBranch(
   raftarium: Raftarium,
@@ -23,7 +24,9 @@ export function openCorrectedBranch(
   const existing = run.branches.find((branch) => branch.parent === 0 && branch.fork === fork);
   const { id } = existing ?? createCorrectedBranch(run, fork + 1);
   raftarium.renameBranch(id, name);
+  const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
   raftarium.goToBranch(id);
+  raftarium.markAsDetour(detourStart);
   // The branch starts with a command, followed by the event that replaces the step.
   raftarium.seekEvent(fork + 2);
   raftarium.selectTab('inspect');
