@@ -29,9 +29,11 @@ async function expandPanel({ page }: RaftariumPage): Promise<void> {
   if (await line.isVisible()) await line.click();
 }
 
-async function pickFirstBug(app: RaftariumPage): Promise<void> {
+async function pickKnownBug(app: RaftariumPage): Promise<void> {
+  const name = (await wordsOf(app)).bugNames['vote-forgotten'];
   await app.openDoor('break-it');
-  await app.sheet().locator('details[open] .index-item').first().click();
+  await app.sheet().getByRole('searchbox').fill(name);
+  await app.sheet().getByRole('button', { name }).first().click();
 }
 
 const tourTabs: Tour = async (app, check) => {
@@ -118,7 +120,7 @@ const tourMenus: Tour = async (app, check) => {
 
   await page.getByRole('tab', { name: logView.names.values }).click();
   await visit('Take a snapshot', page.locator('.values-view [popovertarget]'));
-  await pickFirstBug(app);
+  await pickKnownBug(app);
   await visit('Ask your class', page.locator('.rule-verdict [popovertarget]'));
   await app.open('/lesson/write/');
   await visit('the steps of a lesson', page.locator('.step-number'));
@@ -213,8 +215,12 @@ const tourModes: Tour = async (app, check) => {
     // Closes the phone's panel.
     await page.keyboard.press('Escape');
   }
+};
 
-  await pickFirstBug(app);
+const tourViolation: Tour = async (app, check) => {
+  const { page } = app;
+  await app.open();
+  await pickKnownBug(app);
   await page.locator('.rule-verdict .primary').click();
   await app.advance(REPLICATED_MS);
   await page.locator('.by-broken').waitFor();
@@ -231,4 +237,5 @@ export const TOURS: Readonly<Record<string, Tour>> = {
   'small menu': tourMenus,
   sheet: tourSheets,
   mode: tourModes,
+  'view of a violation': tourViolation,
 };
