@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { scenarioPagesPlugin } from './scripts/build/scenario-pages.js';
+import { compileHintPlugin } from './scripts/build/compile-hint.js';
 import { firstPaintPlugins } from './scripts/build/first-paint.js';
 import { elementScriptPlugin } from './scripts/build/element-script.js';
 import { offlinePlugin } from './scripts/build/offline.js';
@@ -25,15 +26,13 @@ export default defineConfig(({ mode }) => ({
     inlineStylesPlugin,
     mode === 'file' && singleFilePlugin,
     securityPolicyPlugin,
-    mode !== 'file' && [scenarioPagesPlugin, offlinePlugin, elementScriptPlugin],
+    mode !== 'file' && [compileHintPlugin, scenarioPagesPlugin, offlinePlugin, elementScriptPlugin],
   ],
   build: {
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 700,
     rolldownOptions: {
       output: {
-        // Chromium then compiles the page's script while it downloads, instead of function by function on the main thread.
-        postBanner: ({ isEntry }) => (isEntry ? '//# allFunctionsCalledOnLoad' : ''),
         // Without groups, each set of lazy features that share a module would get a file of its own.
         codeSplitting: {
           groups: [

@@ -4,7 +4,7 @@ import { OpenFullPageLink } from '../features/embed/lazy.js';
 import { openPresenterWindow } from '../features/presenter/window-lifecycle.js';
 import { ShareMenu } from '../features/share/share-menu.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
-import { BrandLogo } from '../ui/icons.js';
+import { BrandLogo, ZhongIcon } from '../ui/icons.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { MenuButton } from '../ui/menu.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
@@ -116,7 +116,11 @@ function AppearanceMenu() {
       className="to-appearance"
       label={appearance}
       buttonLabel={`Aa 中: ${appearance}`}
-      button="Aa 中"
+      button={
+        <>
+          Aa <ZhongIcon />
+        </>
+      }
     >
       {() => <AppearanceSettings />}
     </MenuButton>

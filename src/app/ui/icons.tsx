@@ -109,3 +109,20 @@ export function HatchPattern() {
     </svg>
   );
 }
+
+/** The first character of the Chinese word for Chinese. As text, it would make every visit look for a Chinese font. */
+export function ZhongIcon() {
+  return (
+    <svg
+      width="0.85em"
+      height="1em"
+      viewBox="0 0 12 14"
+      fill="none"
+      stroke="currentColor"
+      strokeWidth="1.3"
+      aria-hidden="true"
+    >
+      <path d="M1,10V3.7H11V10M1,8.8H11M6,0.5V13.5" />
+    </svg>
+  );
+}

@@ -1,0 +1,20 @@
+import type { Plugin } from 'vite';
+
+/**
+ * With this first line, Chromium compiles the page's script in the background while it downloads. Otherwise it compiles
+ * each function on the main thread at its first call. Other browsers ignore the comment.
+ */
+export const compileHintPlugin: Plugin = {
+  name: 'compile-hint',
+  apply: 'build',
+  generateBundle: {
+    // Vite puts its own code before a banner.
+    order: 'post',
+    handler(_, bundle) {
+      for (const file of Object.values(bundle)) {
+        if (file.type === 'chunk' && file.isEntry)
+          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+      }
+    },
+  },
+};
