@@ -89,7 +89,7 @@ export const enHelp = {
       leader: 'solid disc, crown',
       down: 'hatched, no ring',
       unreachable: 'hatched: a real server that does not reply',
-      frozen: 'two bars: its timers are stopped',
+      frozen: 'two bars: it handles no message or timeout',
       selected: 'yellow halo',
     },
     timers: {

@@ -84,7 +84,7 @@ export const zhHelp: HelpWords = {
       leader: '实心圆形，带王冠',
       down: '斜线阴影，没有外圈',
       unreachable: '斜线阴影：没有应答的真实服务器',
-      frozen: '两条竖杠：计时器已停止',
+      frozen: '两条竖杠：不处理消息和超时',
       selected: '黄色光晕',
     },
     timers: {

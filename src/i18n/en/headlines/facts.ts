@@ -102,10 +102,10 @@ export const enFactHeadlines = {
   'gets-from': 'so it now gets them from {nextIndex} on.',
 
   // Commitment
-  commits: '{node} commits index {to}: by its count, {copies} of {clusterSize} servers have it.',
-  'commits-alone': '{node} commits index {to}: it is the only server.',
+  commits: '{node} commits entry {to}: by its count, {copies} of {clusterSize} servers have it.',
+  'commits-alone': '{node} commits entry {to}: it is the only server.',
   'commits-all':
-    '{node} commits up to index {to}: by its count, {copies} of {clusterSize} servers have that entry.',
+    '{node} commits up to entry {to}: by its count, {copies} of {clusterSize} servers have it.',
   'majority-of-own-term': 'That is a majority, and the entry is from the leader’s own term,',
   applied: 'so it is applied.',
   'commits-earlier': 'so {range} {count|is|are} committed with it, even if from an earlier term.',
@@ -169,8 +169,8 @@ export const enFactHeadlines = {
   'link-is-healed': 'The link {link} is healed.',
   'one-group': 'All servers are in one group.',
   'no-link-cut': 'All links are up.',
-  'you-split-network': 'You split the network: {groups}.',
-  'network-is-split': 'The network is split: {groups}.',
+  'you-split-network': 'You partition the network: {groups}.',
+  'network-is-split': 'The network is partitioned: {groups}.',
   'lost-between-groups': 'From now on, messages between the groups are lost.',
   'you-healed-network': 'You healed the network.',
   'network-is-healed': 'The network is healed.',

@@ -7,7 +7,7 @@ export const enLeadershipHeadlines = {
   'tells-conflict':
     'It tells {leader} that its entries from term {ownTerm} begin at index {conflictIndex}, so {leader} can skip them all at once.',
   'extended-cluster':
-    'A new cluster starts: {nodes} {nodes|server|servers}, with additions to Figure 2.',
+    'A new cluster starts: {nodes} {nodes|server|servers}, with capabilities.',
   'with-capabilities': 'It has {names}.',
 
   // Pre-vote

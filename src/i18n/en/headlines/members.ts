@@ -11,7 +11,7 @@ export const enMembershipHeadlines = {
   'lacks-old': '{node} has a majority of the new voters, but not of the old.',
   'lacks-new': '{node} has a majority of the old voters, but not of the new.',
   'wins-among': '{node} leads term {term}: it counts votes from {share}.',
-  'commits-among': '{node} commits up to index {to}: it counts copies on {share}.',
+  'commits-among': '{node} commits up to entry {to}: it counts copies on {share}.',
   'withholds-among': '{node} does not commit {command}, although it counts copies on {share}.',
   'both-majorities': 'That is a majority of each set.',
   'one-majority-wrong': 'That is not a majority of each set: correct Raft would wait.',
