@@ -2,7 +2,7 @@ import { deflateRawSync } from 'node:zlib';
 import { scenarioToJson } from '../src/teaching/scenarios/scenario-document.js';
 import { seededRandom, RandomPurpose } from '../src/core/simulation/random.js';
 import type { ConsoleApi } from '../src/app/store/console-api.js';
-import { linkPacking } from '../src/formats/link-packing.js';
+import { runLinkCodec } from '../src/formats/link-packing.js';
 import { openMeasuredTab, startBenchBrowser } from './bench-browser.js';
 import type { Measurement } from './measurements.js';
 import { buildRunWithCommands } from './link-length.js';
@@ -82,7 +82,7 @@ function createDamagedInput(seed: number): DamagedInput {
   const isFile = seed % 2 === 0;
   const text = isFile
     ? JSON.stringify(run)
-    : deflateRawSync(JSON.stringify(linkPacking.pack(run))).toString('base64url');
+    : deflateRawSync(JSON.stringify(runLinkCodec.pack(run))).toString('base64url');
   // Some arrive incomplete.
   return { isFile, text: seed % 10 < 2 ? text.slice(0, randomBelow(text.length)) : text };
 }

@@ -1,9 +1,9 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Run } from '../src/core/history/run.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../src/core/simulation/command.js';
 import { nextEventAt } from '../src/core/simulation/world.js';
-import { bandSegments } from '../src/app/diagrams/timeline/band-segments.js';
+import { layOutTermSegments } from '../src/app/diagrams/timeline/band-segments.js';
 import {
   createTimeScale,
   timelineLengthFor,
@@ -61,7 +61,7 @@ function buildRun(events: number): Run {
 function nthCommand(count: number): SimulationCommand {
   return count % 5 === 0
     ? { do: 'time-out', node: `S${(count % 3) + 1}` }
-    : { do: 'request', to: CURRENT_LEADER, command: `SET ${'xyz'[count % 3]} = ${count}` };
+    : { do: 'request', to: CURRENT_LEADER_ALIAS, command: `SET ${'xyz'[count % 3]} = ${count}` };
 }
 
 /** Bytes in use after garbage collection. */
@@ -118,7 +118,7 @@ function measureDrawing(name: string, run: Run): Measurement {
   const { world, timeline } = run.branch(0).tip;
   const edges = [0, 1440] as const;
   const scale = createTimeScale([0, timelineLengthFor(world.time)], edges);
-  const layOutBand = () => bandSegments(timeline, scale, edges);
+  const layOutBand = () => layOutTermSegments(timeline, scale, edges);
   for (let i = 0; i < WARM_UP_FRAMES; i++) layOutBand();
   const times = Array.from({ length: MEASURED_FRAMES }, () => measureMs(layOutBand));
   return { name: `${name}.timeline_ms`, value: median(times), unit: 'ms', atMost: 4 };

@@ -1,5 +1,5 @@
 import { Run } from '../src/core/history/run.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../src/core/simulation/command.js';
 import { nextEventAt } from '../src/core/simulation/world.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../src/app/store/playback-speeds.js';
 import type { ScenarioDocument } from '../src/teaching/scenarios/scenario-document.js';
@@ -43,6 +43,6 @@ function nthCommand(i: number): SimulationCommand {
     case 5:
       return { do: i % 4 === 1 ? 'cut' : 'heal', from: 'S1', to: 'S2' };
     default:
-      return { do: 'request', to: CURRENT_LEADER, command: `SET ${'xyz'[i % 3]} = ${i}` };
+      return { do: 'request', to: CURRENT_LEADER_ALIAS, command: `SET ${'xyz'[i % 3]} = ${i}` };
   }
 }

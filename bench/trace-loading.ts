@@ -2,7 +2,7 @@ import { createWorld, type World } from '../src/core/simulation/world.js';
 import { returningVisitorPreferences } from '../tests/support/preferences.js';
 import { createRaftarium } from '../src/app/store/store.js';
 import { openTraceFiles } from '../src/app/store/open-traces.js';
-import { TraceWriter } from '../src/external/traces/trace-writer.js';
+import { SimulationTraceWriter } from '../src/external/traces/trace-writer.js';
 import { cpuTimeMicros, median, type Measurement } from './measurements.js';
 import { runWorkload, writeEvery70Ms } from './workload.js';
 
@@ -46,7 +46,7 @@ export async function measureTraces(): Promise<readonly Measurement[]> {
 
 /** The trace begins with one line for each server. */
 function recordTraceLines(from: World): readonly string[] {
-  const writer = new TraceWriter();
+  const writer = new SimulationTraceWriter();
   const lines = [...writer.linesOf(from)];
   runWorkload(from, writeEvery70Ms(3), (world) => {
     if (world !== from) lines.push(...writer.linesOf(world));

@@ -1,4 +1,4 @@
-import { advanceWorld } from '../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../src/core/simulation/advance.js';
 import { applyUserCommand } from '../src/core/simulation/apply-command.js';
 import { nextEventAt, type World } from '../src/core/simulation/world.js';
 import { cpuTimeMicros, median } from './measurements.js';
@@ -31,7 +31,7 @@ export function runWorkload(
   let writeAt = world.time + writeEvery;
   for (let writes = 1; !isDone(world);) {
     if (nextEventAt(world) < writeAt) {
-      world = advanceWorld(world);
+      world = advanceWorldOneEvent(world);
     } else {
       const command = `SET ${'xyz'[writes % 3]} = ${writes}`;
       world = applyUserCommand(world, {

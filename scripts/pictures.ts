@@ -3,7 +3,7 @@ import { env } from 'node:process';
 import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import { expectationDeadline } from '../src/teaching/scenarios/expectation.js';
-import { expectationsOfSubject, loadScenario } from '../src/teaching/scenarios/library.js';
+import { expectationsFromMetadata, loadScenario } from '../src/teaching/scenarios/library.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../src/teaching/scenarios/scenario-names.js';
 import { findChromium, launchOptions } from './browser.mjs';
 
@@ -78,7 +78,7 @@ async function takePicture(page: Page, url: string, folder: string, time: number
 /** A time in ms at which a scenario shows its subject: when half of its expectations have been met. */
 function telling(name: ScenarioName): number {
   const { from = 0 } = loadScenario(name);
-  const times = expectationsOfSubject({ name, title: null, watch: null, expect: null })
+  const times = expectationsFromMetadata({ name, title: null, watch: null, expect: null })
     .filter((one) => !('never' in one))
     .map(expectationDeadline)
     .toSorted((a, b) => a - b);

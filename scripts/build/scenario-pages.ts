@@ -8,7 +8,7 @@ import {
   renderLessonPage,
   renderRecordedRunPage,
   renderScenarioPage,
-  type LessonPageTexts,
+  type LessonLinkPreviewTexts,
 } from '../../src/node/cli/page-html.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 
@@ -41,7 +41,7 @@ export const scenarioPagesPlugin: Plugin = {
         const name = basename(file, '.json');
         const lesson = JSON.parse(
           readFileSync(join(LESSONS_FOLDER, file), 'utf8'),
-        ) as LessonPageTexts;
+        ) as LessonLinkPreviewTexts;
         const source = renderLessonPage(html, lesson);
         this.emitFile({ type: 'asset', fileName: `lesson/${name}/index.html`, source });
       }

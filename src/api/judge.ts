@@ -1,6 +1,6 @@
-import { listOf, objectWith, stringUpTo, type Validator } from '../core/history/validators.js';
+import { listValidator, objectValidator, boundedStringValidator, type Validator } from '../core/history/validators.js';
 import { fileProblemWords } from '../i18n/catalogs/file-problems.js';
-import { formatFinding, judgeWords } from '../i18n/catalogs/judge.js';
+import { formatFinding, traceFindingWords } from '../i18n/catalogs/judge.js';
 import { judgeTrace } from '../external/judge/judge-trace.js';
 import { parseTrace } from '../external/traces/parse-trace.js';
 import type { TraceFileLocation } from '../external/traces/trace.js';
@@ -35,8 +35,8 @@ export interface Report {
   readonly wrong: readonly WrongStep[];
 }
 
-const anyText = stringUpTo(Infinity);
-const fileListReader = listOf(Infinity, objectWith({ name: anyText, text: anyText }));
+const anyText = boundedStringValidator(Infinity);
+const fileListReader = listValidator(Infinity, objectValidator({ name: anyText, text: anyText }));
 const traceFilesReader: Validator<readonly TraceFile[]> = (value, path, ctx) => {
   if (typeof value === 'string') return [{ name: path, text: value }];
   if (Array.isArray(value) && value.length > 0) return fileListReader(value, path, ctx);
@@ -57,7 +57,7 @@ export function judge(trace: string | readonly TraceFile[]): Report {
   const { lines: steps, unread } = parsed.trace;
   const fileNameOf = ({ file }: TraceFileLocation) => traceFiles[file - 1]?.name ?? '';
   const formatLocation = ({ place }: { readonly place: TraceFileLocation }) =>
-    judgeWords.en.place(place, traceFiles.length > 1 ? fileNameOf(place) : null);
+    traceFindingWords.en.place(place, traceFiles.length > 1 ? fileNameOf(place) : null);
   const wrong = judgeTrace(parsed.trace).findings.map((finding) => ({
     file: fileNameOf(finding.step.place),
     line: finding.step.place.line,

@@ -1,41 +1,41 @@
 import {
-  anyBoolean,
-  listOf,
-  numberBetween,
-  objectWith,
-  discriminatedUnion,
-  nullable,
-  optionalFields,
-  stringUpTo,
+  booleanValidator,
+  listValidator,
+  numberRangeValidator,
+  objectValidator,
+  unionValidator,
+  nullableValidator,
+  optionalFieldsValidator,
+  boundedStringValidator,
   mergeValidators,
-  withDefault,
-  integerBetween,
+  validatorWithDefault,
+  integerRangeValidator,
   type Validator,
 } from '../core/history/validators.js';
 import { MAX_TERM } from '../core/raft/terms.js';
 import { rejectUnknownFields } from './parse-argument.js';
 import type { Input, NodeOptions, Reply, Request, Send, Time } from './node-input.js';
 
-const anyText = stringUpTo(Infinity);
-const anyTexts = listOf(Infinity, anyText);
-const index = integerBetween(0, Number.MAX_SAFE_INTEGER);
-const term = integerBetween(0, MAX_TERM);
-const log = listOf(Infinity, objectWith({ term: integerBetween(1, MAX_TERM), command: anyText }));
-const ms = numberBetween(0, Number.MAX_SAFE_INTEGER);
+const anyText = boundedStringValidator(Infinity);
+const anyTexts = listValidator(Infinity, anyText);
+const index = integerRangeValidator(0, Number.MAX_SAFE_INTEGER);
+const term = integerRangeValidator(0, MAX_TERM);
+const log = listValidator(Infinity, objectValidator({ term: integerRangeValidator(1, MAX_TERM), command: anyText }));
+const ms = numberRangeValidator(0, Number.MAX_SAFE_INTEGER);
 
 export const nodeOptionsReader: Validator<Required<NodeOptions>> = rejectUnknownFields(
-  objectWith({
+  objectValidator({
     id: anyText,
     peers: anyTexts,
-    currentTerm: withDefault(0, term),
-    votedFor: withDefault(null, nullable(anyText)),
-    log: withDefault([], log),
+    currentTerm: validatorWithDefault(0, term),
+    votedFor: validatorWithDefault(null, nullableValidator(anyText)),
+    log: validatorWithDefault([], log),
   }),
 );
 
 export const timeReader: Validator<Time> = mergeValidators(
-  objectWith({ now: ms, electionTimeout: ms }),
-  optionalFields({ heartbeatInterval: ms }),
+  objectValidator({ now: ms, electionTimeout: ms }),
+  optionalFieldsValidator({ heartbeatInterval: ms }),
 );
 
 /** Accepts only the given strings, such as the values of a `kind` field. */
@@ -55,11 +55,11 @@ const rpcReaders: {
   };
 } = {
   '/request_vote': {
-    request: objectWith({ term, candidateId: anyText, lastLogIndex: index, lastLogTerm: term }),
-    reply: objectWith({ term, voteGranted: anyBoolean }),
+    request: objectValidator({ term, candidateId: anyText, lastLogIndex: index, lastLogTerm: term }),
+    reply: objectValidator({ term, voteGranted: booleanValidator }),
   },
   '/append_entries': {
-    request: objectWith({
+    request: objectValidator({
       term,
       leaderId: anyText,
       prevLogIndex: index,
@@ -67,18 +67,18 @@ const rpcReaders: {
       entries: log,
       leaderCommit: index,
     }),
-    reply: objectWith({ term, success: anyBoolean, matchIndex: index }),
+    reply: objectValidator({ term, success: booleanValidator, matchIndex: index }),
   },
 };
 
 const paths = Object.keys(rpcReaders) as Request['path'][];
-const path = objectWith({ path: literal(...paths) });
+const path = objectValidator({ path: literal(...paths) });
 
-const request = discriminatedUnion<Request>(
+const request = unionValidator<Request>(
   Object.fromEntries(
     paths.map((candidate) => [
       candidate,
-      objectWith({
+      objectValidator({
         path: literal(candidate),
         body: rpcReaders[candidate].request,
       }) as Validator<Request>,
@@ -87,26 +87,26 @@ const request = discriminatedUnion<Request>(
   (...args) => path(...args).path,
 );
 
-const send: Validator<Send> = mergeValidators(objectWith({ to: anyText, sentAt: ms }), request);
+const send: Validator<Send> = mergeValidators(objectValidator({ to: anyText, sentAt: ms }), request);
 
 const reply: Validator<Input> = (value, fieldPath, ctx) => {
   const parts = { kind: literal('reply'), send };
-  const { path: sentPath } = objectWith({ ...parts, body: (body) => body })(
+  const { path: sentPath } = objectValidator({ ...parts, body: (body) => body })(
     value,
     fieldPath,
     ctx,
   ).send;
-  return objectWith({ ...parts, body: rpcReaders[sentPath].reply })(value, fieldPath, ctx);
+  return objectValidator({ ...parts, body: rpcReaders[sentPath].reply })(value, fieldPath, ctx);
 };
 
-const kind = objectWith({ kind: literal('timeout', 'request', 'reply', 'command') });
+const kind = objectValidator({ kind: literal('timeout', 'request', 'reply', 'command') });
 
-export const inputReader: Validator<Input> = discriminatedUnion<Input>(
+export const inputReader: Validator<Input> = unionValidator<Input>(
   {
-    timeout: objectWith({ kind: literal('timeout') }),
-    request: mergeValidators(objectWith({ kind: literal('request') }), request),
+    timeout: objectValidator({ kind: literal('timeout') }),
+    request: mergeValidators(objectValidator({ kind: literal('request') }), request),
     reply,
-    command: objectWith({ kind: literal('command'), command: anyText }),
+    command: objectValidator({ kind: literal('command'), command: anyText }),
   },
   (...args) => kind(...args).kind,
 );

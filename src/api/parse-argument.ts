@@ -1,4 +1,4 @@
-import { tryValidate, throwProblems, type Validator } from '../core/history/validators.js';
+import { tryValidate, throwValidationProblems, type Validator } from '../core/history/validators.js';
 import { enFileProblems } from '../i18n/en/file-problems.js';
 import { formatFileProblem } from '../i18n/catalogs/file-problems.js';
 
@@ -16,7 +16,7 @@ export const rejectUnknownFields =
   <T>(reader: Validator<T>): Validator<T> =>
   (value, path) => {
     const result = tryValidate((ctx) => reader(value, path, ctx));
-    if (!result.ok) return throwProblems(...result.problems);
+    if (!result.ok) return throwValidationProblems(...result.problems);
     const unknown = (result.ignored ?? []).map((field) => ({ kind: 'unknown', ...field }) as const);
-    return unknown.length === 0 ? result.value : throwProblems(...unknown);
+    return unknown.length === 0 ? result.value : throwValidationProblems(...unknown);
   };

@@ -1,8 +1,8 @@
-import type { StepTime, RaftInput as StepInput } from '../core/raft/messages.js';
+import type { StepClockAndTimeouts, RaftInput as StepInput } from '../core/raft/messages.js';
 import type { RaftNode } from '../core/raft/node.js';
 import { FIGURE_2_RULES } from '../core/raft/rules.js';
 import { step } from '../core/raft/step.js';
-import { crashServer, createServer, startServer, type Server } from '../core/server/server.js';
+import { crashServer, createRaftServer, startRaftServer, type RaftServer } from '../core/server/server.js';
 import { parseArgument } from './parse-argument.js';
 import { inputReader, nodeOptionsReader, timeReader } from './node-argument-readers.js';
 import type { Input, NodeOptions, Reply, Send, Time } from './node-input.js';
@@ -35,14 +35,14 @@ export interface Node {
 export function createNode(options: NodeOptions, time: Time): Node {
   const { id, peers, ...disk } = parseArgument('options', nodeOptionsReader, options);
   if (peers.includes(id)) throw new TypeError(`options.peers: ${id} cannot be its own peer.`);
-  return startNode(createServer(id, peers, disk), time);
+  return startNode(createRaftServer(id, peers, disk), time);
 }
 
-function startNode(server: Server, time: Time): Node {
-  return wrapServer(startServer(server, toStepTiming(time), FIGURE_2_RULES));
+function startNode(server: RaftServer, time: Time): Node {
+  return wrapServer(startRaftServer(server, toStepTiming(time), FIGURE_2_RULES));
 }
 
-function wrapServer(server: Server): Node {
+function wrapServer(server: RaftServer): Node {
   const { node } = server;
   let state: NodeState | null = null;
   return {
@@ -74,7 +74,7 @@ function wrapServer(server: Server): Node {
 
 const DEFAULT_HEARTBEAT_INTERVAL_MS = 100;
 
-const toStepTiming = (time: Time): StepTime => ({
+const toStepTiming = (time: Time): StepClockAndTimeouts => ({
   heartbeatInterval: DEFAULT_HEARTBEAT_INTERVAL_MS,
   ...parseArgument('time', timeReader, time),
 });

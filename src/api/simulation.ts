@@ -3,16 +3,16 @@ import {
   capabilitiesSchema,
   commandSchemaFor,
   settingsSchema,
-  withMembersSchema,
+  withOptionalMembersField,
 } from '../core/history/run-schema.js';
 import {
-  numberBetween,
-  objectWith,
-  withDefault,
-  integerBetween,
+  numberRangeValidator,
+  objectValidator,
+  validatorWithDefault,
+  integerRangeValidator,
 } from '../core/history/validators.js';
 import { configurationOf, termAt } from '../core/raft/node.js';
-import { advanceWorld } from '../core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../core/simulation/advance.js';
 import { applyUserCommand } from '../core/simulation/apply-command.js';
 import { isInFlight, type Exchange } from '../core/simulation/exchange.js';
 import { SETTING_LIMITS } from '../core/simulation/settings.js';
@@ -22,7 +22,7 @@ import {
   nextEventAt,
   type World as EngineWorld,
 } from '../core/simulation/world.js';
-import type { Server } from '../core/server/server.js';
+import type { RaftServer } from '../core/server/server.js';
 import { rejectUnknownFields, parseArgument } from './parse-argument.js';
 import type { Entry, NodeState } from './node-state.js';
 import { toNodeState } from './to-node-state.js';
@@ -116,12 +116,12 @@ export interface World {
 }
 
 const worldOptionsReader = rejectUnknownFields(
-  withMembersSchema(
-    objectWith({
-      seed: integerBetween(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-      nodes: withDefault(3, integerBetween(...SETTING_LIMITS.nodes)),
-      settings: withDefault({}, settingsSchema),
-      capabilities: withDefault([], capabilitiesSchema),
+  withOptionalMembersField(
+    objectValidator({
+      seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+      nodes: validatorWithDefault(3, integerRangeValidator(...SETTING_LIMITS.nodes)),
+      settings: validatorWithDefault({}, settingsSchema),
+      capabilities: validatorWithDefault([], capabilitiesSchema),
     }),
   ),
 );
@@ -147,13 +147,13 @@ function wrapWorld(world: EngineWorld, time: number): World {
     },
     leader: findLeader(world)?.id ?? null,
     step() {
-      const next = advanceWorld(world);
+      const next = advanceWorldOneEvent(world);
       return next === world ? this : wrapWorld(next, next.time);
     },
     advance(ms) {
-      const until = time + parseArgument('ms', numberBetween(0, RUN_FILE_LIMITS.time), ms);
+      const until = time + parseArgument('ms', numberRangeValidator(0, RUN_FILE_LIMITS.time), ms);
       let next = world;
-      while (nextEventAt(next) <= until) next = advanceWorld(next);
+      while (nextEventAt(next) <= until) next = advanceWorldOneEvent(next);
       return wrapWorld(next, until);
     },
     dispatch(command) {
@@ -163,7 +163,7 @@ function wrapWorld(world: EngineWorld, time: number): World {
   };
 }
 
-function toServerState({ node, status, machine }: Server): ServerState {
+function toServerState({ node, status, machine }: RaftServer): ServerState {
   const { voters, learners } = configurationOf(node);
   // Only real processes can be out of reach.
   return {

@@ -122,7 +122,7 @@ export function resultChecksum(text: string): string {
 }
 
 /** A submitted run that was replayed. */
-export interface ReplayedSolution {
+export interface ReplayedChallengeSolution {
   /** The number of steps with which it solves its challenge; null if it does not. */
   readonly steps: number | null;
   /** Identifies the starting point and goals of a challenge from a file, which the run itself contains. */
@@ -138,10 +138,10 @@ export interface ReplayedSolution {
  * Replays a submitted run. It only counts if it starts like its challenge and reaches the goal. Null if there is no such
  * challenge.
  */
-export async function replaySolution({
+export async function replayChallengeSolution({
   about,
   run,
-}: Pick<LessonResult, 'about' | 'run'>): Promise<ReplayedSolution | null> {
+}: Pick<LessonResult, 'about' | 'run'>): Promise<ReplayedChallengeSolution | null> {
   const parsed = run === null ? null : await decodeRunLink(run);
   if (parsed === null || !parsed.ok) return null;
   const { subject, run: data, view } = parsed.value;
@@ -176,4 +176,4 @@ export async function replaySolution({
 
 /** The number of steps with which a submitted run solves its challenge, or null. */
 export const countSolutionSteps = async (result: LessonResult): Promise<number | null> =>
-  (await replaySolution(result))?.steps ?? null;
+  (await replayChallengeSolution(result))?.steps ?? null;

@@ -1,6 +1,6 @@
 import { ownField, isJsonObject } from '../core/history/validators.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../core/raft/capabilities.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../core/simulation/command.js';
 import type { SimulationSettings } from '../core/simulation/settings.js';
 
 /*
@@ -20,7 +20,7 @@ const asIs: Codec = { pack: (value) => value, unpack: (value) => value };
 /** Writes `S3` as 3. The leader is the default, so it is left out. */
 const nodeCodec: Codec = {
   pack: (id) =>
-    id === CURRENT_LEADER
+    id === CURRENT_LEADER_ALIAS
       ? null
       : typeof id === 'string' && /^S[1-9]$/.test(id)
         ? Number(id[1])
@@ -196,7 +196,7 @@ const diskCodec = objectCodec({
 });
 
 /** A whole document. The version comes first in every format. */
-export const linkPacking = objectCodec({
+export const runLinkCodec = objectCodec({
   raftarium: asIs,
   seed: asIs,
   cluster: objectCodec({

@@ -5,7 +5,7 @@ import {
   type ScenarioDocument,
 } from '../teaching/scenarios/scenario-document.js';
 import { deflateToBase64Url, inflateFromBase64Url } from './deflate.js';
-import { linkPacking } from './link-packing.js';
+import { runLinkCodec } from './link-packing.js';
 
 /** Maximum number of characters after `#run=`. */
 export const MAX_LINK_LENGTH = 8_000;
@@ -18,7 +18,7 @@ export const MAX_UNPACKED_LINK_BYTES = 1_000_000;
  */
 export async function encodeRunLink(document: ScenarioDocument): Promise<string | null> {
   return deflateToBase64Url(
-    JSON.stringify(linkPacking.pack(scenarioToJson(document))),
+    JSON.stringify(runLinkCodec.pack(scenarioToJson(document))),
     MAX_LINK_LENGTH,
   );
 }
@@ -28,7 +28,7 @@ export async function decodeRunLink(text: string): Promise<ValidationResult<Scen
   const inflated = await inflateJson(text);
   return 'kind' in inflated
     ? { ok: false, problems: [inflated] }
-    : parseScenario(linkPacking.unpack(inflated.json));
+    : parseScenario(runLinkCodec.unpack(inflated.json));
 }
 
 async function inflateJson(text: string): Promise<{ readonly json: unknown } | ValidationProblem> {

@@ -1,7 +1,7 @@
 import { readStreamUpTo } from './deflate.js';
 
 /** `packed` means that the gzip data is damaged. */
-export type DecodeFailure = 'too-large' | 'packed';
+export type TextFileDecodeFailure = 'too-large' | 'packed';
 
 /**
  * Decodes UTF-8, or UTF-16 as PowerShell writes it, with or without a byte order mark, and unpacks gzip. `maxBytes`
@@ -10,7 +10,7 @@ export type DecodeFailure = 'too-large' | 'packed';
 export async function decodeTextFile(
   bytes: Uint8Array<ArrayBuffer>,
   maxBytes: number,
-): Promise<{ readonly text: string } | { readonly why: DecodeFailure }> {
+): Promise<{ readonly text: string } | { readonly why: TextFileDecodeFailure }> {
   if (bytes.length > maxBytes) return { why: 'too-large' };
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return { text: decodeText(bytes) };
   const decompressed = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));

@@ -1,5 +1,5 @@
 /** Figures and sections of the extended Raft paper for each glossary entry. */
-export const GLOSSARY_SOURCES = {
+export const GLOSSARY_PAPER_REFERENCES = {
   // State, as Figure 2 lists it
   currentTerm: 'Figure 2, §5.1',
   votedFor: 'Figure 2, §5.2',
@@ -66,7 +66,7 @@ export const GLOSSARY_SOURCES = {
 } as const;
 
 /** A name on the page that has a tooltip. */
-export type GlossaryId = keyof typeof GLOSSARY_SOURCES;
+export type GlossaryId = keyof typeof GLOSSARY_PAPER_REFERENCES;
 
 export interface GlossaryWords {
   /** Formats a list of figures and sections. */

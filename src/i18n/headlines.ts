@@ -6,19 +6,19 @@ import { membershipPhrases } from './describe/members.js';
 import { bugAndRealNodePhrases } from './describe/bugs-and-real-nodes.js';
 import { capabilitySituationPhrases } from './describe/capability-situations.js';
 import { snapshotPhrases } from './describe/snapshots.js';
-import { violationPhrases } from './describe/violations.js';
+import { violationHeadlinePhrases } from './describe/violations.js';
 import { clientPhrases } from './describe/clients.js';
 import { runSettingPhrases } from './describe/run-settings.js';
 import { electionPhrases } from './describe/elections.js';
 import { networkPhrases } from './describe/network.js';
-import { processPhrases } from './describe/processes.js';
+import { nodeProcessPhrases } from './describe/processes.js';
 import { replicationPhrases } from './describe/replication.js';
-import { figure2SituationPhrases } from './describe/situations.js';
+import { basicSituationPhrases } from './describe/situations.js';
 import {
   formatHeadline,
   type Phrase,
   type PhrasesReturnedBy,
-  type TextTable,
+  type PhraseTemplates,
   type Headline,
 } from './phrases.js';
 
@@ -32,7 +32,7 @@ type PhrasesByKind<Subject extends { readonly kind: string }> = {
 const byFactKind = {
   ...electionPhrases,
   ...replicationPhrases,
-  ...processPhrases,
+  ...nodeProcessPhrases,
   ...networkPhrases,
   ...clientPhrases,
   ...runSettingPhrases,
@@ -43,39 +43,39 @@ const byFactKind = {
 } satisfies PhrasesByKind<Fact>;
 
 const bySituationKind = {
-  ...figure2SituationPhrases,
+  ...basicSituationPhrases,
   ...capabilitySituationPhrases,
 } satisfies PhrasesByKind<ClusterSituation>;
 
 export type FactPhrase = PhrasesReturnedBy<typeof byFactKind>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
-export type ViolationPhrase = PhrasesReturnedBy<{ violation: typeof violationPhrases }>;
+export type ViolationPhrase = PhrasesReturnedBy<{ violation: typeof violationHeadlinePhrases }>;
 
 /** Every phrase that a language's headline texts must define. */
 export type HeadlinePhrase = FactPhrase | SituationPhrase | ViolationPhrase;
 
 /** The title, then its reasons. */
-export function factPhrases(fact: Fact): readonly Phrase[] {
+export function factHeadlinePhrases(fact: Fact): readonly Phrase[] {
   const choose = byFactKind[fact.kind] as (fact: Fact) => readonly Phrase[];
   return choose(fact);
 }
 
 /** The title, then its reasons. */
-export function situationPhrases(situation: ClusterSituation): readonly Phrase[] {
+export function situationHeadlinePhrases(situation: ClusterSituation): readonly Phrase[] {
   const choose = bySituationKind[situation.kind] as (
     situation: ClusterSituation,
   ) => readonly Phrase[];
   return choose(situation);
 }
 
-export function formatFact(texts: TextTable, fact: Fact): Headline {
-  return formatHeadline(texts, factPhrases(fact));
+export function formatFactHeadline(texts: PhraseTemplates, fact: Fact): Headline {
+  return formatHeadline(texts, factHeadlinePhrases(fact));
 }
 
-export function formatSituation(texts: TextTable, situation: ClusterSituation): Headline {
-  return formatHeadline(texts, situationPhrases(situation));
+export function formatSituationHeadline(texts: PhraseTemplates, situation: ClusterSituation): Headline {
+  return formatHeadline(texts, situationHeadlinePhrases(situation));
 }
 
-export function formatViolation(texts: TextTable, violation: SafetyViolation): Headline {
-  return formatHeadline(texts, violationPhrases(violation));
+export function formatViolationHeadline(texts: PhraseTemplates, violation: SafetyViolation): Headline {
+  return formatHeadline(texts, violationHeadlinePhrases(violation));
 }

@@ -27,7 +27,7 @@ export interface Grammar {
 }
 
 /** A language's templates for a topic, by key: `{node} leads term {term}.` */
-export interface TextTable<Key extends string = string> {
+export interface PhraseTemplates<Key extends string = string> {
   readonly grammar: Grammar;
   readonly texts: Readonly<Record<Key, string>>;
 }
@@ -38,7 +38,7 @@ export interface TextTable<Key extends string = string> {
  */
 const PLACEHOLDER = /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g;
 
-export function formatPhrase(table: TextTable, { text: key, values: untyped }: Phrase): string {
+export function formatPhrase(table: PhraseTemplates, { text: key, values: untyped }: Phrase): string {
   const values = untyped as Readonly<Record<string, PlaceholderValue>>;
   const template = table.texts[key];
   const text = (template ?? key).replace(
@@ -57,7 +57,7 @@ export function formatPhrase(table: TextTable, { text: key, values: untyped }: P
   return table.grammar.tidy?.(text) ?? text;
 }
 
-function formatValue(table: TextTable, value: PlaceholderValue): string {
+function formatValue(table: PhraseTemplates, value: PlaceholderValue): string {
   if (typeof value === 'string' || typeof value === 'number') return `${value}`;
   if ('text' in value) return formatPhrase(table, value);
   return table.grammar.list(value.map((item) => formatValue(table, item)));
@@ -69,11 +69,11 @@ export interface Headline {
   readonly why?: string;
 }
 
-export const formatPhrases = (table: TextTable, phrases: readonly Phrase[]): string =>
+export const formatPhrases = (table: PhraseTemplates, phrases: readonly Phrase[]): string =>
   phrases.map((item) => formatPhrase(table, item)).join(table.grammar.gap);
 
 /** The first phrase is the title; the others are its reasons. */
-export function formatHeadline(table: TextTable, [title, ...reasons]: readonly Phrase[]): Headline {
+export function formatHeadline(table: PhraseTemplates, [title, ...reasons]: readonly Phrase[]): Headline {
   return {
     title: title === undefined ? '' : formatPhrase(table, title),
     ...(reasons.length > 0 && { why: formatPhrases(table, reasons) }),
@@ -120,13 +120,13 @@ type CheckedTexts<Phrases extends Phrase, Table> = {
 };
 
 /** Defines a language's templates: exactly one for each key in `Phrases`. */
-export type DefineTexts = <Phrases extends Phrase>() => <
+export type DefinePhraseTemplates = <Phrases extends Phrase>() => <
   const Table extends Readonly<Record<Phrases['text'], string>>,
 >(
   texts: Table & CheckedTexts<Phrases, Table>,
-) => TextTable<Phrases['text']>;
+) => PhraseTemplates<Phrases['text']>;
 
-export const createTextDefiner =
-  (grammar: Grammar): DefineTexts =>
+export const createTemplateDefiner =
+  (grammar: Grammar): DefinePhraseTemplates =>
   () =>
   (texts) => ({ grammar, texts });

@@ -1,8 +1,8 @@
 import type { StoryEvent } from '../teaching/story/story-items.js';
 import { isAmongVoters } from './describe/phrase-parts.js';
-import type { FeedWords } from './en/feed.js';
-import { formatFact } from './headlines.js';
-import type { TextTable } from './phrases.js';
+import type { StoryWords } from './en/feed.js';
+import { formatFactHeadline } from './headlines.js';
+import type { PhraseTemplates } from './phrases.js';
 import { commandInSentence } from './short-forms.js';
 
 /** A short sentence without its full stop, and a detail that is shown in grey. */
@@ -12,10 +12,10 @@ export interface StoryLine {
 }
 
 /** Most events reuse their headline. Frequent ones have a shorter sentence. */
-export function formatStoryEvent(item: StoryEvent, words: FeedWords, facts: TextTable): StoryLine {
+export function formatStoryEvent(item: StoryEvent, words: StoryWords, facts: PhraseTemplates): StoryLine {
   return (
     (item.count > 1 ? runLine(item, words) : shortLine(item, words)) ?? {
-      text: withoutFullStop(formatFact(facts, item.fact).title),
+      text: withoutFullStop(formatFactHeadline(facts, item.fact).title),
     }
   );
 }
@@ -24,7 +24,7 @@ export const withoutFullStop = (sentence: string): string => sentence.replace(/[
 
 function runLine(
   { fact, first, count, nodes }: StoryEvent,
-  { lines }: FeedWords,
+  { lines }: StoryWords,
 ): StoryLine | null {
   if (fact.kind === 'committed' && first.fact.kind === 'committed')
     return { text: lines.entriesCommitted(first.fact.from + 1, fact.to), detail: lines.by(nodes) };
@@ -37,7 +37,7 @@ function runLine(
   return null;
 }
 
-function shortLine({ fact, command }: StoryEvent, { lines }: FeedWords): StoryLine | null {
+function shortLine({ fact, command }: StoryEvent, { lines }: StoryWords): StoryLine | null {
   switch (fact.kind) {
     case 'became-leader': {
       const text = lines.elected(fact.node, fact.term);

@@ -1,4 +1,4 @@
-import { enLog } from '../../src/i18n/en/log.js';
+import { enVotesAndLogMarks } from '../../src/i18n/en/log.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
 import { clientReplyText, logCellName, nodeName } from './support/accessible-names.js';
@@ -104,10 +104,10 @@ test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', as
   );
   await app.openTab('votes');
   const ballots = app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) });
-  await expect(ballots).toContainText(enLog.votes.won(leader));
+  await expect(ballots).toContainText(enVotesAndLogMarks.votes.won(leader));
   await expect(
     ballots.getByRole('img', {
-      name: textPattern(enLog.votes.cell(ANY_VALUE, leader, enLog.votes.states.counted)),
+      name: textPattern(enVotesAndLogMarks.votes.cell(ANY_VALUE, leader, enVotesAndLogMarks.votes.states.counted)),
     }),
   ).toHaveCount(needed);
 

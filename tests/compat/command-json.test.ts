@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { runJudgeCommand } from '../../src/node/cli/judge.js';
 import type { CliOutput } from '../../src/node/cli/output.js';
 import { runScenarioCommand } from '../../src/node/cli/scenario.js';
-import { runSurvivesCommand } from '../../src/node/cli/survives.js';
+import { runModelCheckCommand } from '../../src/node/cli/survives.js';
 import { LESSON_NAMES } from '../../src/teaching/scenarios/lessons.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { identityRecord, putRecord, stateRecord, writeWal } from '../node/etcd/wal-writer.js';
@@ -64,14 +64,14 @@ describe('raftarium judge --json', () => {
 
 describe('raftarium survives --json', () => {
   it('reports a counterexample with the released fields', async () => {
-    const reports = await collectJson(runSurvivesCommand, [['majority=floor(n / 2)', '--json']]);
+    const reports = await collectJson(runModelCheckCommand, [['majority=floor(n / 2)', '--json']]);
     // The actions depend on the search. They have the format of run files, which has its own tests.
     const fields = listFieldPaths(reports, ['actions', 'agenda', 'preset']);
     await expect(fields).toMatchFileSnapshot('fields/survives-broken.txt');
   });
 
   it('reports a safe edit with the released fields', async () => {
-    const reports = await collectJson(runSurvivesCommand, [
+    const reports = await collectJson(runModelCheckCommand, [
       ['up-to-date=false', '--json', '--nodes=2'],
     ]);
     await expect(listFieldPaths(reports)).toMatchFileSnapshot('fields/survives-safe.txt');

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { BugName } from '../../src/core/edits/bugs.js';
-import { advanceWorld } from '../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
 import { createWorld, nextEventAt } from '../../src/core/simulation/world.js';
-import { originOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
+import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { loadScenario } from '../../src/teaching/scenarios/library.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
@@ -14,13 +14,13 @@ const DURATION_MS = 2000;
 it('the facts of all scenarios and bugs have the released kinds and fields', async () => {
   const origins = [
     ...SCENARIO_NAMES.map((name) => loadScenario(name).run.origin),
-    ...Object.entries(BUG_REPROS).map(([name, run]) => originOfRepro(name as BugName, run)),
+    ...Object.entries(BUG_REPROS).map(([name, run]) => runSetupOfRepro(name as BugName, run)),
   ];
   const fields = new FieldNames();
   for (const origin of origins) {
     let world = createWorld(origin);
     while (nextEventAt(world) <= DURATION_MS) {
-      world = advanceWorld(world);
+      world = advanceWorldOneEvent(world);
       for (const fact of world.event.facts) fields.add(fact.kind, fact);
     }
   }

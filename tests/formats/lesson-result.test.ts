@@ -4,7 +4,7 @@ import { loadScenario } from '../../src/teaching/scenarios/library.js';
 import { encodeRunLink } from '../../src/formats/run-link.js';
 import {
   parseResultLine,
-  replaySolution,
+  replayChallengeSolution,
   countSolutionSteps,
   formatResultLine,
   type LessonResult,
@@ -148,7 +148,7 @@ describe('A result', () => {
       about: 'Two at once',
       run: await encodeRunLink(toRunDocument(raftarium)),
     });
-    expect(await replaySolution(await submit())).toMatchObject({ steps: null });
+    expect(await replayChallengeSolution(await submit())).toMatchObject({ steps: null });
     const { steps, by } = CHALLENGE_SOLUTIONS[NAME];
     for (const [at, command] of steps) {
       raftarium.seekBy(Math.max(0, at - raftarium.playhead().time));
@@ -156,8 +156,8 @@ describe('A result', () => {
     }
     raftarium.seekBy(by - raftarium.playhead().time);
     const solved = await submit();
-    expect(await replaySolution(solved)).toMatchObject({ steps: steps.length });
-    expect(await replaySolution({ ...solved, about: 'Another one' })).toBeNull();
+    expect(await replayChallengeSolution(solved)).toMatchObject({ steps: steps.length });
+    expect(await replayChallengeSolution({ ...solved, about: 'Another one' })).toBeNull();
   });
 });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
-import type { Server } from '../../src/core/server/server.js';
+import type { RaftServer } from '../../src/core/server/server.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { openRunDocument } from '../../src/app/store/run-document.js';
 import { createRaftarium } from '../../src/app/store/store.js';
@@ -10,7 +10,7 @@ import released from './released-links.json';
 /** Links that people have, each with the state that its release showed. They open the same in every later release. */
 const links = Object.entries(released);
 
-const summarizeServer = ({ id, status, node }: Server) => ({
+const summarizeServer = ({ id, status, node }: RaftServer) => ({
   id,
   up: status,
   role: node.leadership !== null ? 'leader' : node.candidacy !== null ? 'candidate' : 'follower',

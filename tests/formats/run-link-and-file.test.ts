@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { toRunFileJson, type RunDocument } from '../../src/core/history/run-file.js';
+import { toRunFileJson, type RunWithSavedView } from '../../src/core/history/run-file.js';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
 import type { JsonSyntaxErrorKind } from '../../src/core/history/validators.js';
 import { Run } from '../../src/core/history/run.js';
@@ -24,7 +24,7 @@ import {
 } from '../support/random-documents.js';
 
 /** The link to a run; throws if the run is too long. */
-async function linkTo(document: RunDocument): Promise<string> {
+async function linkTo(document: RunWithSavedView): Promise<string> {
   const link = await encodeRunLink(document);
   if (link === null) throw new Error('too long for a link');
   return link;
@@ -53,7 +53,7 @@ const COMMANDS: readonly SimulationCommand[] = [
 ];
 
 /** A run with this number of different commands at different intervals. */
-function runWithCommands(commands: number): RunDocument {
+function runWithCommands(commands: number): RunWithSavedView {
   const run = new Run({ seed: 123_456 });
   let moment = run.at(0, 0);
   for (let i = 0; i < commands; i++) {
@@ -74,7 +74,7 @@ const randomLetters = (which: number, length: number) =>
     .slice(0, length);
 
 /** A run with forty branches, whose names have this length and don't compress. */
-const runWithBranchNames = (characters: number): RunDocument => {
+const runWithBranchNames = (characters: number): RunWithSavedView => {
   const [branch] = new Run({ seed: 1 }).toData().branches;
   const names = Array.from({ length: 40 }, (_, i) => randomLetters(i, characters));
   const branches = names.map((name, i) => ({ ...branch!, name, parent: i === 0 ? null : 0 }));

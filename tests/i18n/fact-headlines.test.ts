@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatFact } from '../../src/i18n/headlines.js';
+import { formatFactHeadline } from '../../src/i18n/headlines.js';
 import type { Language } from '../../src/i18n/languages.js';
 import type { Fact, CommandRefusalReason } from '../../src/core/simulation/facts.js';
 import { DEFAULT_SETTINGS } from '../../src/core/simulation/settings.js';
@@ -452,7 +452,7 @@ const facts = Object.entries(FACTS).flatMap(([kind, examples]) =>
 
 function headlinesIn(language: Language): readonly string[] {
   return facts.map((fact) => {
-    const { title, why } = formatFact(languages[language].facts, fact);
+    const { title, why } = formatFactHeadline(languages[language].facts, fact);
     return `${fact.kind}: ${title}${why === undefined ? '' : ` — ${why}`}`;
   });
 }
@@ -460,7 +460,7 @@ function headlinesIn(language: Language): readonly string[] {
 describe('The headline of every kind of fact', () => {
   it('ends its title and its reason with a full stop in English', () => {
     for (const fact of facts) {
-      const { title, why = '.' } = formatFact(languages.en.facts, fact);
+      const { title, why = '.' } = formatFactHeadline(languages.en.facts, fact);
       expect(title).toMatch(/^\S.*[^.]\.$/);
       expect(why).toMatch(/[^\s]?\.$/);
     }
@@ -468,7 +468,7 @@ describe('The headline of every kind of fact', () => {
 
   it('ends its reason but not its title with a full stop in Chinese', () => {
     for (const fact of facts) {
-      const { title, why = '。' } = formatFact(languages.zh.facts, fact);
+      const { title, why = '。' } = formatFactHeadline(languages.zh.facts, fact);
       expect(title).toMatch(/^\S.*[^。\s]$/);
       expect(why).toMatch(/。$/);
     }
@@ -487,7 +487,7 @@ describe('The headline of every kind of fact', () => {
       // Rejected commands and clients' replies may name no node.
       if (fact.kind === 'command-refused' || fact.kind === 'client-answered') return false;
       return Object.values(languages).some((words) => {
-        const { title, why = '' } = formatFact(words.facts, fact);
+        const { title, why = '' } = formatFactHeadline(words.facts, fact);
         const ids = names.map((name) => (fact as Record<string, unknown>)[name]);
         return ids.some((id) => typeof id === 'string' && !`${title} ${why}`.includes(id));
       });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createFirstMoment, nextMoment } from '../../src/core/history/moment.js';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
-import { factPhrases, formatFact } from '../../src/i18n/headlines.js';
+import { factHeadlinePhrases, formatFactHeadline } from '../../src/i18n/headlines.js';
 import { commandInSentence, shortCommand } from '../../src/i18n/short-forms.js';
 import type { Language } from '../../src/i18n/languages.js';
-import { feedWords } from '../../src/i18n/catalogs/feed.js';
+import { storyWords } from '../../src/i18n/catalogs/feed.js';
 import { PAPER_SECTION_BY_RULE } from '../../src/core/raft/facts.js';
 import { FIGURE_2_RULES } from '../../src/core/raft/rules.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
@@ -17,10 +17,10 @@ import { languages } from '../support/languages.js';
 function feedLines(facts: readonly Fact[], language: Language): readonly string[] {
   const words = languages[language];
   return facts.map((fact) => {
-    const { title, why = '' } = formatFact(words.facts, fact);
+    const { title, why = '' } = formatFactHeadline(words.facts, fact);
     const cited =
       'rule' in fact
-        ? `[${words.cited(feedWords[language].rules[fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}]`
+        ? `[${words.cited(storyWords[language].rules[fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}]`
         : '';
     return [title, why, cited].filter((part) => part !== '').join(' ');
   });
@@ -62,7 +62,7 @@ const SEQUENCES = {
 describe.each(Object.entries(SEQUENCES))('The headlines of %s', (_, facts) => {
   it('match the recorded phrase keys', () => {
     const keys = facts.map((fact) =>
-      [fact.kind, ...factPhrases(fact).map(({ text }) => text)].join(' '),
+      [fact.kind, ...factHeadlinePhrases(fact).map(({ text }) => text)].join(' '),
     );
     expect(keys).toMatchSnapshot();
   });

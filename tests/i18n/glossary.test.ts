@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { glossaryWords, formatGlossarySource } from '../../src/i18n/catalogs/glossary.js';
+import { glossaryWords, formatPaperReference } from '../../src/i18n/catalogs/glossary.js';
 import { LANGUAGE_NAMES, type Language } from '../../src/i18n/languages.js';
-import { GLOSSARY_SOURCES, type GlossaryId } from '../../src/i18n/glossary-sources.js';
-import { FIGURE_3_PROPERTIES } from '../../src/core/safety/check-safety.js';
+import { GLOSSARY_PAPER_REFERENCES, type GlossaryId } from '../../src/i18n/glossary-sources.js';
+import { PAPER_SAFETY_PROPERTIES } from '../../src/core/safety/check-safety.js';
 import { RULE_PRESETS } from '../../src/core/simulation/settings.js';
 import { TestRun } from '../support/test-run.js';
 
-const GLOSSARY_IDS = Object.keys(GLOSSARY_SOURCES) as GlossaryId[];
+const GLOSSARY_IDS = Object.keys(GLOSSARY_PAPER_REFERENCES) as GlossaryId[];
 
 /** All field names in the requests and replies of a run with rejections and forwarded commands. */
 function rpcFieldNames(): ReadonlySet<string> {
@@ -35,7 +35,7 @@ describe('The glossary', () => {
   it('covers every field of the requests and replies', () => {
     const names = rpcFieldNames();
     expect(names.size).toBeGreaterThanOrEqual(13);
-    expect([...names].filter((name) => !(name in GLOSSARY_SOURCES))).toEqual([]);
+    expect([...names].filter((name) => !(name in GLOSSARY_PAPER_REFERENCES))).toEqual([]);
   });
 
   it('covers every field of Figure 2’s state', () => {
@@ -47,7 +47,7 @@ describe('The glossary', () => {
 
   it('covers every safety property and every preset', () => {
     expect(GLOSSARY_IDS).toEqual(
-      expect.arrayContaining([...FIGURE_3_PROPERTIES, ...Object.keys(RULE_PRESETS)]),
+      expect.arrayContaining([...PAPER_SAFETY_PROPERTIES, ...Object.keys(RULE_PRESETS)]),
     );
   });
 
@@ -63,7 +63,7 @@ describe('The glossary', () => {
         return (
           !sentencePattern.test(meaning) ||
           meaning.length > maxLength ||
-          !source.test(formatGlossarySource(field, words))
+          !source.test(formatPaperReference(field, words))
         );
       });
       expect(invalid).toEqual([]);

@@ -10,7 +10,7 @@ import { enHeadlines } from '../../src/i18n/en/headlines.js';
 import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
 import { enBugNames } from '../../src/i18n/en/bug-names.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
-import { formatFact } from '../../src/i18n/headlines.js';
+import { formatFactHeadline } from '../../src/i18n/headlines.js';
 import { languages } from '../support/languages.js';
 
 describe('The headline texts', () => {
@@ -41,7 +41,7 @@ describe('The headline texts', () => {
       ofVoters: true,
     } as const;
     expect(violationProofWords[language].step({ kind: 'beyond', node: 'S1', fact })).toContain(
-      formatFact(languages[language].facts, fact).title,
+      formatFactHeadline(languages[language].facts, fact).title,
     );
   });
 });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { defineEnglishTexts } from '../../src/i18n/en/grammar.js';
+import { defineEnglishTemplates } from '../../src/i18n/en/grammar.js';
 import {
   formatPhrase,
   phrase,
   formatHeadline,
   type Phrase,
-  type TextTable,
+  type PhraseTemplates,
 } from '../../src/i18n/phrases.js';
-import { defineChineseTexts } from '../../src/i18n/zh/grammar.js';
+import { defineChineseTemplates } from '../../src/i18n/zh/grammar.js';
 import { languages } from '../support/languages.js';
 
 type SamplePhrase =
@@ -17,7 +17,7 @@ type SamplePhrase =
   | Phrase<'message', { from: string }>;
 
 describe('A phrase', () => {
-  const texts = defineEnglishTexts<SamplePhrase>()({
+  const texts = defineEnglishTemplates<SamplePhrase>()({
     leads: '{node} leads term {term}.',
     copies: '{copies} {copies|copy|copies}: {nodes}.',
     lost: '{Message} is lost.',
@@ -48,7 +48,7 @@ describe('A phrase', () => {
   });
 
   it('has spaces in Chinese only beside Latin letters and digits', () => {
-    const zh = defineChineseTexts<Phrase<'voted', { whom: string }>>()({
+    const zh = defineChineseTemplates<Phrase<'voted', { whom: string }>>()({
       voted: '投给 {whom} 的票',
     });
     expect(formatPhrase(zh, phrase('voted', { whom: 'S1' }))).toBe('投给 S1 的票');
@@ -57,14 +57,14 @@ describe('A phrase', () => {
 
   it('fails the type check when its template is missing, unused or has an unknown placeholder', () => {
     // @ts-expect-error `message` is missing.
-    defineEnglishTexts<SamplePhrase>()({ leads: '', copies: '', lost: '' });
-    defineEnglishTexts<Phrase<'leads', { node: string }>>()({
+    defineEnglishTemplates<SamplePhrase>()({ leads: '', copies: '', lost: '' });
+    defineEnglishTemplates<Phrase<'leads', { node: string }>>()({
       // @ts-expect-error No phrase provides {term}.
       leads: '{node} leads term {term}.',
     });
     const texts = { leads: '{node} leads.', follows: '' } as const;
     // @ts-expect-error No phrase uses `follows`.
-    defineEnglishTexts<Phrase<'leads', { node: string }>>()(texts);
+    defineEnglishTemplates<Phrase<'leads', { node: string }>>()(texts);
     expect.assertions(0);
   });
 });
@@ -76,8 +76,8 @@ const placeholdersIn = (text: string) =>
 
 /** Placeholders in the English text that are missing in the Chinese one. */
 function missingPlaceholders(
-  { texts: english }: TextTable,
-  { texts: other }: TextTable,
+  { texts: english }: PhraseTemplates,
+  { texts: other }: PhraseTemplates,
 ): readonly string[] {
   return Object.entries(english).flatMap(([key, text]) => {
     const translated = placeholdersIn(other[key] ?? '');

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { classifySituation } from '../../src/teaching/explain/cluster-situation.js';
 import { en } from '../../src/i18n/en/words.js';
-import { formatFact, formatSituation } from '../../src/i18n/headlines.js';
-import { formatPhrase, type TextTable } from '../../src/i18n/phrases.js';
+import { formatFactHeadline, formatSituationHeadline } from '../../src/i18n/headlines.js';
+import { formatPhrase, type PhraseTemplates } from '../../src/i18n/phrases.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { TestRun } from '../support/test-run.js';
 import { factPattern, words } from '../support/words.js';
@@ -38,7 +38,7 @@ const ones: object = new Proxy(
   },
 );
 
-const isTextTable = (value: object): value is TextTable => 'grammar' in value && 'texts' in value;
+const isTextTable = (value: object): value is PhraseTemplates => 'grammar' in value && 'texts' in value;
 
 /** All texts in a part of the language files, with 1 for each number. */
 function* textsWithCountOne(part: unknown, path: string): Generator<readonly [string, string]> {
@@ -96,13 +96,13 @@ describe('A count of one takes a singular noun', () => {
     const run = new TestRun({ seed: 1, nodes: 1 });
     const headlines = new Set<string>();
     const collectHeadlines = () => {
-      const situation = formatSituation(
+      const situation = formatSituationHeadline(
         en.facts,
         classifySituation(run.world, () => false),
       );
       for (const { title, why } of [
         situation,
-        ...run.world.event.facts.map((fact) => formatFact(en.facts, fact)),
+        ...run.world.event.facts.map((fact) => formatFactHeadline(en.facts, fact)),
       ])
         headlines.add(`${title} ${why}`);
     };

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { languages } from '../support/languages.js';
 import { factPattern, situationPattern, words } from '../support/words.js';
-import { formatFact } from '../../src/i18n/headlines.js';
+import { formatFactHeadline } from '../../src/i18n/headlines.js';
 
 it('factPattern matches a headline by its key and any given values', () => {
   const fact = { kind: 'applied', rule: 'all-servers-1', node: 'S2', from: 0, to: 3 } as const;
-  const { title } = formatFact(words.page.facts, fact);
+  const { title } = formatFactHeadline(words.page.facts, fact);
   expect(title).toMatch(factPattern('applies'));
   expect(title).toMatch(factPattern('applies', { node: 'S2' }));
   expect(title).not.toMatch(factPattern('applies', { node: 'S3' }));

@@ -7,7 +7,7 @@ import {
 } from '../../src/core/raft/capabilities.js';
 import { newestVoterSet } from '../../src/core/raft/configuration.js';
 import { configurationOf } from '../../src/core/raft/node.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../src/core/simulation/command.js';
 import { findAllLeaders, type Origin, type World } from '../../src/core/simulation/world.js';
 import { arbitraryFaultScript, injectFault, type FaultScript } from './fault-scripts.js';
 import { TestRun } from './test-run.js';
@@ -84,7 +84,7 @@ function commandFor(run: TestRun, [kind, pick]: CapabilityUse): SimulationComman
     case 'read':
       return { do: 'request', to, command: 'GET x' };
     case 'add':
-      return { do: 'request', to: CURRENT_LEADER, command: 'ADD n 1', client, sequence: last + 1 };
+      return { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'ADD n 1', client, sequence: last + 1 };
     case 'retry':
       return { do: 'request', to: id, command: 'ADD n 1', client, sequence: last };
     case 'transfer':

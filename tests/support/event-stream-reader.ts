@@ -1,9 +1,9 @@
 import { get, type IncomingMessage } from 'node:http';
-import type { StreamEvent } from '../../src/core/server/event-stream.js';
+import type { NodeStepEvent } from '../../src/core/server/event-stream.js';
 
 export interface EventStreamReader {
   /** Events received so far. */
-  readonly events: readonly StreamEvent[];
+  readonly events: readonly NodeStepEvent[];
   /** The ids of the events. */
   readonly ids: readonly string[];
   readonly type: string | undefined;
@@ -19,7 +19,7 @@ export async function readEvents(
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     get(`${url}/events${query}`, { headers }, resolve).on('error', reject);
   });
-  const events: StreamEvent[] = [];
+  const events: NodeStepEvent[] = [];
   const ids: string[] = [];
   let text = '';
   response.setEncoding('utf8');
@@ -29,7 +29,7 @@ export async function readEvents(
     for (const part of parts) {
       const { id = '', data = '' } = /^id: (?<id>.*)\ndata: (?<data>.*)$/.exec(part)?.groups ?? {};
       ids.push(id);
-      events.push(JSON.parse(data) as StreamEvent);
+      events.push(JSON.parse(data) as NodeStepEvent);
     }
   });
   response.on('error', () => undefined);

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { membersOf } from '../../src/core/raft/configuration.js';
 import { configurationOf } from '../../src/core/raft/node.js';
-import type { Server } from '../../src/core/server/server.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../src/core/simulation/command.js';
-import { CALL_TIMEOUT_MS, isInFlight } from '../../src/core/simulation/exchange.js';
+import type { RaftServer } from '../../src/core/server/server.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../src/core/simulation/command.js';
+import { EXCHANGE_TIMEOUT_MS, isInFlight } from '../../src/core/simulation/exchange.js';
 import { DEFAULT_SETTINGS, type NumberRange } from '../../src/core/simulation/settings.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { TestRun } from './test-run.js';
@@ -107,7 +107,7 @@ function commandOf({ world }: TestRun, fault: Fault, value: number): SimulationC
   const leader = findLeader(world)?.id;
   switch (fault.do) {
     case 'ask-leader':
-      return { do: 'request', to: CURRENT_LEADER, command: `SET x = ${value}` };
+      return { do: 'request', to: CURRENT_LEADER_ALIAS, command: `SET x = ${value}` };
     case 'ask':
       return { do: 'request', to: id(fault.node), command: `SET y = ${value}` };
     case 'kill-leader':
@@ -152,7 +152,7 @@ function commandOf({ world }: TestRun, fault: Fault, value: number): SimulationC
     case 'slow':
       return { do: 'configure', settings: { latency: fault.latency } };
     case 'stream':
-      return { do: 'stream', to: CURRENT_LEADER, every: fault.every };
+      return { do: 'stream', to: CURRENT_LEADER_ALIAS, every: fault.every };
     case 'weather':
       return fault;
     case 'heal-all':
@@ -175,7 +175,7 @@ export function playFaultScript(
 function removeAllFaults(run: TestRun): void {
   const { servers, oddities } = run.world;
   run.do({ do: 'weather', strength: 0 });
-  run.do({ do: 'stream', to: CURRENT_LEADER, every: null });
+  run.do({ do: 'stream', to: CURRENT_LEADER_ALIAS, every: null });
   run.do({ do: 'configure', settings: DEFAULT_SETTINGS });
   for (const { id } of servers) run.do({ do: 'clock', node: id, rate: 1 });
   for (const link of Object.keys(oddities.links)) {
@@ -195,14 +195,14 @@ export function recoversFromFaults(run: TestRun): boolean {
       .factsOfKind('client-answered')
       .some(({ command, answer }) => command === FINAL_COMMAND && 'index' in answer);
   for (let tries = 0; tries < 5 && !isAnswered(); tries++) {
-    run.untilLeader(2000).do({ do: 'request', to: CURRENT_LEADER, command: FINAL_COMMAND });
-    stopRemoved(run.pass(CALL_TIMEOUT_MS));
+    run.untilLeader(2000).do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: FINAL_COMMAND });
+    stopRemoved(run.pass(EXCHANGE_TIMEOUT_MS));
   }
   run.pass(2000);
   const leader = run.server(run.untilLeader().leader);
   const members = membersOf(configurationOf(leader.node)).map((id) => run.server(id));
   const from = 1 + Math.max(...members.map(({ node }) => node.log.start));
-  const stateOf = ({ node: { log }, machine, sessions }: Server, committed: number) =>
+  const stateOf = ({ node: { log }, machine, sessions }: RaftServer, committed: number) =>
     JSON.stringify([log.slice(from), committed, machine, sessions]);
   const expected = stateOf(leader, leader.node.log.length);
   return (

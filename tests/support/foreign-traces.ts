@@ -1,9 +1,9 @@
 import type { AppendEntries } from '../../src/core/raft/messages.js';
 import {
-  UNKNOWN_RECORDED_STATE,
-  type RecordedReply,
-  type RecordedRequest,
-  type RecordedState,
+  UNKNOWN_TRACE_NODE_STATE,
+  type TraceRpcReply,
+  type TraceRpcRequest,
+  type TraceNodeState,
   type TraceStep,
 } from '../../src/external/traces/trace.js';
 
@@ -13,12 +13,12 @@ import {
 const numberOf = (node: string | null | undefined) => (node ?? '0').replace('S', '');
 
 /** A step with its server's previous state. */
-type StepWithPrevious = TraceStep & { readonly before: RecordedState };
+type StepWithPrevious = TraceStep & { readonly before: TraceNodeState };
 
 function withPreviousStates(steps: readonly TraceStep[]): readonly StepWithPrevious[] {
-  const states = new Map<string, RecordedState>();
+  const states = new Map<string, TraceNodeState>();
   return steps.map((step) => {
-    const before = states.get(step.node) ?? UNKNOWN_RECORDED_STATE;
+    const before = states.get(step.node) ?? UNKNOWN_TRACE_NODE_STATE;
     states.set(step.node, step.state);
     return { ...step, before };
   });
@@ -26,11 +26,11 @@ function withPreviousStates(steps: readonly TraceStep[]): readonly StepWithPrevi
 
 const capitalize = (word = '') => word.charAt(0).toUpperCase() + word.slice(1);
 
-const isYes = (reply: RecordedReply) =>
+const isYes = (reply: TraceRpcReply) =>
   'success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted;
 
 /** The index in a reply. */
-const indexIn = ({ body }: RecordedRequest, yes: boolean) =>
+const indexIn = ({ body }: TraceRpcRequest, yes: boolean) =>
   'entries' in body ? body.prevLogIndex + (yes ? body.entries.length : 0) : 0;
 
 /** etcd-raft's trace, with the state before received messages and after everything else. */
@@ -40,7 +40,7 @@ export function formatEtcdTrace(steps: readonly TraceStep[]): string {
 
 function etcdEvents(step: StepWithPrevious): readonly string[] {
   const { at, event, node, peer, request, reply, state, before } = step;
-  const line = (name: string, snapshot: RecordedState, msg?: object) => {
+  const line = (name: string, snapshot: TraceNodeState, msg?: object) => {
     const { role, currentTerm: term, votedFor, commitIndex: commit, log } = snapshot;
     const fields = { term, vote: numberOf(votedFor), commit };
     const header = { name, nid: numberOf(node), state: fields, role: `State${capitalize(role)}` };
@@ -76,7 +76,7 @@ function etcdEvents(step: StepWithPrevious): readonly string[] {
   }
 }
 
-function etcdRequest(request: RecordedRequest | null, from: string, to: string) {
+function etcdRequest(request: TraceRpcRequest | null, from: string, to: string) {
   if (request === null) return undefined;
   if (request.path === '/request_vote') {
     const { term, lastLogIndex: index, lastLogTerm: logTerm } = request.body;
@@ -94,8 +94,8 @@ function etcdRequest(request: RecordedRequest | null, from: string, to: string) 
 }
 
 function etcdReply(
-  request: RecordedRequest | null,
-  reply: RecordedReply | null,
+  request: TraceRpcRequest | null,
+  reply: TraceRpcReply | null,
   from: string,
   to: string,
 ) {
@@ -112,7 +112,7 @@ export function formatCcfTrace(steps: readonly TraceStep[]): string {
 
 function ccfEvents(step: StepWithPrevious): readonly string[] {
   const { at, event, node, peer, request, reply, state, before } = step;
-  const line = (name: string, snapshot: RecordedState, packet?: object) => {
+  const line = (name: string, snapshot: TraceNodeState, packet?: object) => {
     const fields = {
       node_id: numberOf(node),
       leadership_state: capitalize(snapshot.role),
@@ -147,7 +147,7 @@ function ccfEvents(step: StepWithPrevious): readonly string[] {
   }
 }
 
-function ccfRequest(request: RecordedRequest | null) {
+function ccfRequest(request: TraceRpcRequest | null) {
   if (request?.path === '/request_vote') {
     const { term, lastLogIndex, lastLogTerm } = request.body;
     const last = { last_committable_idx: lastLogIndex, term_of_last_committable_idx: lastLogTerm };
@@ -165,7 +165,7 @@ function ccfRequest(request: RecordedRequest | null) {
   };
 }
 
-function ccfReply(request: RecordedRequest | null, reply: RecordedReply | null) {
+function ccfReply(request: TraceRpcRequest | null, reply: TraceRpcReply | null) {
   if (request === null || reply === null) return undefined;
   const { term } = reply;
   const yes = isYes(reply);

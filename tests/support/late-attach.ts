@@ -1,5 +1,5 @@
 import type { NodeId } from '../../src/core/raft/node.js';
-import type { StreamEvent } from '../../src/core/server/event-stream.js';
+import type { NodeStepEvent } from '../../src/core/server/event-stream.js';
 import { findServer, type World } from '../../src/core/simulation/world.js';
 import type { EventArrival } from './simulated-processes.js';
 
@@ -11,7 +11,7 @@ export interface Absence {
 }
 
 /** The whole state after a step, without the events before it. */
-export function toSnapshotEvent(step: StreamEvent, world: World): StreamEvent {
+export function toSnapshotEvent(step: NodeStepEvent, world: World): NodeStepEvent {
   const log = findServer(world, step.node)?.node.log.slice(1) ?? [];
   const state = { ...step.state, log: { length: log.length, from: 1, entries: log } };
   return { ...step, input: { kind: 'snapshot' }, sends: [], answers: [], facts: [], state };

@@ -3,16 +3,16 @@ import type { RaftInput, RaftReply, RaftRequest } from '../../src/core/raft/mess
 import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
 import { FIGURE_2_RULES, type Rules } from '../../src/core/raft/rules.js';
 import {
-  EMPTY_SAFETY_STATE,
+  EMPTY_SAFETY_CHECKER_STATE,
   checkSafety,
-  type SafetyState,
+  type SafetyCheckerState,
 } from '../../src/core/safety/check-safety.js';
 import { stepServer } from '../../src/core/server/step-server.js';
 import {
   crashServer,
-  createServer,
-  startServer,
-  type Server,
+  createRaftServer,
+  startRaftServer,
+  type RaftServer,
 } from '../../src/core/server/server.js';
 import { createWorld, type World } from '../../src/core/simulation/world.js';
 
@@ -28,8 +28,8 @@ export interface InFlightMessage {
 
 /** A world with these running nodes and nothing around them. */
 export function worldWithNodes(...nodes: readonly RaftNode[]): World {
-  const servers = nodes.map((node): Server => ({
-    ...createServer(node.id, node.peers),
+  const servers = nodes.map((node): RaftServer => ({
+    ...createRaftServer(node.id, node.peers),
     status: 'up',
     node,
   }));
@@ -43,7 +43,7 @@ export function worldWithNodes(...nodes: readonly RaftNode[]): World {
 export class ManualCluster {
   readonly facts: RaftFact[] = [];
   messages: readonly InFlightMessage[] = [];
-  safety: SafetyState = EMPTY_SAFETY_STATE;
+  safety: SafetyCheckerState = EMPTY_SAFETY_CHECKER_STATE;
   #world: World;
   readonly #rules: Rules;
 
@@ -115,7 +115,7 @@ export class ManualCluster {
   }
 
   restart(id: NodeId): void {
-    this.#replaceServer(startServer(this.#server(id), this.#at(this.#world.time + 1), this.#rules));
+    this.#replaceServer(startRaftServer(this.#server(id), this.#at(this.#world.time + 1), this.#rules));
   }
 
   #step(id: NodeId, input: Parameters<typeof stepServer>[1], now = this.#world.time + 1) {
@@ -137,14 +137,14 @@ export class ManualCluster {
     this.messages = [...this.messages, message];
   }
 
-  #replaceServer(server: Server, now = this.#world.time + 1): void {
+  #replaceServer(server: RaftServer, now = this.#world.time + 1): void {
     const before = this.#world;
     const servers = before.servers.map((other) => (other.id === server.id ? server : other));
     this.#world = { ...before, servers, time: now, events: before.events + 1 };
     this.safety = checkSafety(this.safety, before, this.#world);
   }
 
-  #server(id: NodeId): Server {
+  #server(id: NodeId): RaftServer {
     const server = this.#world.servers.find((other) => other.id === id);
     if (server === undefined) throw new RangeError(`no server ${id}`);
     return server;
@@ -163,7 +163,7 @@ export function createFollowers(
   const ids = Array.from({ length: count }, (_, i) => `S${i + 1}`);
   return ids.map((id) => {
     const peers = ids.filter((other) => other !== id);
-    const { node } = createServer(id, peers);
+    const { node } = createRaftServer(id, peers);
     return { ...node, electionTimer: { deadline: 200, duration: 200 }, ...changes(id) };
   });
 }

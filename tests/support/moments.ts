@@ -4,7 +4,7 @@ import {
   nextMoment,
   type Moment,
 } from '../../src/core/history/moment.js';
-import type { TimelineMark, RunTimeline } from '../../src/core/history/timeline.js';
+import type { TimelineEventMark, RunTimeline } from '../../src/core/history/timeline.js';
 import { TIMELINE_MARK_KINDS, type TimelineMarkKind } from '../../src/core/history/fact-traits.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { findLeader, nextEventAt } from '../../src/core/simulation/world.js';
@@ -36,6 +36,6 @@ export function applyUserCommand(moment: Moment, command: SimulationCommand): Mo
 }
 
 /** The marks of one kind on a timeline. */
-export function marksOf({ marks }: RunTimeline, kind: TimelineMarkKind): readonly TimelineMark[] {
+export function marksOf({ marks }: RunTimeline, kind: TimelineMarkKind): readonly TimelineEventMark[] {
   return [...(marks[TIMELINE_MARK_KINDS.indexOf(kind)] ?? [])];
 }

@@ -2,7 +2,7 @@ import type { RaftFact } from '../../src/core/raft/facts.js';
 import type {
   AppendEntries,
   AppendEntriesReply,
-  StepTime,
+  StepClockAndTimeouts,
   RaftInput,
   RequestVote,
   RequestVoteReply,
@@ -14,7 +14,7 @@ import { step } from '../../src/core/raft/step.js';
 import type { StepResult } from '../../src/core/raft/step-context.js';
 
 /** Default time of the steps in these tests. */
-export const AT: StepTime = { now: 1000, electionTimeout: 200, heartbeatInterval: 50 };
+export const AT: StepClockAndTimeouts = { now: 1000, electionTimeout: 200, heartbeatInterval: 50 };
 
 /** The election timer that every node has had since before the step. */
 export const OLD_TIMER = { deadline: 1100, duration: 150 };
@@ -89,7 +89,7 @@ export function leaderWith(
 export function stepNode(
   node: RaftNode,
   input: RaftInput,
-  { at = AT, rules = FIGURE_2_RULES }: { readonly at?: StepTime; readonly rules?: Rules } = {},
+  { at = AT, rules = FIGURE_2_RULES }: { readonly at?: StepClockAndTimeouts; readonly rules?: Rules } = {},
 ): StepResult {
   return step(node, input, at, rules);
 }

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { RunDocument } from '../../src/core/history/run-file.js';
+import type { RunWithSavedView } from '../../src/core/history/run-file.js';
 import type { Moment } from '../../src/core/history/moment.js';
 import type { ValidationProblem, ValidationResult } from '../../src/core/history/validators.js';
 import { Run } from '../../src/core/history/run.js';
@@ -7,7 +7,7 @@ import { formatFileProblem, fileProblemWords } from '../../src/i18n/catalogs/fil
 import { parseKvCommand } from '../../src/core/kv/command.js';
 import { ETCD_CAPABILITIES } from '../../src/core/raft/capabilities.js';
 import {
-  CURRENT_LEADER,
+  CURRENT_LEADER_ALIAS,
   type SimulationCommand,
   type TimedCommand,
 } from '../../src/core/simulation/command.js';
@@ -35,7 +35,7 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
   return fc.oneof(
     fc.record({
       do: constant('request' as const),
-      to: fc.oneof(constant(CURRENT_LEADER), node),
+      to: fc.oneof(constant(CURRENT_LEADER_ALIAS), node),
       command: fc.oneof(
         fc.constantFrom('SET x = 5', 'GET x', 'DEL x', ' set y 7 '),
         fc
@@ -86,7 +86,7 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
         voters: fc.array(node, { maxLength: nodes }),
         learners: fc.array(node, { maxLength: 1 }),
         catchUp: fc.boolean(),
-        to: fc.oneof(constant(CURRENT_LEADER), node),
+        to: fc.oneof(constant(CURRENT_LEADER_ALIAS), node),
       },
       { requiredKeys: ['do', 'voters'] },
     ),
@@ -106,7 +106,7 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
     }),
     fc.record({
       do: constant('stream' as const),
-      to: fc.oneof(constant(CURRENT_LEADER), node),
+      to: fc.oneof(constant(CURRENT_LEADER_ALIAS), node),
       every: fc.constantFrom(null, 40),
     }),
     fc.record({
@@ -191,7 +191,7 @@ const arbitraryOrigin = (nodes: number): fc.Arbitrary<Origin> =>
     { requiredKeys: nodes === 3 ? ['seed'] : ['seed', 'nodes'] },
   );
 
-function playMoves(origin: Origin, moves: readonly Move[], fraction: number): RunDocument {
+function playMoves(origin: Origin, moves: readonly Move[], fraction: number): RunWithSavedView {
   const run = new Run(origin);
   let id = 0;
   let moment: Moment = run.at(0, 0);
@@ -220,7 +220,7 @@ function playMoves(origin: Origin, moves: readonly Move[], fraction: number): Ru
 }
 
 /** Runs with several branches and every kind of command, with their views. */
-export const arbitraryDocument: fc.Arbitrary<RunDocument> = fc
+export const arbitraryDocument: fc.Arbitrary<RunWithSavedView> = fc
   .integer({ min: 1, max: 9 })
   .chain((nodes) =>
     fc

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { Run } from '../../src/core/history/run.js';
 import {
-  CURRENT_LEADER,
+  CURRENT_LEADER_ALIAS,
   type SimulationCommand,
   type TimedCommand,
 } from '../../src/core/simulation/command.js';
@@ -18,7 +18,7 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
       weight: 4,
       arbitrary: fc.record({
         do: constant('request' as const),
-        to: constant(CURRENT_LEADER),
+        to: constant(CURRENT_LEADER_ALIAS),
         command,
       }),
     },

@@ -2,16 +2,16 @@ import type { LiveEvent } from '../../src/external/live/event-queue.js';
 import type { RaftFact } from '../../src/core/raft/facts.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import type {
-  StreamEventReply,
-  StreamEvent,
-  StreamEventInput,
-  StreamEventRequest,
+  NodeStepEventReply,
+  NodeStepEvent,
+  NodeStepEventInput,
+  NodeStepEventRequest,
 } from '../../src/core/server/event-stream.js';
-import type { Server } from '../../src/core/server/server.js';
-import { advanceWorld } from '../../src/core/simulation/advance.js';
+import type { RaftServer } from '../../src/core/server/server.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
 import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
-import { CLIENT_ID, type Exchange } from '../../src/core/simulation/exchange.js';
+import { CLIENT_SENDER_ID, type Exchange } from '../../src/core/simulation/exchange.js';
 import {
   createWorld,
   nextEventAt,
@@ -59,14 +59,14 @@ export class SimulatedProcesses {
 
   advanceBy(ms: number): this {
     const until = this.#world.time + ms;
-    while (nextEventAt(this.#world) <= until) this.#moveTo(advanceWorld(this.#world));
+    while (nextEventAt(this.#world) <= until) this.#moveTo(advanceWorldOneEvent(this.#world));
     return this;
   }
 
   advanceUntil(condition: (world: World) => boolean): this {
     for (let events = 0; !condition(this.#world); events++) {
       if (events > 5000) throw new Error('not within 5000 events');
-      this.#moveTo(advanceWorld(this.#world));
+      this.#moveTo(advanceWorldOneEvent(this.#world));
     }
     return this;
   }
@@ -87,23 +87,23 @@ export class SimulatedProcesses {
     }
     const restarted = event.facts.find((fact) => fact.kind === 'restarted');
     if (restarted !== undefined) {
-      this.#start(findServer(after, restarted.node) as Server);
+      this.#start(findServer(after, restarted.node) as RaftServer);
       return;
     }
     const observed = inputOf(after);
     if (observed !== null) this.#reportStep(observed.node, observed.input, before);
   }
 
-  #start(server: Server): void {
+  #start(server: RaftServer): void {
     this.#boots.set(server.id, (this.#boots.get(server.id) ?? 0) + 1);
     this.#seqs.set(server.id, 0);
     this.#reportStep(server.id, { kind: 'start' }, this.#world);
   }
 
-  #reportStep(node: NodeId, input: StreamEventInput, before: World): void {
+  #reportStep(node: NodeId, input: NodeStepEventInput, before: World): void {
     const { event, exchanges, servers } = this.#world;
-    const server = servers.find(({ id }) => id === node) as Server;
-    const previous = before.servers.find(({ id }) => id === node) as Server;
+    const server = servers.find(({ id }) => id === node) as RaftServer;
+    const previous = before.servers.find(({ id }) => id === node) as RaftServer;
     const sends = exchanges
       .filter(({ id, from }) => from === node && id >= before.nextExchangeId)
       .map((exchange) => ({
@@ -111,7 +111,7 @@ export class SimulatedProcesses {
         to: exchange.to,
         path: exchange.path,
         body: exchange.request,
-      })) as readonly StreamEventRequest[];
+      })) as readonly NodeStepEventRequest[];
     const facts = event.facts.filter((fact) => 'rule' in fact) as readonly RaftFact[];
     const step = {
       node,
@@ -127,17 +127,17 @@ export class SimulatedProcesses {
         input.kind === 'start' ? null : previous,
         this.#clockOffsets[node] ?? 0,
       ),
-    } satisfies StreamEvent;
+    } satisfies NodeStepEvent;
     this.#seqs.set(node, step.seq);
     // Serialized, as it would be over the network.
-    this.#deliver({ kind: 'step', step: JSON.parse(JSON.stringify(step)) as StreamEvent }, node);
+    this.#deliver({ kind: 'step', step: JSON.parse(JSON.stringify(step)) as NodeStepEvent }, node);
   }
 
   #state(
-    { node, machine }: Server,
-    previous: Server | null,
+    { node, machine }: RaftServer,
+    previous: RaftServer | null,
     clockOffset: number,
-  ): StreamEvent['state'] {
+  ): NodeStepEvent['state'] {
     let from = previous === null ? 1 : Math.min(previous.node.log.length, node.log.length) + 1;
     while (from > 1 && previous?.node.log.at(from - 1).term !== node.log.at(from - 1).term) from--;
     const timer = <T extends { readonly deadline: number }>(original: T) => ({
@@ -185,14 +185,14 @@ function exchangeIdOf({ id }: Exchange): string {
 function inputOf({
   event,
   time,
-}: World): { readonly node: NodeId; readonly input: StreamEventInput } | null {
+}: World): { readonly node: NodeId; readonly input: NodeStepEventInput } | null {
   if (event.kind === 'timer') return { node: event.node, input: { kind: 'deadline' } };
   if (event.kind === 'command') {
     const request = event.facts.find((fact) => fact.kind === 'client-asked');
     if (request === undefined) return null;
     const { node, command, call } = request;
     const exchange = `call-${call}`;
-    return { node, input: { kind: 'command', exchange, from: CLIENT_ID, command } };
+    return { node, input: { kind: 'command', exchange, from: CLIENT_SENDER_ID, command } };
   }
   return event.kind === 'message' ? arrivalOf(event.exchange, event.facts, time) : null;
 }
@@ -210,26 +210,26 @@ function arrivalOf(
     const failure = reply?.failure ?? 'timed-out';
     return { node: from, input: { kind: 'failure', exchange: name, from: to, failure } };
   }
-  if (from === CLIENT_ID) return null;
+  if (from === CLIENT_SENDER_ID) return null;
   if (phase === 'request' && exchange.arrivesAt <= time) {
     const call = path === '/request' ? { kind: 'command' } : { kind: 'request', path };
     const body = path === '/request' ? request : { body: request };
-    return { node: to, input: { ...call, ...body, exchange: name, from } as StreamEventInput };
+    return { node: to, input: { ...call, ...body, exchange: name, from } as NodeStepEventInput };
   }
   if (phase !== 'reply' || reply === null || reply.failure !== null) return null;
   const { status, body } = reply;
   return { node: from, input: { kind: 'reply', exchange: name, from: to, status, body } };
 }
 
-function answersOf(node: NodeId, before: World, after: World): readonly StreamEventReply[] {
-  const replies = after.exchanges.flatMap((exchange): readonly StreamEventReply[] => {
+function answersOf(node: NodeId, before: World, after: World): readonly NodeStepEventReply[] {
+  const replies = after.exchanges.flatMap((exchange): readonly NodeStepEventReply[] => {
     const { id, to, phase, reply } = exchange;
     const previous = before.exchanges.find((other) => other.id === id);
     if (to !== node || phase !== 'reply' || previous?.phase === 'reply') return [];
     if (reply === null || reply.failure !== null) return [];
     return [{ exchange: exchangeIdOf(exchange), status: reply.status, body: reply.body }];
   });
-  const answers = after.event.facts.flatMap((fact): readonly StreamEventReply[] => {
+  const answers = after.event.facts.flatMap((fact): readonly NodeStepEventReply[] => {
     if (fact.kind !== 'client-answered' || fact.node !== node || 'failure' in fact.answer)
       return [];
     const status = 'index' in fact.answer ? 200 : 503;

@@ -1,14 +1,14 @@
-import type { RunDocument } from '../../src/core/history/run-file.js';
+import type { RunWithSavedView } from '../../src/core/history/run-file.js';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
-import type { UserAction } from '../../src/core/history/run-source.js';
+import type { UserCommandAtEvent } from '../../src/core/history/run-source.js';
 import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
 import {
   checkSafety,
   initialSafetyState,
-  type SafetyState,
+  type SafetyCheckerState,
 } from '../../src/core/safety/check-safety.js';
-import type { Server } from '../../src/core/server/server.js';
-import { advanceWorld } from '../../src/core/simulation/advance.js';
+import type { RaftServer } from '../../src/core/server/server.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
 import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
@@ -34,9 +34,9 @@ export type TimedFact = Fact & { readonly at: number };
 export class TestRun {
   readonly facts: TimedFact[] = [];
   readonly #origin: Origin;
-  readonly #actions: UserAction[] = [];
+  readonly #actions: UserCommandAtEvent[] = [];
   /** The result of the program's own safety check. */
-  safety: SafetyState;
+  safety: SafetyCheckerState;
   #world: World;
   #now = 0;
   #eventsAtSameTime = 0;
@@ -65,7 +65,7 @@ export class TestRun {
     return this.#world.servers.map(({ id }) => id).filter((id) => id !== this.leader);
   }
 
-  server(id: NodeId): Server {
+  server(id: NodeId): RaftServer {
     const server = findServer(this.#world, id);
     if (server === undefined) throw new RangeError(`no server ${id}`);
     return server;
@@ -78,7 +78,7 @@ export class TestRun {
   /** Plays the next event. Throws after a thousand events without progress in time, which is an endless loop. */
   next(): void {
     const { time } = this.#world;
-    this.#setWorld(advanceWorld(this.#world));
+    this.#setWorld(advanceWorldOneEvent(this.#world));
     this.#eventsAtSameTime = this.#world.time === time ? this.#eventsAtSameTime + 1 : 0;
     if (this.#eventsAtSameTime > 1000) throw new Error(`time stands still at ${time} ms`);
     this.#now = Math.max(this.#now, this.#world.time);
@@ -107,7 +107,7 @@ export class TestRun {
   }
 
   /** The run in its saved form, to be opened on the page at its end. */
-  get document(): RunDocument {
+  get document(): RunWithSavedView {
     const { events, time } = this.#world;
     const branch = { name: null, parent: null, fork: 0, actions: this.#actions, events };
     return {

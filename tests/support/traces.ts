@@ -1,13 +1,13 @@
 import { divergesFromCorrectRaft } from '../../src/teaching/explain/replay-without-bugs.js';
 import type { Origin, World } from '../../src/core/simulation/world.js';
 import { createWorld, nextEventAt } from '../../src/core/simulation/world.js';
-import { advanceWorld } from '../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
 import { judgeTrace, type TraceVerdict } from '../../src/external/judge/judge-trace.js';
-import { runToEnd } from '../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../src/core/util/run-to-end.js';
 import { prepareTraceReplay } from '../../src/external/trace-replay/moment-builder.js';
 import { parseTrace, type TraceInputFile } from '../../src/external/traces/parse-trace.js';
 import type { Trace } from '../../src/external/traces/trace.js';
-import { TraceWriter } from '../../src/external/traces/trace-writer.js';
+import { SimulationTraceWriter } from '../../src/external/traces/trace-writer.js';
 
 /** The worlds of a run up to a time in ms. */
 export function simulateWorlds(origin: Origin, until: number): readonly World[] {
@@ -15,13 +15,13 @@ export function simulateWorlds(origin: Origin, until: number): readonly World[] 
   for (;;) {
     const world = worlds.at(-1) as World;
     if (nextEventAt(world) > until) return worlds;
-    worlds.push(advanceWorld(world));
+    worlds.push(advanceWorldOneEvent(world));
   }
 }
 
 /** Converts worlds to a file in our own format. */
 export function formatOwnTrace(worlds: readonly World[]): string {
-  const writer = new TraceWriter();
+  const writer = new SimulationTraceWriter();
   return worlds.flatMap((world) => writer.linesOf(world)).join('\n');
 }
 
@@ -54,7 +54,7 @@ export function firstDivergentWorld(worlds: readonly World[]): World | undefined
 
 /** The event of the first line with a finding. */
 export function firstWorldWithFinding(worlds: readonly World[]): World | undefined {
-  const writer = new TraceWriter();
+  const writer = new SimulationTraceWriter();
   const lines = worlds.flatMap((world) => writer.linesOf(world).map((line) => ({ line, world })));
   const [first] = judgeTexts(lines.map(({ line }) => line).join('\n')).findings;
   return first && lines[first.step.place.line - 1]?.world;
@@ -62,7 +62,7 @@ export function firstWorldWithFinding(worlds: readonly World[]): World | undefin
 
 /** The worlds that the page shows for a file. */
 export function replayTraceWorlds(text: string): readonly World[] {
-  const replay = runToEnd(prepareTraceReplay(parseTraceTexts(text).recordings[0]!));
+  const replay = runGeneratorToEnd(prepareTraceReplay(parseTraceTexts(text).recordings[0]!));
   const moments = [replay.first];
   for (const moment of moments) moments.push(...[replay.after(moment) ?? []].flat());
   return moments.map(({ world }) => world);

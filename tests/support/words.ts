@@ -1,30 +1,30 @@
-import { enFeed } from '../../src/i18n/en/feed.js';
+import { enStory } from '../../src/i18n/en/feed.js';
 import { enCapabilityLabels } from '../../src/i18n/en/capability-labels.js';
-import { enMembers } from '../../src/i18n/en/members.js';
-import { enLog } from '../../src/i18n/en/log.js';
-import { enInspector } from '../../src/i18n/en/inspector.js';
-import { enClients } from '../../src/i18n/en/clients.js';
+import { enMembershipChange } from '../../src/i18n/en/members.js';
+import { enVotesAndLogMarks } from '../../src/i18n/en/log.js';
+import { enNodeInspector } from '../../src/i18n/en/inspector.js';
+import { enClientStatus } from '../../src/i18n/en/clients.js';
 import { readFileSync } from 'node:fs';
 import { enBranches } from '../../src/i18n/en/branches.js';
 import { enCauses } from '../../src/i18n/en/causes.js';
 import { enExpectations } from '../../src/i18n/en/expectations.js';
 import { enPseudocode } from '../../src/i18n/en/pseudocode.js';
-import { enFaults } from '../../src/i18n/en/faults.js';
+import { enFaultControls } from '../../src/i18n/en/faults.js';
 import { enGlossary } from '../../src/i18n/en/glossary.js';
 import { enHelp } from '../../src/i18n/en/help.js';
-import { enJudge } from '../../src/i18n/en/judge.js';
+import { enTraceFindings } from '../../src/i18n/en/judge.js';
 import { enBugLab } from '../../src/i18n/en/bug-lab.js';
-import { enLesson } from '../../src/i18n/en/lesson.js';
-import { enAttached } from '../../src/i18n/en/attached.js';
+import { enLessonUi } from '../../src/i18n/en/lesson.js';
+import { enLiveCluster } from '../../src/i18n/en/attached.js';
 import { en } from '../../src/i18n/en/words.js';
-import { enExport } from '../../src/i18n/en/export.js';
+import { enPictureExport } from '../../src/i18n/en/export.js';
 import { enPredict } from '../../src/i18n/en/predict.js';
 import { enPresenter } from '../../src/i18n/en/presenter.js';
 import { enFileProblems } from '../../src/i18n/en/file-problems.js';
 import { enViolationProof } from '../../src/i18n/en/violation-proof.js';
 import { enTraceReport } from '../../src/i18n/en/trace-report.js';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
-import { enSettings } from '../../src/i18n/en/settings.js';
+import { enClusterSetup } from '../../src/i18n/en/settings.js';
 import { enShare } from '../../src/i18n/en/share.js';
 import { enNodeKnowledge } from '../../src/i18n/en/node-knowledge.js';
 import { enSpaceTime } from '../../src/i18n/en/space-time.js';
@@ -32,7 +32,7 @@ import { enMessageDescriptions } from '../../src/i18n/en/message-descriptions.js
 import { enMessageDetails } from '../../src/i18n/en/message-details.js';
 import type { FactPhrase, SituationPhrase, ViolationPhrase } from '../../src/i18n/headlines.js';
 import type { GreetingPhrase } from '../../src/i18n/describe/greeting.js';
-import { formatPhrase, type TextTable } from '../../src/i18n/phrases.js';
+import { formatPhrase, type PhraseTemplates } from '../../src/i18n/phrases.js';
 import { ANY_VALUE, textPattern } from './text-pattern.js';
 
 /**
@@ -52,32 +52,32 @@ import { ANY_VALUE, textPattern } from './text-pattern.js';
  */
 export const words = {
   capabilityLabels: enCapabilityLabels,
-  members: enMembers,
-  log: enLog,
-  inspector: enInspector,
-  feed: enFeed,
-  clients: enClients,
+  members: enMembershipChange,
+  log: enVotesAndLogMarks,
+  inspector: enNodeInspector,
+  feed: enStory,
+  clients: enClientStatus,
   messageDescriptions: enMessageDescriptions,
   page: en,
   branches: enBranches,
   causes: enCauses,
   expectations: enExpectations,
   pseudocode: enPseudocode,
-  faults: enFaults,
+  faults: enFaultControls,
   glossary: enGlossary,
   help: enHelp,
-  judge: enJudge,
+  judge: enTraceFindings,
   bugLab: enBugLab,
-  lesson: enLesson,
-  attached: enAttached,
-  export: enExport,
+  lesson: enLessonUi,
+  attached: enLiveCluster,
+  export: enPictureExport,
   predict: enPredict,
   presenter: enPresenter,
   fileProblems: enFileProblems,
   violationProof: enViolationProof,
   traceReport: enTraceReport,
   scenarios: enScenarios,
-  settings: enSettings,
+  settings: enClusterSetup,
   share: enShare,
   nodeKnowledge: enNodeKnowledge,
   spaceTime: enSpaceTime,
@@ -101,7 +101,7 @@ export const lessonActionLabel = (name: string, step: number): string =>
 
 /** The English text for a key, as a pattern. */
 function patternOf(
-  table: TextTable,
+  table: PhraseTemplates,
   key: string,
   values: Readonly<Record<string, string | number>>,
 ): RegExp {

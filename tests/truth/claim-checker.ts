@@ -1,4 +1,4 @@
-import { formatPhrase, type Phrase, type TextTable } from '../../src/i18n/phrases.js';
+import { formatPhrase, type Phrase, type PhraseTemplates } from '../../src/i18n/phrases.js';
 import { splitSentences, type Claim, type Statement } from './claims.js';
 import type { Scene } from './scene.js';
 
@@ -26,14 +26,14 @@ const MAX_EXAMPLES = 3;
 /** Checks every sentence against the events, and counts the results. */
 export class ClaimChecker {
   readonly #claims: readonly Claim[];
-  readonly #texts: TextTable | null;
+  readonly #texts: PhraseTemplates | null;
   readonly #results = new Map<Claim, MutableResult>();
   readonly #unmatched = new Map<string, string>();
   /** Cache of recognized sentences, because most of them are repeated. */
   readonly #matchCache = new Map<string, { claim: Claim; said: readonly unknown[] } | null>();
 
   /** With a language's texts, unknown sentences are also reported in words. */
-  constructor(claims: readonly Claim[], texts: TextTable | null = null) {
+  constructor(claims: readonly Claim[], texts: PhraseTemplates | null = null) {
     this.#claims = claims;
     this.#texts = texts;
     for (const claim of claims) {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { collectViolationEvidence } from '../../src/teaching/explain/violation-evidence.js';
 import { findProofGap } from '../../src/teaching/explain/proof-gap.js';
 import { buildViolationProof } from '../../src/teaching/explain/violation-proof.js';
-import { violationPhrases } from '../../src/i18n/describe/violations.js';
+import { violationHeadlinePhrases } from '../../src/i18n/describe/violations.js';
 import {
   safetyArgumentPhrases,
   proofStepPhrases,
@@ -42,7 +42,7 @@ for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
     gap,
     servers.every(({ node }) => hasFixedMembers(node)) ? servers.length : null,
   );
-  const verdict = [...violationPhrases(violation), ...why];
+  const verdict = [...violationHeadlinePhrases(violation), ...why];
   const worlds = cached.moments.map(({ world }) => world);
   for (const scene of scenesOf(worlds)) {
     const { events } = scene.after;

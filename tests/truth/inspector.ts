@@ -1,4 +1,4 @@
-import { enInspector } from '../../src/i18n/en/inspector.js';
+import { enNodeInspector } from '../../src/i18n/en/inspector.js';
 import type { RaftNode } from '../../src/core/raft/node.js';
 import { step } from '../../src/core/raft/step.js';
 import { rulesOf, findServer, stepTimeFor } from '../../src/core/simulation/world.js';
@@ -16,11 +16,11 @@ export function inspectorTexts({ after, actor, now }: Scene): readonly string[] 
   const node = findServer(after, actor)?.node;
   if (node === undefined || after.capabilities.length === 0) return [];
   return [
-    ...Object.values(describeCapabilityStatus(enInspector, after, node, now)).filter(
+    ...Object.values(describeCapabilityStatus(enNodeInspector, after, node, now)).filter(
       (text) => text !== null,
     ),
-    ...(node.leadership?.beyond?.reads ?? []).map((read) => describePendingRead(enInspector, read)),
-    describeSnapshotStorage(enInspector, after, node),
+    ...(node.leadership?.beyond?.reads ?? []).map((read) => describePendingRead(enNodeInspector, read)),
+    describeSnapshotStorage(enNodeInspector, after, node),
   ];
 }
 
@@ -45,7 +45,7 @@ function leaseOf({ after, is, actor, now }: Scene): number {
 const keepsSnapshot = (scene: Scene) =>
   rulesOf(scene.after, scene.actor).stateAfterCrash(actorNode(scene)).log.snapshot !== null;
 
-const { preVote, transfer, contact, noOp, reads, snapshot, persistentMemory } = enInspector;
+const { preVote, transfer, contact, noOp, reads, snapshot, persistentMemory } = enNodeInspector;
 
 /** A sentence of a text, with these placeholders for the sample values S8, S9 and 7. */
 const pattern = <Placeholders extends string>(

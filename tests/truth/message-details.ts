@@ -3,7 +3,7 @@ import type {
   ExpectedReplyPhrase,
 } from '../../src/i18n/describe/message-details.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
-import { advanceWorld } from '../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
 import type { World } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
 import { entryIn, isLogBehind, isSameEntry, termIn } from './paper-rules.js';
@@ -213,7 +213,7 @@ function playUntil(scene: Scene, condition: (next: Scene) => boolean): Scene | n
     before.time <= scene.now + 1000 &&
     before.exchanges.some(({ id }) => id === scene.input?.id)
   ) {
-    const after = advanceWorld(before);
+    const after = advanceWorldOneEvent(before);
     if (after === before) break;
     const next = new Scene(before, after, scene.history);
     if (condition(next)) return next;

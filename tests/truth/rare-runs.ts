@@ -2,8 +2,8 @@ import type { LineEdits } from '../../src/core/edits/editable-lines.js';
 import type { Entry } from '../../src/core/raft/node.js';
 import type { DiskContents } from '../../src/core/server/server.js';
 import {
-  ELECT_S1,
-  originOfRepro,
+  ELECT_S1_COMMAND,
+  runSetupOfRepro,
   type ReproCommand,
   type BugRepro,
 } from '../../src/teaching/bug-lab/repro-builders.js';
@@ -143,7 +143,7 @@ const slow = (at: number, to: string, ms: number): ReproCommand => ({
 
 /** A run in which S1 leads from 40 ms on. */
 const ledByS1 = (run: Omit<BugRepro, 'breaks'>, ...agenda: readonly ReproCommand[]): Origin =>
-  originOfRepro(null, { breaks: 'panic', ...run, agenda: [ELECT_S1, ...agenda] });
+  runSetupOfRepro(null, { breaks: 'panic', ...run, agenda: [ELECT_S1_COMMAND, ...agenda] });
 
 /** S3 has entries after the index of S1's snapshot, and is sent that snapshot. */
 const longerLog = (own: DiskContents, edits: LineEdits) =>
@@ -178,14 +178,14 @@ const lateSnapshot = (...agenda: readonly ReproCommand[]) =>
 
 /** Rare situations, each in a run of its own. */
 export const RARE_RUNS: Readonly<Record<string, Origin>> = {
-  'lost disks': originOfRepro(null, lostDisks),
-  'better log refused': originOfRepro('longer-log-wins', betterLogRefused),
-  'long tail': originOfRepro('tail-kept', longTail),
-  'voted for itself, too': originOfRepro('term-forgotten', votedForItselfToo),
-  'commit not announced': originOfRepro(null, commitNotAnnounced),
-  'many conflicts': { ...originOfRepro(null, manyConflicts), capabilities: ['fast-backup'] },
-  'half commits': originOfRepro('half-is-majority', halfCommits),
-  'many clusters': originOfRepro(null, manyClusters),
+  'lost disks': runSetupOfRepro(null, lostDisks),
+  'better log refused': runSetupOfRepro('longer-log-wins', betterLogRefused),
+  'long tail': runSetupOfRepro('tail-kept', longTail),
+  'voted for itself, too': runSetupOfRepro('term-forgotten', votedForItselfToo),
+  'commit not announced': runSetupOfRepro(null, commitNotAnnounced),
+  'many conflicts': { ...runSetupOfRepro(null, manyConflicts), capabilities: ['fast-backup'] },
+  'half commits': runSetupOfRepro('half-is-majority', halfCommits),
+  'many clusters': runSetupOfRepro(null, manyClusters),
   'newer entries kept': longerLog(disk(null, 2, 2, 2), {}),
   'newer entries deleted': longerLog(disk(null, 2, 2, 2), { 'keeps-entries': 'false' }),
   'conflict kept': longerLog(disk(null, 1, 1, 1), { 'keeps-entries': 'true' }),
@@ -196,10 +196,10 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     { at: 21, do: 'edit', edits: { vote: '(' } },
     { at: 22, do: 'edit', edits: {} },
   ),
-  'pre-vote in the same term': originOfRepro('candidate-keeps-term', {
+  'pre-vote in the same term': runSetupOfRepro('candidate-keeps-term', {
     breaks: 'panic',
     capabilities: ['pre-vote'],
-    agenda: [ELECT_S1],
+    agenda: [ELECT_S1_COMMAND],
   }),
   'snapshot too late': lateSnapshot(),
   'snapshot of an old term': lateSnapshot({ at: 200, do: 'time-out', node: 'S2' }),
@@ -306,5 +306,5 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     }),
     preset: 'memory-only',
   },
-  'old leader asked': originOfRepro(null, oldLeaderAsked),
+  'old leader asked': runSetupOfRepro(null, oldLeaderAsked),
 };

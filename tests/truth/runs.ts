@@ -1,13 +1,13 @@
 import { Run } from '../../src/core/history/run.js';
-import { originOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
+import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS as repros } from '../../src/teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../src/core/edits/bugs.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../../src/core/raft/capabilities.js';
 import { loadScenario } from '../../src/teaching/scenarios/library.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
-import { advanceWorld } from '../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
 import { applyUserCommand, applyCommand } from '../../src/core/simulation/apply-command.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../src/core/simulation/command.js';
 import { isInFlight } from '../../src/core/simulation/exchange.js';
 import {
   createWorld,
@@ -67,7 +67,7 @@ function randomMembershipChange(
     voters,
     learners,
     catchUp: chance(0.7),
-    to: chance(0.95) ? CURRENT_LEADER : pick(ids),
+    to: chance(0.95) ? CURRENT_LEADER_ALIAS : pick(ids),
   };
 }
 
@@ -82,7 +82,7 @@ function randomCommand(world: World, random: Random): SimulationCommand {
     chance(0.9)
       ? (pick(exchanges.filter(isInFlight))?.id ?? integerBelow(nextExchangeId))
       : integerBelow(nextExchangeId + 2);
-  const to = () => (chance(0.7) ? CURRENT_LEADER : node());
+  const to = () => (chance(0.7) ? CURRENT_LEADER_ALIAS : node());
   const both = chance(0.5);
   const leader = servers.find((server) => server.node.leadership !== null)?.id ?? node();
   const weightedCommands: readonly (readonly [weight: number, make: () => SimulationCommand])[] = [
@@ -208,7 +208,7 @@ function randomOrigin(seed: number, random: Random): Origin {
   const { pick, chance, integerBelow } = random;
   const bug = BUG_NAMES[seed % BUG_NAMES.length] as BugName;
   // Situations that show a bug are rare, so some runs begin with one, and then continue at random.
-  if (chance(0.35)) return { ...originOfRepro(bug, repros[bug]), seed };
+  if (chance(0.35)) return { ...runSetupOfRepro(bug, repros[bug]), seed };
   const nodes = pick([1, 2, 3, 3, 3, 3, 4, 5, 5, 5]);
   const node = chance(0.5) ? null : `S${1 + integerBelow(nodes)}`;
   const capabilities = chance(0.6) ? randomCapabilities(random) : [];
@@ -237,7 +237,7 @@ function* randomWorlds(seed: number, events: number): Generator<World> {
   const scriptedEvents = (origin.agenda?.length ?? 0) > 1 ? random.integerBelow(80) : 1;
   const commandRate = random.pick([0.02, 0.1, 0.3]);
   for (let i = 0; i < events; i++) {
-    if (i < scriptedEvents || !random.chance(commandRate)) world = advanceWorld(world);
+    if (i < scriptedEvents || !random.chance(commandRate)) world = advanceWorldOneEvent(world);
     else {
       const timed = {
         at: world.time + random.integerBelow(20),
@@ -256,13 +256,13 @@ function* scriptedWorlds(origin: Origin, extraMs: number): Generator<World> {
   const until = Math.max(0, ...(origin.agenda ?? []).map(({ at }) => at)) + extraMs;
   let world = createWorld(origin);
   yield world;
-  while (nextEventAt(world) <= until) yield (world = advanceWorld(world));
+  while (nextEventAt(world) <= until) yield (world = advanceWorldOneEvent(world));
 }
 
 /** The bug repros, the rare runs and the scenarios. */
 export function* knownRuns(): Generator<NamedRun> {
   for (const name of BUG_NAMES) {
-    yield { name: `lab ${name}`, worlds: scriptedWorlds(originOfRepro(name, repros[name]), 400) };
+    yield { name: `lab ${name}`, worlds: scriptedWorlds(runSetupOfRepro(name, repros[name]), 400) };
   }
   for (const [name, origin] of Object.entries(RARE_RUNS)) {
     yield { name, worlds: scriptedWorlds(origin, 300) };
@@ -290,7 +290,7 @@ export function* runsToViolation(
   for (const name of BUG_NAMES) {
     yield {
       name: `lab ${name}`,
-      run: playToViolation(new Run(originOfRepro(name, repros[name])), 300),
+      run: playToViolation(new Run(runSetupOfRepro(name, repros[name])), 300),
     };
   }
   for (const [name, origin] of Object.entries(RARE_RUNS)) {

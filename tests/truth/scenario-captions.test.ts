@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SavedRunReplay } from '../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../src/core/history/saved-run-replay.js';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
 import { loadScenario } from '../../src/teaching/scenarios/library.js';
 import type { ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
@@ -61,7 +61,7 @@ describe('The captions at a scenario’s bookmarks', () => {
     'match the state of the run in %s',
     (name, captions) => {
       const { run: data, subject } = loadScenario(name);
-      const { run } = SavedRunReplay.of(data);
+      const { run } = SavedRunReplayer.of(data);
       let moment = run.at(0, 0);
       for (const [bookmark, expected] of Object.entries(captions)) {
         const time = subject?.marks?.[bookmark] ?? NaN;

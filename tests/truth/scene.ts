@@ -1,6 +1,6 @@
 import type { Configuration } from '../../src/core/raft/configuration.js';
 import type { RaftNode, NodeId } from '../../src/core/raft/node.js';
-import type { Server } from '../../src/core/server/server.js';
+import type { RaftServer } from '../../src/core/server/server.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
 import type { World } from '../../src/core/simulation/world.js';
@@ -55,8 +55,8 @@ export class Scene {
   }
 
   /** A process before the event, and after it. */
-  processWas = (id: NodeId): Server => findServer(this.before, id);
-  processIs = (id: NodeId): Server => findServer(this.after, id);
+  processWas = (id: NodeId): RaftServer => findServer(this.before, id);
+  processIs = (id: NodeId): RaftServer => findServer(this.after, id);
 
   /** A node before the event, and after it. */
   was = (id: NodeId): RaftNode => this.processWas(id).node;
@@ -183,7 +183,7 @@ export class Scene {
   }
 }
 
-function findServer({ servers }: World, id: NodeId): Server {
+function findServer({ servers }: World, id: NodeId): RaftServer {
   const server = servers.find((item) => item.id === id);
   if (server === undefined) throw new Error(`no node ${id}`);
   return server;

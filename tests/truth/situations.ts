@@ -1,6 +1,6 @@
 import type { SituationPhrase } from '../../src/i18n/headlines.js';
 import type { Log } from '../../src/core/raft/node.js';
-import type { Server } from '../../src/core/server/server.js';
+import type { RaftServer } from '../../src/core/server/server.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
 import { configurationIn, isQuorum, majorityOf } from './paper-rules.js';
@@ -12,7 +12,7 @@ const claim = createPhraseClaimer<SituationPhrase>();
 const leadersIn = ({ after }: Scene) =>
   after.servers.filter(({ node }) => node.leadership !== null);
 
-const isUp = ({ status }: Server) => status === 'up';
+const isUp = ({ status }: RaftServer) => status === 'up';
 
 /** The nodes that a leader's messages can reach, including itself. A frozen leader sends none. */
 export const reachableServers = ({ after, processIs }: Scene, leader: string) =>

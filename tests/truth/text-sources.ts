@@ -1,6 +1,6 @@
 import { latestWriteStatus } from '../../src/teaching/explain/latest-write.js';
 import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/figure-2.js';
-import { markLineForFacts } from '../../src/teaching/explain/pseudocode.js';
+import { lineExecutionForFacts } from '../../src/teaching/explain/pseudocode.js';
 import { findCapabilityDecision } from '../../src/teaching/explain/capability-predictions.js';
 import { expectedReplyOutcome } from '../../src/teaching/explain/reply-outcome.js';
 import { classifySituation } from '../../src/teaching/explain/cluster-situation.js';
@@ -13,8 +13,8 @@ import { greetingPhrases } from '../../src/i18n/describe/greeting.js';
 import { rpcCheckPhrase, expectedReplyPhrase } from '../../src/i18n/describe/message-details.js';
 import { enUncommittedEntry } from '../../src/i18n/en/uncommitted-entry.js';
 import { uncommittedEntryPhrases } from '../../src/i18n/describe/uncommitted-entry.js';
-import { factPhrases, situationPhrases } from '../../src/i18n/headlines.js';
-import type { Phrase, TextTable } from '../../src/i18n/phrases.js';
+import { factHeadlinePhrases, situationHeadlinePhrases } from '../../src/i18n/headlines.js';
+import type { Phrase, PhraseTemplates } from '../../src/i18n/phrases.js';
 import { PAPER_SECTION_BY_RULE } from '../../src/core/raft/facts.js';
 import type { Claim } from './claims.js';
 import { pseudocodeClaims } from './pseudocode.js';
@@ -43,7 +43,7 @@ export interface TextSource {
   readonly name: string;
   readonly claims: readonly Claim[];
   /** The wording for texts that are identified by keys. */
-  readonly texts?: TextTable;
+  readonly texts?: PhraseTemplates;
   readonly textsOf: (scene: Scene) => readonly (string | readonly Phrase[])[];
 }
 
@@ -81,14 +81,14 @@ export const TEXT_SOURCES: readonly TextSource[] = [
       ...membershipClaims,
     ],
     texts: enHeadlines,
-    textsOf: ({ after }) => after.event.facts.map(factPhrases),
+    textsOf: ({ after }) => after.event.facts.map(factHeadlinePhrases),
   },
   {
     name: 'situations',
     claims: [...situationClaims, ...capabilitySituationClaims],
     texts: enHeadlines,
     textsOf: ({ after, history }) => [
-      situationPhrases(
+      situationHeadlinePhrases(
         classifySituation(after, (index, { term }) => history.hasCommitted(index, term)),
       ),
     ],
@@ -164,7 +164,7 @@ export const TEXT_SOURCES: readonly TextSource[] = [
           after.event.facts.flatMap((fact) => ('rule' in fact ? (linesOf[fact.rule] ?? []) : [])),
         ),
       ].flatMap(({ id, line }) => {
-        const mark = markLineForFacts(line, after.event.facts);
+        const mark = lineExecutionForFacts(line, after.event.facts);
         if (mark === null) return [];
         const lineText = mark.asWritten ? line.text : `${line.text} ${enPseudocode.otherwise}`;
         return mark.values

@@ -1,10 +1,10 @@
 import type { AppState } from '../store/app-state.js';
-import { currentMode, type Mode } from '../store/modes.js';
+import { currentPageMode, type PageMode } from '../store/modes.js';
 import type { Raftarium } from '../store/store.js';
-import { canExit } from './can-exit.js';
+import { canExitPageMode } from './can-exit.js';
 
 /** Some clickers send Escape. In front of a class, it leaves only these modes, so the lecture is never lost. */
-const BRIEF_MODES: ReadonlySet<Mode | null> = new Set(['sheet', 'tool', 'viewpoint', 'detour']);
+const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set(['sheet', 'tool', 'viewpoint', 'detour']);
 
 /** Escape does what Exit does, but first clears a selection or closes the phone's panel. */
 export function handleEscapeKey(raftarium: Raftarium): void {
@@ -14,7 +14,7 @@ export function handleEscapeKey(raftarium: Raftarium): void {
     raftarium.highlightCauses(null);
     raftarium.selectTab(state.baseTab);
     raftarium.setPanelExpanded(false);
-  } else if (canExit(state) && (!state.presenting || BRIEF_MODES.has(currentMode(state)))) {
+  } else if (canExitPageMode(state) && (!state.presenting || BRIEF_MODES.has(currentPageMode(state)))) {
     raftarium.exit();
   }
 }

@@ -6,7 +6,7 @@ import { isEmbedded } from '../ui/is-embedded.js';
 import { reconnectPresenterWindow } from '../features/presenter/window-lifecycle.js';
 import { startScreenReaderNarration } from '../diagrams/headline/screen-reader-narration.js';
 import { registerServiceWorker } from '../features/share/offline.js';
-import { enableScrollIntoView } from './scroll-into-view.js';
+import { enableAutoScrollIntoView } from './scroll-into-view.js';
 import { installFocusRecovery } from './focus-recovery.js';
 import { enablePrintAtScreenSize } from './printing.js';
 import { loadShare } from '../features/share/lazy.js';
@@ -23,7 +23,7 @@ export async function finishSetupWhenIdle(
 ): Promise<void> {
   startScreenReaderNarration(raftarium, announcer);
   installFocusRecovery();
-  enableScrollIntoView();
+  enableAutoScrollIntoView();
   watchChallenges(raftarium);
   if (!isEmbedded()) {
     enablePrintAtScreenSize();

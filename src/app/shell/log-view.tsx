@@ -1,6 +1,6 @@
 import { Suspense, useId } from 'react';
 import { LogPanel } from '../diagrams/log/log-panel.js';
-import { ValuesView } from '../features/state-machine/lazy.js';
+import { StateMachineValuesView } from '../features/state-machine/lazy.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
 
@@ -22,7 +22,7 @@ export function LogView() {
         selected={view}
         onSelect={(name) => raftarium.showLogView(name)}
       />
-      <Suspense>{view === 'logs' ? <LogPanel /> : <ValuesView />}</Suspense>
+      <Suspense>{view === 'logs' ? <LogPanel /> : <StateMachineValuesView />}</Suspense>
     </div>
   );
 }

@@ -1,21 +1,21 @@
 import { X } from 'lucide-react';
 import { Suspense } from 'react';
 import { LectureMenu } from '../features/presenter/lazy.js';
-import { ScenarioTitle } from '../features/scenarios/lazy.js';
-import { currentMode } from '../store/modes.js';
+import { RunTitle } from '../features/scenarios/lazy.js';
+import { currentPageMode } from '../store/modes.js';
 import { useApp, useAppState, useIsRecorded, useWords } from '../ui/app-context.js';
 import { branchDisplayName } from '../ui/branch-name.js';
-import { modeName } from '../ui/mode-name.js';
+import { pageModeLabel } from '../ui/mode-name.js';
 import { ActiveBugBadge } from './active-bug-badge.js';
-import { canExit } from './can-exit.js';
+import { canExitPageMode } from './can-exit.js';
 
 /** The middle of the top bar: the name of the sheet or mode, an active bug, and Exit. */
-export function ModeBar() {
+export function PageModeBar() {
   const words = useWords();
   const { raftarium } = useApp();
-  const mode = useAppState(currentMode);
+  const mode = useAppState(currentPageMode);
   const isInClass = useAppState(({ lecture }) => lecture !== null) && mode === 'presenting';
-  const hasExit = useAppState(canExit);
+  const hasExit = useAppState(canExitPageMode);
   return (
     <div className={mode === null ? 'mode-bar' : 'mode-bar in-mode'}>
       <ModeName />
@@ -37,8 +37,8 @@ export function ModeBar() {
 
 function ModeName() {
   const words = useWords();
-  const mode = useAppState(currentMode);
-  const name = useAppState((state) => modeName(state, words));
+  const mode = useAppState(currentPageMode);
+  const name = useAppState((state) => pageModeLabel(state, words));
   const hasSubject = useAppState(({ subject }) => subject !== null);
   const branchName = useAppState(({ branch }) => branchDisplayName(branch, words));
   const isRecorded = useIsRecorded();
@@ -54,7 +54,7 @@ function ModeName() {
       {mode === 'detour' && <b>{branchName}</b>}
       {/* The title stays mounted in other modes, because it also names the browser's tab. */}
       <b hidden={!showsTitle}>
-        <Suspense>{hasSubject && <ScenarioTitle />}</Suspense>
+        <Suspense>{hasSubject && <RunTitle />}</Suspense>
       </b>
     </p>
   );

@@ -3,7 +3,7 @@ import { LessonStepTrack } from '../features/lesson/lazy.js';
 import { ActionBar } from '../features/actions/action-bar.js';
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../store/app-state.js';
-import { isRunCovered } from '../store/modes.js';
+import { isRunCoveredBySheet } from '../store/modes.js';
 import { CapabilityComparison } from '../features/capabilities/lazy.js';
 import { partsHiddenByLesson, useWords, useAppState } from '../ui/app-context.js';
 import { GlossaryTooltipLoader } from './glossary-tooltip-loader.js';
@@ -21,7 +21,7 @@ import { ActiveDialog } from './dialogs.js';
 /** The page for windows of any size: its regions, and the dialogs above them. `layout.css` positions them. */
 export function Page() {
   const nodes = useAppState((state) => state.moment.world.servers.length);
-  const sheet = useAppState((state) => (isRunCovered(state) ? state.sheet : null));
+  const sheet = useAppState((state) => (isRunCoveredBySheet(state) ? state.sheet : null));
   const comparison = useAppState((state) => state.comparison);
   const isIdle = useAppState(isPanelIdle);
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));

@@ -6,12 +6,12 @@ import { useHeadlineContent } from '../diagrams/headline/use-headline-content.js
 import { headlineForMoment } from '../diagrams/headline/headline-content.js';
 import { AppProvider, useApp, useWords, useAppState, useCatalogWords } from '../ui/app-context.js';
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
-import { ScenarioTitle } from '../features/scenarios/index.js';
+import { RunTitle } from '../features/scenarios/index.js';
 import { useScenarioWords } from '../features/scenarios/words.js';
 import { ActionBar } from '../features/actions/action-bar.js';
-import { ServerMenus } from '../features/actions/server-menus.js';
+import { ServerActionMenus } from '../features/actions/server-menus.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
-import { ModeBar } from './mode-bar.js';
+import { PageModeBar } from './mode-bar.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
 import { PlaybackBar } from '../features/playback/playback-bar.js';
 import { currentBookmarkCaption, nextBookmarkAfter } from '../features/presenter/bookmarks.js';
@@ -95,14 +95,14 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
                 </SheetToggleButton>
               ))}
             </div>
-            <ModeBar />
+            <PageModeBar />
           </header>
           <main inert={sheet !== null}>
             <Suspense>
               <NowAndNext />
             </Suspense>
             <PresenterNotes />
-            <ServerMenus />
+            <ServerActionMenus />
             <ActionBar />
           </main>
           {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}
@@ -140,7 +140,7 @@ function NowAndNext() {
   }
   return (
     <header className="now-and-next">
-      {isLesson && <h1>{isOver ? end : <ScenarioTitle />}</h1>}
+      {isLesson && <h1>{isOver ? end : <RunTitle />}</h1>}
       {!isLesson && (
         <>
           <p className="note">{presenterWindow.now}</p>

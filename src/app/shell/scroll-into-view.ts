@@ -4,7 +4,7 @@ import { mayTakeFocus } from '../ui/is-embedded.js';
  * Scrolls sections into view when they open at the lower edge of their region, and the text field in use when the
  * keyboard of a phone takes half of the page.
  */
-export function enableScrollIntoView(): void {
+export function enableAutoScrollIntoView(): void {
   // The toggle event does not bubble.
   document.addEventListener('toggle', revealOpenedDetails, { capture: true });
   window.visualViewport?.addEventListener('resize', () => {

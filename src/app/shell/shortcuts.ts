@@ -1,8 +1,8 @@
 import { findServer } from '../../core/simulation/world.js';
-import { isRunHeld } from '../store/modes.js';
+import { isRunPausedBySheet } from '../store/modes.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLinkCut } from '../features/actions/toggle-link.js';
-import { playbackActionOf, type Player } from '../features/playback/player.js';
+import { playbackActionForKey, type PlaybackTarget } from '../features/playback/player.js';
 import { startRunWithNewSeed } from '../features/settings/new-run.js';
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
 import { handleEscapeKey } from './escape-key.js';
@@ -28,7 +28,7 @@ export function shortcutActionFor(
   const direction = shiftKey ? -1 : 1;
   const lowerKey = key.toLowerCase();
   // A clicker closes the sheet with its next step.
-  if (isRunHeld(state) && !presenting && !KEYS_IN_SHEETS.has(lowerKey)) return null;
+  if (isRunPausedBySheet(state) && !presenting && !KEYS_IN_SHEETS.has(lowerKey)) return null;
   const withSelectedNode = (action: (id: string) => void) =>
     selection?.kind === 'node' ? () => action(selection.id) : null;
   const withSelectedMessage = (action: (id: number) => void) =>
@@ -40,7 +40,7 @@ export function shortcutActionFor(
       raftarium.seekBy(key === 'ArrowRight' ? SHIFT_ARROW_STEP_MS : -SHIFT_ARROW_STEP_MS);
   if (shiftKey && lecture !== null && /^Page(Down|Up)$/.test(key))
     return () => lecture.openItem(lecture.at + (key === 'PageDown' ? 1 : -1));
-  const playback = playbackActionOf(playerOf(raftarium), key, presenting);
+  const playback = playbackActionForKey(playerOf(raftarium), key, presenting);
   if (playback !== null) return playback;
   switch (lowerKey) {
     case 'b':
@@ -117,7 +117,7 @@ export function shortcutActionFor(
   }
 }
 
-const playerOf = (raftarium: Raftarium): Player => ({
+const playerOf = (raftarium: Raftarium): PlaybackTarget => ({
   toggle: () =>
     isAwaitingQuizAnswer(raftarium.store.getState())
       ? raftarium.pause()

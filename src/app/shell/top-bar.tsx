@@ -9,7 +9,7 @@ import { isEmbedded } from '../ui/is-embedded.js';
 import { MenuButton } from '../ui/menu.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { AppearanceSettings } from './appearance-settings.js';
-import { ModeBar } from './mode-bar.js';
+import { PageModeBar } from './mode-bar.js';
 
 /** One door for each feature, and Exit. `top-bar.css` moves the doors that do not fit into ☰. */
 export function TopBar() {
@@ -22,7 +22,7 @@ export function TopBar() {
         {!presenting && <HomeButton />}
         {kind === 'with-doors' && <LearningDoors />}
       </div>
-      <ModeBar />
+      <PageModeBar />
       <div className="bar-end">
         {kind === 'with-doors' && (
           <>

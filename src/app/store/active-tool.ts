@@ -1,10 +1,10 @@
 import { isOnDetour } from './detour.js';
-import type { RunCursor } from './run-cursor.js';
+import type { PlayheadController } from './run-cursor.js';
 import { lessonToolOf, type Tool } from './app-state.js';
 
 /** Null clears the tool. A lesson is suspended while another tool is active, and resumes afterwards. */
 export function setActiveTool(
-  { store: { getState, setState: set } }: RunCursor,
+  { store: { getState, setState: set } }: PlayheadController,
   tool: Tool | null,
 ): void {
   const { tool: current } = getState();
@@ -21,7 +21,7 @@ export function setActiveTool(
  * step or a lecture's headline is cleared, and the lesson gets its chance.
  */
 export function delegateToTool(
-  cursor: RunCursor,
+  cursor: PlayheadController,
   handles: (tool: Tool) => boolean | undefined,
 ): boolean {
   const state = { ...cursor.store.getState(), branch: cursor.branch };

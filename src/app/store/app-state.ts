@@ -7,17 +7,17 @@ import type {
 import type { ValidationProblem } from '../../core/history/validators.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { Run } from '../../core/history/run.js';
-import type { NodeViewGetter } from '../../teaching/explain/node-view.js';
+import type { NodePerspectiveGetter } from '../../teaching/explain/node-view.js';
 import type { CausalChain } from '../../teaching/explain/causal-chain.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { ClientReply } from '../../core/server/server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
-import type { Exchange, CallFailure } from '../../core/simulation/exchange.js';
+import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
 import type { Preferences } from './preferences.js';
 import type { Playhead } from './playhead.js';
-import type { LiveSource } from './live-source.js';
+import type { LiveClusterSource } from './live-source.js';
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
@@ -31,7 +31,7 @@ export interface ClientRequestStatus {
   readonly call: number;
   readonly command: string;
   readonly node: NodeId;
-  readonly answer: ClientReply | { readonly failure: CallFailure } | null;
+  readonly answer: ClientReply | { readonly failure: ExchangeFailure } | null;
 }
 
 /** A tool changes what a press in the diagram does. */
@@ -55,7 +55,7 @@ interface ToolHandlers {
   /** True if links are only drawn, and cannot be pressed. */
   readonly ignoresLinks?: boolean;
   /** Decides whether the run stops for a question about the event after a moment. */
-  readonly stopAt?: ((moment: Moment) => StopTiming) | undefined;
+  readonly stopAt?: ((moment: Moment) => QuestionPauseTiming) | undefined;
   /** The action of a number key; null for the default action. */
   readonly actionForDigit?: (digit: number) => (() => void) | null;
   /** Handles a command from the user. False if the command should be carried out as usual. */
@@ -79,7 +79,7 @@ export interface LessonProgress {
 }
 
 /** Stops before an event to ask about it, or after it to show the answer. Null for no question. */
-export type StopTiming = 'before' | 'after' | null;
+export type QuestionPauseTiming = 'before' | 'after' | null;
 
 /** The last prediction question, and the number of answers and correct ones. */
 export interface PredictionState {
@@ -105,7 +105,7 @@ export interface PendingQuestion {
 /** The node whose view of the cluster is shown, and the function that computes this view. */
 export interface NodeViewpoint {
   readonly node: NodeId;
-  readonly computeView: NodeViewGetter;
+  readonly computeView: NodePerspectiveGetter;
 }
 
 export type PanelTab = 'story' | 'inspect' | 'votes' | 'rules';
@@ -199,7 +199,7 @@ export interface AppState {
   /** The capability whose comparison covers the run; null if there is none. */
   readonly comparison: CapabilityName | null;
   /** The real processes on the page, or null for a simulated run. */
-  readonly liveSource: LiveSource | null;
+  readonly liveSource: LiveClusterSource | null;
   /** True if the playhead stays at the latest event of the real nodes. */
   readonly followsLive: boolean;
   /** Simulated ms per real ms. */
@@ -255,8 +255,8 @@ export const lessonToolOf = (tool: Tool | null): LessonTool | undefined =>
 export const lessonProgressOf = (tool: Tool | null): LessonProgress | undefined =>
   lessonToolOf(tool)?.lessonProgress;
 
-export const predictionOf = (tool: Tool | null): PredictionState | undefined =>
+export const predictionStateOf = (tool: Tool | null): PredictionState | undefined =>
   tool?.name === 'predict' ? tool.prediction : undefined;
 
-export const plannedGroupsOf = (tool: Tool | null): readonly (readonly NodeId[])[] | undefined =>
+export const plannedPartitionGroupsOf = (tool: Tool | null): readonly (readonly NodeId[])[] | undefined =>
   tool?.name === 'partition' ? tool.groups : undefined;

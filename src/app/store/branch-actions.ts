@@ -1,10 +1,10 @@
-import type { RunCursor } from './run-cursor.js';
+import type { PlayheadController } from './run-cursor.js';
 import type { ViewActions } from './view-actions.js';
 import { lessonToolOf, type DetourStart } from './app-state.js';
 
 export type BranchActions = ReturnType<typeof createBranchActions>;
 
-export function createBranchActions(cursor: RunCursor, viewActions: ViewActions) {
+export function createBranchActions(cursor: PlayheadController, viewActions: ViewActions) {
   const { getState: get, setState: set } = cursor.store;
   return {
     /** Opens another branch, at the same time if it is long enough. */

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../core/simulation/command.js';
 import { isOnDetour, isScriptedRun, detourStartAt } from './detour.js';
-import type { RunCursor } from './run-cursor.js';
+import type { PlayheadController } from './run-cursor.js';
 import { setActiveTool } from './active-tool.js';
 import type { ClientRequestStatus, Tool } from './app-state.js';
 
-export function createCommandActions(cursor: RunCursor) {
+export function createCommandActions(cursor: PlayheadController) {
   const { getState: get, setState: set } = cursor.store;
   return {
     /**
@@ -50,7 +50,7 @@ export function createCommandActions(cursor: RunCursor) {
       if (forked) cursor.publishBranches();
     },
 
-    sendClientRequest(command: string, to: NodeId = CURRENT_LEADER): void {
+    sendClientRequest(command: string, to: NodeId = CURRENT_LEADER_ALIAS): void {
       this.dispatch({ do: 'request', to, command });
     },
 

@@ -1,9 +1,9 @@
-import { CURRENT_LEADER, type TimedCommand } from '../../core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type TimedCommand } from '../../core/simulation/command.js';
 import type { Origin } from '../../core/simulation/world.js';
 
 const request = (at: number, command: string): TimedCommand => ({
   at,
-  command: { do: 'request', to: CURRENT_LEADER, command },
+  command: { do: 'request', to: CURRENT_LEADER_ALIAS, command },
 });
 
 /** The run with which the page opens: an early election, then heartbeats and an occasional request. */

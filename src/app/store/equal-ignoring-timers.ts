@@ -1,4 +1,4 @@
-import type { Server } from '../../core/server/server.js';
+import type { RaftServer } from '../../core/server/server.js';
 import type { World } from '../../core/simulation/world.js';
 
 const TIMER_FIELDS = new Set(['electionTimer', 'heartbeatTimer', 'retryTimer', 'leaderHeardAt']);
@@ -35,7 +35,7 @@ export function areWorldsEqualIgnoringTimers(before: World, after: World): boole
     before.oddities === after.oddities &&
     before.servers.length === after.servers.length &&
     after.servers.every((server, i) =>
-      arePropsEqualIgnoringTimers(before.servers[i] as Server, server),
+      arePropsEqualIgnoringTimers(before.servers[i] as RaftServer, server),
     )
   );
 }

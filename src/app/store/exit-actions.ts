@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { AppState } from './app-state.js';
 import type { BranchActions } from './branch-actions.js';
 import type { createCommandActions } from './command-actions.js';
-import { currentMode, modeDepth, type Mode } from './modes.js';
+import { currentPageMode, countActivePageModes, type PageMode } from './modes.js';
 import type { createOpenRunActions } from './open-run-actions.js';
 import type { ViewActions } from './view-actions.js';
 
@@ -13,7 +13,7 @@ type Actions = ViewActions &
 
 /** The one way out of every sheet and mode. */
 export function createExitActions({ getState: get }: StoreApi<AppState>, actions: Actions) {
-  const leave: Readonly<Record<Mode, () => void>> = {
+  const leave: Readonly<Record<PageMode, () => void>> = {
     sheet: () => actions.toggleSheet(null),
     comparison: () => actions.setComparison(null),
     tool: () => actions.setTool(null),
@@ -27,7 +27,7 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
 
   /** Leaves the innermost mode. Does nothing in free play. */
   function exit(): void {
-    const mode = currentMode(get());
+    const mode = currentPageMode(get());
     if (mode !== null) leave[mode]();
   }
 
@@ -36,7 +36,7 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
 
     /** Leaves every mode, back to free play. */
     exitAll(): void {
-      for (let left = modeDepth(get()); left > 0; left--) exit();
+      for (let left = countActivePageModes(get()); left > 0; left--) exit();
     },
   };
 }

@@ -2,7 +2,7 @@ import type { RunSource } from '../../core/history/run-source.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 
 /** Real processes that the page shows instead of its own run. */
-export interface LiveSource {
+export interface LiveClusterSource {
   readonly run: RunSource;
   /** The time in ms up to which all events are known. */
   readonly latestTime: () => number;

@@ -15,25 +15,25 @@ const IS_ACTIVE = {
 } satisfies Record<string, (state: AppState) => boolean>;
 
 /** A state of the page that has a name in the top bar, and that Exit leaves. */
-export type Mode = keyof typeof IS_ACTIVE;
+export type PageMode = keyof typeof IS_ACTIVE;
 
-const MODES = Object.keys(IS_ACTIVE) as readonly Mode[];
+const MODES = Object.keys(IS_ACTIVE) as readonly PageMode[];
 
 /** The innermost mode, or null in free play. */
-export const currentMode = (state: AppState): Mode | null =>
+export const currentPageMode = (state: AppState): PageMode | null =>
   MODES.find((mode) => IS_ACTIVE[mode](state)) ?? null;
 
 /** The number of modes between the page and free play. */
-export const modeDepth = (state: AppState): number =>
+export const countActivePageModes = (state: AppState): number =>
   MODES.filter((mode) => IS_ACTIVE[mode](state)).length;
 
 /** A sheet in the lecturer's window does not cover the run. */
-export const isRunCovered = ({ sheet, presenterWindow }: AppState): boolean =>
+export const isRunCoveredBySheet = ({ sheet, presenterWindow }: AppState): boolean =>
   sheet !== null && presenterWindow === null;
 
 /** A sheet holds the run, except the lesson editor, which shows the run and its controls itself. */
-export const isRunHeld = (state: AppState): boolean =>
-  isRunCovered(state) && state.sheet !== 'make';
+export const isRunPausedBySheet = (state: AppState): boolean =>
+  isRunCoveredBySheet(state) && state.sheet !== 'make';
 
 /** Predicting outlasts a detour, unless it only interrupts a lesson. */
 function isPredicting(tool: AppState['tool']): boolean {

@@ -1,13 +1,13 @@
 import { Run } from '../../core/history/run.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { Origin } from '../../core/simulation/world.js';
-import type { RunCursor } from './run-cursor.js';
+import type { PlayheadController } from './run-cursor.js';
 import type { Playhead } from './playhead.js';
 import type { RunPosition } from './app-state.js';
-import type { LiveSource } from './live-source.js';
+import type { LiveClusterSource } from './live-source.js';
 
 /** Actions that open another run or real nodes, and that return to the previous run. */
-export function createOpenRunActions(cursor: RunCursor) {
+export function createOpenRunActions(cursor: PlayheadController) {
   const { getState: get, setState: set } = cursor.store;
   /** The last run without a subject, as the user left it. */
   let freePlay: { readonly position: RunPosition; readonly playing: boolean } | null = null;
@@ -92,7 +92,7 @@ export function createOpenRunActions(cursor: RunCursor) {
     },
 
     /** Shows real nodes. The simulated run keeps its position. */
-    attachLiveSource(liveSource: LiveSource): void {
+    attachLiveSource(liveSource: LiveClusterSource): void {
       const position = simulatedPosition();
       closeLiveSource();
       suspendedPosition = position;

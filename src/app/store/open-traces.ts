@@ -1,7 +1,7 @@
 import type { ValidationProblem } from '../../core/history/validators.js';
 import { mostSevereFinding, judgeTraceWithProgress } from '../../external/judge/judge-trace.js';
 import { scaleProgress } from '../../core/util/run-to-end.js';
-import { RecordedRun, type TraceReport } from '../../external/trace-replay/recorded-run.js';
+import { RecordedRun, type TraceFilesAndVerdict } from '../../external/trace-replay/recorded-run.js';
 import { prepareTraceReplay } from '../../external/trace-replay/moment-builder.js';
 import { shortenServerNames } from '../../external/trace-replay/short-server-names.js';
 import { runInTimeSlices } from './time-slicing.js';
@@ -104,7 +104,7 @@ function* loadTraceFiles(
 
 /** Replays the cluster that contains a step or, by default, the one with the most steps. */
 function* buildRecordedRun(
-  report: TraceReport,
+  report: TraceFilesAndVerdict,
   step: TraceStep | undefined,
 ): Generator<number, RecordedRun | ValidationProblem> {
   const { recordings } = report.trace;

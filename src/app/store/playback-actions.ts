@@ -1,16 +1,16 @@
 import type { Moment } from '../../core/history/moment.js';
-import type { RunCursor } from './run-cursor.js';
+import type { PlayheadController } from './run-cursor.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
 import { activeBookmarks, type ViewActions } from './view-actions.js';
-import { isRunHeld } from './modes.js';
+import { isRunPausedBySheet } from './modes.js';
 import { advancePlayhead } from './playhead.js';
 import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraw-throttle.js';
 import { startTimeSlice } from './time-slicing.js';
 import { quietPeriodSpeed, adjacentSpeed } from './playback-speeds.js';
-import type { StopTiming } from './app-state.js';
+import type { QuestionPauseTiming } from './app-state.js';
 
 export function createPlaybackActions(
-  cursor: RunCursor,
+  cursor: PlayheadController,
   viewActions: ViewActions,
   pausesAtBookmarks: boolean,
 ) {
@@ -27,7 +27,7 @@ export function createPlaybackActions(
     return Math.min(...upcoming.map(([, time]) => time));
   }
 
-  const stopAt = (moment: Moment): StopTiming => get().tool?.stopAt?.(moment) ?? null;
+  const stopAt = (moment: Moment): QuestionPauseTiming => get().tool?.stopAt?.(moment) ?? null;
 
   return {
     /**
@@ -37,7 +37,7 @@ export function createPlaybackActions(
     tick(realMs: number, now: number): void {
       const { playing: isPlaying, speed, preferences, followsLive, liveSource } = get();
       // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
-      if (!isPlaying || isRunHeld(get()) || get().comparison !== null) return;
+      if (!isPlaying || isRunPausedBySheet(get()) || get().comparison !== null) return;
       const { moments, visiblePlayhead } = cursor;
       const bookmarkTime = nextBookmarkTime();
       const end = Math.min(cursor.maxTime, bookmarkTime);
@@ -45,7 +45,7 @@ export function createPlaybackActions(
       const pace = { speed, quietSpeed: preferences.skipQuiet ? quietPeriodSpeed(speed) : speed };
       let before = cursor.playhead.moment;
       let isSafe = true;
-      let stop: StopTiming = null;
+      let stop: QuestionPauseTiming = null;
       const isOutOfTime = startTimeSlice();
       cursor.playhead = advancePlayhead(cursor.playhead, elapsedMs, pace, moments, {
         before: (moment) =>

@@ -10,7 +10,7 @@ import type { AppState } from './app-state.js';
  * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the
  * store.
  */
-export class RunCursor {
+export class PlayheadController {
   readonly store: StoreApi<AppState>;
   /** The page's own run with all its branches. */
   run: Run;

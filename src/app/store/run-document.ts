@@ -1,9 +1,9 @@
 import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
 import type { ValidationProblem } from '../../core/history/validators.js';
 import type { Moment } from '../../core/history/moment.js';
-import { SavedRunReplay, type ReplayDifference } from '../../core/history/saved-run-replay.js';
+import { SavedRunReplayer, type ReplayEventCountMismatch } from '../../core/history/saved-run-replay.js';
 import { Run } from '../../core/history/run.js';
-import { runToEnd } from '../../core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { visibleSenderNote } from './view-actions.js';
@@ -55,7 +55,7 @@ interface ReplayedRun {
   readonly run: Run;
   readonly branch: number;
   readonly playhead: Playhead;
-  readonly difference: ReplayDifference | null;
+  readonly difference: ReplayEventCountMismatch | null;
 }
 
 /** Opens a short run, paused. If it has problems, the current run stays. */
@@ -63,7 +63,7 @@ export function openRunDocument(
   raftarium: Raftarium,
   document: ScenarioDocument,
 ): readonly ValidationProblem[] {
-  return showReplayedRun(raftarium, document, runToEnd(replayDocument(document)));
+  return showReplayedRun(raftarium, document, runGeneratorToEnd(replayDocument(document)));
 }
 
 /**
@@ -103,7 +103,7 @@ function* replayDocument(
   maxEvents: number = RUN_FILE_LIMITS.events,
 ): Generator<number, ReplayedRun | ValidationProblem> {
   const run = new Run(data.origin);
-  const replay = new SavedRunReplay(run, maxEvents);
+  const replay = new SavedRunReplayer(run, maxEvents);
   let moment: Moment;
   try {
     yield* replay.play(data.branches);

@@ -1,18 +1,18 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { BranchActions } from './branch-actions.js';
 import { isOnDetour, stepBackEndsDetour } from './detour.js';
-import type { RunCursor } from './run-cursor.js';
+import type { PlayheadController } from './run-cursor.js';
 import { delegateToTool } from './active-tool.js';
 import { findLandmarkEvent, type LandmarkEventKind } from './landmark-events.js';
 import type { ViewActions } from './view-actions.js';
 import { advancePlayheadTo } from './playhead.js';
 import { startTimeSlice } from './time-slicing.js';
-import { findPreviousStop, countEventsToNextStop } from './stepping.js';
+import { findPreviousStepEvent, countEventsInNextStep } from './stepping.js';
 import { lessonProgressOf } from './app-state.js';
 
 /** Actions that move the playhead, step by step or to any moment. They all pause the run. */
 export function createSeekActions(
-  cursor: RunCursor,
+  cursor: PlayheadController,
   viewActions: ViewActions,
   branchActions: BranchActions,
 ) {
@@ -20,7 +20,7 @@ export function createSeekActions(
   const peek = (moment: Moment) => cursor.peek(moment);
 
   const eventsInStepFrom = (moment: Moment) =>
-    get().preferences.everyEvent ? 1 : countEventsToNextStop(moment, peek, get().subject?.marks);
+    get().preferences.everyEvent ? 1 : countEventsInNextStep(moment, peek, get().subject?.marks);
 
   /**
    * Advances to the next event, or only to its time if there is a question about it. Returns false if the run should
@@ -77,7 +77,7 @@ export function createSeekActions(
       viewActions.restoreTabIfPresenting();
       const { moment } = cursor.playhead;
       if (direction === -1) {
-        const to = everyEvent ? Math.max(0, moment.world.events - 1) : findPreviousStop(moment);
+        const to = everyEvent ? Math.max(0, moment.world.events - 1) : findPreviousStepEvent(moment);
         if (stepBackEndsDetour({ ...get(), branch: cursor.branch }, to)) branchActions.endDetour();
         else cursor.goToEvent(to);
         return;

@@ -1,18 +1,18 @@
 import { factPriority } from '../../core/history/fact-priority.js';
 import type { Moment } from '../../core/history/moment.js';
-import { hasFactRole } from '../../core/history/fact-traits.js';
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
 
 /** A step looks this far ahead, plus an election timeout. If it finds no stop, it advances by one event. */
 const MAX_LOOKAHEAD_MS = 2000;
 
 /** A step stops at every fact that has a headline, except for lost and late messages. */
-export function isStepStop(fact: Fact): boolean {
-  return factPriority(fact) > 0 && !hasFactRole(fact, 'passes');
+export function shouldStepStopAtFact(fact: Fact): boolean {
+  return factPriority(fact) > 0 && !hasFactPurpose(fact, 'passes');
 }
 
 /** Counts up to the next event that is a stop or has a bookmark; 1 if there is none nearby. */
-export function countEventsToNextStop(
+export function countEventsInNextStep(
   from: Moment,
   next: (moment: Moment) => Moment,
   bookmarks: Readonly<Record<string, number>> = {},
@@ -25,15 +25,15 @@ export function countEventsToNextStop(
     if (moment === before || moment.world.time > end) return 1;
     const { event, time } = moment.world;
     const isBookmarked = time > from.world.time && Object.values(bookmarks).includes(time);
-    if (isBookmarked || event.facts.some(isStepStop)) return steps;
+    if (isBookmarked || event.facts.some(shouldStepStopAtFact)) return steps;
   }
 }
 
 /** Returns the event's number; 0 for the start. */
-export function findPreviousStop({ feed, world }: Moment): number {
+export function findPreviousStepEvent({ feed, world }: Moment): number {
   for (let i = feed.length; i > 0; i--) {
     const { event, fact } = feed.at(i);
-    if (event < world.events && isStepStop(fact)) return event;
+    if (event < world.events && shouldStepStopAtFact(fact)) return event;
   }
   return 0;
 }

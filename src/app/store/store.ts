@@ -6,7 +6,7 @@ import { createCommandActions } from './command-actions.js';
 import { createBranchActions } from './branch-actions.js';
 import { createExitActions } from './exit-actions.js';
 import { createInitialState } from './initial-state.js';
-import { RunCursor } from './run-cursor.js';
+import { PlayheadController } from './run-cursor.js';
 import { createViewActions } from './view-actions.js';
 import type { Playhead } from './playhead.js';
 import { createPlaybackActions } from './playback-actions.js';
@@ -31,7 +31,7 @@ export function createRaftarium(
   const run = new Run(origin);
   const store = createStore<AppState>()(() => createInitialState(run, preferences));
   leaveInspectWhenDeselected(store);
-  const cursor = new RunCursor(store, run);
+  const cursor = new PlayheadController(store, run);
   const viewActions = createViewActions(store);
   const branchActions = createBranchActions(cursor, viewActions);
   const actions = {

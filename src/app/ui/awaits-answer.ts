@@ -1,5 +1,5 @@
 import { isOnDetour } from '../store/detour.js';
-import { lessonProgressOf, predictionOf, type AppState } from '../store/app-state.js';
+import { lessonProgressOf, predictionStateOf, type AppState } from '../store/app-state.js';
 
 /**
  * True while a question is unanswered, so that the space bar does not reveal the answer. Always false for a lecturer.
@@ -8,7 +8,7 @@ export function isAwaitingQuizAnswer(state: AppState): boolean {
   const { tool, subject, moment, presenting } = state;
   if (presenting) return false;
   const taking = lessonProgressOf(tool);
-  const predicting = predictionOf(tool);
+  const predicting = predictionStateOf(tool);
   if (predicting)
     return predicting.pending?.answer === null && predicting.pending.moment === moment;
   if (taking === undefined) return false;

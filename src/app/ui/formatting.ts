@@ -1,5 +1,5 @@
 import type { Words } from '../../i18n/en/words.js';
-import { wasNeverReached, roleOrStatusOf, type Server } from '../../core/server/server.js';
+import { wasNeverReached, roleOrStatusOf, type RaftServer } from '../../core/server/server.js';
 
 /** The class with the colours of a term: six colours in turn, and grey for term 0. */
 export function termColorClass(term: number): string {
@@ -8,7 +8,7 @@ export function termColorClass(term: number): string {
 
 /** A node as text: its name, role and term, and optional details such as the remaining time. */
 export function nodeAriaLabel(
-  server: Server,
+  server: RaftServer,
   words: Words,
   details = '',
   role = words.roles[roleOrStatusOf(server)],

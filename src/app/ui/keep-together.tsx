@@ -5,7 +5,7 @@ const UNBREAKABLE =
   /((?:\b(?:[Tt]erm|[Ee]ntry|[Ii]ndex|Figure)|任期|条目|索引) \d+|\b\w{1,8} = \w{1,8}|\d[\d,]* ms)/u;
 
 /** The same text, but a line cannot break inside "term 1", "x = 2" or "150 ms". */
-export function keepTogether(text: string): ReactNode {
+export function withNonBreakingPhrases(text: string): ReactNode {
   return text.split(UNBREAKABLE).map((piece, i) =>
     i % 2 === 0 ? (
       piece

@@ -2,12 +2,12 @@ import type { Words } from '../../i18n/en/words.js';
 import { LESSON_NAMES } from '../../teaching/scenarios/lessons.js';
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../store/app-state.js';
-import { currentMode } from '../store/modes.js';
+import { currentPageMode } from '../store/modes.js';
 
 /** The name of the innermost mode; null in free play. For a run with a title, this is its kind, such as "Lesson". */
-export function modeName(state: AppState, { modes, sheets, top }: Words): string | null {
+export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): string | null {
   const { sheet, tool, viewpoint, subject } = state;
-  const mode = currentMode(state);
+  const mode = currentPageMode(state);
   switch (mode) {
     case 'sheet':
       return sheet && sheets[sheet];

@@ -1,9 +1,9 @@
-import type { NodeView } from '../../teaching/explain/node-view.js';
+import type { NodePerspective } from '../../teaching/explain/node-view.js';
 import { findServer } from '../../core/simulation/world.js';
 import { useApp, useAppState } from './app-context.js';
 
 /** The cluster as the viewing node knows it; null in the normal view. */
-export function useNodeView(): NodeView | null {
+export function useNodeView(): NodePerspective | null {
   const { raftarium } = useApp();
   const viewpoint = useAppState((state) => state.viewpoint);
   const moment = useAppState((state) => (state.viewpoint === null ? null : state.moment));

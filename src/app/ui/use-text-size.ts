@@ -8,7 +8,7 @@ const PRERENDER_TEXT_SIZE_PX = 14;
  * The page's text size: the current number of px in 1 rem. It depends on the window, on presenter mode and on the
  * reader's setting (`styles/text-size.css`).
  */
-export function useTextSize(): number {
+export function useRootFontSizePx(): number {
   const { root } = useApp();
   const subscribe = useCallback((onChange: () => void) => observeTextSize(root, onChange), [root]);
   return useSyncExternalStore(

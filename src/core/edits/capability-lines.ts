@@ -17,7 +17,7 @@ const timeoutScope = { electionTimeout: 'number' } as const;
 const commitTermScope = { committedTerm: 'number', currentTerm: 'number' } as const;
 
 /** The decisions that capabilities add to Figure 2. `compile-capability-rules.ts` turns them into rules. */
-export const CAPABILITY_LINES = {
+export const CAPABILITY_EDITABLE_LINES = {
   /** The term of the empty entry with which a leader begins. */
   'first-entry': noOpLine('the first entry’s term ←', 'number', 'currentTerm', {
     currentTerm: 'number',

@@ -1,13 +1,13 @@
 import type { NodeId } from '../raft/node.js';
 import { EXPRESSION_FUNCTIONS, type ExpressionTree } from './parse-expression.js';
 import { ExpressionException } from './expression-error.js';
-import type { ExpressionType, ExpressionValues } from './expression-types.js';
+import type { ExpressionType, ExpressionValueByType } from './expression-types.js';
 
 /** The names that an expression can use, in the order of their values. */
 export type ExpressionScope = readonly (readonly [name: string, type: ExpressionType])[];
 
 /** Computes a value from the values of the names in scope. */
-type Compute<T extends ExpressionType> = (values: unknown[]) => ExpressionValues[T];
+type Compute<T extends ExpressionType> = (values: unknown[]) => ExpressionValueByType[T];
 
 /** A value's type, and how to compute it. */
 type TypedValue = {

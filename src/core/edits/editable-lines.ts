@@ -1,6 +1,6 @@
 import { areCapabilitiesCompatible, type CapabilityName } from '../raft/capabilities.js';
 import { defineFigure2Line, type EditableLine } from './define-line.js';
-import { CAPABILITY_LINES } from './capability-lines.js';
+import { CAPABILITY_EDITABLE_LINES } from './capability-lines.js';
 import type { ExpressionType } from './expression-types.js';
 
 const logScope = { log: 'log', lastLogIndex: 'number' } as const;
@@ -207,7 +207,7 @@ export const EDITABLE_LINES = {
     commitIndex: 'number',
   }),
 
-  ...CAPABILITY_LINES,
+  ...CAPABILITY_EDITABLE_LINES,
 } as const satisfies Record<string, EditableLine<ExpressionType>>;
 
 export type EditableLineName = keyof typeof EDITABLE_LINES;

@@ -1,7 +1,7 @@
 import type { Entry, NodeId } from '../raft/node.js';
 
 /** The values of each type. Several of them have no literals, so they can only be named. */
-export interface ExpressionValues {
+export interface ExpressionValueByType {
   readonly number: number;
   readonly truth: boolean;
   /** The name of a server, or null. */
@@ -16,4 +16,4 @@ export interface ExpressionValues {
   readonly pair: readonly number[];
 }
 
-export type ExpressionType = keyof ExpressionValues;
+export type ExpressionType = keyof ExpressionValueByType;

@@ -1,11 +1,11 @@
 import type { Rules } from '../raft/rules.js';
 import type { EditableLineName, EDITABLE_LINES } from './editable-lines.js';
-import type { ExpressionValues } from './expression-types.js';
+import type { ExpressionValueByType } from './expression-types.js';
 
 /** Returns a line as a function. Its arguments are the values of the line's scope, in order. */
 export type CompiledLineLookup = <L extends EditableLineName>(
   line: L,
-) => (...values: unknown[]) => ExpressionValues[(typeof EDITABLE_LINES)[L]['type']];
+) => (...values: unknown[]) => ExpressionValueByType[(typeof EDITABLE_LINES)[L]['type']];
 
 /** For each rule, a function that builds it from its lines. `base` are the rules without edits. */
 export type RuleBuilders = {

@@ -6,12 +6,12 @@ import { ExpressionException, type ExpressionError } from './expression-error.js
 import { MAX_EXPRESSION_LENGTH } from './tokenize.js';
 
 /** An edited line in the paper's notation, or its error. */
-export type LineValidation =
+export type EditedLineValidationResult =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly error: ExpressionError };
 
 /** Checks the text that a user typed for a line, and converts it to the paper's notation. */
-export function validateEditedLine(name: EditableLineName, typed: string): LineValidation {
+export function validateEditedLine(name: EditableLineName, typed: string): EditedLineValidationResult {
   try {
     const tree = parseExpression(typed);
     const { type, scope } = EDITABLE_LINES[name];

@@ -1,15 +1,15 @@
-import type { ClientSequence } from '../raft/log.js';
+import type { ClientIdAndSequence } from '../raft/log.js';
 import type { NodeId } from '../raft/node.js';
 import { chooseReadMode } from '../server/read-modes.js';
 import { findClientSession } from '../server/replicated-state.js';
 import type { ClientReply, ClientRequest } from '../server/server.js';
-import { CALL_TIMEOUT_MS, CLIENT_ID, type CallFailure } from '../simulation/exchange.js';
+import { EXCHANGE_TIMEOUT_MS, CLIENT_SENDER_ID, type ExchangeFailure } from '../simulation/exchange.js';
 import { rulesOf, type World } from '../simulation/world.js';
 import type { Moment, TimedFact } from './moment.js';
 import { TIMELINE_MARK_KINDS } from './fact-traits.js';
 
 /** A client of the cluster, with its request and the result so far. */
-export interface ClientCall {
+export interface TrackedClientRequest {
   /** Counted from 0, in order of arrival. */
   readonly number: number;
   readonly call: number;
@@ -19,17 +19,17 @@ export interface ClientCall {
   /** Number of attempts at this request. */
   readonly tries: number;
   /** Its own name and number, in a cluster with sessions. */
-  readonly session?: ClientSequence;
+  readonly session?: ClientIdAndSequence;
   /** Set for a read that needs no log entry. */
   readonly skipsLog?: true;
   /** Null while it waits. */
-  readonly end: ClientCallResult | null;
+  readonly end: TrackedClientResult | null;
 }
 
 /** The end of a call, with its time in ms. */
-export interface ClientCallResult {
+export interface TrackedClientResult {
   readonly at: number;
-  readonly answer: 'done' | ErrorReply | { readonly failure: CallFailure };
+  readonly answer: 'done' | ErrorReply | { readonly failure: ExchangeFailure };
   /** The state machine's result, after a success. */
   readonly result?: string | null;
 }
@@ -45,15 +45,15 @@ const RETRY_WINDOW_MS = 1500;
  * The clients at each node, in order of arrival: those that wait, and those that finished in the last `visibleMs`.
  * Derived from open calls and recent events, so that a moment always shows the same clients.
  */
-export function visibleClientCalls(
+export function visibleClientRequests(
   { world, feed, answers, timeline }: Moment,
   visibleMs: number = VISIBLE_AFTER_REPLY_MS,
-): readonly ClientCall[] {
-  const calls = world.exchanges.filter(({ from }) => from === CLIENT_ID);
+): readonly TrackedClientRequest[] {
+  const calls = world.exchanges.filter(({ from }) => from === CLIENT_SENDER_ID);
   const open = new Set(calls.map(({ id }) => id));
   const since = calls.reduce(
     (first, { sentAt }) => Math.min(first, sentAt),
-    world.time - CALL_TIMEOUT_MS - RETRY_WINDOW_MS,
+    world.time - EXCHANGE_TIMEOUT_MS - RETRY_WINDOW_MS,
   );
   const facts = factsSince(feed, since);
   const recentRequests = facts.filter(({ fact }) => fact.kind === 'client-asked').length;
@@ -81,13 +81,13 @@ function buildClientCalls(
   facts: readonly TimedFact[],
   earlierRequests: number,
   world: World,
-): readonly ClientCall[] {
+): readonly TrackedClientRequest[] {
   const rules = rulesOf(world);
-  const clients = new Map<number, ClientCall>();
+  const clients = new Map<number, TrackedClientRequest>();
   /** The latest attempt with each name and number. */
-  const bySession = new Map<string, ClientCall>();
+  const bySession = new Map<string, TrackedClientRequest>();
   /** The client that failed last with each command. */
-  const lastFailedByCommand = new Map<string, ClientCall>();
+  const lastFailedByCommand = new Map<string, TrackedClientRequest>();
   let number = earlierRequests;
   for (const { at, fact } of facts) {
     if (fact.kind === 'client-asked') {
@@ -99,7 +99,7 @@ function buildClientCalls(
       const previous = key === null ? (isRetry ? lastFailed : undefined) : bySession.get(key);
       if (previous !== undefined) clients.delete(previous.call);
       lastFailedByCommand.delete(command);
-      const client: ClientCall = {
+      const client: TrackedClientRequest = {
         number: previous?.number ?? number,
         call,
         node,
@@ -117,7 +117,7 @@ function buildClientCalls(
       const { call, answer } = fact;
       const client = clients.get(call);
       if (client?.end !== null) continue;
-      const end: ClientCallResult =
+      const end: TrackedClientResult =
         'index' in answer ? { at, answer: 'done', result: answer.result } : { at, answer: answer };
       clients.set(call, { ...client, end });
       if (end.answer !== 'done') lastFailedByCommand.set(client.command, { ...client, end });
@@ -126,14 +126,14 @@ function buildClientCalls(
   return [...clients.values()];
 }
 
-const sessionIn = ({ client, sequence }: ClientRequest): ClientSequence | null =>
+const sessionIn = ({ client, sequence }: ClientRequest): ClientIdAndSequence | null =>
   client === undefined || sequence === undefined ? null : { client, sequence };
 
 /** The numbered requests to the current cluster since a time in ms, oldest first. */
 export function sessionRequestsSince(
   { feed }: Moment,
   since: number,
-): readonly (ClientSequence & { readonly command: string })[] {
+): readonly (ClientIdAndSequence & { readonly command: string })[] {
   return factsSince(feed, since).flatMap(({ fact }) => {
     if (fact.kind !== 'client-asked') return [];
     const session = sessionIn(fact);
@@ -145,10 +145,10 @@ export function sessionRequestsSince(
  * The name and number for a user's next command. A client has one open command at a time (D§6.3), so this is the first
  * that neither waits nor has scripted commands to come.
  */
-export function nextClientSequence(moment: Moment): ClientSequence {
+export function nextClientSequence(moment: Moment): ClientIdAndSequence {
   const { agenda, servers } = moment.world;
   const busy = new Set([
-    ...visibleClientCalls(moment, 0).map(({ session }) => session?.client),
+    ...visibleClientRequests(moment, 0).map(({ session }) => session?.client),
     ...agenda.map(({ command }) => (command.do === 'request' ? command.client : undefined)),
   ]);
   let free = 1;
@@ -162,5 +162,5 @@ export function nextClientSequence(moment: Moment): ClientSequence {
   return { client, sequence: 1 + used.reduce((max, { sequence }) => Math.max(max, sequence), 0) };
 }
 
-const resultOf = ({ end, askedAt }: ClientCall): ClientCallResult =>
+const resultOf = ({ end, askedAt }: TrackedClientRequest): TrackedClientResult =>
   end ?? { at: askedAt, answer: 'done' };

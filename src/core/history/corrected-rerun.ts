@@ -42,7 +42,7 @@ interface RunCorrection {
  * Finds the correction for active bugs, for edited lines, or for nodes that save nothing to disk. Null if nothing is
  * wrong, or if such nodes began with data on their disks, which no command can restore.
  */
-export function findRunCorrection({ origin }: Run, broken: Moment): RunCorrection | null {
+export function findCorrectionForRerun({ origin }: Run, broken: Moment): RunCorrection | null {
   const [first] = activeBugsAt(broken);
   if (first !== undefined) {
     return { event: first.event, command: { do: 'mistake', mistake: null, node: null } };
@@ -76,7 +76,7 @@ export function* rerunWithCorrectRaft(
   branch: number,
   broken: Moment,
 ): Generator<number, Branch | null> {
-  const correction = findRunCorrection(run, broken);
+  const correction = findCorrectionForRerun(run, broken);
   if (correction === null) return null;
   const { event, command: fix } = correction;
   const { tip } = run.branch(branch);

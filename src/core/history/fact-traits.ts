@@ -1,4 +1,4 @@
-import type { Candidacy, Leadership, NodeId, RaftNode } from '../raft/node.js';
+import type { Candidacy, LeaderVolatileState, NodeId, RaftNode } from '../raft/node.js';
 import type { Exchange } from '../simulation/exchange.js';
 import type { Fact } from '../simulation/facts.js';
 
@@ -15,7 +15,7 @@ interface FactTraits {
   /** The entries that it is about. For a rejection, that is the index of the missing or conflicting entry. */
   readonly entries: NodeEntryRange | null;
   /** Its roles in an explanation. */
-  readonly does: readonly FactRole[];
+  readonly does: readonly FactPurpose[];
 }
 
 /** The category by which the list of events is filtered. */
@@ -38,7 +38,7 @@ export interface NodeEntryRange {
   readonly to: number;
 }
 
-export type FactRole =
+export type FactPurpose =
   /** Decides about a request. An event has at most one such fact. */
   | 'decides'
   /** Shows the reaction to a reply, or its consequences. */
@@ -61,7 +61,7 @@ export type ExplainableField =
   | 'snapshot'
   | keyof RaftNode
   | keyof Candidacy
-  | keyof Leadership;
+  | keyof LeaderVolatileState;
 
 type Kind = Fact['kind'];
 type FactOfKind<K extends Kind> = Extract<Fact, { kind: K }>;
@@ -408,13 +408,13 @@ export function factTrait<T extends Exclude<keyof FactTraits, 'does'>>(
 type Table = typeof TRAITS;
 
 /** The kinds of facts that have a role, for a `switch` that must handle all of them. */
-export type FactKindWithRole<D extends FactRole> = {
+export type FactKindWithPurpose<D extends FactPurpose> = {
   [K in keyof Table]: D extends Table[K]['does'][number] ? K : never;
 }[keyof Table];
 
-export function hasFactRole<D extends FactRole>(
+export function hasFactPurpose<D extends FactPurpose>(
   fact: Fact,
   role: D,
-): fact is FactOfKind<FactKindWithRole<D>> {
+): fact is FactOfKind<FactKindWithPurpose<D>> {
   return traitsOf(fact).does.includes(role);
 }

@@ -1,6 +1,6 @@
 import { PersistentList } from '../util/persistent-list.js';
-import { checkSafety, initialSafetyState, type SafetyState } from '../safety/check-safety.js';
-import { advanceWorld } from '../simulation/advance.js';
+import { checkSafety, initialSafetyState, type SafetyCheckerState } from '../safety/check-safety.js';
+import { advanceWorldOneEvent } from '../simulation/advance.js';
 import { applyUserCommand } from '../simulation/apply-command.js';
 import type { TimedCommand } from '../simulation/command.js';
 import type { Fact } from '../simulation/facts.js';
@@ -12,7 +12,7 @@ import {
   type RunTimeline,
 } from './timeline.js';
 import { factTrait } from './fact-traits.js';
-import { recordVoteFact, type VoteHistory } from './votes.js';
+import { addFactToVoteHistory, type VoteHistory } from './votes.js';
 
 /** A fact with its time in ms and the number of its event. */
 export interface TimedFact {
@@ -24,7 +24,7 @@ export interface TimedFact {
 /** A run at one moment: the world, and what is remembered of its past. Immutable. */
 export interface Moment {
   readonly world: World;
-  readonly safety: SafetyState;
+  readonly safety: SafetyCheckerState;
   readonly votes: VoteHistory;
   readonly timeline: RunTimeline;
   /** All noteworthy events so far, oldest first. */
@@ -50,7 +50,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
 }
 
 export function nextMoment(moment: Moment): Moment {
-  return momentFromNextWorld(moment, advanceWorld(moment.world));
+  return momentFromNextWorld(moment, advanceWorldOneEvent(moment.world));
 }
 
 /** The moment after a user's command. */
@@ -64,11 +64,11 @@ export function momentFromNextWorld(moment: Moment, world: World): Moment {
   const safety = startsNewCluster(world)
     ? initialSafetyState(world)
     : checkSafety(moment.safety, moment.world, world);
-  return momentFromCheckedWorld(moment, world, safety);
+  return momentFromWorldAndSafety(moment, world, safety);
 }
 
 /** The same for a world whose safety has been checked already. */
-export function momentFromCheckedWorld(moment: Moment, world: World, safety: SafetyState): Moment {
+export function momentFromWorldAndSafety(moment: Moment, world: World, safety: SafetyCheckerState): Moment {
   let { votes, timeline, feed, answers } = moment;
   if (startsNewCluster(world)) votes = PersistentList.empty;
   let isRoutine = true;
@@ -77,7 +77,7 @@ export function momentFromCheckedWorld(moment: Moment, world: World, safety: Saf
     if (priority === null) continue;
     isRoutine = false;
     if (factTrait(fact, 'topic') === 'elections')
-      votes = recordVoteFact(votes, fact, world.time, world);
+      votes = addFactToVoteHistory(votes, fact, world.time, world);
     const timedFact = { at: world.time, event: world.events, fact };
     if (priority > 0) {
       feed = feed.append(timedFact);

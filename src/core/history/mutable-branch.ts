@@ -1,5 +1,5 @@
 import { binarySearch } from '../util/binary-search.js';
-import type { UserAction, Branch } from './run-source.js';
+import type { UserCommandAtEvent, Branch } from './run-source.js';
 import { momentAfterCommand, nextMoment, type Moment } from './moment.js';
 
 /**
@@ -20,7 +20,7 @@ export interface MutableBranch {
   name: string | null;
   parent: MutableBranch | null;
   fork: number;
-  readonly actions: UserAction[];
+  readonly actions: UserCommandAtEvent[];
   tip: Moment;
   /**
    * The moment at the fork, then one every `EVENTS_PER_CHECKPOINT` events. A cache: all of them could be computed
@@ -66,12 +66,12 @@ export function sortParentsFirst(branches: Iterable<MutableBranch>): Map<number,
 }
 
 /** True if the script has another command at this moment's time. Those come first. */
-export function isScriptDue({ world: { agenda, time } }: Moment): boolean {
+export function isScriptedCommandDue({ world: { agenda, time } }: Moment): boolean {
   return agenda[0] !== undefined && agenda[0].at <= time;
 }
 
 /** The actions among the first `events` events. */
-export function actionsBefore(actions: readonly UserAction[], events: number): UserAction[] {
+export function actionsBefore(actions: readonly UserCommandAtEvent[], events: number): UserCommandAtEvent[] {
   return actions.filter(({ after }) => after < events);
 }
 
@@ -112,16 +112,16 @@ export function findLastSharedEvent(
 }
 
 /** Computes the next moment again, with the user's action at that point if there was one. */
-export function replayNextMoment(moment: Moment, actions: readonly UserAction[]): Moment {
+export function replayNextMoment(moment: Moment, actions: readonly UserCommandAtEvent[]): Moment {
   const action = findActionAfter(actions, moment.world.events);
   return action === undefined ? nextMoment(moment) : momentAfterCommand(moment, action.timed);
 }
 
 /** The action that came directly after a number of events, if there was one. */
 export function findActionAfter(
-  actions: readonly UserAction[],
+  actions: readonly UserCommandAtEvent[],
   events: number,
-): UserAction | undefined {
-  const index = binarySearch(0, actions.length, (i) => (actions[i] as UserAction).after >= events);
+): UserCommandAtEvent | undefined {
+  const index = binarySearch(0, actions.length, (i) => (actions[i] as UserCommandAtEvent).after >= events);
   return actions[index]?.after === events ? actions[index] : undefined;
 }

@@ -1,7 +1,7 @@
 import type { Moment } from './moment.js';
 
 /** Parts of a run that can be unknown: fields of Figure 2, and the safety check. */
-export type RecordableField =
+export type PossiblyUnknownField =
   | 'currentTerm'
   | 'votedFor'
   | 'log'
@@ -12,7 +12,7 @@ export type RecordableField =
   | 'promises';
 
 /** The first branch of a recorded run, which is not simulated. On other branches, correct Raft continues from it. */
-export interface RecordedPast {
+export interface ImportedTraceBranch {
   /** The initial moment. */
   readonly first: Moment;
   /** The next moment; null after the last. */
@@ -22,7 +22,7 @@ export interface RecordedPast {
   /** A moment from which the simulation can continue. */
   readonly toResumable: (moment: Moment) => Moment;
   /** Unknown parts, whose values in the moments mean nothing. */
-  readonly unknownFields: ReadonlySet<RecordableField>;
+  readonly unknownFields: ReadonlySet<PossiblyUnknownField>;
 }
 
-export const NO_UNKNOWN_FIELDS: ReadonlySet<RecordableField> = new Set();
+export const NO_UNKNOWN_FIELDS: ReadonlySet<PossiblyUnknownField> = new Set();

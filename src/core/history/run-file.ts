@@ -1,39 +1,39 @@
 import { parseKvCommand } from '../kv/command.js';
-import { isVersion1Bug } from '../edits/bugs.js';
+import { isBugInFileVersion1 } from '../edits/bugs.js';
 import { withRequiredCapabilities } from '../raft/capabilities.js';
 import type { SimulationCommand, TimedCommand } from '../simulation/command.js';
 import { DEFAULT_SETTINGS, SETTING_LIMITS } from '../simulation/settings.js';
 import type { Origin } from '../simulation/world.js';
 import {
   RUN_FILE_LIMITS,
-  runHistorySchemaFor,
+  commandsAndViewSchemaFor,
   checkEventLimit,
   originSchema,
   RUN_FILE_DEFAULTS,
-  type SavedView,
+  type SavedPlaybackPosition,
 } from './run-schema.js';
 import {
   tryValidate,
   ownField,
   isJsonObject,
-  objectWith,
-  throwProblems,
+  objectValidator,
+  throwValidationProblems,
   mergeValidators,
-  childPath,
-  integerBetween,
+  childJsonPath,
+  integerRangeValidator,
   checkInRange,
-  throwExpected,
+  throwUnexpectedValue,
   type ValidationResult,
   type Validator,
 } from './validators.js';
 import type { BranchData, RunData } from './run.js';
 
-export type { SavedView };
+export type { SavedPlaybackPosition };
 
 /** A saved run with its view. */
-export interface RunDocument {
+export interface RunWithSavedView {
   readonly run: RunData;
-  readonly view: SavedView;
+  readonly view: SavedPlaybackPosition;
 }
 
 /** The first release's file format. A file without anything newer is written in it, so that release can open it. */
@@ -56,7 +56,7 @@ function withoutDefaults<T extends object>(
  * A run as JSON that people can read and write (docs/run-file.md). Defaults are left out, and the time of the view has
  * a precision of 0.001 ms.
  */
-export function toRunFileJson(run: RunData, view: SavedView): object {
+export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object {
   const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(run.origin);
   const branches = run.branches.map(({ actions, ...branch }) =>
     withoutDefaults(RUN_FILE_DEFAULTS.branch, {
@@ -108,7 +108,7 @@ function isAddCommand({ command }: { readonly command: string }): boolean {
 
 function commandNeedsVersion2(command: SimulationCommand): boolean {
   if (command.do === 'cluster') return clusterNeedsVersion2(command);
-  if (command.do === 'mistake') return command.mistake !== null && !isVersion1Bug(command.mistake);
+  if (command.do === 'mistake') return command.mistake !== null && !isBugInFileVersion1(command.mistake);
   if (command.do === 'configure') return 'snapshotAfter' in command.settings;
   if (command.do === 'request')
     return (command.read ?? command.client) !== undefined || isAddCommand(command);
@@ -150,18 +150,18 @@ function canonicalOrigin({
  * Reads a run that `toRunFileJson` or a person wrote. Checks every field, and that the branches fit together. Never
  * throws.
  */
-export function parseRunDocument(value: unknown): ValidationResult<RunDocument> {
+export function parseRunDocument(value: unknown): ValidationResult<RunWithSavedView> {
   return tryValidate((ctx) => runDocumentSchema(value, '', ctx));
 }
 
-const versionSchema = objectWith({ raftarium: integerBetween(1, RUN_FILE_VERSION) });
+const versionSchema = objectValidator({ raftarium: integerRangeValidator(1, RUN_FILE_VERSION) });
 
 /** The same as a `Validator`, for files that contain a run. */
-export const runDocumentSchema: Validator<RunDocument> = (value, path, ctx) => {
+export const runDocumentSchema: Validator<RunWithSavedView> = (value, path, ctx) => {
   checkRunFileVersion(value);
   const validate = mergeValidators(
     versionSchema,
-    mergeValidators(originSchema, runHistorySchemaFor(maxClusterSizeIn(value))),
+    mergeValidators(originSchema, commandsAndViewSchemaFor(maxClusterSizeIn(value))),
   );
   const { seed, edits, cluster, agenda, branches, view } = validate(value, path, ctx);
   checkBranches(branches);
@@ -173,9 +173,9 @@ export const runDocumentSchema: Validator<RunDocument> = (value, path, ctx) => {
 export function checkRunFileVersion(value: unknown): asserts value is object {
   const version = isJsonObject(value) ? ownField(value, 'raftarium') : null;
   if (!Number.isSafeInteger(version) || (version as number) < 1)
-    throwProblems({ kind: 'not-a-run' });
+    throwValidationProblems({ kind: 'not-a-run' });
   if ((version as number) > RUN_FILE_VERSION)
-    throwProblems({ kind: 'newer', version: version as number });
+    throwValidationProblems({ kind: 'newer', version: version as number });
 }
 
 /** The largest cluster in a run, at its start or after a command. The maximum if that cannot be determined. */
@@ -202,34 +202,34 @@ const asArray = (value: unknown): readonly unknown[] => (Array.isArray(value) ? 
 
 /** Rejects branches that cannot belong to one run. */
 function checkBranches(branches: readonly BranchData[]): void {
-  if (branches.length === 0) throwProblems({ kind: 'wrong', path: 'branches', expected: 'branch' });
+  if (branches.length === 0) throwValidationProblems({ kind: 'wrong', path: 'branches', expected: 'branch' });
   branches.forEach((branch, i) => {
-    const path = childPath('branches', i);
-    if (i > 0) checkInRange(branch.parent ?? -1, childPath(path, 'parent'), 0, i - 1);
-    else if (branch.parent !== null) throwExpected(childPath(path, 'parent'), 'nothing');
+    const path = childJsonPath('branches', i);
+    if (i > 0) checkInRange(branch.parent ?? -1, childJsonPath(path, 'parent'), 0, i - 1);
+    else if (branch.parent !== null) throwUnexpectedValue(childJsonPath(path, 'parent'), 'nothing');
     const shared = branch.parent === null ? 0 : (branches[branch.parent]?.events ?? 0);
-    checkInRange(branch.fork, childPath(path, 'fork'), 0, shared);
+    checkInRange(branch.fork, childJsonPath(path, 'fork'), 0, shared);
     checkEventOrder(branch, path);
   });
   checkEventLimit(sum(branches.map(({ events, fork }) => events - fork)));
   const count = sum(branches.map(({ actions }) => actions.length));
   const max = RUN_FILE_LIMITS.actions;
   if (count > max)
-    throwProblems({ kind: 'too-many', path: 'branches', of: 'actions', count, most: max });
+    throwValidationProblems({ kind: 'too-many', path: 'branches', of: 'actions', count, most: max });
 }
 
 /** Rejects a branch whose events are out of order: shared events first, then its actions with one event each. */
 function checkEventOrder({ fork, actions, events }: BranchData, path: string): void {
   let min = fork;
   actions.forEach(({ after }, i) => {
-    const afterPath = childPath(childPath(childPath(path, 'actions'), i), 'after');
+    const afterPath = childJsonPath(childJsonPath(childJsonPath(path, 'actions'), i), 'after');
     min = 1 + checkInRange(after, afterPath, min, RUN_FILE_LIMITS.events);
   });
-  checkInRange(events, childPath(path, 'events'), min, RUN_FILE_LIMITS.events);
+  checkInRange(events, childJsonPath(path, 'events'), min, RUN_FILE_LIMITS.events);
 }
 
 /** Rejects a view of something that is not in the run. */
-function checkView({ branch, events }: SavedView, branches: readonly BranchData[]): void {
+function checkView({ branch, events }: SavedPlaybackPosition, branches: readonly BranchData[]): void {
   checkInRange(branch, 'view.branch', 0, branches.length - 1);
   checkInRange(events, 'view.events', 0, branches[branch]?.events ?? 0);
 }

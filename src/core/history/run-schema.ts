@@ -4,7 +4,7 @@ import {
   MAX_KV_COMMAND_LENGTH,
   MAX_TYPED_COMMAND_LENGTH,
   parseKvCommand,
-  toBackwardCompatibleCommand,
+  toBackwardCompatibleKvText,
   type KvCommand as ClientCommand,
 } from '../kv/command.js';
 import { BUG_EDITS, type BugName } from '../edits/bugs.js';
@@ -13,14 +13,14 @@ import {
   CAPABILITY_NAMES,
   type CapabilityName,
 } from '../raft/capabilities.js';
-import type { ClientSequence } from '../raft/log.js';
+import type { ClientIdAndSequence } from '../raft/log.js';
 import type { Entry, NodeId } from '../raft/node.js';
 import { MAX_TERM } from '../raft/terms.js';
 import { READ_MODES } from '../server/read-modes.js';
 import type { DiskContents } from '../server/server.js';
 import { MAX_CLIENT_NAME_LENGTH } from '../server/replicated-state.js';
 import {
-  CURRENT_LEADER,
+  CURRENT_LEADER_ALIAS,
   type SimulationCommand,
   type NetworkLink,
   type TimedCommand,
@@ -30,38 +30,38 @@ import {
   SETTING_LIMITS,
   RULE_PRESETS,
   findInvalidSetting,
-  type PresetName,
+  type RulePresetName,
   type SimulationSettings,
 } from '../simulation/settings.js';
 import { areValidMembers, type InitialDisk } from '../simulation/world.js';
 import {
-  anyNumber,
-  anyBoolean,
+  numberValidator,
+  booleanValidator,
   isJsonObject,
-  listOf,
-  numberBetween,
-  objectWith,
-  oneOfWords,
-  discriminatedUnion,
-  nullable,
-  numberPair,
-  throwProblems,
-  optionalFields,
-  stringUpTo,
+  listValidator,
+  numberRangeValidator,
+  objectValidator,
+  enumValidator,
+  unionValidator,
+  nullableValidator,
+  numberPairValidator,
+  throwValidationProblems,
+  optionalFieldsValidator,
+  boundedStringValidator,
   mergeValidators,
-  childPath,
-  withDefault,
-  integerBetween,
+  childJsonPath,
+  validatorWithDefault,
+  integerRangeValidator,
   checkInRange,
-  throwExpected,
+  throwUnexpectedValue,
   type Validator,
 } from './validators.js';
-import type { UserAction } from './run-source.js';
+import type { UserCommandAtEvent } from './run-source.js';
 import { formatUntrustedName, suggestNameForError, findSimilarName } from './did-you-mean.js';
 import type { BranchData } from './run.js';
 
 /** The position in a run that its user was looking at. */
-export interface SavedView {
+export interface SavedPlaybackPosition {
   /** The position of the branch in the run's list. */
   readonly branch: number;
   /** The number of events before it. */
@@ -97,23 +97,23 @@ export const RUN_FILE_LIMITS = {
 export const RUN_FILE_DEFAULTS = {
   cluster: {
     nodes: 3,
-    preset: 'figure-2' as PresetName,
+    preset: 'figure-2' as RulePresetName,
     capabilities: [] as readonly CapabilityName[],
     settings: {} as Partial<SimulationSettings>,
     disks: [] as readonly InitialDisk[],
   },
   branch: { name: null, parent: null, fork: 0, events: 0, actions: [] } as BranchData,
-  view: { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null } as SavedView,
+  view: { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null } as SavedPlaybackPosition,
 };
 
-const nameSchema = stringUpTo(RUN_FILE_LIMITS.characters);
+const nameSchema = boundedStringValidator(RUN_FILE_LIMITS.characters);
 
 /** A client's command that the key-value store knows. */
 export const kvCommandSchema: Validator<ClientCommand> = (value, path, ctx) => {
-  const written = stringUpTo(MAX_TYPED_COMMAND_LENGTH, 'command')(value, path, ctx);
+  const written = boundedStringValidator(MAX_TYPED_COMMAND_LENGTH, 'command')(value, path, ctx);
   const parsed = parseKvCommand(written);
   if (parsed.ok) return parsed.command;
-  return throwProblems(
+  return throwValidationProblems(
     parsed.error === 'too-long'
       ? {
           kind: 'too-many',
@@ -129,92 +129,92 @@ export const kvCommandSchema: Validator<ClientCommand> = (value, path, ctx) => {
 /** The same, but as the author wrote it, so that every release can read the run after it is saved again. */
 const commandTextSchema: Validator<string> = (value, path, ctx) => {
   kvCommandSchema(value, path, ctx);
-  return toBackwardCompatibleCommand(value as string);
+  return toBackwardCompatibleKvText(value as string);
 };
 
-const timeSchema = integerBetween(0, RUN_FILE_LIMITS.time);
-const eventNumberSchema = integerBetween(0, RUN_FILE_LIMITS.events);
+const timeSchema = integerRangeValidator(0, RUN_FILE_LIMITS.time);
+const eventNumberSchema = integerRangeValidator(0, RUN_FILE_LIMITS.events);
 
 export const settingsSchema: Validator<Partial<SimulationSettings>> = (value, path, ctx) => {
-  const parsed = optionalFields<Required<SimulationSettings>>({
-    heartbeatInterval: anyNumber,
-    electionTimeout: numberPair,
-    latency: numberPair,
-    loss: anyNumber,
-    snapshotAfter: anyNumber,
+  const parsed = optionalFieldsValidator<Required<SimulationSettings>>({
+    heartbeatInterval: numberValidator,
+    electionTimeout: numberPairValidator,
+    latency: numberPairValidator,
+    loss: numberValidator,
+    snapshotAfter: numberValidator,
   })(value, path, ctx);
   const setting = findInvalidSetting({ ...DEFAULT_SETTINGS, ...parsed });
   if (setting === null) return parsed;
   const [least, most] = SETTING_LIMITS[setting];
-  return throwProblems({ kind: 'setting', path: childPath(path, setting), setting, least, most });
+  return throwValidationProblems({ kind: 'setting', path: childJsonPath(path, setting), setting, least, most });
 };
 
-const presetSchema = oneOfWords(Object.keys(RULE_PRESETS) as PresetName[], 'preset');
+const presetSchema = enumValidator(Object.keys(RULE_PRESETS) as RulePresetName[], 'preset');
 
 export const capabilitiesSchema: Validator<readonly CapabilityName[]> = (value, path, ctx) => {
-  const names = listOf(CAPABILITY_NAMES.length, oneOfWords(CAPABILITY_NAMES, 'capability'))(
+  const names = listValidator(CAPABILITY_NAMES.length, enumValidator(CAPABILITY_NAMES, 'capability'))(
     value,
     path,
     ctx,
   );
-  return areCapabilitiesCompatible(names) ? names : throwExpected(path, 'compatible');
+  return areCapabilitiesCompatible(names) ? names : throwUnexpectedValue(path, 'compatible');
 };
 
 /** Adds the optional `members` to a cluster. */
-export const withMembersSchema =
+export const withOptionalMembersField =
   <T extends { nodes: number }>(
     cluster: Validator<T>,
   ): Validator<T & { members?: readonly NodeId[] }> =>
   (value, path, ctx) => {
-    const members = listOf(SETTING_LIMITS.nodes[1], stringUpTo(RUN_FILE_LIMITS.characters, 'node'));
-    const parsed = mergeValidators(cluster, optionalFields({ members }))(value, path, ctx);
+    const members = listValidator(SETTING_LIMITS.nodes[1], boundedStringValidator(RUN_FILE_LIMITS.characters, 'node'));
+    const parsed = mergeValidators(cluster, optionalFieldsValidator({ members }))(value, path, ctx);
     return areValidMembers(parsed.members, parsed.nodes)
       ? parsed
-      : throwExpected(childPath(path, 'members'), 'members');
+      : throwUnexpectedValue(childJsonPath(path, 'members'), 'members');
   };
 
 /** A client's name and number: both or neither. */
-const clientSequenceSchema: Validator<Partial<ClientSequence>> = (value, path, ctx) => {
+const clientSequenceSchema: Validator<Partial<ClientIdAndSequence>> = (value, path, ctx) => {
   const fields = {
-    client: stringUpTo(MAX_CLIENT_NAME_LENGTH, 'client'),
-    sequence: integerBetween(0, Number.MAX_SAFE_INTEGER),
+    client: boundedStringValidator(MAX_CLIENT_NAME_LENGTH, 'client'),
+    sequence: integerRangeValidator(0, Number.MAX_SAFE_INTEGER),
   };
-  const parsed = optionalFields<ClientSequence>(fields)(value, path, ctx);
-  if (parsed.client?.trim() === '') return throwExpected(childPath(path, 'client'), 'client');
+  const parsed = optionalFieldsValidator<ClientIdAndSequence>(fields)(value, path, ctx);
+  if (parsed.client?.trim() === '') return throwUnexpectedValue(childJsonPath(path, 'client'), 'client');
   return Object.keys(parsed).length === 0
     ? parsed
-    : objectWith<ClientSequence>(fields)(value, path, ctx);
+    : objectValidator<ClientIdAndSequence>(fields)(value, path, ctx);
 };
 
 /** The initial content of a node's disk, with the number of committed entries. */
 const diskSchema: Validator<InitialDisk> = (value, path, ctx) => {
-  const onDisk = objectWith<DiskContents>({
-    currentTerm: withDefault(0, integerBetween(0, RUN_FILE_LIMITS.term)),
-    votedFor: withDefault(null, nullable(stringUpTo(2, 'node'))),
-    log: withDefault([], listOf(RUN_FILE_LIMITS.entries, entrySchema)),
+  const onDisk = objectValidator<DiskContents>({
+    currentTerm: validatorWithDefault(0, integerRangeValidator(0, RUN_FILE_LIMITS.term)),
+    votedFor: validatorWithDefault(null, nullableValidator(boundedStringValidator(2, 'node'))),
+    log: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.entries, entrySchema)),
   });
-  const committedField = optionalFields({ committed: integerBetween(0, RUN_FILE_LIMITS.entries) });
+  const committedField = optionalFieldsValidator({ committed: integerRangeValidator(0, RUN_FILE_LIMITS.entries) });
   const parsed = mergeValidators(onDisk, committedField)(value, path, ctx);
-  checkInRange(parsed.committed ?? 0, childPath(path, 'committed'), 0, parsed.log.length);
+  checkInRange(parsed.committed ?? 0, childJsonPath(path, 'committed'), 0, parsed.log.length);
   return parsed;
 };
 
-const entrySchema = objectWith<Entry>({
-  term: integerBetween(1, RUN_FILE_LIMITS.term),
+const entrySchema = objectValidator<Entry>({
+  term: integerRangeValidator(1, RUN_FILE_LIMITS.term),
   command: commandTextSchema,
 });
 
 /** The disks of a cluster. They must agree on committed entries. */
 const disksSchema: Validator<readonly InitialDisk[]> = (value, path, ctx) => {
-  const parsed = listOf(SETTING_LIMITS.nodes[1], diskSchema)(value, path, ctx);
+  const parsed = listValidator(SETTING_LIMITS.nodes[1], diskSchema)(value, path, ctx);
   const committed: Entry[] = [];
   parsed.forEach(({ log, committed: count = 0 }, i) => {
     log.slice(0, count).forEach((entry, index) => {
       const first = (committed[index] ??= entry);
       if (first.term === entry.term && first.command === entry.command) return;
-      throwProblems({
+      throwValidationProblems({
         kind: 'wrong',
-        path: childPath(childPath(path, i), 'committed'),
+        path: childJsonPath(childJsonPath(path, i), 'committed'),
         expected: 'agreement',
       });
     });
@@ -224,11 +224,11 @@ const disksSchema: Validator<readonly InitialDisk[]> = (value, path, ctx) => {
 
 /** Edited lines of Figure 2, in the paper's notation. Lines that equal the paper's are left out. */
 const editsSchema: Validator<LineEdits> = (value, path, ctx) => {
-  if (!isJsonObject(value)) return throwExpected(path, 'object');
+  if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
   const parsed = Object.entries(value).map(([name, typed]: [string, unknown]) => {
-    const linePath = childPath(path, formatUntrustedName(name));
+    const linePath = childJsonPath(path, formatUntrustedName(name));
     if (!isEditableLineName(name)) {
-      return throwProblems({
+      return throwValidationProblems({
         kind: 'unknown',
         path: linePath,
         nearest: findSimilarName(name, Object.keys(EDITABLE_LINES)),
@@ -236,11 +236,11 @@ const editsSchema: Validator<LineEdits> = (value, path, ctx) => {
     }
     const line = validateEditedLine(
       name,
-      stringUpTo(RUN_FILE_LIMITS.characters)(typed, linePath, ctx),
+      boundedStringValidator(RUN_FILE_LIMITS.characters)(typed, linePath, ctx),
     );
     return line.ok
       ? ([name, line.text] as const)
-      : throwProblems({
+      : throwValidationProblems({
           kind: 'line',
           path: linePath,
           slip: line.error,
@@ -251,21 +251,21 @@ const editsSchema: Validator<LineEdits> = (value, path, ctx) => {
 };
 
 /** The starting point of a run. */
-export const originSchema = objectWith({
-  seed: integerBetween(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-  edits: withDefault({}, editsSchema),
-  cluster: withDefault(
+export const originSchema = objectValidator({
+  seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+  edits: validatorWithDefault({}, editsSchema),
+  cluster: validatorWithDefault(
     RUN_FILE_DEFAULTS.cluster,
-    withMembersSchema(
-      objectWith({
-        nodes: withDefault(
+    withOptionalMembersField(
+      objectValidator({
+        nodes: validatorWithDefault(
           RUN_FILE_DEFAULTS.cluster.nodes,
-          integerBetween(...SETTING_LIMITS.nodes),
+          integerRangeValidator(...SETTING_LIMITS.nodes),
         ),
-        preset: withDefault(RUN_FILE_DEFAULTS.cluster.preset, presetSchema),
-        capabilities: withDefault([], capabilitiesSchema),
-        settings: withDefault({}, settingsSchema),
-        disks: withDefault([], disksSchema),
+        preset: validatorWithDefault(RUN_FILE_DEFAULTS.cluster.preset, presetSchema),
+        capabilities: validatorWithDefault([], capabilitiesSchema),
+        settings: validatorWithDefault({}, settingsSchema),
+        disks: validatorWithDefault([], disksSchema),
       }),
     ),
   ),
@@ -284,124 +284,124 @@ export const nodeIdsForSize = (nodes: number): readonly NodeId[] =>
 /** A command in a cluster of at most this size. */
 export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
   const ids = nodeIdsForSize(nodes);
-  const node = oneOfWords(ids, 'node');
-  const nodeOrLeader = oneOfWords([...ids, CURRENT_LEADER], 'node-or-leader');
-  const ends = objectWith({ from: node, to: node });
+  const node = enumValidator(ids, 'node');
+  const nodeOrLeader = enumValidator([...ids, CURRENT_LEADER_ALIAS], 'node-or-leader');
+  const ends = objectValidator({ from: node, to: node });
   const link: Validator<NetworkLink> = (value, path, ctx) => {
-    const direction = objectWith({ both: withDefault(false, anyBoolean) });
+    const direction = objectValidator({ both: validatorWithDefault(false, booleanValidator) });
     const { both, ...rest } = mergeValidators(ends, direction)(value, path, ctx);
     return { ...rest, ...(both && { both }) };
   };
-  const none = objectWith({});
-  const exchange = integerBetween(0, RUN_FILE_LIMITS.exchange);
+  const none = objectValidator({});
+  const exchange = integerRangeValidator(0, RUN_FILE_LIMITS.exchange);
   const commands: CommandSchemas = {
     request: mergeValidators(
-      objectWith({ to: withDefault(CURRENT_LEADER, nodeOrLeader), command: commandTextSchema }),
+      objectValidator({ to: validatorWithDefault(CURRENT_LEADER_ALIAS, nodeOrLeader), command: commandTextSchema }),
       mergeValidators(
-        optionalFields({ read: oneOfWords(READ_MODES, 'way-to-read') }),
+        optionalFieldsValidator({ read: enumValidator(READ_MODES, 'way-to-read') }),
         clientSequenceSchema,
       ),
     ),
-    stream: objectWith({
-      to: withDefault(CURRENT_LEADER, nodeOrLeader),
-      every: withDefault(null, nullable(integerBetween(...SETTING_LIMITS.every))),
+    stream: objectValidator({
+      to: validatorWithDefault(CURRENT_LEADER_ALIAS, nodeOrLeader),
+      every: validatorWithDefault(null, nullableValidator(integerRangeValidator(...SETTING_LIMITS.every))),
     }),
     kill: mergeValidators(
-      objectWith({ node }),
-      optionalFields({ loses: integerBetween(0, RUN_FILE_LIMITS.events) }),
+      objectValidator({ node }),
+      optionalFieldsValidator({ loses: integerRangeValidator(0, RUN_FILE_LIMITS.events) }),
     ),
-    restart: objectWith({ node }),
-    wipe: objectWith({ node }),
-    freeze: objectWith({ node }),
-    thaw: objectWith({ node }),
-    'time-out': objectWith({ node }),
-    beat: objectWith({ node }),
-    transfer: objectWith({ to: node }),
+    restart: objectValidator({ node }),
+    wipe: objectValidator({ node }),
+    freeze: objectValidator({ node }),
+    thaw: objectValidator({ node }),
+    'time-out': objectValidator({ node }),
+    beat: objectValidator({ node }),
+    transfer: objectValidator({ to: node }),
     compact: mergeValidators(
-      objectWith({ node }),
-      optionalFields({ index: integerBetween(1, RUN_FILE_LIMITS.events) }),
+      objectValidator({ node }),
+      optionalFieldsValidator({ index: integerRangeValidator(1, RUN_FILE_LIMITS.events) }),
     ),
     reconfigure: mergeValidators(
-      objectWith({ voters: listOf(nodes, node) }),
-      optionalFields({ learners: listOf(nodes, node), catchUp: anyBoolean, to: nodeOrLeader }),
+      objectValidator({ voters: listValidator(nodes, node) }),
+      optionalFieldsValidator({ learners: listValidator(nodes, node), catchUp: booleanValidator, to: nodeOrLeader }),
     ),
-    clock: objectWith({ node, rate: numberBetween(...SETTING_LIMITS.rate) }),
+    clock: objectValidator({ node, rate: numberRangeValidator(...SETTING_LIMITS.rate) }),
     meet: none,
     spread: none,
     cut: link,
     heal: link,
-    partition: objectWith({ groups: listOf(nodes, listOf(nodes, node)) }),
+    partition: objectValidator({ groups: listValidator(nodes, listValidator(nodes, node)) }),
     'heal-all': none,
     link: linkQualitySchema(ends),
-    drop: objectWith({ exchange }),
-    delay: objectWith({ exchange, by: timeSchema }),
-    duplicate: objectWith({ exchange }),
-    deliver: objectWith({ exchange }),
-    cluster: withMembersSchema(
+    drop: objectValidator({ exchange }),
+    delay: objectValidator({ exchange, by: timeSchema }),
+    duplicate: objectValidator({ exchange }),
+    deliver: objectValidator({ exchange }),
+    cluster: withOptionalMembersField(
       mergeValidators(
-        objectWith({ nodes: integerBetween(...SETTING_LIMITS.nodes), preset: presetSchema }),
-        optionalFields({ capabilities: capabilitiesSchema }),
+        objectValidator({ nodes: integerRangeValidator(...SETTING_LIMITS.nodes), preset: presetSchema }),
+        optionalFieldsValidator({ capabilities: capabilitiesSchema }),
       ),
     ),
-    configure: objectWith({ settings: settingsSchema }),
-    weather: objectWith({ strength: numberBetween(...SETTING_LIMITS.strength) }),
-    edit: objectWith({ edits: withDefault({}, editsSchema) }),
-    mistake: objectWith({
-      mistake: withDefault(
+    configure: objectValidator({ settings: settingsSchema }),
+    weather: objectValidator({ strength: numberRangeValidator(...SETTING_LIMITS.strength) }),
+    edit: objectValidator({ edits: validatorWithDefault({}, editsSchema) }),
+    mistake: objectValidator({
+      mistake: validatorWithDefault(
         null,
-        nullable(oneOfWords(Object.keys(BUG_EDITS) as BugName[], 'mistake')),
+        nullableValidator(enumValidator(Object.keys(BUG_EDITS) as BugName[], 'mistake')),
       ),
-      node: withDefault(null, nullable(node)),
+      node: validatorWithDefault(null, nullableValidator(node)),
     }),
   };
-  const commandKind = objectWith({
-    do: oneOfWords(Object.keys(commands) as SimulationCommand['do'][], 'deed'),
+  const commandKind = objectValidator({
+    do: enumValidator(Object.keys(commands) as SimulationCommand['do'][], 'deed'),
   });
   const schemas = Object.entries<Validator<object>>(commands).map(
     ([kind, rest]) =>
       [kind, mergeValidators(commandKind, rest) as Validator<SimulationCommand>] as const,
   );
-  return discriminatedUnion(Object.fromEntries(schemas), (...object) => commandKind(...object).do);
+  return unionValidator(Object.fromEntries(schemas), (...object) => commandKind(...object).do);
 }
 
 /** The commands and the view of a run whose clusters have at most this size. */
-export function runHistorySchemaFor(nodes: number) {
+export function commandsAndViewSchemaFor(nodes: number) {
   const command = commandSchemaFor(nodes);
-  const node = oneOfWords(nodeIdsForSize(nodes), 'node');
+  const node = enumValidator(nodeIdsForSize(nodes), 'node');
   const timed: Validator<TimedCommand> = (value, path, ctx) => {
-    const { at, ...rest } = mergeValidators(objectWith({ at: timeSchema }), command)(
+    const { at, ...rest } = mergeValidators(objectValidator({ at: timeSchema }), command)(
       value,
       path,
       ctx,
     );
     return { at, command: rest };
   };
-  const action: Validator<UserAction> = (value, path, ctx) => {
-    const { after, ...rest } = mergeValidators(objectWith({ after: eventNumberSchema }), timed)(
+  const action: Validator<UserCommandAtEvent> = (value, path, ctx) => {
+    const { after, ...rest } = mergeValidators(objectValidator({ after: eventNumberSchema }), timed)(
       value,
       path,
       ctx,
     );
     return { after, timed: rest };
   };
-  const branch = objectWith<BranchData>({
-    name: withDefault(null, nullable(nameSchema)),
-    parent: withDefault(null, nullable(integerBetween(0, RUN_FILE_LIMITS.branches))),
-    fork: withDefault(0, eventNumberSchema),
-    events: withDefault(0, eventCountSchema),
-    actions: withDefault([], listOf(RUN_FILE_LIMITS.actions, action)),
+  const branch = objectValidator<BranchData>({
+    name: validatorWithDefault(null, nullableValidator(nameSchema)),
+    parent: validatorWithDefault(null, nullableValidator(integerRangeValidator(0, RUN_FILE_LIMITS.branches))),
+    fork: validatorWithDefault(0, eventNumberSchema),
+    events: validatorWithDefault(0, eventCountSchema),
+    actions: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.actions, action)),
   });
-  const view = objectWith<SavedView>({
-    branch: withDefault(RUN_FILE_DEFAULTS.view.branch, integerBetween(0, RUN_FILE_LIMITS.branches)),
-    events: withDefault(RUN_FILE_DEFAULTS.view.events, eventNumberSchema),
-    time: withDefault(RUN_FILE_DEFAULTS.view.time, numberBetween(0, RUN_FILE_LIMITS.time)),
-    speed: withDefault(RUN_FILE_DEFAULTS.view.speed, numberBetween(...RUN_FILE_LIMITS.speed)),
-    selected: withDefault(RUN_FILE_DEFAULTS.view.selected, nullable(node)),
+  const view = objectValidator<SavedPlaybackPosition>({
+    branch: validatorWithDefault(RUN_FILE_DEFAULTS.view.branch, integerRangeValidator(0, RUN_FILE_LIMITS.branches)),
+    events: validatorWithDefault(RUN_FILE_DEFAULTS.view.events, eventNumberSchema),
+    time: validatorWithDefault(RUN_FILE_DEFAULTS.view.time, numberRangeValidator(0, RUN_FILE_LIMITS.time)),
+    speed: validatorWithDefault(RUN_FILE_DEFAULTS.view.speed, numberRangeValidator(...RUN_FILE_LIMITS.speed)),
+    selected: validatorWithDefault(RUN_FILE_DEFAULTS.view.selected, nullableValidator(node)),
   });
-  return objectWith({
-    agenda: withDefault([], listOf(RUN_FILE_LIMITS.actions, timed)),
-    branches: withDefault([RUN_FILE_DEFAULTS.branch], listOf(RUN_FILE_LIMITS.branches, branch)),
-    view: withDefault(RUN_FILE_DEFAULTS.view, view),
+  return objectValidator({
+    agenda: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.actions, timed)),
+    branches: validatorWithDefault([RUN_FILE_DEFAULTS.branch], listValidator(RUN_FILE_LIMITS.branches, branch)),
+    view: validatorWithDefault(RUN_FILE_DEFAULTS.view, view),
   });
 }
 
@@ -409,9 +409,9 @@ export function runHistorySchemaFor(nodes: number) {
 function linkQualitySchema(
   ends: Validator<{ from: NodeId; to: NodeId }>,
 ): Validator<Omit<Extract<SimulationCommand, { do: 'link' }>, 'do'>> {
-  const quality = objectWith({
-    latency: withDefault(null, nullable(numberPair)),
-    loss: withDefault(null, nullable(anyNumber)),
+  const quality = objectValidator({
+    latency: validatorWithDefault(null, nullableValidator(numberPairValidator)),
+    loss: validatorWithDefault(null, nullableValidator(numberValidator)),
   });
   return (value, path, ctx) => {
     const { latency, loss, ...link } = mergeValidators(ends, quality)(value, path, ctx);
@@ -423,10 +423,10 @@ function linkQualitySchema(
 }
 
 const eventCountSchema: Validator<number> = (value, path, ctx) =>
-  checkEventLimit(integerBetween(0, Number.MAX_SAFE_INTEGER)(value, path, ctx));
+  checkEventLimit(integerRangeValidator(0, Number.MAX_SAFE_INTEGER)(value, path, ctx));
 
 /** Rejects more events than a run can have. */
 export function checkEventLimit(events: number): number {
   const most = RUN_FILE_LIMITS.events;
-  return events <= most ? events : throwProblems({ kind: 'too-long', events, most });
+  return events <= most ? events : throwValidationProblems({ kind: 'too-long', events, most });
 }

@@ -2,7 +2,7 @@ import type { TimedCommand } from '../simulation/command.js';
 import type { Moment } from './moment.js';
 
 /** A user's command, and the number of events before it. */
-export interface UserAction {
+export interface UserCommandAtEvent {
   readonly after: number;
   readonly timed: TimedCommand;
 }
@@ -21,7 +21,7 @@ export interface Branch {
    * branch.
    */
   readonly forkAt: number;
-  readonly actions: readonly UserAction[];
+  readonly actions: readonly UserCommandAtEvent[];
   /** The newest moment so far. */
   readonly tip: Moment;
 }

@@ -1,11 +1,11 @@
 import type { TimedCommand } from '../simulation/command.js';
 import { nextEventAt, type Origin } from '../simulation/world.js';
-import type { UserAction, Branch, RunSource } from './run-source.js';
+import type { UserCommandAtEvent, Branch, RunSource } from './run-source.js';
 import {
   findActionAfter,
   actionsBefore,
   appendMoment,
-  isScriptDue,
+  isScriptedCommandDue,
   findLastCheckpoint,
   branchOwningEvent,
   sortParentsFirst,
@@ -15,7 +15,7 @@ import {
   type MutableBranch,
 } from './mutable-branch.js';
 import { momentAfterCommand, createFirstMoment, nextMoment, type Moment } from './moment.js';
-import { NO_UNKNOWN_FIELDS, type RecordedPast, type RecordableField } from './recorded-past.js';
+import { NO_UNKNOWN_FIELDS, type ImportedTraceBranch, type PossiblyUnknownField } from './recorded-past.js';
 
 /** Everything that must be saved of a run. The rest can be computed. */
 export interface RunData {
@@ -30,7 +30,7 @@ export interface BranchData {
   readonly parent: number | null;
   readonly fork: number;
   /** Without its parent's actions. */
-  readonly actions: readonly UserAction[];
+  readonly actions: readonly UserCommandAtEvent[];
   /** Its length in events, including those shared with its parent. */
   readonly events: number;
 }
@@ -45,9 +45,9 @@ export class Run implements RunSource {
   #branches = new Map<number, MutableBranch>();
   readonly #deleted = new Map<number, MutableBranch>();
   #nextId = 0;
-  readonly #past: RecordedPast | null;
+  readonly #past: ImportedTraceBranch | null;
 
-  constructor(origin: Origin, past: RecordedPast | null = null) {
+  constructor(origin: Origin, past: ImportedTraceBranch | null = null) {
     this.origin = origin;
     this.#past = past;
     this.#add(null, 0, [], past?.first ?? createFirstMoment(origin));
@@ -136,7 +136,7 @@ export class Run implements RunSource {
   }
 
   /** The fields that a recorded branch does not contain. */
-  unknownFieldsOn(id: number): ReadonlySet<RecordableField> {
+  unknownFieldsOn(id: number): ReadonlySet<PossiblyUnknownField> {
     return this.#past !== null && this.#isRecorded(this.#get(id))
       ? this.#past.unknownFields
       : NO_UNKNOWN_FIELDS;
@@ -165,7 +165,7 @@ export class Run implements RunSource {
    */
   addAction(id: number, moment: Moment, timed: TimedCommand): Branch {
     const branch = this.#branchToContinue(id, moment);
-    while (isScriptDue(branch.tip)) appendMoment(branch, nextMoment(branch.tip));
+    while (isScriptedCommandDue(branch.tip)) appendMoment(branch, nextMoment(branch.tip));
     this.#appendAction(branch, timed);
     return toReadonlyBranch(branch);
   }
@@ -225,7 +225,7 @@ export class Run implements RunSource {
   #add(
     parent: MutableBranch | null,
     fork: number,
-    actions: UserAction[],
+    actions: UserCommandAtEvent[],
     moment: Moment,
   ): MutableBranch {
     const branch = {

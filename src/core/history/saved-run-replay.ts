@@ -1,6 +1,6 @@
-import { runToEnd } from '../util/run-to-end.js';
-import type { UserAction } from './run-source.js';
-import { RUN_FILE_LIMITS, type SavedView } from './run-schema.js';
+import { runGeneratorToEnd } from '../util/run-to-end.js';
+import type { UserCommandAtEvent } from './run-source.js';
+import { RUN_FILE_LIMITS, type SavedPlaybackPosition } from './run-schema.js';
 import type { Moment } from './moment.js';
 import { Run, type BranchData, type RunData } from './run.js';
 
@@ -11,7 +11,7 @@ interface SavedPosition {
 }
 
 /** A position that the replay reaches after a different number of events than `saved`. */
-export interface ReplayDifference extends SavedPosition {
+export interface ReplayEventCountMismatch extends SavedPosition {
   readonly saved: number;
 }
 
@@ -19,17 +19,17 @@ interface ReplayedBranch {
   /** Its number in the run. */
   readonly id: number;
   /** All saved actions that lead to it. The run's actions have the same positions. */
-  readonly saved: readonly UserAction[];
+  readonly saved: readonly UserCommandAtEvent[];
 }
 
 /**
  * Replays a saved run. Each saved action is placed by its time, because another release can send other messages and
  * then counts events differently. The saved number of events only decides between events in the same ms.
  */
-export class SavedRunReplay {
+export class SavedRunReplayer {
   readonly run: Run;
   readonly #branches: ReplayedBranch[] = [];
-  #difference: ReplayDifference | null = null;
+  #difference: ReplayEventCountMismatch | null = null;
   #expectedEvents = 0;
   #playedEvents = 0;
   readonly #maxEvents: number;
@@ -41,14 +41,14 @@ export class SavedRunReplay {
   }
 
   /** Replays everything at once. Throws a RangeError if there is no branch or the run is too long. */
-  static of({ origin, branches }: RunData): SavedRunReplay {
-    const replay = new SavedRunReplay(new Run(origin));
-    runToEnd(replay.play(branches));
+  static of({ origin, branches }: RunData): SavedRunReplayer {
+    const replay = new SavedRunReplayer(new Run(origin));
+    runGeneratorToEnd(replay.play(branches));
     return replay;
   }
 
   /** The first known difference from the saved run, by the number of events; null if there is none. */
-  get difference(): ReplayDifference | null {
+  get difference(): ReplayEventCountMismatch | null {
     return this.#difference;
   }
 
@@ -69,7 +69,7 @@ export class SavedRunReplay {
   }
 
   /** The moment of the saved view. Without a time, the number of events decides. */
-  *findViewMoment({ branch, time, events }: SavedView): Generator<number, Moment> {
+  *findViewMoment({ branch, time, events }: SavedPlaybackPosition): Generator<number, Moment> {
     const replayed = this.#branch(branch);
     const moment =
       time === 0
@@ -206,7 +206,7 @@ export class SavedRunReplay {
   }
 }
 
-const positionOf = ({ after, timed }: UserAction): SavedPosition => ({
+const positionOf = ({ after, timed }: UserCommandAtEvent): SavedPosition => ({
   time: timed.at,
   events: after,
 });

@@ -1,11 +1,11 @@
 import { isVoter } from '../raft/configuration.js';
-import { clusterSize, configurationOf, hasFixedMembers, type NodeId } from '../raft/node.js';
+import { numberOfVoters, configurationOf, hasFixedMembers, type NodeId } from '../raft/node.js';
 import { PersistentList } from '../util/persistent-list.js';
 import {
   isServerRunning,
   wasNeverReached,
   roleOrStatusOf,
-  type Server,
+  type RaftServer,
   type RoleOrStatus,
 } from '../server/server.js';
 import { startsNewCluster, type World } from '../simulation/world.js';
@@ -26,7 +26,7 @@ export interface TermPeriod {
   readonly leader: NodeId | null;
 }
 
-export interface TimelineMark {
+export interface TimelineEventMark {
   readonly at: number;
   /** The number of its event, which can be opened. */
   readonly event: number;
@@ -37,7 +37,7 @@ export interface RunTimeline {
   readonly lanes: readonly PersistentList<RolePeriod>[];
   readonly termPeriods: PersistentList<TermPeriod>;
   /** Separate lists in the order of `TIMELINE_MARK_KINDS`, so that frequent marks don't hide rare ones. */
-  readonly marks: readonly PersistentList<TimelineMark>[];
+  readonly marks: readonly PersistentList<TimelineEventMark>[];
 }
 
 export function createTimeline(world: World): RunTimeline {
@@ -112,12 +112,12 @@ function extendTermPeriods(
 }
 
 /** The highest term that a majority of the known voters has reached. An isolated node may be in a later one. */
-function majorityTerm(servers: readonly Server[]): number {
+function majorityTerm(servers: readonly RaftServer[]): number {
   // The node that has committed most has a recent list of voters.
   const [mostCommitted] = servers.toSorted(
-    (a, b) => b.node.commitIndex - a.node.commitIndex || clusterSize(b.node) - clusterSize(a.node),
+    (a, b) => b.node.commitIndex - a.node.commitIndex || numberOfVoters(b.node) - numberOfVoters(a.node),
   );
-  const isCounted = ({ id }: Server) =>
+  const isCounted = ({ id }: RaftServer) =>
     mostCommitted === undefined ||
     hasFixedMembers(mostCommitted.node) ||
     isVoter(configurationOf(mostCommitted.node), id);

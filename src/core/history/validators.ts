@@ -166,16 +166,16 @@ class ValidationError extends Error {
   }
 }
 
-export function throwProblems(...problems: readonly ValidationProblem[]): never {
+export function throwValidationProblems(...problems: readonly ValidationProblem[]): never {
   throw new ValidationError(problems);
 }
 
 /** Reports an unexpected value, with the word that was probably meant. */
-export const throwExpected = (
+export const throwUnexpectedValue = (
   path: string,
   expected: ExpectedValueKind,
   nearest: string | null = null,
-): never => throwProblems({ kind: 'wrong', path, expected, ...(nearest !== null && { nearest }) });
+): never => throwValidationProblems({ kind: 'wrong', path, expected, ...(nearest !== null && { nearest }) });
 
 /** The result of a validation with the fields that it ignored, or its problems. */
 export function tryValidate<T>(validate: (ctx: ValidationContext) => T): ValidationResult<T> {
@@ -201,10 +201,10 @@ function validateAll<T>(validations: readonly (() => T)[]): T[] {
     if (result.ok) values.push(result.value);
     else problems.push(...result.problems);
   }
-  return problems.length === 0 ? values : throwProblems(...problems.slice(0, MAX_PROBLEMS));
+  return problems.length === 0 ? values : throwValidationProblems(...problems.slice(0, MAX_PROBLEMS));
 }
 
-export function childPath(path: string, key: string | number): string {
+export function childJsonPath(path: string, key: string | number): string {
   if (typeof key === 'number') return `${path}[${key}]`;
   return path === '' ? key : `${path}.${key}`;
 }
@@ -222,50 +222,50 @@ export function isJsonObject(value: unknown): value is object {
 export function checkInRange(value: number, path: string, min: number, max: number): number {
   return value >= min && value <= max
     ? value
-    : throwProblems({ kind: 'out-of-range', path, least: min, most: max });
+    : throwValidationProblems({ kind: 'out-of-range', path, least: min, most: max });
 }
 
-export const numberBetween =
+export const numberRangeValidator =
   (min: number, max: number): Validator<number> =>
   (value, path, ctx) =>
-    checkInRange(anyNumber(value, path, ctx), path, min, max);
+    checkInRange(numberValidator(value, path, ctx), path, min, max);
 
-export const integerBetween =
+export const integerRangeValidator =
   (min: number, max: number): Validator<number> =>
   (value, path) =>
     Number.isSafeInteger(value)
       ? checkInRange(value as number, path, min, max)
-      : throwExpected(path, 'whole-number');
+      : throwUnexpectedValue(path, 'whole-number');
 
-export const anyNumber: Validator<number> = (value, path) =>
-  typeof value === 'number' ? value : throwExpected(path, 'number');
+export const numberValidator: Validator<number> = (value, path) =>
+  typeof value === 'number' ? value : throwUnexpectedValue(path, 'number');
 
-export const anyBoolean: Validator<boolean> = (value, path) =>
-  typeof value === 'boolean' ? value : throwExpected(path, 'flag');
+export const booleanValidator: Validator<boolean> = (value, path) =>
+  typeof value === 'boolean' ? value : throwUnexpectedValue(path, 'flag');
 
-export const numberPair: Validator<readonly [number, number]> = (value, path, ctx) => {
-  if (!Array.isArray(value) || value.length !== 2) return throwExpected(path, 'pair');
+export const numberPairValidator: Validator<readonly [number, number]> = (value, path, ctx) => {
+  if (!Array.isArray(value) || value.length !== 2) return throwUnexpectedValue(path, 'pair');
   const [from, to] = validateAll(
-    value.map((one: unknown, i) => () => anyNumber(one, childPath(path, i), ctx)),
+    value.map((one: unknown, i) => () => numberValidator(one, childJsonPath(path, i), ctx)),
   );
   return [from as number, to as number];
 };
 
-export const stringUpTo =
+export const boundedStringValidator =
   (max: number, expected: ExpectedValueKind = 'text'): Validator<string> =>
   (value, path) => {
-    if (typeof value !== 'string') return throwExpected(path, expected);
+    if (typeof value !== 'string') return throwUnexpectedValue(path, expected);
     const count = value.length;
     return count <= max
       ? value
-      : throwProblems({ kind: 'too-many', path, of: 'characters', count, most: max });
+      : throwValidationProblems({ kind: 'too-many', path, of: 'characters', count, most: max });
   };
 
-export const oneOfWords =
+export const enumValidator =
   <T extends string>(words: readonly T[], expected: ExpectedValueKind): Validator<T> =>
   (value, path) =>
     words.find((word) => word === value) ??
-    throwExpected(path, expected, nearestWord(value, words));
+    throwUnexpectedValue(path, expected, nearestWord(value, words));
 
 /** The most similar of the longer words. Node names are too short to compare. */
 function nearestWord(value: unknown, words: readonly string[]): string | null {
@@ -277,27 +277,27 @@ function nearestWord(value: unknown, words: readonly string[]): string | null {
 /** Required similarity if only a few words are possible. */
 const MIN_WORD_SIMILARITY = 0.5;
 
-export const onlyNull: Validator<null> = (value, path) =>
-  value === null ? null : throwExpected(path, 'nothing');
+export const nullValidator: Validator<null> = (value, path) =>
+  value === null ? null : throwUnexpectedValue(path, 'nothing');
 
-export const nullable =
+export const nullableValidator =
   <T>(validate: Validator<T>): Validator<T | null> =>
   (value, path, ctx) =>
     value === null ? null : validate(value, path, ctx);
 
-export const withDefault =
+export const validatorWithDefault =
   <T>(fallback: T, validate: Validator<T>): Validator<T> =>
   (value, path, ctx) =>
     value === undefined ? fallback : validate(value, path, ctx);
 
-export const listOf =
+export const listValidator =
   <T>(max: number, validate: Validator<T>): Validator<readonly T[]> =>
   (value, path, { ignored }) => {
-    if (!Array.isArray(value)) return throwExpected(path, 'list');
+    if (!Array.isArray(value)) return throwUnexpectedValue(path, 'list');
     const count = value.length;
-    if (count > max) throwProblems({ kind: 'too-many', path, of: 'items', count, most: max });
+    if (count > max) throwValidationProblems({ kind: 'too-many', path, of: 'items', count, most: max });
     return validateAll(
-      value.map((item: unknown, i) => () => validate(item, childPath(path, i), { ignored })),
+      value.map((item: unknown, i) => () => validate(item, childJsonPath(path, i), { ignored })),
     );
   };
 
@@ -320,7 +320,7 @@ function validateObjectParts<T>(
   const unknown = unknownFields
     .slice(0, MAX_PROBLEMS)
     .map((one) => ({ kind: 'unknown', ...one }) as const);
-  return throwProblems(...result.problems, ...unknown);
+  return throwValidationProblems(...result.problems, ...unknown);
 }
 
 function findUnknownFields(
@@ -333,24 +333,24 @@ function findUnknownFields(
   // One unknown and one missing name probably belong together.
   const missing = names.length === 1 && absent.length === 1 ? absent[0] : undefined;
   return names.map((name, i) => ({
-    path: childPath(path, formatUntrustedName(name)),
+    path: childJsonPath(path, formatUntrustedName(name)),
     // A file can have thousands, and nobody reads more of them.
     nearest: missing ?? (i < MAX_PROBLEMS ? findSimilarName(name, absent) : null),
   }));
 }
 
 /** An object with these required fields. */
-export const objectWith =
+export const objectValidator =
   <T extends object>(validators: { readonly [Key in keyof T]: Validator<T[Key]> }): Validator<T> =>
   (value, path, ctx) => {
-    if (!isJsonObject(value)) return throwExpected(path, 'object');
+    if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
     const fields = validateObjectParts(value, path, ctx, ({ ignored, knownFields }) =>
       Object.keys(validators).map((key) => {
         knownFields.add(key);
         return () =>
           [
             key,
-            validators[key as keyof T](ownField(value, key), childPath(path, key), { ignored }),
+            validators[key as keyof T](ownField(value, key), childJsonPath(path, key), { ignored }),
           ] as const;
       }),
     );
@@ -364,7 +364,7 @@ export const mergeValidators =
     second: Validator<B>,
   ): Validator<A & B> =>
   (value, path, ctx) => {
-    if (!isJsonObject(value)) return throwExpected(path, 'object');
+    if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
     const parts = validateObjectParts<object>(value, path, ctx, (shared) => [
       () => first(value, path, shared),
       () => second(value, path, shared),
@@ -373,15 +373,15 @@ export const mergeValidators =
   };
 
 /** An object with optional fields. */
-export const optionalFields =
+export const optionalFieldsValidator =
   <T extends object>(validators: { readonly [Key in keyof T]: Validator<T[Key]> }): Validator<
     Partial<T>
   > =>
   (value, path, ctx) => {
     const optional = Object.entries<Validator<unknown>>(validators).map(
-      ([key, validate]) => [key, withDefault(undefined, validate)] as const,
+      ([key, validate]) => [key, validatorWithDefault(undefined, validate)] as const,
     );
-    const fields = Object.entries(objectWith(Object.fromEntries(optional))(value, path, ctx));
+    const fields = Object.entries(objectValidator(Object.fromEntries(optional))(value, path, ctx));
     return Object.fromEntries(fields.filter(([, one]) => one !== undefined)) as Partial<T>;
   };
 
@@ -389,20 +389,20 @@ export const optionalFields =
  * Chooses a validator by the object's content. If `choose` rejects it, the possible fields are unknown, so those of all
  * validators are accepted.
  */
-export const discriminatedUnion =
+export const unionValidator =
   <T extends object>(
     validators: Readonly<Record<string, Validator<T>>>,
     choose: Validator<string>,
   ): Validator<T> =>
   (value, path, ctx) => {
-    if (!isJsonObject(value)) return throwExpected(path, 'object');
+    if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
     const [result] = validateObjectParts(value, path, ctx, (shared) => [
       () => {
         const chosen = tryValidate(({ ignored }) => choose(value, path, { ...shared, ignored }));
         if (chosen.ok) return (validators[chosen.value] as Validator<T>)(value, path, shared);
         for (const validator of Object.values(validators))
           tryValidate(({ ignored }) => validator(value, path, { ...shared, ignored }));
-        return throwProblems(...chosen.problems);
+        return throwValidationProblems(...chosen.problems);
       },
     ]);
     return result as T;

@@ -24,7 +24,7 @@ export interface TermVotes {
 export type VoteHistory = PersistentList<TermVotes>;
 
 /** Adds the vote in a fact about an election. Other facts change nothing. */
-export function recordVoteFact(
+export function addFactToVoteHistory(
   votes: VoteHistory,
   fact: Fact,
   at: number,

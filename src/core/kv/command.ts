@@ -49,7 +49,7 @@ export function parseKvCommand(text: string): KvParseResult {
 }
 
 /** A command as it was typed, or in log form if the first releases could not parse it. */
-export function toBackwardCompatibleCommand(text: string): string {
+export function toBackwardCompatibleKvText(text: string): string {
   const parsed = parseKvCommand(text);
   return !parsed.ok || parseStrictly(text).ok ? text : formatKvCommand(parsed.command);
 }

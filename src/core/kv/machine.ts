@@ -6,13 +6,13 @@ export type KvState = Readonly<Record<string, string>>;
 export const EMPTY_KV_STATE: KvState = Object.freeze({});
 
 /** The value that was read, written or deleted; null if there was none. */
-export interface KvResult {
+export interface KvApplyResult {
   readonly machine: KvState;
   readonly result: string | null;
 }
 
 /** Applies a command from the log. An invalid command changes nothing, so that all nodes agree on its result too. */
-export function applyKvCommand(machine: KvState, text: string): KvResult {
+export function applyKvCommand(machine: KvState, text: string): KvApplyResult {
   const parsed = parseKvCommand(text);
   if (!parsed.ok) return { machine, result: null };
   const { command } = parsed;

@@ -1,9 +1,9 @@
-import { advanceCommitIndex, emitCommitWithheld } from './commit.js';
-import { recordFollowerContact } from './follower-contact.js';
+import { advanceCommitIndex, emitOldTermNotCommitted } from './commit.js';
+import { updateFollowerLastContact } from './follower-contact.js';
 import { sendSnapshotIfNeeded } from './snapshots.js';
 import type { RaftFact } from './facts.js';
 import type { ReplyInput } from './messages.js';
-import type { Leadership, RaftNode } from './node.js';
+import type { LeaderVolatileState, RaftNode } from './node.js';
 import { advanceFollowerProgress, lowerNextIndex, sendEntries } from './send-entries.js';
 import { FIGURE_2_RULES } from './rules.js';
 import { adoptNewerReplyTerm, checkReplyIsCurrent } from './terms.js';
@@ -19,7 +19,7 @@ export function receiveAppendReply(ctx: StepContext, reply: AppendReplyInput): v
   const { from, request, body } = reply;
   if (adoptNewerReplyTerm(ctx, body.term, '/append_entries')) return;
   if (!checkReplyIsCurrent(ctx, from, '/append_entries', request.term)) return;
-  recordFollowerContact(ctx, from, reply.sentAt);
+  updateFollowerLastContact(ctx, from, reply.sentAt);
   const { leadership, log } = ctx.node;
   const oldNextIndex = leadership?.nextIndex[from];
   // A server can be removed while its reply is in flight.
@@ -31,7 +31,7 @@ export function receiveAppendReply(ctx: StepContext, reply: AppendReplyInput): v
 
 function handleSuccess(
   ctx: StepContext,
-  leadership: Leadership,
+  leadership: LeaderVolatileState,
   reply: AppendReplyInput,
   oldNextIndex: number,
 ): void {
@@ -58,7 +58,7 @@ function handleSuccess(
   if (matchIndex > node.commitIndex) {
     advanceCommitIndex(ctx);
     if (matchIndex > before && matchIndex > ctx.node.commitIndex)
-      emitCommitWithheld(ctx, matchIndex, follower);
+      emitOldTermNotCommitted(ctx, matchIndex, follower);
   }
   if (nextIndex <= node.log.length) sendEntries(ctx, [follower]);
 }
@@ -80,7 +80,7 @@ function whyNotAcknowledgement(
 /** Only a rejection of the latest entries counts; others are late or duplicated. */
 function handleRejection(
   ctx: StepContext,
-  leadership: Leadership,
+  leadership: LeaderVolatileState,
   { from: follower, request, sentAt, body }: AppendReplyInput,
 ): void {
   const { node, rules } = ctx;

@@ -1,7 +1,7 @@
 import type { Configuration, NodeId } from './configuration.js';
-import type { ClientSequence } from './log.js';
-import type { JointTallyFields } from './quorum.js';
-import type { DecidedByRule } from './rule-ids.js';
+import type { ClientIdAndSequence } from './log.js';
+import type { OldVotersTallyField } from './quorum.js';
+import type { RuleFactFields } from './rule-ids.js';
 
 /** Reasons why a node does not start a change of members. */
 export type MembershipChangeRefusal =
@@ -19,7 +19,7 @@ export type MembershipChangeRefusal =
   | 'no-commit-in-term';
 
 /** Fields of all facts about a received InstallSnapshot. */
-export interface SnapshotReceivedFields extends DecidedByRule<'snapshots'> {
+export interface SnapshotReceivedFactFields extends RuleFactFields<'snapshots'> {
   readonly leader: NodeId;
   readonly term: number;
   readonly lastIncludedIndex: number;
@@ -28,7 +28,7 @@ export interface SnapshotReceivedFields extends DecidedByRule<'snapshots'> {
 /** Facts that only capabilities cause. */
 export type CapabilityFact =
   // Pre-vote (D§9.6): the term is the one that the node would start
-  | (DecidedByRule<'pre-vote'> & {
+  | (RuleFactFields<'pre-vote'> & {
       readonly kind: 'pre-vote-started';
       readonly term: number;
       readonly currentTerm: number;
@@ -36,21 +36,21 @@ export type CapabilityFact =
       readonly waited: number;
       readonly asked: number;
     })
-  | (DecidedByRule<'pre-vote'> & {
+  | (RuleFactFields<'pre-vote'> & {
       readonly kind: 'pre-vote-granted';
       readonly candidate: NodeId;
       readonly term: number;
       /** Only with a buggy rule. */
       readonly resetsTimer?: true;
     })
-  | (DecidedByRule<'pre-vote'> & {
+  | (RuleFactFields<'pre-vote'> & {
       readonly kind: 'pre-vote-refused';
       readonly reason: 'stale-term';
       readonly candidate: NodeId;
       readonly term: number;
       readonly currentTerm: number;
     })
-  | (DecidedByRule<'pre-vote'> & {
+  | (RuleFactFields<'pre-vote'> & {
       readonly kind: 'pre-vote-refused';
       readonly reason: 'has-leader';
       readonly candidate: NodeId;
@@ -58,7 +58,7 @@ export type CapabilityFact =
       readonly leader: NodeId | null;
       readonly ago: number;
     })
-  | (DecidedByRule<'pre-vote'> & {
+  | (RuleFactFields<'pre-vote'> & {
       readonly kind: 'pre-vote-refused';
       readonly reason: 'log-behind';
       readonly candidate: NodeId;
@@ -68,8 +68,8 @@ export type CapabilityFact =
       readonly ownLastLogIndex: number;
       readonly ownLastLogTerm: number;
     })
-  | (DecidedByRule<'pre-vote'> &
-      JointTallyFields & {
+  | (RuleFactFields<'pre-vote'> &
+      OldVotersTallyField & {
         readonly kind: 'pre-vote-counted';
         readonly voter: NodeId;
         readonly granted: boolean;
@@ -80,8 +80,8 @@ export type CapabilityFact =
         readonly despite?: 'as-vote';
       })
   // The end of a leadership
-  | (DecidedByRule<'check-quorum'> &
-      JointTallyFields & {
+  | (RuleFactFields<'check-quorum'> &
+      OldVotersTallyField & {
         readonly kind: 'stepped-down';
         readonly term: number;
         /** Number of nodes that were in contact, with the leader itself, within this time in ms. */
@@ -89,46 +89,46 @@ export type CapabilityFact =
         readonly clusterSize: number;
         readonly within: number;
       })
-  | (DecidedByRule<'transfer'> & {
+  | (RuleFactFields<'transfer'> & {
       readonly kind: 'transfer-started';
       readonly to: NodeId;
       readonly term: number;
       /** Number of entries that the other node lacks, as far as the leader knows. */
       readonly missing: number;
     })
-  | (DecidedByRule<'transfer'> & {
+  | (RuleFactFields<'transfer'> & {
       readonly kind: 'timeout-now-sent';
       readonly to: NodeId;
       readonly term: number;
       /** With a buggy rule: the other node has not confirmed every entry. */
       readonly despite?: 'behind';
     })
-  | (DecidedByRule<'transfer'> & {
+  | (RuleFactFields<'transfer'> & {
       readonly kind: 'timeout-now-ignored';
       readonly leader: NodeId;
       readonly term: number;
       readonly currentTerm: number;
     })
-  | (DecidedByRule<'transfer'> & {
+  | (RuleFactFields<'transfer'> & {
       readonly kind: 'transfer-given-up';
       readonly to: NodeId;
       readonly waited: number;
     })
   // Reads without log entries (D§6.4)
-  | (DecidedByRule<'read-index'> & {
+  | (RuleFactFields<'read-index'> & {
       readonly kind: 'read-taken';
       readonly command: string;
       readonly readIndex: number;
       readonly asked: number;
     })
-  | (DecidedByRule<'read-index'> & {
+  | (RuleFactFields<'read-index'> & {
       /** The leader has not committed an entry of its own term, so it cannot know everything that is committed. */
       readonly kind: 'read-waits';
       readonly command: string;
       readonly term: number;
     })
-  | (DecidedByRule<'read-index'> &
-      JointTallyFields & {
+  | (RuleFactFields<'read-index'> &
+      OldVotersTallyField & {
         readonly kind: 'read-confirmed';
         readonly command: string;
         readonly readIndex: number;
@@ -138,13 +138,13 @@ export type CapabilityFact =
         /** With a buggy rule: the condition that correct Raft would have waited for. */
         readonly despite?: 'no-commit-in-term' | 'too-few';
       })
-  | (DecidedByRule<'read-index'> & {
+  | (RuleFactFields<'read-index'> & {
       /** Served from the node's own state, which may be stale, because the client asked for that. */
       readonly kind: 'read-locally';
       readonly command: string;
       readonly lastApplied: number;
     })
-  | (DecidedByRule<'lease-reads'> & {
+  | (RuleFactFields<'lease-reads'> & {
       readonly kind: 'read-by-lease';
       readonly command: string;
       readonly readIndex: number;
@@ -154,14 +154,14 @@ export type CapabilityFact =
       readonly despite?: 'no-commit-in-term' | 'has-yielded' | 'expired';
     })
   // Snapshots (§7)
-  | (DecidedByRule<'snapshots'> & {
+  | (RuleFactFields<'snapshots'> & {
       readonly kind: 'snapshot-taken';
       readonly lastIncludedIndex: number;
       readonly lastIncludedTerm: number;
       /** Number of entries that it deleted. */
       readonly entries: number;
     })
-  | (DecidedByRule<'snapshots'> & {
+  | (RuleFactFields<'snapshots'> & {
       readonly kind: 'snapshot-sent';
       readonly follower: NodeId;
       /** The deleted entry that the leader would have sent next. */
@@ -169,15 +169,15 @@ export type CapabilityFact =
       readonly lastIncludedIndex: number;
       readonly lastIncludedTerm: number;
     })
-  | (SnapshotReceivedFields & {
+  | (SnapshotReceivedFactFields & {
       readonly kind: 'snapshot-refused';
       readonly currentTerm: number;
     })
-  | (SnapshotReceivedFields & {
+  | (SnapshotReceivedFactFields & {
       readonly kind: 'snapshot-ignored';
       readonly commitIndex: number;
     })
-  | (SnapshotReceivedFields & {
+  | (SnapshotReceivedFactFields & {
       readonly kind: 'snapshot-installed';
       readonly lastIncludedTerm: number;
       /** Number of its entries that remain after the snapshot, and number of those that it deleted. */
@@ -186,20 +186,20 @@ export type CapabilityFact =
       /** With a buggy rule: the snapshot had nothing new, or the entries after it were wrongly kept or deleted. */
       readonly despite?: 'old' | 'tail-kept' | 'tail-deleted';
     })
-  | (DecidedByRule<'snapshots'> & {
+  | (RuleFactFields<'snapshots'> & {
       readonly kind: 'snapshot-acknowledged';
       readonly follower: NodeId;
       readonly matchIndex: number;
       readonly before: number;
     })
   // Client sessions (D§6.3), reported by each server that applies the entry
-  | (DecidedByRule<'sessions'> &
-      ClientSequence & {
+  | (RuleFactFields<'sessions'> &
+      ClientIdAndSequence & {
         readonly kind: 'client-registered';
         readonly index: number;
       })
-  | (DecidedByRule<'sessions'> &
-      ClientSequence & {
+  | (RuleFactFields<'sessions'> &
+      ClientIdAndSequence & {
         readonly kind: 'duplicate-skipped';
         readonly index: number;
         readonly command: string;
@@ -207,7 +207,7 @@ export type CapabilityFact =
         readonly first: number | null;
       })
   // Members (§6, D§4)
-  | (DecidedByRule<'members'> & {
+  | (RuleFactFields<'members'> & {
       readonly kind: 'configured';
       /** A leader appends a configuration, and a follower receives one, or returns to an earlier one. */
       readonly how:
@@ -222,26 +222,26 @@ export type CapabilityFact =
       readonly configuration: Configuration;
       readonly before: Configuration;
     })
-  | (DecidedByRule<'members'> & {
+  | (RuleFactFields<'members'> & {
       readonly kind: 'configuration-refused';
       readonly reason: MembershipChangeRefusal;
     })
   /** The leader has committed a configuration in which it is not a voter. */
-  | (DecidedByRule<'members'> & {
+  | (RuleFactFields<'members'> & {
       readonly kind: 'stepped-down';
       readonly term: number;
     })
-  | (DecidedByRule<'learners'> & {
+  | (RuleFactFields<'learners'> & {
       readonly kind: 'catch-up-started';
       readonly learners: readonly NodeId[];
     })
-  | (DecidedByRule<'learners'> & {
+  | (RuleFactFields<'learners'> & {
       readonly kind: 'caught-up';
       readonly learners: readonly NodeId[];
       readonly rounds: number;
     })
   /** The voters stay as they are, and these servers remain learners. */
-  | (DecidedByRule<'learners'> & {
+  | (RuleFactFields<'learners'> & {
       readonly kind: 'catch-up-failed';
       readonly reason: 'silent' | 'too-slow';
       readonly learners: readonly NodeId[];

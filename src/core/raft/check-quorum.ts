@@ -4,7 +4,7 @@ import { clearLeaderState } from './terms.js';
 import type { StepContext } from './step-context.js';
 
 /** The leader and all followers whose latest contact passes a test. */
-export function nodesInContact(
+export function recentlyHeardNodes(
   node: RaftNode,
   isRecent: (at: number) => boolean,
 ): readonly NodeId[] {
@@ -20,7 +20,7 @@ export function stepDownWithoutQuorum(ctx: StepContext): void {
   const [, maxTimeout] = ctx.electionTimeouts();
   const since = time.now - maxTimeout;
   if (capabilityState.since > since) return;
-  const reachable = nodesInContact(node, (heardAt) => heardAt > since);
+  const reachable = recentlyHeardNodes(node, (heardAt) => heardAt > since);
   if (hasQuorum(voterSetsOf(node, rules), reachable, rules)) return;
   const { count, size, joint } = tallyQuorum(node, reachable);
   ctx.emit({

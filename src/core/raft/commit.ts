@@ -60,7 +60,7 @@ export function commitAndApply(ctx: StepContext, commitIndex: number): void {
 }
 
 /** §5.4.2: with this follower, a majority now has an entry from an earlier term, which does not commit it. */
-export function emitCommitWithheld(ctx: StepContext, index: number, follower: NodeId): void {
+export function emitOldTermNotCommitted(ctx: StepContext, index: number, follower: NodeId): void {
   const { node } = ctx;
   const isFromEarlierTerm = node.log.has(index) && node.log.at(index).term < node.currentTerm;
   if (index <= node.commitIndex || !isFromEarlierTerm) return;

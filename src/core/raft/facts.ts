@@ -1,12 +1,12 @@
 import type { CapabilityFact } from './capability-facts.js';
 import type { NodeId } from './node.js';
-import type { JointTallyFields } from './quorum.js';
-import type { DecidedByRule } from './rule-ids.js';
+import type { OldVotersTallyField } from './quorum.js';
+import type { RuleFactFields } from './rule-ids.js';
 
-export { PAPER_SECTION_BY_RULE, type DecidedByRule, type RuleId } from './rule-ids.js';
+export { PAPER_SECTION_BY_RULE, type RuleFactFields, type RuleId } from './rule-ids.js';
 
 /** With a buggy rule, a rejected request resets the election timer; correct Raft leaves it alone. */
-export interface RejectionTimerReset {
+export interface TimerResetOnRejectionFlag {
   readonly resetsTimer?: true;
 }
 
@@ -17,7 +17,7 @@ export interface RejectionTimerReset {
 export type RaftFact =
   | CapabilityFact
   // Elections
-  | (DecidedByRule<'followers-2' | 'candidates-4' | 'pre-vote' | 'transfer'> & {
+  | (RuleFactFields<'followers-2' | 'candidates-4' | 'pre-vote' | 'transfer'> & {
       readonly kind: 'election-started';
       readonly term: number;
       /** Its term before the election. */
@@ -27,14 +27,14 @@ export type RaftFact =
       /** Number of other nodes that it asks. */
       readonly asked: number;
     })
-  | (DecidedByRule<'retry-rpc'> & {
+  | (RuleFactFields<'retry-rpc'> & {
       readonly kind: 'votes-requested-again';
       readonly term: number;
       readonly from: readonly NodeId[];
       /** True if the node only asks whether they would vote for it. */
       readonly isPreVote?: true;
     })
-  | (DecidedByRule<'request-vote-2'> & {
+  | (RuleFactFields<'request-vote-2'> & {
       readonly kind: 'vote-granted';
       readonly candidate: NodeId;
       readonly term: number;
@@ -45,24 +45,24 @@ export type RaftFact =
       /** With a buggy rule: the reason why correct Raft would have rejected the request. */
       readonly despite?: 'already-voted' | 'log-behind';
     })
-  | (DecidedByRule<'request-vote-1'> &
-      RejectionTimerReset & {
+  | (RuleFactFields<'request-vote-1'> &
+      TimerResetOnRejectionFlag & {
         readonly kind: 'vote-refused';
         readonly reason: 'stale-term';
         readonly candidate: NodeId;
         readonly term: number;
         readonly currentTerm: number;
       })
-  | (DecidedByRule<'request-vote-2'> &
-      RejectionTimerReset & {
+  | (RuleFactFields<'request-vote-2'> &
+      TimerResetOnRejectionFlag & {
         readonly kind: 'vote-refused';
         readonly reason: 'already-voted';
         readonly candidate: NodeId;
         readonly term: number;
         readonly votedFor: NodeId;
       })
-  | (DecidedByRule<'request-vote-2'> &
-      RejectionTimerReset & {
+  | (RuleFactFields<'request-vote-2'> &
+      TimerResetOnRejectionFlag & {
         readonly kind: 'vote-refused';
         readonly reason: 'log-behind';
         readonly candidate: NodeId;
@@ -76,16 +76,16 @@ export type RaftFact =
         /** With a buggy rule: the vote for another candidate that it overlooked. */
         readonly votedFor?: NodeId;
       })
-  | (DecidedByRule<'learners'> &
-      RejectionTimerReset & {
+  | (RuleFactFields<'learners'> &
+      TimerResetOnRejectionFlag & {
         /** Only with a buggy rule: the node or the candidate is not a voter in the node's configuration. */
         readonly kind: 'vote-refused';
         readonly reason: 'not-a-voter';
         readonly candidate: NodeId;
         readonly term: number;
       })
-  | (DecidedByRule<'check-quorum'> &
-      RejectionTimerReset & {
+  | (RuleFactFields<'check-quorum'> &
+      TimerResetOnRejectionFlag & {
         readonly kind: 'vote-refused';
         readonly reason: 'has-leader';
         readonly candidate: NodeId;
@@ -97,8 +97,8 @@ export type RaftFact =
         /** With a buggy rule: it adopts the term anyway. */
         readonly despite?: 'adopts-term';
       })
-  | (DecidedByRule<'candidates-2'> &
-      JointTallyFields & {
+  | (RuleFactFields<'candidates-2'> &
+      OldVotersTallyField & {
         readonly kind: 'vote-counted';
         readonly voter: NodeId;
         readonly granted: boolean;
@@ -110,8 +110,8 @@ export type RaftFact =
         /** With a buggy rule: the reply belongs to this earlier election, or its voter was already counted. */
         readonly despite?: { readonly requestTerm: number } | 'twice';
       })
-  | (DecidedByRule<'candidates-2'> &
-      JointTallyFields & {
+  | (RuleFactFields<'candidates-2'> &
+      OldVotersTallyField & {
         readonly kind: 'became-leader';
         readonly term: number;
         /** 0 if unknown. */
@@ -122,29 +122,29 @@ export type RaftFact =
         /** With a buggy rule: there were too few votes, or the last one was from an earlier election. */
         readonly despite?: 'too-few' | 'late-vote';
       })
-  | (DecidedByRule<'all-servers-2'> & {
+  | (RuleFactFields<'all-servers-2'> & {
       readonly kind: 'term-adopted';
       readonly from: number;
       readonly to: number;
       /** The node's previous role. A candidate or leader steps down. */
       readonly role: 'follower' | 'candidate' | 'leader';
     })
-  | (DecidedByRule<'followers-1' | 'candidates-3'> & {
+  | (RuleFactFields<'followers-1' | 'candidates-3'> & {
       readonly kind: 'leader-recognised';
       readonly leader: NodeId;
       readonly term: number;
       readonly bySnapshot?: true;
     })
   // Replication, the receiver
-  | (DecidedByRule<'append-entries-1'> &
-      RejectionTimerReset & {
+  | (RuleFactFields<'append-entries-1'> &
+      TimerResetOnRejectionFlag & {
         readonly kind: 'append-refused';
         readonly reason: 'stale-term';
         readonly leader: NodeId;
         readonly term: number;
         readonly currentTerm: number;
       })
-  | (DecidedByRule<'append-entries-2'> & {
+  | (RuleFactFields<'append-entries-2'> & {
       readonly kind: 'append-refused';
       readonly reason: 'no-entry' | 'other-term';
       readonly leader: NodeId;
@@ -157,7 +157,7 @@ export type RaftFact =
       /** The first index in its log with that term, if it sends the leader a hint (§5.3, end). */
       readonly conflictIndex?: number;
     })
-  | (DecidedByRule<'append-entries-3'> & {
+  | (RuleFactFields<'append-entries-3'> & {
       readonly kind: 'entries-deleted';
       readonly from: number;
       readonly to: number;
@@ -167,7 +167,7 @@ export type RaftFact =
       /** With a buggy rule: nothing conflicted, or entries after the conflict were kept. */
       readonly despite?: 'no-conflict' | 'tail-kept';
     })
-  | (DecidedByRule<'append-entries-2' | 'append-entries-4'> & {
+  | (RuleFactFields<'append-entries-2' | 'append-entries-4'> & {
       readonly kind: 'append-accepted';
       readonly leader: NodeId;
       readonly term: number;
@@ -184,8 +184,8 @@ export type RaftFact =
       readonly despite?: 'no-match' | 'stored-already';
     })
   // Replication, the leader
-  | (DecidedByRule<'leaders-1'> & { readonly kind: 'heartbeat-sent'; readonly term: number })
-  | (DecidedByRule<'leaders-2' | 'no-op' | 'members'> & {
+  | (RuleFactFields<'leaders-1'> & { readonly kind: 'heartbeat-sent'; readonly term: number })
+  | (RuleFactFields<'leaders-2' | 'no-op' | 'members'> & {
       readonly kind: 'entry-stored';
       readonly index: number;
       readonly term: number;
@@ -196,7 +196,7 @@ export type RaftFact =
       /** With a buggy rule: a no-op has another term, or the leader is handing over. */
       readonly despite?: 'other-term' | 'transferring';
     })
-  | (DecidedByRule<'leaders-3'> & {
+  | (RuleFactFields<'leaders-3'> & {
       readonly kind: 'append-acknowledged';
       readonly follower: NodeId;
       readonly matchIndex: number;
@@ -204,7 +204,7 @@ export type RaftFact =
       /** With a buggy rule: the reply was a rejection or from an earlier term, or it only confirms this index. */
       readonly despite?: 'refused' | 'older-term' | { readonly vouched: number };
     })
-  | (DecidedByRule<'leaders-3'> & {
+  | (RuleFactFields<'leaders-3'> & {
       readonly kind: 'next-index-lowered';
       readonly follower: NodeId;
       readonly nextIndex: number;
@@ -212,8 +212,8 @@ export type RaftFact =
       /** Its lastIncludedIndex, if the snapshot has replaced the entry at nextIndex. */
       readonly snapshot?: number;
     })
-  | (DecidedByRule<'leaders-4'> &
-      JointTallyFields & {
+  | (RuleFactFields<'leaders-4'> &
+      OldVotersTallyField & {
         readonly kind: 'committed';
         readonly from: number;
         readonly to: number;
@@ -222,8 +222,8 @@ export type RaftFact =
         /** With a buggy rule: the condition that correct Raft would have waited for. */
         readonly despite?: 'too-few' | 'earlier-term';
       })
-  | (DecidedByRule<'leaders-4'> &
-      JointTallyFields & {
+  | (RuleFactFields<'leaders-4'> &
+      OldVotersTallyField & {
         /** A majority has an entry from an earlier term, which does not commit it (§5.4.2). */
         readonly kind: 'commit-withheld';
         readonly index: number;
@@ -233,7 +233,7 @@ export type RaftFact =
         readonly copies: number;
         readonly clusterSize: number;
       })
-  | (DecidedByRule<'append-entries-5'> & {
+  | (RuleFactFields<'append-entries-5'> & {
       readonly kind: 'commit-learned';
       readonly from: number;
       readonly to: number;
@@ -241,27 +241,27 @@ export type RaftFact =
       /** With a buggy rule: the last index that the request confirms. */
       readonly despite?: { readonly vouched: number };
     })
-  | (DecidedByRule<'all-servers-1'> & {
+  | (RuleFactFields<'all-servers-1'> & {
       readonly kind: 'applied';
       readonly from: number;
       readonly to: number;
     })
   // Late or misdirected messages
-  | (DecidedByRule<'stale-reply'> & {
+  | (RuleFactFields<'stale-reply'> & {
       readonly kind: 'reply-ignored';
       readonly reason: 'older-term' | 'election-over';
       readonly from: NodeId;
       readonly requestTerm: number;
       readonly currentTerm: number;
     })
-  | (DecidedByRule<'pre-vote'> & {
+  | (RuleFactFields<'pre-vote'> & {
       readonly kind: 'reply-ignored';
       readonly reason: 'asked-already';
       readonly from: NodeId;
       readonly requestTerm: number;
       readonly currentTerm: number;
     })
-  | (DecidedByRule<'client-to-leader'> & {
+  | (RuleFactFields<'client-to-leader'> & {
       readonly kind: 'not-leader';
       readonly leader: NodeId | null;
       readonly command: string;

@@ -1,9 +1,9 @@
 import { advanceCommitIndex } from './commit.js';
-import { initialCapabilityState } from './follower-contact.js';
+import { initialLeaderCapabilityState } from './follower-contact.js';
 import { stepDownWithoutQuorum } from './check-quorum.js';
 import { abortOverdueTransfer } from './transfer.js';
 import type { RaftInput } from './messages.js';
-import { clusterSize, lastLogIndex } from './node.js';
+import { numberOfVoters, lastLogIndex } from './node.js';
 import { sendEntries, sendHeartbeats } from './send-entries.js';
 import { followersOf } from './quorum.js';
 import type { StepContext } from './step-context.js';
@@ -22,7 +22,7 @@ export function becomeLeader(ctx: StepContext): void {
     matchIndex: Object.fromEntries(followers.map((peer) => [peer, rememberedMatch?.[peer] ?? 0])),
     heartbeatTimer: ctx.rules.leaderTimer(ctx.newHeartbeatTimer(), electionTimer),
     sent: {},
-    beyond: initialCapabilityState(ctx),
+    beyond: initialLeaderCapabilityState(ctx),
   };
   node.rememberedMatch = null;
   const firstTerm = ctx.rules.firstEntryTerm(node.currentTerm, node.log);
@@ -78,7 +78,7 @@ export function receiveCommand(
   );
   replicateNewEntry(ctx, 'leaders-2');
   // A single node is its own majority.
-  if (rules.majority(clusterSize(node)) === 1) advanceCommitIndex(ctx);
+  if (rules.majority(numberOfVoters(node)) === 1) advanceCommitIndex(ctx);
 }
 
 /** Sends the entry that the leader has just appended. */

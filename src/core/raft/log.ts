@@ -5,13 +5,13 @@ import { PersistentList } from '../util/persistent-list.js';
 export interface Entry {
   readonly term: number;
   readonly command: string;
-  readonly session?: ClientSequence;
+  readonly session?: ClientIdAndSequence;
   /** Set if the entry changes the members (§6). Its command then lists them. */
   readonly configuration?: Configuration;
 }
 
 /** A client's name and its number for a command. A retry has the same ones (D§6.3). */
-export interface ClientSequence {
+export interface ClientIdAndSequence {
   readonly client: string;
   readonly sequence: number;
 }
@@ -27,10 +27,10 @@ export interface Snapshot {
 }
 
 /** A configuration with its log index. If it comes from a snapshot, that is the snapshot's last index. */
-export interface LoggedConfiguration {
+export interface ConfigurationWithIndex {
   readonly index: number;
   readonly configuration: Configuration;
-  readonly previous: LoggedConfiguration | null;
+  readonly previous: ConfigurationWithIndex | null;
 }
 
 export function isSameEntry(a: Entry, b: Entry): boolean {
@@ -53,7 +53,7 @@ export class Log implements Iterable<Entry> {
   readonly #entries: PersistentList<Entry>;
   readonly snapshot: Snapshot | null;
   /** The latest configuration, committed or not. It changes with the entries, so the two cannot disagree. */
-  readonly configured: LoggedConfiguration | null;
+  readonly configured: ConfigurationWithIndex | null;
   /** The index before the first entry: 0, or the snapshot's lastIncludedIndex. */
   readonly start: number;
   /** The last index, whether an entry or the snapshot has it. */
@@ -62,7 +62,7 @@ export class Log implements Iterable<Entry> {
   private constructor(
     entries: PersistentList<Entry>,
     snapshot: Snapshot | null,
-    configured: LoggedConfiguration | null,
+    configured: ConfigurationWithIndex | null,
   ) {
     this.#entries = entries;
     this.snapshot = snapshot;
@@ -74,7 +74,7 @@ export class Log implements Iterable<Entry> {
   /** A log with these entries, which follow the snapshot if there is one. */
   static of(entries: readonly Entry[], snapshot: Snapshot | null = null): Log {
     const { lastIncludedIndex: index = 0, lastConfig: configuration = null } = snapshot ?? {};
-    const configured = entries.reduce<LoggedConfiguration | null>(
+    const configured = entries.reduce<ConfigurationWithIndex | null>(
       (previous, entry, i) => configurationAfterEntry(previous, entry, index + i + 1),
       configuration && { index, configuration, previous: null },
     );
@@ -140,9 +140,9 @@ export class Log implements Iterable<Entry> {
 }
 
 function configurationAfterEntry(
-  previous: LoggedConfiguration | null,
+  previous: ConfigurationWithIndex | null,
   { configuration }: Entry,
   index: number,
-): LoggedConfiguration | null {
+): ConfigurationWithIndex | null {
   return configuration === undefined ? previous : { index, configuration, previous };
 }

@@ -8,7 +8,7 @@ import {
   type Configuration,
   type TargetMembers,
 } from './configuration.js';
-import { updateCapabilityState } from './follower-contact.js';
+import { updateLeaderCapabilityState } from './follower-contact.js';
 import type { MembershipChangeRefusal } from './capability-facts.js';
 import { replicateNewEntry } from './leader.js';
 import type { RaftInput } from './messages.js';
@@ -16,7 +16,7 @@ import {
   configurationOf,
   hasFixedMembers,
   termAt,
-  type IndexByNode,
+  type LogIndexByNode,
   type NodeId,
   type RaftNode,
 } from './node.js';
@@ -93,7 +93,7 @@ export function startMembershipChange(
     appendConfiguration(ctx, { ...members, voters: configuration.voters, learners: allLearners });
   }
   const upTo = ctx.node.log.length;
-  updateCapabilityState(ctx, { catchUp: { members, learners, round: 1, since: time.now, upTo } });
+  updateLeaderCapabilityState(ctx, { catchUp: { members, learners, round: 1, since: time.now, upTo } });
 }
 
 function appendMembersChange(ctx: StepContext, members: TargetMembers): void {
@@ -123,7 +123,7 @@ function appendConfiguration(ctx: StepContext, target: Configuration): void {
   };
   node.log = node.log.append({ term, command: formatConfiguration(configuration), configuration });
   // New servers usually have empty logs, so the leader starts at the beginning.
-  const forFollowers = (indexes: IndexByNode, initial: number): IndexByNode =>
+  const forFollowers = (indexes: LogIndexByNode, initial: number): LogIndexByNode =>
     Object.fromEntries(followersOf(node).map((id) => [id, indexes[id] ?? initial]));
   node.leadership = {
     ...leadership,
@@ -131,7 +131,7 @@ function appendConfiguration(ctx: StepContext, target: Configuration): void {
     matchIndex: forFollowers(leadership.matchIndex, 0),
   };
   // New voters get a whole election timeout to reply before CheckQuorum misses them.
-  updateCapabilityState(ctx, { since: ctx.time.now });
+  updateLeaderCapabilityState(ctx, { since: ctx.time.now });
   replicateNewEntry(ctx, 'members');
   emitConfigured(ctx, before, 'appended');
   advanceCommitIndex(ctx);
@@ -180,7 +180,7 @@ function continueCatchUp(ctx: StepContext): void {
   const isCaughtUp = isRoundOver && time.now - since < timeout;
   if (isRoundOver && !isCaughtUp && round < MAX_CATCH_UP_ROUNDS) {
     const nextRound = { round: round + 1, since: time.now, upTo: node.log.length };
-    updateCapabilityState(ctx, { catchUp: { ...catchUp, ...nextRound } });
+    updateLeaderCapabilityState(ctx, { catchUp: { ...catchUp, ...nextRound } });
     return;
   }
   ctx.editNode().leadership = { ...leadership, beyond };

@@ -1,5 +1,5 @@
 import type { TargetMembers } from './configuration.js';
-import type { ClientSequence, Snapshot } from './log.js';
+import type { ClientIdAndSequence, Snapshot } from './log.js';
 import type { Entry, NodeId } from './node.js';
 
 /** Body of `POST /request_vote` (Figure 2, RequestVote RPC). */
@@ -90,8 +90,8 @@ export type OutgoingRequest = RaftRequest & { readonly to: NodeId };
 export type RaftReply = RpcBodies[RpcPath]['reply'];
 
 /** The RPCs of Figure 2, which recorded runs contain. */
-export type Figure2Request = RaftRequest<'/request_vote' | '/append_entries'>;
-export type Figure2Reply = RequestVoteReply | AppendEntriesReply;
+export type VoteOrAppendRequest = RaftRequest<'/request_vote' | '/append_entries'>;
+export type VoteOrAppendReply = RequestVoteReply | AppendEntriesReply;
 
 /** A reply with its request, as in HTTP: its meaning depends on the request and on the term in which that was sent. */
 export type ReplyInput<Path extends RpcPath = RpcPath> = {
@@ -109,7 +109,7 @@ export type ReplyInput<Path extends RpcPath = RpcPath> = {
 /** Everything that can happen to a node. */
 export type RaftInput =
   | { readonly kind: 'deadline' }
-  | ({ readonly kind: 'command'; readonly command: string } & Partial<ClientSequence>)
+  | ({ readonly kind: 'command'; readonly command: string } & Partial<ClientIdAndSequence>)
   /** A read that needs no log entry (D§6.4). `call` is the driver's number for it. */
   | {
       readonly kind: 'read';
@@ -130,7 +130,7 @@ export type RaftInput =
 export type ReadConfirmationMethod = 'index' | 'lease';
 
 /** The time of a step and the durations it may use, in ms. A node has no clock or randomness of its own. */
-export interface StepTime {
+export interface StepClockAndTimeouts {
   readonly now: number;
   /** The election timeout to use if the step resets the timer. Random for every step. */
   readonly electionTimeout: number;

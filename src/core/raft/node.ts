@@ -33,15 +33,15 @@ export interface Candidacy {
 }
 
 /** A log index for each other server. */
-export type IndexByNode = Readonly<Record<NodeId, number>>;
+export type LogIndexByNode = Readonly<Record<NodeId, number>>;
 
 /** State of a node while it leads (Figure 2, "Volatile state on leaders"). */
-export interface Leadership {
-  readonly nextIndex: IndexByNode;
-  readonly matchIndex: IndexByNode;
+export interface LeaderVolatileState {
+  readonly nextIndex: LogIndexByNode;
+  readonly matchIndex: LogIndexByNode;
   readonly heartbeatTimer: Timer;
   /** The latest entries sent to each follower in this term. */
-  readonly sent: Readonly<Record<NodeId, SentEntries>>;
+  readonly sent: Readonly<Record<NodeId, InFlightEntries>>;
   /** Null while no capability needs it. */
   readonly beyond: LeaderCapabilityState | null;
 }
@@ -92,7 +92,7 @@ export interface PendingRead {
 /**
  * Entries in flight to a follower. They are not sent twice, and late replies about older ones are ignored. Times in ms.
  */
-export interface SentEntries {
+export interface InFlightEntries {
   /** The index of the last entry. */
   readonly upTo: number;
   /** The times at which they were first and last sent. */
@@ -128,9 +128,9 @@ export interface RaftNode {
   /** For followers and candidates. Leaders, stopped processes and nodes that cannot lead have none. */
   readonly electionTimer: Timer | null;
   readonly candidacy: Candidacy | null;
-  readonly leadership: Leadership | null;
+  readonly leadership: LeaderVolatileState | null;
   /** State that a buggy Raft keeps from an earlier time as leader. Null with Figure 2. */
-  readonly rememberedMatch: IndexByNode | null;
+  readonly rememberedMatch: LogIndexByNode | null;
   /**
    * The time at which it last heard from a leader of any term, by its own clock in ms; null if it has not since its
    * start.
@@ -240,7 +240,7 @@ export function configurationOf(
 }
 
 /** The number of voters. In a joint configuration, that of the new ones. */
-export function clusterSize(node: RaftNode): number {
+export function numberOfVoters(node: RaftNode): number {
   return hasFixedMembers(node)
     ? node.peers.length + 1
     : newestVoterSet(configurationOf(node)).length;

@@ -71,7 +71,7 @@ export function tallyVoterSet(set: readonly NodeId[], ids: readonly NodeId[]): Q
 }
 
 /** The counts in a fact refer to the new voters. In a joint configuration, `old` has those of the old ones. */
-export interface JointTallyFields {
+export interface OldVotersTallyField {
   readonly old?: QuorumTally;
   /** Set unless the members are fixed: there may be servers that do not count. */
   readonly ofVoters?: true;
@@ -81,11 +81,11 @@ export interface JointTallyFields {
 export function tallyQuorum(
   node: RaftNode,
   ids: readonly NodeId[],
-): QuorumTally & { readonly joint: JointTallyFields } {
+): QuorumTally & { readonly joint: OldVotersTallyField } {
   const [first = [], second] = voterSetsOf(node);
   const { count, needed, size } = tallyVoterSet(second ?? first, ids);
   if (hasFixedMembers(node)) return { count, needed, size, joint: {} };
-  const joint: JointTallyFields =
+  const joint: OldVotersTallyField =
     second === undefined ? { ofVoters: true } : { ofVoters: true, old: tallyVoterSet(first, ids) };
   return { count, needed, size, joint };
 }

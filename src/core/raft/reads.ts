@@ -1,5 +1,5 @@
-import { nodesInContact } from './check-quorum.js';
-import { updateCapabilityState } from './follower-contact.js';
+import { recentlyHeardNodes } from './check-quorum.js';
+import { updateLeaderCapabilityState } from './follower-contact.js';
 import type { RaftInput } from './messages.js';
 import { termAt, type PendingRead } from './node.js';
 import { sendHeartbeats } from './send-entries.js';
@@ -45,7 +45,7 @@ export function receiveRead(ctx: StepContext, { call, command, by }: ReadInput):
     ctx.resolveRead({ call, command, readIndex });
     return;
   }
-  updateCapabilityState(ctx, {
+  updateLeaderCapabilityState(ctx, {
     reads: [...capabilityState.reads, { call, command, askedAt: time.now, readIndex }],
   });
   if (readIndex === null) {
@@ -80,7 +80,7 @@ function remainingLeaseMs(ctx: StepContext, rules = ctx.rules): number {
     (a, b) => b - a,
   );
   const quorumContactAt = contactTimes.find((contactAt) => {
-    const reachable = nodesInContact(node, (heardAt) => heardAt >= contactAt);
+    const reachable = recentlyHeardNodes(node, (heardAt) => heardAt >= contactAt);
     return hasQuorum(voterSetsOf(node, rules), reachable, rules);
   });
   return quorumContactAt === undefined ? 0 : Math.max(0, quorumContactAt + lease - time.now);
@@ -95,13 +95,13 @@ export function resolveConfirmedReads(ctx: StepContext): void {
   for (const read of pending) {
     const { call, command, askedAt } = read;
     const readIndex = read.readIndex ?? readIndexOf(ctx);
-    const reachable = nodesInContact(node, (heardAt) => rules.confirmsRead(heardAt, askedAt));
+    const reachable = recentlyHeardNodes(node, (heardAt) => rules.confirmsRead(heardAt, askedAt));
     if (readIndex === null || !hasQuorum(voterSetsOf(node, rules), reachable, rules)) {
       waiting.push({ ...read, readIndex });
       continue;
     }
     ctx.resolveRead({ call, command, readIndex });
-    const confirmed = nodesInContact(node, (heardAt) =>
+    const confirmed = recentlyHeardNodes(node, (heardAt) =>
       FIGURE_2_RULES.confirmsRead(heardAt, askedAt),
     );
     const { count, size, joint } = tallyQuorum(node, confirmed);
@@ -118,5 +118,5 @@ export function resolveConfirmedReads(ctx: StepContext): void {
       ...(!hasQuorum(voterSetsOf(node), confirmed) && { despite: 'too-few' }),
     });
   }
-  updateCapabilityState(ctx, { reads: waiting });
+  updateLeaderCapabilityState(ctx, { reads: waiting });
 }

@@ -41,7 +41,7 @@ export const PAPER_SECTION_BY_RULE = {
 
 export type RuleId = keyof typeof PAPER_SECTION_BY_RULE;
 
-export interface DecidedByRule<R extends RuleId> {
+export interface RuleFactFields<R extends RuleId> {
   readonly node: NodeId;
   readonly rule: R;
 }

@@ -1,12 +1,12 @@
 import { DEFAULT_CAPABILITY_RULES, type CapabilityRules } from './capability-rules.js';
 import type { AppendEntries, AppendEntriesReply, RpcPath } from './messages.js';
 import {
-  clusterSize,
+  numberOfVoters,
   resetToEmptyNode,
   keepPersistentState,
   termAt,
   type Entry,
-  type IndexByNode,
+  type LogIndexByNode,
   type Log,
   type NodeId,
   type RaftNode,
@@ -33,7 +33,7 @@ export interface Rules extends CapabilityRules {
   /** §5.2, RequestVote 2: one vote per term, first come, first served. */
   mayVoteFor(votedFor: NodeId | null, candidateId: NodeId): boolean;
   /** §5.4.1, RequestVote 2: the later last term wins, then the longer log. Equal logs are good enough. */
-  isUpToDate(candidate: LastLogEntry, voter: LastLogEntry): boolean;
+  isUpToDate(candidate: LastLogIndexAndTerm, voter: LastLogIndexAndTerm): boolean;
   /** §5.1: accepts only replies to requests from the current term. */
   isCurrentReply(requestTerm: number, currentTerm: number, path: RpcPath): boolean;
   /** §5.2, Candidates 2: adds a voter to those already counted. */
@@ -95,7 +95,7 @@ export interface Rules extends CapabilityRules {
   /**
    * Figure 2, "Reinitialized after election": the matchIndex that a leader keeps after it steps down; null for none.
    */
-  matchIndexAfterStepDown(matchIndex: IndexByNode): IndexByNode | null;
+  matchIndexAfterStepDown(matchIndex: LogIndexByNode): LogIndexByNode | null;
   /** §8: the term of the empty entry that a new leader appends, which commits earlier entries; null if it appends none. */
   firstEntryTerm(currentTerm: number, log: Log): number | null;
   /** §8: decides if the state machine accepts that entry. If not, the process crashes. */
@@ -104,7 +104,7 @@ export interface Rules extends CapabilityRules {
   stateAfterCrash(node: RaftNode): RaftNode;
 }
 
-export interface LastLogEntry {
+export interface LastLogIndexAndTerm {
   readonly index: number;
   readonly term: number;
 }
@@ -127,7 +127,7 @@ export function firstConflictIndex(
 }
 
 /** The number of servers that have the entry at an index, from how far each one's log matches. */
-export function countCopies(index: number, matches: readonly number[]): number {
+export function countEntryReplicas(index: number, matches: readonly number[]): number {
   let copies = 0;
   for (const match of matches) if (match >= index) copies++;
   return copies;
@@ -203,7 +203,7 @@ export const FIGURE_2_RULES: Rules = {
   leaderCommit(commitIndex, matches, majority, log, term) {
     let majorityIndex = commitIndex;
     for (const match of matches) {
-      if (match > majorityIndex && countCopies(match, matches) >= majority) majorityIndex = match;
+      if (match > majorityIndex && countEntryReplicas(match, matches) >= majority) majorityIndex = match;
     }
     // §5.4.2: an entry from an older term is only committed together with a later one from the current term.
     return majorityIndex > commitIndex && termAt(log, majorityIndex) === term
@@ -246,7 +246,7 @@ export function whyNotCommittable(
   index: number,
   copies: number,
 ): 'too-few' | 'earlier-term' | null {
-  if (copies < FIGURE_2_RULES.majority(clusterSize(node))) return 'too-few';
+  if (copies < FIGURE_2_RULES.majority(numberOfVoters(node))) return 'too-few';
   // A buggy count can point past the end of the log.
   const isOlder = node.log.has(index) && termAt(node.log, index) < node.currentTerm;
   return isOlder ? 'earlier-term' : null;

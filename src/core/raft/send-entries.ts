@@ -1,11 +1,11 @@
-import type { AppendEntries, StepTime } from './messages.js';
+import type { AppendEntries, StepClockAndTimeouts } from './messages.js';
 import {
   termAt,
   type Entry,
-  type Leadership,
+  type LeaderVolatileState,
   type NodeId,
   type RaftNode,
-  type SentEntries,
+  type InFlightEntries,
 } from './node.js';
 import { followersOf } from './quorum.js';
 import type { StepContext } from './step-context.js';
@@ -54,7 +54,7 @@ function sendAppendEntries(ctx: StepContext, to: NodeId, isHeartbeat: boolean): 
 }
 
 /** §5.1, "servers retry RPCs": entries without a reply after a heartbeat interval count as lost. */
-function isPresumedLost(sent: SentEntries, { now, heartbeatInterval }: StepTime): boolean {
+function isPresumedLost(sent: InFlightEntries, { now, heartbeatInterval }: StepClockAndTimeouts): boolean {
   return now >= sent.at + heartbeatInterval;
 }
 
@@ -77,7 +77,7 @@ function buildAppendEntries(
 /** Leaders 3: records what the follower confirmed. */
 export function advanceFollowerProgress(
   ctx: StepContext,
-  leadership: Leadership,
+  leadership: LeaderVolatileState,
   follower: NodeId,
   nextIndex: number,
   matchIndex: number,
@@ -97,7 +97,7 @@ export function advanceFollowerProgress(
 /** Leaders 3: records a rejection. Nothing is in flight to this follower anymore. */
 export function lowerNextIndex(
   ctx: StepContext,
-  leadership: Leadership,
+  leadership: LeaderVolatileState,
   follower: NodeId,
   nextIndex: number,
 ): void {
@@ -108,4 +108,4 @@ export function lowerNextIndex(
   };
 }
 
-const nothingInFlight = ({ now }: StepTime): SentEntries => ({ upTo: 0, since: now, at: now });
+const nothingInFlight = ({ now }: StepClockAndTimeouts): InFlightEntries => ({ upTo: 0, since: now, at: now });

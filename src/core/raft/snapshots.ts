@@ -1,4 +1,4 @@
-import { recordFollowerContact } from './follower-contact.js';
+import { updateFollowerLastContact } from './follower-contact.js';
 import { Log } from './log.js';
 import type { RaftInput, InstallSnapshot, ReplyInput } from './messages.js';
 import { termAt, type NodeId } from './node.js';
@@ -105,7 +105,7 @@ export function receiveSnapshotReply(
   const { from: follower, path, request, sentAt, body } = reply;
   if (adoptNewerReplyTerm(ctx, body.term, path)) return;
   if (!checkReplyIsCurrent(ctx, follower, path, request.term)) return;
-  recordFollowerContact(ctx, follower, sentAt);
+  updateFollowerLastContact(ctx, follower, sentAt);
   const { id, leadership } = ctx.node;
   const before = leadership?.matchIndex[follower];
   if (leadership === null || before === undefined) return;

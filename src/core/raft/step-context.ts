@@ -1,5 +1,5 @@
 import type { RaftFact } from './facts.js';
-import type { StepTime, RaftReply, OutgoingRequest } from './messages.js';
+import type { StepClockAndTimeouts, RaftReply, OutgoingRequest } from './messages.js';
 import { mutableCopyOfNode, type NodeDraft, type RaftNode, type Timer } from './node.js';
 import { canLead } from './quorum.js';
 import type { Rules } from './rules.js';
@@ -23,7 +23,7 @@ export interface ResolvedRead {
 
 /** A step in progress: its time and rules, the node's state so far, and the results that it has collected. */
 export class StepContext {
-  readonly time: StepTime;
+  readonly time: StepClockAndTimeouts;
   readonly rules: Rules;
   node: RaftNode;
   reply: RaftReply | null = null;
@@ -32,7 +32,7 @@ export class StepContext {
   readonly reads: ResolvedRead[] = [];
   readonly #original: RaftNode;
 
-  constructor(node: RaftNode, time: StepTime, rules: Rules) {
+  constructor(node: RaftNode, time: StepClockAndTimeouts, rules: Rules) {
     this.time = time;
     this.rules = rules;
     this.node = node;

@@ -6,7 +6,7 @@ import {
   adoptLoggedConfiguration,
   startMembershipChange,
 } from './members.js';
-import type { StepTime, RaftInput, RaftRequest, ReplyInput } from './messages.js';
+import type { StepClockAndTimeouts, RaftInput, RaftRequest, ReplyInput } from './messages.js';
 import type { RaftNode } from './node.js';
 import { receivePreVote, receivePreVoteReply, startPreVote } from './pre-vote.js';
 import { receiveRead, resolveConfirmedReads } from './reads.js';
@@ -29,7 +29,7 @@ import { continueTransfer, startTransfer } from './transfer.js';
  *
  * Implements all of Figure 2 in the extended Raft paper: elections (§5.2, §5.4.1) and log replication (§5.3, §5.4.2).
  */
-export function step(node: RaftNode, input: RaftInput, time: StepTime, rules: Rules): StepResult {
+export function step(node: RaftNode, input: RaftInput, time: StepClockAndTimeouts, rules: Rules): StepResult {
   const ctx = new StepContext(node, time, rules);
   receiveInput(ctx, input);
   continuePendingWork(ctx, node);

@@ -1,4 +1,4 @@
-import { updateCapabilityState } from './follower-contact.js';
+import { updateLeaderCapabilityState } from './follower-contact.js';
 import type { NodeId } from './node.js';
 import { sendEntries } from './send-entries.js';
 import { otherVotersOf } from './quorum.js';
@@ -10,7 +10,7 @@ export function startTransfer(ctx: StepContext, to: NodeId): void {
   const { leadership } = node;
   if (leadership?.beyond == null || !otherVotersOf(node).includes(to)) return;
   const until = time.now + time.electionTimeout;
-  updateCapabilityState(ctx, { transfer: { to, since: time.now, until, isTold: false } });
+  updateLeaderCapabilityState(ctx, { transfer: { to, since: time.now, until, isTold: false } });
   ctx.emit({
     kind: 'transfer-started',
     rule: 'transfer',
@@ -29,7 +29,7 @@ export function continueTransfer(ctx: StepContext): void {
   if (transfer == null || transfer.isTold) return;
   const { to } = transfer;
   if (!rules.isCaughtUp(node.leadership?.matchIndex[to] ?? 0, node.log.length)) return;
-  updateCapabilityState(ctx, { transfer: { ...transfer, isTold: true }, hasYielded: true });
+  updateLeaderCapabilityState(ctx, { transfer: { ...transfer, isTold: true }, hasYielded: true });
   ctx.send({ to, path: '/timeout_now', body: { term: node.currentTerm, leaderId: node.id } });
   ctx.emit({
     kind: 'timeout-now-sent',
@@ -49,6 +49,6 @@ export function abortOverdueTransfer(ctx: StepContext): void {
   const { to, since, until } = transfer;
   const waited = time.now - since;
   if (!rules.givesUpTransfer(waited, until - since)) return;
-  updateCapabilityState(ctx, { transfer: null });
+  updateLeaderCapabilityState(ctx, { transfer: null });
   ctx.emit({ kind: 'transfer-given-up', rule: 'transfer', node: node.id, to, waited });
 }

@@ -7,21 +7,21 @@ import { checkFreshReads, checkSameKvState } from './client-guarantees.js';
 import {
   withViolation,
   logContainsEntry,
-  EMPTY_SAFETY_STATE,
-  UNKNOWN_ENTRY,
+  EMPTY_SAFETY_CHECKER_STATE,
+  COMPACTED_ENTRY_PLACEHOLDER,
   type ElectedLeader,
-  type SafetyState,
-  type WitnessedEntry,
-  type ClusterView,
+  type SafetyCheckerState,
+  type FirstSeenEntry,
+  type SafetyCheckedCluster,
 } from './safety-state.js';
 
 export {
   wasEverCommitted,
-  EMPTY_SAFETY_STATE,
-  FIGURE_3_PROPERTIES,
+  EMPTY_SAFETY_CHECKER_STATE,
+  PAPER_SAFETY_PROPERTIES,
   type SafetyProperty,
-  type SafetyState,
-  type ClusterView,
+  type SafetyCheckerState,
+  type SafetyCheckedCluster,
   type SafetyViolation,
 } from './safety-state.js';
 
@@ -32,7 +32,7 @@ export {
 export function initialSafetyState(
   world: World,
   disks: readonly Pick<InitialDisk, 'committed'>[] = [],
-): SafetyState {
+): SafetyCheckerState {
   return world.servers.reduce((state, { node }, i) => {
     if (node.log.length === 0 || startsTooLate(state, node)) return state;
     const stored = checkLogMatching(
@@ -44,7 +44,7 @@ export function initialSafetyState(
     const committed = withWitnessedEntries(stored.committed, node, disks[i]?.committed ?? 0);
     const applied = withWitnessedEntries(stored.applied, node, node.lastApplied);
     return { ...stored, committed, applied };
-  }, EMPTY_SAFETY_STATE);
+  }, EMPTY_SAFETY_CHECKER_STATE);
 }
 
 /**
@@ -52,10 +52,10 @@ export function initialSafetyState(
  * must have them.
  */
 function withWitnessedEntries(
-  witnessed: PersistentList<WitnessedEntry>,
+  witnessed: PersistentList<FirstSeenEntry>,
   { id: node, currentTerm: term, log }: RaftNode,
   count: number,
-): PersistentList<WitnessedEntry> {
+): PersistentList<FirstSeenEntry> {
   return log
     .slice(witnessed.length + 1, count)
     .reduce((all, entry) => all.append({ entry, node, term }), witnessed);
@@ -63,10 +63,10 @@ function withWitnessedEntries(
 
 /** Checks an event, given the worlds before and after it and everything earlier. */
 export function checkSafety(
-  safety: SafetyState,
-  before: ClusterView,
-  after: ClusterView,
-): SafetyState {
+  safety: SafetyCheckerState,
+  before: SafetyCheckedCluster,
+  after: SafetyCheckedCluster,
+): SafetyCheckerState {
   const { capabilities } = after;
   const hasCapabilities = capabilities !== undefined && capabilities.length > 0;
   let state = safety;
@@ -88,11 +88,11 @@ export function checkSafety(
 /** Each placeholder takes memory, so a log that starts further than this after the known entries is not checked. */
 const MAX_UNKNOWN_ENTRIES = 2_000_000;
 
-const startsTooLate = ({ applied }: SafetyState, { log }: RaftNode) =>
+const startsTooLate = ({ applied }: SafetyCheckerState, { log }: RaftNode) =>
   log.start - applied.length > MAX_UNKNOWN_ENTRIES;
 
 /** Adds placeholders for the entries of a node's snapshot that the check has never seen. */
-function padToSnapshot(safety: SafetyState, { log }: RaftNode): SafetyState {
+function padToSnapshot(safety: SafetyCheckerState, { log }: RaftNode): SafetyCheckerState {
   const pad = <T>(list: PersistentList<T>, placeholder: T): PersistentList<T> => {
     let all = list;
     while (all.length < log.start) all = all.append(placeholder);
@@ -102,17 +102,17 @@ function padToSnapshot(safety: SafetyState, { log }: RaftNode): SafetyState {
   return {
     ...safety,
     stored: pad(stored, []),
-    committed: pad(committed, UNKNOWN_ENTRY),
-    applied: pad(applied, UNKNOWN_ENTRY),
+    committed: pad(committed, COMPACTED_ENTRY_PLACEHOLDER),
+    applied: pad(applied, COMPACTED_ENTRY_PLACEHOLDER),
   };
 }
 
 function checkNode(
-  safety: SafetyState,
+  safety: SafetyCheckerState,
   before: RaftNode,
   after: RaftNode,
-  world: ClusterView,
-): SafetyState {
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
   const isLeader = after.leadership !== null;
   const wasLeader = before.leadership !== null && before.currentTerm === after.currentTerm;
   const hasLogChanged = after.log !== before.log;
@@ -143,7 +143,7 @@ function checkNode(
 }
 
 /** Checks Election Safety, and Leader Completeness for entries that are already committed. */
-function checkElection(safety: SafetyState, leader: RaftNode, world: ClusterView): SafetyState {
+function checkElection(safety: SafetyCheckerState, leader: RaftNode, world: SafetyCheckedCluster): SafetyCheckerState {
   const { id, currentTerm: term, log } = leader;
   let state = safety;
   for (const other of leadersSince(safety, term)) {
@@ -170,14 +170,14 @@ function checkElection(safety: SafetyState, leader: RaftNode, world: ClusterView
 }
 
 /** The leaders from a term on. */
-function leadersSince({ leaders }: SafetyState, term: number): readonly ElectedLeader[] {
+function leadersSince({ leaders }: SafetyCheckerState, term: number): readonly ElectedLeader[] {
   let position = leaders.length;
   while (position > 0 && leaders.at(position).term >= term) position--;
   return leaders.slice(position + 1);
 }
 
 /** Inserts by term: a buggy Raft can elect a leader for a term that is over. */
-function withLeader(safety: SafetyState, leader: ElectedLeader): SafetyState['leaders'] {
+function withLeader(safety: SafetyCheckerState, leader: ElectedLeader): SafetyCheckerState['leaders'] {
   const { leaders } = safety;
   const later = leadersSince(safety, leader.term + 1);
   if (later.length === 0) return leaders.append(leader);
@@ -185,7 +185,7 @@ function withLeader(safety: SafetyState, leader: ElectedLeader): SafetyState['le
 }
 
 /** By Log Matching, a node that has the last of these entries has them all. */
-function lastCommittedBefore({ committed }: SafetyState, term: number): number {
+function lastCommittedBefore({ committed }: SafetyCheckerState, term: number): number {
   let index = committed.length;
   while (index > 0 && committed.at(index).term >= term) index--;
   return index;
@@ -195,7 +195,7 @@ function lastCommittedBefore({ committed }: SafetyState, term: number): number {
  * Checks Leader Completeness for existing leaders of later terms. A commitIndex covers all entries before it, even if
  * nobody saw them being committed.
  */
-function checkCommit(safety: SafetyState, leader: RaftNode, world: ClusterView): SafetyState {
+function checkCommit(safety: SafetyCheckerState, leader: RaftNode, world: SafetyCheckedCluster): SafetyCheckerState {
   const { id: node, currentTerm: term, log } = leader;
   const later = leadersSince(safety, term + 1);
   let state = safety;
@@ -222,11 +222,11 @@ function checkCommit(safety: SafetyState, leader: RaftNode, world: ClusterView):
  * Two logs that agree at an index then agree at the one before, and so on to the first.
  */
 function checkLogMatching(
-  safety: SafetyState,
+  safety: SafetyCheckerState,
   before: RaftNode,
   after: RaftNode,
-  world: ClusterView,
-): SafetyState {
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
   let state = safety;
   const shared = after.log.extends(before.log)
     ? before.log.length

@@ -4,14 +4,14 @@ import { findClientSession } from '../server/replicated-state.js';
 import type { Fact } from '../simulation/facts.js';
 import {
   withViolation,
-  UNKNOWN_ENTRY,
-  type ClientHistory,
-  type SafetyState,
-  type ClusterView,
-  type ServerView,
+  COMPACTED_ENTRY_PLACEHOLDER,
+  type ClientGuaranteeState,
+  type SafetyCheckerState,
+  type SafetyCheckedCluster,
+  type SafetyCheckedServer,
 } from './safety-state.js';
 
-const withClientHistory = (safety: SafetyState, part: Partial<ClientHistory>): SafetyState => ({
+const withClientHistory = (safety: SafetyCheckerState, part: Partial<ClientGuaranteeState>): SafetyCheckerState => ({
   ...safety,
   clients: { ...safety.clients, ...part },
 });
@@ -21,18 +21,18 @@ const withClientHistory = (safety: SafetyState, part: Partial<ClientHistory>): S
  * `before` is the safety state from before the server applied its latest entries.
  */
 export function checkSameKvState(
-  safety: SafetyState,
-  before: SafetyState,
-  server: ServerView,
-  world: ClusterView,
-): SafetyState {
+  safety: SafetyCheckerState,
+  before: SafetyCheckerState,
+  server: SafetyCheckedServer,
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
   const {
     node: { id, lastApplied: index },
     machine,
   } = server;
   if (machine === undefined || index > safety.applied.length) return safety;
   const first = safety.applied.at(index);
-  if (first === UNKNOWN_ENTRY) return safety;
+  if (first === COMPACTED_ENTRY_PLACEHOLDER) return safety;
   if (index > before.applied.length) {
     const state = { ...safety, applied: safety.applied.with(index, { ...first, machine }) };
     return checkExactlyOnce(state, before.applied.length + 1, server, world);
@@ -63,11 +63,11 @@ export function checkSameKvState(
 
 /** D§6.3: a retry is not executed again. If it is, the server's session names its index. */
 function checkExactlyOnce(
-  safety: SafetyState,
+  safety: SafetyCheckerState,
   from: number,
-  { node, sessions = {} }: ServerView,
-  world: ClusterView,
-): SafetyState {
+  { node, sessions = {} }: SafetyCheckedServer,
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
   return safety.applied.slice(from).reduce((state, { entry: { term, session } }, i) => {
     if (session === undefined) return state;
     const [{ client, sequence }, index] = [session, from + i];
@@ -85,7 +85,7 @@ function checkExactlyOnce(
 }
 
 /** D§6.4: a read is at least as new as every reply that was given before it began. */
-export function checkFreshReads(safety: SafetyState, fact: Fact, world: ClusterView): SafetyState {
+export function checkFreshReads(safety: SafetyCheckerState, fact: Fact, world: SafetyCheckedCluster): SafetyCheckerState {
   const { newest, reads } = safety.clients;
   if (fact.kind === 'client-asked') {
     // A local read may be stale, and a retry gets its first reply.

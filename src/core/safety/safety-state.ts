@@ -6,7 +6,7 @@ import type { ReplicatedState } from '../server/replicated-state.js';
 import type { World } from '../simulation/world.js';
 
 /** The five properties of the paper's Figure 3, in its order. */
-export const FIGURE_3_PROPERTIES = [
+export const PAPER_SAFETY_PROPERTIES = [
   'election-safety',
   'leader-append-only',
   'log-matching',
@@ -21,7 +21,7 @@ const CLIENT_GUARANTEES = [
 ] as const;
 
 export type SafetyProperty =
-  | (typeof FIGURE_3_PROPERTIES)[number]
+  | (typeof PAPER_SAFETY_PROPERTIES)[number]
   | (typeof CLIENT_GUARANTEES)[number][0];
 
 /** The properties that are checked in a cluster. */
@@ -31,7 +31,7 @@ export function checkedProperties(
   const guarantees = CLIENT_GUARANTEES.filter(([, capability]) =>
     capabilities.includes(capability),
   );
-  return [...FIGURE_3_PROPERTIES, ...guarantees.map(([property]) => property)];
+  return [...PAPER_SAFETY_PROPERTIES, ...guarantees.map(([property]) => property)];
 }
 
 /** A violation of a property: the event, the nodes involved, and the index and term. */
@@ -59,14 +59,14 @@ export interface ElectedLeader {
 }
 
 /** One of the different entries ever stored at an index, and the term of the entry before it. */
-export interface StoredEntry {
+export interface EntryWithPreviousTerm {
   readonly entry: Entry;
   readonly previousTerm: number;
   readonly node: NodeId;
 }
 
 /** An entry with the first node that committed or applied it, and that node's term at the time. */
-export interface WitnessedEntry {
+export interface FirstSeenEntry {
   readonly entry: Entry;
   readonly node: NodeId;
   readonly term: number;
@@ -75,41 +75,41 @@ export interface WitnessedEntry {
 }
 
 /** A reply to a client that reflects the log up to an index. */
-export interface ClientReplyRecord {
+export interface ClientReplyAtIndex {
   readonly index: number;
   readonly node: NodeId;
 }
 
 /** The part of the past that concerns the guarantees to clients. */
-export interface ClientHistory {
-  readonly newest: ClientReplyRecord;
+export interface ClientGuaranteeState {
+  readonly newest: ClientReplyAtIndex;
   /** Open reads, each with the newest reply at its start. */
-  readonly reads: readonly (ClientReplyRecord & { readonly call: number })[];
+  readonly reads: readonly (ClientReplyAtIndex & { readonly call: number })[];
   /** For each client: its highest applied number, and the index of that entry. */
   readonly numbers: ReadonlyMap<string, { readonly sequence: number; readonly index: number }>;
 }
 
 /** Everything about the past that is needed to check later events. */
-export interface SafetyState {
+export interface SafetyCheckerState {
   /** In order of their terms. */
   readonly leaders: PersistentList<ElectedLeader>;
-  readonly stored: PersistentList<readonly StoredEntry[]>;
-  readonly committed: PersistentList<WitnessedEntry>;
-  readonly applied: PersistentList<WitnessedEntry>;
-  readonly clients: ClientHistory;
+  readonly stored: PersistentList<readonly EntryWithPreviousTerm[]>;
+  readonly committed: PersistentList<FirstSeenEntry>;
+  readonly applied: PersistentList<FirstSeenEntry>;
+  readonly clients: ClientGuaranteeState;
   readonly violations: readonly SafetyViolation[];
 }
 
 /** True if a node has ever committed this entry at an index. */
 export function wasEverCommitted(
-  { committed }: SafetyState,
+  { committed }: SafetyCheckerState,
   index: number,
   { term }: Entry,
 ): boolean {
   return index <= committed.length && committed.at(index).entry.term === term;
 }
 
-export const EMPTY_SAFETY_STATE: SafetyState = {
+export const EMPTY_SAFETY_CHECKER_STATE: SafetyCheckerState = {
   leaders: PersistentList.empty,
   stored: PersistentList.empty,
   committed: PersistentList.empty,
@@ -119,25 +119,25 @@ export const EMPTY_SAFETY_STATE: SafetyState = {
 };
 
 /** The parts of a world that the check reads. States and replies are only checked with capabilities. */
-export interface ClusterView
+export interface SafetyCheckedCluster
   extends Pick<World, 'time' | 'events'>, Partial<Pick<World, 'capabilities'>> {
-  readonly servers: readonly ServerView[];
+  readonly servers: readonly SafetyCheckedServer[];
   readonly event?: Pick<World['event'], 'facts'>;
 }
 
-export interface ServerView extends Partial<ReplicatedState> {
+export interface SafetyCheckedServer extends Partial<ReplicatedState> {
   readonly node: RaftNode;
 }
 
 export function withViolation(
-  safety: SafetyState,
-  world: ClusterView,
+  safety: SafetyCheckerState,
+  world: SafetyCheckedCluster,
   property: SafetyProperty,
   nodes: readonly NodeId[],
   term: number,
   index: number | null,
   details?: Pick<SafetyViolation, 'differs' | 'first'>,
-): SafetyState {
+): SafetyCheckerState {
   const violation = {
     property,
     at: world.time,
@@ -151,16 +151,16 @@ export function withViolation(
 }
 
 /** Placeholder for an entry that was already in a snapshot when the check first saw a real cluster. */
-export const UNKNOWN_ENTRY: WitnessedEntry = { entry: { term: 0, command: '' }, node: '', term: 0 };
+export const COMPACTED_ENTRY_PLACEHOLDER: FirstSeenEntry = { entry: { term: 0, command: '' }, node: '', term: 0 };
 
-export const matchesWitnessedEntry = (witnessed: WitnessedEntry, entry: Entry): boolean =>
-  witnessed === UNKNOWN_ENTRY || isSameEntry(witnessed.entry, entry);
+export const matchesFirstSeenEntry = (witnessed: FirstSeenEntry, entry: Entry): boolean =>
+  witnessed === COMPACTED_ENTRY_PLACEHOLDER || isSameEntry(witnessed.entry, entry);
 
 /** True if a log has this entry at an index. A snapshot can only contain it if it ends in that term or a later one. */
-export function logContainsEntry(log: Log, index: number, witnessed: WitnessedEntry): boolean {
-  if (witnessed === UNKNOWN_ENTRY) return true;
+export function logContainsEntry(log: Log, index: number, witnessed: FirstSeenEntry): boolean {
+  if (witnessed === COMPACTED_ENTRY_PLACEHOLDER) return true;
   if (index > log.start)
-    return index <= log.length && matchesWitnessedEntry(witnessed, log.at(index));
+    return index <= log.length && matchesFirstSeenEntry(witnessed, log.at(index));
   const [snapshotTerm, { term }] = [log.snapshot?.lastIncludedTerm ?? 0, witnessed.entry];
   return index === log.start ? snapshotTerm === term : snapshotTerm >= term;
 }

@@ -1,24 +1,24 @@
 import { termAt, type Log, type RaftNode } from '../raft/node.js';
 import {
-  matchesWitnessedEntry,
+  matchesFirstSeenEntry,
   withViolation,
   logContainsEntry,
-  type SafetyState,
-  type WitnessedEntry,
-  type ClusterView,
+  type SafetyCheckerState,
+  type FirstSeenEntry,
+  type SafetyCheckedCluster,
 } from './safety-state.js';
 
 /**
  * For an applied entry, a log that is known to match everything applied up to it. A cache: restarted nodes apply their
  * log from the start, and comparing all of it each time would slow down long runs.
  */
-const verifiedLogs = new WeakMap<WitnessedEntry, Log>();
+const verifiedLogs = new WeakMap<FirstSeenEntry, Log>();
 
 /** Number of applied entries in which to look for such a log. */
 const MAX_LOOKBACK_ENTRIES = 256;
 
 /** The number of entries of a log that are known to agree with what was applied. */
-function verifiedLength({ applied }: SafetyState, { log, lastApplied }: RaftNode): number {
+function verifiedLength({ applied }: SafetyCheckerState, { log, lastApplied }: RaftNode): number {
   const max = Math.min(applied.length, log.length, lastApplied);
   for (let index = max; index > Math.max(0, max - MAX_LOOKBACK_ENTRIES); index--) {
     const verified = verifiedLogs.get(applied.at(index));
@@ -29,11 +29,11 @@ function verifiedLength({ applied }: SafetyState, { log, lastApplied }: RaftNode
 
 /** Checks State Machine Safety. A snapshot must end with an entry that was applied. */
 export function checkStateMachineSafety(
-  safety: SafetyState,
+  safety: SafetyCheckerState,
   before: RaftNode,
   after: RaftNode,
-  world: ClusterView,
-): SafetyState {
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
   const startsFromEmpty = before.lastApplied === 0 && after.log.start === 0;
   let state = safety;
   let index = startsFromEmpty ? verifiedLength(safety, after) : before.lastApplied;
@@ -57,7 +57,7 @@ export function checkStateMachineSafety(
     if (index > state.applied.length) {
       const settled = { entry, node: after.id, term: after.currentTerm };
       state = { ...state, applied: state.applied.append(settled) };
-    } else if (!matchesWitnessedEntry(state.applied.at(index), entry)) {
+    } else if (!matchesFirstSeenEntry(state.applied.at(index), entry)) {
       const first = state.applied.at(index).node;
       state = withViolation(
         state,

@@ -1,13 +1,13 @@
-import type { ClientSequence } from '../raft/log.js';
+import type { ClientIdAndSequence } from '../raft/log.js';
 import type { Entry } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
-import { replicatedStateAt } from './checkpoints.js';
-import { executeEntry, findClientSession, type ExecutionResult } from './replicated-state.js';
-import type { ClientCallReply, ServerStepResult, Server, WaitingClient } from './server.js';
+import { stateMachineStateAt } from './checkpoints.js';
+import { executeEntry, findClientSession, type EntryExecutionResult } from './replicated-state.js';
+import type { ReplyToWaitingClient, ServerStepResult, RaftServer, WaitingClient } from './server.js';
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 export type ServerStepDraft = Mutable<Omit<ServerStepResult, 'server'>> & {
-  readonly server: Mutable<Server>;
+  readonly server: Mutable<RaftServer>;
 };
 
 /** A restarted server applies this many of its last entries one by one, and takes the rest from a checkpoint. */
@@ -22,14 +22,14 @@ export function applyCommittedEntries(
   const { server } = result;
   const { log, lastApplied, leadership } = server.node;
   const { waiting } = server;
-  const answers: ClientCallReply[] = [];
+  const answers: ReplyToWaitingClient[] = [];
   let index = oldLastApplied;
   if (oldLastApplied === 0 && lastApplied > REAPPLIED_ENTRIES && lastApplied <= log.length) {
     index = waiting.reduce(
       (lowest, client) => Math.min(lowest, client.index - 1),
       lastApplied - REAPPLIED_ENTRIES,
     );
-    Object.assign(server, replicatedStateAt(log, index));
+    Object.assign(server, stateMachineStateAt(log, index));
   }
   while (++index <= lastApplied) {
     const entry = log.at(index);
@@ -49,8 +49,8 @@ export function applyCommittedEntries(
 function replyForClient(
   { call, index, term }: WaitingClient,
   entry: Entry,
-  { result, skippedBy }: ExecutionResult,
-): ClientCallReply {
+  { result, skippedBy }: EntryExecutionResult,
+): ReplyToWaitingClient {
   // An entry from another term took its place: the client's own was lost with the old leader.
   if (term !== entry.term) return { call, status: 503, body: { error: 'overwritten' } };
   if (skippedBy === null) return { call, status: 200, body: { index, term, result } };
@@ -62,9 +62,9 @@ function replyForClient(
 
 function emitSessionFact(
   result: ServerStepDraft,
-  session: ClientSequence,
+  session: ClientIdAndSequence,
   index: number,
-  { sessions, skippedBy }: ExecutionResult,
+  { sessions, skippedBy }: EntryExecutionResult,
 ): void {
   const { server, facts } = result;
   const common = { rule: 'sessions', node: server.id, ...session, index } as const;

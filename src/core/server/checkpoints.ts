@@ -18,7 +18,7 @@ interface Checkpoint {
 const checkpoints = new WeakMap<Entry, Checkpoint>();
 
 /** The state that a log's snapshot and its entries up to an index produce. */
-export function replicatedStateAt(log: Log, index: number): ReplicatedState {
+export function stateMachineStateAt(log: Log, index: number): ReplicatedState {
   const checkpoint = findLastCheckpoint(log, index);
   let state = checkpoint?.state ?? stateInSnapshot(log.snapshot);
   for (

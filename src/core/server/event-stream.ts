@@ -7,7 +7,7 @@ import type {
   LeaderCapabilityState,
   Candidacy,
   Entry,
-  Leadership,
+  LeaderVolatileState,
   NodeId,
   Timer,
 } from '../raft/node.js';
@@ -19,24 +19,24 @@ import type { SessionsByClient } from './replicated-state.js';
  * One step of a real process, as `GET /events` reports it: input, decisions, output, and the resulting state. Times are
  * ms by the process's own clock (Unix epoch, with a fraction); the clocks of processes can differ.
  */
-export interface StreamEvent {
+export interface NodeStepEvent {
   /** Starts at 1 and has no gaps during the life of the process. */
   readonly seq: number;
   /** Different for each start of the process, after which `seq` starts again. */
   readonly boot: string;
   readonly node: NodeId;
   readonly at: number;
-  readonly input: StreamEventInput;
+  readonly input: NodeStepEventInput;
   /** Sent requests. Each has a name that its receiver gets too. */
-  readonly sends: readonly StreamEventRequest[];
+  readonly sends: readonly NodeStepEventRequest[];
   /** Replies to this step's request, or to waiting clients. */
-  readonly answers: readonly StreamEventReply[];
+  readonly answers: readonly NodeStepEventReply[];
   readonly facts: readonly RaftFact[];
-  readonly state: StreamNodeState;
+  readonly state: NodeStepEventState;
 }
 
 /** The fields of `POST /request` besides the command. */
-export type RequestOptions = Omit<ClientRequest, 'command'>;
+export type ClientRequestOptions = Omit<ClientRequest, 'command'>;
 
 /** An input from an operator. A node also compacts its log by itself. */
 export type AdminInput = Extract<ServerInput, { kind: 'transfer' | 'compact' | 'reconfigure' }>;
@@ -45,7 +45,7 @@ export type AdminInput = Extract<ServerInput, { kind: 'transfer' | 'compact' | '
  * The input. `exchange` is the caller's name for the call, equal at both ends and never used again: a node's names
  * contain its `boot`.
  */
-export type StreamEventInput =
+export type NodeStepEventInput =
   | { readonly kind: 'start'; readonly capabilities?: readonly CapabilityName[] }
   /** The whole state instead of a step, for a reader who missed earlier events. */
   | { readonly kind: 'snapshot'; readonly capabilities?: readonly CapabilityName[] }
@@ -56,7 +56,7 @@ export type StreamEventInput =
       readonly exchange: string;
       readonly from: NodeId;
     } & RaftRequest)
-  | (RequestOptions & {
+  | (ClientRequestOptions & {
       readonly kind: 'command';
       readonly exchange: string;
       /** The node that forwards the command, or `client`. */
@@ -84,14 +84,14 @@ export type StreamEventInput =
       readonly peer: NodeId | null;
     };
 
-export type StreamEventRequest = {
+export type NodeStepEventRequest = {
   readonly exchange: string;
   readonly to: NodeId;
   /** The time at which it will arrive, if that is known. */
   readonly arrives?: number;
 } & (RaftRequest | { readonly path: '/request'; readonly body: ClientRequest });
 
-export interface StreamEventReply {
+export interface NodeStepEventReply {
   readonly exchange: string;
   readonly status: number;
   readonly body: RaftReply | ClientReply | { readonly error: string };
@@ -108,7 +108,7 @@ export type WithNullableTimer<State, Field extends keyof State> = Omit<State, Fi
  * A node's state with the names of Figure 2. Only the part of the log that may have changed is included, from index
  * `from` on.
  */
-export interface StreamNodeState {
+export interface NodeStepEventState {
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
   readonly log: {
@@ -133,7 +133,7 @@ export interface StreamNodeState {
     | null;
   /** The calls themselves show what is in flight to followers. */
   readonly leadership:
-    | (WithNullableTimer<Omit<Leadership, 'sent' | 'beyond'>, 'heartbeatTimer'> & {
+    | (WithNullableTimer<Omit<LeaderVolatileState, 'sent' | 'beyond'>, 'heartbeatTimer'> & {
         readonly beyond?: LeaderCapabilityState;
       })
     | null;

@@ -22,10 +22,10 @@ export interface ReplicatedState {
   readonly sessions: SessionsByClient;
 }
 
-export const EMPTY_REPLICATED_STATE: ReplicatedState = { machine: EMPTY_KV_STATE, sessions: {} };
+export const EMPTY_STATE_MACHINE_STATE: ReplicatedState = { machine: EMPTY_KV_STATE, sessions: {} };
 
 export const stateInSnapshot = (snapshot: Snapshot | null): ReplicatedState =>
-  snapshot === null ? EMPTY_REPLICATED_STATE : (snapshot.data as ReplicatedState);
+  snapshot === null ? EMPTY_STATE_MACHINE_STATE : (snapshot.data as ReplicatedState);
 
 /** Clients choose their names, so `constructor` can be one. */
 export const findClientSession = (
@@ -33,7 +33,7 @@ export const findClientSession = (
   client: string,
 ): ClientSession | null => (Object.hasOwn(sessions, client) ? (sessions[client] ?? null) : null);
 
-export interface ExecutionResult extends ReplicatedState {
+export interface EntryExecutionResult extends ReplicatedState {
   readonly result: string | null;
   /** The session that shows the entry to be a retry; null if it was executed. */
   readonly skippedBy: ClientSession | null;
@@ -46,7 +46,7 @@ export function executeEntry(
   index: number,
   rules: Rules,
   isLeader = false,
-): ExecutionResult {
+): EntryExecutionResult {
   if (command === NO_OP_COMMAND && !rules.appliesNoOp()) throw new RangeError('empty command');
   const lastSession = session && findClientSession(sessions, session.client);
   if (lastSession && rules.isDuplicate(session.sequence, lastSession.sequence)) {

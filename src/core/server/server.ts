@@ -1,7 +1,7 @@
 import type { Configuration } from '../raft/configuration.js';
 import type { RaftFact } from '../raft/facts.js';
-import { Log, type ClientSequence, type Snapshot } from '../raft/log.js';
-import type { StepTime, RaftInput, RaftReply, OutgoingRequest } from '../raft/messages.js';
+import { Log, type ClientIdAndSequence, type Snapshot } from '../raft/log.js';
+import type { StepClockAndTimeouts, RaftInput, RaftReply, OutgoingRequest } from '../raft/messages.js';
 import {
   mutableCopyOfNode,
   resetToEmptyNode,
@@ -18,7 +18,7 @@ import { canLead } from '../raft/quorum.js';
 import type { Rules } from '../raft/rules.js';
 import type { ReadMode } from './read-modes.js';
 import {
-  EMPTY_REPLICATED_STATE,
+  EMPTY_STATE_MACHINE_STATE,
   stateInSnapshot,
   type ReplicatedState,
 } from './replicated-state.js';
@@ -31,7 +31,7 @@ export interface WaitingClient {
 }
 
 /** One process: a Raft node, its state machine, and clients that wait for a reply. */
-export interface Server extends ReplicatedState {
+export interface RaftServer extends ReplicatedState {
   readonly id: NodeId;
   /**
    * A paused process keeps its state and does nothing, as after SIGSTOP. An unreachable real process may be up or down;
@@ -47,16 +47,16 @@ export interface Server extends ReplicatedState {
 /** A process's role, which it keeps while it is paused, or the reason why it has none. */
 export type RoleOrStatus = Role | 'down' | 'unreachable';
 
-export function roleOrStatusOf({ status, node }: Server): RoleOrStatus {
+export function roleOrStatusOf({ status, node }: RaftServer): RoleOrStatus {
   return status === 'up' || status === 'paused' ? roleOf(node) : status;
 }
 
 /** True for paused processes too. */
-export function isServerRunning({ status }: Server): boolean {
+export function isServerRunning({ status }: RaftServer): boolean {
   return status === 'up' || status === 'paused';
 }
 
-export function wasNeverReached({ status, node }: Server): boolean {
+export function wasNeverReached({ status, node }: RaftServer): boolean {
   return status === 'unreachable' && node.currentTerm === 0;
 }
 
@@ -77,14 +77,14 @@ export type ClientError =
   /** The client has used a higher number since, so the command is skipped, and its reply is not known. */
   | 'old-sequence';
 
-export interface ClientCallReply {
+export interface ReplyToWaitingClient {
   readonly call: number;
   readonly status: 200 | 503;
   readonly body: ClientReply;
 }
 
 /** Body of `POST /request`. `client` and `sequence` come together; a cluster without sessions ignores them. */
-export interface ClientRequest extends Partial<ClientSequence> {
+export interface ClientRequest extends Partial<ClientIdAndSequence> {
   readonly command: string;
   /** For a GET. Default: the fastest mode that the cluster has. */
   readonly read?: ReadMode;
@@ -98,10 +98,10 @@ export interface ForwardedCommand extends ClientRequest {
 
 /** The result of the node's step, with the replies to clients and any command to forward. */
 export interface ServerStepResult {
-  readonly server: Server;
+  readonly server: RaftServer;
   readonly sends: readonly OutgoingRequest[];
   readonly reply: RaftReply | null;
-  readonly answers: readonly ClientCallReply[];
+  readonly answers: readonly ReplyToWaitingClient[];
   readonly forward: ForwardedCommand | null;
   readonly facts: readonly RaftFact[];
 }
@@ -125,12 +125,12 @@ export type DiskContents = Omit<PersistentState, 'log'> & {
 };
 
 /** A process before its first start, which may find data on its disk. */
-export function createServer(
+export function createRaftServer(
   id: NodeId,
   peers: readonly NodeId[],
   disk?: DiskContents,
   firstConfiguration?: Configuration | null,
-): Server {
+): RaftServer {
   const empty = createEmptyNode(id, peers, firstConfiguration);
   if (disk === undefined) return stoppedServer(empty);
   return stoppedServer(
@@ -138,18 +138,18 @@ export function createServer(
   );
 }
 
-function stoppedServer(node: RaftNode, panic: string | null = null): Server {
-  const { machine, sessions } = EMPTY_REPLICATED_STATE;
+function stoppedServer(node: RaftNode, panic: string | null = null): RaftServer {
+  const { machine, sessions } = EMPTY_STATE_MACHINE_STATE;
   return { id: node.id, status: 'down', node, machine, sessions, waiting: [], panic };
 }
 
 /** Ends the process and loses everything that was only in memory. */
-export function crashServer(server: Server, rules: Rules, panic: string | null = null): Server {
+export function crashServer(server: RaftServer, rules: Rules, panic: string | null = null): RaftServer {
   return stoppedServer(rules.stateAfterCrash(server.node), panic);
 }
 
 /** A crashed process without its newest log entries, which had not reached the disk. */
-export function dropNewestEntries(server: Server, entries: number): Server {
+export function dropNewestEntries(server: RaftServer, entries: number): RaftServer {
   const { node } = server;
   return { ...server, node: { ...node, log: node.log.truncate(node.log.length - entries) } };
 }
@@ -167,16 +167,16 @@ export function findDiskLosses(before: RaftNode, after: RaftNode): readonly Disk
 }
 
 /** Ends the process and deletes its disk. Raft is not safe against this fault. */
-export function wipeServer(server: Server): Server {
+export function wipeServer(server: RaftServer): RaftServer {
   return stoppedServer(resetToEmptyNode(server.node));
 }
 
-export function withServerStatus(server: Server, status: 'up' | 'paused'): Server {
+export function withServerStatus(server: RaftServer, status: 'up' | 'paused'): RaftServer {
   return { ...server, status };
 }
 
 /** Starts the process from its disk, with a new election timer. */
-export function startServer(server: Server, time: StepTime, rules: Rules): Server {
+export function startRaftServer(server: RaftServer, time: StepClockAndTimeouts, rules: Rules): RaftServer {
   const duration = rules.electionTimeout(time.electionTimeout, time.heartbeatInterval);
   const { id, waiting } = server;
   const node = mutableCopyOfNode(server.node);
@@ -190,7 +190,7 @@ export function startServer(server: Server, time: StepTime, rules: Rules): Serve
 }
 
 /** Removes a client that stopped waiting. Its command stays in the log and may still be applied. */
-export function removeWaitingClient(server: Server, call: number): Server {
+export function removeWaitingClient(server: RaftServer, call: number): RaftServer {
   const isOther = (client: { readonly call: number }) => client.call !== call;
   const node = mutableCopyOfNode(server.node);
   if (node.leadership?.beyond != null) {

@@ -1,21 +1,21 @@
 import { Log } from '../raft/log.js';
-import type { StepTime, RaftInput } from '../raft/messages.js';
+import type { StepClockAndTimeouts, RaftInput } from '../raft/messages.js';
 import type { Rules } from '../raft/rules.js';
 import { step } from '../raft/step.js';
 import { applyCommittedEntries, type ServerStepDraft } from './apply-entries.js';
-import { replicatedStateAt } from './checkpoints.js';
+import { stateMachineStateAt } from './checkpoints.js';
 import type { ResolvedRead, StepResult } from '../raft/step-context.js';
 import { buildReadReply, chooseReadMode } from './read-modes.js';
 import {
-  EMPTY_REPLICATED_STATE,
+  EMPTY_STATE_MACHINE_STATE,
   stateInSnapshot,
   type ReplicatedState,
 } from './replicated-state.js';
 import type {
-  ClientCallReply,
+  ReplyToWaitingClient,
   ClientReply,
   ServerStepResult,
-  Server,
+  RaftServer,
   ServerInput,
 } from './server.js';
 
@@ -23,9 +23,9 @@ type ClientInput = Extract<ServerInput, { kind: 'command' }>;
 
 /** Takes a running server through one input. Pure, like `step`. */
 export function stepServer(
-  server: Server,
+  server: RaftServer,
   input: ServerInput,
-  time: StepTime,
+  time: StepClockAndTimeouts,
   rules: Rules,
 ): ServerStepResult {
   if (input.kind === 'command') return handleClientInput(server, input, time, rules);
@@ -39,7 +39,7 @@ export function stepServer(
  * `compact`.
  */
 export function isSnapshotDue(
-  { status, node: { log, lastApplied } }: Server,
+  { status, node: { log, lastApplied } }: RaftServer,
   threshold: number,
 ): boolean {
   return (
@@ -48,15 +48,15 @@ export function isSnapshotDue(
 }
 
 function buildCompactInput(
-  server: Server,
+  server: RaftServer,
   requestedIndex: number | undefined,
   rules: Rules,
 ): RaftInput {
   const { log, lastApplied } = server.node;
   const index = requestedIndex ?? lastApplied;
   const stateIndex = rules.snapshotStateAt(index, lastApplied);
-  const state = stateIndex >= lastApplied ? server : replicatedStateAt(log, stateIndex);
-  const { sessions } = rules.snapshotHasSessions() ? state : EMPTY_REPLICATED_STATE;
+  const state = stateIndex >= lastApplied ? server : stateMachineStateAt(log, stateIndex);
+  const { sessions } = rules.snapshotHasSessions() ? state : EMPTY_STATE_MACHINE_STATE;
   return {
     kind: 'compact',
     index,
@@ -66,7 +66,7 @@ function buildCompactInput(
 
 /** Adds to a node's step its effects on the state machine and on the clients. */
 function completeStep(
-  server: Server,
+  server: RaftServer,
   nodeStep: StepResult,
   rules: Rules,
   client?: ClientInput,
@@ -97,9 +97,9 @@ function completeStep(
 }
 
 function handleClientInput(
-  server: Server,
+  server: RaftServer,
   input: ClientInput,
-  time: StepTime,
+  time: StepClockAndTimeouts,
   rules: Rules,
 ): ServerStepResult {
   const { call, command } = input;
@@ -154,7 +154,7 @@ function routeClientCommand(result: ServerStepDraft, input: ClientInput, oldLog:
 function replyToReads(result: ServerStepDraft, reads: readonly ResolvedRead[]): void {
   const { node, machine } = result.server;
   const { leaderId: leader } = node;
-  const answers = reads.map(({ call, command, readIndex }): ClientCallReply => {
+  const answers = reads.map(({ call, command, readIndex }): ReplyToWaitingClient => {
     if (readIndex !== null) {
       return { call, status: 200, body: buildReadReply(node, machine, command, readIndex) };
     }
@@ -170,7 +170,7 @@ function failWaitingClients(result: ServerStepDraft, upTo: number): void {
   const { server } = result;
   const failures = server.waiting
     .filter(({ index }) => index <= upTo)
-    .map(({ call }): ClientCallReply => ({
+    .map(({ call }): ReplyToWaitingClient => ({
       call,
       status: 503,
       body: { error: 'outcome-unknown' },

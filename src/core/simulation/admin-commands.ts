@@ -1,8 +1,8 @@
 import type { NodeId } from '../raft/node.js';
 import { otherVotersOf } from '../raft/quorum.js';
-import { CURRENT_LEADER, type SimulationCommand } from './command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from './command.js';
 import type { WorldDraft } from './world-draft.js';
-import { withActiveServer } from './process-commands.js';
+import { runOnActiveServer } from './process-commands.js';
 import { refuseCommand } from './refuse-command.js';
 import { findLeader, rulesOf, type World } from './world.js';
 
@@ -14,7 +14,7 @@ export function transferLeadership(world: World, draft: WorldDraft, to: NodeId):
   else if (draft.indexOf(to) < 0) refuseCommand(draft, 'no-such-node', to);
   else if (leader === to) refuseCommand(draft, 'leads-already', to);
   else
-    withActiveServer(draft, leader, (index, { node }) => {
+    runOnActiveServer(draft, leader, (index, { node }) => {
       if (!otherVotersOf(node).includes(to)) return void refuseCommand(draft, 'not-a-voter', to);
       draft.emit({ kind: 'transfer-by-hand', by: draft.by, node: leader, to });
       draft.stepServer(index, { kind: 'transfer', to });
@@ -28,7 +28,7 @@ export function compactNodeLog(
   command: Extract<SimulationCommand, { do: 'compact' }>,
 ): void {
   if (!rulesOf(world).compacts()) return void refuseCommand(draft, 'capability-off');
-  withActiveServer(draft, command.node, (position, { id, node: { log, lastApplied } }) => {
+  runOnActiveServer(draft, command.node, (position, { id, node: { log, lastApplied } }) => {
     const { index = lastApplied } = command;
     if (index > lastApplied) return void refuseCommand(draft, 'not-applied', id);
     if (!log.has(index)) return void refuseCommand(draft, 'nothing-to-compact', id);
@@ -45,18 +45,18 @@ export function requestMembershipChange(
     voters,
     learners = [],
     catchUp = true,
-    to = CURRENT_LEADER,
+    to = CURRENT_LEADER_ALIAS,
   }: Extract<SimulationCommand, { do: 'reconfigure' }>,
 ): void {
   const rules = rulesOf(world);
-  const id = to === CURRENT_LEADER ? findLeader(world)?.id : to;
+  const id = to === CURRENT_LEADER_ALIAS ? findLeader(world)?.id : to;
   const unknown = [...voters, ...learners].find((member) => draft.indexOf(member) < 0);
   if (rules.changesVoters() === null && !rules.hasLearners())
     refuseCommand(draft, 'capability-off');
   else if (unknown !== undefined) refuseCommand(draft, 'no-such-node', unknown);
   else if (id === undefined) refuseCommand(draft, 'no-leader');
   else
-    withActiveServer(draft, id, (index) => {
+    runOnActiveServer(draft, id, (index) => {
       draft.emit({ kind: 'reconfigure-by-hand', by: draft.by, node: id, voters, learners });
       draft.stepServer(index, { kind: 'reconfigure', members: { voters, learners }, catchUp });
     });

@@ -10,7 +10,7 @@ import { findServerDueForSnapshot, serverDeadline, nextEventAt, type World } fro
  * The world after the next event. At the same time, commands come first, then snapshots, then messages that arrive or
  * fail to, then timers. Returns the same world if nothing will ever happen.
  */
-export function advanceWorld(world: World): World {
+export function advanceWorldOneEvent(world: World): World {
   const now = nextEventAt(world);
   if (now === Infinity) return world;
 
@@ -44,9 +44,9 @@ function fireNextTimer(world: World, draft: WorldDraft): World {
 }
 
 /** Includes the events at exactly `time`. */
-export function advanceWorldTo(world: World, time: number): World {
+export function advanceWorldToTime(world: World, time: number): World {
   let current = world;
-  while (nextEventAt(current) <= time) current = advanceWorld(current);
+  while (nextEventAt(current) <= time) current = advanceWorldOneEvent(current);
   return current;
 }
 

@@ -6,13 +6,13 @@ import { supportsReadMode } from '../server/read-modes.js';
 import type { ClientRequest } from '../server/server.js';
 import { deliverClientRequest } from './client-request.js';
 import {
-  CURRENT_LEADER,
+  CURRENT_LEADER_ALIAS,
   type CommandSource,
   type SimulationCommand,
   type TimedCommand,
 } from './command.js';
-import { WorldDraft, failedOutcome, type WorldChanges } from './world-draft.js';
-import { CLIENT_ID, type ClientExchange } from './exchange.js';
+import { WorldDraft, failedExchangeOutcome, type CommandWorldChanges } from './world-draft.js';
+import { CLIENT_SENDER_ID, type ClientExchange } from './exchange.js';
 import type { Fact } from './facts.js';
 import { compactNodeLog, requestMembershipChange, transferLeadership } from './admin-commands.js';
 import {
@@ -21,13 +21,13 @@ import {
   tamperWithMessage,
   partitionNetwork,
   cutLink,
-  setLinkQuality,
+  setLinkLatencyAndLoss,
 } from './network-commands.js';
 import {
   forceHeartbeat,
   pauseProcess,
   killProcess,
-  withExistingServer,
+  runOnExistingServer,
   alignElectionTimers,
   restartProcess,
   setClockRate,
@@ -53,7 +53,7 @@ import {
   findLeader,
   nextEventAt,
   rulesOf,
-  type WorldOverrides,
+  type LinkAndNodeOverrides,
   type World,
 } from './world.js';
 
@@ -78,7 +78,7 @@ export function applyCommand(
   return draft.toWorld({ kind: 'command', command, by, facts: draft.facts }, changes);
 }
 
-const UNCHANGED: WorldChanges = {};
+const UNCHANGED: CommandWorldChanges = {};
 
 type ClusterCommand = Extract<SimulationCommand, { do: 'cluster' }>;
 
@@ -108,7 +108,7 @@ function replaceCluster(
       ]
     : [{ kind: 'command-refused', reason: 'wrong-setting', node: null }];
   for (const { id, from, to, path, request, abandoned } of isValid ? exchanges : []) {
-    if (from !== CLIENT_ID || path !== '/request' || abandoned) continue;
+    if (from !== CLIENT_SENDER_ID || path !== '/request' || abandoned) continue;
     const answer = { failure: 'connection-reset' } as const;
     facts.push({ kind: 'client-answered', call: id, node: to, command: request.command, answer });
   }
@@ -132,7 +132,7 @@ function dispatchCommand(
   world: World,
   draft: WorldDraft,
   command: Exclude<SimulationCommand, ClusterCommand>,
-): WorldChanges {
+): CommandWorldChanges {
   switch (command.do) {
     case 'request':
       sendClientRequest(world, draft, command);
@@ -186,7 +186,7 @@ function dispatchCommand(
     case 'heal-all':
       return healAllLinks(draft);
     case 'link':
-      return setLinkQuality(world, draft, command);
+      return setLinkLatencyAndLoss(world, draft, command);
     case 'drop':
     case 'delay':
     case 'duplicate':
@@ -215,7 +215,7 @@ function sendClientRequest(
     refuseCommand(draft, 'not-a-command');
     return;
   }
-  const id = to === CURRENT_LEADER ? findLeader(world)?.id : to;
+  const id = to === CURRENT_LEADER_ALIAS ? findLeader(world)?.id : to;
   if (id === undefined) {
     refuseCommand(draft, 'no-leader');
     return;
@@ -226,10 +226,10 @@ function sendClientRequest(
   }
   let body: ClientRequest = read === undefined ? { command } : { command, read };
   if (client !== undefined && sequence !== undefined) body = { ...body, client, sequence };
-  withExistingServer(draft, id, (index, { status }) => {
+  runOnExistingServer(draft, id, (index, { status }) => {
     const exchange: ClientExchange = {
       id: draft.newExchangeId(),
-      from: CLIENT_ID,
+      from: CLIENT_SENDER_ID,
       to: id,
       path: '/request',
       request: body,
@@ -244,7 +244,7 @@ function sendClientRequest(
     };
     draft.emit({ kind: 'client-asked', call: exchange.id, node: id, ...body });
     if (exchange.held) draft.addExchange(exchange);
-    else if (status === 'down') draft.replyWith(exchange, failedOutcome('connection-refused'));
+    else if (status === 'down') draft.replyWith(exchange, failedExchangeOutcome('connection-refused'));
     else deliverClientRequest(draft, exchange, index);
   });
 }
@@ -262,8 +262,8 @@ function toLogCommand({
 function setStream(
   draft: WorldDraft,
   { to, every }: Extract<SimulationCommand, { do: 'stream' }>,
-): WorldChanges {
-  if (to !== CURRENT_LEADER && draft.indexOf(to) < 0)
+): CommandWorldChanges {
+  if (to !== CURRENT_LEADER_ALIAS && draft.indexOf(to) < 0)
     return refuseCommand(draft, 'no-such-node', to);
   if (every !== null && !(Number.isInteger(every) && isInRange(every, SETTING_LIMITS.every))) {
     return refuseCommand(draft, 'wrong-setting');
@@ -276,7 +276,7 @@ function changeSettings(
   world: World,
   draft: WorldDraft,
   changed: Partial<SimulationSettings>,
-): WorldChanges {
+): CommandWorldChanges {
   const settings = { ...world.settings, ...changed };
   if (findInvalidSetting(settings) !== null) return refuseCommand(draft, 'wrong-setting');
   draft.emit({ kind: 'settings-changed', by: draft.by, settings });
@@ -284,7 +284,7 @@ function changeSettings(
 }
 
 /** Strength 0 ends the faults, starts every node and repairs every link. */
-function setRandomFaults(world: World, draft: WorldDraft, strength: number): WorldChanges {
+function setRandomFaults(world: World, draft: WorldDraft, strength: number): CommandWorldChanges {
   if (!isInRange(strength, SETTING_LIMITS.strength)) return refuseCommand(draft, 'wrong-setting');
   draft.emit({ kind: 'weather-set', by: draft.by, strength });
   if (strength > 0) {
@@ -297,7 +297,7 @@ function setRandomFaults(world: World, draft: WorldDraft, strength: number): Wor
   return { weather: null, ...(world.cuts.length > 0 && healAllLinks(draft)) };
 }
 
-function setEdits(world: World, draft: WorldDraft, edits: LineEdits): WorldChanges {
+function setEdits(world: World, draft: WorldDraft, edits: LineEdits): CommandWorldChanges {
   const isEmpty = Object.keys(edits).length === 0;
   const changed = { edits: isEmpty ? NO_EDITS : edits };
   try {
@@ -313,14 +313,14 @@ function setBug(
   world: World,
   draft: WorldDraft,
   { mistake, node }: Extract<SimulationCommand, { do: 'mistake' }>,
-): WorldChanges {
+): CommandWorldChanges {
   if (node !== null && draft.indexOf(node) < 0) return refuseCommand(draft, 'no-such-node', node);
   if (mistake !== null && !isBugName(mistake)) return refuseCommand(draft, 'no-such-mistake');
   draft.emit({ kind: 'mistake-set', by: draft.by, mistake, node });
   const ids = node === null ? world.servers.map(({ id }) => id) : [node];
   const others = Object.entries(world.oddities.mistakes).filter(([id]) => !ids.includes(id));
   const added = mistake === null ? [] : ids.map((id) => [id, mistake] as const);
-  const changed: Pick<WorldOverrides, 'mistakes'> = {
+  const changed: Pick<LinkAndNodeOverrides, 'mistakes'> = {
     mistakes: Object.fromEntries([...others, ...added]),
   };
   return { oddities: { ...world.oddities, ...changed } };

@@ -1,5 +1,5 @@
 import type { WorldDraft } from './world-draft.js';
-import { CLIENT_ID, type ClientExchange } from './exchange.js';
+import { CLIENT_SENDER_ID, type ClientExchange } from './exchange.js';
 
 /** Passes a command to a running node, by its index in the cluster. The call stays open until the node replies. */
 export function deliverClientRequest(
@@ -9,5 +9,5 @@ export function deliverClientRequest(
 ): void {
   draft.addExchange(exchange);
   const { id: call, from, request } = exchange;
-  draft.stepServer(index, { kind: 'command', call, forwarded: from !== CLIENT_ID, ...request });
+  draft.stepServer(index, { kind: 'command', call, forwarded: from !== CLIENT_SENDER_ID, ...request });
 }

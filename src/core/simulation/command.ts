@@ -3,10 +3,10 @@ import type { BugName } from '../edits/bugs.js';
 import type { CapabilityName } from '../raft/capabilities.js';
 import type { NodeId } from '../raft/node.js';
 import type { ClientRequest } from '../server/server.js';
-import type { PresetName, NumberRange, SimulationSettings } from './settings.js';
+import type { RulePresetName, NumberRange, SimulationSettings } from './settings.js';
 
 /** Stands for the node that leads when a request is sent. */
-export const CURRENT_LEADER = 'leader';
+export const CURRENT_LEADER_ALIAS = 'leader';
 
 /**
  * Everything that a user can do to a run, as data. Times in ms. A request goes to a node by name, or to
@@ -76,7 +76,7 @@ export type SimulationCommand =
   | {
       readonly do: 'cluster';
       readonly nodes: number;
-      readonly preset: PresetName;
+      readonly preset: RulePresetName;
       readonly capabilities?: readonly CapabilityName[];
       readonly members?: readonly NodeId[];
     }

@@ -1,7 +1,7 @@
 import type { RaftInput } from '../raft/messages.js';
 import { deliverClientRequest } from './client-request.js';
-import { failedOutcome, toMessageRef, type WorldDraft } from './world-draft.js';
-import { arrivalTimeOf, CLIENT_ID, type Exchange, type MessageLossReason } from './exchange.js';
+import { failedExchangeOutcome, toMessageRef, type WorldDraft } from './world-draft.js';
+import { arrivalTimeOf, CLIENT_SENDER_ID, type Exchange, type MessageLossReason } from './exchange.js';
 
 /** Handles an exchange that is due: its message arrives or is lost, or its caller times out. */
 export function deliverExchange(draft: WorldDraft, exchange: Exchange): void {
@@ -25,7 +25,7 @@ function holdMessage(draft: WorldDraft, exchange: Exchange): void {
 /** A crashed process refuses connections. */
 function refuseConnection(draft: WorldDraft, exchange: Exchange): void {
   draft.emit({ kind: 'call-refused', ...toMessageRef(exchange) });
-  draft.replyWith(exchange, failedOutcome('connection-refused'));
+  draft.replyWith(exchange, failedExchangeOutcome('connection-refused'));
 }
 
 function deliverRequest(draft: WorldDraft, exchange: Exchange, callee: number): void {
@@ -41,7 +41,7 @@ function deliverRequest(draft: WorldDraft, exchange: Exchange, callee: number): 
   draft.replyWith(
     exchange,
     result?.reply == null
-      ? failedOutcome('connection-reset')
+      ? failedExchangeOutcome('connection-reset')
       : { status: 200, body: result.reply, failure: null },
   );
 }
@@ -52,7 +52,7 @@ function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): vo
   if (reply === null) return;
   if (reply.failure !== null) {
     draft.emit({ kind: 'call-failed', failure: reply.failure, ...toMessageRef(exchange) });
-    relayForwardedReply(draft, exchange, failedOutcome(reply.failure));
+    relayForwardedReply(draft, exchange, failedExchangeOutcome(reply.failure));
     return;
   }
   if (exchange.path === '/request') {
@@ -74,7 +74,7 @@ function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): vo
 function relayForwardedReply(
   draft: WorldDraft,
   exchange: Exchange,
-  outcome: ReturnType<typeof failedOutcome>,
+  outcome: ReturnType<typeof failedExchangeOutcome>,
 ): void {
   if (exchange.onBehalfOf === null) return;
   draft.replyToCall(
@@ -93,14 +93,14 @@ function loseMessage(draft: WorldDraft, exchange: Exchange, loss: MessageLossRea
 }
 
 function timeOutCall(draft: WorldDraft, exchange: Exchange): void {
-  if (exchange.from === CLIENT_ID) {
-    draft.replyWith(exchange, failedOutcome('timed-out'));
+  if (exchange.from === CLIENT_SENDER_ID) {
+    draft.replyWith(exchange, failedExchangeOutcome('timed-out'));
     // A frozen process will still read the messages in its queue.
     if (exchange.held) draft.addExchange({ ...exchange, abandoned: true });
     return;
   }
   draft.emit({ kind: 'call-failed', failure: 'timed-out', ...toMessageRef(exchange) });
-  relayForwardedReply(draft, exchange, failedOutcome('timed-out'));
+  relayForwardedReply(draft, exchange, failedExchangeOutcome('timed-out'));
   if (exchange.phase === 'request')
     draft.replaceExchange(exchange, { ...exchange, abandoned: true });
   else draft.removeExchange(exchange);

@@ -6,36 +6,36 @@ import type { ClientReply, ClientRequest } from '../server/server.js';
  * Reasons why a caller gets no HTTP reply: no process listens, the process crashed before it replied, the call timed
  * out, or a real process sent an invalid reply.
  */
-export type CallFailure = 'connection-refused' | 'connection-reset' | 'timed-out' | 'bad-answer';
+export type ExchangeFailure = 'connection-refused' | 'connection-reset' | 'timed-out' | 'bad-answer';
 
 /** A reply: a status with its JSON body, or the failure that the caller sees. Times in ms. */
 export type ExchangeReply<Body> = { readonly sentAt: number; readonly arrivesAt: number } & (
   | { readonly status: 200 | 503; readonly body: Body; readonly failure: null }
-  | { readonly status: null; readonly body: null; readonly failure: CallFailure }
+  | { readonly status: null; readonly body: null; readonly failure: ExchangeFailure }
 );
 
 /** Reasons for a lost message: a cut link, a user who dropped it, or chance. */
 export type MessageLossReason = 'cut' | 'dropped' | 'chance';
 
 /** The bodies of every call by its path: those of Raft, and a client's. */
-export interface CallBodies extends RpcBodies {
+export interface ExchangeBodiesByPath extends RpcBodies {
   readonly '/request': {
     readonly request: ClientRequest;
     readonly reply: ClientReply;
   };
 }
 
-export type CallPath = keyof CallBodies;
+export type ExchangePath = keyof ExchangeBodiesByPath;
 
-export interface ExchangeOf<Path extends CallPath> {
+export interface ExchangeOf<Path extends ExchangePath> {
   readonly id: number;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly path: Path;
-  readonly request: CallBodies[Path]['request'];
+  readonly request: ExchangeBodiesByPath[Path]['request'];
   readonly sentAt: number;
   readonly arrivesAt: number;
-  readonly reply: ExchangeReply<CallBodies[Path]['reply']> | null;
+  readonly reply: ExchangeReply<ExchangeBodiesByPath[Path]['reply']> | null;
   /**
    * Progress of the exchange: request in flight, being served, reply in flight, or silent after a loss that the caller
    * has not noticed yet.
@@ -52,7 +52,7 @@ export interface ExchangeOf<Path extends CallPath> {
 }
 
 /** An HTTP exchange: always `POST`, with a JSON body each way. */
-export type Exchange<Path extends CallPath = CallPath> = {
+export type Exchange<Path extends ExchangePath = ExchangePath> = {
   readonly [P in Path]: ExchangeOf<P>;
 }[Path];
 
@@ -61,10 +61,10 @@ export type AppendExchange = Exchange<'/append_entries'>;
 export type ClientExchange = Exchange<'/request'>;
 
 /** The caller of exchanges from outside the cluster. */
-export const CLIENT_ID = 'client';
+export const CLIENT_SENDER_ID = 'client';
 
 /** Time in ms after which a call without a reply has failed. */
-export const CALL_TIMEOUT_MS = 1000;
+export const EXCHANGE_TIMEOUT_MS = 1000;
 
 /**
  * The time of the exchange's next event: an arrival or the caller's timeout. While the reply waits for a frozen caller,
@@ -74,7 +74,7 @@ export function exchangeDueAt(exchange: Exchange): number {
   const arrival = arrivalTimeOf(exchange);
   const isReplyHeld = exchange.held && exchange.phase === 'reply';
   if (exchange.abandoned || isReplyHeld) return arrival;
-  return Math.min(arrival, exchange.sentAt + CALL_TIMEOUT_MS);
+  return Math.min(arrival, exchange.sentAt + EXCHANGE_TIMEOUT_MS);
 }
 
 /** The time at which the message in flight arrives; Infinity if there is none or the receiver is frozen. */

@@ -5,8 +5,8 @@ import type { RaftFact } from '../raft/facts.js';
 import type { NodeId } from '../raft/node.js';
 import type { ClientReply, ClientRequest, DiskLoss } from '../server/server.js';
 import type { CommandSource, NetworkLink } from './command.js';
-import type { Exchange, CallFailure, MessageLossReason } from './exchange.js';
-import type { PresetName, NumberRange, SimulationSettings } from './settings.js';
+import type { Exchange, ExchangeFailure, MessageLossReason } from './exchange.js';
+import type { RulePresetName, NumberRange, SimulationSettings } from './settings.js';
 
 /** Names a message without keeping the whole exchange alive. */
 export interface MessageRef {
@@ -115,7 +115,7 @@ export type WorldFact =
   | (CommandFactFields & {
       readonly kind: 'cluster-begun';
       readonly nodes: number;
-      readonly preset: PresetName;
+      readonly preset: RulePresetName;
       /** Left out if there are none. */
       readonly capabilities?: readonly CapabilityName[];
     })
@@ -155,7 +155,7 @@ export type WorldFact =
   | ({ readonly kind: 'message-held' } & MessageRef)
   | ({ readonly kind: 'message-lost'; readonly loss: MessageLossReason } & MessageRef)
   | ({ readonly kind: 'call-refused' } & MessageRef)
-  | ({ readonly kind: 'call-failed'; readonly failure: CallFailure } & MessageRef)
+  | ({ readonly kind: 'call-failed'; readonly failure: ExchangeFailure } & MessageRef)
   | (ClientRequest & {
       readonly kind: 'client-asked';
       readonly call: number;
@@ -173,7 +173,7 @@ export type WorldFact =
       readonly call: number;
       readonly node: NodeId;
       readonly command: string;
-      readonly answer: ClientReply | { readonly failure: CallFailure };
+      readonly answer: ClientReply | { readonly failure: ExchangeFailure };
     }
   // Observations of real processes
   | {

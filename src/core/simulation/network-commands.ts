@@ -1,7 +1,7 @@
 import type { NodeId } from '../raft/node.js';
 import { deliverExchange } from './delivery.js';
 import type { SimulationCommand, NetworkLink } from './command.js';
-import { toMessageRef, type WorldChanges, type WorldDraft } from './world-draft.js';
+import { toMessageRef, type CommandWorldChanges, type WorldDraft } from './world-draft.js';
 import { arrivalTimeOf, withArrivalTime, isInFlight, type Exchange } from './exchange.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
 import { refuseCommand } from './refuse-command.js';
@@ -9,7 +9,7 @@ import { DEFAULT_SETTINGS, findInvalidSetting } from './settings.js';
 import { linkName, type LinkQuality, type World } from './world.js';
 
 /** Cuts a link, one way or both. Messages on it are lost. */
-export function cutLink(world: World, draft: WorldDraft, link: NetworkLink): WorldChanges {
+export function cutLink(world: World, draft: WorldDraft, link: NetworkLink): CommandWorldChanges {
   return withValidLink(draft, link, (names) => {
     draft.emit({ kind: 'link-cut', by: draft.by, ...linkFields(link) });
     loseMessagesOn(draft, names);
@@ -17,7 +17,7 @@ export function cutLink(world: World, draft: WorldDraft, link: NetworkLink): Wor
   });
 }
 
-export function healLink(world: World, draft: WorldDraft, link: NetworkLink): WorldChanges {
+export function healLink(world: World, draft: WorldDraft, link: NetworkLink): CommandWorldChanges {
   return withValidLink(draft, link, (names) => {
     draft.emit({ kind: 'link-healed', by: draft.by, ...linkFields(link) });
     return { cuts: without(world.cuts, names) };
@@ -28,7 +28,7 @@ export function healLink(world: World, draft: WorldDraft, link: NetworkLink): Wo
 export function partitionNetwork(
   draft: WorldDraft,
   groups: readonly (readonly NodeId[])[],
-): WorldChanges {
+): CommandWorldChanges {
   const ids = groups.flat();
   const unknown = ids.find((id) => draft.indexOf(id) < 0);
   if (unknown !== undefined) return refuseCommand(draft, 'no-such-node', unknown);
@@ -46,16 +46,16 @@ export function partitionNetwork(
   return { cuts };
 }
 
-export function healAllLinks(draft: WorldDraft): WorldChanges {
+export function healAllLinks(draft: WorldDraft): CommandWorldChanges {
   draft.emit({ kind: 'network-healed', by: draft.by });
   return { cuts: [] };
 }
 
-export function setLinkQuality(
+export function setLinkLatencyAndLoss(
   world: World,
   draft: WorldDraft,
   { from, to, latency, loss }: Extract<SimulationCommand, { do: 'link' }>,
-): WorldChanges {
+): CommandWorldChanges {
   return withValidLink(draft, { from, to }, ([name]) => {
     const { latency: defaultLatency, loss: defaultLoss } = DEFAULT_SETTINGS;
     const asSettings = {
@@ -76,8 +76,8 @@ export function setLinkQuality(
 function withValidLink(
   draft: WorldDraft,
   link: NetworkLink,
-  action: (names: readonly string[]) => WorldChanges,
-): WorldChanges {
+  action: (names: readonly string[]) => CommandWorldChanges,
+): CommandWorldChanges {
   const { from, to, both } = link;
   const unknown = [from, to].find((id) => draft.indexOf(id) < 0);
   if (unknown !== undefined) return refuseCommand(draft, 'no-such-node', unknown);

@@ -5,7 +5,7 @@ import { arrivalTimeOf, isInFlight, type Exchange } from './exchange.js';
 import type { World } from './world.js';
 
 /** A running timer, and the command that makes it expire. */
-export interface TimerChoice {
+export interface ExpirableTimer {
   readonly node: NodeId;
   /** Election timeout, a leader's heartbeat, or a candidate's retry. */
   readonly kind: 'election' | 'heartbeat' | 'retry';
@@ -17,7 +17,7 @@ export interface TimerChoice {
 export interface NextEventChoices {
   /** Messages in flight. Each can arrive (`deliver`) or get lost (`drop`). */
   readonly messages: readonly Exchange[];
-  readonly timers: readonly TimerChoice[];
+  readonly timers: readonly ExpirableTimer[];
 }
 
 export function listNextEventChoices({ exchanges, servers }: World): NextEventChoices {
@@ -29,9 +29,9 @@ export function listNextEventChoices({ exchanges, servers }: World): NextEventCh
   };
 }
 
-function timersOf(node: RaftNode): TimerChoice[] {
+function timersOf(node: RaftNode): ExpirableTimer[] {
   const { id, electionTimer, candidacy, leadership } = node;
-  const timers: TimerChoice[] = [];
+  const timers: ExpirableTimer[] = [];
   if (electionTimer !== null) {
     const command = { do: 'time-out', node: id } as const;
     timers.push({ node: id, kind: 'election', timer: electionTimer, command });

@@ -25,7 +25,7 @@ export function findPartitionGroups({ servers, cuts }: World): readonly (readonl
 }
 
 /** Moves a node to the next group: after the last comes a new group of its own, then the first again. */
-export function moveToNextGroup(
+export function moveToNextPartitionGroup(
   groups: readonly (readonly NodeId[])[],
   id: NodeId,
 ): readonly (readonly NodeId[])[] {

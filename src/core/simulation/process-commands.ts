@@ -1,21 +1,21 @@
 import type { NodeId, Timer } from '../raft/node.js';
 import {
-  startServer,
+  startRaftServer,
   wipeServer as wiped,
   withServerStatus,
-  type Server,
+  type RaftServer,
 } from '../server/server.js';
 import type { SimulationCommand } from './command.js';
-import type { WorldChanges, WorldDraft } from './world-draft.js';
+import type { CommandWorldChanges, WorldDraft } from './world-draft.js';
 import { refuseCommand } from './refuse-command.js';
 import { isInRange, SETTING_LIMITS, type NumberRange } from './settings.js';
 import { rulesOf, type World } from './world.js';
 
 /** Runs an action on a server, or refuses the command if there is no such server. */
-export function withExistingServer(
+export function runOnExistingServer(
   draft: WorldDraft,
   id: NodeId,
-  action: (index: number, server: Server) => void,
+  action: (index: number, server: RaftServer) => void,
 ): void {
   const index = draft.indexOf(id);
   const server = draft.servers[index];
@@ -27,19 +27,19 @@ export function withExistingServer(
 function withRunningServer(
   draft: WorldDraft,
   id: NodeId,
-  action: (index: number, server: Server) => void,
+  action: (index: number, server: RaftServer) => void,
 ): void {
-  withExistingServer(draft, id, (index, server) => {
+  runOnExistingServer(draft, id, (index, server) => {
     if (server.status === 'down') refuseCommand(draft, 'node-down', id);
     else action(index, server);
   });
 }
 
 /** The same for a server that is neither crashed nor frozen. */
-export function withActiveServer(
+export function runOnActiveServer(
   draft: WorldDraft,
   id: NodeId,
-  action: (index: number, server: Server) => void,
+  action: (index: number, server: RaftServer) => void,
 ): void {
   withRunningServer(draft, id, (index, server) => {
     if (server.status === 'paused') refuseCommand(draft, 'node-paused', id);
@@ -55,12 +55,12 @@ export function killProcess(
 }
 
 export function restartProcess(world: World, draft: WorldDraft, id: NodeId): void {
-  withExistingServer(draft, id, (index, stopped) => {
+  runOnExistingServer(draft, id, (index, stopped) => {
     if (stopped.status !== 'down') {
       refuseCommand(draft, 'node-up', id);
       return;
     }
-    const server = startServer(stopped, draft.stepTime(index), rulesOf(world, id));
+    const server = startRaftServer(stopped, draft.stepTime(index), rulesOf(world, id));
     draft.setServer(index, server);
     draft.emit({
       kind: 'restarted',
@@ -73,14 +73,14 @@ export function restartProcess(world: World, draft: WorldDraft, id: NodeId): voi
 }
 
 export function wipeProcess(draft: WorldDraft, id: NodeId): void {
-  withExistingServer(draft, id, (index, server) => {
+  runOnExistingServer(draft, id, (index, server) => {
     draft.emit({ kind: 'wiped', by: draft.by, node: id });
     draft.stopServer(index, wiped(server));
   });
 }
 
 export function pauseProcess(draft: WorldDraft, id: NodeId): void {
-  withActiveServer(draft, id, (index, server) => {
+  runOnActiveServer(draft, id, (index, server) => {
     draft.setServer(index, withServerStatus(server, 'paused'));
     draft.emit({ kind: 'frozen', by: draft.by, node: id });
   });
@@ -88,7 +88,7 @@ export function pauseProcess(draft: WorldDraft, id: NodeId): void {
 
 /** Delivers the queued messages in the order of their arrival. Overdue timers expire after that. */
 export function resumeProcess(draft: WorldDraft, id: NodeId): void {
-  withExistingServer(draft, id, (index, server) => {
+  runOnExistingServer(draft, id, (index, server) => {
     if (server.status !== 'paused') {
       refuseCommand(draft, 'node-not-paused', id);
       return;
@@ -105,7 +105,7 @@ export function resumeProcess(draft: WorldDraft, id: NodeId): void {
 
 /** Makes the election timer expire. A leader has none. */
 export function forceElectionTimeout(draft: WorldDraft, id: NodeId): void {
-  withActiveServer(draft, id, (index, server) => {
+  runOnActiveServer(draft, id, (index, server) => {
     const { electionTimer } = server.node;
     if (electionTimer === null) {
       refuseCommand(
@@ -123,7 +123,7 @@ export function forceElectionTimeout(draft: WorldDraft, id: NodeId): void {
 
 /** Makes a leader send its heartbeats, and a candidate ask again. */
 export function forceHeartbeat(draft: WorldDraft, id: NodeId): void {
-  withActiveServer(draft, id, (index, { node }) => {
+  runOnActiveServer(draft, id, (index, { node }) => {
     if (node.leadership === null && node.candidacy === null) {
       refuseCommand(draft, 'no-heartbeat-timer', id);
       return;
@@ -137,7 +137,7 @@ export function setClockRate(
   world: World,
   draft: WorldDraft,
   { node, rate }: Extract<SimulationCommand, { do: 'clock' }>,
-): WorldChanges {
+): CommandWorldChanges {
   if (draft.indexOf(node) < 0) return refuseCommand(draft, 'no-such-node', node);
   if (!isInRange(rate, SETTING_LIMITS.rate)) return refuseCommand(draft, 'wrong-setting');
   draft.emit({ kind: 'clock-set', by: draft.by, node, rate });
@@ -187,6 +187,6 @@ function withDeadline({ deadline, duration }: Timer, at: number): Timer {
 }
 
 function setElectionTimer(draft: WorldDraft, index: number, electionTimer: Timer): void {
-  const server = draft.servers[index] as Server;
+  const server = draft.servers[index] as RaftServer;
   draft.setServer(index, { ...server, node: { ...server.node, electionTimer } });
 }

@@ -1,8 +1,8 @@
-import type { Server } from '../server/server.js';
+import type { RaftServer } from '../server/server.js';
 import type { SimulationCommand } from './command.js';
 import { isInFlight } from './exchange.js';
 import { seededRandom, RandomPurpose } from './random.js';
-import type { RandomFaults, World } from './world.js';
+import type { RandomFaultSchedule, World } from './world.js';
 
 /** At full strength. At a tenth of it, the interval is ten times as long. */
 const MEAN_FAULT_INTERVAL_MS = 20;
@@ -29,7 +29,7 @@ export function nextFaultAt(seed: number, strength: number, now: number): number
 /** The current fault and the time of the next one, from the run's seed. Most nodes are kept running. */
 export function drawRandomFault(
   world: World,
-  { strength }: RandomFaults,
+  { strength }: RandomFaultSchedule,
   now: number,
 ): { readonly command: SimulationCommand; readonly next: number } {
   const faults = possibleFaults(world, now);
@@ -51,7 +51,7 @@ function possibleFaults(world: World, now: number): readonly SimulationCommand[]
   const { seed, servers, exchanges, cuts } = world;
   const pick = <T>(from: readonly T[], slot: number): T | undefined =>
     from[Math.floor(from.length * seededRandom(seed, RandomPurpose.weather, 2, slot, now))];
-  const serversWithStatus = (status: Server['status']) =>
+  const serversWithStatus = (status: RaftServer['status']) =>
     servers.filter((server) => server.status === status);
   const up = serversWithStatus('up');
   const faults: SimulationCommand[] = [];

@@ -1,5 +1,5 @@
 import type { NodeId } from '../raft/node.js';
-import type { WorldChanges, WorldDraft } from './world-draft.js';
+import type { CommandWorldChanges, WorldDraft } from './world-draft.js';
 import type { CommandRefusalReason } from './facts.js';
 
 /** Reports why a command cannot be carried out, and changes nothing. */
@@ -7,7 +7,7 @@ export function refuseCommand(
   draft: WorldDraft,
   reason: CommandRefusalReason,
   node: NodeId | null = null,
-): WorldChanges {
+): CommandWorldChanges {
   draft.emit({ kind: 'command-refused', reason, node });
   return {};
 }

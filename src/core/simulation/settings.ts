@@ -65,4 +65,4 @@ export const RULE_PRESETS = {
   'memory-only': MEMORY_ONLY_RULES,
 } as const satisfies Record<string, Rules>;
 
-export type PresetName = keyof typeof RULE_PRESETS;
+export type RulePresetName = keyof typeof RULE_PRESETS;

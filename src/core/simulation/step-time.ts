@@ -1,4 +1,4 @@
-import type { StepTime } from '../raft/messages.js';
+import type { StepClockAndTimeouts } from '../raft/messages.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
 import type { SimulationSettings } from './settings.js';
 
@@ -12,7 +12,7 @@ export function stepTimeFor(
   index: number,
   now: number,
   rate?: number,
-): StepTime {
+): StepClockAndTimeouts {
   const onClock = (ms: number) => (rate === undefined ? ms : Math.max(1, Math.round(ms / rate)));
   const random = seededRandom(seed, RandomPurpose.electionTimeout, index, 0, now);
   const [min, max] = settings.electionTimeout;

@@ -1,16 +1,16 @@
-import type { StepTime, OutgoingRequest } from '../raft/messages.js';
+import type { StepClockAndTimeouts, OutgoingRequest } from '../raft/messages.js';
 import type { NodeId } from '../raft/node.js';
-import type { ForwardedCommand, Server, ServerInput, ServerStepResult } from '../server/server.js';
+import type { ForwardedCommand, RaftServer, ServerInput, ServerStepResult } from '../server/server.js';
 import { stepServer } from '../server/step-server.js';
 import { crashServer, findDiskLosses, dropNewestEntries } from '../server/server.js';
 import type { CommandSource } from './command.js';
 import {
-  CLIENT_ID,
+  CLIENT_SENDER_ID,
   exchangeDueAt,
   isAwaitingReceiver,
   type ClientExchange,
   type Exchange,
-  type CallFailure,
+  type ExchangeFailure,
   type MessageLossReason,
   type ExchangeReply,
 } from './exchange.js';
@@ -20,7 +20,7 @@ import { stepTimeFor } from './step-time.js';
 import { linkName, rulesOf, type WorldEvent, type World } from './world.js';
 
 /** The parts of a world that only commands change. */
-export type WorldChanges = Partial<
+export type CommandWorldChanges = Partial<
   Pick<World, 'edits' | 'settings' | 'cuts' | 'oddities' | 'stream' | 'weather'>
 >;
 
@@ -31,7 +31,7 @@ export class WorldDraft {
   readonly now: number;
   /** The source of this event's command, if it has one. */
   readonly by: CommandSource;
-  servers: readonly Server[];
+  servers: readonly RaftServer[];
   exchanges: readonly Exchange[];
   facts: readonly Fact[] = [];
   private readonly base: World;
@@ -47,7 +47,7 @@ export class WorldDraft {
   }
 
   /** `changes` are the parts that only commands change. */
-  toWorld(event: WorldEvent, changes?: WorldChanges): World {
+  toWorld(event: WorldEvent, changes?: CommandWorldChanges): World {
     const base = this.base;
     return {
       seed: base.seed,
@@ -79,20 +79,20 @@ export class WorldDraft {
 
   // Processes
 
-  setServer(index: number, server: Server): void {
+  setServer(index: number, server: RaftServer): void {
     if (server !== this.servers[index]) this.servers = this.servers.with(index, server);
   }
 
   /** The clock and random values for a server, by its index. */
-  stepTime(index: number): StepTime {
+  stepTime(index: number): StepClockAndTimeouts {
     const { seed, settings, oddities } = this.base;
-    const { id } = this.servers[index] as Server;
+    const { id } = this.servers[index] as RaftServer;
     return stepTimeFor(seed, settings, index, this.now, oddities.clocks[id]);
   }
 
   /** Passes an input to a server, then sends its messages and replies. */
   stepServer(index: number, input: ServerInput): ServerStepResult | null {
-    const server = this.servers[index] as Server;
+    const server = this.servers[index] as RaftServer;
     let result: ServerStepResult;
     try {
       result = stepServer(server, input, this.stepTime(index), rulesOf(this.base, server.id));
@@ -112,7 +112,7 @@ export class WorldDraft {
 
   /** Crashes the process by command; its newest `entries` are lost. */
   kill(index: number, entries: number): void {
-    const server = this.servers[index] as Server;
+    const server = this.servers[index] as RaftServer;
     const { id } = server;
     const stopped = dropNewestEntries(crashServer(server, rulesOf(this.base, id)), entries);
     const loses = findDiskLosses(server.node, stopped.node);
@@ -131,20 +131,20 @@ export class WorldDraft {
 
   /** Crashes the process through an error in its own code. */
   private panic(index: number, message: string): void {
-    const server = this.servers[index] as Server;
+    const server = this.servers[index] as RaftServer;
     const { id } = server;
     this.emit({ kind: 'panicked', node: id, message });
     this.stopServer(index, crashServer(server, rulesOf(this.base, id), message));
   }
 
   /** Ends a process and its connections. */
-  stopServer(index: number, stopped: Server): void {
+  stopServer(index: number, stopped: RaftServer): void {
     const { id } = stopped;
     this.setServer(index, stopped);
     for (const exchange of this.exchanges) {
       if (exchange.from === id) this.abandonCall(exchange);
       else if (exchange.to === id && isAwaitingReceiver(exchange)) {
-        this.replyWith(exchange, failedOutcome('connection-reset'));
+        this.replyWith(exchange, failedExchangeOutcome('connection-reset'));
       }
     }
   }
@@ -179,10 +179,10 @@ export class WorldDraft {
   }
 
   /** Sends a reply or a failure to the caller of an exchange. */
-  replyWith(exchange: Exchange, answer: CallOutcome): void {
+  replyWith(exchange: Exchange, answer: ExchangeOutcome): void {
     this.removeExchange(exchange);
     if (exchange.abandoned) return;
-    if (exchange.from === CLIENT_ID) {
+    if (exchange.from === CLIENT_SENDER_ID) {
       this.replyToClient(exchange, answer);
       return;
     }
@@ -207,13 +207,13 @@ export class WorldDraft {
   }
 
   /** Replies to a client's call by its number; ignores calls that nobody waits for. */
-  replyToCall(call: number, answer: CallOutcome): void {
+  replyToCall(call: number, answer: ExchangeOutcome): void {
     const exchange = this.exchanges.find(({ id }) => id === call);
     if (exchange !== undefined) this.replyWith(exchange, answer);
   }
 
   /** Replies at once, because there is no network between a client and its node. */
-  private replyToClient(exchange: Exchange, answer: CallOutcome): void {
+  private replyToClient(exchange: Exchange, answer: ExchangeOutcome): void {
     if (exchange.path !== '/request') return;
     this.emit({
       kind: 'client-answered',
@@ -277,9 +277,9 @@ type ForwardedRequest = Pick<ClientExchange, 'to' | 'path'> & {
 };
 
 /** The result that a caller sees. */
-export type CallOutcome = Pick<ExchangeReply<unknown>, 'status' | 'body' | 'failure'>;
+export type ExchangeOutcome = Pick<ExchangeReply<unknown>, 'status' | 'body' | 'failure'>;
 
-export function failedOutcome(failure: CallFailure): CallOutcome {
+export function failedExchangeOutcome(failure: ExchangeFailure): ExchangeOutcome {
   return { status: null, body: null, failure };
 }
 

@@ -10,7 +10,7 @@ import { EMPTY_CONFIGURATION } from '../raft/configuration.js';
 import { nextDeadline, type NodeId } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 import { isSnapshotDue } from '../server/step-server.js';
-import { createServer, startServer, type DiskContents, type Server } from '../server/server.js';
+import { createRaftServer, startRaftServer, type DiskContents, type RaftServer } from '../server/server.js';
 import type { CommandSource, SimulationCommand, TimedCommand } from './command.js';
 import { exchangeDueAt, type Exchange } from './exchange.js';
 import type { Fact } from './facts.js';
@@ -20,7 +20,7 @@ import {
   SETTING_LIMITS,
   RULE_PRESETS,
   DEFAULT_ENTRIES_PER_SNAPSHOT,
-  type PresetName,
+  type RulePresetName,
   type NumberRange,
   type SimulationSettings,
 } from './settings.js';
@@ -43,7 +43,7 @@ export type WorldEvent = { readonly facts: readonly Fact[] } & (
  */
 export interface World {
   readonly seed: number;
-  readonly preset: PresetName;
+  readonly preset: RulePresetName;
   /** The cluster's additions to Figure 2. Fixed for its life. */
   readonly capabilities: readonly CapabilityName[];
   /** Edited lines of Figure 2, which all nodes follow. */
@@ -52,25 +52,25 @@ export interface World {
   readonly time: number;
   /** Number of events since the start. */
   readonly events: number;
-  readonly servers: readonly Server[];
+  readonly servers: readonly RaftServer[];
   /** Open exchanges, ordered by their next event. */
   readonly exchanges: readonly Exchange[];
   readonly nextExchangeId: number;
   /** Links that are cut, each as `linkName(from, to)`. */
   readonly cuts: readonly string[];
   /** Differences between nodes or links: link quality, clock speed, and bugs. */
-  readonly oddities: WorldOverrides;
+  readonly oddities: LinkAndNodeOverrides;
   /** The automatic requests; null if there are none. */
-  readonly stream: RequestStream | null;
+  readonly stream: PeriodicClientRequests | null;
   /** The random faults: their strength from 0 to 1, and the time of the next one. */
-  readonly weather: RandomFaults | null;
+  readonly weather: RandomFaultSchedule | null;
   /** Scripted commands that are still to come, earliest first. */
   readonly agenda: readonly TimedCommand[];
   readonly event: WorldEvent;
 }
 
 /** Settings for single links and nodes. Usually all empty. */
-export interface WorldOverrides {
+export interface LinkAndNodeOverrides {
   /** Links with their own latency or loss, by `linkName`. */
   readonly links: Readonly<Record<string, LinkQuality>>;
   /** Clock speeds, where 1 is normal. */
@@ -83,7 +83,7 @@ export interface LinkQuality {
   readonly loss: number | null;
 }
 
-export interface RequestStream {
+export interface PeriodicClientRequests {
   readonly to: NodeId;
   readonly every: number;
   readonly next: number;
@@ -91,12 +91,12 @@ export interface RequestStream {
   readonly sent: number;
 }
 
-export interface RandomFaults {
+export interface RandomFaultSchedule {
   readonly strength: number;
   readonly next: number;
 }
 
-const NO_OVERRIDES: WorldOverrides = { links: {}, clocks: {}, mistakes: {} };
+const NO_OVERRIDES: LinkAndNodeOverrides = { links: {}, clocks: {}, mistakes: {} };
 
 /** The initial content of a node's disk. `committed` counts the entries that were committed before the run began. */
 export interface InitialDisk extends Omit<DiskContents, 'snapshot'> {
@@ -107,7 +107,7 @@ export interface InitialDisk extends Omit<DiskContents, 'snapshot'> {
 export interface Origin {
   readonly seed: number;
   readonly nodes?: number;
-  readonly preset?: PresetName;
+  readonly preset?: RulePresetName;
   readonly capabilities?: readonly CapabilityName[];
   /** The first voters. The other nodes run, and wait to be added. Default: all. */
   readonly members?: readonly NodeId[];
@@ -186,7 +186,7 @@ export function createClusterState(
   const voters = ids.filter((id) => members?.includes(id) ?? true);
   const firstConfiguration = voters.length === nodes ? null : { voters: [voters], learners: [] };
   const serverAt = (id: NodeId, i: number) =>
-    createServer(
+    createRaftServer(
       id,
       peersOf(id),
       disks[i],
@@ -200,7 +200,7 @@ export function createClusterState(
     capabilities,
     edits,
     servers: ids.map((id, i) =>
-      startServer(serverAt(id, i), stepTimeFor(seed, settings, i, now, 1), rules),
+      startRaftServer(serverAt(id, i), stepTimeFor(seed, settings, i, now, 1), rules),
     ),
     exchanges,
     cuts,
@@ -237,7 +237,7 @@ export function findServerDueForSnapshot({
   capabilities,
   servers,
   settings,
-}: World): Server | undefined {
+}: World): RaftServer | undefined {
   if (!capabilities.includes('snapshots')) return undefined;
   return servers.find((server) =>
     isSnapshotDue(server, settings.snapshotAfter ?? DEFAULT_ENTRIES_PER_SNAPSHOT),
@@ -245,22 +245,22 @@ export function findServerDueForSnapshot({
 }
 
 /** The time of a process's next timer. A frozen process has none. */
-export function serverDeadline({ status, node }: Server): number {
+export function serverDeadline({ status, node }: RaftServer): number {
   return status === 'paused' ? Infinity : nextDeadline(node);
 }
 
-export function findServer(world: World, id: NodeId): Server | undefined {
+export function findServer(world: World, id: NodeId): RaftServer | undefined {
   return world.servers.find((server) => server.id === id);
 }
 
 /** All nodes that consider themselves leader. There can be several until an old one hears of its successor. */
-export function findAllLeaders(world: World): readonly Server[] {
+export function findAllLeaders(world: World): readonly RaftServer[] {
   return world.servers.filter(({ node }) => node.leadership !== null);
 }
 
 /** The running leader with the highest term, which clients should ask. */
-export function findLeader(world: World): Server | null {
-  let leader: Server | null = null;
+export function findLeader(world: World): RaftServer | null {
+  let leader: RaftServer | null = null;
   for (const server of world.servers) {
     if (server.node.leadership === null) continue;
     if (leader === null || server.node.currentTerm > leader.node.currentTerm) leader = server;

@@ -1,5 +1,5 @@
 /** Runs a step-by-step computation to its end without a pause. */
-export function runToEnd<Result>(work: Generator<unknown, Result>): Result {
+export function runGeneratorToEnd<Result>(work: Generator<unknown, Result>): Result {
   for (;;) {
     const step = work.next();
     if (step.done === true) return step.value;

@@ -1,23 +1,23 @@
 import type { RaftFact } from '../../core/raft/facts.js';
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
 import type { StepResult as Taken } from '../../core/raft/step-context.js';
-import type { RecordableField, TraceEventName, TraceStep } from '../traces/trace.js';
+import type { TraceFieldName, TraceEventName, TraceStep } from '../traces/trace.js';
 import type { StepComparison } from './step-comparison.js';
 import { findDivergences } from './find-divergences.js';
 import type { Divergence } from './finding.js';
 import {
-  isAcceptingReply,
+  isSuccessOrVoteGranted,
   latestLateVote,
-  withRecordedState,
-  type KnownServerState,
+  withTraceNodeState,
+  type KnownTraceNodeState,
 } from './known-server-state.js';
 import { maxCommittableIndex } from './log-checks.js';
-import { referenceRejection, referenceAccepts, referenceStep } from './reference-step.js';
+import { referenceStateIfRejected, wouldReferenceNodeAccept, stepReferenceNode } from './reference-step.js';
 import { hasUnrecordedSnapshotInstall } from './snapshot-checks.js';
 
 /** A step, with the state known before it. */
-export interface StepWithContext {
-  readonly before: KnownServerState;
+export interface TraceStepWithPriorState {
+  readonly before: KnownTraceNodeState;
   readonly step: TraceStep;
 }
 
@@ -28,23 +28,23 @@ interface ComparisonResult {
   readonly isJudged: boolean;
   readonly divergences: readonly Divergence[];
   /** The known state after the step. */
-  readonly after: KnownServerState;
+  readonly after: KnownTraceNodeState;
 }
 
 /** Compares a step with a node that follows these rules. */
-export function compareStep(
-  context: StepWithContext,
-  recordedFields: ReadonlySet<RecordableField>,
+export function buildStepComparison(
+  context: TraceStepWithPriorState,
+  recordedFields: ReadonlySet<TraceFieldName>,
   rules: Rules = FIGURE_2_RULES,
 ): ComparisonResult {
   const { before, step } = context;
   const { event, reply } = step;
-  const result = compareWith(referenceStep(before, step, rules), context, recordedFields, rules);
+  const result = compareWith(stepReferenceNode(before, step, rules), context, recordedFields, rules);
   const { divergences } = result;
   if (divergences.length === 0 || event !== 'request' || reply !== null) return result;
   // The reply, if there was one, is unknown. Some implementations don't reply when they reject a request.
   const ifRejected = compareWith(
-    referenceRejection(before, step, rules),
+    referenceStateIfRejected(before, step, rules),
     context,
     recordedFields,
     rules,
@@ -54,13 +54,13 @@ export function compareStep(
 
 function compareWith(
   outcome: Taken | null,
-  { before, step }: StepWithContext,
-  recordedFields: ReadonlySet<RecordableField>,
+  { before, step }: TraceStepWithPriorState,
+  recordedFields: ReadonlySet<TraceFieldName>,
   rules: Rules,
 ): ComparisonResult {
   const { state } = step;
   const expected = outcome?.node ?? before.node;
-  const actual = withRecordedState(expected, state);
+  const actual = withTraceNodeState(expected, state);
   const comparison: StepComparison = {
     before,
     step,
@@ -99,9 +99,9 @@ function findWrongAcceptance(
 ): Divergence | null {
   if (
     reply === null ||
-    !isAcceptingReply(reply) ||
+    !isSuccessOrVoteGranted(reply) ||
     outcome.reply === null ||
-    isAcceptingReply(outcome.reply)
+    isSuccessOrVoteGranted(outcome.reply)
   ) {
     return null;
   }
@@ -125,7 +125,7 @@ function findWithheldVote({ before, step, previous }: StepComparison): Divergenc
   const hasVote = before.state.votedFor === candidate && before.state.currentTerm === term;
   const isElectionOpen =
     previous.leaderId === null && before.firstSeenTerm !== term && before.state.log !== undefined;
-  return hasVote && isElectionOpen && !isAcceptingReply(reply) && referenceAccepts(before, step)
+  return hasVote && isElectionOpen && !isSuccessOrVoteGranted(reply) && wouldReferenceNodeAccept(before, step)
     ? { kind: 'vote-withheld', candidate, term }
     : null;
 }

@@ -1,4 +1,4 @@
-import type { RecordableField } from '../traces/trace.js';
+import type { TraceFieldName } from '../traces/trace.js';
 
 /** Aspects that cannot be judged without certain records. */
 export type UncheckedAspect =
@@ -14,13 +14,13 @@ export type UncheckedAspect =
   | 'matches';
 
 /** An aspect that was not judged, with the records it needs. */
-export interface CoverageGap {
+export interface TraceCoverageGap {
   readonly aspect: UncheckedAspect;
-  readonly record: readonly RecordableField[];
+  readonly record: readonly TraceFieldName[];
 }
 
 /** The records for each aspect, the most important first. */
-const REQUIRED_RECORDS: readonly CoverageGap[] = [
+const REQUIRED_RECORDS: readonly TraceCoverageGap[] = [
   { aspect: 'receivers', record: ['request', 'answer'] },
   { aspect: 'logs', record: ['log'] },
   { aspect: 'votes', record: ['votedFor'] },
@@ -33,9 +33,9 @@ const REQUIRED_RECORDS: readonly CoverageGap[] = [
 ];
 
 /** At least one of these must be recorded. */
-const INPUT_EVENTS: readonly RecordableField[] = ['request', 'reply', 'timeout'];
+const INPUT_EVENTS: readonly TraceFieldName[] = ['request', 'reply', 'timeout'];
 
-export function isTraceJudgeable(recordedFields: ReadonlySet<RecordableField>): boolean {
+export function isTraceJudgeable(recordedFields: ReadonlySet<TraceFieldName>): boolean {
   return (
     recordedFields.has('currentTerm') &&
     recordedFields.has('role') &&
@@ -48,8 +48,8 @@ export function isTraceJudgeable(recordedFields: ReadonlySet<RecordableField>): 
  * be wrong.
  */
 export function findCoverageGaps(
-  recordedFields: ReadonlySet<RecordableField>,
-): readonly CoverageGap[] {
+  recordedFields: ReadonlySet<TraceFieldName>,
+): readonly TraceCoverageGap[] {
   if (!isTraceJudgeable(recordedFields)) {
     const record = ['currentTerm', 'role', ...INPUT_EVENTS] as const;
     return [

@@ -1,17 +1,17 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { RecordedReply, RecordedRequest, RecordedState, TraceStep } from '../traces/trace.js';
+import type { TraceRpcReply, TraceRpcRequest, TraceNodeState, TraceStep } from '../traces/trace.js';
 import type { Divergence } from './finding.js';
-import { isAcceptingReply } from './known-server-state.js';
+import { isSuccessOrVoteGranted } from './known-server-state.js';
 
 /** The votes and entries that servers have acknowledged to each other, which must survive a crash. */
-export class AcknowledgedState {
+export class AcknowledgementTracker {
   /** For each pair of servers, how far one has confirmed the other's requests in a term. */
   readonly #confirmedIndexes = new Map<string, number>();
 
   /** Records a reply that has arrived. */
   recordReply({ event, node, peer, request, reply }: TraceStep): void {
     if (event !== 'reply' || peer === null || request === null || reply === null) return;
-    if (!isAcceptingReply(reply)) return;
+    if (!isSuccessOrVoteGranted(reply)) return;
     const key = exchangeKey(peer, node, request);
     this.#confirmedIndexes.set(
       key,
@@ -20,22 +20,22 @@ export class AcknowledgedState {
   }
 
   /** The part of a state that another server has learned from a reply; null if there is none. */
-  acknowledgedPart({ event, node, peer, request, reply, state }: TraceStep): RecordedState | null {
+  acknowledgedPart({ event, node, peer, request, reply, state }: TraceStep): TraceNodeState | null {
     if (event !== 'request' || peer === null || request === null || reply === null) return null;
     if (request.path === '/pre_vote') return null;
     const confirmed = confirmedIndex(request, reply);
     const acknowledged = this.#confirmedIndexes.get(exchangeKey(node, peer, request)) ?? -1;
-    if (!isAcceptingReply(reply) || acknowledged < confirmed) return null;
+    if (!isSuccessOrVoteGranted(reply) || acknowledged < confirmed) return null;
     return request.path === '/request_vote'
       ? { ...state, log: undefined }
       : { ...state, votedFor: undefined, log: state.log?.truncate(confirmed) };
   }
 }
 
-const exchangeKey = (by: NodeId, to: NodeId, { path, body }: RecordedRequest) =>
+const exchangeKey = (by: NodeId, to: NodeId, { path, body }: TraceRpcRequest) =>
   `${by} ${to} ${path} ${body.term}`;
 
-const confirmedIndex = ({ path, body }: RecordedRequest, reply: RecordedReply) =>
+const confirmedIndex = ({ path, body }: TraceRpcRequest, reply: TraceRpcReply) =>
   path === '/append_entries' && 'matchIndex' in reply
     ? Math.min(reply.matchIndex, body.prevLogIndex + body.entries.length)
     : 0;
@@ -50,7 +50,7 @@ const CRASH_GRACE_MS = 20;
 export function findLostPersistentState(
   stepsBeforeCrash: readonly TraceStep[],
   { state }: TraceStep,
-  acknowledgements: AcknowledgedState,
+  acknowledgements: AcknowledgementTracker,
   logsBeforeSaving: boolean,
 ): Divergence | null {
   const savedBefore = logsBeforeSaving
@@ -66,7 +66,7 @@ export function findLostPersistentState(
   return null;
 }
 
-function findLoss(before: RecordedState, after: RecordedState): Divergence | null {
+function findLoss(before: TraceNodeState, after: TraceNodeState): Divergence | null {
   const term = before.currentTerm;
   if (term !== undefined && after.currentTerm !== undefined) {
     if (after.currentTerm < term)

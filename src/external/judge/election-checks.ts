@@ -1,12 +1,12 @@
 import { canLead } from '../../core/raft/quorum.js';
-import type { RecordableField } from '../traces/trace.js';
+import type { TraceFieldName } from '../traces/trace.js';
 import type { StepComparison, StepCheck } from './step-comparison.js';
 import type { Divergence } from './finding.js';
 import { latestLateVote } from './known-server-state.js';
 import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 
 /** Sources of a higher term. If one of them is never recorded, the term may have come from there. */
-export const TERM_CHANGING_EVENTS: readonly RecordableField[] = ['request', 'reply', 'timeout'];
+export const TERM_CHANGING_EVENTS: readonly TraceFieldName[] = ['request', 'reply', 'timeout'];
 
 /** All servers 2: a term only rises, and only to one that the server has heard of. */
 export function checkTerm({

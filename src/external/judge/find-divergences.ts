@@ -1,4 +1,4 @@
-import type { RecordableField } from '../traces/trace.js';
+import type { TraceFieldName } from '../traces/trace.js';
 import type { StepComparison, StepCheck } from './step-comparison.js';
 import {
   TERM_CHANGING_EVENTS,
@@ -26,10 +26,10 @@ export function findDivergences(comparison: StepComparison): readonly Divergence
   return divergences;
 }
 
-const checksCache = new WeakMap<ReadonlySet<RecordableField>, readonly StepCheck[]>();
+const checksCache = new WeakMap<ReadonlySet<TraceFieldName>, readonly StepCheck[]>();
 
 /** The checks for which the file records enough. */
-function applicableChecks(recordedFields: ReadonlySet<RecordableField>): readonly StepCheck[] {
+function applicableChecks(recordedFields: ReadonlySet<TraceFieldName>): readonly StepCheck[] {
   let checks = checksCache.get(recordedFields);
   if (checks === undefined) {
     checks = CHECKS.filter(({ needs }) => needs.every((kind) => recordedFields.has(kind))).map(
@@ -44,7 +44,7 @@ function applicableChecks(recordedFields: ReadonlySet<RecordableField>): readonl
  * Each check lists the kinds of lines that can change the values it compares. If one is not recorded, it may explain a
  * difference.
  */
-const CHECKS: readonly { readonly check: StepCheck; readonly needs: readonly RecordableField[] }[] =
+const CHECKS: readonly { readonly check: StepCheck; readonly needs: readonly TraceFieldName[] }[] =
   [
     { check: checkVote, needs: TERM_CHANGING_EVENTS },
     { check: checkRole, needs: TERM_CHANGING_EVENTS },

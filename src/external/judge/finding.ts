@@ -1,7 +1,7 @@
 import { PAPER_SECTION_BY_RULE, type RaftFact, type RuleId } from '../../core/raft/facts.js';
-import type { LastLogEntry } from '../../core/raft/rules.js';
+import type { LastLogIndexAndTerm } from '../../core/raft/rules.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { RecordedRequest, TraceStep } from '../traces/trace.js';
+import type { TraceRpcRequest, TraceStep } from '../traces/trace.js';
 import type { TraceViolation, JudgedProperty } from './violation.js';
 
 /**
@@ -137,7 +137,7 @@ export type Divergence =
   /** Only a leader sends AppendEntries, and only a candidate asks for votes. */
   | {
       readonly kind: 'office-misstated';
-      readonly path: RecordedRequest['path'];
+      readonly path: TraceRpcRequest['path'];
       readonly term: number;
     }
   /** Its requests repeatedly start after the entry that the follower needs next. */
@@ -149,8 +149,8 @@ export type Divergence =
     }
   | {
       readonly kind: 'last-entry-misstated';
-      readonly said: LastLogEntry;
-      readonly own: LastLogEntry;
+      readonly said: LastLogIndexAndTerm;
+      readonly own: LastLogIndexAndTerm;
     }
   | { readonly kind: 'entries-misstated'; readonly index: number; readonly term: number }
   | {

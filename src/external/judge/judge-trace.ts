@@ -1,10 +1,10 @@
 import type { BugName } from '../../core/edits/bugs.js';
-import { runToEnd } from '../../core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
 import type { Trace } from '../traces/trace.js';
 import { FINDING_SEVERITIES, type JudgeFinding, type FindingSeverity } from './finding.js';
-import { findCoverageGaps, isTraceJudgeable, type CoverageGap } from './coverage-gaps.js';
+import { findCoverageGaps, isTraceJudgeable, type TraceCoverageGap } from './coverage-gaps.js';
 import type { TraceViolation } from './violation.js';
-import { StepChecker } from './step-checker.js';
+import { TraceStepChecker } from './step-checker.js';
 import { findMatchingBugs } from './match-known-bugs.js';
 
 /** The result of judging a trace. */
@@ -15,12 +15,12 @@ export interface TraceVerdict {
   readonly violations: readonly TraceViolation[];
   /** Known bugs that explain the most severe finding; usually one at most. */
   readonly matchingBugs: readonly BugName[];
-  readonly gaps: readonly CoverageGap[];
+  readonly gaps: readonly TraceCoverageGap[];
 }
 
 /** Compares every step of a trace with correct Raft. */
 export function judgeTrace(trace: Trace): TraceVerdict {
-  return runToEnd(judgeTraceWithProgress(trace));
+  return runGeneratorToEnd(judgeTraceWithProgress(trace));
 }
 
 /** Like `judgeTrace`, but yields the progress from 0 to 1 after each step. */
@@ -35,10 +35,10 @@ export function* judgeTraceWithProgress({
     isJudgeable: isTraceJudgeable(recordedFields),
   };
   const stepCount = recordings.reduce((sum, { steps }) => sum + steps.length, 0);
-  const checkers: StepChecker[] = [];
+  const checkers: TraceStepChecker[] = [];
   let checkedCount = 0;
   for (const recording of recordings) {
-    const work = StepChecker.checkRecording(recording, options);
+    const work = TraceStepChecker.checkRecording(recording, options);
     let step = work.next();
     for (; step.done !== true; step = work.next()) yield checkedCount++ / stepCount;
     checkers.push(step.value);

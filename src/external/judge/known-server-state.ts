@@ -4,8 +4,8 @@ import {
   createEmptyNode,
   isPreCandidate,
   roleOf,
-  type IndexByNode,
-  type Leadership,
+  type LogIndexByNode,
+  type LeaderVolatileState,
   type NodeId,
   type RaftNode,
   type Timer,
@@ -13,15 +13,15 @@ import {
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import { Log } from '../../core/raft/log.js';
 import { step as take } from '../../core/raft/step.js';
-import type { RecordableField, RecordedState, TraceStep } from '../traces/trace.js';
+import type { TraceFieldName, TraceNodeState, TraceStep } from '../traces/trace.js';
 import type { RaftReply } from '../../core/raft/messages.js';
 
 /** The known state of a server after one of its lines. */
-export interface KnownServerState {
+export interface KnownTraceNodeState {
   /** As recorded, with missing values as in correct Raft. */
   readonly node: RaftNode;
   /** The state in the line itself. */
-  readonly state: RecordedState;
+  readonly state: TraceNodeState;
   readonly step: TraceStep;
   /** The highest index that it may commit, whether or not it has done so. */
   readonly maxCommitIndex: number;
@@ -42,7 +42,7 @@ interface LateVote {
 /** An expired timer. Its time does not matter, because only resets are compared. */
 export const EXPIRED_TIMER: Timer = { deadline: -Infinity, duration: 0 };
 
-const NO_INDEXES: IndexByNode = {};
+const NO_INDEXES: LogIndexByNode = {};
 
 /** The initial state of a new leader. Created by a cluster of one node, which elects itself. */
 const INITIAL_LEADERSHIP = take(
@@ -50,11 +50,11 @@ const INITIAL_LEADERSHIP = take(
   { kind: 'deadline' },
   { now: 0, electionTimeout: 1, heartbeatInterval: 1 },
   FIGURE_2_RULES,
-).node.leadership as Leadership;
+).node.leadership as LeaderVolatileState;
 
 /** The known state after a server's first line since it started. */
-export function initialKnownState(step: TraceStep, peers: readonly NodeId[]): KnownServerState {
-  const node = withRecordedState(createEmptyNode(step.node, peers), step.state);
+export function initialKnownState(step: TraceStep, peers: readonly NodeId[]): KnownTraceNodeState {
+  const node = withTraceNodeState(createEmptyNode(step.node, peers), step.state);
   const { event, state } = step;
   // An election starts a new term.
   const firstSeenTerm = event === 'start' ? null : node.currentTerm - (event === 'timeout' ? 1 : 0);
@@ -68,33 +68,33 @@ const CORE_FIELDS = ['role', 'currentTerm', 'votedFor', 'log', 'commitIndex'] as
  * have the paper's initial values.
  */
 export const isStateFullyKnown = (
-  { firstSeenTerm, state }: KnownServerState,
-  recordedFields: ReadonlySet<RecordableField>,
+  { firstSeenTerm, state }: KnownTraceNodeState,
+  recordedFields: ReadonlySet<TraceFieldName>,
 ): boolean =>
   firstSeenTerm === null ||
   CORE_FIELDS.every((field) => state[field] !== undefined || !recordedFields.has(field));
 
-export const isAcceptingReply = (reply: RaftReply) =>
+export const isSuccessOrVoteGranted = (reply: RaftReply) =>
   'success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted;
 
 /** The latest vote that arrived too late for a server with this term. */
 export function latestLateVote(
-  { node, lateVote }: KnownServerState,
+  { node, lateVote }: KnownTraceNodeState,
   step: TraceStep,
   term: number,
 ): LateVote | null {
   const { event, peer, request, reply } = step;
   if (event === 'reply' && request?.path === '/request_vote' && reply !== null && peer !== null) {
     const requestTerm = request.body.term;
-    if (isAcceptingReply(reply) && requestTerm < term) return { voter: peer, term: requestTerm };
+    if (isSuccessOrVoteGranted(reply) && requestTerm < term) return { voter: peer, term: requestTerm };
   }
   return node.currentTerm === term ? lateVote : null;
 }
 
 /** A node with the recorded values in place of the expected ones. `fallbackLog` is used if the trace has no log. */
-export function withRecordedState(
+export function withTraceNodeState(
   expected: RaftNode,
-  state: RecordedState,
+  state: TraceNodeState,
   fallbackLog = Log.empty,
 ): RaftNode {
   const node = mutableCopyOfNode(expected);
@@ -142,7 +142,7 @@ const NO_LEARNERS: readonly NodeId[] = [];
  * The recorded members apply unless the log has configuration entries. Returns the same object if they are unchanged.
  */
 function recordedConfiguration(
-  { voters, learners = NO_LEARNERS }: RecordedState,
+  { voters, learners = NO_LEARNERS }: TraceNodeState,
   { log, firstConfiguration: known }: RaftNode,
 ): Configuration | null {
   if (voters === undefined || log.configured !== null) return known;
@@ -165,9 +165,9 @@ export function withPeerIndexes(node: RaftNode, { event, peer }: TraceStep): Raf
 
 /** The entries that a follower is known to have, from its replies or the leader's own state. */
 function maxIndexes(
-  proven: IndexByNode = NO_INDEXES,
-  recordedIndexes: IndexByNode = NO_INDEXES,
-): IndexByNode {
+  proven: LogIndexByNode = NO_INDEXES,
+  recordedIndexes: LogIndexByNode = NO_INDEXES,
+): LogIndexByNode {
   if (recordedIndexes === NO_INDEXES) return proven;
   if (proven === NO_INDEXES) return recordedIndexes;
   const merged: Record<NodeId, number> = { ...recordedIndexes };

@@ -7,7 +7,7 @@ import {
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
-import { countCopies, firstConflictIndex, type Rules } from '../../core/raft/rules.js';
+import { countEntryReplicas, firstConflictIndex, type Rules } from '../../core/raft/rules.js';
 import {
   lastUnsendableIndex,
   isEntryUnknown,
@@ -17,7 +17,7 @@ import {
 } from '../traces/trace.js';
 import type { StepComparison, StepCheck } from './step-comparison.js';
 import type { Divergence } from './finding.js';
-import { isAcceptingReply } from './known-server-state.js';
+import { isSuccessOrVoteGranted } from './known-server-state.js';
 import {
   entryAtOrNull,
   isSameEntryOrNull,
@@ -47,7 +47,7 @@ export const checkLog: StepCheck = (comparison) => {
     // Conflicting entries may be deleted before the leader sends their replacement.
     const isTruncatedAtConflict =
       conflict === recordedState.log.length + 1 && previous.log.extends(recordedState.log);
-    const isRejected = step.reply !== null && !isAcceptingReply(step.reply);
+    const isRejected = step.reply !== null && !isSuccessOrVoteGranted(step.reply);
     if (isTruncatedAtConflict && isRejected && body.term >= previous.currentTerm) return null;
     return classifyFollowerLogError(previous.log, expected.log, recordedState.log, conflict);
   }
@@ -142,7 +142,7 @@ export const checkMatchIndex: StepCheck = ({
 function confirmationOf({ event, peer, request, reply }: TraceStep) {
   if (event !== 'reply' || request?.path !== '/append_entries' || reply === null) return null;
   const { term, prevLogIndex, entries } = request.body;
-  const confirmed = isAcceptingReply(reply) ? prevLogIndex + entries.length : 0;
+  const confirmed = isSuccessOrVoteGranted(reply) ? prevLogIndex + entries.length : 0;
   return { follower: peer, term, confirmed };
 }
 
@@ -225,7 +225,7 @@ export const checkCommitIndex: StepCheck = (item) => {
   const [groups] = votersForCommit(item, leader);
   if (groups === undefined) return null;
   const voters = [...new Set(groups.flat())];
-  const holders = voters.filter((item) => countCopies(to, matchIndexesOf(leader, [item])) > 0);
+  const holders = voters.filter((item) => countEntryReplicas(to, matchIndexesOf(leader, [item])) > 0);
   const shortfall = findQuorumShortfall(groups, holders, rules);
   if (shortfall !== null) {
     return {

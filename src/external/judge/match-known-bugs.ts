@@ -1,11 +1,11 @@
 import { FIGURE_2_BUG_NAMES as names, withBug, type BugName } from '../../core/edits/bugs.js';
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
-import type { RecordableField, TraceStep } from '../traces/trace.js';
+import type { TraceFieldName, TraceStep } from '../traces/trace.js';
 import type { JudgeFinding } from './finding.js';
-import { compareStep, type StepWithContext } from './compare-step.js';
-import type { StepChecker } from './step-checker.js';
-import { isAcceptingReply } from './known-server-state.js';
-import { referenceAccepts } from './reference-step.js';
+import { buildStepComparison, type TraceStepWithPriorState } from './compare-step.js';
+import type { TraceStepChecker } from './step-checker.js';
+import { isSuccessOrVoteGranted } from './known-server-state.js';
+import { wouldReferenceNodeAccept } from './reference-step.js';
 
 /** Limit for the compared steps of a kind, enough to tell bugs apart. */
 const MAX_COMPARED_STEPS = 500;
@@ -16,8 +16,8 @@ const MAX_COMPARED_STEPS = 500;
  */
 export function findMatchingBugs(
   first: JudgeFinding,
-  { findings, comparedSteps }: StepChecker,
-  recordedFields: ReadonlySet<RecordableField>,
+  { findings, comparedSteps }: TraceStepChecker,
+  recordedFields: ReadonlySet<TraceFieldName>,
 ): readonly BugName[] {
   const { kind } = first.divergence;
   const directMatch = names.find((name) => name === kind) ?? bugFromEarlierStep(first);
@@ -48,11 +48,11 @@ export function findMatchingBugs(
 
 /** True if a node with these rules would have done the same. */
 function behavesLike(
-  item: StepWithContext,
-  recordedFields: ReadonlySet<RecordableField>,
+  item: TraceStepWithPriorState,
+  recordedFields: ReadonlySet<TraceFieldName>,
   rules: Rules,
 ): boolean {
-  const { divergences, isJudged } = compareStep(item, recordedFields, rules);
+  const { divergences, isJudged } = buildStepComparison(item, recordedFields, rules);
   return isJudged && divergences.length === 0;
 }
 
@@ -79,11 +79,11 @@ const isSameKindOfStep = (a: TraceStep, b: TraceStep) =>
   a.event === b.event && a.request?.path === b.request?.path;
 
 /** True if a server rejected something that a node with the bug would have accepted. */
-function contradictsBug({ before, step }: StepWithContext, name: BugName): boolean {
+function contradictsBug({ before, step }: TraceStepWithPriorState, name: BugName): boolean {
   const { reply } = step;
   return (
     reply !== null &&
-    !isAcceptingReply(reply) &&
-    referenceAccepts(before, step, withBug(FIGURE_2_RULES, name))
+    !isSuccessOrVoteGranted(reply) &&
+    wouldReferenceNodeAccept(before, step, withBug(FIGURE_2_RULES, name))
   );
 }

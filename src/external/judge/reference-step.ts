@@ -5,9 +5,9 @@ import { isEntryUnknown, type TraceStep } from '../traces/trace.js';
 import { raftInputOfStep } from './step-input.js';
 import {
   withPeerIndexes,
-  isAcceptingReply,
+  isSuccessOrVoteGranted,
   EXPIRED_TIMER,
-  type KnownServerState,
+  type KnownTraceNodeState,
 } from './known-server-state.js';
 
 /** Variants of the rules that allow for the choices a correct server may make. */
@@ -44,13 +44,13 @@ function variantsOf(rules: Rules): RuleVariants {
  * The state of a node with these rules after the message of a step. It rejects what the server rejected, and knows only
  * what the file says. Null without a known message.
  */
-export function referenceStep(
-  known: KnownServerState,
+export function stepReferenceNode(
+  known: KnownTraceNodeState,
   step: TraceStep,
   rules = FIGURE_2_RULES,
 ): Taken | null {
-  if (step.reply !== null && !isAcceptingReply(step.reply))
-    return referenceRejection(known, step, rules);
+  if (step.reply !== null && !isSuccessOrVoteGranted(step.reply))
+    return referenceStateIfRejected(known, step, rules);
   const { withoutMajority, withoutLogChecks } = variantsOf(rules);
   return stepWithRules(
     known,
@@ -60,8 +60,8 @@ export function referenceStep(
 }
 
 /** The state of a node with these rules if it had rejected the message. */
-export function referenceRejection(
-  known: KnownServerState,
+export function referenceStateIfRejected(
+  known: KnownTraceNodeState,
   step: TraceStep,
   rules = FIGURE_2_RULES,
 ): Taken | null {
@@ -77,13 +77,13 @@ export function referenceRejection(
 }
 
 /** True if a node with these rules would have accepted the message. */
-export function referenceAccepts(
-  known: KnownServerState,
+export function wouldReferenceNodeAccept(
+  known: KnownTraceNodeState,
   step: TraceStep,
   rules = FIGURE_2_RULES,
 ): boolean {
   const reply = stepWithRules(known, step, variantsOf(rules).withoutMajority)?.reply ?? null;
-  return reply !== null && isAcceptingReply(reply);
+  return reply !== null && isSuccessOrVoteGranted(reply);
 }
 
 /** True if a request continues after an entry whose content is unknown. */
@@ -96,7 +96,7 @@ const isPreVoteOrTransfer = ({ event, request, state }: TraceStep) =>
   request?.path === '/timeout_now' ||
   (event === 'timeout' && state.isPreCandidate === true);
 
-function stepWithRules({ node }: KnownServerState, step: TraceStep, rules: Rules): Taken | null {
+function stepWithRules({ node }: KnownTraceNodeState, step: TraceStep, rules: Rules): Taken | null {
   const input = raftInputOfStep(step);
   if (input === null || followsUnknownEntry(step) || isPreVoteOrTransfer(step)) return null;
   const timing = { now: step.at, electionTimeout: 1, heartbeatInterval: 1 };

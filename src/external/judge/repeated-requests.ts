@@ -3,7 +3,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
 import { lastUnsendableIndex, type TraceStep } from '../traces/trace.js';
 import { createFinding, type Divergence, type JudgeFinding } from './finding.js';
-import { isAcceptingReply, type KnownServerState } from './known-server-state.js';
+import { isSuccessOrVoteGranted, type KnownTraceNodeState } from './known-server-state.js';
 
 /** One or two repetitions can be harmless. Three in a row show that there is no progress. */
 const MIN_REPETITIONS = 3;
@@ -22,7 +22,7 @@ interface Series {
 }
 
 /** Finds AppendEntries that are repeated without effect, and the server responsible. */
-export class RepeatedRequestDetector {
+export class StalledReplicationDetector {
   readonly #series = new Map<string, Series>();
   #recordsSends = false;
 
@@ -30,7 +30,7 @@ export class RepeatedRequestDetector {
    * Leaders 3: the leader goes back after a rejection, and forward after a success. Uses its known state after the
    * step.
    */
-  checkLeader(step: TraceStep, { node }: KnownServerState): readonly JudgeFinding[] {
+  checkLeader(step: TraceStep, { node }: KnownTraceNodeState): readonly JudgeFinding[] {
     const { event, request, reply, peer } = step;
     if (request?.path !== '/append_entries' || peer === null) return [];
     const { body } = request;
@@ -47,7 +47,7 @@ export class RepeatedRequestDetector {
     // A server can be removed while its reply is in flight.
     if (!followersOf(node).includes(peer)) return [];
     const { prevLogIndex } = body;
-    if (isAcceptingReply(reply)) {
+    if (isSuccessOrVoteGranted(reply)) {
       this.#endSeries(key);
       return this.#checkSuccessReply(step, peer, prevLogIndex + body.entries.length);
     }
@@ -122,7 +122,7 @@ export class RepeatedRequestDetector {
     if (event !== 'request' || request?.path !== '/append_entries' || reply === null) return [];
     // Many programs reject a request that starts in their snapshot.
     if (
-      isAcceptingReply(reply) ||
+      isSuccessOrVoteGranted(reply) ||
       request.body.prevLogIndex < lastUnsendableIndex(step.state) ||
       !wouldAccept()
     )

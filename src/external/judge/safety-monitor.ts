@@ -1,21 +1,21 @@
 import type { Log, NodeId, RaftNode } from '../../core/raft/node.js';
 import {
-  EMPTY_SAFETY_STATE,
+  EMPTY_SAFETY_CHECKER_STATE,
   checkSafety,
-  FIGURE_3_PROPERTIES,
-  type ClusterView,
+  PAPER_SAFETY_PROPERTIES,
+  type SafetyCheckedCluster,
   type SafetyViolation,
 } from '../../core/safety/check-safety.js';
 import type { TraceStep } from '../traces/trace.js';
 import type { TraceViolation } from './violation.js';
-import { isAcceptingReply } from './known-server-state.js';
+import { isSuccessOrVoteGranted } from './known-server-state.js';
 import { entryAtOrNull, isSameEntryOrNull, commonPrefixLength } from './log-helpers.js';
 
 /** Finds the first violation of each safety property while a run is read. */
 export class TraceSafetyMonitor {
   readonly violations: TraceViolation[] = [];
-  #safety = EMPTY_SAFETY_STATE;
-  #cluster: ClusterView;
+  #safety = EMPTY_SAFETY_CHECKER_STATE;
+  #cluster: SafetyCheckedCluster;
   readonly #ids: readonly NodeId[];
   /** The steps in which each server raised its commitIndex, with the new value. */
   readonly #commits = new Map<NodeId, { readonly to: number; readonly step: TraceStep }[]>();
@@ -60,7 +60,7 @@ export class TraceSafetyMonitor {
     return commitIndex === node.commitIndex ? node : { ...node, commitIndex };
   }
 
-  #clusterWith(position: number, node: RaftNode, step: TraceStep): ClusterView {
+  #clusterWith(position: number, node: RaftNode, step: TraceStep): SafetyCheckedCluster {
     const { servers, events } = this.#cluster;
     return { time: step.at, events: events + 1, servers: servers.with(position, { node }) };
   }
@@ -77,7 +77,7 @@ export class TraceSafetyMonitor {
   #reportViolation(step: TraceStep, { property, nodes, term, index: last }: SafetyViolation): void {
     const [first = '', other = first] = nodes;
     // Two leaders in one term are found without their logs.
-    const brokenProperty = FIGURE_3_PROPERTIES.find((one) => one === property);
+    const brokenProperty = PAPER_SAFETY_PROPERTIES.find((one) => one === property);
     if (last === null || brokenProperty === undefined) return;
     const { committed } = this.#safety;
     const log = this.#cluster.servers.find(({ node }) => node.id === other)?.node.log;
@@ -132,7 +132,7 @@ export class TraceSafetyMonitor {
   #checkOneVote(step: TraceStep): void {
     const { event, node: id, request, reply, state } = step;
     const isVote = event === 'request' && request?.path === '/request_vote' && reply !== null;
-    if (!(isVote && isAcceptingReply(reply)) && (event !== 'timeout' || state.isPreCandidate))
+    if (!(isVote && isSuccessOrVoteGranted(reply)) && (event !== 'timeout' || state.isPreCandidate))
       return;
     const { candidateId: candidate, term } = isVote
       ? request.body

@@ -2,8 +2,8 @@ import { lastLogIndex, lastLogTerm, termAt, type Entry, type Log } from '../../c
 import type { AppendEntries, RequestVote } from '../../core/raft/messages.js';
 import {
   isEntryUnknown,
-  type RecordableField,
-  type RecordedState,
+  type TraceFieldName,
+  type TraceNodeState,
   type TraceStep,
 } from '../traces/trace.js';
 import type { Divergence } from './finding.js';
@@ -14,7 +14,7 @@ import type { Divergence } from './finding.js';
  */
 export function checkSentRequest(
   { node, request, state }: TraceStep,
-  recordedFields: ReadonlySet<RecordableField>,
+  recordedFields: ReadonlySet<TraceFieldName>,
   hasLed: boolean,
 ): Divergence | null {
   const { log, role, currentTerm: term, votedFor } = state;
@@ -53,7 +53,7 @@ function checkRequestVote(
 function checkAppendEntries(
   { prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries,
   log: Log,
-  state: RecordedState,
+  state: TraceNodeState,
 ): Divergence | null {
   if (!isEntryUnknown(state, prevLogIndex)) {
     // Position 0 precedes the first entry.

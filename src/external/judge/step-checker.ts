@@ -1,23 +1,23 @@
 import { createEmptyNode, type NodeId } from '../../core/raft/node.js';
-import type { RecordableField, ClusterRecording, TraceStep } from '../traces/trace.js';
-import { compareStep, type StepWithContext } from './compare-step.js';
-import { findLostPersistentState, AcknowledgedState } from './durability-checks.js';
+import type { TraceFieldName, SingleClusterTrace, TraceStep } from '../traces/trace.js';
+import { buildStepComparison, type TraceStepWithPriorState } from './compare-step.js';
+import { findLostPersistentState, AcknowledgementTracker } from './durability-checks.js';
 import { createFinding, type Divergence, type JudgeFinding } from './finding.js';
 import type { TraceViolation } from './violation.js';
 import {
   initialKnownState,
   isStateFullyKnown,
-  type KnownServerState,
+  type KnownTraceNodeState,
 } from './known-server-state.js';
-import { referenceAccepts } from './reference-step.js';
+import { wouldReferenceNodeAccept } from './reference-step.js';
 import { TraceSafetyMonitor } from './safety-monitor.js';
-import { RepeatedRequestDetector } from './repeated-requests.js';
+import { StalledReplicationDetector } from './repeated-requests.js';
 import { checkSentRequest } from './sent-request-checks.js';
-import { TimerResetEvidence } from './timer-reset-evidence.js';
+import { MissedTimerResetDetector } from './timer-reset-evidence.js';
 
 /** Properties shared by all recordings of a trace. */
-export interface StepCheckerOptions {
-  readonly recordedFields: ReadonlySet<RecordableField>;
+export interface TraceStepCheckerOptions {
+  readonly recordedFields: ReadonlySet<TraceFieldName>;
   /** True if servers record their steps before saving them to disk. */
   readonly logsBeforeSaving: boolean;
   /** True if there is enough to compare steps. Otherwise, only leaders and their terms are checked. */
@@ -28,24 +28,24 @@ export interface StepCheckerOptions {
  * Judges a recording step by step. Each step starts from the recorded state, so one bug does not make everything after
  * it look wrong.
  */
-export class StepChecker {
+export class TraceStepChecker {
   /** In the order of the steps. */
   findings: readonly JudgeFinding[] = [];
   /** Comparable steps, with the state known before each. */
-  readonly comparedSteps: StepWithContext[] = [];
-  readonly #options: StepCheckerOptions;
+  readonly comparedSteps: TraceStepWithPriorState[] = [];
+  readonly #options: TraceStepCheckerOptions;
   readonly #servers: readonly NodeId[];
-  readonly #known = new Map<NodeId, KnownServerState>();
+  readonly #known = new Map<NodeId, KnownTraceNodeState>();
   readonly #stepsSinceStart = new Map<NodeId, TraceStep[]>();
-  readonly #acknowledged = new AcknowledgedState();
+  readonly #acknowledged = new AcknowledgementTracker();
   /** Pairs of a server and a term that it led, or may have led before it was first seen. */
   readonly #ledTerms = new Set<string>();
   readonly #safety: TraceSafetyMonitor;
-  #repetitions = new RepeatedRequestDetector();
-  readonly #timers = new TimerResetEvidence();
+  #repetitions = new StalledReplicationDetector();
+  readonly #timers = new MissedTimerResetDetector();
   readonly #found: JudgeFinding[] = [];
 
-  private constructor({ servers }: ClusterRecording, options: StepCheckerOptions) {
+  private constructor({ servers }: SingleClusterTrace, options: TraceStepCheckerOptions) {
     this.#servers = servers;
     this.#options = options;
     this.#safety = new TraceSafetyMonitor(
@@ -55,10 +55,10 @@ export class StepChecker {
 
   /** Judges step by step; yields after each. */
   static *checkRecording(
-    recording: ClusterRecording,
-    options: StepCheckerOptions,
-  ): Generator<void, StepChecker> {
-    const checker = new StepChecker(recording, options);
+    recording: SingleClusterTrace,
+    options: TraceStepCheckerOptions,
+  ): Generator<void, TraceStepChecker> {
+    const checker = new TraceStepChecker(recording, options);
     for (const step of recording.steps) {
       checker.#checkStep(step);
       yield;
@@ -93,7 +93,7 @@ export class StepChecker {
     const before = this.#known.get(node);
     const { isJudgeable } = this.#options;
     const { isAfterGap } = step;
-    if (isAfterGap) this.#repetitions = new RepeatedRequestDetector();
+    if (isAfterGap) this.#repetitions = new StalledReplicationDetector();
     const isKnown =
       isJudgeable &&
       !isAfterGap &&
@@ -124,20 +124,20 @@ export class StepChecker {
   }
 
   /** Compares a step with correct Raft, and returns the known state after it. */
-  #compare(context: StepWithContext): KnownServerState {
+  #compare(context: TraceStepWithPriorState): KnownTraceNodeState {
     const { before, step } = context;
-    const { divergences, after } = compareStep(context, this.#options.recordedFields);
+    const { divergences, after } = buildStepComparison(context, this.#options.recordedFields);
     for (const divergence of divergences) this.#report(step, divergence);
     this.#found.push(
       ...this.#repetitions.checkLeader(step, after),
-      ...this.#repetitions.checkFollower(step, () => referenceAccepts(before, step)),
+      ...this.#repetitions.checkFollower(step, () => wouldReferenceNodeAccept(before, step)),
     );
     if (step.state.deadline !== before.state.deadline) this.#timers.recordReset(step);
     this.comparedSteps.push(context);
     return after;
   }
 
-  #remember(known: KnownServerState): void {
+  #remember(known: KnownTraceNodeState): void {
     const { node, firstSeenTerm } = known;
     // It may have led the term in which it was first seen.
     const mayHaveLed = node.leadership !== null || firstSeenTerm === node.currentTerm;

@@ -1,15 +1,15 @@
 import type { RaftNode } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
-import type { RecordableField, RecordedState, TraceStep } from '../traces/trace.js';
+import type { TraceFieldName, TraceNodeState, TraceStep } from '../traces/trace.js';
 import type { Divergence } from './finding.js';
-import type { KnownServerState } from './known-server-state.js';
+import type { KnownTraceNodeState } from './known-server-state.js';
 
 /** A recorded step next to the step that correct Raft would have taken. */
 export interface StepComparison {
-  readonly before: KnownServerState;
+  readonly before: KnownTraceNodeState;
   readonly step: TraceStep;
   /** The recorded state after the step. */
-  readonly recordedState: RecordedState;
+  readonly recordedState: TraceNodeState;
   /** The node before the step. */
   readonly previous: RaftNode;
   /** The node after the step, according to correct Raft. */
@@ -17,7 +17,7 @@ export interface StepComparison {
   /** The node after the step, as recorded. */
   readonly actual: RaftNode;
   /** The fields that occur anywhere in the trace. */
-  readonly recordedFields: ReadonlySet<RecordableField>;
+  readonly recordedFields: ReadonlySet<TraceFieldName>;
   /** Used to count votes and copies. */
   readonly rules: Rules;
 }

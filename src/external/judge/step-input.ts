@@ -1,6 +1,6 @@
 import type { RaftInput } from '../../core/raft/messages.js';
-import type { RecordedRequest, TraceStep } from '../traces/trace.js';
-import { isAcceptingReply } from './known-server-state.js';
+import type { TraceRpcRequest, TraceStep } from '../traces/trace.js';
+import { isSuccessOrVoteGranted } from './known-server-state.js';
 
 /** The message that came with a step; null if there was none or it is unknown. */
 export function raftInputOfStep({ event, request, reply, peer }: TraceStep): RaftInput | null {
@@ -24,10 +24,10 @@ export function raftInputOfStep({ event, request, reply, peer }: TraceStep): Raf
  * ignore the rest.
  */
 function withConfirmedEntries(
-  request: RecordedRequest,
+  request: TraceRpcRequest,
   reply: TraceStep['reply'],
-): RecordedRequest {
-  if (request.path !== '/append_entries' || reply === null || !isAcceptingReply(reply))
+): TraceRpcRequest {
+  if (request.path !== '/append_entries' || reply === null || !isSuccessOrVoteGranted(reply))
     return request;
   const { prevLogIndex, entries } = request.body;
   const confirmedCount =

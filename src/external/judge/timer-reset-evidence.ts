@@ -9,7 +9,7 @@ const MIN_REPETITIONS = 3;
  * equal by chance. It was certainly not reset if it has much less time left than any fresh timer, or if its deadline
  * stays the same repeatedly.
  */
-export class TimerResetEvidence {
+export class MissedTimerResetDetector {
   #shortestTimeoutMs = Infinity;
 
   recordReset({ at, state: { deadline = at } }: TraceStep): void {

@@ -15,7 +15,7 @@ const WINDOW_MS = 1000;
 const SHRINK_RATE = 1;
 
 /** The delay of the displayed run, as long as the slowest recent event requires. */
-export class DisplayDelay {
+export class DisplayDelayEstimator {
   #delay = MIN_DISPLAY_DELAY_MS;
   #previousWindowMax = MIN_DISPLAY_DELAY_MS;
   #currentWindowMax = MIN_DISPLAY_DELAY_MS;

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { StreamEvent } from '../../core/server/event-stream.js';
+import type { NodeStepEvent } from '../../core/server/event-stream.js';
 import type { ClockAligner } from './clock-aligner.js';
 import type { ExchangeLookahead } from './rpc-matcher.js';
 
 /** An event of a process: one of its steps, or the end of its connection. */
 export type LiveEvent =
-  | { readonly kind: 'step'; readonly step: StreamEvent }
+  | { readonly kind: 'step'; readonly step: NodeStepEvent }
   /** `at` is the page's time. */
   | { readonly kind: 'gone'; readonly node: NodeId; readonly at: number };
 
@@ -26,10 +26,10 @@ export class LiveEventQueue {
   /** The waiting events of each process, in its own order. */
   readonly #waiting = new Map<NodeId, LiveEvent[]>();
   /** Waiting steps by the exchanges that they send, receive, answer or finish. */
-  readonly #sendSteps = new Map<string, StreamEvent>();
-  readonly #arrivalSteps = new Map<string, StreamEvent>();
-  readonly #replySteps = new Map<string, StreamEvent>();
-  readonly #outcomeSteps = new Map<string, StreamEvent>();
+  readonly #sendSteps = new Map<string, NodeStepEvent>();
+  readonly #arrivalSteps = new Map<string, NodeStepEvent>();
+  readonly #replySteps = new Map<string, NodeStepEvent>();
+  readonly #outcomeSteps = new Map<string, NodeStepEvent>();
   /** The latest exchanges that have reached their receiver. */
   readonly #finished = new Set<string>();
 
@@ -103,7 +103,7 @@ export class LiveEventQueue {
   }
 
   /** Checks if a message would arrive before it is sent, and then sets the receiver's clock forward. */
-  #correctClockIfEarly(step: StreamEvent): boolean {
+  #correctClockIfEarly(step: NodeStepEvent): boolean {
     const cause =
       this.#sendSteps.get(arrivingExchange(step) ?? '') ??
       this.#replySteps.get(endingExchange(step) ?? '');
@@ -117,11 +117,11 @@ export class LiveEventQueue {
     return event.kind === 'gone' ? event.at : this.#timeOfStep(event.step);
   }
 
-  #timeOfStep({ boot, at }: StreamEvent): number {
+  #timeOfStep({ boot, at }: NodeStepEvent): number {
     return this.#clocks.toPageTime(boot, at);
   }
 
-  #unindexStep(step: StreamEvent): void {
+  #unindexStep(step: NodeStepEvent): void {
     for (const { exchange } of step.sends) this.#sendSteps.delete(exchange);
     for (const { exchange } of step.answers) this.#replySteps.delete(exchange);
     const [arrival, outcome] = [arrivingExchange(step), endingExchange(step)];
@@ -136,12 +136,12 @@ export class LiveEventQueue {
   }
 }
 
-function arrivingExchange({ input }: StreamEvent): string | null {
+function arrivingExchange({ input }: NodeStepEvent): string | null {
   const arrives = input.kind === 'request' || (input.kind === 'command' && input.from !== 'client');
   return arrives ? input.exchange : null;
 }
 
 /** The exchange whose result arrives in a step. */
-function endingExchange({ input }: StreamEvent): string | null {
+function endingExchange({ input }: NodeStepEvent): string | null {
   return input.kind === 'reply' || input.kind === 'failure' ? input.exchange : null;
 }

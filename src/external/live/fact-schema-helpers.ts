@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import type { RaftFact } from '../../core/raft/facts.js';
-import type { JointTallyFields } from '../../core/raft/quorum.js';
+import type { OldVotersTallyField } from '../../core/raft/quorum.js';
 import type { SchemaOf } from '../observed/rpc-schemas.js';
-import { naturalNumber, objectSchema, type FieldSchemas } from './schema-helpers.js';
+import { naturalNumberSchema, objectSchema, type FieldSchemas } from './schema-helpers.js';
 
 export type RaftFactOfKind<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>;
 
@@ -18,7 +18,7 @@ export function factSchema<Fact extends RaftFact>(
 }
 
 /** The fields of facts that count a majority where members can change. */
-export const JOINT_QUORUM_FIELDS: FieldSchemas<JointTallyFields> = {
-  old: v.optional(v.object({ count: naturalNumber, needed: naturalNumber, size: naturalNumber })),
+export const JOINT_QUORUM_FIELD_SCHEMAS: FieldSchemas<OldVotersTallyField> = {
+  old: v.optional(v.object({ count: naturalNumberSchema, needed: naturalNumberSchema, size: naturalNumberSchema })),
   ofVoters: v.optional(v.literal(true)),
 };

@@ -1,13 +1,13 @@
-import type { UserAction, Branch, RunSource } from '../../core/history/run-source.js';
+import type { UserCommandAtEvent, Branch, RunSource } from '../../core/history/run-source.js';
 import { firstMomentOfWorld, momentFromNextWorld, type Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { binarySearch } from '../../core/util/binary-search.js';
-import type { PresetName, SimulationSettings } from '../../core/simulation/settings.js';
+import type { RulePresetName, SimulationSettings } from '../../core/simulation/settings.js';
 import type { World } from '../../core/simulation/world.js';
 import { ClockAligner } from './clock-aligner.js';
-import { DisplayDelay, MIN_DISPLAY_DELAY_MS, MAX_DISPLAY_DELAY_MS } from './display-delay.js';
+import { DisplayDelayEstimator, MIN_DISPLAY_DELAY_MS, MAX_DISPLAY_DELAY_MS } from './display-delay.js';
 import { nodeOfLiveEvent, LiveEventQueue, type LiveEvent } from './event-queue.js';
-import type { ToRunTime } from './reported-state.js';
+import type { RunTimeConverter } from './reported-state.js';
 import type { LiveNodeInfo } from './parse-events.js';
 import { LiveWorldBuilder, type LiveNodeSetup } from './world-builder.js';
 import type { ExchangeLookahead } from './rpc-matcher.js';
@@ -24,11 +24,11 @@ export class LiveRun implements RunSource {
   readonly #queue = new LiveEventQueue(this.#clocks);
   readonly #builder: LiveWorldBuilder;
   readonly #maxMoments: number;
-  readonly #actions: UserAction[] = [];
+  readonly #actions: UserCommandAtEvent[] = [];
   #moments: Moment[];
   /** The page's time at the start of the run; null before that. */
   #origin: number | null = null;
-  readonly #delay = new DisplayDelay();
+  readonly #delay = new DisplayDelayEstimator();
   /** When the page last connected to each process. The process then replays its earlier events. */
   readonly #connectedAt = new Map<NodeId, number>();
   /** When each process last reported something too old to be shown as new. */
@@ -41,7 +41,7 @@ export class LiveRun implements RunSource {
     ids: readonly NodeId[],
     settings: SimulationSettings,
     maxMoments = MAX_MOMENTS,
-    preset: PresetName = 'memory-only',
+    preset: RulePresetName = 'memory-only',
   ) {
     this.#maxMoments = maxMoments;
     this.#builder = new LiveWorldBuilder(ids, settings, this.#lookahead, preset);
@@ -110,7 +110,7 @@ export class LiveRun implements RunSource {
   }
 
   /** Records a user's action on the real processes, so that it can be found in the run. */
-  recordAction(timed: UserAction['timed']): void {
+  recordAction(timed: UserCommandAtEvent['timed']): void {
     this.#actions.push({ after: this.tip.world.events, timed });
   }
 
@@ -233,7 +233,7 @@ export class LiveRun implements RunSource {
     return Math.round((at - (this.#origin ?? 0)) * 100) / 100;
   }
 
-  #timeConverterFor(event: LiveEvent): ToRunTime {
+  #timeConverterFor(event: LiveEvent): RunTimeConverter {
     if (event.kind === 'gone') return (at) => at;
     const { boot } = event.step;
     return (at) => this.#toRunTime(this.#clocks.toPageTime(boot, at));

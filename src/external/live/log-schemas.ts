@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import type { Configuration, TargetMembers } from '../../core/raft/configuration.js';
 import type { Entry, Snapshot } from '../../core/raft/log.js';
 import type { SessionsByClient, ReplicatedState } from '../../core/server/replicated-state.js';
-import { recordSchema, type SchemaOf } from '../observed/rpc-schemas.js';
-import { naturalNumber, objectSchema, type FieldSchemas } from './schema-helpers.js';
+import { dictionarySchema, type SchemaOf } from '../observed/rpc-schemas.js';
+import { naturalNumberSchema, objectSchema, type FieldSchemas } from './schema-helpers.js';
 
 /* Schemas for the contents of a log, which appear in states, messages and facts. */
 
@@ -11,7 +11,7 @@ export const nodeIdsSchema = v.array(v.string());
 
 const NON_VOTER_FIELDS = {
   learners: nodeIdsSchema,
-  addresses: v.optional(recordSchema(v.string())),
+  addresses: v.optional(dictionarySchema(v.string())),
 };
 
 export const membersSchema: SchemaOf<TargetMembers> = objectSchema({
@@ -24,36 +24,36 @@ export const lenientConfigurationSchema: SchemaOf<Configuration> = objectSchema(
   ...NON_VOTER_FIELDS,
 });
 
-export const SESSION_FIELDS = { client: v.string(), sequence: naturalNumber };
+export const SESSION_FIELD_SCHEMAS = { client: v.string(), sequence: naturalNumberSchema };
 
 export const logEntriesSchema = v.array(
   objectSchema<Entry>({
-    term: naturalNumber,
+    term: naturalNumberSchema,
     command: v.string(),
-    session: v.optional(v.object(SESSION_FIELDS)),
+    session: v.optional(v.object(SESSION_FIELD_SCHEMAS)),
     configuration: v.optional(lenientConfigurationSchema),
   }),
 );
 
-export const sessionsSchema: SchemaOf<SessionsByClient> = recordSchema(
+export const sessionsSchema: SchemaOf<SessionsByClient> = dictionarySchema(
   v.object({
-    sequence: naturalNumber,
-    index: naturalNumber,
-    term: naturalNumber,
+    sequence: naturalNumberSchema,
+    index: naturalNumberSchema,
+    term: naturalNumberSchema,
     result: v.nullable(v.string()),
   }),
 );
 
-export const LAST_INCLUDED_FIELDS = {
-  lastIncludedIndex: naturalNumber,
-  lastIncludedTerm: naturalNumber,
+export const LAST_INCLUDED_FIELD_SCHEMAS = {
+  lastIncludedIndex: naturalNumberSchema,
+  lastIncludedTerm: naturalNumberSchema,
 };
 
-export const SNAPSHOT_FIELDS: FieldSchemas<Snapshot> = {
-  ...LAST_INCLUDED_FIELDS,
+export const SNAPSHOT_FIELD_SCHEMAS: FieldSchemas<Snapshot> = {
+  ...LAST_INCLUDED_FIELD_SCHEMAS,
   lastConfig: v.nullable(lenientConfigurationSchema),
   data: objectSchema<ReplicatedState>({
-    machine: recordSchema(v.string()),
+    machine: dictionarySchema(v.string()),
     sessions: sessionsSchema,
   }),
 };

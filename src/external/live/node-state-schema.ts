@@ -1,82 +1,82 @@
 import * as v from 'valibot';
 import type { KvState } from '../../core/kv/machine.js';
 import type { LeaderCapabilityState, Timer } from '../../core/raft/node.js';
-import type { StreamNodeState } from '../../core/server/event-stream.js';
-import { recordSchema, type SchemaOf } from '../observed/rpc-schemas.js';
-import { finiteNumber, naturalNumber, objectSchema } from './schema-helpers.js';
+import type { NodeStepEventState } from '../../core/server/event-stream.js';
+import { dictionarySchema, type SchemaOf } from '../observed/rpc-schemas.js';
+import { finiteNumberSchema, naturalNumberSchema, objectSchema } from './schema-helpers.js';
 import {
   lenientConfigurationSchema,
   logEntriesSchema,
   membersSchema,
   nodeIdsSchema,
   sessionsSchema,
-  SNAPSHOT_FIELDS,
+  SNAPSHOT_FIELD_SCHEMAS,
 } from './log-schemas.js';
 
 const timerSchema: SchemaOf<Timer> = objectSchema({
-  deadline: finiteNumber,
-  duration: finiteNumber,
-  unsure: v.optional(finiteNumber),
+  deadline: finiteNumberSchema,
+  duration: finiteNumberSchema,
+  unsure: v.optional(finiteNumberSchema),
 });
-const indexesSchema = recordSchema(naturalNumber);
-const logSchema: SchemaOf<StreamNodeState['log']> = objectSchema({
-  length: naturalNumber,
-  from: naturalNumber,
+const indexesSchema = dictionarySchema(naturalNumberSchema);
+const logSchema: SchemaOf<NodeStepEventState['log']> = objectSchema({
+  length: naturalNumberSchema,
+  from: naturalNumberSchema,
   entries: logEntriesSchema,
-  start: v.optional(naturalNumber),
-  snapshot: v.optional(v.object(SNAPSHOT_FIELDS)),
+  start: v.optional(naturalNumberSchema),
+  snapshot: v.optional(v.object(SNAPSHOT_FIELD_SCHEMAS)),
 });
-const candidacySchema: SchemaOf<NonNullable<StreamNodeState['candidacy']>> = objectSchema({
-  term: v.optional(naturalNumber),
+const candidacySchema: SchemaOf<NonNullable<NodeStepEventState['candidacy']>> = objectSchema({
+  term: v.optional(naturalNumberSchema),
   isTransfer: v.optional(v.literal(true)),
   granted: nodeIdsSchema,
   refused: nodeIdsSchema,
   retryTimer: v.nullable(timerSchema),
 });
 const capabilityStateSchema: SchemaOf<LeaderCapabilityState> = objectSchema({
-  since: finiteNumber,
-  heardAt: recordSchema(finiteNumber),
+  since: finiteNumberSchema,
+  heardAt: dictionarySchema(finiteNumberSchema),
   transfer: v.nullable(
-    v.object({ to: v.string(), since: finiteNumber, until: finiteNumber, isTold: v.boolean() }),
+    v.object({ to: v.string(), since: finiteNumberSchema, until: finiteNumberSchema, isTold: v.boolean() }),
   ),
   catchUp: v.optional(
     v.object({
       members: membersSchema,
       learners: nodeIdsSchema,
-      round: naturalNumber,
-      since: finiteNumber,
-      upTo: naturalNumber,
+      round: naturalNumberSchema,
+      since: finiteNumberSchema,
+      upTo: naturalNumberSchema,
     }),
   ),
   hasYielded: v.boolean(),
   reads: v.array(
     v.object({
-      call: naturalNumber,
+      call: naturalNumberSchema,
       command: v.string(),
-      askedAt: finiteNumber,
-      readIndex: v.nullable(naturalNumber),
+      askedAt: finiteNumberSchema,
+      readIndex: v.nullable(naturalNumberSchema),
     }),
   ),
 });
-const leadershipSchema: SchemaOf<NonNullable<StreamNodeState['leadership']>> = objectSchema({
+const leadershipSchema: SchemaOf<NonNullable<NodeStepEventState['leadership']>> = objectSchema({
   beyond: v.optional(capabilityStateSchema),
   nextIndex: indexesSchema,
   matchIndex: indexesSchema,
   heartbeatTimer: v.nullable(timerSchema),
 });
-const machineSchema: SchemaOf<KvState> = recordSchema(v.string());
+const machineSchema: SchemaOf<KvState> = dictionarySchema(v.string());
 
-const stateFieldsSchema: SchemaOf<StreamNodeState> = objectSchema({
-  currentTerm: naturalNumber,
+const stateFieldsSchema: SchemaOf<NodeStepEventState> = objectSchema({
+  currentTerm: naturalNumberSchema,
   votedFor: v.nullable(v.string()),
   log: logSchema,
-  commitIndex: naturalNumber,
-  lastApplied: naturalNumber,
+  commitIndex: naturalNumberSchema,
+  lastApplied: naturalNumberSchema,
   leaderId: v.nullable(v.string()),
   electionTimer: v.nullable(timerSchema),
   candidacy: v.nullable(candidacySchema),
   leadership: v.nullable(leadershipSchema),
-  leaderHeardAt: v.optional(finiteNumber),
+  leaderHeardAt: v.optional(finiteNumberSchema),
   machine: machineSchema,
   sessions: v.optional(sessionsSchema),
   firstConfiguration: v.optional(lenientConfigurationSchema),
@@ -86,7 +86,7 @@ const stateFieldsSchema: SchemaOf<StreamNodeState> = objectSchema({
 });
 
 /** Applied entries must be committed, and committed ones must be in the log, because they are processed one by one. */
-export const nodeStateSchema: SchemaOf<StreamNodeState> = v.pipe(
+export const nodeStateSchema: SchemaOf<NodeStepEventState> = v.pipe(
   stateFieldsSchema,
   v.check(
     ({ lastApplied, commitIndex, log }) => lastApplied <= commitIndex && commitIndex <= log.length,

@@ -3,27 +3,27 @@ import type { Configuration } from '../../core/raft/configuration.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { READ_MODES } from '../../core/server/read-modes.js';
 import type {
-  StreamEventReply,
-  StreamEvent,
-  StreamEventInput,
+  NodeStepEventReply,
+  NodeStepEvent,
+  NodeStepEventInput,
 } from '../../core/server/event-stream.js';
-import type { CallPath, CallBodies } from '../../core/simulation/exchange.js';
+import type { ExchangePath, ExchangeBodiesByPath } from '../../core/simulation/exchange.js';
 import {
   appendEntriesSchema,
-  leaderRequestSchema,
-  recordSchema,
+  termAndLeaderIdSchema,
+  dictionarySchema,
   rpcReplySchemas,
   voteRequestSchema,
   type RpcFieldSchemas,
   type SchemaOf,
 } from '../observed/rpc-schemas.js';
-import { finiteNumber, naturalNumber, objectSchema, variantSchema } from './schema-helpers.js';
+import { finiteNumberSchema, naturalNumberSchema, objectSchema, variantSchema } from './schema-helpers.js';
 import { raftFactSchema } from './fact-schemas.js';
 import {
   lenientConfigurationSchema,
   logEntriesSchema,
   membersSchema,
-  SNAPSHOT_FIELDS,
+  SNAPSHOT_FIELD_SCHEMAS,
 } from './log-schemas.js';
 import { nodeStateSchema } from './node-state-schema.js';
 
@@ -64,11 +64,11 @@ export function parseLiveNodeInfo(value: unknown): LiveNodeInfo | null {
 }
 
 /** Reads a step from `GET /events`; null if it is invalid. Unknown facts are left out. */
-export function parseStepEvent(data: string): StreamEvent | null {
+export function parseStepEvent(data: string): NodeStepEvent | null {
   try {
     const value: unknown = JSON.parse(data);
     if (!v.is(stepSchema, value)) return null;
-    const step = value as StreamEvent;
+    const step = value as NodeStepEvent;
     return { ...step, facts: step.facts.filter((fact) => v.is(raftFactSchema, fact)) };
   } catch {
     return null;
@@ -76,23 +76,23 @@ export function parseStepEvent(data: string): StreamEvent | null {
 }
 
 /** Reads a process's reply to a client; null if it is invalid. */
-export function parseReplyBody(value: unknown): ReplyBody | null {
+export function parseClientReplyBody(value: unknown): ReplyBody | null {
   return v.is(anyReplySchema, value) ? (value as ReplyBody) : null;
 }
 
-const rangeSchema = v.strictTuple([finiteNumber, finiteNumber]);
+const rangeSchema = v.strictTuple([finiteNumberSchema, finiteNumberSchema]);
 
 const nodeInfoSchema: SchemaOf<LiveNodeInfo> = objectSchema({
   id: v.string(),
   boot: v.string(),
-  now: finiteNumber,
-  peers: recordSchema(v.string()),
-  heartbeatInterval: finiteNumber,
+  now: finiteNumberSchema,
+  peers: dictionarySchema(v.string()),
+  heartbeatInterval: finiteNumberSchema,
   electionTimeout: rangeSchema,
   allowsFaults: v.boolean(),
   capabilities: v.optional(v.array(v.string())),
   disk: v.optional(v.nullable(v.string())),
-  snapshotAfter: v.optional(naturalNumber),
+  snapshotAfter: v.optional(naturalNumberSchema),
   configuration: v.optional(lenientConfigurationSchema),
   etcd: v.optional(
     objectSchema<EtcdMemberInfo>({
@@ -104,12 +104,12 @@ const nodeInfoSchema: SchemaOf<LiveNodeInfo> = objectSchema({
   ),
 });
 
-type ReplyBody = StreamEventReply['body'];
+type ReplyBody = NodeStepEventReply['body'];
 
 /** No limits except the types, so that the page can show what a faulty node sends. */
 const LENIENT_FIELDS: RpcFieldSchemas = {
-  term: naturalNumber,
-  index: () => naturalNumber,
+  term: naturalNumberSchema,
+  index: () => naturalNumberSchema,
   boolean: v.boolean(),
   onlyTrue: v.literal(true),
   entries: logEntriesSchema,
@@ -119,42 +119,42 @@ const CLIENT_REQUEST_FIELDS = {
   command: v.string(),
   read: v.optional(v.picklist(READ_MODES)),
   client: v.optional(v.string()),
-  sequence: v.optional(naturalNumber),
+  sequence: v.optional(naturalNumberSchema),
 };
 
-const leaderRequest = leaderRequestSchema(LENIENT_FIELDS, v.string());
+const leaderRequest = termAndLeaderIdSchema(LENIENT_FIELDS, v.string());
 
-const REQUEST_BODIES: { readonly [Path in CallPath]: SchemaOf<CallBodies[Path]['request']> } = {
+const REQUEST_BODIES: { readonly [Path in ExchangePath]: SchemaOf<ExchangeBodiesByPath[Path]['request']> } = {
   '/request_vote': voteRequestSchema(LENIENT_FIELDS, v.string()),
   '/pre_vote': voteRequestSchema(LENIENT_FIELDS, v.string()),
   '/append_entries': appendEntriesSchema(LENIENT_FIELDS, v.string()),
   '/timeout_now': leaderRequest,
-  '/install_snapshot': v.object({ ...leaderRequest.entries, ...SNAPSHOT_FIELDS }),
+  '/install_snapshot': v.object({ ...leaderRequest.entries, ...SNAPSHOT_FIELD_SCHEMAS }),
   '/request': objectSchema(CLIENT_REQUEST_FIELDS),
 };
 
 const anyReplySchema: SchemaOf<ReplyBody> = v.union([
   ...Object.values(rpcReplySchemas(LENIENT_FIELDS)),
-  v.object({ index: naturalNumber, term: naturalNumber, result: v.nullable(v.string()) }),
+  v.object({ index: naturalNumberSchema, term: naturalNumberSchema, result: v.nullable(v.string()) }),
   v.object({ error: v.string(), leader: v.exactOptional(v.string()) }),
 ]);
 
 /** An object with a `path`, the `body` for that path, and the given fields. */
-const requestSchema = (paths: readonly CallPath[], fields: v.ObjectEntries): SchemaOf<unknown> =>
+const requestSchema = (paths: readonly ExchangePath[], fields: v.ObjectEntries): SchemaOf<unknown> =>
   v.variant(
     'path',
     paths.map((path) => v.object({ ...fields, path: v.literal(path), body: REQUEST_BODIES[path] })),
   );
 
-const ALL_PATHS = Object.keys(REQUEST_BODIES) as readonly CallPath[];
+const ALL_PATHS = Object.keys(REQUEST_BODIES) as readonly ExchangePath[];
 const RPC_PATHS = ALL_PATHS.filter((path) => path !== '/request');
 
-type InputFields<Kind extends StreamEventInput['kind']> = Omit<
-  Extract<StreamEventInput, { kind: Kind }>,
+type InputFields<Kind extends NodeStepEventInput['kind']> = Omit<
+  Extract<NodeStepEventInput, { kind: Kind }>,
   'kind'
 >;
 
-const INPUT_SCHEMAS: { readonly [Kind in StreamEventInput['kind']]: SchemaOf<InputFields<Kind>> } =
+const INPUT_SCHEMAS: { readonly [Kind in NodeStepEventInput['kind']]: SchemaOf<InputFields<Kind>> } =
   {
     start: v.object({}),
     snapshot: v.object({}),
@@ -164,12 +164,12 @@ const INPUT_SCHEMAS: { readonly [Kind in StreamEventInput['kind']]: SchemaOf<Inp
     >,
     command: objectSchema({ exchange: v.string(), from: v.string(), ...CLIENT_REQUEST_FIELDS }),
     transfer: objectSchema({ to: v.string() }),
-    compact: objectSchema({ index: v.optional(naturalNumber) }),
+    compact: objectSchema({ index: v.optional(naturalNumberSchema) }),
     reconfigure: objectSchema({ members: membersSchema, catchUp: v.optional(v.boolean()) }),
     reply: objectSchema({
       exchange: v.string(),
       from: v.string(),
-      status: naturalNumber,
+      status: naturalNumberSchema,
       body: anyReplySchema,
     }),
     failure: objectSchema({
@@ -185,26 +185,26 @@ const INPUT_SCHEMAS: { readonly [Kind in StreamEventInput['kind']]: SchemaOf<Inp
 
 /** Leaves the facts unchecked, so that an unknown fact does not invalidate its step. */
 const stepSchema = v.object({
-  seq: naturalNumber,
+  seq: naturalNumberSchema,
   boot: v.string(),
   node: v.string(),
-  at: finiteNumber,
+  at: finiteNumberSchema,
   input: variantSchema<object>('kind', INPUT_SCHEMAS),
   sends: v.array(
     requestSchema(ALL_PATHS, {
       exchange: v.string(),
       to: v.string(),
-      arrives: v.optional(finiteNumber),
+      arrives: v.optional(finiteNumberSchema),
     }),
   ),
   answers: v.array(
-    objectSchema<StreamEventReply>({
+    objectSchema<NodeStepEventReply>({
       exchange: v.string(),
-      status: naturalNumber,
+      status: naturalNumberSchema,
       body: anyReplySchema,
-      arrives: v.optional(finiteNumber),
+      arrives: v.optional(finiteNumberSchema),
     }),
   ),
   facts: v.array(v.unknown()),
   state: nodeStateSchema,
-} satisfies Record<keyof StreamEvent, SchemaOf<unknown>>);
+} satisfies Record<keyof NodeStepEvent, SchemaOf<unknown>>);

@@ -1,12 +1,12 @@
 import { membersOf, EMPTY_CONFIGURATION } from '../../core/raft/configuration.js';
 import { Log, isSameEntry } from '../../core/raft/log.js';
 import { mutableCopyOfNode, type LeaderCapabilityState, type Timer } from '../../core/raft/node.js';
-import type { StreamNodeState } from '../../core/server/event-stream.js';
-import { isServerRunning, type Server } from '../../core/server/server.js';
-import { EMPTY_REPLICATED_STATE } from '../../core/server/replicated-state.js';
+import type { NodeStepEventState } from '../../core/server/event-stream.js';
+import { isServerRunning, type RaftServer } from '../../core/server/server.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/replicated-state.js';
 
 /** Converts a process's time to the run's, in ms. */
-export type ToRunTime = (at: number) => number;
+export type RunTimeConverter = (at: number) => number;
 
 /** An unknown timer. The page shows none whose duration is 0. */
 const UNKNOWN_TIMER: Timer = { deadline: Infinity, duration: 0 };
@@ -16,10 +16,10 @@ const UNKNOWN_TIMER: Timer = { deadline: Infinity, duration: 0 };
  * unknown log.
  */
 export function serverFromReportedState(
-  before: Server,
-  state: StreamNodeState,
-  toRunTime: ToRunTime,
-): Server | null {
+  before: RaftServer,
+  state: NodeStepEventState,
+  toRunTime: RunTimeConverter,
+): RaftServer | null {
   const log = applyLogUpdate(before.node.log, state.log);
   if (log === null) return null;
   const { candidacy, leadership, electionTimer, firstConfiguration: first = null } = state;
@@ -51,7 +51,7 @@ export function serverFromReportedState(
   // The applied entries determine the state machine. An equal one is shared.
   const isMachineUnchanged =
     isServerRunning(before) && before.node.lastApplied === state.lastApplied;
-  const { machine, sessions = EMPTY_REPLICATED_STATE.sessions } = isMachineUnchanged
+  const { machine, sessions = EMPTY_STATE_MACHINE_STATE.sessions } = isMachineUnchanged
     ? before
     : state;
   const status = state.down === true ? 'down' : state.paused ? 'paused' : 'up';
@@ -60,7 +60,7 @@ export function serverFromReportedState(
 
 function withRunTimes(
   capabilityState: LeaderCapabilityState,
-  toRunTime: ToRunTime,
+  toRunTime: RunTimeConverter,
 ): LeaderCapabilityState {
   const { since, heardAt, transfer, reads, catchUp } = capabilityState;
   return {
@@ -78,7 +78,7 @@ function withRunTimes(
 }
 
 /** Adds a reported snapshot, and entries from index `from` on. Entries that are already there stay. */
-export function applyLogUpdate(known: Log, update: StreamNodeState['log']): Log | null {
+export function applyLogUpdate(known: Log, update: NodeStepEventState['log']): Log | null {
   const { length, from, entries, start = 0, snapshot = null } = update;
   const entriesAfterSnapshot = () => (start < known.start ? [] : known.slice(start + 1));
   const before = start === known.start ? known : Log.of(entriesAfterSnapshot(), snapshot);

@@ -1,24 +1,24 @@
-import type { ObservedCall, ObservedRequest, ObservedReply } from '../observed/open-exchanges.js';
-import type { ObservedInput, ObservedTraffic } from '../observed/observed-event.js';
+import type { ObservedExchange, ObservedRequest, ObservedReply } from '../observed/open-exchanges.js';
+import type { ObservedEventTrigger, ObservedExchangeChanges } from '../observed/observed-event.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type {
-  StreamEventReply,
-  StreamEvent,
-  StreamEventInput,
-  StreamEventRequest,
+  NodeStepEventReply,
+  NodeStepEvent,
+  NodeStepEventInput,
+  NodeStepEventRequest,
 } from '../../core/server/event-stream.js';
 import type { ClientError, ClientReply, ClientRequest } from '../../core/server/server.js';
 import {
   arrivalTimeOf,
-  CLIENT_ID,
+  CLIENT_SENDER_ID,
   isInFlight,
   type Exchange,
-  type CallFailure,
+  type ExchangeFailure,
   type MessageLossReason,
 } from '../../core/simulation/exchange.js';
 import type { Fact, WorldFact } from '../../core/simulation/facts.js';
 import { linkName, findServer, type World } from '../../core/simulation/world.js';
-import type { ToRunTime } from './reported-state.js';
+import type { RunTimeConverter } from './reported-state.js';
 
 /** Looks ahead in the queue for the other end of an exchange. Times in ms of the run. */
 export interface ExchangeLookahead {
@@ -43,7 +43,7 @@ const MAX_EXPIRED_EXCHANGES = 2000;
 export class RpcMatcher {
   readonly #lookahead: ExchangeLookahead;
   /** The open calls by name. */
-  readonly #calls = new Map<string, ObservedCall>();
+  readonly #calls = new Map<string, ObservedExchange>();
   /** The latest exchanges that were removed without a result, by name. Their messages may still arrive. */
   readonly #expired = new Map<string, Exchange>();
   /** Links whose last call was refused. Further refusals are not reported. */
@@ -51,7 +51,7 @@ export class RpcMatcher {
   // State during a step
   #world: World;
   #now = 0;
-  #toRunTime: ToRunTime = (at) => at;
+  #toRunTime: RunTimeConverter = (at) => at;
   #facts: Fact[] = [];
   #nextId = 1;
   #ends: number[] = [];
@@ -63,12 +63,12 @@ export class RpcMatcher {
 
   /** The messages of a step, and all facts to report. `facts` come before the step's own. */
   matchStep(
-    { node, input, sends, answers, facts: stepFacts }: StreamEvent,
+    { node, input, sends, answers, facts: stepFacts }: NodeStepEvent,
     now: number,
     world: World,
     facts: readonly Fact[],
-    toRunTime: ToRunTime,
-  ): ObservedTraffic & { readonly facts: readonly Fact[] } {
+    toRunTime: RunTimeConverter,
+  ): ObservedExchangeChanges & { readonly facts: readonly Fact[] } {
     this.#world = world;
     this.#now = now;
     this.#toRunTime = toRunTime;
@@ -90,7 +90,7 @@ export class RpcMatcher {
   }
 
   /** Drops finished and overdue calls; returns the IDs of the overdue ones. */
-  #expireExchanges(input: StreamEventInput): number[] {
+  #expireExchanges(input: NodeStepEventInput): number[] {
     const arriving = 'exchange' in input ? this.#calls.get(input.exchange)?.id : null;
     const { exchanges } = this.#world;
     const overdue = exchanges.filter(
@@ -111,7 +111,7 @@ export class RpcMatcher {
   }
 
   /** Opens a removed exchange again if its message arrives after all. */
-  #reviveExchange(input: StreamEventInput): readonly Exchange[] {
+  #reviveExchange(input: NodeStepEventInput): readonly Exchange[] {
     if (input.kind !== 'request' && input.kind !== 'reply') return [];
     const expired = this.#expired.get(input.exchange);
     if (expired === undefined || this.#calls.has(input.exchange)) return [];
@@ -129,20 +129,20 @@ export class RpcMatcher {
   }
 
   /** A client's command. Clients report no events, so its sending is made up here. */
-  #clientRequestTo(node: NodeId, input: StreamEventInput): readonly ObservedRequest[] {
-    if (input.kind !== 'command' || input.from !== CLIENT_ID) return [];
+  #clientRequestTo(node: NodeId, input: NodeStepEventInput): readonly ObservedRequest[] {
+    if (input.kind !== 'command' || input.from !== CLIENT_SENDER_ID) return [];
     const request = clientRequestOf(input);
     const call = this.#openCall(input.exchange, {
       path: '/request',
       request,
-      from: CLIENT_ID,
+      from: CLIENT_SENDER_ID,
       to: node,
     });
     this.#facts.push({ kind: 'client-asked', call: call.id, node, ...request });
     return [{ call, arrivesAt: this.#now, lost: null, isUnseen: true }];
   }
 
-  #convertInput(node: NodeId, input: StreamEventInput): ObservedInput {
+  #convertInput(node: NodeId, input: NodeStepEventInput): ObservedEventTrigger {
     switch (input.kind) {
       case 'start':
       case 'snapshot':
@@ -158,7 +158,7 @@ export class RpcMatcher {
       case 'request':
         return this.#receiveRequest(node, input, { path: input.path, request: input.body });
       case 'command':
-        return input.from === CLIENT_ID
+        return input.from === CLIENT_SENDER_ID
           ? { kind: 'start' }
           : this.#receiveRequest(node, input, {
               path: '/request',
@@ -178,8 +178,8 @@ export class RpcMatcher {
   #receiveRequest(
     to: NodeId,
     { exchange: name, from }: { readonly exchange: string; readonly from: NodeId },
-    request: Pick<ObservedCall, 'path' | 'request'>,
-  ): ObservedInput {
+    request: Pick<ObservedExchange, 'path' | 'request'>,
+  ): ObservedEventTrigger {
     const call = this.#calls.get(name) ?? this.#openCall(name, { ...request, from, to });
     return { kind: 'request', call };
   }
@@ -194,9 +194,9 @@ export class RpcMatcher {
     }: {
       readonly status: number | null;
       readonly body: unknown;
-      readonly failure: CallFailure | null;
+      readonly failure: ExchangeFailure | null;
     },
-  ): ObservedInput {
+  ): ObservedEventTrigger {
     const call = this.#calls.get(name);
     if (call === undefined) return { kind: 'start' };
     const { id, from, to, path } = call;
@@ -212,8 +212,8 @@ export class RpcMatcher {
 
   #sendRequest(
     from: NodeId,
-    { exchange: name, to, path, body, arrives }: StreamEventRequest,
-    input: StreamEventInput,
+    { exchange: name, to, path, body, arrives }: NodeStepEventRequest,
+    input: NodeStepEventInput,
   ): readonly ObservedRequest[] {
     if (this.#calls.has(name) || this.#lookahead.isFinished(name)) return [];
     const clientCall =
@@ -249,12 +249,12 @@ export class RpcMatcher {
 
   #sendReply(
     node: NodeId,
-    { exchange: name, status, body, arrives }: StreamEventReply,
+    { exchange: name, status, body, arrives }: NodeStepEventReply,
   ): readonly ObservedReply[] {
     const call = this.#calls.get(name);
     if (call === undefined) return [];
     const outcome = this.#lookahead.outcomeOf(name);
-    if (call.from === CLIENT_ID && 'command' in call.request) {
+    if (call.from === CLIENT_SENDER_ID && 'command' in call.request) {
       const { command } = call.request;
       const answer = toClientReply(body);
       this.#facts.push({ kind: 'client-answered', call: call.id, node, command, answer });
@@ -268,9 +268,9 @@ export class RpcMatcher {
 
   #openCall(
     name: string,
-    { from, to, path, request }: Pick<ObservedCall, 'from' | 'to' | 'path' | 'request'>,
+    { from, to, path, request }: Pick<ObservedExchange, 'from' | 'to' | 'path' | 'request'>,
     onBehalfOf: number | null = null,
-  ): ObservedCall {
+  ): ObservedExchange {
     const call = { id: this.#nextId++, from, to, path, request, onBehalfOf };
     this.#calls.set(name, call);
     return call;
@@ -298,7 +298,7 @@ function isOverdue(exchange: Exchange, now: number): boolean {
 }
 
 function failureFact(
-  failure: CallFailure,
+  failure: ExchangeFailure,
   call: Omit<Extract<WorldFact, { kind: 'call-failed' }>, 'kind' | 'failure'>,
   wasRefusedBefore: boolean,
 ): Fact {
@@ -308,7 +308,7 @@ function failureFact(
 }
 
 /** The body of a client's request. */
-function clientRequestOf(input: Extract<StreamEventInput, { kind: 'command' }>): ClientRequest {
+function clientRequestOf(input: Extract<NodeStepEventInput, { kind: 'command' }>): ClientRequest {
   const { command, read, client, sequence } = input;
   const hasSession = client !== undefined && sequence !== undefined;
   return { command, ...(read !== undefined && { read }), ...(hasSession && { client, sequence }) };
@@ -326,8 +326,8 @@ const CLIENT_ERRORS: Readonly<Record<ClientError, true>> = {
 
 /** The reply to a client. If a process says anything unexpected, the result of the command is unknown. */
 export function toClientReply(
-  body: StreamEventReply['body'] | null,
-): ClientReply | { readonly failure: CallFailure } {
+  body: NodeStepEventReply['body'] | null,
+): ClientReply | { readonly failure: ExchangeFailure } {
   if (body === null) return { failure: 'timed-out' };
   if ('index' in body) return body;
   return 'error' in body && Object.hasOwn(CLIENT_ERRORS, body.error)

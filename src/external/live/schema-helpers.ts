@@ -6,8 +6,8 @@ import { isJsonObject, type SchemaOf } from '../observed/rpc-schemas.js';
 /** A schema for each field of a `T`, including the optional ones. */
 export type FieldSchemas<T> = { readonly [Key in keyof T]-?: SchemaOf<T[Key]> };
 
-export const finiteNumber: SchemaOf<number> = v.pipe(v.number(), v.finite());
-export const naturalNumber: SchemaOf<number> = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+export const finiteNumberSchema: SchemaOf<number> = v.pipe(v.number(), v.finite());
+export const naturalNumberSchema: SchemaOf<number> = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 /** Like `v.object`, but a field that is added to `T` and not listed here fails the type check. */
 export const objectSchema = <T extends object>(fields: NoInfer<FieldSchemas<T>>): SchemaOf<T> =>

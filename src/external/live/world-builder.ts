@@ -3,17 +3,17 @@ import {
   neverReachedServer,
   asUnreachableServer,
 } from '../observed/server-reachability.js';
-import { applyObservedEvent, type ObservedTraffic } from '../observed/observed-event.js';
+import { applyObservedEvent, type ObservedExchangeChanges } from '../observed/observed-event.js';
 import { CAPABILITY_NAMES } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { StreamEvent } from '../../core/server/event-stream.js';
-import { isServerRunning, type Server } from '../../core/server/server.js';
+import type { NodeStepEvent } from '../../core/server/event-stream.js';
+import { isServerRunning, type RaftServer } from '../../core/server/server.js';
 import type { Fact, WorldFact } from '../../core/simulation/facts.js';
-import type { PresetName, SimulationSettings } from '../../core/simulation/settings.js';
+import type { RulePresetName, SimulationSettings } from '../../core/simulation/settings.js';
 import { createWorld, linkName, type World } from '../../core/simulation/world.js';
 import { nodeOfLiveEvent, type LiveEvent } from './event-queue.js';
 import type { LiveNodeInfo } from './parse-events.js';
-import { serverFromReportedState, type ToRunTime } from './reported-state.js';
+import { serverFromReportedState, type RunTimeConverter } from './reported-state.js';
 import { RpcMatcher, type ExchangeLookahead } from './rpc-matcher.js';
 
 /** The capabilities and the disk that a process was started with. */
@@ -21,7 +21,7 @@ export type LiveNodeSetup = Pick<LiveNodeInfo, 'capabilities' | 'disk'>;
 
 /** The latest known state of a process, which the world may not show yet. */
 interface KnownProcess {
-  readonly server: Server;
+  readonly server: RaftServer;
   /** Its latest boot ID; null if it was never seen. */
   readonly boot: string | null;
   readonly seq: number;
@@ -46,7 +46,7 @@ export class LiveWorldBuilder {
     ids: readonly NodeId[],
     settings: SimulationSettings,
     lookahead: ExchangeLookahead,
-    preset: PresetName = 'memory-only',
+    preset: RulePresetName = 'memory-only',
   ) {
     for (const id of ids) {
       const server = neverReachedServer(
@@ -78,7 +78,7 @@ export class LiveWorldBuilder {
   }
 
   /** Adds an event without showing it, because it happened before the run or arrived far too late. */
-  applySilently(event: LiveEvent, toRunTime: ToRunTime): void {
+  applySilently(event: LiveEvent, toRunTime: RunTimeConverter): void {
     const node = nodeOfLiveEvent(event);
     const known = this.#known.get(node);
     if (known === undefined) return;
@@ -98,7 +98,7 @@ export class LiveWorldBuilder {
   }
 
   /** The world after a step; the same one if nothing changed. */
-  applyEvent(event: LiveEvent, at: number, toRunTime: ToRunTime): World {
+  applyEvent(event: LiveEvent, at: number, toRunTime: RunTimeConverter): World {
     const node = nodeOfLiveEvent(event);
     const before = this.#known.get(node);
     if (before === undefined) return this.#world;
@@ -159,7 +159,7 @@ export class LiveWorldBuilder {
     at: number,
     node: NodeId,
     facts: readonly Fact[],
-    traffic: ObservedTraffic = { input: { kind: 'start' } },
+    traffic: ObservedExchangeChanges = { input: { kind: 'start' } },
   ): World {
     const before = this.#world;
     const server = this.#known.get(node)?.server ?? null;
@@ -199,15 +199,15 @@ function afterDisconnect(known: KnownProcess): KnownProcess {
 /** The known state after a step. Unchanged if the step is already known, or continues one that was missed. */
 function afterReportedStep(
   known: KnownProcess,
-  step: StreamEvent,
-  toRunTime: ToRunTime,
+  step: NodeStepEvent,
+  toRunTime: RunTimeConverter,
 ): KnownProcess {
   const { boot, seq, state, input } = step;
   const isSameRun = known.boot === boot;
   if (isSameRun && seq !== known.seq + 1 && input.kind !== 'snapshot') return known;
   const { id, node } = known.server;
   const times = new Map<number, number>();
-  const convertOnce: ToRunTime = (at) => {
+  const convertOnce: RunTimeConverter = (at) => {
     const runTime = (isSameRun ? known.times?.get(at) : undefined) ?? toRunTime(at);
     times.set(at, runTime);
     return runTime;

@@ -1,27 +1,27 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Server } from '../../core/server/server.js';
+import type { RaftServer } from '../../core/server/server.js';
 import { toMessageRef } from '../../core/simulation/world-draft.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { WorldEvent, World } from '../../core/simulation/world.js';
 import {
-  OpenExchanges,
+  OpenExchangeTracker,
   type ObservedReply,
-  type ObservedCall,
-  type ObservedCallResult,
+  type ObservedExchange,
+  type ObservedExchangeResult,
   type ObservedRequest,
 } from './open-exchanges.js';
 
 /** The reason for an event. `start` stands for everything that needs neither a timer nor a message. */
-export type ObservedInput =
+export type ObservedEventTrigger =
   | { readonly kind: 'start' }
   | { readonly kind: 'timer'; readonly node: NodeId }
-  | { readonly kind: 'request' | 'loss'; readonly call: ObservedCall }
-  | ({ readonly kind: 'reply' } & ObservedCallResult);
+  | { readonly kind: 'request' | 'loss'; readonly call: ObservedExchange }
+  | ({ readonly kind: 'reply' } & ObservedExchangeResult);
 
 /** The changes that an event made to the messages in flight. */
-export interface ObservedTraffic {
-  readonly input: ObservedInput;
+export interface ObservedExchangeChanges {
+  readonly input: ObservedEventTrigger;
   /** Exchanges that were ended too early, as they were then. */
   readonly returns?: readonly Exchange[];
   readonly sends?: readonly ObservedRequest[];
@@ -38,9 +38,9 @@ export interface ObservedEvent {
   /** In ms of the run. */
   readonly at: number;
   /** The process that acted, as it is afterwards; null if only a message was lost. */
-  readonly server: Server | null;
+  readonly server: RaftServer | null;
   readonly facts: readonly Fact[];
-  readonly traffic: ObservedTraffic;
+  readonly traffic: ObservedExchangeChanges;
   /** The cut links, if they have changed. */
   readonly cuts?: readonly string[];
 }
@@ -49,7 +49,7 @@ export interface ObservedEvent {
 export function applyObservedEvent(before: World, observed: ObservedEvent): World {
   const { at, server, facts } = observed;
   const { input, returns = [], sends = [], answers = [], ends = [] } = observed.traffic;
-  const messages = new OpenExchanges(before, at);
+  const messages = new OpenExchangeTracker(before, at);
   for (const exchange of returns) messages.reopen(exchange);
   const event = deliverInput(input, facts, messages);
   for (const reply of answers) messages.sendReply(reply);
@@ -79,9 +79,9 @@ export function applyObservedEvent(before: World, observed: ObservedEvent): Worl
 }
 
 function deliverInput(
-  input: ObservedInput,
+  input: ObservedEventTrigger,
   facts: readonly Fact[],
-  messages: OpenExchanges,
+  messages: OpenExchangeTracker,
 ): WorldEvent {
   switch (input.kind) {
     case 'start':

@@ -1,45 +1,45 @@
 import type {
-  CallPath,
+  ExchangePath,
   Exchange,
   ExchangeOf,
-  CallFailure,
+  ExchangeFailure,
   MessageLossReason,
 } from '../../core/simulation/exchange.js';
 import type { World } from '../../core/simulation/world.js';
 
 /** A call between processes that run elsewhere. */
-export type ObservedCall = Pick<Exchange, 'id' | 'from' | 'to' | 'path' | 'request' | 'onBehalfOf'>;
+export type ObservedExchange = Pick<Exchange, 'id' | 'from' | 'to' | 'path' | 'request' | 'onBehalfOf'>;
 
 /** The arrival or loss of a message, as far as it is known. Times in ms of the run. */
-export interface MessageDelivery {
+export interface MessageArrivalOrLoss {
   readonly arrivesAt: number;
   readonly lost: MessageLossReason | null;
 }
 
 /** A request, when it is sent. */
-export interface ObservedRequest extends MessageDelivery {
-  readonly call: ObservedCall;
+export interface ObservedRequest extends MessageArrivalOrLoss {
+  readonly call: ObservedExchange;
   /** True if nobody will report its arrival. It then counts as arrived. */
   readonly isUnseen: boolean;
 }
 
 /** A reply, when it is sent. */
-export interface ObservedReply extends MessageDelivery {
-  readonly call: ObservedCall;
+export interface ObservedReply extends MessageArrivalOrLoss {
+  readonly call: ObservedExchange;
   readonly status: number;
   readonly body: unknown;
 }
 
 /** The result of a call, when its caller gets it. */
-export interface ObservedCallResult {
-  readonly call: ObservedCall;
+export interface ObservedExchangeResult {
+  readonly call: ObservedExchange;
   readonly status: number | null;
   readonly body: unknown;
-  readonly failure: CallFailure | null;
+  readonly failure: ExchangeFailure | null;
 }
 
 /** The open exchanges of an observed cluster during an event. */
-export class OpenExchanges {
+export class OpenExchangeTracker {
   #open: readonly Exchange[];
   #nextId: number;
   readonly #now: number;
@@ -64,7 +64,7 @@ export class OpenExchanges {
   }
 
   /** Delivers a request. If its sending was not seen, it is known from here on. */
-  deliverRequest(call: ObservedCall): Exchange {
+  deliverRequest(call: ObservedExchange): Exchange {
     const arrived = withChanges(this.#findOrCreate(call), {
       phase: 'request',
       arrivesAt: this.#now,
@@ -84,7 +84,7 @@ export class OpenExchanges {
   }
 
   /** Delivers the result of a call. */
-  deliverResult({ call, status, body, failure }: ObservedCallResult): Exchange {
+  deliverResult({ call, status, body, failure }: ObservedExchangeResult): Exchange {
     const pending = this.#findOrCreate(call);
     const sentAt = pending.reply?.sentAt ?? this.#now;
     const reply = { status, body, failure, sentAt, arrivesAt: this.#now } as Exchange['reply'];
@@ -105,29 +105,29 @@ export class OpenExchanges {
     this.#put(exchange, {});
   }
 
-  lose(call: ObservedCall): Exchange {
+  lose(call: ObservedExchange): Exchange {
     const lost = this.#findOrCreate(call);
     this.remove(call.id);
     return lost;
   }
 
-  #findOrCreate(call: ObservedCall): Exchange {
+  #findOrCreate(call: ObservedExchange): Exchange {
     return this.#open.find(({ id }) => id === call.id) ?? this.#create(call);
   }
 
-  #create(call: ObservedCall): Exchange {
+  #create(call: ObservedExchange): Exchange {
     this.#nextId = Math.max(this.#nextId, call.id + 1);
     return newExchange(call, this.#now);
   }
 
-  #put(exchange: Exchange, changes: Partial<ExchangeOf<CallPath>>): void {
+  #put(exchange: Exchange, changes: Partial<ExchangeOf<ExchangePath>>): void {
     const open = this.#open.filter(({ id }) => id !== exchange.id);
     open.push(withChanges(exchange, changes));
     this.#open = open;
   }
 }
 
-function newExchange(call: ObservedCall, now: number): Exchange {
+function newExchange(call: ObservedExchange, now: number): Exchange {
   return {
     id: call.id,
     from: call.from,
@@ -145,6 +145,6 @@ function newExchange(call: ObservedCall, now: number): Exchange {
   } as Exchange;
 }
 
-function withChanges(exchange: Exchange, changes: Partial<ExchangeOf<CallPath>>): Exchange {
+function withChanges(exchange: Exchange, changes: Partial<ExchangeOf<ExchangePath>>): Exchange {
   return { ...exchange, ...changes } as Exchange;
 }

@@ -32,12 +32,12 @@ export const voteRequestSchema = (fields: RpcFieldSchemas, sender: SchemaOf<Node
   });
 
 /** The start of every request from a leader, and the whole body of TimeoutNow. */
-export const leaderRequestSchema = (fields: RpcFieldSchemas, sender: SchemaOf<NodeId>) =>
+export const termAndLeaderIdSchema = (fields: RpcFieldSchemas, sender: SchemaOf<NodeId>) =>
   v.object({ term: fields.term, leaderId: sender });
 
 export const appendEntriesSchema = (fields: RpcFieldSchemas, sender: SchemaOf<NodeId>) =>
   v.object({
-    ...leaderRequestSchema(fields, sender).entries,
+    ...termAndLeaderIdSchema(fields, sender).entries,
     prevLogIndex: fields.index(0),
     prevLogTerm: fields.term,
     entries: fields.entries,
@@ -65,7 +65,7 @@ export function rpcReplySchemas({ term, index, boolean }: RpcFieldSchemas): {
 }
 
 /** Checks the values of all keys. Valibot's own `record` drops keys like `constructor`, which clients may use. */
-export const recordSchema = <T>(
+export const dictionarySchema = <T>(
   valueSchema: SchemaOf<T>,
   message?: string,
 ): SchemaOf<Readonly<Record<string, T>>> =>

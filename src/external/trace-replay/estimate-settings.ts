@@ -5,16 +5,16 @@ import {
   type NumberRange,
   type SimulationSettings,
 } from '../../core/simulation/settings.js';
-import type { ClusterRecording, TraceStep } from '../traces/trace.js';
-import { sampleLatencies, type RecordedCallsByStep } from './match-calls.js';
+import type { SingleClusterTrace, TraceStep } from '../traces/trace.js';
+import { sampleLatencies, type RpcsByTraceStep } from './match-calls.js';
 
 /** Number of steps used to estimate the settings. */
 const MAX_SAMPLED_STEPS = 10_000;
 
 /** Estimates the timer settings and the speed of the network. */
 export function estimateTraceSettings(
-  recording: ClusterRecording,
-  calls: RecordedCallsByStep,
+  recording: SingleClusterTrace,
+  calls: RpcsByTraceStep,
 ): SimulationSettings {
   const steps = recording.steps.slice(0, MAX_SAMPLED_STEPS);
   const medianInterval = medianOfSorted(sorted(heartbeatIntervals(steps)));

@@ -1,5 +1,5 @@
 import type { RaftFact } from '../../core/raft/facts.js';
-import type { RecordedRequest, Trace } from '../traces/trace.js';
+import type { TraceRpcRequest, Trace } from '../traces/trace.js';
 
 /*
  * etcd's heartbeats have no prevLogIndex, so a follower compares nothing. They are shown as empty requests that continue
@@ -7,7 +7,7 @@ import type { RecordedRequest, Trace } from '../traces/trace.js';
  */
 
 /** Marks an accepted heartbeat, so that its caption does not claim that the logs were compared. */
-export function markAsUncompared(fact: RaftFact): RaftFact {
+export function markLogCheckSkipped(fact: RaftFact): RaftFact {
   if (fact.kind !== 'append-accepted') return fact;
   const { snapshot, ...rest } = fact;
   return { ...(snapshot === fact.prevLogIndex ? rest : fact), uncompared: true };
@@ -17,7 +17,7 @@ export const isEtcdTrace = ({ sources, recordedFields }: Trace): boolean =>
   recordedFields.has('estimates') || sources.includes('etcd') || sources.includes('etcd-server');
 
 /** In a recording, a heartbeat looks like the empty request that passes on a new commit index. */
-export const mayBeEtcdHeartbeat = (request: RecordedRequest | null): boolean =>
+export const mayBeEtcdHeartbeat = (request: TraceRpcRequest | null): boolean =>
   request?.path === '/append_entries' &&
   request.body.entries.length === 0 &&
   request.body.prevLogIndex === request.body.leaderCommit;

@@ -2,7 +2,7 @@ import type { Run } from '../../core/history/run.js';
 import { isJointConfiguration, newestVoterSet } from '../../core/raft/configuration.js';
 import type { NodeId } from '../../core/raft/node.js';
 import {
-  CURRENT_LEADER,
+  CURRENT_LEADER_ALIAS,
   type SimulationCommand,
   type TimedCommand,
 } from '../../core/simulation/command.js';
@@ -13,7 +13,7 @@ import { findServer, type World } from '../../core/simulation/world.js';
  * The client requests, crashes, restarts and cut links of a recorded run between an event and a time in ms, as commands
  * for a simulated run.
  */
-export function extractFaultCommands(
+export function extractFaultsAndRequests(
   run: Run,
   event: number,
   end: number,
@@ -40,7 +40,7 @@ function commandsBetween(before: World, { event: { facts } }: World): readonly S
     switch (fact.kind) {
       case 'entry-stored':
         if (fact.rule === 'members') return [];
-        return [{ do: 'request', to: CURRENT_LEADER, command: fact.command, foreign: true }];
+        return [{ do: 'request', to: CURRENT_LEADER_ALIAS, command: fact.command, foreign: true }];
       case 'snapshot-taken':
       case 'configured':
         return adminCommandsForFact(fact, before);

@@ -1,24 +1,24 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { StepWithSends } from './group-steps.js';
-import type { RecordedReply, RecordedRequest, TraceStep } from '../traces/trace.js';
+import type { TraceRpcReply, TraceRpcRequest, TraceStep } from '../traces/trace.js';
 
 /** A request and its reply, with everything that the file says about them. Times in ms. */
-export interface RecordedCall {
+export interface TraceRpc {
   /** Must increase in the order of the run, because the search for causes relies on that. */
   id: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly request: RecordedRequest;
+  readonly request: TraceRpcRequest;
   readonly sentAt: number;
   /** When the request was handled; null if no line says so. */
   arrivedAt: number | null;
-  reply: RecordedReply | null;
+  reply: TraceRpcReply | null;
   /** When the reply was handled; null if no line says so. */
   replyArrivedAt: number | null;
 }
 
 /** The calls of a recording, by the steps that send them, receive them and get their reply. */
-export type RecordedCallsByStep = ReadonlyMap<TraceStep, RecordedCall>;
+export type RpcsByTraceStep = ReadonlyMap<TraceStep, TraceRpc>;
 
 /** Number of recent messages on a link that are searched for a received one. */
 const MAX_OPEN_CALLS = 100;
@@ -27,10 +27,10 @@ const MAX_OPEN_CALLS = 100;
  * Matches sent and received messages by their content, because traces have no message IDs. A received message is the
  * latest identical one; earlier ones were lost. Yields the progress from 0 to 1.
  */
-export function* matchRecordedCalls(
+export function* matchTraceRpcs(
   steps: readonly TraceStep[],
-): Generator<number, RecordedCallsByStep> {
-  const calls = new Map<TraceStep, RecordedCall>();
+): Generator<number, RpcsByTraceStep> {
+  const calls = new Map<TraceStep, TraceRpc>();
   const sent = new OpenCalls();
   const replied = new OpenCalls();
   for (const [i, step] of steps.entries()) {
@@ -60,12 +60,12 @@ export function* matchRecordedCalls(
   return calls;
 }
 
-function newCall(from: NodeId, to: NodeId, request: RecordedRequest, sentAt: number): RecordedCall {
+function newCall(from: NodeId, to: NodeId, request: TraceRpcRequest, sentAt: number): TraceRpc {
   return { id: 0, from, to, request, sentAt, arrivedAt: null, reply: null, replyArrivedAt: null };
 }
 
 /** Numbers the calls in the order of the run's events, from 1. */
-export function assignCallIds(calls: RecordedCallsByStep, groups: readonly StepWithSends[]): void {
+export function assignTraceRpcIds(calls: RpcsByTraceStep, groups: readonly StepWithSends[]): void {
   let count = 0;
   for (const group of groups) {
     for (const step of group) {
@@ -77,23 +77,23 @@ export function assignCallIds(calls: RecordedCallsByStep, groups: readonly StepW
 
 /** Calls on each link without a known result, the latest last. */
 class OpenCalls {
-  readonly #links = new Map<string, RecordedCall[]>();
+  readonly #links = new Map<string, TraceRpc[]>();
 
-  put(call: RecordedCall): void {
+  put(call: TraceRpc): void {
     const link = `${call.from}>${call.to}`;
     const open = this.#links.get(link);
     if (open === undefined) this.#links.set(link, [call]);
     else if (open.push(call) > MAX_OPEN_CALLS) open.shift();
   }
 
-  take(from: NodeId, to: NodeId, request: RecordedRequest): RecordedCall | undefined {
+  take(from: NodeId, to: NodeId, request: TraceRpcRequest): TraceRpc | undefined {
     const open = this.#links.get(`${from}>${to}`) ?? [];
     const at = open.findLastIndex((call) => isSameRequest(call.request, request));
     return at < 0 ? undefined : open.splice(at, 1)[0];
   }
 }
 
-function isSameRequest(a: RecordedRequest, b: RecordedRequest): boolean {
+function isSameRequest(a: TraceRpcRequest, b: TraceRpcRequest): boolean {
   if (a.body.term !== b.body.term) return false;
   if (a.path === '/timeout_now') return b.path === a.path;
   if (a.path === '/install_snapshot') {
@@ -113,7 +113,7 @@ function isSameRequest(a: RecordedRequest, b: RecordedRequest): boolean {
 const MAX_LATENCY_SAMPLES = 5000;
 
 /** Travel times of the first messages in ms, the shortest first. */
-export function sampleLatencies(calls: RecordedCallsByStep): readonly number[] {
+export function sampleLatencies(calls: RpcsByTraceStep): readonly number[] {
   const latencies: number[] = [];
   for (const [{ event }, { sentAt, arrivedAt, replyArrivedAt }] of calls) {
     if (event !== 'request' || arrivedAt === null) continue;

@@ -1,13 +1,13 @@
 import type {
   ObservedReply,
-  ObservedCall,
+  ObservedExchange,
   ObservedRequest,
-  MessageDelivery,
+  MessageArrivalOrLoss,
 } from '../observed/open-exchanges.js';
-import type { ObservedTraffic } from '../observed/observed-event.js';
+import type { ObservedExchangeChanges } from '../observed/observed-event.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { TraceStep } from '../traces/trace.js';
-import { sampleLatencies, type RecordedCall, type RecordedCallsByStep } from './match-calls.js';
+import { sampleLatencies, type TraceRpc, type RpcsByTraceStep } from './match-calls.js';
 import type { StepWithSends } from './group-steps.js';
 import { medianOfSorted } from './estimate-settings.js';
 
@@ -18,8 +18,8 @@ const LOST_AFTER_LATENCIES = 5;
  * The messages between the servers of a recording. A message that no later line receives was lost, if its receiver
  * records what it receives.
  */
-export class RecordedDelivery {
-  readonly #calls: RecordedCallsByStep;
+export class TraceDeliveryResolver {
+  readonly #calls: RpcsByTraceStep;
   readonly #toRunTime: (at: number) => number;
   /** Servers that record requests, and those that record replies. */
   readonly #recorders = { request: new Set<NodeId>(), reply: new Set<NodeId>() };
@@ -31,7 +31,7 @@ export class RecordedDelivery {
 
   constructor(
     steps: readonly TraceStep[],
-    calls: RecordedCallsByStep,
+    calls: RpcsByTraceStep,
     toRunTime: (at: number) => number,
   ) {
     this.#calls = calls;
@@ -52,7 +52,7 @@ export class RecordedDelivery {
   lostMessageOf(
     step: TraceStep,
     now: number,
-  ): { readonly at: number; readonly call: ObservedCall } | null {
+  ): { readonly at: number; readonly call: ObservedExchange } | null {
     const call = this.#calls.get(step);
     if (call === undefined || !this.#neverArrives(call, step)) return null;
     const { arrivesAt: at, lost } = this.#missingDelivery(now);
@@ -60,7 +60,7 @@ export class RecordedDelivery {
   }
 
   /** The messages that a step receives and sends. */
-  trafficOf(group: StepWithSends, now: number): ObservedTraffic {
+  trafficOf(group: StepWithSends, now: number): ObservedExchangeChanges {
     const [step] = group;
     const { event, node } = step;
     const sends: ObservedRequest[] = [];
@@ -104,7 +104,7 @@ export class RecordedDelivery {
   }
 
   /** The reply to a request that has arrived; null if none is known. */
-  #sentReply(call: RecordedCall, step: TraceStep, now: number): ObservedReply | null {
+  #sentReply(call: TraceRpc, step: TraceStep, now: number): ObservedReply | null {
     const { reply: body, replyArrivedAt } = call;
     const neverArrives = this.#neverArrives(call, step);
     if (body === null || (replyArrivedAt === null && !neverArrives)) return null;
@@ -116,7 +116,7 @@ export class RecordedDelivery {
 
   /** True if a message sent in this step never arrives, although its receiver would have recorded it. */
   #neverArrives(
-    { from, to, request, arrivedAt, reply, replyArrivedAt }: RecordedCall,
+    { from, to, request, arrivedAt, reply, replyArrivedAt }: TraceRpc,
     { event }: TraceStep,
   ): boolean {
     if (event === 'send') return arrivedAt === null && this.#recorders.request.has(to);
@@ -128,13 +128,13 @@ export class RecordedDelivery {
   }
 
   /** The delivery of a message that no line receives. At the end of the file, it may still be in flight. */
-  #missingDelivery(now: number): MessageDelivery {
+  #missingDelivery(now: number): MessageArrivalOrLoss {
     const isLost = now + LOST_AFTER_LATENCIES * this.#medianLatencyMs <= this.#end;
     return { arrivesAt: now + this.#medianLatencyMs, lost: isLost ? 'chance' : null };
   }
 }
 
-const toObservedCall = ({ id, from, to, request }: RecordedCall): ObservedCall => ({
+const toObservedCall = ({ id, from, to, request }: TraceRpc): ObservedExchange => ({
   id,
   from,
   to,

@@ -1,6 +1,6 @@
 import {
   firstMomentOfWorld,
-  momentFromCheckedWorld,
+  momentFromWorldAndSafety,
   type Moment,
 } from '../../core/history/moment.js';
 import type { TraceViolation } from '../judge/violation.js';
@@ -12,12 +12,12 @@ import { mutableCopyOfNode, type NodeId, type RaftNode, type Timer } from '../..
 import { canLead } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import {
-  EMPTY_SAFETY_STATE,
-  type SafetyState,
+  EMPTY_SAFETY_CHECKER_STATE,
+  type SafetyCheckerState,
   type SafetyViolation,
 } from '../../core/safety/check-safety.js';
-import { replicatedStateAt } from '../../core/server/checkpoints.js';
-import { crashServer, type Server } from '../../core/server/server.js';
+import { stateMachineStateAt } from '../../core/server/checkpoints.js';
+import { crashServer, type RaftServer } from '../../core/server/server.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { SimulationSettings } from '../../core/simulation/settings.js';
 import {
@@ -26,30 +26,30 @@ import {
   type WorldEvent,
   type World,
 } from '../../core/simulation/world.js';
-import type { ClusterRecording, TraceStep } from '../traces/trace.js';
+import type { SingleClusterTrace, TraceStep } from '../traces/trace.js';
 import { replayRecordedStep } from './replay-step.js';
-import { matchRecordedCalls, assignCallIds } from './match-calls.js';
+import { matchTraceRpcs, assignTraceRpcIds } from './match-calls.js';
 import { groupStepsWithSends, type StepWithSends } from './group-steps.js';
 import { orderReplayEvents, type ReplayEvent, type OrderedReplayEvents } from './ordered-events.js';
-import { mayBeEtcdHeartbeat, markAsUncompared } from './etcd-heartbeats.js';
-import { RecordedDelivery } from './message-delivery.js';
+import { mayBeEtcdHeartbeat, markLogCheckSkipped } from './etcd-heartbeats.js';
+import { TraceDeliveryResolver } from './message-delivery.js';
 import { snapshotSentFacts } from './unexplained-changes.js';
 import { detectTraceCapabilities, estimateTraceSettings } from './estimate-settings.js';
 
 /** Prepares a recording for the page; yields the progress from 0 to 1. */
 export function* prepareTraceReplay(
-  recording: ClusterRecording,
+  recording: SingleClusterTrace,
   violations: readonly TraceViolation[] = [],
 ): Generator<number, TraceMomentBuilder> {
   const { steps } = recording;
-  const calls = yield* scaleProgress(matchRecordedCalls(steps), 0, 0.5);
+  const calls = yield* scaleProgress(matchTraceRpcs(steps), 0, 0.5);
   const firstStep = findFirstStep(steps);
   const origin = firstStep?.at ?? 0;
   // Keeps hundredths of a ms.
   const toRunTime = (at: number) => Math.round((at - origin) * 100) / 100;
-  const delivery = new RecordedDelivery(steps, calls, toRunTime);
+  const delivery = new TraceDeliveryResolver(steps, calls, toRunTime);
   const groups = groupStepsWithSends(steps);
-  assignCallIds(calls, groups);
+  assignTraceRpcIds(calls, groups);
   const events = yield* scaleProgress(orderReplayEvents(groups, delivery, toRunTime), 0.5, 1);
   const settings = estimateTraceSettings(recording, calls);
   return new TraceMomentBuilder(recording, {
@@ -77,7 +77,7 @@ interface Analysis {
   readonly firstStep: TraceStep | undefined;
   /** Converts the file's times to the run's, which start at 0. */
   readonly toRunTime: (at: number) => number;
-  readonly delivery: RecordedDelivery;
+  readonly delivery: TraceDeliveryResolver;
   readonly events: OrderedReplayEvents;
   readonly settings: SimulationSettings;
 }
@@ -93,7 +93,7 @@ export class TraceMomentBuilder {
   /** The number of events before the run begins. */
   readonly #skippedEvents: number;
 
-  constructor({ servers, steps }: ClusterRecording, analysis: Analysis) {
+  constructor({ servers, steps }: SingleClusterTrace, analysis: Analysis) {
     this.#servers = servers;
     this.#analysis = analysis;
     const { firstStep, events, settings } = analysis;
@@ -115,7 +115,7 @@ export class TraceMomentBuilder {
       .slice(0, this.#skippedEvents)
       .reduce((moment, item) => this.#applyEvent(moment, item), {
         ...firstMomentOfWorld(emptyWorld),
-        safety: EMPTY_SAFETY_STATE,
+        safety: EMPTY_SAFETY_CHECKER_STATE,
       });
     const event: WorldEvent = { kind: 'start', facts: [] };
     return { ...firstMomentOfWorld({ ...world, time: 0, events: 0, event }), safety };
@@ -138,7 +138,7 @@ export class TraceMomentBuilder {
     const { at } = replayEvent;
     if ('call' in replayEvent) {
       const traffic = { input: { kind: 'loss', call: replayEvent.call } } as const;
-      return momentFromCheckedWorld(
+      return momentFromWorldAndSafety(
         before,
         applyObservedEvent(world, { at, server: null, facts: [], traffic }),
         before.safety,
@@ -147,7 +147,7 @@ export class TraceMomentBuilder {
     const { group } = replayEvent;
     const [{ node: id }] = group;
     const facts: Fact[] = [];
-    let server = findServer(world, id) as Server;
+    let server = findServer(world, id) as RaftServer;
     let { last } = replayEvent;
     for (const step of group) {
       server = this.#applyStep(server, step, last, facts);
@@ -159,11 +159,11 @@ export class TraceMomentBuilder {
     }
     const traffic = this.#analysis.delivery.trafficOf(group, at);
     const after = applyObservedEvent(world, { at, server, facts, traffic });
-    return momentFromCheckedWorld(before, after, this.#safetyAfter(before, group, at));
+    return momentFromWorldAndSafety(before, after, this.#safetyAfter(before, group, at));
   }
 
   /** A server after one of its steps; adds the facts to report. */
-  #applyStep(server: Server, step: TraceStep, last: TraceStep | undefined, facts: Fact[]): Server {
+  #applyStep(server: RaftServer, step: TraceStep, last: TraceStep | undefined, facts: Fact[]): RaftServer {
     const { node: id, event } = step;
     if (event === 'send') facts.push(...snapshotSentFacts(server.node, step));
     // Usually, sending changes nothing.
@@ -201,7 +201,7 @@ export class TraceMomentBuilder {
     const replayed = replayRecordedStep(server.node, step, waited, resets);
     const isPossibleHeartbeat = this.isEtcd && mayBeEtcdHeartbeat(step.request);
     for (const fact of replayed.facts)
-      facts.push(isPossibleHeartbeat ? markAsUncompared(fact) : fact);
+      facts.push(isPossibleHeartbeat ? markLogCheckSkipped(fact) : fact);
     return runningServer(replayed.node, this.#timerAfter(electionTimer, step), server);
   }
 
@@ -214,7 +214,7 @@ export class TraceMomentBuilder {
   }
 
   /** Uses the violations found by the judge. */
-  #safetyAfter({ safety, world }: Moment, group: StepWithSends, at: number): SafetyState {
+  #safetyAfter({ safety, world }: Moment, group: StepWithSends, at: number): SafetyCheckerState {
     const { violations } = this.#analysis;
     if (violations.length === 0) return safety;
     const event = world.events + 1;
@@ -233,7 +233,7 @@ export class TraceMomentBuilder {
 }
 
 /** True if a leader did nothing but send empty requests. */
-function isHeartbeat(group: StepWithSends, { node }: Server): boolean {
+function isHeartbeat(group: StepWithSends, { node }: RaftServer): boolean {
   return (
     node.leadership !== null &&
     group.every(
@@ -245,13 +245,13 @@ function isHeartbeat(group: StepWithSends, { node }: Server): boolean {
   );
 }
 
-function runningServer(source: RaftNode, electionTimer: Timer | null, before?: Server): Server {
+function runningServer(source: RaftNode, electionTimer: Timer | null, before?: RaftServer): RaftServer {
   const node = mutableCopyOfNode(source);
   const { id, log, lastApplied } = node;
   node.electionTimer = canLead(node) ? electionTimer : null;
   const isMachineUnchanged = before?.node.lastApplied === lastApplied;
   const { machine, sessions } = isMachineUnchanged
     ? before
-    : replicatedStateAt(log, Math.min(lastApplied, log.length));
+    : stateMachineStateAt(log, Math.min(lastApplied, log.length));
   return { id, status: 'up', node, machine, sessions, waiting: [], panic: null };
 }

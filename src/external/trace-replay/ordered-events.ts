@@ -1,8 +1,8 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { TraceStep } from '../traces/trace.js';
-import type { ObservedCall } from '../observed/open-exchanges.js';
+import type { ObservedExchange } from '../observed/open-exchanges.js';
 import type { StepWithSends } from './group-steps.js';
-import type { RecordedDelivery } from './message-delivery.js';
+import type { TraceDeliveryResolver } from './message-delivery.js';
 
 /** An event of a recorded run: a server's step, or a lost message. `at` is in ms of the run. */
 export type ReplayEvent = StepEvent | LossEvent;
@@ -16,7 +16,7 @@ interface StepEvent {
 
 interface LossEvent {
   readonly at: number;
-  readonly call: ObservedCall;
+  readonly call: ObservedExchange;
 }
 
 /** All events of a recording, and the positions of each step. */
@@ -28,7 +28,7 @@ export interface OrderedReplayEvents {
 /** Puts the events of a recording in order; yields the progress from 0 to 1. */
 export function* orderReplayEvents(
   groups: readonly StepWithSends[],
-  delivery: RecordedDelivery,
+  delivery: TraceDeliveryResolver,
   toRunTime: (at: number) => number,
 ): Generator<number, OrderedReplayEvents> {
   const all: ReplayEvent[] = [];

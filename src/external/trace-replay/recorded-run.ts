@@ -1,16 +1,16 @@
 import type { Moment } from '../../core/history/moment.js';
-import type { RecordableField } from '../../core/history/recorded-past.js';
+import type { PossiblyUnknownField } from '../../core/history/recorded-past.js';
 import { Run } from '../../core/history/run.js';
 import type { JudgeFinding } from '../judge/finding.js';
 import { mostSevereFinding, type TraceVerdict } from '../judge/judge-trace.js';
-import type { ClusterRecording, TraceStep, Trace } from '../traces/trace.js';
+import type { SingleClusterTrace, TraceStep, Trace } from '../traces/trace.js';
 import { toSimulatedMoment } from './resume-simulation.js';
 import { isEtcdTrace } from './etcd-heartbeats.js';
 import type { TraceMomentBuilder } from './moment-builder.js';
 import type { ShortServerNames } from './short-server-names.js';
 
 /** The files of a recorded run, and the verdict. */
-export interface TraceReport {
+export interface TraceFilesAndVerdict {
   readonly files: readonly string[];
   /** Servers that have another name on the page. */
   readonly names: ShortServerNames;
@@ -27,18 +27,18 @@ const DISPLAYED_FIELDS = [
   'lastApplied',
   'nextIndex',
   'matchIndex',
-] as const satisfies readonly RecordableField[];
+] as const satisfies readonly PossiblyUnknownField[];
 
 /** A recorded run as the first branch. On all others, nodes with correct Raft continue. */
 export class RecordedRun extends Run {
-  readonly report: TraceReport;
+  readonly report: TraceFilesAndVerdict;
   /** The current cluster, since files can contain several. */
-  readonly recording: ClusterRecording;
+  readonly recording: SingleClusterTrace;
   readonly #builder: TraceMomentBuilder;
 
-  constructor(report: TraceReport, recording: ClusterRecording, builder: TraceMomentBuilder) {
+  constructor(report: TraceFilesAndVerdict, recording: SingleClusterTrace, builder: TraceMomentBuilder) {
     const { trace, verdict } = report;
-    const unknownFields = new Set<RecordableField>(
+    const unknownFields = new Set<PossiblyUnknownField>(
       DISPLAYED_FIELDS.filter((field) => !trace.recordedFields.has(field)),
     );
     // Most safety properties are about logs.

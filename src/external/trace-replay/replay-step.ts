@@ -1,8 +1,8 @@
 import { raftInputOfStep } from '../judge/step-input.js';
 import {
   withPeerIndexes,
-  isAcceptingReply,
-  withRecordedState,
+  isSuccessOrVoteGranted,
+  withTraceNodeState,
 } from '../judge/known-server-state.js';
 import { logHasTermAt, snapshotReceivedIn } from '../judge/log-helpers.js';
 import type { RaftFact } from '../../core/raft/facts.js';
@@ -33,7 +33,7 @@ export function replayRecordedStep(
   const afterCompaction = applyOwnSnapshot(before, step);
   const outcome = runNodeStep(afterCompaction.node, step, waitedMs, resetsTimer);
   const expected = outcome?.node ?? afterCompaction.node;
-  const node = mutableCopyOfNode(withRecordedState(expected, step.state, expected.log));
+  const node = mutableCopyOfNode(withTraceNodeState(expected, step.state, expected.log));
   node.lastApplied = Math.max(step.state.lastApplied ?? node.commitIndex, node.log.start);
   // A former leader does not know the new one yet.
   if (node.leadership === null && node.leaderId === node.id) node.leaderId = null;
@@ -90,7 +90,7 @@ function runNodeStep(
     const isReplyUnexplained =
       step.reply !== null &&
       reply !== null &&
-      isAcceptingReply(reply) !== isAcceptingReply(step.reply);
+      isSuccessOrVoteGranted(reply) !== isSuccessOrVoteGranted(step.reply);
     const recordsTerm = step.state.currentTerm !== undefined;
     if (isReplyUnexplained)
       return { node: before, facts: recordsTerm ? facts.filter(isTermFact) : [] };
@@ -117,13 +117,13 @@ function rulesMatchingStep(
   resetsTimer: boolean | undefined,
 ): Rules {
   const { currentTerm, role, log, commitIndex, matchIndex } = state;
-  const hasAccepted = event === 'request' && reply !== null && isAcceptingReply(reply);
+  const hasAccepted = event === 'request' && reply !== null && isSuccessOrVoteGranted(reply);
   const recordedCommit = (committed: number, byPaper: number) =>
     commitIndex === undefined ? byPaper : Math.max(committed, commitIndex);
   const termRises = currentTerm === undefined || currentTerm > before.currentTerm;
   const isPreVote = request?.path === '/pre_vote';
   // Some programs grant a pre-vote with the term that was asked for.
-  const grantsPreVote = isPreVote && reply !== null && isAcceptingReply(reply);
+  const grantsPreVote = isPreVote && reply !== null && isSuccessOrVoteGranted(reply);
   return {
     ...FIGURE_2_RULES,
     usesPreVote: () => state.isPreCandidate === true,

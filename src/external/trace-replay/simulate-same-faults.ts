@@ -3,10 +3,10 @@ import { parseKvCommand } from '../../core/kv/command.js';
 import { ETCD_CAPABILITIES } from '../../core/raft/capabilities.js';
 import { newestVoterSet } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../core/raft/node.js';
-import type { Server } from '../../core/server/server.js';
-import { advanceWorld, advanceWorldTo } from '../../core/simulation/advance.js';
+import type { RaftServer } from '../../core/server/server.js';
+import { advanceWorldOneEvent, advanceWorldToTime } from '../../core/simulation/advance.js';
 import {
-  CURRENT_LEADER,
+  CURRENT_LEADER_ALIAS,
   type SimulationCommand,
   type TimedCommand,
 } from '../../core/simulation/command.js';
@@ -38,7 +38,7 @@ export interface SimulatedCounterpart {
 }
 
 /** A simulated cluster that corresponds to a live one, with the same faults and requests. */
-export function simulateWithSameFaults(
+export function simulatedCounterpartOf(
   run: RunSource,
   settings: NonNullable<Origin['settings']>,
 ): SimulatedCounterpart {
@@ -105,7 +105,7 @@ function findWinningTimeout(
 ): TimedCommand | undefined {
   let [world, end] = [from, until];
   while (nextEventAt(world) < until) {
-    world = advanceWorld(world);
+    world = advanceWorldOneEvent(world);
     if (world.event.facts.some(({ kind }) => kind === 'became-leader')) end = world.time;
   }
   const start = justBefore(from, end - electionMs);
@@ -129,7 +129,7 @@ const withScheduled = (world: World, timed: TimedCommand): World => ({
 });
 
 /** The world before the commands at a time, which are planned in whole ms. */
-const justBefore = (world: World, time: number) => advanceWorldTo(world, time - 0.001);
+const justBefore = (world: World, time: number) => advanceWorldToTime(world, time - 0.001);
 
 const leadsAt = (node: NodeId | undefined, world: World, time: number) =>
   findLeader(justBefore(world, time))?.id === node;
@@ -143,7 +143,7 @@ function* worldsOf(run: RunSource): Generator<World> {
   }
 }
 
-function firstLeaderIn(run: RunSource): Server | undefined {
+function firstLeaderIn(run: RunSource): RaftServer | undefined {
   for (const world of worldsOf(run)) {
     const leader = findLeader(world);
     if (leader) return leader;
@@ -184,7 +184,7 @@ function commandsFor(
     if (position !== -1) pendingRequests.splice(position, 1);
     // From another client, such as etcdctl; other entries are the cluster's own.
     return position === -1 && parseKvCommand(command).ok
-      ? [{ do: 'request', to: CURRENT_LEADER, command }]
+      ? [{ do: 'request', to: CURRENT_LEADER_ALIAS, command }]
       : [];
   }
   if (fact.kind !== 'fault-used') return [];

@@ -1,11 +1,11 @@
 import { Log, isSameEntry, type Entry, type Snapshot } from '../../core/raft/log.js';
 import { termAt } from '../../core/raft/node.js';
-import { replicatedStateAt } from '../../core/server/checkpoints.js';
-import { EMPTY_REPLICATED_STATE } from '../../core/server/replicated-state.js';
-import { UNKNOWN_LOG_ENTRY, type RecordedState } from './trace.js';
+import { stateMachineStateAt } from '../../core/server/checkpoints.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/replicated-state.js';
+import { UNKNOWN_LOG_ENTRY, type TraceNodeState } from './trace.js';
 
 /** From an index on, the log contains exactly these entries. */
-export interface LogRewrite {
+export interface LogSuffixReplacement {
   readonly from: number;
   readonly entries: readonly Entry[];
   /** True if the file names no index, so that the entries follow the snapshot if there is one. */
@@ -19,10 +19,10 @@ export interface LogRewrite {
 /** The parts of a snapshot that a line names. */
 export type RecordedSnapshot = Pick<Snapshot, 'lastIncludedIndex'> & Partial<Snapshot>;
 
-type LogState = Pick<RecordedState, 'log' | 'unknownUpTo'>;
+type LogState = Pick<TraceNodeState, 'log' | 'unknownUpTo'>;
 
 /** Fills in the content of snapshots. Lines rarely contain it, but it is known from the server that had the entries. */
-export class SnapshotResolver {
+export class SnapshotContentResolver {
   readonly #known = new Map<number, Snapshot>();
 
   /** A log that begins with this snapshot. */
@@ -37,12 +37,12 @@ export class SnapshotResolver {
     const content =
       ownTerm === lastIncludedTerm
         ? {
-            data: replicatedStateAt(log, index),
+            data: stateMachineStateAt(log, index),
             lastConfig: log.truncate(index).configured?.configuration ?? null,
           }
         : seen;
     const snapshot = {
-      data: EMPTY_REPLICATED_STATE,
+      data: EMPTY_STATE_MACHINE_STATE,
       lastConfig: null,
       ...content,
       ...recorded,
@@ -60,9 +60,9 @@ export class SnapshotResolver {
 const MAX_UNKNOWN_ENTRIES = 1_000_000;
 
 /** A log with changed entries; the same object if nothing changed. */
-export function applyLogRewrite(
-  { log: before = Log.empty, unknownUpTo, commitIndex = 0 }: RecordedState,
-  { from: recordedFrom, entries, isWhole = false, bySnapshot = false }: LogRewrite,
+export function replaceLogSuffix(
+  { log: before = Log.empty, unknownUpTo, commitIndex = 0 }: TraceNodeState,
+  { from: recordedFrom, entries, isWhole = false, bySnapshot = false }: LogSuffixReplacement,
 ): LogState {
   const from = isWhole ? before.start + 1 : recordedFrom;
   const known = bySnapshot ? before.truncate(commitIndex) : before;

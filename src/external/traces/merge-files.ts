@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { RecordedRequest, TraceStep } from './trace.js';
+import type { TraceRpcRequest, TraceStep } from './trace.js';
 
 /**
  * Merges the steps of several files on the first file's clock. Two machines' clocks are aligned as if the fastest
@@ -154,5 +154,5 @@ const messageKey = (
   leg: 'request' | 'reply',
   from: NodeId,
   to: NodeId,
-  { body }: RecordedRequest,
+  { body }: TraceRpcRequest,
 ) => `${leg} ${from} ${to} ${JSON.stringify(body)}`;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { RecordableField, TraceStep } from './trace.js';
+import type { TraceFieldName, TraceStep } from './trace.js';
 
 /**
  * Drops the logs of a program that takes snapshots without recording where its logs start, because all their indexes
@@ -7,7 +7,7 @@ import type { RecordableField, TraceStep } from './trace.js';
  */
 export function withoutMisindexedLogs(
   steps: readonly TraceStep[],
-  recordedFields: Set<RecordableField>,
+  recordedFields: Set<TraceFieldName>,
 ): readonly TraceStep[] {
   const last = new Map<NodeId, TraceStep>();
   const isShifted = steps.some((step) => {

@@ -5,12 +5,12 @@ import {
   unwrapTypeName,
   parseNonNegativeInteger,
   fieldByNormalizedName,
-  isJsonFields,
+  isJsonObjectFields,
   parseServerName,
   memoizeBounded,
   normalizeFieldName,
   stringifyValue,
-  type JsonFields,
+  type JsonObjectFields,
 } from './parse-json-fields.js';
 import type { VoterSets } from './trace.js';
 
@@ -22,7 +22,7 @@ export function parseLogEntries(value: unknown): readonly Entry[] | undefined {
 }
 
 function parseEntry(raw: unknown): Entry | null {
-  if (!isJsonFields(raw)) {
+  if (!isJsonObjectFields(raw)) {
     const [first, command] = Array.isArray(raw) ? (raw as unknown[]) : [raw];
     const term = parseNonNegativeInteger(first);
     return term === undefined ? null : { term, command: stringifyValue(command) };
@@ -38,7 +38,7 @@ function parseEntry(raw: unknown): Entry | null {
   if (term === undefined) return null;
   const configuration = parseRecordedConfiguration(value['configuration']);
   if (configuration !== undefined) return { term, command, configuration };
-  const { client, sequence } = isJsonFields(value['session']) ? value['session'] : {};
+  const { client, sequence } = isJsonObjectFields(value['session']) ? value['session'] : {};
   return typeof client === 'string' && typeof sequence === 'number'
     ? { term, command, session: { client, sequence } }
     : { term, command };
@@ -46,7 +46,7 @@ function parseEntry(raw: unknown): Entry | null {
 
 /** A list of servers, or a set that is written as an object. Undefined if it contains anything else. */
 export function parseServerNames(value: unknown): readonly NodeId[] | undefined {
-  const list: unknown = isJsonFields(value)
+  const list: unknown = isJsonObjectFields(value)
     ? Object.keys(value).filter((key) => value[key] !== false)
     : (value ?? []);
   if (!Array.isArray(list)) return undefined;
@@ -76,18 +76,18 @@ export function parseRecordedConfiguration(value: unknown): Configuration | unde
 }
 
 /** The parts of a snapshot besides its index. Only Raftarium's own nodes write data that can be read. */
-export function parseSnapshotContent(snapshot: JsonFields): Partial<Snapshot> {
+export function parseSnapshotContent(snapshot: JsonObjectFields): Partial<Snapshot> {
   const lastIncludedTerm = parseNonNegativeInteger(
     fieldByNormalizedName(snapshot, 'lastincludedterm'),
   );
   const lastConfig = parseRecordedConfiguration(fieldByNormalizedName(snapshot, 'lastconfig'));
-  const { machine, sessions } = isJsonFields(snapshot['data']) ? snapshot['data'] : {};
+  const { machine, sessions } = isJsonObjectFields(snapshot['data']) ? snapshot['data'] : {};
   const isState =
-    isJsonFields(machine) &&
-    isJsonFields(sessions) &&
+    isJsonObjectFields(machine) &&
+    isJsonObjectFields(sessions) &&
     Object.values(machine).every((item) => typeof item === 'string') &&
     Object.values(sessions).every(
-      (item) => isJsonFields(item) && Object.values(item).every(isPrimitive),
+      (item) => isJsonObjectFields(item) && Object.values(item).every(isPrimitive),
     );
   return {
     ...(lastIncludedTerm !== undefined && { lastIncludedTerm }),

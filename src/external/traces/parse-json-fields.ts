@@ -1,18 +1,18 @@
 import type { NodeId, Role } from '../../core/raft/node.js';
 
 /** A JSON object. */
-export type JsonFields = Readonly<Record<string, unknown>>;
+export type JsonObjectFields = Readonly<Record<string, unknown>>;
 
-export function isJsonFields(value: unknown): value is JsonFields {
+export function isJsonObjectFields(value: unknown): value is JsonObjectFields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** A line of JSON as an object, also from a list; null if it is something else. */
-export function parseJsonLine(line: string): JsonFields | null {
+export function parseJsonLine(line: string): JsonObjectFields | null {
   if (!line.startsWith('{')) return null;
   const object = line.endsWith(',') ? line.slice(0, -1) : line;
   const value = tryParseJson(object) ?? tryParseJson(object.replaceAll(JSON_MISTAKES, repairToken));
-  return isJsonFields(value) ? value : null;
+  return isJsonObjectFields(value) ? value : null;
 }
 
 /** True for JSON that cannot be parsed, for example because it was cut off. */
@@ -63,27 +63,27 @@ export const normalizeFieldName = memoizeBounded((name: string) =>
  * The value in an object with a single field. Some languages wrap values in their type name: `{"Term": 3}`,
  * `{"RequestVote": {…}}`.
  */
-function onlyValueOf(value: JsonFields): unknown {
+function onlyValueOf(value: JsonObjectFields): unknown {
   const [only, ...more] = Object.values(value);
   return more.length === 0 ? only : undefined;
 }
 
 /** An object's fields, without a type name around them. */
-export function unwrapTypeName(value: JsonFields): JsonFields {
+export function unwrapTypeName(value: JsonObjectFields): JsonObjectFields {
   const inner = onlyValueOf(value);
-  return isJsonFields(inner) ? unwrapTypeName(inner) : value;
+  return isJsonObjectFields(inner) ? unwrapTypeName(inner) : value;
 }
 
 /** The value of an object's field, by its plain name. */
 export function fieldByNormalizedName(value: unknown, name: string): unknown {
-  if (!isJsonFields(value)) return undefined;
+  if (!isJsonObjectFields(value)) return undefined;
   for (const key in value) if (normalizeFieldName(key) === name) return value[key];
   return undefined;
 }
 
 /** A whole number, which 64-bit JSON may contain as text; otherwise undefined. */
 export function parseJsonInteger(value: unknown): number | undefined {
-  if (isJsonFields(value)) return parseJsonInteger(onlyValueOf(value));
+  if (isJsonObjectFields(value)) return parseJsonInteger(onlyValueOf(value));
   const number = typeof value === 'string' && /^-?\d{1,16}$/.test(value) ? Number(value) : value;
   return Number.isSafeInteger(number) ? (number as number) : undefined;
 }
@@ -99,7 +99,7 @@ export function parseNonNegativeInteger(value: unknown): number | undefined {
  * and `us-1` are different servers. Undefined if the value is not a name.
  */
 export const parseServerName = (value: unknown): NodeId | undefined =>
-  isJsonFields(value) ? parseServerName(onlyValueOf(value)) : normalizeServerName(value);
+  isJsonObjectFields(value) ? parseServerName(onlyValueOf(value)) : normalizeServerName(value);
 
 const normalizeServerName = memoizeBounded((value: unknown): NodeId | undefined => {
   if (typeof value === 'number') return Number.isSafeInteger(value) ? `S${value}` : undefined;
@@ -118,7 +118,7 @@ export function parseVotedFor(value: unknown): NodeId | null {
 /** A role by its first letter, after common prefixes: `Leader`, `StateFollower`, `CANDIDATE`. */
 export function parseRole(value: unknown): Role | undefined {
   // Some languages store a role's data with it: `{"Leader": {…}}`.
-  if (isJsonFields(value)) return parseRole(Object.keys(value)[0]) ?? parseRole(onlyValueOf(value));
+  if (isJsonObjectFields(value)) return parseRole(Object.keys(value)[0]) ?? parseRole(onlyValueOf(value));
   const word = typeof value === 'string' ? value.toLowerCase().replace(/^state[_:]*/, '') : '';
   // A pre-candidate has not changed anything yet.
   if (isPreCandidateRole(word)) return 'follower';

@@ -1,4 +1,4 @@
-import { runToEnd } from '../../core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
 import { ccfTraceFormat } from './parsers/ccf.js';
 import { splitIntoOrderedStreams } from './align-clocks.js';
 import { splitIntoClusters } from './split-clusters.js';
@@ -15,7 +15,7 @@ import { raftariumTraceFormat } from './parsers/raftarium.js';
 import { renameServersInStep, resolveRenameChains } from './rename-servers.js';
 import { splitOutputByProgram } from './split-output.js';
 import type { TraceParseOptions, TraceFormat } from './trace-format.js';
-import type { RecordableField, RecordedReply, TraceFormatName, TraceStep, Trace } from './trace.js';
+import type { TraceFieldName, TraceRpcReply, TraceFormatName, TraceStep, Trace } from './trace.js';
 
 /** The supported formats, the most reliably recognized first. */
 const FORMATS: readonly TraceFormat[] = [
@@ -53,7 +53,7 @@ export function parseTrace(
   files: readonly TraceInputFile[],
   options: TraceParseOptions = {},
 ): ParseTraceResult {
-  return runToEnd(parseTraceWithProgress(files, options));
+  return runGeneratorToEnd(parseTraceWithProgress(files, options));
 }
 
 /** Like `parseTrace`, but yields the progress from 0 to 1 after each line. */
@@ -61,7 +61,7 @@ export function* parseTraceWithProgress(
   files: readonly TraceInputFile[],
   options: TraceParseOptions = {},
 ): Generator<number, ParseTraceResult> {
-  const recordedFields = new Set<RecordableField>();
+  const recordedFields = new Set<TraceFieldName>();
   const builders: TraceBuilder[] = [];
   const sources = new Set<TraceFormatName>();
   for (const [i, { name, text }] of files.entries()) {
@@ -133,7 +133,7 @@ function hasOnlyBlankReplies(steps: readonly TraceStep[]): boolean {
   return hasTerms && replies.length >= MIN_BLANK_REPLIES && replies.every(isBlank);
 }
 
-const isBlank = (reply: RecordedReply) =>
+const isBlank = (reply: TraceRpcReply) =>
   reply.term === 0 &&
   !('success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted);
 

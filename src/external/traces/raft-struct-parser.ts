@@ -1,5 +1,5 @@
-import type { Entry, IndexByNode, NodeId } from '../../core/raft/node.js';
-import { EMPTY_REPLICATED_STATE } from '../../core/server/replicated-state.js';
+import type { Entry, LogIndexByNode, NodeId } from '../../core/raft/node.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/replicated-state.js';
 import {
   parseRecordedConfiguration,
   parseSnapshotContent,
@@ -12,23 +12,23 @@ import {
   fieldByNormalizedName,
   isPreCandidateRole,
   parseNonNegativeInteger,
-  isJsonFields,
+  isJsonObjectFields,
   parseServerName,
   normalizeFieldName,
   parseRole,
   parseVotedFor,
   parseJsonInteger,
-  type JsonFields,
+  type JsonObjectFields,
 } from './parse-json-fields.js';
 import type { ParsedTraceLine } from './trace-builder.js';
 import type { RecordedSnapshot } from './log-rewrites.js';
 import { TIME_UNITS_PER_MS, parseTimestamp } from './parse-timestamps.js';
 import type {
-  RecordableField,
+  TraceFieldName,
   OptionalMessageField,
-  RecordedReply,
-  RecordedRequest,
-  RecordedState,
+  TraceRpcReply,
+  TraceRpcRequest,
+  TraceNodeState,
 } from './trace.js';
 
 /** The part of a line that is about its server's state. */
@@ -38,14 +38,14 @@ export type ParsedStateFields = Pick<ParsedTraceLine, 'changes' | 'snapshot' | '
  * Reads the structs of a program, whose fields have the names of Figure 2 in any spelling, and records which of them
  * occur. An index of -1 shows that a program counts its log from 0; it is then converted.
  */
-export class RaftStructParser {
-  readonly #recordedFields: Set<RecordableField>;
+export class TraceStateAndRpcParser {
+  readonly #recordedFields: Set<TraceFieldName>;
   /** The correction that turns an index into the paper's. */
   #shift = 0;
   /** True if the program's logs begin with a dummy entry; undefined until a log shows it. */
   #hasDummy: boolean | undefined;
 
-  constructor(recordedFields: Set<RecordableField>) {
+  constructor(recordedFields: Set<TraceFieldName>) {
     this.#recordedFields = recordedFields;
   }
 
@@ -62,10 +62,10 @@ export class RaftStructParser {
   }
 
   /** A request; null if its kind is unknown. The kind follows from its fields, unless `recordedPath` gives it. */
-  request(raw: unknown, sender: NodeId | null, recordedPath?: unknown): RecordedRequest | null {
-    if (!isJsonFields(raw)) return null;
+  request(raw: unknown, sender: NodeId | null, recordedPath?: unknown): TraceRpcRequest | null {
+    if (!isJsonObjectFields(raw)) return null;
     const value = unwrapTypeName(raw);
-    let path: RecordedRequest['path'] | null = null;
+    let path: TraceRpcRequest['path'] | null = null;
     let term: number | undefined;
     let from = sender;
     let lastIndex = 0;
@@ -123,7 +123,7 @@ export class RaftStructParser {
       if (lastIncludedTerm === undefined) return null;
       const content = {
         lastConfig: null,
-        data: EMPTY_REPLICATED_STATE,
+        data: EMPTY_STATE_MACHINE_STATE,
         ...snapshot,
         lastIncludedTerm,
       };
@@ -150,15 +150,15 @@ export class RaftStructParser {
 
   /** A struct with the names of Figure 13, or just an index. Many programs write -1 while they have no snapshot. */
   snapshot(raw: unknown): RecordedSnapshot | undefined {
-    const value = isJsonFields(raw) ? unwrapTypeName(raw) : { lastIncludedIndex: raw };
+    const value = isJsonObjectFields(raw) ? unwrapTypeName(raw) : { lastIncludedIndex: raw };
     const index = parseJsonInteger(fieldByNormalizedName(value, 'lastincludedindex'));
     if (index === undefined) return undefined;
     return { ...parseSnapshotContent(value), lastIncludedIndex: this.#toPaperIndex(index) };
   }
 
   /** The known parts of a server's state. `takenSnapshot` comes from the rest of the line. */
-  state(raw: JsonFields, takenSnapshot?: RecordedSnapshot): ParsedStateFields {
-    const changes: { -readonly [Field in keyof RecordedState]?: RecordedState[Field] } = {};
+  state(raw: JsonObjectFields, takenSnapshot?: RecordedSnapshot): ParsedStateFields {
+    const changes: { -readonly [Field in keyof TraceNodeState]?: TraceNodeState[Field] } = {};
     let from: number | undefined;
     let log: unknown;
     let snapshot = takenSnapshot;
@@ -184,7 +184,7 @@ export class RaftStructParser {
           snapshot = this.snapshot(raw);
           break;
         case 'snapshot':
-          if (isJsonFields(value)) snapshot = this.snapshot(value) ?? snapshot;
+          if (isJsonObjectFields(value)) snapshot = this.snapshot(value) ?? snapshot;
           break;
         case 'currentterm':
           changes.currentTerm = parseNonNegativeInteger(value);
@@ -232,7 +232,7 @@ export class RaftStructParser {
     else if (from === undefined && first === undefined) this.#hasDummy = false;
     const firstEntryIndex = this.#toPaperIndex(
       parseNonNegativeInteger(
-        fieldByNormalizedName(isJsonFields(head) && unwrapTypeName(head), 'index'),
+        fieldByNormalizedName(isJsonObjectFields(head) && unwrapTypeName(head), 'index'),
       ) ?? -1,
     );
     const isBlank = first?.command === '' && fieldByNormalizedName(head, 'command') === null;
@@ -254,8 +254,8 @@ export class RaftStructParser {
   }
 
   /** The reply to a request; null if it does not say yes or no. */
-  reply(raw: unknown, { path, body }: RecordedRequest): RecordedReply | null {
-    if (!isJsonFields(raw)) return null;
+  reply(raw: unknown, { path, body }: TraceRpcRequest): TraceRpcReply | null {
+    if (!isJsonObjectFields(raw)) return null;
     const value = unwrapTypeName(raw);
     let term = 0;
     let accepted: unknown;
@@ -274,7 +274,7 @@ export class RaftStructParser {
   }
 
   /** An index for each server: a list by number, or an object by name. Undefined if there is none. */
-  indexes(value: unknown): IndexByNode | undefined {
+  indexes(value: unknown): LogIndexByNode | undefined {
     if (typeof value !== 'object' || value === null) return undefined;
     const indexes: Record<NodeId, number> = {};
     for (const [key, raw] of Object.entries(value)) {

@@ -1,5 +1,5 @@
-import type { IndexByNode, NodeId } from '../../core/raft/node.js';
-import type { RecordedRequest, TraceStep, VoterSets } from './trace.js';
+import type { LogIndexByNode, NodeId } from '../../core/raft/node.js';
+import type { TraceRpcRequest, TraceStep, VoterSets } from './trace.js';
 
 /** New names of servers, by their old ones. */
 export type ServerRenames = ReadonlyMap<NodeId, NodeId>;
@@ -8,7 +8,7 @@ export type ServerRenames = ReadonlyMap<NodeId, NodeId>;
 export function renameServersInStep(step: TraceStep, names: ServerRenames): TraceStep {
   const rename = <Name extends NodeId | null | undefined>(name: Name) =>
     (typeof name === 'string' ? (names.get(name) ?? name) : name) as Name;
-  const renameKeys = (indexes: IndexByNode | undefined) =>
+  const renameKeys = (indexes: LogIndexByNode | undefined) =>
     indexes &&
     Object.fromEntries(Object.entries(indexes).map(([name, index]) => [rename(name), index]));
   const { node, peer, request, state } = step;
@@ -40,13 +40,13 @@ function renameVoters(names: ServerRenames, voters: VoterSets): VoterSets {
   return renamedVoters;
 }
 
-function renameSender(request: RecordedRequest, rename: (name: NodeId) => NodeId): RecordedRequest {
+function renameSender(request: TraceRpcRequest, rename: (name: NodeId) => NodeId): TraceRpcRequest {
   if (request.path === '/request_vote' || request.path === '/pre_vote') {
     const { path, body } = request;
     return { path, body: { ...body, candidateId: rename(body.candidateId) } };
   }
   const { path, body } = request;
-  return { path, body: { ...body, leaderId: rename(body.leaderId) } } as RecordedRequest;
+  return { path, body: { ...body, leaderId: rename(body.leaderId) } } as TraceRpcRequest;
 }
 
 /** Shortens chains of names, so that each leads directly to the last one. */

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { ClusterRecording, TraceStep } from './trace.js';
+import type { SingleClusterTrace, TraceStep } from './trace.js';
 
 /**
  * Splits a file into clusters, because a test program creates a new one for each test. A cluster begins where several
  * servers start in a row with empty disks, one of which has run before.
  */
-export function splitIntoClusters(steps: readonly TraceStep[]): readonly ClusterRecording[] {
+export function splitIntoClusters(steps: readonly TraceStep[]): readonly SingleClusterTrace[] {
   const clusters: TraceStep[][] = [];
   let cluster: TraceStep[] = [];
   /** Servers started in this cluster; null for the first, whose start may be missing. */

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type {
-  RecordedStateChanges,
+  TraceNodeStateChanges,
   ParsedTraceLine,
   TraceBuilder,
-  LogRewrite,
+  LogSuffixReplacement,
 } from './trace-builder.js';
 import type { TraceEventName } from './trace.js';
 
@@ -13,12 +13,12 @@ type MutableLine = { -readonly [Field in keyof ParsedTraceLine]: ParsedTraceLine
  * Assembles steps for programs that log a message with the state before handling it. The result is in the same server's
  * later lines, up to its next message.
  */
-export class StepAssembler {
+export class TraceStepAssembler {
   readonly #lines: (readonly [line: number, note: MutableLine])[] = [];
   readonly #open = new Map<NodeId, MutableLine>();
 
   /** Starts a step, for example with a received message. `before` is the state until then. */
-  beginStep(line: number, parsed: ParsedTraceLine, before: RecordedStateChanges = {}): void {
+  beginStep(line: number, parsed: ParsedTraceLine, before: TraceNodeStateChanges = {}): void {
     this.updateState(parsed.node, before);
     const draft = { ...parsed };
     this.#lines.push([line, draft]);
@@ -36,7 +36,7 @@ export class StepAssembler {
   }
 
   /** Sets the current state of a server, as the result of its current step. Returns false without such a step. */
-  updateState(node: NodeId, changes: RecordedStateChanges, rewrites?: LogRewrite): boolean {
+  updateState(node: NodeId, changes: TraceNodeStateChanges, rewrites?: LogSuffixReplacement): boolean {
     const open = this.#open.get(node);
     if (open === undefined) return false;
     open.changes = { ...open.changes, ...changes };
@@ -62,7 +62,7 @@ export class StepAssembler {
 }
 
 /** Combines two changes to a log within one step. */
-function combineRewrites(first: LogRewrite | undefined, second: LogRewrite): LogRewrite {
+function combineRewrites(first: LogSuffixReplacement | undefined, second: LogSuffixReplacement): LogSuffixReplacement {
   if (first === undefined || second.from <= first.from) return second;
   const kept = first.entries.slice(0, second.from - first.from);
   return { ...first, entries: [...kept, ...second.entries] };

@@ -1,20 +1,20 @@
 import type { NodeId } from '../../core/raft/node.js';
 import { binarySearch } from '../../core/util/binary-search.js';
 import {
-  applyLogRewrite,
-  SnapshotResolver,
-  type LogRewrite,
+  replaceLogSuffix,
+  SnapshotContentResolver,
+  type LogSuffixReplacement,
   type RecordedSnapshot,
 } from './log-rewrites.js';
 import {
-  UNKNOWN_RECORDED_STATE,
-  type RecordableField,
+  UNKNOWN_TRACE_NODE_STATE,
+  type TraceFieldName,
   type TraceFileLocation,
-  type RecordedState,
+  type TraceNodeState,
   type TraceStep,
 } from './trace.js';
 
-export type { LogRewrite };
+export type { LogSuffixReplacement };
 
 /** The content of a line without its location. The state contains only the values in the line. */
 export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event'> {
@@ -25,20 +25,20 @@ export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event'> {
   readonly command?: TraceStep['command'];
   /** The trace's ID for this incarnation of the server. Without IDs, each `start` begins a new one. */
   readonly boot?: string | undefined;
-  readonly changes?: RecordedStateChanges | undefined;
+  readonly changes?: TraceNodeStateChanges | undefined;
   readonly snapshot?: RecordedSnapshot | undefined;
-  readonly rewrites?: LogRewrite | undefined;
+  readonly rewrites?: LogSuffixReplacement | undefined;
 }
 
 /** Changes to a state, without the log. */
-export type RecordedStateChanges = Partial<Omit<RecordedState, 'log' | 'unknownUpTo'>>;
+export type TraceNodeStateChanges = Partial<Omit<TraceNodeState, 'log' | 'unknownUpTo'>>;
 
 /** The known state of a server after a line. */
 interface ServerRecord {
   readonly boot: string | undefined;
   readonly incarnationCount: number;
   readonly incarnation: string;
-  readonly state: RecordedState;
+  readonly state: TraceNodeState;
   readonly hasStopped: boolean;
   /** The last line about this server. */
   readonly line: number;
@@ -51,7 +51,7 @@ interface ServerRecord {
  */
 export class TraceBuilder {
   readonly steps: TraceStep[] = [];
-  readonly recordedFields: Set<RecordableField>;
+  readonly recordedFields: Set<TraceFieldName>;
   readonly unread: TraceFileLocation[] = [];
   /** New names for servers in the file. */
   readonly names = new Map<NodeId, NodeId>();
@@ -61,7 +61,7 @@ export class TraceBuilder {
   readonly id: number;
   readonly #placeOf: (line: number) => TraceFileLocation;
   readonly #servers = new Map<NodeId, ServerRecord>();
-  readonly #snapshots = new SnapshotResolver();
+  readonly #snapshots = new SnapshotContentResolver();
   readonly #endedBoots = new Map<NodeId, Set<string>>();
   /** The lines that could not be read, in order. */
   readonly #unreadLines: number[] = [];
@@ -70,7 +70,7 @@ export class TraceBuilder {
   constructor(
     id: number,
     placeOf: (line: number) => TraceFileLocation,
-    recordedFields = new Set<RecordableField>(),
+    recordedFields = new Set<TraceFieldName>(),
   ) {
     this.id = id;
     this.#placeOf = placeOf;
@@ -78,8 +78,8 @@ export class TraceBuilder {
   }
 
   /** The current state of a server. */
-  stateOf(node: NodeId): RecordedState {
-    return this.#servers.get(node)?.state ?? UNKNOWN_RECORDED_STATE;
+  stateOf(node: NodeId): TraceNodeState {
+    return this.#servers.get(node)?.state ?? UNKNOWN_TRACE_NODE_STATE;
   }
 
   addLine(line: number, parsed: ParsedTraceLine): void {
@@ -89,7 +89,7 @@ export class TraceBuilder {
     if (record === null) return;
     const isAfterGap = this.#hasUnreadLineBetween(record.line, line);
     // Values reported before the gap may be outdated.
-    const state = this.#applyChanges(isAfterGap ? UNKNOWN_RECORDED_STATE : record.state, parsed);
+    const state = this.#applyChanges(isAfterGap ? UNKNOWN_TRACE_NODE_STATE : record.state, parsed);
     const { boot, incarnationCount, incarnation } = record;
     this.#servers.set(node, {
       boot,
@@ -150,16 +150,16 @@ export class TraceBuilder {
       boot,
       incarnationCount,
       incarnation,
-      state: UNKNOWN_RECORDED_STATE,
+      state: UNKNOWN_TRACE_NODE_STATE,
       hasStopped: false,
       line: record?.line ?? 0,
     };
   }
 
   #applyChanges(
-    before: RecordedState,
+    before: TraceNodeState,
     { changes, snapshot, rewrites }: ParsedTraceLine,
-  ): RecordedState {
+  ): TraceNodeState {
     const appliesSnapshot = snapshot !== undefined && (rewrites ?? before.log) !== undefined;
     const state = appliesSnapshot
       ? { ...before, ...this.#snapshots.applySnapshot(before, snapshot) }
@@ -172,7 +172,7 @@ export class TraceBuilder {
     }
     if (rewrites === undefined) return { ...state, ...changes };
     if (rewrites.isEndOnly !== true) this.recordedFields.add('log');
-    const logState = applyLogRewrite(state, rewrites);
+    const logState = replaceLogSuffix(state, rewrites);
     return { ...state, ...changes, ...logState, ...logState.log?.configured?.configuration };
   }
 }

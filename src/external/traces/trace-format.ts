@@ -16,11 +16,11 @@ export interface TraceFormat {
 /** Information that a file does not contain itself. */
 export interface TraceParseOptions {
   /** The wording of a text log, if it is unusual. */
-  readonly patterns?: Partial<RoleLogPatterns>;
+  readonly patterns?: Partial<RoleChangeRegexes>;
 }
 
 /** Regular expressions that find a server's new role in a line of text, with the term as first group. */
-export interface RoleLogPatterns {
+export interface RoleChangeRegexes {
   readonly leader: RegExp;
   readonly follower: RegExp;
   readonly candidate: RegExp;

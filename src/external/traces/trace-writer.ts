@@ -42,7 +42,7 @@ interface WrittenState {
 const NOTHING_WRITTEN: WrittenState = { boot: 0, state: {}, log: Log.empty };
 
 /** Writes a simulated run as its nodes would have recorded it, from its consecutive worlds. */
-export class TraceWriter {
+export class SimulationTraceWriter {
   readonly #written = new Map<NodeId, WrittenState>();
   #before: World | null = null;
 

@@ -1,6 +1,6 @@
 import type { VoterSets } from '../../core/raft/configuration.js';
 import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
-import type { Entry, IndexByNode, Log, NodeId, Role } from '../../core/raft/node.js';
+import type { Entry, LogIndexByNode, Log, NodeId, Role } from '../../core/raft/node.js';
 
 /**
  * Kinds of lines. `timeout`: the server became a candidate; `request`: it answered a request; `reply`: it handled a
@@ -20,12 +20,12 @@ export const TRACE_EVENT_NAMES = [
 
 export type TraceEventName = (typeof TRACE_EVENT_NAMES)[number];
 
-export type RecordedRequest = RaftRequest;
-export type RecordedReply = RaftReply;
+export type TraceRpcRequest = RaftRequest;
+export type TraceRpcReply = RaftReply;
 export type { VoterSets };
 
 /** A server's known state, with the names of Figure 2. Undefined values are unknown. */
-export interface RecordedState {
+export interface TraceNodeState {
   readonly role: Role | undefined;
   /** True for a follower during a pre-vote (D§9.6). */
   readonly isPreCandidate?: boolean;
@@ -41,14 +41,14 @@ export interface RecordedState {
   readonly repeatedAfter?: number;
   readonly commitIndex: number | undefined;
   readonly lastApplied: number | undefined;
-  readonly nextIndex: IndexByNode | undefined;
-  readonly matchIndex: IndexByNode | undefined;
+  readonly nextIndex: LogIndexByNode | undefined;
+  readonly matchIndex: LogIndexByNode | undefined;
   /** The end of its election timer, in ms of `TraceStep.at`. */
   readonly deadline: number | undefined;
 }
 
 /** The state of a server that has just started: nothing is known. */
-export const UNKNOWN_RECORDED_STATE: RecordedState = {
+export const UNKNOWN_TRACE_NODE_STATE: TraceNodeState = {
   role: undefined,
   currentTerm: undefined,
   votedFor: undefined,
@@ -64,15 +64,15 @@ export const UNKNOWN_RECORDED_STATE: RecordedState = {
 
 export const UNKNOWN_LOG_ENTRY: Entry = { term: -1, command: '' };
 
-export const isEntryUnknown = ({ unknownUpTo }: RecordedState, index: number): boolean =>
+export const isEntryUnknown = ({ unknownUpTo }: TraceNodeState, index: number): boolean =>
   unknownUpTo > 0 && index <= unknownUpTo;
 
 /** The last index whose entry a server no longer has, or the trace does not contain. */
-export const lastUnavailableIndex = ({ log, unknownUpTo }: RecordedState): number =>
+export const lastUnavailableIndex = ({ log, unknownUpTo }: TraceNodeState): number =>
   Math.max(log?.start ?? 0, unknownUpTo);
 
 /** The last index whose entry a leader may be unable to send. */
-export const lastUnsendableIndex = (state: RecordedState): number =>
+export const lastUnsendableIndex = (state: TraceNodeState): number =>
   Math.max(lastUnavailableIndex(state), state.repeatedAfter ?? 0);
 
 /** The number of a file and of a line in it, both counted from 1. */
@@ -97,15 +97,15 @@ export interface TraceStep {
   /** The other server: the caller, the receiver, or for `other` one that is no longer reachable. */
   readonly peer: NodeId | null;
   /** Null for other kinds of requests, and if unknown. */
-  readonly request: RecordedRequest | null;
+  readonly request: TraceRpcRequest | null;
   /** The reply to the request; null if unknown. */
-  readonly reply: RecordedReply | null;
+  readonly reply: TraceRpcReply | null;
   readonly command: string | null;
-  readonly state: RecordedState;
+  readonly state: TraceNodeState;
 }
 
 /** A cluster from its beginning to its end. The file of a test run can contain several in a row. */
-export interface ClusterRecording {
+export interface SingleClusterTrace {
   /** All servers that act or are mentioned. */
   readonly servers: readonly NodeId[];
   readonly steps: readonly TraceStep[];
@@ -115,9 +115,9 @@ export interface ClusterRecording {
  * Anything that a trace can record: kinds of lines, fields of a state, fields of a message. `estimates` marks a system
  * that was observed from outside.
  */
-export type RecordableField =
+export type TraceFieldName =
   | TraceEventName
-  | Exclude<keyof RecordedState, 'unknownUpTo'>
+  | Exclude<keyof TraceNodeState, 'unknownUpTo'>
   | OptionalMessageField
   | 'lastIncludedIndex'
   | 'estimates';
@@ -143,11 +143,11 @@ export type TraceFormatName =
 /** The content of the opened files, which belong to one run. */
 export interface Trace {
   readonly sources: readonly TraceFormatName[];
-  readonly recordings: readonly ClusterRecording[];
+  readonly recordings: readonly SingleClusterTrace[];
   /** The number of lines with content. */
   readonly lines: number;
   /** The fields that occur at least once. All others were not recorded. */
-  readonly recordedFields: ReadonlySet<RecordableField>;
+  readonly recordedFields: ReadonlySet<TraceFieldName>;
   /** Lines that should have content but cannot be read. */
   readonly unread: readonly TraceFileLocation[];
 }

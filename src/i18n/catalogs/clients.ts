@@ -1,9 +1,9 @@
-import { enClients, type ClientWords } from '../en/clients.js';
+import { enClientStatus, type ClientStatusWords } from '../en/clients.js';
 import type { Language } from '../languages.js';
-import { zhClients } from '../zh/clients.js';
+import { zhClientStatus } from '../zh/clients.js';
 
 /** Loaded with the clients on stage. */
-export const clientWords: Readonly<Record<Language, ClientWords>> = {
-  en: enClients,
-  zh: zhClients,
+export const clientStatusWords: Readonly<Record<Language, ClientStatusWords>> = {
+  en: enClientStatus,
+  zh: zhClientStatus,
 };

@@ -1,6 +1,6 @@
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
 import type { CounterexampleStep } from '../../teaching/model-check/counterexample-steps.js';
-import type { RunCost, EditCostComparison } from '../../teaching/model-check/edit-cost.js';
+import type { RunPerformance, EditPerformanceComparison } from '../../teaching/model-check/edit-cost.js';
 import {
   enCounterexampleSearch,
   type CounterexampleSearchWords,
@@ -53,7 +53,7 @@ export function formatSearchStepResults(
 }
 
 /** In display order. */
-export const COST_FORMATTERS: readonly (readonly [keyof RunCost, (value: number) => string])[] = [
+export const COST_FORMATTERS: readonly (readonly [keyof RunPerformance, (value: number) => string])[] = [
   ['committed', String],
   ['leaderless', (ms) => `${(ms / 1000).toFixed(1)} s`],
   ['elections', String],
@@ -61,7 +61,7 @@ export const COST_FORMATTERS: readonly (readonly [keyof RunCost, (value: number)
 
 /** Compares the edited rules' performance with Figure 2's. */
 export function formatPerformanceVerdict(
-  { figure2, edited }: EditCostComparison,
+  { figure2, edited }: EditPerformanceComparison,
   words: CounterexampleSearchWords,
 ): string {
   if (edited.committed === 0) return words.nothing;

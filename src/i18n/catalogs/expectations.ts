@@ -1,4 +1,4 @@
-import type { RunClaim, CounterName, CountClaim } from '../../teaching/scenarios/claim.js';
+import type { RunClaim, FactCounterName, CountClaim } from '../../teaching/scenarios/claim.js';
 import type { Expectation } from '../../teaching/scenarios/expectation.js';
 import { enExpectations, type ExpectationWords } from '../en/expectations.js';
 import type { Words } from '../en/words.js';
@@ -69,7 +69,7 @@ function formatClaim(claim: RunClaim, words: ExpectationWords, properties: Prope
 function formatCountClaim(claim: CountClaim, words: ExpectationWords): string {
   const { on, ...counts } = claim;
   const [text = ''] = Object.entries(counts).flatMap(([name, amount]) =>
-    name in words.counts ? [words.counts[name as CounterName](amount)] : [],
+    name in words.counts ? [words.counts[name as FactCounterName](amount)] : [],
   );
   return on === undefined ? text : words.at(on, text);
 }

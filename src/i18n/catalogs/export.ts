@@ -1,9 +1,9 @@
-import { enExport, type ExportWords } from '../en/export.js';
+import { enPictureExport, type PictureExportWords } from '../en/export.js';
 import type { Language } from '../languages.js';
-import { zhExport } from '../zh/export.js';
+import { zhPictureExport } from '../zh/export.js';
 
 /** Loaded with pictures and clips. */
-export const exportWords: Readonly<Record<Language, ExportWords>> = {
-  en: enExport,
-  zh: zhExport,
+export const pictureExportWords: Readonly<Record<Language, PictureExportWords>> = {
+  en: enPictureExport,
+  zh: zhPictureExport,
 };

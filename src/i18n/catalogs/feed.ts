@@ -1,6 +1,6 @@
-import { enFeed, type FeedWords } from '../en/feed.js';
+import { enStory, type StoryWords } from '../en/feed.js';
 import type { Language } from '../languages.js';
-import { zhFeed } from '../zh/feed.js';
+import { zhStory } from '../zh/feed.js';
 
 /** Loaded with the list of events. */
-export const feedWords: Readonly<Record<Language, FeedWords>> = { en: enFeed, zh: zhFeed };
+export const storyWords: Readonly<Record<Language, StoryWords>> = { en: enStory, zh: zhStory };

@@ -1,5 +1,5 @@
 import type { IgnoredField, ValidationProblem } from '../../core/history/validators.js';
-import type { ReplayDifference } from '../../core/history/saved-run-replay.js';
+import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replay.js';
 import type { LessonStepProblem } from '../../teaching/scenarios/validate-lesson.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import { enFileProblems, type FileProblemWords } from '../en/file-problems.js';
@@ -103,7 +103,7 @@ function formatIgnoredFields(ignored: readonly IgnoredField[], words: FileProble
 }
 
 const formatReplayDifference = (
-  { time, events, saved }: ReplayDifference,
+  { time, events, saved }: ReplayEventCountMismatch,
   words: FileProblemWords,
 ) => words.differs(formatNumber(time), formatNumber(events), formatNumber(saved));
 

@@ -1,6 +1,6 @@
 import { enGlossary } from '../en/glossary.js';
 import type { Language } from '../languages.js';
-import { GLOSSARY_SOURCES, type GlossaryId, type GlossaryWords } from '../glossary-sources.js';
+import { GLOSSARY_PAPER_REFERENCES, type GlossaryId, type GlossaryWords } from '../glossary-sources.js';
 import { zhGlossary } from '../zh/glossary.js';
 
 /** Loaded when the user first opens a glossary tooltip. */
@@ -10,6 +10,6 @@ export const glossaryWords: Readonly<Record<Language, GlossaryWords>> = {
 };
 
 /** The paper's sections about a glossary entry, formatted for a language. */
-export function formatGlossarySource(id: GlossaryId, { source }: GlossaryWords): string {
-  return source(GLOSSARY_SOURCES[id]);
+export function formatPaperReference(id: GlossaryId, { source }: GlossaryWords): string {
+  return source(GLOSSARY_PAPER_REFERENCES[id]);
 }

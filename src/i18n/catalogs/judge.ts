@@ -1,27 +1,27 @@
 import type { Divergence, JudgeFinding } from '../../external/judge/finding.js';
-import { enJudge, type JudgeWords, type FormatTracePlace } from '../en/judge.js';
+import { enTraceFindings, type TraceFindingWords, type FormatTraceLocation } from '../en/judge.js';
 import type { Language } from '../languages.js';
-import { zhJudge } from '../zh/judge.js';
-import { feedWords } from './feed.js';
+import { zhTraceFindings } from '../zh/judge.js';
+import { storyWords } from './feed.js';
 
 /** Loaded with the verdict on a recorded run. */
-export const judgeWords: Readonly<Record<Language, JudgeWords>> = { en: enJudge, zh: zhJudge };
+export const traceFindingWords: Readonly<Record<Language, TraceFindingWords>> = { en: enTraceFindings, zh: zhTraceFindings };
 
 export function formatFindingWithRule(
   finding: JudgeFinding,
   language: Language,
-  formatPlace: FormatTracePlace,
+  formatPlace: FormatTraceLocation,
   prefix = '',
 ): string {
   const sentence = formatFinding(finding, language, formatPlace);
-  return judgeWords[language].cited(`${prefix}${sentence}`, formatFindingRule(finding, language));
+  return traceFindingWords[language].cited(`${prefix}${sentence}`, formatFindingRule(finding, language));
 }
 
 /** The broken rule, with the sections that explain it. */
 export function formatFindingRule({ rule, sections }: JudgeFinding, language: Language): string {
-  const words = judgeWords[language];
+  const words = traceFindingWords[language];
   const name =
-    rule === 'persistent-state' ? words.persistentState : feedWords[language].rules[rule];
+    rule === 'persistent-state' ? words.persistentState : storyWords[language].rules[rule];
   return words.rule(name, sections);
 }
 
@@ -29,12 +29,12 @@ export function formatFindingRule({ rule, sections }: JudgeFinding, language: La
 export function formatFinding(
   { divergence, step }: JudgeFinding,
   language: Language,
-  formatPlace: FormatTracePlace,
+  formatPlace: FormatTraceLocation,
 ): string {
-  const sentence = judgeWords[language].findings[divergence.kind] as (
+  const sentence = traceFindingWords[language].findings[divergence.kind] as (
     what: Divergence,
     node: string,
-    formatPlace: FormatTracePlace,
+    formatPlace: FormatTraceLocation,
   ) => string;
   return sentence(divergence, step.node, formatPlace);
 }

@@ -1,6 +1,6 @@
-import { enLesson, type LessonWords } from '../en/lesson.js';
+import { enLessonUi, type LessonWords } from '../en/lesson.js';
 import type { Language } from '../languages.js';
-import { zhLesson } from '../zh/lesson.js';
+import { zhLessonUi } from '../zh/lesson.js';
 
 /** Loaded with the lessons. */
-export const lessonWords: Readonly<Record<Language, LessonWords>> = { en: enLesson, zh: zhLesson };
+export const lessonWords: Readonly<Record<Language, LessonWords>> = { en: enLessonUi, zh: zhLessonUi };

@@ -1,9 +1,9 @@
-import { enMembers, type MemberWords } from '../en/members.js';
+import { enMembershipChange, type MembershipChangeWords } from '../en/members.js';
 import type { Language } from '../languages.js';
-import { zhMembers } from '../zh/members.js';
+import { zhMembershipChange } from '../zh/members.js';
 
 /** Loaded with the diagrams of a membership change. */
-export const memberWords: Readonly<Record<Language, MemberWords>> = {
-  en: enMembers,
-  zh: zhMembers,
+export const membershipChangeWords: Readonly<Record<Language, MembershipChangeWords>> = {
+  en: enMembershipChange,
+  zh: zhMembershipChange,
 };

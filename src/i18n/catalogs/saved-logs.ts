@@ -1,8 +1,8 @@
-import { enSavedLogs, type SavedLogsWords } from '../en/saved-logs.js';
+import { enDiskLogComparison, type DiskLogComparisonWords } from '../en/saved-logs.js';
 import type { Language } from '../languages.js';
-import { zhSavedLogs } from '../zh/saved-logs.js';
+import { zhDiskLogComparison } from '../zh/saved-logs.js';
 
-export const savedLogsWords: Readonly<Record<Language, SavedLogsWords>> = {
-  en: enSavedLogs,
-  zh: zhSavedLogs,
+export const diskLogComparisonWords: Readonly<Record<Language, DiskLogComparisonWords>> = {
+  en: enDiskLogComparison,
+  zh: zhDiskLogComparison,
 };

@@ -1,9 +1,9 @@
-import { enSettings, type SettingsWords } from '../en/settings.js';
+import { enClusterSetup, type ClusterSetupWords } from '../en/settings.js';
 import type { Language } from '../languages.js';
-import { zhSettings } from '../zh/settings.js';
+import { zhClusterSetup } from '../zh/settings.js';
 
 /** Loaded with the fields for settings. */
-export const settingsWords: Readonly<Record<Language, SettingsWords>> = {
-  en: enSettings,
-  zh: zhSettings,
+export const clusterSetupWords: Readonly<Record<Language, ClusterSetupWords>> = {
+  en: enClusterSetup,
+  zh: zhClusterSetup,
 };

@@ -37,7 +37,7 @@ const phraseAboutServers = <const Key extends string, S>(
 ) => (ids.length === 0 ? [] : [phrase(key, { ...situation, ids, count: ids.length })]);
 
 /** The leader's count of an entry's copies, and the servers that cannot add to it. */
-export const copyCountPhrases = (situation: PendingEntryTally) => [
+export const replicaCountPhrases = (situation: PendingEntryTally) => [
   phrase('confirmed-by', withVoterCount(situation)),
   ...phraseAboutServers('not-running', situation.down, { node: situation.leader }),
   ...phraseAboutServers('not-counted', situation.uncounted, situation),
@@ -68,12 +68,12 @@ export const capabilitySituationPhrases = {
   ],
   waiting: (situation: SituationOf<'waiting'>) => {
     const title = awaitedVotersPhrase(situation);
-    if (title !== null) return [title, ...copyCountPhrases(situation)];
+    if (title !== null) return [title, ...replicaCountPhrases(situation)];
     return [
       phrase('not-committed-yet', situation),
       ...(situation.entryTerm < situation.term
         ? [phrase('entry-from-earlier-term', situation)]
-        : copyCountPhrases(situation)),
+        : replicaCountPhrases(situation)),
     ];
   },
   leading: (situation: SituationOf<'leading'>) =>

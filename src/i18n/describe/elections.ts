@@ -1,7 +1,7 @@
 import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
-  logEndedPhrase,
+  lastLogEntryPhrase,
   isAmongVoters,
   lastHeardPhrase,
   countOfVotersPhrase,
@@ -49,8 +49,8 @@ const rejectionPhrases = (fact: FactOf<'vote-refused'>) => {
   }
   const logs = {
     ...fact,
-    theirs: logEndedPhrase(fact.lastLogIndex, fact.lastLogTerm),
-    own: logEndedPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
+    theirs: lastLogEntryPhrase(fact.lastLogIndex, fact.lastLogTerm),
+    own: lastLogEntryPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
   };
   return fact.despite === undefined
     ? [phrase('log-behind', fact), phrase('logs-ended', logs), phrase('later-log', fact)]

@@ -1,7 +1,7 @@
 import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
-  logEndedPhrase,
+  lastLogEntryPhrase,
   lastHeardPhrase,
   countOfVotersPhrase,
   withShortCommand,
@@ -43,8 +43,8 @@ export const leadershipPhrases = {
           phrase('would-not-vote-log', fact),
           phrase('logs-ended', {
             ...fact,
-            theirs: logEndedPhrase(fact.lastLogIndex, fact.lastLogTerm),
-            own: logEndedPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
+            theirs: lastLogEntryPhrase(fact.lastLogIndex, fact.lastLogTerm),
+            own: lastLogEntryPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
           }),
           phrase('later-log', fact),
         ];

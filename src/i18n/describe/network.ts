@@ -1,14 +1,14 @@
-import type { CallPath, CLIENT_ID } from '../../core/simulation/exchange.js';
+import type { ExchangePath, CLIENT_SENDER_ID } from '../../core/simulation/exchange.js';
 import type { MessageRef } from '../../core/simulation/facts.js';
 import { RPC_NAMES } from '../rpc-names.js';
 import { phrase } from '../phrases.js';
 import type { FactOf } from './phrase-parts.js';
 
-const callNamePhrase = (path: CallPath) =>
+const callNamePhrase = (path: ExchangePath) =>
   path === '/request' ? phrase('client-request') : phrase('rpc', { rpc: RPC_NAMES[path] });
 
 /** The sender's name for clients in an exchange. */
-const FROM_CLIENT: typeof CLIENT_ID = 'client';
+const FROM_CLIENT: typeof CLIENT_SENDER_ID = 'client';
 
 const senderPhrase = (from: string) => (from === FROM_CLIENT ? phrase('client') : from);
 

@@ -1,4 +1,4 @@
-import type { JointTallyFields } from '../../core/raft/quorum.js';
+import type { OldVotersTallyField } from '../../core/raft/quorum.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { commandInSentence } from '../short-forms.js';
 import { phrase } from '../phrases.js';
@@ -14,7 +14,7 @@ export const withShortCommand = <F extends { readonly command: string }>(fact: F
 export const countOfVotersPhrase = (
   count: number,
   size: number,
-  { old, ofVoters }: JointTallyFields,
+  { old, ofVoters }: OldVotersTallyField,
 ) =>
   old === undefined
     ? phrase(ofVoters ? 'of-voters' : 'of-nodes', { count, size })
@@ -35,7 +35,7 @@ export const jointVoteCountPhrases = ({
 };
 
 /** True if the count is among the voters of a configuration, rather than among all nodes. */
-export const isAmongVoters = ({ ofVoters, old }: JointTallyFields): boolean =>
+export const isAmongVoters = ({ ofVoters, old }: OldVotersTallyField): boolean =>
   ofVoters === true || old !== undefined;
 
 /** `entry 4`, or `entries 4 to 6`. */
@@ -43,7 +43,7 @@ export const entryRangePhrase = (first: number, last: number) =>
   phrase(first === last ? 'one-index' : 'indexes', { first, last });
 
 /** `was empty`, or `ended at index 4 in term 2`. */
-export const logEndedPhrase = (index: number, term: number) =>
+export const lastLogEntryPhrase = (index: number, term: number) =>
   index === 0 ? phrase('was-empty') : phrase('ended', { index, term });
 
 /** With leases, a node treats its own start like a message from a leader that it has forgotten. */

@@ -104,11 +104,11 @@ const chooseRefutation = (
   }
 };
 
-export type QuestionPhrase = PhrasesReturnedBy<{ ask: typeof chooseQuestion }>;
-export type RefutationPhrase = PhrasesReturnedBy<{ against: typeof chooseRefutation }>;
+export type PredictionQuestionPhrase = PhrasesReturnedBy<{ ask: typeof chooseQuestion }>;
+export type WrongPredictionPhrase = PhrasesReturnedBy<{ against: typeof chooseRefutation }>;
 
-export const questionPhrase: (question: PredictionQuestion) => QuestionPhrase = chooseQuestion;
-export const refutationPhrase: (
+export const predictionQuestionPhrase: (question: PredictionQuestion) => PredictionQuestionPhrase = chooseQuestion;
+export const wrongPredictionPhrase: (
   question: PredictionQuestion,
   refutation: PredictionRefutation,
-) => RefutationPhrase = chooseRefutation;
+) => WrongPredictionPhrase = chooseRefutation;

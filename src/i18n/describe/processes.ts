@@ -18,7 +18,7 @@ export const diskLossPhrase = (loses: readonly DiskLoss[]) => {
 };
 
 /** Phrases about processes, their disks, clocks and timers. */
-export const processPhrases = {
+export const nodeProcessPhrases = {
   killed: (fact: FactOf<'killed'>) => {
     const title = phrase(fact.by === 'you' ? 'you-crashed' : 'crashes', fact);
     const { snapshot } = fact;

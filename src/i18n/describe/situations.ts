@@ -5,7 +5,7 @@ import { phrase } from '../phrases.js';
 type SituationOf<Kind extends ClusterSituation['kind']> = Extract<ClusterSituation, { kind: Kind }>;
 
 /** Phrases about situations: a title, then its reasons. */
-export const figure2SituationPhrases = {
+export const basicSituationPhrases = {
   'not-begun': (situation: SituationOf<'not-begun'>) => {
     const title = phrase(
       situation.nodes === 1 ? 'one-node' : situation.nodes === 3 ? 'three-nodes' : 'nodes',

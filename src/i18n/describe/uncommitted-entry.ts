@@ -4,7 +4,7 @@ import type {
 } from '../../teaching/explain/uncommitted-reason.js';
 import { commandInSentence } from '../short-forms.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
-import { copyCountPhrases, awaitedVotersPhrase } from './capability-situations.js';
+import { replicaCountPhrases, awaitedVotersPhrase } from './capability-situations.js';
 
 type UncommittedOf<Kind extends UncommittedReason['kind']> = UncommittedReason & {
   readonly kind: Kind;
@@ -48,7 +48,7 @@ const byReason = {
         ? [phrase('from-earlier-term', entry)]
         : [
             phrase(entry.counts.length > 1 ? 'needs-both' : 'needs-voters', entry),
-            ...copyCountPhrases(entry),
+            ...replicaCountPhrases(entry),
           ]),
     ];
   },

@@ -3,7 +3,7 @@ import type { EvidenceStep } from '../../teaching/explain/evidence-steps.js';
 import type { Entry } from '../../core/raft/node.js';
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { factPhrases } from '../headlines.js';
+import { factHeadlinePhrases } from '../headlines.js';
 import { shortCommand } from '../short-forms.js';
 import { phrase, type Phrase, type PhrasesReturnedBy } from '../phrases.js';
 import { diskLossPhrase } from './processes.js';
@@ -124,7 +124,7 @@ export const isDescribedByFact = (
 
 export const proofStepPhrases = (step: EvidenceStep): readonly Phrase[] =>
   isDescribedByFact(step)
-    ? factPhrases(step.fact).slice(0, 1)
+    ? factHeadlinePhrases(step.fact).slice(0, 1)
     : (byStepKind[step.kind] as (step: EvidenceStep) => readonly Phrase[])(step);
 export const safetyArgumentPhrases: (
   property: SafetyProperty,

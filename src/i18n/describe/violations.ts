@@ -11,7 +11,7 @@ const TITLE_KEYS = {
 } as const;
 
 /** The event, then the rule that it breaks. */
-export function violationPhrases({
+export function violationHeadlinePhrases({
   property,
   nodes,
   term,

@@ -1,5 +1,5 @@
 /** The dialog, bar and notices for real nodes. */
-export const enAttached = {
+export const enLiveCluster = {
   dialog: {
     title: 'Connect to running servers',
     intro:
@@ -86,4 +86,4 @@ export const enAttached = {
   },
 };
 
-export type AttachedWords = typeof enAttached;
+export type LiveClusterWords = typeof enLiveCluster;

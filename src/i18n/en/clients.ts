@@ -1,5 +1,5 @@
 /** A client's state in a few letters; `tries` counts from 1. */
-export const enClients = {
+export const enClientStatus = {
   waits: (ms: number, tries: number) =>
     tries === 1 ? `waited ${ms} ms` : `try ${tries}, ${ms} ms`,
   done: 'answered',
@@ -25,4 +25,4 @@ export const enClients = {
   attempt: (tries: number) => `try ${tries}`,
 };
 
-export type ClientWords = typeof enClients;
+export type ClientStatusWords = typeof enClientStatus;

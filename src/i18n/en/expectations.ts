@@ -1,4 +1,4 @@
-import type { CountOrRange, CounterName, NodeSelector } from '../../teaching/scenarios/claim.js';
+import type { CountOrRange, FactCounterName, NodeSelector } from '../../teaching/scenarios/claim.js';
 import type { RoleOrStatus } from '../../core/server/server.js';
 
 /** An upper limit this high is worded as "or more". */
@@ -61,8 +61,8 @@ export const enExpectations = {
     changes: countFormatter('configuration appended', 'configurations appended'),
     changesRefused: countFormatter('membership change rejected', 'membership changes rejected'),
     panics: countFormatter('crash caused by a bug', 'crashes caused by a bug'),
-  } satisfies Record<CounterName, (value: CountOrRange) => string> as Record<
-    CounterName,
+  } satisfies Record<FactCounterName, (value: CountOrRange) => string> as Record<
+    FactCounterName,
     (value: CountOrRange) => string
   >,
   at: (on: NodeSelector, claim: string) => `${formatNodes(on)}: ${claim}`,

@@ -1,5 +1,5 @@
 /** Export of pictures and clips. */
-export const enExport = {
+export const enPictureExport = {
   title: 'A picture for a slide',
   subject: 'Shows',
   subjects: { all: 'Everything', stage: 'Cluster', log: 'Logs', 'space-time': 'Space-time' },
@@ -28,4 +28,4 @@ export const enExport = {
   },
 };
 
-export type ExportWords = typeof enExport;
+export type PictureExportWords = typeof enPictureExport;

@@ -1,5 +1,5 @@
 /** Controls that break nodes, links and timers. */
-export const enFaults = {
+export const enFaultControls = {
   gone: 'Select a server or a message.',
   more: {
     /** A shortcut to Values, where snapshots are taken. */
@@ -91,4 +91,4 @@ export const enFaults = {
 
 const RATES: Readonly<Record<number, string>> = { 0.25: '¼', 0.5: '½' };
 
-export type FaultWords = typeof enFaults;
+export type FaultWords = typeof enFaultControls;

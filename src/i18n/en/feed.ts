@@ -1,5 +1,5 @@
 /** The Story's rows and filter, and the names of the rules that it cites. */
-export const enFeed = {
+export const enStory = {
   title: 'What happened',
   empty: 'Nothing has happened yet.',
   time: (ms: string) => `${ms} ms`,
@@ -68,4 +68,4 @@ export const enFeed = {
   },
 };
 
-export type FeedWords = typeof enFeed;
+export type StoryWords = typeof enStory;

@@ -1,8 +1,8 @@
 import type { GreetingPhrase } from '../describe/greeting.js';
-import { defineEnglishTexts } from './grammar.js';
+import { defineEnglishTemplates } from './grammar.js';
 
 /** The description of a running cluster for newcomers. */
-export const enGreeting = defineEnglishTexts<GreetingPhrase>()({
+export const enGreeting = defineEnglishTemplates<GreetingPhrase>()({
   'copies-to': 'Right now, {leader} is the leader and is copying {value} to {others}.',
   'safe-once': 'The value is safe once {needed} of the {nodes} servers have it.',
   'leads-all-have':

@@ -6,12 +6,12 @@ import { enBugAndRealNodeHeadlines } from './headlines/bugs-and-real-nodes.js';
 import { enSnapshotHeadlines } from './headlines/snapshots.js';
 import { enViolationHeadlines } from './headlines/violations.js';
 import { enFactHeadlines } from './headlines/facts.js';
-import { defineEnglishTexts } from './grammar.js';
+import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
 import { enSituationHeadlines } from './headlines/situations.js';
 
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
-export const enHeadlines = defineEnglishTexts<HeadlinePhrase>()({
+export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enFactHeadlines,
   ...enSituationHeadlines,
   ...enLeadershipHeadlines,

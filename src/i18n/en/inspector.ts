@@ -1,4 +1,4 @@
-export const enInspector = {
+export const enNodeInspector = {
   titles: {
     leads: (id: string, term: number) => `${id} leads term ${term}`,
     follows: (id: string, leader: string) => `${id} follows ${leader}`,
@@ -70,4 +70,4 @@ export const enInspector = {
   },
 };
 
-export type InspectorWords = typeof enInspector;
+export type NodeInspectorWords = typeof enNodeInspector;

@@ -3,26 +3,26 @@ import type { UncheckedAspect } from '../../external/judge/coverage-gaps.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 import type { Entry } from '../../core/raft/node.js';
 import type {
-  RecordableField,
+  TraceFieldName,
   TraceFileLocation,
   TraceFormatName,
   TraceStep,
 } from '../../external/traces/trace.js';
 
 /** Formats a place in a file: `line 23`. */
-export type FormatTracePlace = (step: TraceStep) => string;
+export type FormatTraceLocation = (step: TraceStep) => string;
 
 /** A sentence for each kind of finding, with the deciding values. */
 export type DivergenceWords = {
   readonly [Kind in Divergence['kind']]: (
     what: Extract<Divergence, { kind: Kind }>,
     node: string,
-    formatPlace: FormatTracePlace,
+    formatPlace: FormatTraceLocation,
   ) => string;
 };
 
 /** Text about a recorded run. */
-export interface JudgeWords {
+export interface TraceFindingWords {
   readonly findings: DivergenceWords;
   /** Figure 2's name for everything that must be on disk. */
   readonly persistentState: string;
@@ -38,14 +38,14 @@ export interface JudgeWords {
   readonly again: (places: readonly string[], more: number) => string;
   readonly matchingBugs: (names: readonly string[]) => string;
   readonly consequences: string;
-  readonly violation: (harm: TraceViolation, formatPlace: FormatTracePlace) => string;
+  readonly violation: (harm: TraceViolation, formatPlace: FormatTraceLocation) => string;
   readonly nothing: (steps: number) => string;
   /** For files with too few details. */
   readonly tooLittleDetail: (steps: number) => string;
   /** The logs of other programs cannot be extended, so no advice is given for them. */
   readonly gap: (
     of: UncheckedAspect,
-    record: readonly RecordableField[],
+    record: readonly TraceFieldName[],
     sources: readonly TraceFormatName[],
   ) => string;
   readonly unread: (lines: number, first: string) => string;
@@ -185,7 +185,7 @@ const findings: DivergenceWords = {
 
 function formatSafetyViolation(
   { property, nodes, term, index, entry, otherEntry, step, earlierStep }: TraceViolation,
-  formatPlace: FormatTracePlace,
+  formatPlace: FormatTraceLocation,
 ) {
   const [a = '', b = a, c = b] = nodes;
   const since =
@@ -219,7 +219,7 @@ const UNCHECKED: Readonly<Record<UncheckedAspect, string>> = {
   timers: 'election timers',
 };
 
-export const enJudge: JudgeWords = {
+export const enTraceFindings: TraceFindingWords = {
   findings,
   persistentState: 'Persistent state',
   rule: (rule, sections) => `${rule}, ${sections}`,

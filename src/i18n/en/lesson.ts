@@ -3,7 +3,7 @@ import type { CommandLabels } from '../command-labels.js';
 const times = (count: number) => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
 
 /** Text around lessons, whose own text is in their files. */
-export const enLesson = {
+export const enLessonUi = {
   step: (at: number, of: number) => `Step ${at} of ${of}`,
   steps: 'Steps',
   next: 'Next step',
@@ -164,4 +164,4 @@ export const enLesson = {
   },
 };
 
-export type LessonWords = typeof enLesson;
+export type LessonWords = typeof enLessonUi;

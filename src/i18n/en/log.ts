@@ -1,5 +1,5 @@
 /** The table of votes, and the marks that capabilities add to the logs. */
-export const enLog = {
+export const enVotesAndLogMarks = {
   snapshot: 'snapshot',
   opens: (node: string, index: number, term: number) =>
     `${node}, snapshot up to index ${index}, term ${term}: show its values`,
@@ -40,4 +40,4 @@ export const enLog = {
   },
 };
 
-export type LogWords = typeof enLog;
+export type VotesAndLogMarksWords = typeof enVotesAndLogMarks;

@@ -13,7 +13,7 @@ const namesOf = (names: readonly CapabilityName[]) =>
   and(names.map((name) => enCapabilityNames[name]));
 
 /** The sets of a membership change, the draft that starts one, and the quorum quiz. */
-export const enMembers = {
+export const enMembershipChange = {
   sets: { old: 'Old set', new: 'New set', only: 'Voters' },
   count: (count: number, size: number) => `${count} of ${size}`,
   /** The words around a set's count. */
@@ -138,4 +138,4 @@ export const enMembers = {
   },
 };
 
-export type MemberWords = typeof enMembers;
+export type MembershipChangeWords = typeof enMembershipChange;

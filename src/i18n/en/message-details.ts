@@ -7,10 +7,10 @@ import {
   type ExpectedReplyPhrase,
 } from '../describe/message-details.js';
 import { formatPhrase } from '../phrases.js';
-import { defineEnglishTexts } from './grammar.js';
+import { defineEnglishTemplates } from './grammar.js';
 
 /** The rules that decide a request. */
-const checkTexts = defineEnglishTexts<RpcCheckPhrase>()({
+const checkTexts = defineEnglishTemplates<RpcCheckPhrase>()({
   'term-current': 'term ≥ currentTerm: {term} ≥ {currentTerm}',
   'term-stale': 'term ≥ currentTerm: {term} < {currentTerm}',
   'may-vote': 'votedFor is null or {candidate}',
@@ -40,7 +40,7 @@ const checkTexts = defineEnglishTexts<RpcCheckPhrase>()({
 });
 
 /** The sender's expected reaction to a reply. */
-const expectedReplyTexts = defineEnglishTexts<ExpectedReplyPhrase>()({
+const expectedReplyTexts = defineEnglishTemplates<ExpectedReplyPhrase>()({
   'later-term': 'The reply tells {from} that {to} is in term {term}.',
   vote: 'With this reply, {to} votes for {from} in term {term}.',
   'no-vote': 'With this reply, {to} denies {from} its vote in term {term}.',

@@ -5,10 +5,10 @@ import type {
 } from '../../teaching/explain/prediction-question.js';
 import type { PredictionRefutation } from '../../teaching/explain/prediction-refutation.js';
 import {
-  refutationPhrase,
-  questionPhrase,
-  type RefutationPhrase,
-  type QuestionPhrase,
+  wrongPredictionPhrase,
+  predictionQuestionPhrase,
+  type WrongPredictionPhrase,
+  type PredictionQuestionPhrase,
 } from '../describe/predict.js';
 import { formatPhrase } from '../phrases.js';
 import {
@@ -17,7 +17,7 @@ import {
   enCapabilityReasons,
   enCapabilityRefutations,
 } from './predict-capabilities.js';
-import { defineEnglishTexts } from './grammar.js';
+import { defineEnglishTemplates } from './grammar.js';
 
 const votes = {
   granted: 'Yes, it votes for the candidate.',
@@ -29,7 +29,7 @@ const votes = {
 const logs = { empty: 'empty', ending: 'index {index}, term {term}' } as const;
 
 /** The questions before each decision. */
-const questionTexts = defineEnglishTexts<QuestionPhrase>()({
+const questionTexts = defineEnglishTemplates<PredictionQuestionPhrase>()({
   'asked-for-vote':
     '{from} (log: {log}) asks {node} for its vote in term {term}. What does {node} reply?',
   'asked-for-support':
@@ -49,7 +49,7 @@ const questionTexts = defineEnglishTexts<QuestionPhrase>()({
 });
 
 /** Why a prediction was wrong. */
-const refutationTexts = defineEnglishTexts<RefutationPhrase>()({
+const refutationTexts = defineEnglishTemplates<WrongPredictionPhrase>()({
   'still-in-term': 'Term {term} is not over: {node} is still in it.',
   'later-term': 'Term {term} is higher than {node}’s own, {own}.',
   free: '{node} has not voted in term {term} yet.',
@@ -89,7 +89,7 @@ export const enPredict = {
 
   /** The question about a message that is about to arrive. Its content is visible. */
   ask: (question: PredictionQuestion): string =>
-    formatPhrase(questionTexts, questionPhrase(question)),
+    formatPhrase(questionTexts, predictionQuestionPhrase(question)),
 
   outcomes: {
     ...enCapabilityOutcomes,
@@ -128,7 +128,7 @@ export const enPredict = {
 
   /** The reason why an answer was wrong. */
   whyWrong: (question: PredictionQuestion, refutation: PredictionRefutation): string =>
-    formatPhrase(refutationTexts, refutationPhrase(question, refutation)),
+    formatPhrase(refutationTexts, wrongPredictionPhrase(question, refutation)),
 
   /** The reason for an outcome, if the event itself does not say it. */
   because: {

@@ -6,7 +6,7 @@ interface Entry {
 }
 
 /** The comparison of the logs in data directories. */
-export interface SavedLogsWords {
+export interface DiskLogComparisonWords {
   readonly member: (name: string, term: number, first: number, last: number) => string;
   readonly damaged: (name: string) => string;
   readonly alone: string;
@@ -22,7 +22,7 @@ export interface SavedLogsWords {
 const entries = (first: number, last: number) =>
   first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 
-export const enSavedLogs: SavedLogsWords = {
+export const enDiskLogComparison: DiskLogComparisonWords = {
   member: (name, term, first, last) =>
     `${name}: term ${term}, ${last < first ? (last === 0 ? 'no entries' : `a snapshot up to index ${last}`) : entries(first, last)}`,
   damaged: (name) =>

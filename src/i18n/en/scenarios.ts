@@ -1,5 +1,5 @@
 import type { ChallengeName, ScenarioName } from '../../teaching/scenarios/scenario-names.js';
-import type { MissingQuorum } from '../../teaching/scenarios/missing-quorums.js';
+import type { MissingJointQuorum } from '../../teaching/scenarios/missing-quorums.js';
 import type { Headline } from '../phrases.js';
 import {
   comparisonScenarioDescriptions,
@@ -473,9 +473,9 @@ export const enScenarios = {
       old: 'There is no majority yet among the old voters.',
       new: 'There is no majority yet among the new voters.',
     },
-    votes: ({ node, needed, voters, count }: MissingQuorum) =>
+    votes: ({ node, needed, voters, count }: MissingJointQuorum) =>
       `To lead, ${node} needs votes from ${needed} of ${voters.join(', ')}. It has ${count}.`,
-    copies: ({ node, needed, voters, count }: MissingQuorum) =>
+    copies: ({ node, needed, voters, count }: MissingJointQuorum) =>
       `To commit the change, ${node} needs it on ${needed} of ${voters.join(', ')}. It knows of ${count}.`,
     none: 'Right now, no server is waiting for the old or the new majority. Use the timeline to find a moment when one is.',
     back: 'Show the direct switch',

@@ -6,7 +6,7 @@ const servers = (count: number) =>
   `${inWords(count).replace(/^./, (first) => first.toUpperCase())} server${count === 1 ? '' : 's'}`;
 
 /** Setup, and the fields for a link's latency and loss. */
-export const enSettings = {
+export const enClusterSetup = {
   headline: {
     cluster: (count: number, kind: string, failures: string) =>
       `${servers(count)}, ${kind}. ${failures}`,
@@ -54,4 +54,4 @@ export const enSettings = {
   reset: 'Restore the defaults',
 };
 
-export type SettingsWords = typeof enSettings;
+export type ClusterSetupWords = typeof enClusterSetup;

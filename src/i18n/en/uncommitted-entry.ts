@@ -1,9 +1,9 @@
 import type { UncommittedEntryPhrase } from '../describe/uncommitted-entry.js';
-import { defineEnglishTexts } from './grammar.js';
+import { defineEnglishTemplates } from './grammar.js';
 import { enVoterCounts } from './voter-counts.js';
 
 /** Why an entry is not committed. */
-export const enUncommittedEntry = defineEnglishTexts<UncommittedEntryPhrase>()({
+export const enUncommittedEntry = defineEnglishTemplates<UncommittedEntryPhrase>()({
   uncommitted: '{command} is not committed yet.',
   withheld: '{command} is not committed yet, although a majority of the servers have it.',
   unaware: '{node} does not know yet that {command} is committed.',

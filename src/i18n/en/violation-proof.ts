@@ -12,7 +12,7 @@ import {
 import { shortCommand } from '../short-forms.js';
 import { formatPhrases } from '../phrases.js';
 import { enHeadlines } from './headlines.js';
-import { defineEnglishTexts } from './grammar.js';
+import { defineEnglishTemplates } from './grammar.js';
 import { enDiskLosses } from './disk-losses.js';
 import { enBugNames } from './bug-names.js';
 
@@ -64,7 +64,7 @@ const list = (words: readonly string[]) =>
 const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
 
 /** The steps that led to the violation. */
-const stepTexts = defineEnglishTexts<ProofStepPhrase>()({
+const stepTexts = defineEnglishTemplates<ProofStepPhrase>()({
   'gets-bug': '{node} gets a bug: {mistake}.',
   'all-get-bug': 'Every server gets a bug: {mistake}.',
   votes: '{node} votes for {candidate} in term {term}.',
@@ -101,7 +101,7 @@ const TITLES: Readonly<Record<SafetyProperty, string>> = {
 };
 
 /** Why the property holds in Raft, and what went wrong here. */
-const argumentTexts = defineEnglishTexts<SafetyArgumentPhrase>()({
+const argumentTexts = defineEnglishTemplates<SafetyArgumentPhrase>()({
   'majorities-share': 'Any two majorities of {size} servers share a server.',
   'voted-twice': 'Here both majorities include {nodes}, so {nodes} must have voted twice.',
   'counted-late':

@@ -1,6 +1,6 @@
-import type { AttachedWords } from '../en/attached.js';
+import type { LiveClusterWords } from '../en/attached.js';
 
-export const zhAttached: AttachedWords = {
+export const zhLiveCluster: LiveClusterWords = {
   dialog: {
     title: '连接运行中的服务器',
     intro:

@@ -1,6 +1,6 @@
-import type { ClientWords } from '../en/clients.js';
+import type { ClientStatusWords } from '../en/clients.js';
 
-export const zhClients: ClientWords = {
+export const zhClientStatus: ClientStatusWords = {
   waits: (ms, tries) => (tries === 1 ? `已等 ${ms} ms` : `第 ${tries} 次，${ms} ms`),
   done: '已得到应答',
   'not-leader': (leader) => (leader === undefined ? '被拒绝' : `请改发给 ${leader}`),

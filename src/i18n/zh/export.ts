@@ -1,6 +1,6 @@
-import type { ExportWords } from '../en/export.js';
+import type { PictureExportWords } from '../en/export.js';
 
-export const zhExport: ExportWords = {
+export const zhPictureExport: PictureExportWords = {
   title: '用于幻灯片的图片',
   subject: '内容',
   subjects: { all: '全部', stage: '集群', log: '日志', 'space-time': '时空图' },

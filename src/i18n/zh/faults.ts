@@ -1,6 +1,6 @@
 import type { FaultWords } from '../en/faults.js';
 
-export const zhFaults: FaultWords = {
+export const zhFaultControls: FaultWords = {
   gone: '选择一台服务器或一条消息。',
   more: {
     snapshots: '快照',

@@ -1,6 +1,6 @@
-import type { FeedWords } from '../en/feed.js';
+import type { StoryWords } from '../en/feed.js';
 
-export const zhFeed: FeedWords = {
+export const zhStory: StoryWords = {
   title: '发生了什么',
   empty: '还没有发生任何事。',
   time: (ms) => `${ms} 毫秒`,

@@ -1,8 +1,8 @@
 import type { GreetingPhrase } from '../describe/greeting.js';
-import { defineChineseTexts } from './grammar.js';
+import { defineChineseTemplates } from './grammar.js';
 
 /** The description of a running cluster for newcomers. */
-export const zhGreeting = defineChineseTexts<GreetingPhrase>()({
+export const zhGreeting = defineChineseTemplates<GreetingPhrase>()({
   'copies-to': '现在，领导者 {leader} 正在把 {value} 复制到 {others}。',
   'safe-once': '只要 {nodes} 台服务器中有 {needed} 台存有这个值，它就不会丢失。',
   'leads-all-have': '现在的领导者是 {leader}。{nodes} 台服务器都存有 {value}，所以它不会丢失。',

@@ -6,12 +6,12 @@ import { zhBugAndRealNodeHeadlines } from './headlines/bugs-and-real-nodes.js';
 import { zhSnapshotHeadlines } from './headlines/snapshots.js';
 import { zhViolationHeadlines } from './headlines/violations.js';
 import { zhFactHeadlines } from './headlines/facts.js';
-import { defineChineseTexts } from './grammar.js';
+import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
 import { zhSituationHeadlines } from './headlines/situations.js';
 
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
-export const zhHeadlines = defineChineseTexts<HeadlinePhrase>()({
+export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhFactHeadlines,
   ...zhSituationHeadlines,
   ...zhLeadershipHeadlines,

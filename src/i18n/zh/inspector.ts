@@ -1,6 +1,6 @@
-import type { InspectorWords } from '../en/inspector.js';
+import type { NodeInspectorWords } from '../en/inspector.js';
 
-export const zhInspector: InspectorWords = {
+export const zhNodeInspector: NodeInspectorWords = {
   titles: {
     leads: (id, term) => `${id} 是任期 ${term} 的领导者`,
     follows: (id, leader) => `${id} 跟随 ${leader}`,

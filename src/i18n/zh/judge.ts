@@ -1,7 +1,7 @@
 import type { UncheckedAspect } from '../../external/judge/coverage-gaps.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 import type { Entry } from '../../core/raft/node.js';
-import type { DivergenceWords, JudgeWords, FormatTracePlace } from '../en/judge.js';
+import type { DivergenceWords, TraceFindingWords, FormatTraceLocation } from '../en/judge.js';
 
 const formatEntryRange = (from: number, to: number) =>
   from === to ? `条目 ${from}` : `条目 ${from} 到 ${to}`;
@@ -132,7 +132,7 @@ const findings: DivergenceWords = {
 
 function formatSafetyViolation(
   { property, nodes, term, index, entry, otherEntry, step, earlierStep }: TraceViolation,
-  formatPlace: FormatTracePlace,
+  formatPlace: FormatTraceLocation,
 ) {
   const [a = '', b = a, c = b] = nodes;
   const since =
@@ -166,7 +166,7 @@ const UNJUDGED: Readonly<Record<UncheckedAspect, string>> = {
   timers: '选举计时器',
 };
 
-export const zhJudge: JudgeWords = {
+export const zhTraceFindings: TraceFindingWords = {
   findings,
   persistentState: '持久状态',
   rule: (rule, sections) => `${rule}，${sections.replaceAll(', ', '、').replace('Figure', '图')}`,

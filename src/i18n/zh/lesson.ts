@@ -1,6 +1,6 @@
 import type { LessonWords } from '../en/lesson.js';
 
-export const zhLesson: LessonWords = {
+export const zhLessonUi: LessonWords = {
   step: (at, of) => `第 ${at} 步，共 ${of} 步`,
   steps: '步骤',
   next: '下一步',

@@ -1,6 +1,6 @@
-import type { LogWords } from '../en/log.js';
+import type { VotesAndLogMarksWords } from '../en/log.js';
 
-export const zhLog: LogWords = {
+export const zhVotesAndLogMarks: VotesAndLogMarksWords = {
   snapshot: '快照',
   opens: (node, index, term) => `${node}，快照，到索引 ${index}，任期 ${term}：查看其中的值`,
   numbered: (command, client, sequence) => `${command}（${client}，序列号 ${sequence}）`,

@@ -1,5 +1,5 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
-import type { MemberWords } from '../en/members.js';
+import type { MembershipChangeWords } from '../en/members.js';
 import { zhCapabilityNames } from './capability-names.js';
 
 const and = (ids: readonly string[]) => ids.join('、');
@@ -8,7 +8,7 @@ const or = (ids: readonly string[]) => ids.join(' 或 ');
 const namesOf = (names: readonly CapabilityName[]) =>
   and(names.map((name) => zhCapabilityNames[name]));
 
-export const zhMembers: MemberWords = {
+export const zhMembershipChange: MembershipChangeWords = {
   sets: { old: '旧成员', new: '新成员', only: '投票成员' },
   count: (count, size) => `${count}/${size}`,
   counts: {

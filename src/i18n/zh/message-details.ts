@@ -6,10 +6,10 @@ import {
   type ExpectedReplyPhrase,
 } from '../describe/message-details.js';
 import { formatPhrase } from '../phrases.js';
-import { defineChineseTexts } from './grammar.js';
+import { defineChineseTemplates } from './grammar.js';
 
 /** The rules that decide a request. */
-const checkTexts = defineChineseTexts<RpcCheckPhrase>()({
+const checkTexts = defineChineseTemplates<RpcCheckPhrase>()({
   'term-current': 'term ≥ currentTerm：{term} ≥ {currentTerm}',
   'term-stale': 'term ≥ currentTerm：{term} < {currentTerm}',
   'may-vote': 'votedFor 为 null 或 {candidate}',
@@ -37,7 +37,7 @@ const checkTexts = defineChineseTexts<RpcCheckPhrase>()({
 });
 
 /** The sender's expected reaction to a reply. */
-const expectedReplyTexts = defineChineseTexts<ExpectedReplyPhrase>()({
+const expectedReplyTexts = defineChineseTemplates<ExpectedReplyPhrase>()({
   'later-term': '{from} 从应答得知，{to} 处于任期 {term}。',
   vote: '应答表明：{to} 在任期 {term} 投票给 {from}。',
   'no-vote': '应答表明：{to} 在任期 {term} 不投票给 {from}。',

@@ -1,9 +1,9 @@
 import type { PredictWords } from '../en/predict.js';
 import {
-  refutationPhrase,
-  questionPhrase,
-  type RefutationPhrase,
-  type QuestionPhrase,
+  wrongPredictionPhrase,
+  predictionQuestionPhrase,
+  type WrongPredictionPhrase,
+  type PredictionQuestionPhrase,
 } from '../describe/predict.js';
 import { formatPhrase } from '../phrases.js';
 import {
@@ -12,7 +12,7 @@ import {
   zhCapabilityReasons,
   zhCapabilityRefutations,
 } from './predict-capabilities.js';
-import { defineChineseTexts } from './grammar.js';
+import { defineChineseTemplates } from './grammar.js';
 
 const logs = { empty: '为空', ending: '止于索引 {index}、任期 {term}' } as const;
 
@@ -24,7 +24,7 @@ const votes = {
 };
 
 /** The questions before each decision. */
-const questionTexts = defineChineseTexts<QuestionPhrase>()({
+const questionTexts = defineChineseTemplates<PredictionQuestionPhrase>()({
   'asked-for-vote':
     '{from} 在任期 {term} 请求 {node} 投票，{from} 的日志{log}。{node} 会怎样应答？',
   'asked-for-support':
@@ -44,7 +44,7 @@ const questionTexts = defineChineseTexts<QuestionPhrase>()({
 });
 
 /** Why a prediction was wrong. */
-const refutationTexts = defineChineseTexts<RefutationPhrase>()({
+const refutationTexts = defineChineseTemplates<WrongPredictionPhrase>()({
   'still-in-term': '任期 {term} 没有过时：{node} 仍处于这个任期。',
   'later-term': '任期 {term} 高于 {node} 自己的任期 {own}。',
   free: '{node} 在任期 {term} 还没有投过票。',
@@ -81,7 +81,7 @@ export const zhPredict: PredictWords = {
       : `在正确的 Raft 中，结果是：“${outcome}”但这里的代码有错误：${bug}。`,
   trueOfCorrectRaft: '按正确的 Raft，你答对了。但这里的代码有错误，所以结果不同。',
 
-  ask: (question) => formatPhrase(questionTexts, questionPhrase(question)),
+  ask: (question) => formatPhrase(questionTexts, predictionQuestionPhrase(question)),
 
   outcomes: {
     ...zhCapabilityOutcomes,
@@ -116,7 +116,7 @@ export const zhPredict: PredictWords = {
   },
 
   whyWrong: (question, refutation) =>
-    formatPhrase(refutationTexts, refutationPhrase(question, refutation)),
+    formatPhrase(refutationTexts, wrongPredictionPhrase(question, refutation)),
 
   because: {
     ...zhCapabilityReasons,

@@ -1,9 +1,9 @@
-import type { SavedLogsWords } from '../en/saved-logs.js';
+import type { DiskLogComparisonWords } from '../en/saved-logs.js';
 
 const entries = (first: number, last: number) =>
   first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 
-export const zhSavedLogs: SavedLogsWords = {
+export const zhDiskLogComparison: DiskLogComparisonWords = {
   member: (name, term, first, last) =>
     `${name}：任期 ${term}，${last < first ? (last === 0 ? '没有条目' : `到索引 ${last} 为止的快照`) : entries(first, last)}`,
   damaged: (name) => `${name} 的日志中有一条损坏或不完整的记录，之后的内容没有读取。`,

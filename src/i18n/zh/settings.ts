@@ -1,6 +1,6 @@
-import type { SettingsWords } from '../en/settings.js';
+import type { ClusterSetupWords } from '../en/settings.js';
 
-export const zhSettings: SettingsWords = {
+export const zhClusterSetup: ClusterSetupWords = {
   headline: {
     cluster: (count, kind, failures) => `${count} 台服务器，${kind}，${failures}`,
     'figure-2': '按图 2 运行',

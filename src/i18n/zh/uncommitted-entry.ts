@@ -1,8 +1,8 @@
 import type { UncommittedEntryPhrase } from '../describe/uncommitted-entry.js';
-import { defineChineseTexts } from './grammar.js';
+import { defineChineseTemplates } from './grammar.js';
 import { zhVoterCounts } from './voter-counts.js';
 
-export const zhUncommittedEntry = defineChineseTexts<UncommittedEntryPhrase>()({
+export const zhUncommittedEntry = defineChineseTemplates<UncommittedEntryPhrase>()({
   uncommitted: '{command} 还没有提交',
   withheld: '多数派已存有 {command}，但它还没有提交',
   unaware: '{node} 还不知道 {command} 已经提交',

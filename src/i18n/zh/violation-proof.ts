@@ -11,7 +11,7 @@ import {
 import { shortCommand } from '../short-forms.js';
 import { formatPhrases } from '../phrases.js';
 import { zhHeadlines } from './headlines.js';
-import { defineChineseTexts } from './grammar.js';
+import { defineChineseTemplates } from './grammar.js';
 import { zhDiskLosses } from './disk-losses.js';
 import { zhBugNames } from './bug-names.js';
 
@@ -20,7 +20,7 @@ const list = (words: readonly string[]) =>
 const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
 
 /** The steps that led to the violation. */
-const stepTexts = defineChineseTexts<ProofStepPhrase>()({
+const stepTexts = defineChineseTemplates<ProofStepPhrase>()({
   'gets-bug': '给 {node} 的代码加入错误：{mistake}。',
   'all-get-bug': '给所有服务器的代码加入错误：{mistake}。',
   votes: '{node} 在任期 {term} 投票给 {candidate}。',
@@ -55,7 +55,7 @@ const TITLES: Readonly<Record<SafetyProperty, string>> = {
 };
 
 /** Why the property holds in Raft, and what went wrong here. */
-const argumentTexts = defineChineseTexts<SafetyArgumentPhrase>()({
+const argumentTexts = defineChineseTemplates<SafetyArgumentPhrase>()({
   'majorities-share': '{size} 台服务器的任意两个多数派至少有一台共同的服务器。',
   'voted-twice': '两个多数派都包含 {nodes}，所以 {nodes} 必定投了两次票。',
   'counted-late': '两个多数派都计入了 {nodes}，但 {nodes} 在这个任期只投了一票，另一票是旧任期的。',

@@ -9,7 +9,7 @@ import {
 import { LocalCluster, consecutiveEndpoints, type NodeEndpoint } from '../http/local-cluster.js';
 import {
   UsageError,
-  withUsageErrors,
+  rethrowAsUsageError,
   RAFT_FLAGS,
   parseRaftFlags,
   parseIntegerFlag,
@@ -19,7 +19,7 @@ import {
 } from '../http/cli-options.js';
 import { printLine } from '../http/terminal-output.js';
 import { isMembershipCapability } from '../http/node-settings.js';
-import { httpNodeWords } from '../http/words.js';
+import { httpNodeTexts } from '../http/words.js';
 
 const options = {
   nodes: { type: 'string', default: '3' },
@@ -36,27 +36,27 @@ const NODE_FLAG_NAMES = ['heartbeat', 'election', 'capabilities', 'snapshot-afte
 const SAVED_FLAG_NAMES = [...NODE_FLAG_NAMES, 'nodes', 'members', 'port'] as const;
 
 const parseFlags = (...args: string[]) =>
-  withUsageErrors(() => parseArgs({ args, options }).values);
+  rethrowAsUsageError(() => parseArgs({ args, options }).values);
 
 /** `raftarium cluster`: starts several processes on this machine, and prints the link to watch them. */
 export async function runClusterCommand(args: readonly string[], cliFile: string): Promise<number> {
   const savedArgs = loadClusterOptions(parseFlags(...args).data);
   const values = parseFlags(...savedArgs, ...args);
   if (values.help) {
-    printLine(httpNodeWords.clusterHelp);
+    printLine(httpNodeTexts.clusterHelp);
     return 0;
   }
   const nodes = parseIntegerFlag('--nodes', values.nodes, 1, 9);
   const { nodes: savedNodeCount } = parseFlags(...savedArgs);
   if (savedArgs.length > 0 && nodes !== Number(savedNodeCount))
-    throw new UsageError(httpNodeWords.disk.otherSize(savedNodeCount));
+    throw new UsageError(httpNodeTexts.disk.otherSize(savedNodeCount));
   const port = parseIntegerFlag('--port', values.port, 1, 65_536 - nodes);
   const endpoints = markJoiningNodes(consecutiveEndpoints(port, nodes), values.members);
   const page = parsePageUrlFlag(values.page);
   parseTimingFlags(values);
   const { capabilities } = parseRaftFlags(values);
   if (values.members !== undefined && !capabilities.some(isMembershipCapability)) {
-    throw new UsageError(httpNodeWords.needsMembershipCapability('--members'));
+    throw new UsageError(httpNodeTexts.needsMembershipCapability('--members'));
   }
   const toArgs = (names: readonly (typeof SAVED_FLAG_NAMES)[number][]) =>
     names.flatMap((name) => (values[name] === undefined ? [] : `--${name}=${values[name]}`));
@@ -77,9 +77,9 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
     return 1;
   }
   saveClusterOptions(folder, toArgs(SAVED_FLAG_NAMES));
-  cluster.onExit = (id) => printLine(httpNodeWords.nodeStopped(id));
+  cluster.onExit = (id) => printLine(httpNodeTexts.nodeStopped(id));
   printLine(
-    httpNodeWords.clusterStarted(
+    httpNodeTexts.clusterStarted(
       endpoints,
       folder,
       `${page.href}#attach=${endpoints.map(({ url }) => url).join(',')}`,
@@ -89,7 +89,7 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   input.on('line', (line) => {
     const id = line.trim().toUpperCase();
     if (!endpoints.some((endpoint) => endpoint.id === id)) {
-      printLine(httpNodeWords.whichNode(endpoints.map((endpoint) => endpoint.id)));
+      printLine(httpNodeTexts.whichNode(endpoints.map((endpoint) => endpoint.id)));
     } else {
       void (cluster.isRunning(id) ? cluster.stopNode(id, 'SIGKILL') : cluster.startNode(id));
     }
@@ -104,6 +104,6 @@ function markJoiningNodes(
 ): readonly NodeEndpoint[] {
   const ids = endpoints.map(({ id }) => id);
   const members = list?.split(',').map((id) => id.trim()) ?? ids;
-  if (!members.every((id) => ids.includes(id))) throw new UsageError(httpNodeWords.badMembers(ids));
+  if (!members.every((id) => ids.includes(id))) throw new UsageError(httpNodeTexts.badMembers(ids));
   return endpoints.map((endpoint) => ({ ...endpoint, joins: !members.includes(endpoint.id) }));
 }

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { LocalCluster, findFreeEndpoints, pollUntil } from '../http/local-cluster.js';
-import { withUsageErrors, parseTimingFlags, TIMING_FLAGS } from '../http/cli-options.js';
+import { rethrowAsUsageError, parseTimingFlags, TIMING_FLAGS } from '../http/cli-options.js';
 import type { NodeStateResponse } from '../http/state-response.js';
 import { printLine } from '../http/terminal-output.js';
-import { httpNodeWords } from '../http/words.js';
+import { httpNodeTexts } from '../http/words.js';
 
 const options = {
   ...TIMING_FLAGS,
@@ -19,9 +19,9 @@ const STABLE_LEADER_MS = 1500;
  * checked.
  */
 export async function runDemoCommand(args: readonly string[], cliFile: string): Promise<number> {
-  const { values } = withUsageErrors(() => parseArgs({ args: [...args], options }));
+  const { values } = rethrowAsUsageError(() => parseArgs({ args: [...args], options }));
   if (values.help) {
-    printLine(httpNodeWords.demo.help);
+    printLine(httpNodeTexts.demo.help);
     return 0;
   }
   parseTimingFlags(values);
@@ -38,7 +38,7 @@ export async function runDemoCommand(args: readonly string[], cliFile: string): 
 }
 
 async function runDemoSteps(cluster: LocalCluster): Promise<void> {
-  const { demo } = httpNodeWords;
+  const { demo } = httpNodeTexts;
   printLine(demo.started(cluster.endpoints));
   const { leader, followers } = await waitForStableLeader(cluster);
   printLine(demo.elected(leader.id, leader.currentTerm));
@@ -61,7 +61,7 @@ async function runDemoSteps(cluster: LocalCluster): Promise<void> {
 }
 
 function waitForStableLeader(cluster: LocalCluster) {
-  return pollUntil(httpNodeWords.demo.stableLeader, async () => {
+  return pollUntil(httpNodeTexts.demo.stableLeader, async () => {
     const before = await cluster.waitForLeader();
     await delay(STABLE_LEADER_MS);
     const after = await cluster.waitForLeader();
@@ -81,7 +81,7 @@ function sendCommand(
   { id }: NodeStateResponse,
   command: string,
 ): Promise<CommittedEntry> {
-  return pollUntil(httpNodeWords.demo.replyTo(command), async () => {
+  return pollUntil(httpNodeTexts.demo.replyTo(command), async () => {
     const body = JSON.stringify({ command });
     const response = await fetch(`${cluster.urlOf(id)}/request`, { method: 'POST', body });
     const { index, term } = (await response.json()) as CommittedEntry;
@@ -95,7 +95,7 @@ function waitUntilApplied(
   nodes: number,
   { index, term, command }: CommittedEntry,
 ) {
-  return pollUntil(httpNodeWords.demo.commandApplied(command), async () => {
+  return pollUntil(httpNodeTexts.demo.commandApplied(command), async () => {
     const states = await cluster.fetchStates();
     const holders = states.filter(({ log, lastApplied }) => {
       const entry = log[index - 1];

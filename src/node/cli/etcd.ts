@@ -1,10 +1,10 @@
 import { parseArgs } from 'node:util';
-import { withUsageErrors, parseIntegerFlag, parsePageUrlFlag } from '../http/cli-options.js';
+import { rethrowAsUsageError, parseIntegerFlag, parsePageUrlFlag } from '../http/cli-options.js';
 import { printLine } from '../http/terminal-output.js';
 import { EtcdCluster, MAX_ETCD_SERVERS } from '../etcd/cluster.js';
 import { prepareEtcdDataFolder } from '../etcd/data-folder.js';
 import { findEtcd } from '../etcd/find-etcd.js';
-import { etcdWords } from '../etcd/words.js';
+import { etcdCliTexts } from '../etcd/words.js';
 
 const options = {
   etcd: { type: 'string' },
@@ -28,9 +28,9 @@ const SLOW_SPEED = {
 
 /** `raftarium etcd`: starts real members of etcd on this machine, and prints the link to watch them. */
 export async function runEtcdCommand(args: readonly string[]): Promise<number> {
-  const { values } = withUsageErrors(() => parseArgs({ args: [...args], options }));
+  const { values } = rethrowAsUsageError(() => parseArgs({ args: [...args], options }));
   if (values.help) {
-    printLine(etcdWords.help);
+    printLine(etcdCliTexts.help);
     return 0;
   }
   const nodes =
@@ -50,7 +50,7 @@ export async function runEtcdCommand(args: readonly string[]): Promise<number> {
   const clientUrls = cluster.members
     .filter((member) => member.isRunning)
     .map(({ client }) => client);
-  printLine(etcdWords.running(program.version, clientUrls.length, link, clientUrls.join()));
+  printLine(etcdCliTexts.running(program.version, clientUrls.length, link, clientUrls.join()));
 
   const shutDown = async () => {
     await cluster.end();

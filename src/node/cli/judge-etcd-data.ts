@@ -1,6 +1,6 @@
 import { compareEtcdLogs, type EtcdLogComparison } from '../etcd/compare-logs.js';
 import type { Language } from '../../i18n/languages.js';
-import { savedLogsWords } from '../../i18n/catalogs/saved-logs.js';
+import { diskLogComparisonWords } from '../../i18n/catalogs/saved-logs.js';
 
 /** Compares the logs in the data directories of etcd members. Returns the report, and whether correct Raft can produce them. */
 export function judgeEtcdDataFolders(
@@ -18,7 +18,7 @@ function formatComparison(
   { logs, isOneCluster, isBroken, differs }: EtcdLogComparison,
   language: Language,
 ): readonly string[] {
-  const words = savedLogsWords[language];
+  const words = diskLogComparisonWords[language];
   const lines = logs.map(({ name, term, first, last }) => words.member(name, term, first, last));
   for (const { name, isDamaged } of logs) if (isDamaged) lines.push(words.damaged(name));
   if (!isOneCluster) return [...lines, words.otherClusters];

@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
 import { findEtcdDataDirectories } from '../etcd/compare-logs.js';
-import { formatCommandPrefix } from '../http/command-prefix.js';
+import { formatCliInvocation } from '../http/command-prefix.js';
 import { LANGUAGE_NAMES, loadLanguage, loadedWords, type Language } from '../../i18n/languages.js';
-import type { FormatTracePlace } from '../../i18n/en/judge.js';
-import { formatFindingWithRule, judgeWords } from '../../i18n/catalogs/judge.js';
+import type { FormatTraceLocation } from '../../i18n/en/judge.js';
+import { formatFindingWithRule, traceFindingWords } from '../../i18n/catalogs/judge.js';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { FINDING_SEVERITIES } from '../../external/judge/finding.js';
 import {
@@ -137,11 +137,11 @@ function formatReport(
   names: readonly string[],
   language: Language,
 ): readonly string[] {
-  const words = judgeWords[language];
+  const words = traceFindingWords[language];
   const { bugNames: bugTitles } = loadedWords(language);
   const formatLocation = (location: TraceFileLocation) =>
     words.place(location, names.length > 1 ? (names[location.file - 1] ?? null) : null);
-  const locateStep: FormatTracePlace = ({ place: location }) => formatLocation(location);
+  const locateStep: FormatTraceLocation = ({ place: location }) => formatLocation(location);
   const lines: string[] = [];
 
   for (const weight of FINDING_SEVERITIES) {
@@ -177,8 +177,8 @@ function formatReport(
 const usage = {
   help: `Checks a run of your own Raft against the paper, and shows where it goes wrong.
 
-  ${formatCommandPrefix('judge')} FILE…  [--json] [--language zh]
-  ${formatCommandPrefix('judge')} DIR…   [--json] [--language zh] [--values]
+  ${formatCliInvocation('judge')} FILE…  [--json] [--language zh]
+  ${formatCliInvocation('judge')} DIR…   [--json] [--language zh] [--values]
 
 FILE is a trace of the run (docs/your-own-run.md), or - for standard input. If each machine wrote its own, name them all.
 --json prints one object: the number of steps, the number of lines that could not be read, and the line, node, rule and

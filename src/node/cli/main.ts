@@ -5,7 +5,7 @@ import { argv, stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { version } from '../../../package.json';
-import { UsageError, withUsageErrors, parseIntegerFlag } from '../http/cli-options.js';
+import { UsageError, rethrowAsUsageError, parseIntegerFlag } from '../http/cli-options.js';
 import { printError, printLine } from '../http/terminal-output.js';
 import { openInBrowser } from './open-browser.js';
 import type { CliOutput } from './output.js';
@@ -49,8 +49,8 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     return runScenarioCommand(args, openOutput());
   },
   async survives(args) {
-    const { runSurvivesCommand } = await import('./survives.js');
-    return runSurvivesCommand(args, openOutput());
+    const { runModelCheckCommand } = await import('./survives.js');
+    return runModelCheckCommand(args, openOutput());
   },
 };
 
@@ -79,7 +79,7 @@ const options = {
 
 /** `npx raftarium` without a subcommand. */
 async function runDefaultCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = withUsageErrors(() =>
+  const { values, positionals } = rethrowAsUsageError(() =>
     parseArgs({ args: [...args], options, allowPositionals: true }),
   );
   const [unknown] = positionals;

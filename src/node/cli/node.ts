@@ -2,13 +2,13 @@ import { startHttpNode } from '../http/start-node.js';
 import { parseNodeArgs } from '../http/cli-options.js';
 import { LISTENING_IPC_MESSAGE } from '../http/local-cluster.js';
 import { printLine } from '../http/terminal-output.js';
-import { httpNodeWords } from '../http/words.js';
+import { httpNodeTexts } from '../http/words.js';
 
 /** `raftarium node`: starts one process. */
 export async function runNodeCommand(args: readonly string[]): Promise<number> {
   const options = await parseNodeArgs(args);
   if (options === null) {
-    printLine(httpNodeWords.nodeHelp);
+    printLine(httpNodeTexts.nodeHelp);
     return 0;
   }
   const { urls, stop } = await startHttpNode(options, (code) => process.exit(code));
@@ -17,7 +17,7 @@ export async function runNodeCommand(args: readonly string[]): Promise<number> {
   if (process.send) process.send(LISTENING_IPC_MESSAGE);
   else
     printLine(
-      httpNodeWords.listening(options.settings.id, urls, [...options.settings.peers.keys()]),
+      httpNodeTexts.listening(options.settings.id, urls, [...options.settings.peers.keys()]),
     );
   return 0;
 }

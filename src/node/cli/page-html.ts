@@ -24,10 +24,10 @@ export function renderRecordedRunPage(
 }
 
 /** The fields of a lesson file that link previews show. */
-export type LessonPageTexts = Readonly<Record<'title' | 'watch', { readonly en: string }>>;
+export type LessonLinkPreviewTexts = Readonly<Record<'title' | 'watch', { readonly en: string }>>;
 
 /** The HTML for `lesson/NAME/`. */
-export function renderLessonPage(html: string, { title, watch }: LessonPageTexts): string {
+export function renderLessonPage(html: string, { title, watch }: LessonLinkPreviewTexts): string {
   return renderNestedPage(html, escapeHtml(`${title.en} · Raftarium`), escapeHtml(watch.en));
 }
 

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { ValidationProblem, ValidationResult } from '../../core/history/validators.js';
-import { formatCommandPrefix } from '../http/command-prefix.js';
+import { formatCliInvocation } from '../http/command-prefix.js';
 import {
   formatFileWarnings,
   formatFileProblem,
@@ -17,11 +17,11 @@ import {
 } from '../../teaching/scenarios/scenario-document.js';
 import type { Expectation, ExpectationStatus } from '../../teaching/scenarios/expectation.js';
 import { validateLesson } from '../../teaching/scenarios/validate-lesson.js';
-import { expectationsOfSubject, loadScenario } from '../../teaching/scenarios/library.js';
+import { expectationsFromMetadata, loadScenario } from '../../teaching/scenarios/library.js';
 import {
   LESSON_LOADERS,
   QUESTION_SET_LOADERS,
-  COURSE_TEST_LOADERS,
+  COURSE_EXAM_LOADERS,
 } from '../../teaching/scenarios/lessons.js';
 import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
@@ -30,7 +30,7 @@ import { computeStepRanges } from '../../teaching/scenarios/lesson-step-ranges.j
 import { toMessageRef } from '../../core/simulation/world-draft.js';
 import { parseRunFile, looksLikeRunFile } from '../../formats/run-file.js';
 import { findUndecodableCharacter } from '../../formats/json-errors.js';
-import { TraceWriter } from '../../external/traces/trace-writer.js';
+import { SimulationTraceWriter } from '../../external/traces/trace-writer.js';
 import { readInputFile, resolveInputPath, STDIN_FILE_NAME } from './input-files.js';
 import type { CliOutput } from './output.js';
 
@@ -90,7 +90,7 @@ async function playOne(
   printNotes(name, { ignored, difference: null, garbled }, err);
   const { subject } = document;
   if (subject?.lesson === undefined) {
-    const expectations = subject === undefined ? [] : expectationsOfSubject(subject);
+    const expectations = subject === undefined ? [] : expectationsFromMetadata(subject);
     return playRun(name, document, expectations, until, asTrace, { out, err });
   }
   const { lesson } = subject;
@@ -131,7 +131,7 @@ function playRun(
   asTrace: boolean,
   { out, err }: CliOutput,
 ): number {
-  const writer = new TraceWriter();
+  const writer = new SimulationTraceWriter();
   const linesOf = (moment: Moment) =>
     asTrace ? writer.linesOf(moment.world) : [JSON.stringify(toEventJson(moment))];
   let ending: ScenarioOutcome;
@@ -172,7 +172,7 @@ async function findScenario(name: string): Promise<ScenarioLookup> {
     if (builtIn !== undefined) return { document: loadScenario(builtIn) };
     const lesson = Object.entries({
       ...LESSON_LOADERS,
-      ...COURSE_TEST_LOADERS,
+      ...COURSE_EXAM_LOADERS,
       ...QUESTION_SET_LOADERS,
     }).find(([candidate]) => candidate === name);
     return lesson === undefined
@@ -218,14 +218,14 @@ const pluralize = (count: number, noun: string) => `${count} ${noun}${count === 
 const words = {
   help: `Plays a scenario without the page.
 
-  ${formatCommandPrefix('scenario')} FILE [--until MS] [--trace]
-  ${formatCommandPrefix('scenario')} --list
+  ${formatCliInvocation('scenario')} FILE [--until MS] [--trace]
+  ${formatCliInvocation('scenario')} --list
 
 FILE is a scenario file (docs/scenarios.md), - for standard input, or the name of a scenario or lesson that comes with
 Raftarium; --list lists the scenarios.
 Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson (docs/lessons.md), each
 run is played and each step is checked. The run ends after its last action or expectation, or at MS, whichever is later.
---trace prints the nodes' own records instead, which ${formatCommandPrefix('judge')} can read (docs/your-own-run.md).
+--trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/your-own-run.md).
 
 The exit code is 0 if everything is as expected, 1 if not, and 2 if there was nothing to play.`,
   seeHelp: 'See --help.',

@@ -9,7 +9,7 @@ import {
   findSimilarName,
 } from '../../core/history/did-you-mean.js';
 import { Run } from '../../core/history/run.js';
-import { formatCommandPrefix } from '../http/command-prefix.js';
+import { formatCliInvocation } from '../http/command-prefix.js';
 import { enExpressionErrors } from '../../i18n/en/expression-errors.js';
 import { enCounterexampleSearch } from '../../i18n/en/counterexample-search.js';
 import {
@@ -18,14 +18,14 @@ import {
   formatSearchStep,
   formatPerformanceVerdict,
 } from '../../i18n/catalogs/counterexample-search.js';
-import { runToEnd } from '../../core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
 import {
   areCapabilitiesCompatible,
   CAPABILITY_NAMES,
   withRequiredCapabilities,
   type CapabilityName,
 } from '../../core/raft/capabilities.js';
-import { measureEditCost, type EditCostComparison } from '../../teaching/model-check/edit-cost.js';
+import { measureEditPerformance, type EditPerformanceComparison } from '../../teaching/model-check/edit-cost.js';
 import type { Counterexample } from '../../teaching/model-check/confirm-in-simulation.js';
 import {
   searchForCounterexample,
@@ -48,7 +48,7 @@ const EXIT_BAD_ARGUMENTS = 2;
 const MAX_NODES = 7;
 
 /** Returns the exit code. */
-export function runSurvivesCommand(args: readonly string[], { out, err }: CliOutput): number {
+export function runModelCheckCommand(args: readonly string[], { out, err }: CliOutput): number {
   let parsed;
   try {
     parsed = parseArgs({ args: [...args], options, allowPositionals: true });
@@ -71,8 +71,8 @@ export function runSurvivesCommand(args: readonly string[], { out, err }: CliOut
     for (const error of query.errors) err(error);
     return EXIT_BAD_ARGUMENTS;
   }
-  const { broken, searched } = runToEnd(searchForCounterexample(query));
-  const cost = runToEnd(measureEditCost(query));
+  const { broken, searched } = runGeneratorToEnd(searchForCounterexample(query));
+  const cost = runGeneratorToEnd(measureEditPerformance(query));
   if (values.json === true) out(JSON.stringify(toJsonReport({ broken, searched }, cost)));
   else for (const line of formatReport({ broken, searched }, cost)) out(line);
   return broken === null ? EXIT_SURVIVES : EXIT_BROKEN;
@@ -133,7 +133,7 @@ function parseQuery(
 const toRunFile = ({ origin }: Counterexample) =>
   toRunFileJson(new Run(origin).toData(), RUN_FILE_DEFAULTS.view);
 
-const toJsonReport = ({ broken, searched }: ModelCheckResult, cost: EditCostComparison) =>
+const toJsonReport = ({ broken, searched }: ModelCheckResult, cost: EditPerformanceComparison) =>
   broken === null
     ? { survives: true, searched, cost }
     : {
@@ -146,7 +146,7 @@ const toJsonReport = ({ broken, searched }: ModelCheckResult, cost: EditCostComp
 
 function formatReport(
   { broken, searched }: ModelCheckResult,
-  cost: EditCostComparison,
+  cost: EditPerformanceComparison,
 ): readonly string[] {
   const { steps, nodes, randomRuns } = searched;
   const found =
@@ -172,8 +172,8 @@ function formatReport(
 const words = {
   help: `Changes lines of Figure 2 of the Raft paper, and looks for a run that breaks a safety property.
 
-  ${formatCommandPrefix('survives')} LINE='EXPRESSION' … [--json] [--nodes 3,4,5] [--capabilities NAME,…]
-  ${formatCommandPrefix('survives')} --list
+  ${formatCliInvocation('survives')} LINE='EXPRESSION' … [--json] [--nodes 3,4,5] [--capabilities NAME,…]
+  ${formatCliInvocation('survives')} --list
 
 For example, majority='floor(n / 2)'. --list shows the lines with their names; docs/edit-figure-2.md explains the language.
 --nodes sets the sizes of the clusters, 1 to ${MAX_NODES}. --capabilities adds what real systems have: ${CAPABILITY_NAMES.join(', ')}.

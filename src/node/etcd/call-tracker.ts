@@ -1,20 +1,20 @@
 import { epochNowMs } from '../http/clock.js';
-import type { RecordedReply, RecordedRequest } from '../../external/traces/trace.js';
+import type { TraceRpcReply, TraceRpcRequest } from '../../external/traces/trace.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { lastIndexOfEtcdMessage, type EtcdMessage } from './messages.js';
 
 /** A request that awaits its reply. */
-export interface EtcdCall {
+export interface PendingEtcdRpc {
   /** Its name in the events of both members. */
   readonly exchange: string;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: EtcdMessage;
-  readonly request: RecordedRequest;
+  readonly request: TraceRpcRequest;
   /** When the receiver got it; Infinity until then. */
   arrivedAt: number;
   /** The reply, once it is known. */
-  reply: RecordedReply | null;
+  reply: TraceRpcReply | null;
 }
 
 /** Time in ms after which a request without a reply is forgotten. */
@@ -27,17 +27,17 @@ const BATCH_WINDOW_MS = 50;
  * Finds the request of each reply. The messages of etcd do not name it, and under load, one reply can confirm several
  * requests.
  */
-export class EtcdCallTracker {
-  #open: EtcdCall[] = [];
-  readonly #byReply = new Map<EtcdMessage, EtcdCall>();
+export class EtcdReplyMatcher {
+  #open: PendingEtcdRpc[] = [];
+  readonly #byReply = new Map<EtcdMessage, PendingEtcdRpc>();
 
-  add(call: EtcdCall): void {
+  add(call: PendingEtcdRpc): void {
     const since = epochNowMs() - MAX_CALL_AGE_MS;
     this.#open = [...this.#open.filter(({ arrivedAt }) => arrivedAt > since), call];
   }
 
   /** The requests that a reply covers, in their order. It belongs to the last one. */
-  matchReply(reply: EtcdMessage): readonly EtcdCall[] {
+  matchReply(reply: EtcdMessage): readonly PendingEtcdRpc[] {
     const between = this.#open.filter(
       ({ from, to, arrivedAt }) => arrivedAt < Infinity && from === reply.to && to === reply.from,
     );
@@ -58,21 +58,21 @@ export class EtcdCallTracker {
   }
 
   /** The request of a reply that has arrived or is lost. */
-  takeCallOfReply(reply: EtcdMessage): EtcdCall | undefined {
+  takeCallOfReply(reply: EtcdMessage): PendingEtcdRpc | undefined {
     const call = this.#byReply.get(reply);
     this.#byReply.delete(reply);
     return call;
   }
 
   /** Records that a request has reached its receiver. */
-  markDelivered(message: EtcdMessage): EtcdCall | undefined {
+  markDelivered(message: EtcdMessage): PendingEtcdRpc | undefined {
     const call = this.#open.find((candidate) => candidate.message === message);
     if (call !== undefined) call.arrivedAt = epochNowMs();
     return call;
   }
 
   /** The requests that reached a member before a time and have no reply, in the order in which they were sent. */
-  awaitingReply(member: NodeId, before: number): readonly EtcdCall[] {
+  awaitingReply(member: NodeId, before: number): readonly PendingEtcdRpc[] {
     return this.#open.filter(({ to, arrivedAt }) => to === member && arrivedAt < before);
   }
 
@@ -87,7 +87,7 @@ export class EtcdCallTracker {
   }
 }
 
-function matchesReply({ message: request }: EtcdCall, reply: EtcdMessage): boolean {
+function matchesReply({ message: request }: PendingEtcdRpc, reply: EtcdMessage): boolean {
   switch (reply.type) {
     case 'VoteResp':
       return request.type === 'Vote' && request.term === reply.term;

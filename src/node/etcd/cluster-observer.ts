@@ -13,7 +13,7 @@ import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { snapshotSentFacts } from '../../external/trace-replay/unexplained-changes.js';
 import type { EtcdMemberTracker } from './member-tracker.js';
 import { toRaftRequest } from './to-raft-rpcs.js';
-import { EtcdCallTracker, type EtcdCall } from './call-tracker.js';
+import { EtcdReplyMatcher, type PendingEtcdRpc } from './call-tracker.js';
 import { lastIndexOfEtcdMessage, type EtcdMessage } from './messages.js';
 import { reportAppliedEntries, reportStepDown, reportStoredEntries } from './report-local-steps.js';
 import {
@@ -44,12 +44,12 @@ const LEADER_MESSAGE_TYPES: readonly EtcdMessage['type'][] = [
 export class EtcdClusterObserver {
   readonly trackers = new Map<NodeId, EtcdMemberTracker>();
   readonly #founders: readonly NodeId[];
-  readonly #calls = new EtcdCallTracker();
+  readonly #calls = new EtcdReplyMatcher();
   #exchangeCount = 0;
   /** For each member whose disk has changes that no message explains: since when, and its log at that time. */
   readonly #unexplained = new Map<NodeId, { readonly since: number; readonly log: Log }>();
   /** Messages that should start an election. They are reported once the disk shows that they did. */
-  readonly #electionTriggers = new Map<NodeId, readonly EtcdCall[]>();
+  readonly #electionTriggers = new Map<NodeId, readonly PendingEtcdRpc[]>();
   /** The latest term whose leadership each member has lost without a later term. */
   readonly #lostTerms = new Map<NodeId, number>();
 

@@ -7,7 +7,7 @@ import { UsageError } from '../http/cli-options.js';
 import { membersOf } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../core/raft/node.js';
 import { EtcdMemberTracker } from './member-tracker.js';
-import { EtcdMemberDisk } from './member-disk.js';
+import { EtcdMemberDiskReader } from './member-disk.js';
 import { etcdCommandLineFlags, type EtcdMemberConfig } from './command-line-flags.js';
 import { EtcdPeerProxy } from './proxy.js';
 import { EtcdMember, type EtcdClusterContext } from './member.js';
@@ -16,7 +16,7 @@ import { EtcdProcess } from './process.js';
 import type { EtcdBinary } from './find-etcd.js';
 import { EtcdRoster } from './roster.js';
 import { EtcdClusterObserver } from './cluster-observer.js';
-import { etcdWords } from './words.js';
+import { etcdCliTexts } from './words.js';
 
 /** How a cluster is started. */
 export interface EtcdClusterOptions extends Pick<EtcdMemberConfig, 'timing' | 'snapshotCount'> {
@@ -87,7 +87,7 @@ export class EtcdCluster implements EtcdClusterContext {
       if (member !== null) linked.push(member);
       else if (roster.founders.includes(id)) {
         void cluster.end();
-        throw new UsageError(etcdWords.portInUse(roster.urlOf(id)));
+        throw new UsageError(etcdCliTexts.portInUse(roster.urlOf(id)));
       }
     }
     cluster.#poll();
@@ -134,7 +134,7 @@ export class EtcdCluster implements EtcdClusterContext {
         !isActive || membersOf(configurationOf(node)).includes(id);
       if (!this.#currentMembers.includes(id) || !this.members.every(knowsNewMember)) continue;
       this.#joining.delete(member);
-      this.#options.print(etcdWords.joins(id));
+      this.#options.print(etcdCliTexts.joins(id));
       member.start();
     }
     for (const { tracker } of this.members) this.observer.pollDisk(tracker);
@@ -152,8 +152,8 @@ export class EtcdCluster implements EtcdClusterContext {
     else
       print(
         tracker
-          ? etcdWords.cannotJoin(id, this.#roster.urlOf(id))
-          : etcdWords.tooMany(id, MAX_ETCD_SERVERS),
+          ? etcdCliTexts.cannotJoin(id, this.#roster.urlOf(id))
+          : etcdCliTexts.tooMany(id, MAX_ETCD_SERVERS),
       );
   }
 
@@ -168,7 +168,7 @@ export class EtcdCluster implements EtcdClusterContext {
     const disks = () => this.members.map(({ tracker }) => tracker.disk);
     const tracker = new EtcdMemberTracker(
       id,
-      new EtcdMemberDisk(join(folder, id), roster, disks),
+      new EtcdMemberDiskReader(join(folder, id), roster, disks),
       timing,
     );
     const config = { id, folder, timing, snapshotCount, peerUrl, client };
@@ -177,7 +177,7 @@ export class EtcdCluster implements EtcdClusterContext {
     );
     process.onUnexpectedExit = (reason) =>
       print(
-        this.#currentMembers.includes(id) ? etcdWords.failed(id, reason) : etcdWords.removed(id),
+        this.#currentMembers.includes(id) ? etcdCliTexts.failed(id, reason) : etcdCliTexts.removed(id),
       );
     const member = new EtcdMember(tracker, process, this, {
       version: program.version,

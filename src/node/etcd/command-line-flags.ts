@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import type { NodeId } from '../../core/raft/node.js';
-import type { EtcdTiming } from './timer-estimates.js';
+import type { EtcdTimerSettings } from './timer-estimates.js';
 import type { EtcdRoster } from './roster.js';
 
 export interface EtcdMemberConfig {
   readonly id: NodeId;
   /** Contains a folder for each member. */
   readonly folder: string;
-  readonly timing: EtcdTiming;
+  readonly timing: EtcdTimerSettings;
   /** Number of applied entries after which it takes a snapshot; null for etcd's own setting. */
   readonly snapshotCount: number | null;
   /** Its own addresses for peers and clients. */

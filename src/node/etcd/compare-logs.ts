@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { describeEtcdEntry } from './describe-entries.js';
-import { EtcdMemberNames } from './member-names.js';
-import { SavedEtcdLog } from './saved-log.js';
+import { EtcdMemberNameResolver } from './member-names.js';
+import { EtcdDataDirectoryContents } from './saved-log.js';
 import { listWalFiles, type RawEtcdEntry } from './wal.js';
 
 /** The log of a member, as its data directory has it. */
@@ -60,11 +60,11 @@ export function compareEtcdLogs(
   folders: readonly string[],
   withValues: boolean,
 ): EtcdLogComparison {
-  const members = folders.map((folder) => new SavedEtcdLog(folder));
-  const names = new EtcdMemberNames();
+  const members = folders.map((folder) => new EtcdDataDirectoryContents(folder));
+  const names = new EtcdMemberNameResolver();
   // Describing the entries fills in the members' names.
   for (const { entries } of members) for (const entry of entries) describeEtcdEntry(entry, names);
-  const nameOf = ({ member, folder }: SavedEtcdLog) => {
+  const nameOf = ({ member, folder }: EtcdDataDirectoryContents) => {
     const isUnique = members.filter((other) => other.member === member).length === 1;
     return isUnique && names.has(member) ? names.nameOf(member) : folder;
   };
@@ -98,7 +98,7 @@ export function compareEtcdLogs(
 }
 
 /** Null if two logs agree wherever both have entries. */
-function firstDifference(a: SavedEtcdLog, b: SavedEtcdLog) {
+function firstDifference(a: EtcdDataDirectoryContents, b: EtcdDataDirectoryContents) {
   const entry = a.entries.find((item) => !isSameEntry(item, b.at(item.index) ?? item));
   if (entry === undefined) return null;
   const { index, term } = entry;

@@ -16,7 +16,7 @@ import { UsageError } from '../http/cli-options.js';
 import { deleteFolderOnExit } from './process.js';
 import { resolveUserPath } from './find-etcd.js';
 import type { RosterEntries } from './roster.js';
-import { etcdWords } from './words.js';
+import { etcdCliTexts } from './words.js';
 
 /** The folder with the data of a cluster. */
 export interface EtcdDataFolder {
@@ -63,18 +63,18 @@ export async function prepareEtcdDataFolder(
       mkdirSync(folder, { recursive: true });
       if (readdirSync(folder).length === 0) saveRoster(seats);
     } catch {
-      throw new UsageError(etcdWords.notAFolder(folder));
+      throw new UsageError(etcdCliTexts.notAFolder(folder));
     }
   }
   const parsed = v.safeParse(
     rosterFileSchema,
     existsSync(rosterFile) && readFileSync(rosterFile, 'utf8'),
   );
-  if (!parsed.success) throw new UsageError(etcdWords.foreignData(folder));
+  if (!parsed.success) throw new UsageError(etcdCliTexts.foreignData(folder));
   const seats = parsed.output;
   const founderCount = Object.values(seats).filter(({ member }) => member === undefined).length;
   if (nodes !== null && nodes !== founderCount)
-    throw new UsageError(etcdWords.nodeCountMismatch(data, founderCount));
+    throw new UsageError(etcdCliTexts.nodeCountMismatch(data, founderCount));
   return { folder, seats, saveRoster, cleanUp: () => undefined };
 }
 

@@ -3,7 +3,7 @@ import { epochNowMs } from '../http/clock.js';
 import type { RaftHttpFrame } from './rafthttp-frames.js';
 
 /** The callbacks through which a connection sees the faults and reports its messages. */
-export interface ConnectionHooks {
+export interface DelayedConnectionHooks {
   /** Travel time of the next message, in ms. */
   readonly latency: () => number;
   /** Reports a sent message and its arrival time. Returns false if it cannot leave yet. */
@@ -22,7 +22,7 @@ const POLL_INTERVAL_MS = 1;
 
 /** Passes the frames of one connection on after their travel time, in their order. */
 export class DelayedConnection {
-  readonly #hooks: ConnectionHooks;
+  readonly #hooks: DelayedConnectionHooks;
   readonly #write: (bytes: Buffer) => void;
   readonly #outgoing: RaftHttpFrame[] = [];
   readonly #inFlight: (RaftHttpFrame & { readonly at: number })[] = [];
@@ -34,7 +34,7 @@ export class DelayedConnection {
   /** True if a message got lost, so that the receiver can no longer follow the connection. */
   hasLostMessage = false;
 
-  constructor(hooks: ConnectionHooks, write: (bytes: Buffer) => void) {
+  constructor(hooks: DelayedConnectionHooks, write: (bytes: Buffer) => void) {
     this.#hooks = hooks;
     this.#write = write;
   }

@@ -2,12 +2,12 @@ import { MAX_KV_COMMAND_LENGTH } from '../../core/kv/command.js';
 import { NO_OP_COMMAND } from '../../core/raft/leader.js';
 import { parseJsonLine } from '../../external/traces/parse-json-fields.js';
 import { parseConfChange } from './conf-changes.js';
-import type { EtcdMemberNames } from './member-names.js';
+import type { EtcdMemberNameResolver } from './member-names.js';
 import { ProtobufError, ProtobufFields } from './protobuf.js';
 import type { RawEtcdEntry } from './wal.js';
 
 /** The text for an entry: a client's command in the page's syntax, or a description of an internal entry. */
-export function describeEtcdEntry(entry: RawEtcdEntry, names: EtcdMemberNames): string {
+export function describeEtcdEntry(entry: RawEtcdEntry, names: EtcdMemberNameResolver): string {
   if (entry.data.length === 0) return NO_OP_COMMAND;
   try {
     const change = parseConfChange(entry);
@@ -23,7 +23,7 @@ export function describeEtcdEntry(entry: RawEtcdEntry, names: EtcdMemberNames): 
 
 const UNKNOWN = 'unknown entry';
 
-function describeRequest(request: ProtobufFields, names: EtcdMemberNames): string {
+function describeRequest(request: ProtobufFields, names: EtcdMemberNameResolver): string {
   // A record of etcd's second version is not wrapped like the other requests.
   if (request.text(3).startsWith('/')) return describeV2Request(request, names);
   for (const [field, describe] of REQUESTS) {
@@ -32,7 +32,7 @@ function describeRequest(request: ProtobufFields, names: EtcdMemberNames): strin
   return UNKNOWN;
 }
 
-type Describe = (request: ProtobufFields, names: EtcdMemberNames) => string;
+type Describe = (request: ProtobufFields, names: EtcdMemberNameResolver) => string;
 
 /** The fields of `etcdserverpb.InternalRaftRequest`. */
 const REQUESTS: readonly (readonly [field: number, textOf: Describe])[] = [
@@ -49,7 +49,7 @@ const REQUESTS: readonly (readonly [field: number, textOf: Describe])[] = [
 ];
 
 /** Records of the cluster about itself, as etcd has written them since its second version. */
-function describeV2Request(request: ProtobufFields, names: EtcdMemberNames): string {
+function describeV2Request(request: ProtobufFields, names: EtcdMemberNameResolver): string {
   const path = request.text(3);
   const member = /^\/0\/members\/(?<id>[\da-f]+)\/attributes$/.exec(path)?.groups?.['id'];
   if (member !== undefined)
@@ -58,7 +58,7 @@ function describeV2Request(request: ProtobufFields, names: EtcdMemberNames): str
 }
 
 /** A member announces its name after each start. */
-function describeReady(member: string, name: unknown, names: EtcdMemberNames): string {
+function describeReady(member: string, name: unknown, names: EtcdMemberNameResolver): string {
   if (typeof name === 'string') names.learn(member, name);
   return `${names.nameOf(member)} is ready`;
 }

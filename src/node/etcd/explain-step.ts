@@ -2,32 +2,32 @@ import type { RaftFact } from '../../core/raft/facts.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
 import { replayRecordedStep } from '../../external/trace-replay/replay-step.js';
-import { markAsUncompared } from '../../external/trace-replay/etcd-heartbeats.js';
+import { markLogCheckSkipped } from '../../external/trace-replay/etcd-heartbeats.js';
 import {
-  UNKNOWN_RECORDED_STATE,
+  UNKNOWN_TRACE_NODE_STATE,
   type TraceEventName,
-  type RecordedReply,
-  type RecordedRequest,
-  type RecordedState,
+  type TraceRpcReply,
+  type TraceRpcRequest,
+  type TraceNodeState,
 } from '../../external/traces/trace.js';
 
 /** The known parts of a member's step. Everything that is left out is as in the paper. */
 export interface ObservedMemberStep {
   readonly event: TraceEventName;
   readonly peer?: NodeId;
-  readonly request?: RecordedRequest;
-  readonly reply?: RecordedReply | null;
+  readonly request?: TraceRpcRequest;
+  readonly reply?: TraceRpcReply | null;
   readonly isHeartbeat?: boolean;
   /** Facts that only etcd's own behaviour explains. */
   readonly facts?: readonly RaftFact[];
-  readonly state?: Partial<RecordedState>;
+  readonly state?: Partial<TraceNodeState>;
 }
 
 /**
  * The state of a member after a step, and the facts to report. Our own node replays the step with the member's
  * decisions, so that the same code explains both. `waitedMs` is how long its election timer has run.
  */
-export function explainMemberStep(
+export function replayEtcdMemberStep(
   before: RaftNode,
   { event, peer, request, reply, state, isHeartbeat, facts: ownFacts }: ObservedMemberStep,
   at: number,
@@ -44,10 +44,10 @@ export function explainMemberStep(
     request: request ?? null,
     reply: reply ?? null,
     command: null,
-    state: { ...UNKNOWN_RECORDED_STATE, nextIndex: before.leadership?.nextIndex, ...state },
+    state: { ...UNKNOWN_TRACE_NODE_STATE, nextIndex: before.leadership?.nextIndex, ...state },
   };
   const { node, facts } = replayRecordedStep(before, step, waitedMs);
-  const replayedFacts = isHeartbeat === true ? facts.map(markAsUncompared) : facts;
+  const replayedFacts = isHeartbeat === true ? facts.map(markLogCheckSkipped) : facts;
   return { node: withFollowerIndexes(node), facts: ownFacts ?? replayedFacts };
 }
 

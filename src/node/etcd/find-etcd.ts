@@ -4,7 +4,7 @@ import { env, platform } from 'node:process';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { UsageError } from '../http/cli-options.js';
-import { etcdWords, type OperatingSystem } from './words.js';
+import { etcdCliTexts, type OperatingSystem } from './words.js';
 
 /** An installed etcd. */
 export interface EtcdBinary {
@@ -17,16 +17,16 @@ export const resolveUserPath = (name: string): string => resolve(env['INIT_CWD']
 
 /** Finds etcd and its version. `path` is null for the installed one. */
 export async function findEtcd(path: string | null): Promise<EtcdBinary> {
-  if (platform === 'win32') throw new UsageError(etcdWords.windows);
+  if (platform === 'win32') throw new UsageError(etcdCliTexts.windows);
   const program = path === null ? 'etcd' : resolveUserPath(path);
   const version = await versionOf(program);
   if (version === null) {
     throw new UsageError(
-      path === null ? etcdWords.notInstalled(detectSystem()) : etcdWords.notEtcd(path),
+      path === null ? etcdCliTexts.notInstalled(detectSystem()) : etcdCliTexts.notEtcd(path),
     );
   }
   const [major = 0, minor = 0] = version.split('.').map(Number);
-  if (major < 3 || (major === 3 && minor < 4)) throw new UsageError(etcdWords.tooOld(version));
+  if (major < 3 || (major === 3 && minor < 4)) throw new UsageError(etcdCliTexts.tooOld(version));
   return { path: program, version };
 }
 

@@ -4,7 +4,7 @@ import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/nod
 import type { AdminInput } from '../../core/server/event-stream.js';
 
 /** A call of etcd's JSON interface, in which keys and values are in base64 and numbers are strings. */
-export type EtcdGatewayCall = readonly [path: string, body: object];
+export type EtcdGatewayRequest = readonly [path: string, body: object];
 
 type Pairs = readonly { readonly value?: string }[];
 
@@ -19,7 +19,7 @@ export interface EtcdGatewayReply {
 /** Null if there is no reply within `timeoutMs`. */
 export async function callEtcdGateway(
   client: string,
-  [path, body]: EtcdGatewayCall,
+  [path, body]: EtcdGatewayRequest,
   timeoutMs: number,
 ): Promise<EtcdGatewayReply | null> {
   try {
@@ -37,10 +37,10 @@ export async function callEtcdGateway(
 const toBase64 = (text: string) => Buffer.from(text).toString('base64');
 
 /** Null if etcd has no such command. A local read asks no other member. */
-export function gatewayCallForCommand(
+export function gatewayRequestForKvCommand(
   command: KvCommand,
   isLocal: boolean,
-): EtcdGatewayCall | null {
+): EtcdGatewayRequest | null {
   const key = toBase64(command.key);
   switch (command.do) {
     case 'SET':
@@ -65,11 +65,11 @@ export function resultOfGatewayReply(
 }
 
 /** The call that transfers leadership, or removes or promotes one member. Null for all other admin requests. */
-export function gatewayCallForAdminRequest(
+export function gatewayRequestForAdminInput(
   adminRequest: AdminInput,
   leader: RaftNode,
   memberOf: (id: NodeId) => string,
-): EtcdGatewayCall | null {
+): EtcdGatewayRequest | null {
   const decimalIdOf = (id: NodeId) => BigInt(`0x0${memberOf(id)}`).toString();
   if (adminRequest.kind === 'transfer')
     return ['maintenance/transfer-leadership', { targetID: decimalIdOf(adminRequest.to) }];

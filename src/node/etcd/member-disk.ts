@@ -2,7 +2,7 @@ import { logHasTermAt } from '../../external/judge/log-helpers.js';
 import { EMPTY_CONFIGURATION, type NodeId } from '../../core/raft/configuration.js';
 import { Log, type Entry, type Snapshot } from '../../core/raft/log.js';
 import { lastOpaqueEntryIndex } from '../../external/trace-replay/opaque-etcd-commands.js';
-import { replicatedStateAt } from '../../core/server/checkpoints.js';
+import { stateMachineStateAt } from '../../core/server/checkpoints.js';
 import { applyConfChange, parseConfChange, isConfChangeRejected } from './conf-changes.js';
 import { describeEtcdEntry } from './describe-entries.js';
 import type { EtcdRoster } from './roster.js';
@@ -11,7 +11,7 @@ import { WalReader, type RawEtcdEntry, type WalRecord } from './wal.js';
 const NO_VOTE = '0';
 
 /** Everything that a member has saved, read while it runs. */
-export class EtcdMemberDisk {
+export class EtcdMemberDiskReader {
   /** Its ID; empty until it has started for the first time. */
   member = '';
   term = 0;
@@ -24,13 +24,13 @@ export class EtcdMemberDisk {
   start = 0;
   readonly #reader: WalReader;
   readonly #roster: EtcdRoster;
-  readonly #others: () => readonly EtcdMemberDisk[];
+  readonly #others: () => readonly EtcdMemberDiskReader[];
   #unread: readonly WalRecord[] = [];
   /** etcd only uses a snapshot once a later record depends on it. */
   #snapshot = { index: 0, term: 0 };
 
   /** `folder` is the member's data directory. */
-  constructor(folder: string, roster: EtcdRoster, others: () => readonly EtcdMemberDisk[]) {
+  constructor(folder: string, roster: EtcdRoster, others: () => readonly EtcdMemberDiskReader[]) {
     this.#reader = new WalReader(folder);
     this.#roster = roster;
     this.#others = others;
@@ -57,7 +57,7 @@ export class EtcdMemberDisk {
     const { term: lastIncludedTerm } = this.log.at(index);
     const opaqueIndex = lastOpaqueEntryIndex(this.log, index);
     const data = {
-      ...replicatedStateAt(this.log, index),
+      ...stateMachineStateAt(this.log, index),
       ...(opaqueIndex > 0 && { unfollowed: opaqueIndex }),
     };
     return { lastIncludedIndex: index, lastIncludedTerm, lastConfig: null, data };

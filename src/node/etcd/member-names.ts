@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 
 /** The names of members by their IDs, learned from entries in the log. */
-export class EtcdMemberNames {
+export class EtcdMemberNameResolver {
   readonly #names = new Map<string, NodeId>();
 
   /** The first name stays. */

@@ -13,18 +13,18 @@ import {
   type RaftNode,
 } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
-import { replicatedStateAt } from '../../core/server/checkpoints.js';
+import { stateMachineStateAt } from '../../core/server/checkpoints.js';
 import type {
-  StreamEvent,
-  StreamEventInput,
-  StreamEventRequest,
+  NodeStepEvent,
+  NodeStepEventInput,
+  NodeStepEventRequest,
 } from '../../core/server/event-stream.js';
-import type { Server } from '../../core/server/server.js';
-import type { RecordedState } from '../../external/traces/trace.js';
-import { MemberStepBuffer, lastSentEntryIndex, type OpenMemberStep } from './step-buffer.js';
-import type { EtcdMemberDisk } from './member-disk.js';
-import { explainMemberStep, type ObservedMemberStep } from './explain-step.js';
-import { EtcdTimerEstimates, type EtcdTiming } from './timer-estimates.js';
+import type { RaftServer } from '../../core/server/server.js';
+import type { TraceNodeState } from '../../external/traces/trace.js';
+import { MemberStepBuffer, lastSentEntryIndex, type UnpublishedMemberStep } from './step-buffer.js';
+import type { EtcdMemberDiskReader } from './member-disk.js';
+import { replayEtcdMemberStep, type ObservedMemberStep } from './explain-step.js';
+import { EtcdTimerEstimator, type EtcdTimerSettings } from './timer-estimates.js';
 
 /** Number of heartbeat intervals after which a leader considers a silent follower unreachable. */
 const MAX_SILENT_HEARTBEATS = 3;
@@ -34,8 +34,8 @@ const TIMER_INPUT = { kind: 'deadline' } as const;
 /** Tracks one member's state, and reports its changes as the steps of a Raft node. */
 export class EtcdMemberTracker {
   readonly id: NodeId;
-  readonly disk: EtcdMemberDisk;
-  readonly timers: EtcdTimerEstimates;
+  readonly disk: EtcdMemberDiskReader;
+  readonly timers: EtcdTimerEstimator;
   /** Identifies this run of the program; the events continue when the member is started again. */
   readonly boot = randomBytes(3).toString('hex');
   #node: RaftNode;
@@ -44,10 +44,10 @@ export class EtcdMemberTracker {
   #isStarting = false;
   readonly #lastReplyAt = new Map<NodeId, number>();
 
-  constructor(id: NodeId, disk: EtcdMemberDisk, timing: EtcdTiming) {
+  constructor(id: NodeId, disk: EtcdMemberDiskReader, timing: EtcdTimerSettings) {
     this.id = id;
     this.disk = disk;
-    this.timers = new EtcdTimerEstimates(timing);
+    this.timers = new EtcdTimerEstimator(timing);
     this.#node = createEmptyNode(id, [], EMPTY_CONFIGURATION);
   }
 
@@ -69,16 +69,16 @@ export class EtcdMemberTracker {
   }
 
   /** The member as a node of this page. */
-  get server(): Server {
+  get server(): RaftServer {
     const { down, paused } = this.#faults;
     const node = down ? { ...this.#node, electionTimer: null } : this.timers.applyTo(this.#node);
     const status = down ? 'down' : paused ? 'paused' : 'up';
-    const state = replicatedStateAt(node.log, node.lastApplied);
+    const state = stateMachineStateAt(node.log, node.lastApplied);
     return { id: this.id, status, node, ...state, waiting: [], panic: null };
   }
 
   /** The whole state, for a reader who missed earlier events. */
-  snapshot(): StreamEvent {
+  snapshot(): NodeStepEvent {
     this.#steps.flush();
     return {
       seq: this.past.lastSeq,
@@ -100,11 +100,11 @@ export class EtcdMemberTracker {
     );
   }
 
-  recordStep(observed: ObservedMemberStep, input: StreamEventInput = TIMER_INPUT): OpenMemberStep {
+  recordStep(observed: ObservedMemberStep, input: NodeStepEventInput = TIMER_INPUT): UnpublishedMemberStep {
     this.#steps.finish();
     const at = epochNowMs();
     const before = this.#node;
-    const { node, facts } = explainMemberStep(before, observed, at, at - this.timers.resetAt);
+    const { node, facts } = replayEtcdMemberStep(before, observed, at, at - this.timers.resetAt);
     const plausibleFacts = facts.filter((fact) => this.timers.isPlausible(fact, before, at));
     this.#node = node;
     // etcd also resets it in every new term and role.
@@ -121,7 +121,7 @@ export class EtcdMemberTracker {
   }
 
   /** Adds a sent request to the step that caused it. Heartbeats to several followers are one step. */
-  recordSend(sent: StreamEventRequest, isHeartbeat: boolean): void {
+  recordSend(sent: NodeStepEventRequest, isHeartbeat: boolean): void {
     const commit = sent.path === '/append_entries' ? sent.body.leaderCommit : 0;
     const isCause = (fact: RaftFact) => {
       if (isHeartbeat) return fact.kind === 'heartbeat-sent';
@@ -144,14 +144,14 @@ export class EtcdMemberTracker {
     step.sends.push(sent);
   }
 
-  #recordHeartbeat(): OpenMemberStep {
+  #recordHeartbeat(): UnpublishedMemberStep {
     const { id: node, currentTerm: term } = this.#node;
     const fact = { kind: 'heartbeat-sent', rule: 'leaders-1', node, term } as const;
     return this.recordStep({ event: 'other', facts: [fact] });
   }
 
   /** Records an input that does not change the Raft state, such as a fault or a client's command. */
-  recordInput(input: StreamEventInput, faults: Partial<ActiveFaults> = {}): OpenMemberStep {
+  recordInput(input: NodeStepEventInput, faults: Partial<ActiveFaults> = {}): UnpublishedMemberStep {
     this.#steps.finish();
     this.#faults = { ...this.#faults, ...faults };
     if (faults.paused !== undefined) this.timers.pause(faults.paused);
@@ -186,12 +186,12 @@ export class EtcdMemberTracker {
   }
 
   /** Reports values that no message explains, without giving a reason. By default, those on its disk. */
-  resync(state?: Partial<RecordedState>): void {
+  resync(state?: Partial<TraceNodeState>): void {
     if (state === undefined) this.#resetFromDisk({ kind: 'snapshot' }, {});
     else this.recordStep({ event: 'other', state, facts: [] }, { kind: 'snapshot' });
   }
 
-  #resetFromDisk(input: StreamEventInput, faults: Partial<ActiveFaults>): void {
+  #resetFromDisk(input: NodeStepEventInput, faults: Partial<ActiveFaults>): void {
     this.#steps.finish();
     const { id, disk } = this;
     const { term: currentTerm, vote: votedFor, start } = disk;
@@ -207,11 +207,11 @@ export class EtcdMemberTracker {
   }
 
   #openStep(
-    input: StreamEventInput,
+    input: NodeStepEventInput,
     at: number,
     before: RaftNode,
     facts: readonly RaftFact[],
-  ): OpenMemberStep {
+  ): UnpublishedMemberStep {
     const { commitIndex, leadership } = this.#node;
     const heard = this.heardWithin(MAX_SILENT_HEARTBEATS * this.timers.timing.heartbeatInterval);
     const followers = Object.entries(leadership?.matchIndex ?? {})

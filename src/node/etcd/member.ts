@@ -3,28 +3,28 @@ import type { JsonResponse } from '../http/waiting-clients.js';
 import { epochNowMs } from '../http/clock.js';
 import type { NodeFaultKind } from '../http/node-driver.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
-import type { ServedNode } from '../http/served-node.js';
+import type { NodeRoutesBackend } from '../http/served-node.js';
 import { formatKvCommand, parseKvCommand, type KvCommand } from '../../core/kv/command.js';
 import { ETCD_CAPABILITIES } from '../../core/raft/capabilities.js';
 import { termAt, type NodeId } from '../../core/raft/node.js';
 import type {
-  StreamEventReply,
-  StreamEvent,
+  NodeStepEventReply,
+  NodeStepEvent,
   AdminInput,
-  RequestOptions,
+  ClientRequestOptions,
 } from '../../core/server/event-stream.js';
-import type { Server } from '../../core/server/server.js';
+import type { RaftServer } from '../../core/server/server.js';
 import type { EtcdMemberTracker } from './member-tracker.js';
 import {
   callEtcdGateway,
-  gatewayCallForCommand,
-  gatewayCallForAdminRequest,
+  gatewayRequestForKvCommand,
+  gatewayRequestForAdminInput,
   resultOfGatewayReply,
 } from './gateway-client.js';
 import type { EtcdPeerProxy } from './proxy.js';
 import type { EtcdProcess } from './process.js';
 import type { EtcdClusterObserver } from './cluster-observer.js';
-import { etcdWords } from './words.js';
+import { etcdCliTexts } from './words.js';
 
 /** A member's version and the address for its clients, such as etcdctl. */
 interface MemberInfo {
@@ -44,9 +44,9 @@ export interface EtcdClusterContext {
 }
 
 /** One etcd member behind the HTTP interface of a node (docs/http.md). It also responds while its process is down. */
-export class EtcdMember implements ServedNode {
+export class EtcdMember implements NodeRoutesBackend {
   readonly tracker: EtcdMemberTracker;
-  readonly settings: ServedNode['settings'];
+  readonly settings: NodeRoutesBackend['settings'];
   /** Its peers speak etcd's own protocol. */
   readonly handleRpc = null;
   readonly #process: EtcdProcess;
@@ -99,11 +99,11 @@ export class EtcdMember implements ServedNode {
     return this.tracker.past;
   }
 
-  get server(): Server {
+  get server(): RaftServer {
     return this.tracker.server;
   }
 
-  get faults(): ServedNode['faults'] {
+  get faults(): NodeRoutesBackend['faults'] {
     return this.tracker.faults;
   }
 
@@ -123,7 +123,7 @@ export class EtcdMember implements ServedNode {
     };
   }
 
-  fullStateEvent(): StreamEvent {
+  fullStateEvent(): NodeStepEvent {
     return this.tracker.snapshot();
   }
 
@@ -179,8 +179,8 @@ export class EtcdMember implements ServedNode {
   async handleAdminRequest(_: NodeId, order: AdminInput): Promise<JsonResponse> {
     const { members, memberOf } = this.#cluster;
     const leader = members.find(({ tracker }) => tracker.id === this.tracker.node.leaderId) ?? this;
-    const call = gatewayCallForAdminRequest(order, leader.tracker.node, memberOf);
-    if (call === null) return { status: 409, body: { error: etcdWords.unsupportedAdminRequest } };
+    const call = gatewayRequestForAdminInput(order, leader.tracker.node, memberOf);
+    if (call === null) return { status: 409, body: { error: etcdCliTexts.unsupportedAdminRequest } };
     const reply = await callEtcdGateway(leader.client, call, this.#timeoutMs);
     const { code, message: error = '' } = reply ?? {};
     if (reply === null || /timed out|stopped/.test(error)) return TIMED_OUT;
@@ -194,13 +194,13 @@ export class EtcdMember implements ServedNode {
     from: NodeId,
     text: string,
     exchange: string,
-    { read }: RequestOptions = {},
+    { read }: ClientRequestOptions = {},
   ): Promise<JsonResponse> {
     const { tracker } = this;
     const parsed = parseKvCommand(text);
-    const call = parsed.ok ? gatewayCallForCommand(parsed.command, read === 'local') : null;
+    const call = parsed.ok ? gatewayRequestForKvCommand(parsed.command, read === 'local') : null;
     if (!parsed.ok || call === null)
-      return { status: 400, body: { error: etcdWords.unsupportedCommand } };
+      return { status: 400, body: { error: etcdCliTexts.unsupportedCommand } };
     if (this.faults.down === true) return UNREACHABLE;
     tracker.recordInput({
       kind: 'command',
@@ -252,7 +252,7 @@ export class EtcdMember implements ServedNode {
 /** A leader that hears from no majority steps down (D§6.2). Only its log output shows this. */
 const STEP_DOWN_LOG_LINE = 'stepped down to follower since quorum is not active';
 
-type ClientResponse = Omit<StreamEventReply, 'exchange' | 'arrives'>;
+type ClientResponse = Omit<NodeStepEventReply, 'exchange' | 'arrives'>;
 
 const TIMED_OUT: ClientResponse = { status: 503, body: { error: 'timed-out' } };
 const UNKNOWN: ClientResponse = { status: 503, body: { error: 'outcome-unknown' } };

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { EtcdMemberNames } from './member-names.js';
+import type { EtcdMemberNameResolver } from './member-names.js';
 import { ProtobufFields } from './protobuf.js';
 
 /** The names of `raftpb.MessageType`, by number. */
@@ -43,7 +43,7 @@ export interface EtcdMessage {
 }
 
 /** Reads a `raftpb.Message`; null for types that are not known. */
-export function decodeEtcdMessage(bytes: Uint8Array, names: EtcdMemberNames): EtcdMessage | null {
+export function decodeEtcdMessage(bytes: Uint8Array, names: EtcdMemberNameResolver): EtcdMessage | null {
   const fields = new ProtobufFields(bytes);
   const type = TYPES[fields.number(1)];
   if (type === undefined) return null;

@@ -3,14 +3,14 @@ import { once } from 'node:events';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeId } from '../../core/raft/node.js';
-import type { EtcdMemberNames } from './member-names.js';
+import type { EtcdMemberNameResolver } from './member-names.js';
 import { RaftHttpFrameReader, type RaftHttpStreamKind } from './rafthttp-frames.js';
-import { DelayedConnection, type ConnectionHooks } from './delayed-connection.js';
+import { DelayedConnection, type DelayedConnectionHooks } from './delayed-connection.js';
 import { decodeEtcdMessage, type EtcdMessage } from './messages.js';
 
 /** The callbacks through which the proxy sees the members' state and reports their messages. */
 export interface EtcdProxyHooks {
-  readonly names: EtcdMemberNames;
+  readonly names: EtcdMemberNameResolver;
   /** Reads the members' disks, which contain their names. */
   readonly pollDisks: () => void;
   readonly isPaused: (member: NodeId) => boolean;
@@ -200,7 +200,7 @@ export class EtcdPeerProxy {
     target.on('close', end).on('error', end);
   }
 
-  #connectionHooks({ from, to }: Pick<Stream, 'from' | 'to'>): ConnectionHooks {
+  #connectionHooks({ from, to }: Pick<Stream, 'from' | 'to'>): DelayedConnectionHooks {
     const { onSend, onDeliver, onLoss, isPaused, isRunning } = this.#hooks;
     const [min, max] = this.#latency;
     return {

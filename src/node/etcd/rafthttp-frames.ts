@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { EtcdMemberNames } from './member-names.js';
+import type { EtcdMemberNameResolver } from './member-names.js';
 import { lastIndexOfEtcdMessage, decodeEtcdMessage, type EtcdMessage } from './messages.js';
 
 /** A part of a stream that must be passed on as a whole. `message` is null if it only keeps the connection alive. */
@@ -30,12 +30,12 @@ interface Ends {
 export class RaftHttpFrameReader {
   readonly #kind: RaftHttpStreamKind;
   readonly #ends: Ends;
-  readonly #names: EtcdMemberNames;
+  readonly #names: EtcdMemberNameResolver;
   #rest: Buffer = Buffer.alloc(0);
   #term = 0;
   #index = 0;
 
-  constructor(kind: RaftHttpStreamKind, ends: Ends, names: EtcdMemberNames) {
+  constructor(kind: RaftHttpStreamKind, ends: Ends, names: EtcdMemberNameResolver) {
     this.#kind = kind;
     this.#ends = ends;
     this.#names = names;

@@ -1,21 +1,21 @@
-import { isAcceptingReply } from '../../external/judge/known-server-state.js';
+import { isSuccessOrVoteGranted } from '../../external/judge/known-server-state.js';
 import { logHasTermAt } from '../../external/judge/log-helpers.js';
 import { Log } from '../../core/raft/log.js';
 import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
 import type { RaftNode } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
-import type { RecordedState } from '../../external/traces/trace.js';
+import type { TraceNodeState } from '../../external/traces/trace.js';
 import type { EtcdMemberTracker } from './member-tracker.js';
 import { nextIndexAfterRejection, toRaftReply } from './to-raft-rpcs.js';
-import type { EtcdCall } from './call-tracker.js';
-import type { OpenMemberStep } from './step-buffer.js';
+import type { PendingEtcdRpc } from './call-tracker.js';
+import type { UnpublishedMemberStep } from './step-buffer.js';
 import type { EtcdMessage } from './messages.js';
 import { reportAppliedEntries, reportLostElection } from './report-local-steps.js';
 
 /** Several requests can share one reply, so `arrives` is given only for the last of them. */
 export function reportHandledRequest(
   tracker: EtcdMemberTracker,
-  call: EtcdCall,
+  call: PendingEtcdRpc,
   message: Pick<EtcdMessage, 'term' | 'reject'>,
   arrives: number | null,
 ): void {
@@ -23,7 +23,7 @@ export function reportHandledRequest(
   const reply = toRaftReply(request, message, tracker.node.currentTerm);
   // Replies travel in their own stream, so one can be seen after the member has entered a later term.
   if (reply.term < tracker.node.currentTerm) return;
-  const isConsistent = () => !isAcceptingReply(reply) || matchesLog(tracker.node.log, request);
+  const isConsistent = () => !isSuccessOrVoteGranted(reply) || matchesLog(tracker.node.log, request);
   // Its rejection was replaced by the reply to a later request.
   if (arrives === null && !isConsistent()) return;
   const requestTerm = request.path === '/pre_vote' ? 0 : request.body.term;
@@ -45,10 +45,10 @@ export function reportHandledRequest(
 
 export function reportReceivedRequest(
   tracker: EtcdMemberTracker,
-  { exchange, from: peer, request, message }: EtcdCall,
+  { exchange, from: peer, request, message }: PendingEtcdRpc,
   reply: RaftReply | null,
-  state: Partial<RecordedState>,
-): OpenMemberStep {
+  state: Partial<TraceNodeState>,
+): UnpublishedMemberStep {
   const input = { kind: 'request', exchange, from: peer, ...request } as const;
   const isHeartbeat = message.type === 'Heartbeat';
   return tracker.recordStep({ event: 'request', peer, request, reply, state, isHeartbeat }, input);
@@ -63,7 +63,7 @@ const matchesLog = (log: Log, { path, body }: RaftRequest) =>
 function stateAfterSnapshot(
   { log, commitIndex }: RaftNode,
   { path, body }: RaftRequest,
-): Partial<RecordedState> {
+): Partial<TraceNodeState> {
   if (path !== '/install_snapshot') return {};
   const { term: _, leaderId: __, ...snapshot } = body;
   const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
@@ -74,8 +74,8 @@ function stateAfterSnapshot(
 
 export function reportReceivedReply(
   tracker: EtcdMemberTracker,
-  call: EtcdCall,
-  state: Partial<RecordedState>,
+  call: PendingEtcdRpc,
+  state: Partial<TraceNodeState>,
 ): void {
   const { exchange, to: peer, request, reply } = call;
   if (reply === null) return;
@@ -95,7 +95,7 @@ export function reportReceivedReply(
 export function indexesAfterRejection(
   { node, disk }: EtcdMemberTracker,
   reply: EtcdMessage,
-): Partial<RecordedState> {
+): Partial<TraceNodeState> {
   const { leadership, currentTerm } = node;
   const { type, reject, from, term } = reply;
   const isProbing = term === currentTerm && leadership?.matchIndex[from] === 0;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { EtcdMemberNames } from './member-names.js';
+import { EtcdMemberNameResolver } from './member-names.js';
 
 /** A server that is or was a member. */
 export interface RosterEntry {
@@ -13,7 +13,7 @@ export type RosterEntries = Readonly<Record<NodeId, RosterEntry>>;
 
 /** All servers that a cluster has ever had. */
 export class EtcdRoster {
-  readonly names = new EtcdMemberNames();
+  readonly names = new EtcdMemberNameResolver();
   seats: RosterEntries;
   /** Called for a new server. */
   onNewMember: (id: NodeId) => void = () => undefined;

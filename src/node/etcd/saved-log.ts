@@ -1,7 +1,7 @@
 import { WalReader, type RawEtcdEntry } from './wal.js';
 
 /** The content of a member's data directory, read once. */
-export class SavedEtcdLog {
+export class EtcdDataDirectoryContents {
   readonly folder: string;
   member = '';
   cluster = '';

@@ -1,18 +1,18 @@
 import { NodeEventBuffer } from '../http/event-buffer.js';
-import { encodeStepEvent, type PendingStep } from '../http/event-encoding.js';
+import { encodeStepEvent, type UnflushedStep } from '../http/event-encoding.js';
 import { NO_OP_COMMAND } from '../../core/raft/leader.js';
 import type { RaftFact } from '../../core/raft/facts.js';
 import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
-import type { StreamEventRequest } from '../../core/server/event-stream.js';
-import type { Server } from '../../core/server/server.js';
+import type { NodeStepEventRequest } from '../../core/server/event-stream.js';
+import type { RaftServer } from '../../core/server/server.js';
 
 /** A step whose messages may still be leaving. `after` is missing for the latest one, which is not over yet. */
-export interface OpenMemberStep extends Omit<PendingStep, 'after'> {
+export interface UnpublishedMemberStep extends Omit<UnflushedStep, 'after'> {
   /** The node's commitIndex after it. */
   readonly commitIndex: number;
   /** Followers to which the leader sends every new entry at once. */
   readonly followers: readonly NodeId[];
-  after: Server | null;
+  after: RaftServer | null;
 }
 
 /** Messages that leave within this many ms after a step belong to it. */
@@ -22,18 +22,18 @@ const STEP_WINDOW_MS = 30;
 export class MemberStepBuffer {
   readonly past = new NodeEventBuffer();
   readonly #boot: string;
-  #open: OpenMemberStep[] = [];
+  #open: UnpublishedMemberStep[] = [];
 
-  readonly #server: () => Server;
+  readonly #server: () => RaftServer;
 
   /** `server` returns the member's present state. */
-  constructor(boot: string, server: () => Server) {
+  constructor(boot: string, server: () => RaftServer) {
     this.#server = server;
     this.#boot = boot;
   }
 
   /** Adds a step. The one before must be over. */
-  begin(step: Omit<OpenMemberStep, 'sends' | 'answers' | 'after'>): OpenMemberStep {
+  begin(step: Omit<UnpublishedMemberStep, 'sends' | 'answers' | 'after'>): UnpublishedMemberStep {
     const open = { ...step, sends: [], answers: [], after: null };
     this.#open.push(open);
     // If this program was held up, its timers fire before it reads the messages that have left meanwhile.
@@ -42,7 +42,7 @@ export class MemberStepBuffer {
   }
 
   /** The latest open step that matches. */
-  find(matches: (step: OpenMemberStep) => boolean): OpenMemberStep | undefined {
+  find(matches: (step: UnpublishedMemberStep) => boolean): UnpublishedMemberStep | undefined {
     return this.#open.findLast(matches);
   }
 
@@ -52,7 +52,7 @@ export class MemberStepBuffer {
     if (last?.after === null) last.after = this.#server();
   }
 
-  #flushUpTo(last: OpenMemberStep): void {
+  #flushUpTo(last: UnpublishedMemberStep): void {
     const end = this.#open.indexOf(last);
     if (end === -1) return;
     this.finish();
@@ -63,7 +63,7 @@ export class MemberStepBuffer {
     this.past.add(
       flushed.map((step, i) => {
         const facts = step.facts.map((fact) => withSentCount(fact, sends, step));
-        const finished = { ...step, facts, after: step.after as Server };
+        const finished = { ...step, facts, after: step.after as RaftServer };
         return encodeStepEvent(finished, this.#boot, first + i);
       }),
     );
@@ -78,8 +78,8 @@ export class MemberStepBuffer {
 /** An entry that the leader has stored, with the number of followers to which it leaves at once. */
 function withSentCount(
   fact: RaftFact,
-  sends: readonly StreamEventRequest[],
-  { followers, before }: OpenMemberStep,
+  sends: readonly NodeStepEventRequest[],
+  { followers, before }: UnpublishedMemberStep,
 ): RaftFact {
   if (fact.kind !== 'entry-stored') return fact;
   const { index, command } = fact;
@@ -93,7 +93,7 @@ function withSentCount(
 }
 
 /** The last entry that a message contains; 0 if it contains none. */
-export function lastSentEntryIndex({ path, body }: StreamEventRequest): number {
+export function lastSentEntryIndex({ path, body }: NodeStepEventRequest): number {
   return path === '/append_entries' && body.entries.length > 0
     ? body.prevLogIndex + body.entries.length
     : 0;

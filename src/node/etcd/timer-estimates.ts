@@ -4,14 +4,14 @@ import { mutableCopyOfNode, type RaftNode } from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
 
 /** Timer settings of the members, in ms. */
-export interface EtcdTiming {
+export interface EtcdTimerSettings {
   readonly heartbeatInterval: number;
   readonly electionTimeout: number;
 }
 
 /** A member's timers, as far as they can be known from outside. Times in ms. */
-export class EtcdTimerEstimates {
-  readonly timing: EtcdTiming;
+export class EtcdTimerEstimator {
+  readonly timing: EtcdTimerSettings;
   resetAt = epochNowMs();
   #heartbeatAt = 0;
   /** After its start, etcd may skip most of the timeout. */
@@ -20,7 +20,7 @@ export class EtcdTimerEstimates {
   #pausedMs = 0;
   #pausedAt: number | null = null;
 
-  constructor(timing: EtcdTiming) {
+  constructor(timing: EtcdTimerSettings) {
     this.timing = timing;
   }
 

@@ -1,13 +1,13 @@
 import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
 import { termAt } from '../../core/raft/node.js';
-import type { EtcdMemberDisk } from './member-disk.js';
+import type { EtcdMemberDiskReader } from './member-disk.js';
 import { lastIndexOfEtcdMessage, type EtcdMessage } from './messages.js';
 
 /**
  * Converts a message to the paper's request, with entries from its sender's disk; null if the paper has no such
  * request.
  */
-export function toRaftRequest(message: EtcdMessage, disk: EtcdMemberDisk): RaftRequest | null {
+export function toRaftRequest(message: EtcdMessage, disk: EtcdMemberDiskReader): RaftRequest | null {
   const { type, from, term, index, logTerm, commit } = message;
   const leaderFields = { term, leaderId: from };
   const append = (prevLogIndex: number, prevLogTerm: number): RaftRequest => {
@@ -55,7 +55,7 @@ export function toRaftReply(
 /** A leader's next try after a rejection. Since 3.5, it skips its entries from later terms than the follower's. */
 export function nextIndexAfterRejection(
   { index, rejectHint, logTerm }: EtcdMessage,
-  { log }: EtcdMemberDisk,
+  { log }: EtcdMemberDiskReader,
 ): number {
   let last = Math.min(rejectHint, log.length);
   if (logTerm > 0) while (termAt(log, last) > logTerm) last--;

@@ -1,4 +1,4 @@
-import { formatCommandPrefix } from '../http/command-prefix.js';
+import { formatCliInvocation } from '../http/command-prefix.js';
 
 /** How to install etcd, by the name of the system. */
 const INSTALL = {
@@ -12,7 +12,7 @@ export type OperatingSystem = keyof typeof INSTALL | 'other';
 const RELEASES = 'https://github.com/etcd-io/etcd/releases';
 
 /** All text of `npm run etcd`. English only, like that of the other programs. */
-export const etcdWords = {
+export const etcdCliTexts = {
   notInstalled: (system: OperatingSystem) =>
     system === 'other'
       ? `etcd is not installed: download it from ${RELEASES} and pass it with --etcd PATH.`
@@ -47,7 +47,7 @@ Ctrl-C stops everything.`,
     'etcd can hand over, or remove or promote one member. Add members with etcdctl, and get snapshots with --snapshot-count.',
   help: `Runs a real etcd cluster on this machine and serves the page that shows it.
 
-  ${formatCommandPrefix('etcd')}
+  ${formatCliInvocation('etcd')}
 
   --etcd PATH   the etcd to use (the installed one)
   --nodes N     the number of members, 1 to 9 (3)

@@ -5,14 +5,14 @@ import { bodyLimit } from 'hono/body-limit';
 import { cors } from 'hono/cors';
 import { MAX_BODY_BYTES } from './post-json.js';
 import type { NodeFaultKind } from './node-driver.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 /** Gives handlers the request and response objects of Node.js. */
 export interface HonoEnv {
   readonly Bindings: HttpBindings;
 }
 
-export interface AccessRules {
+export interface AllowedOriginsAndHosts {
   /** The only origins whose pages may send requests. */
   readonly origins: readonly string[];
   /** The only host names accepted, in lower case. IP addresses are always accepted. */
@@ -27,7 +27,7 @@ export interface AccessRules {
  * to be one, but its POST requests state their origin.
  */
 export function originAndHostGuard(
-  { origins, hostnames }: AccessRules,
+  { origins, hostnames }: AllowedOriginsAndHosts,
   isPeerId: (name: unknown) => boolean,
 ): MiddlewareHandler<HonoEnv> {
   const allowCors = cors({ origin: [...origins], allowMethods: ['GET', 'POST'], maxAge: 600 });
@@ -37,12 +37,12 @@ export function originAndHostGuard(
     const { host = '', origin } = headers;
     const isPeer = method === 'POST' && isPeerId(headers['x-from']);
     if (!isPeer && !isIpAddress(host) && !hostnames.includes(hostnameOf(host))) {
-      return c.json({ error: httpNodeWords.unknownHost(host) }, 403);
+      return c.json({ error: httpNodeTexts.unknownHost(host) }, 403);
     }
     if (origin === undefined) return next();
     return origins.includes(origin)
       ? allowCors(c, next)
-      : c.json({ error: httpNodeWords.forbiddenOrigin(origin) }, 403);
+      : c.json({ error: httpNodeTexts.forbiddenOrigin(origin) }, 403);
   };
 }
 
@@ -52,7 +52,7 @@ const hostnameOf = (host: string) => host.replace(/:\d+$/, '').toLowerCase();
 /** `127.0.0.1:7001`, `[::1]:7001`: DNS rebinding cannot produce these. */
 const isIpAddress = (host: string) => isIP(hostnameOf(host).replace(/^\[(.*)\]$/, '$1')) !== 0;
 
-const rejectTooLarge = (c: Context) => c.json({ error: httpNodeWords.tooLarge }, 413);
+const rejectTooLarge = (c: Context) => c.json({ error: httpNodeTexts.tooLarge }, 413);
 const chunkedBodyLimit = bodyLimit({ maxSize: MAX_BODY_BYTES, onError: rejectTooLarge });
 
 /** Rejects bodies that are too large. Usually the length header is enough. */

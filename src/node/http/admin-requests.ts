@@ -7,11 +7,11 @@ import {
 import { isChangingMembers, whyCannotChangeMembers } from '../../core/raft/members.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
-import type { AdminInput, RequestOptions } from '../../core/server/event-stream.js';
+import type { AdminInput, ClientRequestOptions } from '../../core/server/event-stream.js';
 import { supportsReadMode } from '../../core/server/read-modes.js';
 import { badRequestResponse, type JsonResponse } from './waiting-clients.js';
 import type { PeerRequest } from './peer-client.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 /** The node when an admin request (`/transfer`, `/compact` or `/members`) arrives. */
 interface AdminContext {
@@ -33,10 +33,10 @@ type AdminRequestOf<Kind> = Extract<AdminInput, { kind: Kind }>;
 const MAX_MEMBERS = 18;
 
 /** Returns an error response if the read needs a capability that is off, and otherwise null. */
-export function rejectUnsupportedRead({ read }: RequestOptions, rules: Rules): JsonResponse | null {
+export function rejectUnsupportedRead({ read }: ClientRequestOptions, rules: Rules): JsonResponse | null {
   if (read === undefined || supportsReadMode(read, rules)) return null;
   return badRequestResponse(
-    httpNodeWords.needsCapability(
+    httpNodeTexts.needsCapability(
       `A read by ${read}`,
       read === 'lease' ? 'lease-reads' : 'read-index',
     ),
@@ -72,9 +72,9 @@ function forwardToLeader(
 function planTransfer(input: AdminRequestOf<'transfer'>, ctx: AdminContext): AdminPlan {
   const [{ to }, { node, rules }] = [input, ctx];
   if (!rules.transfers())
-    return badRequestResponse(httpNodeWords.needsCapability('A transfer', 'transfer'));
+    return badRequestResponse(httpNodeTexts.needsCapability('A transfer', 'transfer'));
   if (node.leadership === null) return forwardToLeader('/transfer', { to }, ctx);
-  if (!isVoter(configurationOf(node), to)) return badRequestResponse(httpNodeWords.notAVoter(to));
+  if (!isVoter(configurationOf(node), to)) return badRequestResponse(httpNodeTexts.notAVoter(to));
   const findResponse = ({
     leaderId: leader,
     currentTerm: term,
@@ -92,9 +92,9 @@ function planCompaction(
   { node: { lastApplied }, rules }: AdminContext,
 ): AdminPlan {
   if (!rules.compacts())
-    return badRequestResponse(httpNodeWords.needsCapability('A snapshot', 'snapshots'));
+    return badRequestResponse(httpNodeTexts.needsCapability('A snapshot', 'snapshots'));
   if ((input.index ?? 0) > lastApplied)
-    return badRequestResponse(httpNodeWords.notApplied(lastApplied));
+    return badRequestResponse(httpNodeTexts.notApplied(lastApplied));
   return {
     input,
     findResponse: ({ log }) => ({ status: 200, body: { lastIncludedIndex: log.start } }),
@@ -107,7 +107,7 @@ function planMembershipChange(
 ): AdminPlan {
   const [{ members, catchUp }, { node, rules, addressOf }] = [request, ctx];
   if (rules.changesVoters() === null && !rules.hasLearners())
-    return badRequestResponse(httpNodeWords.change['fixed-voters']);
+    return badRequestResponse(httpNodeTexts.change['fixed-voters']);
   const reason = whyCannotChangeMembers(node, members, rules);
   switch (reason) {
     case 'not-leader':
@@ -121,20 +121,20 @@ function planMembershipChange(
     case null:
       break;
     default:
-      return badRequestResponse(httpNodeWords.change[reason]);
+      return badRequestResponse(httpNodeTexts.change[reason]);
   }
   const [voters, learners] = [members.voters.toSorted(), members.learners.toSorted()];
   const allMembers = new Set([...membersOf(configurationOf(node)), ...voters, ...learners]);
   if (allMembers.size > MAX_MEMBERS)
-    return badRequestResponse(httpNodeWords.tooManyMembers(MAX_MEMBERS));
+    return badRequestResponse(httpNodeTexts.tooManyMembers(MAX_MEMBERS));
   const addresses: Record<NodeId, string> = {};
   for (const id of allMembers) {
     const address = members.addresses?.[id] ?? addressOf(id);
-    if (address === undefined) return badRequestResponse(httpNodeWords.noAddress(id));
+    if (address === undefined) return badRequestResponse(httpNodeTexts.noAddress(id));
     const { origin } = new URL(address);
     // One process would count as two voters.
     if (Object.values(addresses).includes(origin))
-      return badRequestResponse(httpNodeWords.sharedAddress(origin));
+      return badRequestResponse(httpNodeTexts.sharedAddress(origin));
     addresses[id] = origin;
   }
   const targetConfiguration = formatConfiguration({ voters: [voters], learners });

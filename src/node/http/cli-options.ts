@@ -11,7 +11,7 @@ import {
 import type { NodeId } from '../../core/raft/node.js';
 import { isHttpOrigin, isValidNodeId } from './field-schemas.js';
 import { isMembershipCapability, type HttpNodeSettings } from './node-settings.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 /** An error that the user can fix. Its message is one sentence. */
 export class UsageError extends Error {}
@@ -36,23 +36,23 @@ export interface NodeCliOptions {
 }
 
 /** Turns file system errors into usage errors. */
-export function withFolderErrors<T>(folder: string, action: () => T): T {
+export function rethrowFsAsUsageError<T>(folder: string, action: () => T): T {
   try {
     return action();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    return throwUsageError(httpNodeWords.disk.failed(folder, error));
+    return throwUsageError(httpNodeTexts.disk.failed(folder, error));
   }
 }
 
 /** Turns errors from `parseArgs` into usage errors. */
-export function withUsageErrors<T>(parse: () => T): T {
+export function rethrowAsUsageError<T>(parse: () => T): T {
   try {
     return parse();
   } catch (error) {
     // Node's first sentence, without its advice about arguments that start with a dash.
     const [message = ''] = (error as Error).message.split('. ');
-    return throwUsageError(`${message.replace(/\.$/, '')}. ${httpNodeWords.seeHelp}`);
+    return throwUsageError(`${message.replace(/\.$/, '')}. ${httpNodeTexts.seeHelp}`);
   }
 }
 
@@ -90,18 +90,18 @@ export function parseRaftFlags(values: {
 }): Pick<HttpNodeSettings, 'capabilities' | 'snapshotAfter'> {
   const names = values.capabilities.split(/[\s,]+/).filter((name) => name !== '');
   const capabilities = withRequiredCapabilities(names.map(parseCapability));
-  if (!areCapabilitiesCompatible(capabilities)) throwUsageError(httpNodeWords.incompatible);
+  if (!areCapabilitiesCompatible(capabilities)) throwUsageError(httpNodeTexts.incompatible);
   const compacts = capabilities.includes('snapshots');
   const { 'snapshot-after': after = compacts ? DEFAULT_SNAPSHOT_AFTER : '0' } = values;
   const snapshotAfter = parseIntegerFlag('--snapshot-after', after, 0, 1_000_000);
-  if (snapshotAfter > 0 && !compacts) throwUsageError(httpNodeWords.needsSnapshots);
+  if (snapshotAfter > 0 && !compacts) throwUsageError(httpNodeTexts.needsSnapshots);
   return { capabilities, snapshotAfter };
 }
 
 function parseCapability(name: string): CapabilityName {
   return (
     CAPABILITY_NAMES.find((capability) => capability === name) ??
-    throwUsageError(httpNodeWords.badCapability(name))
+    throwUsageError(httpNodeTexts.badCapability(name))
   );
 }
 
@@ -119,9 +119,9 @@ const NODE_FLAGS = {
 
 /** Returns null for `--help`. */
 export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOptions | null> {
-  const values = withUsageErrors(() => parseArgs({ args: [...args], options: NODE_FLAGS }).values);
+  const values = rethrowAsUsageError(() => parseArgs({ args: [...args], options: NODE_FLAGS }).values);
   if (values.help) return null;
-  const id = parseNodeId(values.id ?? throwUsageError(httpNodeWords.noId));
+  const id = parseNodeId(values.id ?? throwUsageError(httpNodeTexts.noId));
   const peers = parsePeers(values.peers, id);
   const listen = parseListenAddress(values.listen);
   const raft = parseRaftFlags(values);
@@ -130,11 +130,11 @@ export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOpt
   );
   if (values.data === undefined && (values.join || needsDisk !== undefined)) {
     throwUsageError(
-      httpNodeWords.needsData(values.join ? '--join' : `--capabilities ${needsDisk}`),
+      httpNodeTexts.needsData(values.join ? '--join' : `--capabilities ${needsDisk}`),
     );
   }
   if (values.join && !raft.capabilities.some(isMembershipCapability))
-    throwUsageError(httpNodeWords.needsMembershipCapability('--join'));
+    throwUsageError(httpNodeTexts.needsMembershipCapability('--join'));
   await checkPeersReachable(peers, listen);
   return {
     settings: {
@@ -147,25 +147,25 @@ export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOpt
     listen,
     origins: values.cors.map(parseOrigin),
     faults: values['allow-faults'],
-    data: values.data === '' ? throwUsageError(httpNodeWords.disk.noName) : (values.data ?? null),
+    data: values.data === '' ? throwUsageError(httpNodeTexts.disk.noName) : (values.data ?? null),
   };
 }
 
 function parseNodeId(text: string): NodeId {
-  return isValidNodeId(text) ? text : throwUsageError(httpNodeWords.badId(text));
+  return isValidNodeId(text) ? text : throwUsageError(httpNodeTexts.badId(text));
 }
 
 function parsePeers(text: string, self: NodeId): ReadonlyMap<NodeId, URL> {
   const peers = new Map<NodeId, URL>();
   for (const part of text.split(',').filter((item) => item.trim() !== '')) {
     const [, name = '', address = ''] =
-      /^([^=]*)=(.*)$/.exec(part.trim()) ?? throwUsageError(httpNodeWords.badPeer(part));
+      /^([^=]*)=(.*)$/.exec(part.trim()) ?? throwUsageError(httpNodeTexts.badPeer(part));
     const id = parseNodeId(name);
-    if (id === self) throwUsageError(httpNodeWords.selfAsPeer(id));
-    if (peers.has(id)) throwUsageError(httpNodeWords.duplicatePeer(id));
+    if (id === self) throwUsageError(httpNodeTexts.selfAsPeer(id));
+    if (peers.has(id)) throwUsageError(httpNodeTexts.duplicatePeer(id));
     peers.set(
       id,
-      isHttpOrigin(address) ? new URL(address) : throwUsageError(httpNodeWords.badPeer(part)),
+      isHttpOrigin(address) ? new URL(address) : throwUsageError(httpNodeTexts.badPeer(part)),
     );
   }
   return peers;
@@ -184,10 +184,10 @@ async function checkPeersReachable(
     Array.from(peers, async ([id, { hostname }]) => {
       const name = hostname.replace(/^\[|\]$/g, '');
       const address = await resolveHost(name).catch(() =>
-        throwUsageError(httpNodeWords.unknownPeer(id, name)),
+        throwUsageError(httpNodeTexts.unknownPeer(id, name)),
       );
       if (isLoopbackOnly && !isLocalAddress(address))
-        throwUsageError(httpNodeWords.unreachableFromPeer(host, port, id));
+        throwUsageError(httpNodeTexts.unreachableFromPeer(host, port, id));
     }),
   );
 }
@@ -204,34 +204,34 @@ function parseListenAddress(text: string): ListenAddress {
   const isValidHost = v6 === undefined ? /^[\w.-]+$/.test(host) : isIP(host) === 6;
   return isValidHost && digits !== '' && port <= 65_535
     ? { host, port }
-    : throwUsageError(httpNodeWords.badAddress(text));
+    : throwUsageError(httpNodeTexts.badAddress(text));
 }
 
 const parseMs = (option: string, text: string) => parseIntegerFlag(option, text, 10, 60_000);
 
 function parseElectionRange(text: string): readonly [number, number] {
   const [, min = '', max = ''] =
-    /^(\d+)-(\d+)$/.exec(text) ?? throwUsageError(httpNodeWords.badRange(text));
+    /^(\d+)-(\d+)$/.exec(text) ?? throwUsageError(httpNodeTexts.badRange(text));
   const range = [parseMs('--election', min), parseMs('--election', max)] as const;
-  return range[0] <= range[1] ? range : throwUsageError(httpNodeWords.badRange(text));
+  return range[0] <= range[1] ? range : throwUsageError(httpNodeTexts.badRange(text));
 }
 
 function parseOrigin(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
   return url !== null && url.origin === text
     ? text
-    : throwUsageError(httpNodeWords.badOrigin(text));
+    : throwUsageError(httpNodeTexts.badOrigin(text));
 }
 
 export function parseIntegerFlag(option: string, text: string, min: number, max: number): number {
   const number = Number(text);
   return /^\d+$/.test(text) && number >= min && number <= max
     ? number
-    : throwUsageError(httpNodeWords.badNumber(option, text, min, max));
+    : throwUsageError(httpNodeTexts.badNumber(option, text, min, max));
 }
 
 export function parsePageUrlFlag(text: string): URL {
-  return URL.canParse(text) ? new URL(text) : throwUsageError(httpNodeWords.badOrigin(text));
+  return URL.canParse(text) ? new URL(text) : throwUsageError(httpNodeTexts.badOrigin(text));
 }
 
 /** True for addresses that only this machine can reach. */

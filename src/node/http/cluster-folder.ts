@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { array, is, string } from 'valibot';
-import { UsageError, withFolderErrors } from './cli-options.js';
-import { httpNodeWords } from './words.js';
+import { UsageError, rethrowFsAsUsageError } from './cli-options.js';
+import { httpNodeTexts } from './words.js';
 
 /* The folder of `raftarium cluster` has a folder for each node, and the options with which the cluster last ran. */
 
@@ -18,18 +18,18 @@ export function loadClusterOptions(folder: string | undefined): readonly string[
   } catch {
     // Reported below.
   }
-  throw new UsageError(httpNodeWords.disk.badOptions(optionsFileIn(folder)));
+  throw new UsageError(httpNodeTexts.disk.badOptions(optionsFileIn(folder)));
 }
 
 export function saveClusterOptions(folder: string, options: readonly string[]): void {
-  withFolderErrors(folder, () =>
+  rethrowFsAsUsageError(folder, () =>
     writeFileSync(optionsFileIn(folder), `${JSON.stringify(options)}\n`),
   );
 }
 
 /** Creates the folder if needed; without a name, creates a temporary one. */
 export function createClusterFolder(folder: string | undefined): string {
-  return withFolderErrors(folder ?? tmpdir(), () => {
+  return rethrowFsAsUsageError(folder ?? tmpdir(), () => {
     if (folder === undefined) return mkdtempSync(join(tmpdir(), 'raftarium-cluster-'));
     mkdirSync(folder, { recursive: true });
     return resolve(folder);

@@ -1,7 +1,7 @@
 import { env } from 'node:process';
 
 /** For help texts: `npm run -s judge --` in a checkout, otherwise `npx raftarium judge`. */
-export function formatCommandPrefix(scriptName: string): string {
+export function formatCliInvocation(scriptName: string): string {
   return env['npm_lifecycle_event'] === scriptName
     ? `npm run -s ${scriptName} --`
     : `npx raftarium ${scriptName.replace(/:.*/, '')}`;

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from './cli-options.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 /**
  * Claims a folder for the process that listens at `address`, and returns a function that releases it. A killed process
@@ -13,7 +13,7 @@ export function lockDataFolder(folder: string, address: string): () => void {
   if (existsSync(file)) {
     const [pid, ownerAddress] = readFileSync(file, 'utf8').trim().split(' ');
     if (ownerAddress !== address && isProcessAlive(Number(pid))) {
-      throw new UsageError(httpNodeWords.disk.inUse(folder, Number(pid), file));
+      throw new UsageError(httpNodeTexts.disk.inUse(folder, Number(pid), file));
     }
     release();
   }

@@ -7,17 +7,17 @@ import {
   type NodeId,
   type PersistentState,
 } from '../../core/raft/node.js';
-import type { DiskContents, Server } from '../../core/server/server.js';
+import type { DiskContents, RaftServer } from '../../core/server/server.js';
 import { lockDataFolder } from './data-folder-lock.js';
 import { UsageError } from './cli-options.js';
-import { RecordFile, fsyncFolder } from './record-file.js';
+import { ChecksummedJsonLinesFile, fsyncFolder } from './record-file.js';
 import {
   initialPeerIds,
-  createServerFromSettings,
+  initialRaftServerState,
   type HttpNodeSettings,
 } from './node-settings.js';
 import { commonLogPrefixLength } from './event-encoding.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 const FORMAT_VERSION = 1;
 
@@ -35,11 +35,11 @@ interface FolderIdentity {
 type StateRecord = DiskContents & { readonly from: number };
 
 /** The folder of `--data`, with a node's persistent state (Figure 2, D§3.8). */
-export class DataFolder {
-  readonly #records: RecordFile;
+export class PersistentStateStore {
+  readonly #records: ChecksummedJsonLinesFile;
   readonly #identity: FolderIdentity;
   readonly #unlock: () => void;
-  #saved: Server;
+  #saved: RaftServer;
 
   /** Opens or creates the folder, for the process that listens at `address`. */
   constructor(
@@ -51,7 +51,7 @@ export class DataFolder {
     mkdirSync(path, { recursive: true });
     this.#unlock = lockDataFolder(path, address);
     try {
-      this.#records = new RecordFile(join(path, 'raft.log'));
+      this.#records = new ChecksummedJsonLinesFile(join(path, 'raft.log'));
       const records = this.#records.recover(warn) as readonly [
         (FolderIdentity & StateRecord)?,
         ...StateRecord[],
@@ -59,9 +59,9 @@ export class DataFolder {
       const [first] = records;
       const expected = createIdentity(settings);
       const { format, name, id, peers } = first ?? expected;
-      if (format !== FORMAT_VERSION) throw new UsageError(httpNodeWords.disk.newerFormat(path));
+      if (format !== FORMAT_VERSION) throw new UsageError(httpNodeTexts.disk.newerFormat(path));
       this.#identity = { format, name, id, peers };
-      this.#saved = createServerFromSettings(
+      this.#saved = initialRaftServerState(
         settings,
         peers,
         first && replayRecords(records as readonly StateRecord[]),
@@ -82,12 +82,12 @@ export class DataFolder {
   }
 
   /** The server as it was last saved or loaded. */
-  get saved(): Server {
+  get saved(): RaftServer {
     return this.#saved;
   }
 
   /** Returns when all changes since the last call are on the disk. They share one sync. */
-  save(server: Server): void {
+  save(server: RaftServer): void {
     const [before, after] = [this.#saved.node, server.node];
     if (PERSISTENT_FIELDS.every((field) => before[field] === after[field])) return;
     if (before.log.snapshot !== after.log.snapshot) this.#rewrite(after);
@@ -125,14 +125,14 @@ function checkIdentity(
   { log }: PersistentState,
 ): void {
   if (found.id !== expected.id)
-    throw new UsageError(httpNodeWords.disk.belongsToOtherNode(path, found.id, expected.id));
+    throw new UsageError(httpNodeTexts.disk.belongsToOtherNode(path, found.id, expected.id));
   // Once the log has a configuration, `--peers` no longer defines the members.
   if (
     log.configured === null &&
     found.peers !== null &&
     found.peers.join() !== expected.peers?.join()
   ) {
-    throw new UsageError(httpNodeWords.disk.otherPeers(path, found.peers));
+    throw new UsageError(httpNodeTexts.disk.otherPeers(path, found.peers));
   }
 }
 

@@ -1,4 +1,4 @@
-import type { StreamEvent } from '../../core/server/event-stream.js';
+import type { NodeStepEvent } from '../../core/server/event-stream.js';
 
 /** Events are kept for readers that reconnect. */
 const MAX_EVENTS = 1000;
@@ -8,7 +8,7 @@ const MAX_TOTAL_KEYS = 500_000;
 
 /** The latest events of a process in order, and readers that wait for the next one. */
 export class NodeEventBuffer {
-  #events: StreamEvent[] = [];
+  #events: NodeStepEvent[] = [];
   /** Number of events to keep; older ones are removed when there are twice as many. */
   #capacity = MAX_EVENTS / 10;
   #lastSeq = 0;
@@ -19,7 +19,7 @@ export class NodeEventBuffer {
     return this.#lastSeq;
   }
 
-  add(events: readonly StreamEvent[]): void {
+  add(events: readonly NodeStepEvent[]): void {
     const latest = events.at(-1);
     if (latest === undefined) return;
     this.#events.push(...events);
@@ -37,7 +37,7 @@ export class NodeEventBuffer {
   }
 
   /** Up to `limit` events after `seq`; null if they are no longer kept or have not happened yet. */
-  eventsAfter(seq: number, limit: number): readonly StreamEvent[] | null {
+  eventsAfter(seq: number, limit: number): readonly NodeStepEvent[] | null {
     const from = this.#events.length - (this.#lastSeq - seq);
     return from < 0 || seq > this.#lastSeq ? null : this.#events.slice(from, from + limit);
   }

@@ -1,15 +1,15 @@
 import type { RaftFact } from '../../core/raft/facts.js';
 import type { Snapshot } from '../../core/raft/log.js';
-import type { Leadership, Log, NodeId, RaftNode } from '../../core/raft/node.js';
+import type { LeaderVolatileState, Log, NodeId, RaftNode } from '../../core/raft/node.js';
 import type {
-  StreamEventReply,
-  StreamNodeState,
-  StreamEvent,
-  StreamEventInput,
-  StreamEventRequest,
+  NodeStepEventReply,
+  NodeStepEventState,
+  NodeStepEvent,
+  NodeStepEventInput,
+  NodeStepEventRequest,
 } from '../../core/server/event-stream.js';
-import type { Server } from '../../core/server/server.js';
-import { EMPTY_REPLICATED_STATE } from '../../core/server/replicated-state.js';
+import type { RaftServer } from '../../core/server/server.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/replicated-state.js';
 
 export interface ActiveFaults {
   readonly paused: boolean;
@@ -19,18 +19,18 @@ export interface ActiveFaults {
 }
 
 /** A step that waits for the driver's next flush, when it is known which of `sends` were sent. */
-export interface PendingStep {
+export interface UnflushedStep {
   readonly at: number;
-  readonly input: StreamEventInput;
-  readonly sends: StreamEventRequest[];
-  readonly answers: StreamEventReply[];
+  readonly input: NodeStepEventInput;
+  readonly sends: NodeStepEventRequest[];
+  readonly answers: NodeStepEventReply[];
   readonly facts: readonly RaftFact[];
   readonly before: RaftNode;
-  readonly after: Server;
+  readonly after: RaftServer;
   readonly faults: ActiveFaults;
 }
 
-export function encodeStepEvent(step: PendingStep, boot: string, seq: number): StreamEvent {
+export function encodeStepEvent(step: UnflushedStep, boot: string, seq: number): NodeStepEvent {
   const { at, input, sends, answers, facts, before, after, faults } = step;
   const from = commonLogPrefixLength(before.log, after.node.log) + 1;
   const state = encodeNodeState(after, from, faults, before.log.snapshot);
@@ -39,11 +39,11 @@ export function encodeStepEvent(step: PendingStep, boot: string, seq: number): S
 
 /** Includes the log entries from index `from` on, and the snapshot unless it is `previousSnapshot`. */
 export function encodeNodeState(
-  { node, machine, sessions }: Server,
+  { node, machine, sessions }: RaftServer,
   from: number,
   faults: ActiveFaults,
   previousSnapshot: Snapshot | null = null,
-): StreamNodeState {
+): NodeStepEventState {
   const { log, firstConfiguration } = node;
   const { length, start, snapshot } = log;
   return {
@@ -64,12 +64,12 @@ export function encodeNodeState(
     leadership: node.leadership && encodeLeadership(node.leadership),
     ...(node.leaderHeardAt !== null && { leaderHeardAt: node.leaderHeardAt }),
     machine,
-    ...(sessions !== EMPTY_REPLICATED_STATE.sessions && { sessions }),
+    ...(sessions !== EMPTY_STATE_MACHINE_STATE.sessions && { sessions }),
     ...faults,
   };
 }
 
-function encodeLeadership({ nextIndex, matchIndex, heartbeatTimer, beyond }: Leadership) {
+function encodeLeadership({ nextIndex, matchIndex, heartbeatTimer, beyond }: LeaderVolatileState) {
   return { nextIndex, matchIndex, heartbeatTimer, ...(beyond !== null && { beyond }) };
 }
 

@@ -1,14 +1,14 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { StreamEventInput } from '../../core/server/event-stream.js';
+import type { NodeStepEventInput } from '../../core/server/event-stream.js';
 import type { ActiveFaults } from './event-encoding.js';
 
-export type NodeFaultKind = Extract<StreamEventInput, { kind: 'fault' }>['fault'];
+export type NodeFaultKind = Extract<NodeStepEventInput, { kind: 'fault' }>['fault'];
 
 /** Limit for messages queued for a paused process, like the operating system's limit for a frozen one. */
 const MAX_HELD_MESSAGES = 100;
 
 /** The faults of `--allow-faults`: holds messages while the process is paused, and drops those of cut links. */
-export class FaultGate {
+export class FaultInjector {
   #faults: ActiveFaults = { paused: false, cut: [] };
   #resumed: Promise<void> | null = null;
   #resume: () => void = () => undefined;

@@ -1,39 +1,39 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../core/raft/node.js';
 import { MAX_CLIENT_NAME_LENGTH } from '../../core/server/replicated-state.js';
-import { recordSchema } from '../../external/observed/rpc-schemas.js';
+import { dictionarySchema } from '../../external/observed/rpc-schemas.js';
 import { maxPlausibleTerm } from './clock.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 /* Schemas for the fields of bodies. The error message of each says what the field must be. */
 
 export const integerSchema = (min: number) => {
-  const expected = httpNodeWords.integer(min);
+  const expected = httpNodeTexts.integer(min);
   return v.pipe(v.number(expected), v.safeInteger(expected), v.minValue(min, expected));
 };
 
 export const termSchema = (min: number) =>
   v.pipe(
     integerSchema(min),
-    v.check((value) => value <= maxPlausibleTerm(), httpNodeWords.plausibleTerm),
+    v.check((value) => value <= maxPlausibleTerm(), httpNodeTexts.plausibleTerm),
   );
 
-export const booleanSchema = v.boolean(httpNodeWords.boolean);
+export const booleanSchema = v.boolean(httpNodeTexts.boolean);
 
 const boundedStringSchema = (maxLength: number) =>
-  v.pipe(v.string(httpNodeWords.text), v.maxLength(maxLength, httpNodeWords.shortText(maxLength)));
+  v.pipe(v.string(httpNodeTexts.text), v.maxLength(maxLength, httpNodeTexts.shortText(maxLength)));
 
 export type NodeIdSchema = v.GenericSchema<unknown, NodeId>;
 
 export const knownNodeIdSchema = (ids: readonly NodeId[]): NodeIdSchema =>
-  v.picklist(ids, httpNodeWords.oneOf(ids));
+  v.picklist(ids, httpNodeTexts.oneOf(ids));
 
 /** Names are keys of objects, and `client` stands for callers that are not nodes. */
 export const isValidNodeId = (name: unknown): name is NodeId =>
   typeof name === 'string' && /^\w{1,16}$/.test(name) && !(name in {}) && name !== 'client';
 
-export const anyNodeIdSchema: NodeIdSchema = v.custom<NodeId>(isValidNodeId, httpNodeWords.name);
-export const nodeIdListSchema = v.array(anyNodeIdSchema, httpNodeWords.list);
+export const anyNodeIdSchema: NodeIdSchema = v.custom<NodeId>(isValidNodeId, httpNodeTexts.name);
+export const nodeIdListSchema = v.array(anyNodeIdSchema, httpNodeTexts.list);
 
 export function isHttpOrigin(address: string): boolean {
   const url = address.length < 300 && URL.canParse(address) ? new URL(address) : null;
@@ -41,27 +41,27 @@ export function isHttpOrigin(address: string): boolean {
 }
 
 export const addressesSchema = v.exactOptional(
-  recordSchema(v.pipe(v.string(), v.check(isHttpOrigin)), httpNodeWords.addresses),
+  dictionarySchema(v.pipe(v.string(), v.check(isHttpOrigin)), httpNodeTexts.addresses),
 );
 
 export const configurationSchema = v.object(
   {
     voters: v.pipe(
-      v.array(nodeIdListSchema, httpNodeWords.list),
+      v.array(nodeIdListSchema, httpNodeTexts.list),
       v.check(
         (sets) => [1, 2].includes(sets.length) && sets.every((set) => set.length > 0),
-        httpNodeWords.voters,
+        httpNodeTexts.voters,
       ),
     ),
     learners: nodeIdListSchema,
     addresses: addressesSchema,
   },
-  httpNodeWords.object,
+  httpNodeTexts.object,
 );
 
 export const clientIdSchema = v.pipe(
   boundedStringSchema(MAX_CLIENT_NAME_LENGTH),
-  v.regex(/\S/, httpNodeWords.client),
+  v.regex(/\S/, httpNodeTexts.client),
 );
 
 /** Limit in characters, longer than any command of the key-value store, because Raft does not interpret commands. */
@@ -72,14 +72,14 @@ export const logEntrySchema = v.object(
     term: integerSchema(1),
     command: boundedStringSchema(MAX_ENTRY_CHARS),
     session: v.exactOptional(
-      v.object({ client: clientIdSchema, sequence: integerSchema(0) }, httpNodeWords.object),
+      v.object({ client: clientIdSchema, sequence: integerSchema(0) }, httpNodeTexts.object),
     ),
     configuration: v.exactOptional(configurationSchema),
   },
-  httpNodeWords.object,
+  httpNodeTexts.object,
 );
 
-export const COMMAND_RESULT_FIELDS = {
+export const COMMAND_RESULT_FIELD_SCHEMAS = {
   index: integerSchema(0),
   term: termSchema(0),
   result: v.nullable(v.string()),
@@ -88,14 +88,14 @@ export const COMMAND_RESULT_FIELDS = {
 /** The `data` of a snapshot. */
 export const snapshotDataSchema = v.object(
   {
-    machine: recordSchema(v.string(), httpNodeWords.machine),
+    machine: dictionarySchema(v.string(), httpNodeTexts.machine),
     sessions: v.optional(
-      recordSchema(
-        v.object({ sequence: integerSchema(0), ...COMMAND_RESULT_FIELDS }),
-        httpNodeWords.sessions,
+      dictionarySchema(
+        v.object({ sequence: integerSchema(0), ...COMMAND_RESULT_FIELD_SCHEMAS }),
+        httpNodeTexts.sessions,
       ),
       {},
     ),
   },
-  httpNodeWords.object,
+  httpNodeTexts.object,
 );

@@ -1,48 +1,48 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { withCapabilities } from '../../core/raft/capabilities.js';
-import type { StepTime, RaftRequest } from '../../core/raft/messages.js';
+import type { StepClockAndTimeouts, RaftRequest } from '../../core/raft/messages.js';
 import { configurationOf, nextDeadline, type NodeId } from '../../core/raft/node.js';
 import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../../core/raft/rules.js';
 import type {
-  StreamEventReply,
-  StreamEvent,
-  StreamEventInput,
+  NodeStepEventReply,
+  NodeStepEvent,
+  NodeStepEventInput,
   AdminInput,
-  RequestOptions,
+  ClientRequestOptions,
 } from '../../core/server/event-stream.js';
 import { isSnapshotDue, stepServer } from '../../core/server/step-server.js';
-import { removeWaitingClient, startServer } from '../../core/server/server.js';
-import type { ForwardedCommand, Server, ServerInput } from '../../core/server/server.js';
+import { removeWaitingClient, startRaftServer } from '../../core/server/server.js';
+import type { ForwardedCommand, RaftServer, ServerInput } from '../../core/server/server.js';
 import {
-  WaitingClients,
+  ClientResponseQueue,
   forwardingFailureResponse,
   CLIENT_TIMEOUT_MS,
   TIMED_OUT_RESPONSE,
   type JsonResponse,
 } from './waiting-clients.js';
 import { DeadlineTimer, epochNowMs } from './clock.js';
-import type { DataFolder } from './data-folder.js';
-import { FaultGate, type NodeFaultKind } from './fault-gate.js';
+import type { PersistentStateStore } from './data-folder.js';
+import { FaultInjector, type NodeFaultKind } from './fault-gate.js';
 import { rejectUnsupportedRead, planAdminRequest } from './admin-requests.js';
 import { PeerOutbox, type OutgoingRpc } from './peer-outbox.js';
 import { NodeEventBuffer } from './event-buffer.js';
 import { PeerClient } from './peer-client.js';
 import { parseClientReply, parseAdminReply } from './schemas.js';
-import type { ServedNode } from './served-node.js';
-import { createServerFromSettings, type HttpNodeSettings } from './node-settings.js';
+import type { NodeRoutesBackend } from './served-node.js';
+import { initialRaftServerState, type HttpNodeSettings } from './node-settings.js';
 import {
   encodeStepEvent,
   encodeNodeState,
   type ActiveFaults,
-  type PendingStep,
+  type UnflushedStep,
 } from './event-encoding.js';
 
 export type { NodeFaultKind };
 
 /** The services that a driver needs from its process. */
-export interface DriverHost {
+export interface NodeDriverDependencies {
   /** Null if everything stays in memory. */
-  readonly disk: Pick<DataFolder, 'name' | 'saved' | 'save'> | null;
+  readonly disk: Pick<PersistentStateStore, 'name' | 'saved' | 'save'> | null;
   /** The URL at which peers reach the node; missing if it listens on several addresses. */
   readonly address?: string | undefined;
   readonly warn: (message: string) => void;
@@ -55,24 +55,24 @@ export interface DriverHost {
  * at the end of the event loop's iteration, after the state has been saved. Commands that arrive together thus share
  * one sync and one RPC to each peer, and RPCs are sent before the responses to waiting clients.
  */
-export class NodeDriver implements ServedNode {
+export class NodeDriver implements NodeRoutesBackend {
   readonly boot = randomBytes(3).toString('hex');
   readonly eventBuffer = new NodeEventBuffer();
   readonly settings: HttpNodeSettings;
   readonly extraStateFields: object;
-  #server: Server;
-  #pendingSteps: PendingStep[] = [];
+  #server: RaftServer;
+  #pendingSteps: UnflushedStep[] = [];
   #exchangeCount = 0;
   #stopped = false;
-  readonly #host: DriverHost;
+  readonly #host: NodeDriverDependencies;
   readonly #rules: Rules;
-  readonly #gate = new FaultGate();
+  readonly #gate = new FaultInjector();
   readonly #peers: PeerClient;
   readonly #outboxes = new Map<NodeId, PeerOutbox>();
-  readonly #clients = new WaitingClients();
+  readonly #clients = new ClientResponseQueue();
   readonly #deadlineTimer = new DeadlineTimer(() => this.#handleDeadline());
 
-  constructor(settings: HttpNodeSettings, host: DriverHost) {
+  constructor(settings: HttpNodeSettings, host: NodeDriverDependencies) {
     const { capabilities, snapshotAfter } = settings;
     this.extraStateFields = { capabilities, disk: host.disk?.name ?? null, snapshotAfter };
     this.#host = host;
@@ -82,15 +82,15 @@ export class NodeDriver implements ServedNode {
     );
     this.#peers = new PeerClient(settings, this.#gate, host.warn);
     this.settings = { ...settings, peers: this.#peers.addresses };
-    const emptyServer = createServerFromSettings(settings);
+    const emptyServer = initialRaftServerState(settings);
     const at = this.#timing();
-    this.#server = startServer(host.disk?.saved ?? emptyServer, at, this.#rules);
+    this.#server = startRaftServer(host.disk?.saved ?? emptyServer, at, this.#rules);
     this.#peers.updateAddresses(this.#server.node.log.configured);
     this.#recordStep(this.#initialInput('start'), emptyServer, at.now);
     this.#deadlineTimer.set(nextDeadline(this.#server.node));
   }
 
-  get server(): Server {
+  get server(): RaftServer {
     return this.#server;
   }
 
@@ -98,7 +98,7 @@ export class NodeDriver implements ServedNode {
     return this.#gate.faults;
   }
 
-  fullStateEvent(): StreamEvent {
+  fullStateEvent(): NodeStepEvent {
     this.#flush();
     return {
       seq: this.eventBuffer.lastSeq,
@@ -133,7 +133,7 @@ export class NodeDriver implements ServedNode {
     from: NodeId,
     command: string,
     exchange: string,
-    requestOptions: RequestOptions = {},
+    requestOptions: ClientRequestOptions = {},
   ): Promise<JsonResponse | null> {
     if (!(await this.#gate.admits(from))) return null;
     const rejection = rejectUnsupportedRead(requestOptions, this.#rules);
@@ -195,19 +195,19 @@ export class NodeDriver implements ServedNode {
 
   // Steps
 
-  #initialInput(kind: 'start' | 'snapshot'): StreamEventInput {
+  #initialInput(kind: 'start' | 'snapshot'): NodeStepEventInput {
     const { capabilities } = this.settings;
     return { kind, ...(capabilities.length > 0 && { capabilities }) };
   }
 
-  #timing(): StepTime {
+  #timing(): StepClockAndTimeouts {
     const { heartbeatInterval, electionTimeout: electionTimeouts } = this.settings;
     const [min, max] = electionTimeouts;
     const electionTimeout = randomInt(min, max + 1);
     return { now: epochNowMs(), electionTimeout, electionTimeouts, heartbeatInterval };
   }
 
-  #runStep(input: ServerInput, observed: StreamEventInput) {
+  #runStep(input: ServerInput, observed: NodeStepEventInput) {
     const before = this.#server;
     const at = this.#timing();
     const result = stepServer(before, input, at, this.#rules);
@@ -237,11 +237,11 @@ export class NodeDriver implements ServedNode {
 
   /** Readers get the event at the next flush, when it is known which of `sends` were sent. */
   #recordStep(
-    input: StreamEventInput,
+    input: NodeStepEventInput,
     before = this.#server,
     at = epochNowMs(),
-    facts: PendingStep['facts'] = [],
-  ): PendingStep {
+    facts: UnflushedStep['facts'] = [],
+  ): UnflushedStep {
     const [after, faults] = [this.#server, this.faults];
     const step = { at, input, sends: [], answers: [], facts, before: before.node, after, faults };
     if (this.#pendingSteps.push(step) === 1) setImmediate(() => this.#flush());
@@ -273,8 +273,8 @@ export class NodeDriver implements ServedNode {
 
   #respondToClient(
     call: number,
-    response: Omit<StreamEventReply, 'exchange'>,
-    step: PendingStep,
+    response: Omit<NodeStepEventReply, 'exchange'>,
+    step: UnflushedStep,
   ): void {
     const sentResponse = this.#clients.queueResponse(call, response);
     if (sentResponse !== null) step.answers.push(sentResponse);
@@ -294,7 +294,7 @@ export class NodeDriver implements ServedNode {
   async #send(
     message: OutgoingRpc,
     outbox: PeerOutbox,
-    steps: readonly PendingStep[],
+    steps: readonly UnflushedStep[],
   ): Promise<void> {
     const { send, step } = message;
     const exchange = this.newExchangeId();
@@ -310,7 +310,7 @@ export class NodeDriver implements ServedNode {
     }
   }
 
-  async #forward({ call, to, ...body }: ForwardedCommand, step: PendingStep): Promise<void> {
+  async #forward({ call, to, ...body }: ForwardedCommand, step: UnflushedStep): Promise<void> {
     const exchange = this.newExchangeId();
     const send = { to, path: '/request', body } as const;
     step.sends.push({ exchange, ...send });

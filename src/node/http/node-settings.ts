@@ -1,6 +1,6 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import { EMPTY_CONFIGURATION, type NodeId } from '../../core/raft/configuration.js';
-import { createServer, type DiskContents, type Server } from '../../core/server/server.js';
+import { createRaftServer, type DiskContents, type RaftServer } from '../../core/server/server.js';
 
 /** Start-up settings of a process. Times in ms. */
 export interface HttpNodeSettings {
@@ -25,15 +25,15 @@ export const initialPeerIds = ({ peers, joins }: HttpNodeSettings): readonly Nod
   joins ? null : [...peers.keys()].toSorted();
 
 /** The server has not been started yet. */
-export function createServerFromSettings(
+export function initialRaftServerState(
   settings: HttpNodeSettings,
   peers = initialPeerIds(settings),
   disk?: DiskContents,
-): Server {
+): RaftServer {
   const { id, capabilities } = settings;
-  if (peers === null) return createServer(id, [], disk, EMPTY_CONFIGURATION);
+  if (peers === null) return createRaftServer(id, [], disk, EMPTY_CONFIGURATION);
   const initialConfiguration = { voters: [[id, ...peers].toSorted()], learners: [] };
-  return createServer(
+  return createRaftServer(
     id,
     peers,
     disk,

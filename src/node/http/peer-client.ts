@@ -1,15 +1,15 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { LoggedConfiguration } from '../../core/raft/log.js';
+import type { ConfigurationWithIndex } from '../../core/raft/log.js';
 import type { OutgoingRequest } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { postJsonWithTimeout, type HttpCallResult } from './post-json.js';
+import { postJsonWithTimeout, type HttpResponseOrFailure } from './post-json.js';
 import { CLIENT_TIMEOUT_MS } from './waiting-clients.js';
 import { epochNowMs } from './clock.js';
-import type { FaultGate } from './fault-gate.js';
+import type { FaultInjector } from './fault-gate.js';
 import { splitSnapshotIntoChunks } from './snapshot-chunks.js';
 import { parseRpcReply } from './schemas.js';
 import type { HttpNodeSettings } from './node-settings.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 export interface PeerRequest {
   readonly to: NodeId;
@@ -21,13 +21,13 @@ export interface PeerRequest {
 export class PeerClient {
   /** From the command line and from configurations. Removed members stay, because they may still lead. */
   readonly addresses: Map<NodeId, URL>;
-  #lastConfigured: LoggedConfiguration | null = null;
+  #lastConfigured: ConfigurationWithIndex | null = null;
   readonly #settings: HttpNodeSettings;
-  readonly #gate: FaultGate;
+  readonly #gate: FaultInjector;
   readonly #warn: (message: string) => void;
   readonly #warned = new Set<string>();
 
-  constructor(settings: HttpNodeSettings, gate: FaultGate, warn: (message: string) => void) {
+  constructor(settings: HttpNodeSettings, gate: FaultInjector, warn: (message: string) => void) {
     this.#settings = settings;
     this.addresses = new Map(settings.peers);
     this.#gate = gate;
@@ -35,7 +35,7 @@ export class PeerClient {
   }
 
   /** Takes the addresses from a log's configurations. Later ones win. */
-  updateAddresses(configured: LoggedConfiguration | null): void {
+  updateAddresses(configured: ConfigurationWithIndex | null): void {
     if (configured === null || configured === this.#lastConfigured) return;
     this.#lastConfigured = configured;
     const { previous, configuration } = configured;
@@ -69,7 +69,7 @@ export class PeerClient {
     exchange: string,
     { to, path, body }: PeerRequest,
     timeoutMs: number,
-  ): Promise<HttpCallResult> {
+  ): Promise<HttpResponseOrFailure> {
     const headers = { 'X-Exchange': exchange, 'X-From': this.#settings.id, 'X-To': to };
     const deadline = epochNowMs() + timeoutMs;
     const address = this.addresses.get(to);
@@ -88,18 +88,18 @@ export class PeerClient {
     return { failure: 'timed-out' };
   }
 
-  #warnIfIncompatible(peer: NodeId, path: string, result: HttpCallResult): void {
+  #warnIfIncompatible(peer: NodeId, path: string, result: HttpResponseOrFailure): void {
     if ('failure' in result) return;
     const { id, capabilities } = this.#settings;
     const ownCapabilities = capabilities.join();
     if (result.status === 404) {
-      this.#warnOnce(`${peer} ${path}`, httpNodeWords.unknownCall(peer, path));
+      this.#warnOnce(`${peer} ${path}`, httpNodeTexts.unknownCall(peer, path));
     } else if (result.status === 421) {
-      this.#warnOnce(`${peer} address`, httpNodeWords.wrongNodeAtAddress(peer));
+      this.#warnOnce(`${peer} address`, httpNodeTexts.wrongNodeAtAddress(peer));
     } else if (result.status === 200 && result.capabilities !== ownCapabilities) {
       this.#warnOnce(
         peer,
-        httpNodeWords.capabilityMismatch(id, ownCapabilities, peer, result.capabilities),
+        httpNodeTexts.capabilityMismatch(id, ownCapabilities, peer, result.capabilities),
       );
     }
   }

@@ -1,10 +1,10 @@
 import type { OutgoingRequest } from '../../core/raft/messages.js';
-import type { PendingStep } from './event-encoding.js';
+import type { UnflushedStep } from './event-encoding.js';
 
 /** An RPC with the step that caused it. */
 export interface OutgoingRpc {
   readonly send: OutgoingRequest;
-  readonly step: PendingStep;
+  readonly step: UnflushedStep;
 }
 
 const MAX_IN_FLIGHT = 4;

@@ -1,12 +1,12 @@
 import { Agent, request } from 'node:http';
-import type { StreamEventInput } from '../../core/server/event-stream.js';
+import type { NodeStepEventInput } from '../../core/server/event-stream.js';
 
 /** An HTTP response, or the reason why there is none. */
-export type HttpCallResult =
+export type HttpResponseOrFailure =
   | { readonly status: number; readonly text: string; readonly capabilities: string }
-  | HttpCallFailure;
+  | HttpRequestFailure;
 
-export type HttpCallFailure = Pick<Extract<StreamEventInput, { kind: 'failure' }>, 'failure'>;
+export type HttpRequestFailure = Pick<Extract<NodeStepEventInput, { kind: 'failure' }>, 'failure'>;
 
 /** Applies to requests and responses. */
 export const MAX_BODY_BYTES = 1024 * 1024;
@@ -22,7 +22,7 @@ export function postJsonWithTimeout(
   body: string,
   headers: Readonly<Record<string, string>>,
   timeoutMs: number,
-): Promise<HttpCallResult> {
+): Promise<HttpResponseOrFailure> {
   return new Promise((resolve) => {
     const call = request(url, {
       agent,
@@ -33,7 +33,7 @@ export function postJsonWithTimeout(
         ...headers,
       },
     });
-    const finish = (result: HttpCallResult) => {
+    const finish = (result: HttpResponseOrFailure) => {
       clearTimeout(timer);
       resolve(result);
       if ('failure' in result) call.destroy();

@@ -12,13 +12,13 @@ import {
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { UsageError } from './cli-options.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 /**
  * A file of JSON records, one per line, each after its checksum. Every record is synced before the next is written, so a
  * crash can only tear the last one, on which nothing has relied yet.
  */
-export class RecordFile {
+export class ChecksummedJsonLinesFile {
   readonly path: string;
   #appendFd: number | null = null;
 
@@ -39,10 +39,10 @@ export class RecordFile {
       if (json !== '' && line === formatRecordLine(json)) records.push(JSON.parse(json));
       // The first line is never torn, because `replace` has written it.
       else if (start === 0 || end < bytes.length) {
-        throw new UsageError(httpNodeWords.disk.damaged(this.path, records.length + 1));
+        throw new UsageError(httpNodeTexts.disk.damaged(this.path, records.length + 1));
       } else {
         truncateSync(this.path, start);
-        warn(httpNodeWords.disk.torn(this.path));
+        warn(httpNodeTexts.disk.torn(this.path));
       }
       start = end;
     } while (start < bytes.length);

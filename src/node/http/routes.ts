@@ -6,7 +6,7 @@ import { hasFixedMembers, type NodeId } from '../../core/raft/node.js';
 import {
   originAndHostGuard,
   bodySizeGuard,
-  type AccessRules,
+  type AllowedOriginsAndHosts,
   type HonoEnv,
 } from './access-control.js';
 import { CAPABILITIES_HEADER } from './post-json.js';
@@ -24,9 +24,9 @@ import {
   parseJsonBody,
   rpcSchemas,
 } from './schemas.js';
-import type { ServedNode } from './served-node.js';
+import type { NodeRoutesBackend } from './served-node.js';
 import { buildStateResponse } from './state-response.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 type Handler = (context: Context<HonoEnv>) => Response | Promise<Response>;
 
@@ -38,8 +38,8 @@ type PostHandler<T> = (
 
 /** A node's HTTP interface, described in docs/http.md. `stop` ends the process. */
 export function createNodeRoutes(
-  servedNode: ServedNode,
-  access: AccessRules,
+  servedNode: NodeRoutesBackend,
+  access: AllowedOriginsAndHosts,
   stop: () => void,
 ): Hono<HonoEnv> {
   const app = new Hono<HonoEnv>();
@@ -59,7 +59,7 @@ export function createNodeRoutes(
 
   const route = (method: 'GET' | 'POST', path: string, handler: Handler) => {
     const rejectMethod: Handler = (c) =>
-      c.json({ error: httpNodeWords.methodNotAllowed(method) }, 405, { Allow: method });
+      c.json({ error: httpNodeTexts.methodNotAllowed(method) }, 405, { Allow: method });
     // Hono would treat HEAD as GET, and start an endless event stream that is never read.
     app.on(method, path, (c) => (c.req.method === method ? handler(c) : rejectMethod(c)));
     app.all(path, rejectMethod);
@@ -73,7 +73,7 @@ export function createNodeRoutes(
     route('POST', path, async (c) => {
       // A process that is listed under two names would count twice in a majority.
       const { 'x-to': to = id } = c.env.incoming.headers;
-      if (to !== id) return c.json({ error: httpNodeWords.misdirected(id) }, 421);
+      if (to !== id) return c.json({ error: httpNodeTexts.misdirected(id) }, 421);
       const body = parseJsonBody(schema, await c.req.text(), hasQuery ? c.req.query() : null);
       if (!body.ok) return c.json({ error: body.error }, 400);
       const response = await handle(body.value, c);
@@ -154,13 +154,13 @@ export function createNodeRoutes(
     };
     post(`/fault/${fault}`, faultRequestSchema(peerSchema), handle, true);
   }
-  app.notFound((c) => c.json({ error: httpNodeWords.notFound(c.req.path) }, 404));
+  app.notFound((c) => c.json({ error: httpNodeTexts.notFound(c.req.path) }, 404));
   app.onError((error, c) => c.json({ error: error.message }, 500));
   return app;
 }
 
 /** The ID that the caller has given its request, or a new one. */
-function exchangeIdOf(c: Context<HonoEnv>, servedNode: ServedNode): string {
+function exchangeIdOf(c: Context<HonoEnv>, servedNode: NodeRoutesBackend): string {
   const name = c.env.incoming.headers['x-exchange'];
   return typeof name === 'string' && /^[\w.:-]{1,64}$/.test(name)
     ? name

@@ -7,12 +7,12 @@ import type { ClientReply } from '../../core/server/server.js';
 import {
   appendEntriesSchema,
   isJsonObject,
-  leaderRequestSchema,
+  termAndLeaderIdSchema,
   rpcReplySchemas,
   voteRequestSchema,
   type RpcFieldSchemas,
 } from '../../external/observed/rpc-schemas.js';
-import type { HttpCallFailure, HttpCallResult } from './post-json.js';
+import type { HttpRequestFailure, HttpResponseOrFailure } from './post-json.js';
 import type { JsonResponse } from './waiting-clients.js';
 import {
   addressesSchema,
@@ -21,13 +21,13 @@ import {
   logEntrySchema,
   booleanSchema,
   nodeIdListSchema,
-  COMMAND_RESULT_FIELDS,
+  COMMAND_RESULT_FIELD_SCHEMAS,
   snapshotDataSchema,
   termSchema,
   integerSchema,
   type NodeIdSchema,
 } from './field-schemas.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 /* Schemas for all data from the network. The error message of each says what the field must be. */
 
@@ -35,16 +35,16 @@ const STRICT_FIELDS: RpcFieldSchemas = {
   term: termSchema(0),
   index: integerSchema,
   boolean: booleanSchema,
-  onlyTrue: v.literal(true, httpNodeWords.boolean),
-  entries: v.array(logEntrySchema, httpNodeWords.list),
+  onlyTrue: v.literal(true, httpNodeTexts.boolean),
+  entries: v.array(logEntrySchema, httpNodeTexts.list),
 };
 
 const replies = rpcReplySchemas(STRICT_FIELDS);
 
 const snapshotFields = (peer: NodeIdSchema) => ({
-  ...leaderRequestSchema(STRICT_FIELDS, peer).entries,
+  ...termAndLeaderIdSchema(STRICT_FIELDS, peer).entries,
   // Leaves room for the entries after it.
-  lastIncludedIndex: v.pipe(integerSchema(1), v.maxValue(2 ** 52, httpNodeWords.plausibleIndex)),
+  lastIncludedIndex: v.pipe(integerSchema(1), v.maxValue(2 ** 52, httpNodeTexts.plausibleIndex)),
   lastIncludedTerm: termSchema(1),
   lastConfig: v.optional(v.nullable(configurationSchema), null),
 });
@@ -63,7 +63,7 @@ const snapshotRequestSchema = (peer: NodeIdSchema) => {
       typeof (body as { data?: unknown }).data === 'string' ? chunk : wholeSnapshot,
     ),
     v.forward(
-      v.check((body) => body.lastIncludedTerm <= body.term, httpNodeWords.notLaterTerm),
+      v.check((body) => body.lastIncludedTerm <= body.term, httpNodeTexts.notLaterTerm),
       ['lastIncludedTerm'],
     ),
   );
@@ -89,7 +89,7 @@ export const rpcSchemas: {
         v.forward(
           v.check(
             (request) => request.entries.every((logEntry) => logEntry.term <= request.term),
-            httpNodeWords.entriesOfLaterTerm,
+            httpNodeTexts.entriesOfLaterTerm,
           ),
           ['entries'],
         ),
@@ -103,7 +103,7 @@ export const rpcSchemas: {
     reply: replies['/pre_vote'],
   },
   '/timeout_now': {
-    request: (peer) => leaderRequestSchema(STRICT_FIELDS, peer),
+    request: (peer) => termAndLeaderIdSchema(STRICT_FIELDS, peer),
     senderOf: ({ leaderId }) => leaderId,
     reply: replies['/timeout_now'],
   },
@@ -117,15 +117,15 @@ export const rpcSchemas: {
 /** A client's command, converted to its log form. */
 const plainCommandSchema = v.object({
   command: v.pipe(
-    v.string(httpNodeWords.text),
+    v.string(httpNodeTexts.text),
     v.rawTransform(({ dataset, addIssue, NEVER }) => {
       const parsed = parseKvCommand(dataset.value);
       if (parsed.ok) return formatKvCommand(parsed.command);
-      addIssue({ message: httpNodeWords.command[parsed.error] });
+      addIssue({ message: httpNodeTexts.command[parsed.error] });
       return NEVER;
     }),
   ),
-  read: v.exactOptional(v.picklist(READ_MODES, httpNodeWords.oneOf(READ_MODES))),
+  read: v.exactOptional(v.picklist(READ_MODES, httpNodeTexts.oneOf(READ_MODES))),
 });
 
 const sessionCommandSchema = v.object({
@@ -161,7 +161,7 @@ export function faultRequestSchema(peer: NodeIdSchema) {
 const queryIntegerSchema = (min: number) =>
   v.pipe(
     v.string(),
-    v.regex(/^\d+$/, httpNodeWords.integer(min)),
+    v.regex(/^\d+$/, httpNodeTexts.integer(min)),
     v.transform(Number),
     integerSchema(min),
   );
@@ -176,7 +176,7 @@ export const logRangeQuerySchema = v.object({
 });
 
 const clientReplySchema = v.union([
-  v.object(COMMAND_RESULT_FIELDS),
+  v.object(COMMAND_RESULT_FIELD_SCHEMAS),
   v.object({ error: v.string(), leader: v.exactOptional(v.string()) }),
 ]);
 
@@ -184,8 +184,8 @@ const clientReplySchema = v.union([
 export function parseRpcReply(
   { to: from, path, body: request }: OutgoingRequest,
   sentAt: number,
-  outcome: HttpCallResult,
-): ReplyInput | HttpCallFailure {
+  outcome: HttpResponseOrFailure,
+): ReplyInput | HttpRequestFailure {
   if ('failure' in outcome) return outcome;
   if (outcome.status !== 200) return BAD_REPLY;
   const reply = parseJsonBody<RpcBodies[RpcPath]['reply']>(rpcSchemas[path].reply, outcome.text);
@@ -195,10 +195,10 @@ export function parseRpcReply(
 
 /** A leader's reply to a forwarded command. */
 export function parseClientReply(
-  outcome: HttpCallResult,
+  outcome: HttpResponseOrFailure,
 ):
   | { readonly status: number; readonly body: ClientReply | { readonly error: string } }
-  | HttpCallFailure {
+  | HttpRequestFailure {
   if ('failure' in outcome) return outcome;
   const { status, text } = outcome;
   const reply = parseJsonBody(clientReplySchema, text);
@@ -206,7 +206,7 @@ export function parseClientReply(
 }
 
 /** A leader's reply to a forwarded admin request. */
-export function parseAdminReply(outcome: HttpCallResult): JsonResponse | HttpCallFailure {
+export function parseAdminReply(outcome: HttpResponseOrFailure): JsonResponse | HttpRequestFailure {
   if ('failure' in outcome) return outcome;
   const { status, text } = outcome;
   const reply = parseJsonBody(v.looseObject({}), text);
@@ -215,7 +215,7 @@ export function parseAdminReply(outcome: HttpCallResult): JsonResponse | HttpCal
 
 const FORWARDED_STATUSES = new Set([200, 400, 503]);
 
-const BAD_REPLY: HttpCallFailure = { failure: 'bad-answer' };
+const BAD_REPLY: HttpRequestFailure = { failure: 'bad-answer' };
 
 export type ParsedJsonBody<T> =
   | { readonly ok: true; readonly value: T }
@@ -234,11 +234,11 @@ export function parseJsonBody<T>(
   try {
     value = query !== null && text === '' ? {} : JSON.parse(text);
   } catch {
-    return { ok: false, error: httpNodeWords.notJson };
+    return { ok: false, error: httpNodeTexts.notJson };
   }
   // The schemas would accept a list as an object.
   if (!isJsonObject(value)) {
-    return { ok: false, error: httpNodeWords.invalidField('', httpNodeWords.object, false) };
+    return { ok: false, error: httpNodeTexts.invalidField('', httpNodeTexts.object, false) };
   }
   if (query !== null) value = { ...query, ...value };
   const parsed = v.safeParse(schema, value, { abortEarly: true });
@@ -246,7 +246,7 @@ export function parseJsonBody<T>(
   const [issue] = parsed.issues;
   return {
     ok: false,
-    error: httpNodeWords.invalidField(
+    error: httpNodeTexts.invalidField(
       formatIssuePath(issue),
       issue.message,
       issue.input === undefined,

@@ -1,7 +1,7 @@
 import type { RaftRequest } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { StreamEvent, AdminInput, RequestOptions } from '../../core/server/event-stream.js';
-import type { Server } from '../../core/server/server.js';
+import type { NodeStepEvent, AdminInput, ClientRequestOptions } from '../../core/server/event-stream.js';
+import type { RaftServer } from '../../core/server/server.js';
 import type { JsonResponse } from './waiting-clients.js';
 import type { NodeEventBuffer } from './event-buffer.js';
 import type { ActiveFaults } from './event-encoding.js';
@@ -14,15 +14,15 @@ export interface EventPublisher {
   readonly boot: string;
   readonly eventBuffer: NodeEventBuffer;
   /** The whole state, for a reader that has missed earlier events. */
-  fullStateEvent(): StreamEvent;
+  fullStateEvent(): NodeStepEvent;
 }
 
 /**
  * A node behind the routes of docs/http.md: one of ours, or an etcd member that is shown like one. A handler resolves
  * with null if the caller must get no response.
  */
-export interface ServedNode extends EventPublisher {
-  readonly server: Server;
+export interface NodeRoutesBackend extends EventPublisher {
+  readonly server: RaftServer;
   readonly faults: ActiveFaults;
   readonly settings: Pick<
     HttpNodeSettings,
@@ -39,7 +39,7 @@ export interface ServedNode extends EventPublisher {
     from: NodeId,
     command: string,
     exchange: string,
-    requestOptions?: RequestOptions,
+    requestOptions?: ClientRequestOptions,
   ): Promise<JsonResponse | null>;
   /** Missing if it accepts no admin requests. */
   handleAdminRequest?(from: NodeId, request: AdminInput): Promise<JsonResponse | null>;

@@ -1,7 +1,7 @@
 import type { InstallSnapshot } from '../../core/raft/messages.js';
 import { snapshotDataSchema } from './field-schemas.js';
 import { parseJsonBody, type ParsedJsonBody } from './schemas.js';
-import { httpNodeWords } from './words.js';
+import { httpNodeTexts } from './words.js';
 
 /** A chunk fits into a request body even if each character takes six bytes in JSON. */
 const CHUNK_CHARS = 128 * 1024;
@@ -36,15 +36,15 @@ export class SnapshotAssembler {
     if (offset === 0) [this.#header, this.#text] = [header, ''];
     const expected = header === this.#header ? this.#text.length : 0;
     if (offset !== expected)
-      return { ok: false, error: httpNodeWords.invalidField('offset', `${expected}`, false) };
+      return { ok: false, error: httpNodeTexts.invalidField('offset', `${expected}`, false) };
     if (offset + data.length > MAX_SNAPSHOT_CHARS)
-      return { ok: false, error: httpNodeWords.hugeSnapshot(MAX_SNAPSHOT_CHARS) };
+      return { ok: false, error: httpNodeTexts.hugeSnapshot(MAX_SNAPSHOT_CHARS) };
     this.#text += data;
     if (!done) return { ok: true, value: null };
     const parsed = parseJsonBody(snapshotDataSchema, this.#text);
     this.#text = '';
     return parsed.ok
       ? { ok: true, value: { ...rest, data: parsed.value } }
-      : { ok: false, error: httpNodeWords.badChunks };
+      : { ok: false, error: httpNodeTexts.badChunks };
   }
 }

@@ -1,21 +1,21 @@
 import { createServer, type Server } from 'node:http';
 import { hostname } from 'node:os';
 import { getRequestListener } from '@hono/node-server';
-import type { AccessRules } from './access-control.js';
+import type { AllowedOriginsAndHosts } from './access-control.js';
 import { createNodeRoutes } from './routes.js';
-import { DataFolder } from './data-folder.js';
+import { PersistentStateStore } from './data-folder.js';
 import { NodeDriver, type NodeFaultKind } from './node-driver.js';
 import {
   UsageError,
-  withFolderErrors,
+  rethrowFsAsUsageError,
   isWildcardAddress,
   listInterfaceAddresses,
   type ListenAddress,
   type NodeCliOptions,
 } from './cli-options.js';
 import { printError } from './terminal-output.js';
-import type { ServedNode } from './served-node.js';
-import { httpNodeWords } from './words.js';
+import type { NodeRoutesBackend } from './served-node.js';
+import { httpNodeTexts } from './words.js';
 
 /** Responses that were just sent get this long to arrive. */
 const SHUTDOWN_GRACE_MS = 50;
@@ -39,17 +39,17 @@ export async function startHttpNode(
 ): Promise<{ readonly urls: readonly string[]; readonly stop: () => void }> {
   const { settings, listen, origins, faults, data } = options;
   const { server, port } = await openHttpServer(listen, { requestTimeout, connections });
-  let disk: DataFolder | null = null;
+  let disk: PersistentStateStore | null = null;
   try {
     const lockAddress = `${listen.host}:${port}`;
     if (data !== null)
-      disk = withFolderErrors(data, () => new DataFolder(data, settings, lockAddress, printError));
+      disk = rethrowFsAsUsageError(data, () => new PersistentStateStore(data, settings, lockAddress, printError));
   } catch (error) {
     server.close();
     throw error;
   }
   const onDiskFailure = (error: unknown) => {
-    printError(httpNodeWords.disk.failed(data ?? '', error));
+    printError(httpNodeTexts.disk.failed(data ?? '', error));
     onExit(1);
   };
   const urls = reachableUrls({ host: listen.host, port });
@@ -64,7 +64,7 @@ export async function startHttpNode(
       onExit(0);
     }, SHUTDOWN_GRACE_MS);
   };
-  const access: AccessRules = {
+  const access: AllowedOriginsAndHosts = {
     origins,
     hostnames: allowedHostnames(options),
     faults: faults ? ALL_FAULTS : [],
@@ -90,8 +90,8 @@ export async function openHttpServer(
 
 export function serveNodeRoutes(
   server: Server,
-  node: ServedNode,
-  access: AccessRules,
+  node: NodeRoutesBackend,
+  access: AllowedOriginsAndHosts,
   stop: () => void,
 ): void {
   const listener = getRequestListener(createNodeRoutes(node, access, stop).fetch);
@@ -101,7 +101,7 @@ export function serveNodeRoutes(
 function listenAt(server: Server, { host, port }: ListenAddress): Promise<ListenAddress> {
   return new Promise((resolve, reject) => {
     server.once('error', ({ code }: NodeJS.ErrnoException) =>
-      reject(new UsageError(httpNodeWords.cannotListen(host, port, code))),
+      reject(new UsageError(httpNodeTexts.cannotListen(host, port, code))),
     );
     server.listen(port, host, () => resolve(server.address() as unknown as ListenAddress));
   });

@@ -1,7 +1,7 @@
 import { membersOf } from '../../core/raft/configuration.js';
 import { configurationOf, hasFixedMembers, roleOf } from '../../core/raft/node.js';
 import { epochNowMs } from './clock.js';
-import type { ServedNode } from './served-node.js';
+import type { NodeRoutesBackend } from './served-node.js';
 
 /** Up to `limit` entries from the index `from` on. */
 interface LogRange {
@@ -14,7 +14,7 @@ interface LogRange {
  * now.
  */
 export function buildStateResponse(
-  { server, settings, boot, eventBuffer, faults }: ServedNode,
+  { server, settings, boot, eventBuffer, faults }: NodeRoutesBackend,
   allowsFaults: boolean,
   { from, limit }: LogRange,
 ) {

@@ -1,5 +1,5 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
-import type { StreamEvent } from '../../core/server/event-stream.js';
+import type { NodeStepEvent } from '../../core/server/event-stream.js';
 import type { EventPublisher } from './served-node.js';
 
 const EVENTS_PER_WRITE = 50;
@@ -41,7 +41,7 @@ export async function streamNodeEvents(
   }
 }
 
-function formatServerSentEvent(event: StreamEvent): string {
+function formatServerSentEvent(event: NodeStepEvent): string {
   return `id: ${event.seq}\ndata: ${JSON.stringify(event)}\n\n`;
 }
 
@@ -49,7 +49,7 @@ function formatServerSentEvent(event: StreamEvent): string {
  * Returns the event's `seq`. A long log takes several lines of data, which the reader joins; the node can
  * do other work between them.
  */
-async function writeFullState({ state, ...event }: StreamEvent, sink: EventSink): Promise<number> {
+async function writeFullState({ state, ...event }: NodeStepEvent, sink: EventSink): Promise<number> {
   const { log, ...rest } = state;
   const { entries, ...logRange } = log;
   const { seq } = event;

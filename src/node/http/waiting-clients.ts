@@ -1,13 +1,13 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { StreamEventReply } from '../../core/server/event-stream.js';
-import type { HttpCallFailure } from './post-json.js';
+import type { NodeStepEventReply } from '../../core/server/event-stream.js';
+import type { HttpRequestFailure } from './post-json.js';
 
 export interface JsonResponse {
   readonly status: number;
   readonly body: object;
 }
 
-type ClientResponse = Pick<StreamEventReply, 'status' | 'body'>;
+type ClientResponse = Pick<NodeStepEventReply, 'status' | 'body'>;
 
 /** A client gets 503 if its command has no result after this time. */
 export const CLIENT_TIMEOUT_MS = 3000;
@@ -22,7 +22,7 @@ export const TIMED_OUT_RESPONSE: ClientResponse = { status: 503, body: { error: 
 /** The response to a client whose request could not be forwarded to the leader. */
 export function forwardingFailureResponse(
   leader: NodeId,
-  { failure }: HttpCallFailure,
+  { failure }: HttpRequestFailure,
 ): ClientResponse {
   const error = failure === 'connection-refused' ? 'unreachable' : 'timed-out';
   return { status: 503, body: { error, leader } };
@@ -37,7 +37,7 @@ interface WaitingClient {
 }
 
 /** Callers that wait for a response. The driver calls `flushResponses` only after it has saved the node's state. */
-export class WaitingClients {
+export class ClientResponseQueue {
   #waiting = new Map<number, WaitingClient>();
   #lastCallId = 0;
   #queuedResponses: (() => void)[] = [];
@@ -52,7 +52,7 @@ export class WaitingClients {
   }
 
   /** Returns null if the client is no longer waiting. */
-  queueResponse(call: number, { status, body }: ClientResponse): StreamEventReply | null {
+  queueResponse(call: number, { status, body }: ClientResponse): NodeStepEventReply | null {
     const client = this.#waiting.get(call);
     if (client === undefined) return null;
     this.#waiting.delete(call);

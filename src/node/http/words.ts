@@ -1,6 +1,6 @@
 import type { KvCommandError } from '../../core/kv/command.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../../core/raft/capabilities.js';
-import { formatCommandPrefix } from './command-prefix.js';
+import { formatCliInvocation } from './command-prefix.js';
 
 interface Endpoint {
   readonly id: string;
@@ -20,7 +20,7 @@ const capabilityList = `Capabilities (docs/capabilities.md):
   ${CAPABILITY_NAMES.join(', ').replaceAll(/(.{70,}?,) /g, '$1\n  ')}`;
 
 /** All text that nodes and clusters produce, over HTTP and in the terminal. English only. */
-export const httpNodeWords = {
+export const httpNodeTexts = {
   // Descriptions of a valid field: each completes “… must be …”
   integer: (min: number) => `a whole number, ${min} or more`,
   plausibleTerm:
@@ -141,7 +141,7 @@ export const httpNodeWords = {
     `${id} listens on ${urls.join(' and ')}${peers.length === 0 ? '' : `, with ${peers.join(', ')} as peers`}.`,
   nodeHelp: `One Raft node with an HTTP interface, described in docs/http.md.
 
-  ${formatCommandPrefix('node')} --id S1 --listen 127.0.0.1:7001 \\
+  ${formatCliInvocation('node')} --id S1 --listen 127.0.0.1:7001 \\
     --peers S2=http://127.0.0.1:7002,S3=http://127.0.0.1:7003
 
   --id NAME           this node’s name
@@ -164,7 +164,7 @@ Ctrl-C stops it.`,
 
   clusterHelp: `Three Raft nodes on this machine, each in its own process, with an HTTP interface.
 
-  ${formatCommandPrefix('cluster')}
+  ${formatCliInvocation('cluster')}
 
   --nodes N           the number of nodes, 1 to 9 (3)
   --port PORT         the first node’s port; the others use the next ones (7001)
@@ -200,7 +200,7 @@ Type a node’s name to kill its process (kill -9), and type it again to restart
   demo: {
     help: `Runs through an election, a request, a crash and a restart with three real processes, and checks each step.
 
-  ${formatCommandPrefix('demo:http')}
+  ${formatCliInvocation('demo:http')}
 
   --heartbeat MS    how often a leader sends heartbeats (100)
   --election MS-MS  the range from which each election timeout is drawn (150-300)

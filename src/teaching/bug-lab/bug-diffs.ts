@@ -13,7 +13,7 @@ export interface BugDiffLine {
 }
 
 /** Edited lines beside the correct ones. */
-export function diffAgainstFigure2(edits: LineEdits): readonly BugDiffLine[] {
+export function diffAgainstCorrectLines(edits: LineEdits): readonly BugDiffLine[] {
   return Object.entries(edits).flatMap(([name, text]): readonly BugDiffLine[] => [
     { sign: ' ', depth: 0, text: EDITABLE_LINES[name as EditableLineName].label },
     { sign: '-', depth: 1, text },
@@ -22,7 +22,7 @@ export function diffAgainstFigure2(edits: LineEdits): readonly BugDiffLine[] {
 }
 
 export const BUG_DIFFS = Object.fromEntries(
-  Object.entries(BUG_EDITS).map(([name, edits]) => [name, diffAgainstFigure2(edits)]),
+  Object.entries(BUG_EDITS).map(([name, edits]) => [name, diffAgainstCorrectLines(edits)]),
 ) as Readonly<Record<BugName, readonly BugDiffLine[]>>;
 
 /** The missing line in nodes that keep everything in memory. */

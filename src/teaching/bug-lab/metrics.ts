@@ -1,6 +1,6 @@
-import { runToEnd } from '../../core/util/run-to-end.js';
-import type { Server } from '../../core/server/server.js';
-import { advanceWorld } from '../../core/simulation/advance.js';
+import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
+import type { RaftServer } from '../../core/server/server.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import {
@@ -34,7 +34,7 @@ const MEASURED_PERIOD_MS = 10_000;
 
 /** Plays the first ten seconds of a run, which takes a few ms. */
 export function measureRun(origin: Origin): RunMetrics {
-  return runToEnd(measureRunInSlices(origin));
+  return runGeneratorToEnd(measureRunInSlices(origin));
 }
 
 const EVENTS_PER_SLICE = 128;
@@ -45,7 +45,7 @@ export function* measureRunInSlices(origin: Origin): Generator<undefined, RunMet
   let world = createWorld(origin);
   while (nextEventAt(world) <= MEASURED_PERIOD_MS) {
     const before = world;
-    world = advanceWorld(world);
+    world = advanceWorldOneEvent(world);
     collector.recordEvent(before, world);
     if (world.events % EVENTS_PER_SLICE === 0) yield;
   }
@@ -79,7 +79,7 @@ class MetricsCollector {
   recordTimeUntil(world: World, until: number): void {
     const ms = until - world.time;
     const leaders = findAllLeaders(world);
-    const isStale = ({ id, node }: Server) =>
+    const isStale = ({ id, node }: RaftServer) =>
       (this.#highestReplyTerm.get(id) ?? 0) > node.currentTerm;
     if (leaders.length === 0) this.#leaderlessMs += ms;
     if (leaders.some(isStale)) this.#staleLeaderMs += ms;

@@ -37,7 +37,7 @@ export interface BugRepro {
 }
 
 /** S1 leads from 40 ms on, and has the replies to its first heartbeats at 60. */
-export const ELECT_S1 = { at: 20, do: 'time-out', node: 'S1' } as const satisfies ReproCommand;
+export const ELECT_S1_COMMAND = { at: 20, do: 'time-out', node: 'S1' } as const satisfies ReproCommand;
 
 export function diskWithTerms(...terms: readonly number[]): DiskContents {
   const log = terms.map((term, i) => ({ term, command: `SET x = ${term}${i + 1}` }));
@@ -48,7 +48,7 @@ export function diskWithTerms(...terms: readonly number[]): DiskContents {
 const LATENCY_MS = 10;
 
 /** The starting point of a run in which all nodes have the bug. Null for correct Raft. */
-export function originOfRepro(bug: BugName | null, repro: BugRepro): Origin {
+export function runSetupOfRepro(bug: BugName | null, repro: BugRepro): Origin {
   const {
     seed = 1,
     nodes = 3,

@@ -8,7 +8,7 @@ import { initialMembersOf } from '../../core/simulation/initial-members.js';
 import { type World } from '../../core/simulation/world.js';
 
 /** The command that starts the same cluster with these capabilities too; null if it has them. */
-export function clusterCommandWith(
+export function commandToAddCapabilities(
   required: readonly CapabilityName[],
   world: World,
 ): SimulationCommand | null {
@@ -18,13 +18,13 @@ export function clusterCommandWith(
     do: 'cluster',
     nodes: servers.length,
     preset,
-    capabilities: capabilitiesWith(required, capabilities),
+    capabilities: mergeCompatibleCapabilities(required, capabilities),
     ...initialMembersOf(world),
   };
 }
 
 /** The required capabilities, and those of the current ones that are compatible with them. */
-export function capabilitiesWith(
+export function mergeCompatibleCapabilities(
   required: readonly CapabilityName[],
   current: readonly CapabilityName[],
 ): readonly CapabilityName[] {

@@ -10,7 +10,7 @@ const MAX_LINEAR_SEARCH_EVENTS = 1024;
 const EVENTS_PER_BLOCK = 128;
 
 /** Random access to the worlds of a branch. It caches what it replays, so it is made for one query and then dropped. */
-export class BranchHistory {
+export class BranchWorldCache {
   readonly #run: RunSource;
   readonly #branch: number;
   readonly firstEvent: number;

@@ -2,8 +2,8 @@ import type { CapabilityFact } from '../../core/raft/capability-facts.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { findClientSession } from '../../core/server/replicated-state.js';
 import { findServer } from '../../core/simulation/world.js';
-import { hasFactRole } from '../../core/history/fact-traits.js';
-import type { EventCause, CauseSearch } from './cause-search.js';
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
+import type { EventCause, CauseSearcher } from './cause-search.js';
 import {
   findCommitInSameEvent,
   findCompactionCause,
@@ -17,7 +17,7 @@ import {
   type FactOfKind,
 } from './cause-finders.js';
 
-const clientRequestCause = (search: CauseSearch) => search.causeInSameEvent('act', 'client-asked');
+const clientRequestCause = (search: CauseSearcher) => search.causeInSameEvent('act', 'client-asked');
 
 /** Causes of the facts that only capabilities emit, besides the message or timer behind the event. */
 export const CAPABILITY_CAUSE_FINDERS: {
@@ -108,13 +108,13 @@ export const CAPABILITY_CAUSE_FINDERS: {
 
 const capabilityStateOf = (node: RaftNode | undefined) => node?.leadership?.beyond;
 
-export function findTransferCause(id: NodeId, search: CauseSearch): EventCause | null {
+export function findTransferCause(id: NodeId, search: CauseSearcher): EventCause | null {
   const since = capabilityStateOf(findServer(search.before, id)?.node)?.transfer?.since ?? NaN;
   const holds = (node: RaftNode) => capabilityStateOf(node)?.transfer?.since === since;
   return search.causeOfNodeState('transfer', id, holds, 'beyond', search.before.events);
 }
 
-function findCatchUpCause(id: NodeId, search: CauseSearch): EventCause | null {
+function findCatchUpCause(id: NodeId, search: CauseSearcher): EventCause | null {
   return search.causeOfNodeState(
     'catch-up',
     id,
@@ -125,7 +125,7 @@ function findCatchUpCause(id: NodeId, search: CauseSearch): EventCause | null {
 }
 
 /** The reason why a leader continues a membership change by itself. */
-export function findMembershipStepCause(node: NodeId, search: CauseSearch): EventCause | null {
+export function findMembershipStepCause(node: NodeId, search: CauseSearcher): EventCause | null {
   if (search.userActionCause?.fact?.kind === 'reconfigure-by-hand') return null;
   return search.causeInSameEvent('act', 'caught-up', node) ?? findCommitInSameEvent(node, search);
 }
@@ -134,7 +134,7 @@ export function findMembershipStepCause(node: NodeId, search: CauseSearch): Even
 function findContactCauses(
   stateKind: 'contact' | 'old-contact',
   id: NodeId,
-  search: CauseSearch,
+  search: CauseSearcher,
   isRelevant: (at: number) => boolean,
 ): OptionalCauses {
   return (
@@ -152,7 +152,7 @@ function findContactCauses(
 /** The arrival of a read, and the earlier replies that confirmed it. */
 function findReadConfirmationCauses(
   { node, command }: FactOfKind<'read-confirmed'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): OptionalCauses {
   const read = capabilityStateOf(findServer(search.before, node)?.node)?.reads.find(
     (pending) => pending.command === command,
@@ -166,7 +166,7 @@ function findReadConfirmationCauses(
   ];
 }
 
-function findCommitIndexCause(node: NodeId, index: number, search: CauseSearch): EventCause | null {
+function findCommitIndexCause(node: NodeId, index: number, search: CauseSearcher): EventCause | null {
   return search.causeOfNodeState(
     'commit',
     node,
@@ -178,7 +178,7 @@ function findCommitIndexCause(node: NodeId, index: number, search: CauseSearch):
 /** The step that recorded a client's sequence number in a node's sessions. */
 function findFirstExecutionCause(
   { node, client, sequence }: FactOfKind<'duplicate-skipped'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   return search.causeOfWorldState(
     'session',
@@ -186,6 +186,6 @@ function findFirstExecutionCause(
       (findClientSession(findServer(world, node)?.sessions ?? {}, client)?.sequence ?? -1) >=
       sequence,
     ({ event: { facts } }) =>
-      facts.find((fact) => hasFactRole(fact, 'sets commitIndex')) ?? facts[0] ?? null,
+      facts.find((fact) => hasFactPurpose(fact, 'sets commitIndex')) ?? facts[0] ?? null,
   );
 }

@@ -21,7 +21,7 @@ import type { FactOfKind } from './cause-finders.js';
 const MISSING_MAJORITY_OUTCOMES = ['lacks-old', 'lacks-new', 'lacks-both'] as const;
 
 /** The decisions that capabilities add. Some outcomes never happen in correct Raft, but people expect them. */
-export const CAPABILITY_OUTCOMES = {
+export const CAPABILITY_PREDICTION_OPTIONS = {
   noOp: ['commits-no-op', 'commits-all', 'commits-nothing'],
   backup: ['one-back', 'skips-back'],
   quorum: ['keeps-leading', 'resigns', 'starts-election'],
@@ -40,7 +40,7 @@ export const CAPABILITY_OUTCOMES = {
   jointVote: ['leads', ...MISSING_MAJORITY_OUTCOMES],
 } as const;
 
-type Outcomes = typeof CAPABILITY_OUTCOMES;
+type Outcomes = typeof CAPABILITY_PREDICTION_OPTIONS;
 
 /** `fact` shows the outcome, and `given` has the values that the question's text mentions. */
 const makeDecision = <D extends keyof Outcomes, Given extends object>(
@@ -155,7 +155,7 @@ function membershipDecision(world: World, nodeBefore: RaftNode) {
   if (fact.kind === 'catch-up-started')
     return makeDecision('join', 'learns-first', fact, { learners: fact.learners });
   const reason = 'reason' in fact ? fact.reason : 'accepts';
-  const outcome = CAPABILITY_OUTCOMES.change.find((one) => one === reason);
+  const outcome = CAPABILITY_PREDICTION_OPTIONS.change.find((one) => one === reason);
   return outcome === undefined
     ? null
     : makeDecision('change', outcome, fact, { voters: request.voters });

@@ -1,5 +1,5 @@
 import { newestVoterSet } from '../../core/raft/configuration.js';
-import { nodesInContact } from '../../core/raft/check-quorum.js';
+import { recentlyHeardNodes } from '../../core/raft/check-quorum.js';
 import { isChangingMembers } from '../../core/raft/members.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { nodesWithEntry, votersExcept } from '../../core/raft/quorum.js';
@@ -82,7 +82,7 @@ export function refuteCapabilityPrediction(
       if (outcome === 'answers') return null;
       const { askedAt, sentAt, follower } = given;
       const confirmedBy = [
-        ...nodesInContact(node, (at) => at >= askedAt),
+        ...recentlyHeardNodes(node, (at) => at >= askedAt),
         ...(sentAt >= askedAt ? [follower] : []),
       ];
       return tallyIfNoMajority(node, confirmedBy) ?? { kind: 'no-own-commit' };

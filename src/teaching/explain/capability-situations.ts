@@ -10,7 +10,7 @@ import { findLeader, type World } from '../../core/simulation/world.js';
 import {
   tallyPendingEntry,
   tallyPerVoterSet,
-  findBlockingDownVoters,
+  downVotersNeededForQuorum,
   isShortOfMajority,
 } from './voter-tallies.js';
 import { areSameVoterSets } from './members/voter-change.js';
@@ -109,7 +109,7 @@ function leaderlessSituation(
 ): ClusterSituation {
   if (!canElectLeader(running)) {
     for (const node of [...running, ...world.servers.map((server) => server.node)]) {
-      const down = findBlockingDownVoters(world, tallyPerVoterSet(node, []));
+      const down = downVotersNeededForQuorum(world, tallyPerVoterSet(node, []));
       if (down.length > 0) return { kind: 'voters-down', rule, node: node.id, down };
     }
     // The voters run, but do not know that they are voters.

@@ -6,9 +6,9 @@ import type { EventCause, CauseMechanism } from './cause-search.js';
 import type { RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 import { mostImportantFact, isRoutineFact } from '../../core/history/fact-priority.js';
-import { hasFactRole } from '../../core/history/fact-traits.js';
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { hasEntryOrSnapshotAt, entryOrNullAt } from './log-lookup.js';
-import { BranchHistory } from './branch-history.js';
+import { BranchWorldCache } from './branch-history.js';
 
 /** The explained event, or one that led to it. */
 export interface CausalStep {
@@ -58,13 +58,13 @@ const MAX_CHAIN_STEPS = 60;
  * nothing happened. Timer resets and routine heartbeats end the chain, because they would lead back to the start of
  * the run without explaining anything.
  */
-export function traceEventCauses(
+export function buildEventCausalChain(
   run: RunSource,
   branch: number,
   event: number,
   kind?: Fact['kind'],
 ): CausalChain | null {
-  const history = new BranchHistory(run, branch);
+  const history = new BranchWorldCache(run, branch);
   const { facts } = history.worldAt(event).event;
   const explained =
     facts.find((fact) => fact.kind === kind) ?? mostImportantFact(facts) ?? facts.at(-1);
@@ -73,7 +73,7 @@ export function traceEventCauses(
 }
 
 /** Explains why an entry is in a node's log: how it was committed if the node knows that, or else how it was stored. */
-export function traceEntryCauses(
+export function buildEntryCausalChain(
   run: RunSource,
   branch: number,
   { world }: Moment,
@@ -86,11 +86,11 @@ export function traceEntryCauses(
   const isStored = ({ log }: RaftNode) => hasEntryOrSnapshotAt(log, index, term);
   const isCommitted = (other: RaftNode) => isStored(other) && other.commitIndex >= index;
   const holds = current.node.commitIndex >= index ? isCommitted : isStored;
-  const event = new BranchHistory(run, branch).findStartOfCondition(world.events, (earlier) => {
+  const event = new BranchWorldCache(run, branch).findStartOfCondition(world.events, (earlier) => {
     const server = findServer(earlier, node);
     return server !== undefined && holds(server.node);
   });
-  const chain = event === null ? null : traceEventCauses(run, branch, event);
+  const chain = event === null ? null : buildEventCausalChain(run, branch, event);
   return chain && { ...chain, entry: { node, index, events: world.events } };
 }
 
@@ -103,7 +103,7 @@ interface PendingStep {
 }
 
 function collectSteps(
-  history: BranchHistory,
+  history: BranchWorldCache,
   effect: number,
   explained: Fact,
 ): readonly CausalStep[] {
@@ -135,7 +135,7 @@ function latestEventBefore(event: number, stepsByEvent: ReadonlyMap<number, unkn
 
 /** Adds a step's causes to the chain. Returns the reason if the chain ends at this step. */
 function addCausesOf(
-  history: BranchHistory,
+  history: BranchWorldCache,
   event: number,
   step: PendingStep,
   stepsByEvent: Map<number, PendingStep>,
@@ -188,7 +188,7 @@ function endReasonOf(event: number, { fact, way }: EventCause): ChainEndReason |
   if (event === 0) return 'start';
   if (way.by === 'timer') return 'timer';
   const isHeartbeat =
-    fact !== null && isRoutineFact(fact) && hasFactRole(fact, 'sends /append_entries');
+    fact !== null && isRoutineFact(fact) && hasFactPurpose(fact, 'sends /append_entries');
   return way.by === 'message' && isHeartbeat ? 'routine' : null;
 }
 

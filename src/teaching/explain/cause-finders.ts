@@ -2,18 +2,18 @@ import { formatConfiguration } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
-import type { EventCause, CauseSearch } from './cause-search.js';
+import type { EventCause, CauseSearcher } from './cause-search.js';
 import { hasEntryOrSnapshotAt, termOrNullAt } from './log-lookup.js';
 
 /* Finds the events that set the values that rules compare. */
 
 export type FactOfKind<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
 export type OptionalCauses = readonly (EventCause | null)[];
-export type CauseFinder<F extends Fact> = (fact: F, search: CauseSearch) => OptionalCauses;
+export type CauseFinder<F extends Fact> = (fact: F, search: CauseSearcher) => OptionalCauses;
 
 export function findVoteRejectionCause(
   f: FactOfKind<'vote-refused' | 'pre-vote-refused'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   switch (f.reason) {
     case 'stale-term':
@@ -41,7 +41,7 @@ export function findVoteRejectionCause(
 }
 
 /** The latest message from a leader. */
-function findLeaderContactCause(id: NodeId, search: CauseSearch): EventCause | null {
+function findLeaderContactCause(id: NodeId, search: CauseSearcher): EventCause | null {
   const heardAt = findServer(search.before, id)?.node.leaderHeardAt ?? null;
   if (heardAt === null) return null;
   const holds = ({ leaderHeardAt }: RaftNode) => leaderHeardAt === heardAt;
@@ -49,13 +49,13 @@ function findLeaderContactCause(id: NodeId, search: CauseSearch): EventCause | n
 }
 
 /** The event that brought a node into a term. */
-export function findTermCause(node: NodeId, term: number, search: CauseSearch): EventCause | null {
+export function findTermCause(node: NodeId, term: number, search: CauseSearcher): EventCause | null {
   const holds = ({ currentTerm }: RaftNode) => currentTerm === term;
   return search.causeOfNodeState('term-in-the-way', node, holds, 'currentTerm');
 }
 
 /** The election of a node that led before this event. */
-export function findLeadershipCause(node: NodeId, search: CauseSearch): EventCause | null {
+export function findLeadershipCause(node: NodeId, search: CauseSearcher): EventCause | null {
   return search.causeOfNodeState(
     'leader',
     node,
@@ -69,7 +69,7 @@ export function findLeadershipCause(node: NodeId, search: CauseSearch): EventCau
 export function findSenderLeadershipCause(
   leader: NodeId,
   term: number,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   const holds = ({ leadership, currentTerm }: RaftNode) =>
     leadership !== null && currentTerm === term;
@@ -82,7 +82,7 @@ export function findStoredEntryCause(
   node: NodeId,
   index: number,
   term: number | null,
-  search: CauseSearch,
+  search: CauseSearcher,
   at = search.event,
 ): EventCause | null {
   const log = findServer(search.history.worldAt(at), node)?.node.log;
@@ -93,7 +93,7 @@ export function findStoredEntryCause(
   return search.causeOfNodeState(stateKind, node, holds, 'log', at);
 }
 
-export function findCommitInSameEvent(node: NodeId, search: CauseSearch): EventCause | null {
+export function findCommitInSameEvent(node: NodeId, search: CauseSearcher): EventCause | null {
   return (
     search.causeInSameEvent('commit', 'committed', node) ??
     search.causeInSameEvent('commit', 'commit-learned', node)
@@ -101,7 +101,7 @@ export function findCommitInSameEvent(node: NodeId, search: CauseSearch): EventC
 }
 
 /** The step that gave a node the configuration that it had before this event. */
-export function findConfigurationCause(id: NodeId, search: CauseSearch): EventCause | null {
+export function findConfigurationCause(id: NodeId, search: CauseSearcher): EventCause | null {
   const node = findServer(search.before, id)?.node;
   if (node?.log.configured == null) return null;
   const members = formatConfiguration(configurationOf(node));
@@ -113,7 +113,7 @@ export function findConfigurationCause(id: NodeId, search: CauseSearch): EventCa
 export function findCompactionCause(
   node: NodeId,
   index: number,
-  search: CauseSearch,
+  search: CauseSearcher,
   at = search.event,
 ): EventCause | null {
   return search.causeOfNodeState('snapshot', node, ({ log }) => log.start >= index, 'snapshot', at);

@@ -5,11 +5,11 @@ import { findServer, type World } from '../../core/simulation/world.js';
 import { findExchangeOfEvent } from './event-exchange.js';
 import { mostImportantFact } from '../../core/history/fact-priority.js';
 import {
-  hasFactRole,
-  type FactRole,
+  hasFactPurpose,
+  type FactPurpose,
   type ExplainableField,
 } from '../../core/history/fact-traits.js';
-import type { BranchHistory } from './branch-history.js';
+import type { BranchWorldCache } from './branch-history.js';
 import { currentFlightOf, type MessageFlight } from './message-traffic.js';
 import { findRpcDecision } from './rpc-decision.js';
 
@@ -60,15 +60,15 @@ export type CausalStateKind =
 type FactKind = Fact['kind'];
 
 /** Searches for the causes of one event: its message or timer, and the origin of the state that its rules read. */
-export class CauseSearch {
-  readonly history: BranchHistory;
+export class CauseSearcher {
+  readonly history: BranchWorldCache;
   readonly event: number;
   readonly before: World;
   readonly world: World;
   /** The message that arrived or the timer that ran out; null for a command from outside. */
   readonly trigger: EventCause | null;
 
-  constructor(history: BranchHistory, event: number) {
+  constructor(history: BranchWorldCache, event: number) {
     this.history = history;
     this.event = event;
     this.world = history.worldAt(event);
@@ -150,7 +150,7 @@ export class CauseSearch {
   #findTimerCause(id: NodeId): EventCause | null {
     const timer = electionTimerOf(this.before, id);
     // An estimated timer can expire before its deadline.
-    const hasExpired = this.world.event.facts.some((fact) => hasFactRole(fact, 'sets candidacy'));
+    const hasExpired = this.world.event.facts.some((fact) => hasFactPurpose(fact, 'sets candidacy'));
     if (
       timer === null ||
       (timer.deadline > this.world.time && !(hasExpired && timer.unsure !== undefined))
@@ -205,9 +205,9 @@ function findSendingFact(world: World, { phase, path }: Exchange, from: NodeId):
 function findFactWithTrait(
   { event: { facts } }: World,
   node: NodeId,
-  trait: FactRole,
+  trait: FactPurpose,
 ): Fact | null {
-  const fact = facts.findLast((other) => hasFactRole(other, trait) && isFactOfNode(other, node));
+  const fact = facts.findLast((other) => hasFactPurpose(other, trait) && isFactOfNode(other, node));
   return fact ?? mostImportantFact(facts) ?? facts[0] ?? null;
 }
 

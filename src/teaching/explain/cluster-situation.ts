@@ -1,5 +1,5 @@
-import { clusterSize, termAt, type Entry, type NodeId } from '../../core/raft/node.js';
-import { countCopies } from '../../core/raft/rules.js';
+import { numberOfVoters, termAt, type Entry, type NodeId } from '../../core/raft/node.js';
+import { countEntryReplicas } from '../../core/raft/rules.js';
 import { isServerRunning } from '../../core/server/server.js';
 import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';
 import { findCapabilitySituation } from './capability-situations.js';
@@ -32,10 +32,10 @@ export function classifySituation(
   }
   const matches = [log.length, ...Object.values(leader.leadership.matchIndex)];
   const isWithheld = (at: number) =>
-    at <= log.length && countCopies(at, matches) >= needed && termAt(log, at) < term;
+    at <= log.length && countEntryReplicas(at, matches) >= needed && termAt(log, at) < term;
   if (!isWithheld(index)) {
-    const [{ command }, copies] = [log.at(index), countCopies(index, matches)];
-    return { kind: 'replicating', command, copies, needed, nodes: clusterSize(leader) };
+    const [{ command }, copies] = [log.at(index), countEntryReplicas(index, matches)];
+    return { kind: 'replicating', command, copies, needed, nodes: numberOfVoters(leader) };
   }
   let last = index;
   while (isWithheld(last + 1)) last++;

@@ -2,13 +2,13 @@ import { isPreCandidate, type NodeId, type RaftNode } from '../../core/raft/node
 import { otherVotersOf } from '../../core/raft/quorum.js';
 import type { CommandFactFields, Fact } from '../../core/simulation/facts.js';
 import { linkName, findServer } from '../../core/simulation/world.js';
-import { hasFactRole } from '../../core/history/fact-traits.js';
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import {
   CAPABILITY_CAUSE_FINDERS,
   findTransferCause,
   findMembershipStepCause,
 } from './capability-causes.js';
-import { CauseSearch, type EventCause } from './cause-search.js';
+import { CauseSearcher, type EventCause } from './cause-search.js';
 import {
   findCommitInSameEvent,
   findConfigurationCause,
@@ -20,18 +20,18 @@ import {
   type CauseFinder,
   type FactOfKind,
 } from './cause-finders.js';
-import type { BranchHistory } from './branch-history.js';
+import type { BranchWorldCache } from './branch-history.js';
 
 /**
  * The direct causes of a fact, according to the rules that decided it: the message or timer behind the event, and
  * the origin of every value that the rules compared. Causes from the same event have its number.
  */
 export function findDirectCauses(
-  history: BranchHistory,
+  history: BranchWorldCache,
   event: number,
   fact: Fact,
 ): readonly EventCause[] {
-  const search = new CauseSearch(history, event);
+  const search = new CauseSearcher(history, event);
   const finder = 'by' in fact ? null : (CAUSE_FINDERS[fact.kind] as CauseFinder<Fact> | null);
   const { trigger, userActionCause } = search;
   // The message already explains everything that its sending caused.
@@ -138,7 +138,7 @@ const CAUSE_FINDERS: {
 
 function findCandidacyCause(
   { node, term, isPreVote }: FactOfKind<'votes-requested-again'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   const isCandidate = (other: RaftNode) =>
     other.candidacy?.term === term && isPreCandidate(other) === (isPreVote === true);
@@ -149,7 +149,7 @@ function findCandidacyCause(
 function findVoteCauses(
   stateKind: 'vote' | 'support',
   { node, term }: FactOfKind<'became-leader' | 'election-started'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): OptionalCauses {
   const granted = findServer(search.before, node)?.node.candidacy?.granted ?? [];
   return granted
@@ -166,7 +166,7 @@ function findVoteCauses(
 /** The step that added the new entries to the leader's log. */
 function findAppendedEntriesCause(
   f: FactOfKind<'append-accepted'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   const last = f.prevLogIndex + f.entries;
   return f.stored === 0
@@ -177,7 +177,7 @@ function findAppendedEntriesCause(
 /** For a follower that only confirmed entries it already had: what added them. */
 function findHeldEntriesCause(
   f: FactOfKind<'append-acknowledged'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   const accepted = search.trigger?.fact;
   return accepted?.kind === 'append-accepted' && accepted.stored === 0
@@ -188,7 +188,7 @@ function findHeldEntriesCause(
 /** The followers known to have the committed entries. */
 function findReplicaCauses(
   { node, to }: FactOfKind<'committed'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): OptionalCauses {
   // The same event can remove followers, or the leader itself.
   const leader = findServer(search.before, node)?.node;
@@ -207,7 +207,7 @@ function findReplicaCauses(
 
 function findLeaderCommitCause(
   { node, to }: FactOfKind<'commit-learned'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   const { trigger } = search;
   if (trigger?.way.by !== 'message') return null;
@@ -219,7 +219,7 @@ function findLeaderCommitCause(
 
 function findAppendRejectionCause(
   f: FactOfKind<'append-refused'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   switch (f.reason) {
     case 'stale-term':
@@ -234,7 +234,7 @@ function findAppendRejectionCause(
 /** The step that set nextIndex, and with it prevLogIndex. */
 function findNextIndexCause(
   f: FactOfKind<'append-refused'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   if (f.reason === 'stale-term') return null;
   const holds = ({ leadership, currentTerm }: RaftNode) =>
@@ -247,7 +247,7 @@ function findNextIndexCause(
 /** The user who dropped the message or cut its link; null if the network lost it. */
 function findLossCause(
   { exchange, from, to, leg }: FactOfKind<'message-lost'>,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   const ends = leg === 'reply' ? ([to, from] as const) : ([from, to] as const);
   const link = linkName(...ends);
@@ -270,11 +270,11 @@ function findLossCause(
 function findProcessStatusCause(
   status: 'down' | 'paused',
   node: NodeId,
-  search: CauseSearch,
+  search: CauseSearcher,
 ): EventCause | null {
   return search.causeOfWorldState(
     status,
     (world) => findServer(world, node)?.status === status,
-    ({ event }) => event.facts.findLast((fact) => hasFactRole(fact, 'sets status')) ?? null,
+    ({ event }) => event.facts.findLast((fact) => hasFactPurpose(fact, 'sets status')) ?? null,
   );
 }

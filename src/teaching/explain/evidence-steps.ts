@@ -84,7 +84,7 @@ export interface NodeAndIndex {
 type FactOfKind<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
 
 /** A node becomes the leader. Counted votes can be invalid, so the actual voters are included. */
-export function electionWonStep(
+export function electionWonEvidenceStep(
   fact: FactOfKind<'became-leader'>,
   before: World,
   after: World,
@@ -106,7 +106,7 @@ export function electionWonStep(
 }
 
 /** Correct Raft loses nothing that was on its disk. */
-export function crashStep(node: NodeId, before: World, after: World): EvidenceStep {
+export function crashEvidenceStep(node: NodeId, before: World, after: World): EvidenceStep {
   const previous = findServer(before, node)?.node;
   const current = findServer(after, node)?.node;
   const loses =
@@ -140,7 +140,7 @@ export function restartEvidenceStep(node: NodeId, after: World): EvidenceStep {
 }
 
 /** The steps of an event at one index: storing, losing, committing and applying an entry. */
-export function entryStepsAt(index: number, before: World, after: World): readonly EvidenceStep[] {
+export function entryEvidenceStepsAt(index: number, before: World, after: World): readonly EvidenceStep[] {
   return after.servers.flatMap((server, i) => {
     const previous = before.servers[i];
     if (previous === server || previous === undefined) return [];

@@ -2,7 +2,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { PersistentList } from '../../core/util/persistent-list.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { TimedFact } from '../../core/history/moment.js';
-import { hasFactRole, factTrait, type FactTopic } from '../../core/history/fact-traits.js';
+import { hasFactPurpose, factTrait, type FactTopic } from '../../core/history/fact-traits.js';
 
 /** Null selects everything. */
 export interface FeedFilter {
@@ -64,7 +64,7 @@ export function newestFeedLines(
     const { fact } = timedFact;
     if (node !== null && !isFactAboutNode(fact, node)) continue;
     if (topic !== null && factTrait(fact, 'topic') !== topic) continue;
-    const isRecurring = hasFactRole(fact, 'recurs');
+    const isRecurring = hasFactPurpose(fact, 'recurs');
     const repeatedLine =
       isRecurring && recurring.find((line) => isRepeated(fact, line.timedFact.fact));
     if (repeatedLine) {

@@ -4,7 +4,7 @@ import {
   editableLine,
   formatMajorityCheck,
   codeLine,
-  lineMark,
+  lineExecution,
   capabilityLines,
   structuralLine,
   type PseudocodeProcedure,
@@ -21,7 +21,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
         'ask all: would I get your vote in term currentTerm + 1?',
         'pre-vote',
         'pre-vote-started',
-        (f) => lineMark(f.term === f.currentTerm + 1, `term = ${f.term}`),
+        (f) => lineExecution(f.term === f.currentTerm + 1, `term = ${f.term}`),
       ),
       editableLine(
         ['pre-vote-answer', 'newer-pre-vote'],
@@ -32,7 +32,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
           ['pre-vote-counted', 'election-started'],
           (f) =>
             f.kind === 'pre-vote-counted'
-              ? lineMark(f.despite === undefined, formatMajorityCheck(f.votes, f.needed, f))
+              ? lineExecution(f.despite === undefined, formatMajorityCheck(f.votes, f.needed, f))
               : '',
         ),
       ),
@@ -60,7 +60,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
       editableLine(
         ['pre-vote-resets-timer'],
         codeLine(2, 'return yes; keep term, vote and timer', 'pre-vote', 'pre-vote-granted', (f) =>
-          lineMark(!f.resetsTimer, ''),
+          lineExecution(!f.resetsTimer, ''),
         ),
       ),
     ]),
@@ -92,7 +92,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
           'vote-refused',
           (f) =>
             f.reason === 'has-leader'
-              ? lineMark(f.despite === undefined, `${Math.round(f.ago)} ms ago`)
+              ? lineExecution(f.despite === undefined, `${Math.round(f.ago)} ms ago`)
               : null,
         ),
       ),
@@ -126,7 +126,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
           'when its log is complete: send TimeoutNow',
           'transfer',
           'timeout-now-sent',
-          (f) => lineMark(f.despite === undefined, ''),
+          (f) => lineExecution(f.despite === undefined, ''),
         ),
       ),
       editableLine(
@@ -146,7 +146,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
         ['election-started', 'timeout-now-ignored'],
         (f) => {
           if (f.kind === 'election-started') return '';
-          return f.term === f.currentTerm ? lineMark(false, '') : `${f.term} ≠ ${f.currentTerm}`;
+          return f.term === f.currentTerm ? lineExecution(false, '') : `${f.term} ≠ ${f.currentTerm}`;
         },
       ),
     ]),
@@ -188,7 +188,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
             'read-index',
             'read-confirmed',
             (f) =>
-              lineMark(
+              lineExecution(
                 f.despite !== 'too-few',
                 formatMajorityCheck(f.heard, FIGURE_2_RULES.majority(f.clusterSize), f),
               ),
@@ -204,7 +204,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
             'while the lease lasts: return the value at once',
             'lease-reads',
             'read-by-lease',
-            (f) => lineMark(f.despite === undefined, `${Math.floor(f.left)} ms left`),
+            (f) => lineExecution(f.despite === undefined, `${Math.floor(f.left)} ms left`),
           ),
         ),
       ),

@@ -5,7 +5,7 @@ import {
   editableLine,
   formatMajorityCheck,
   codeLine,
-  lineMark,
+  lineExecution,
   capabilityLines,
   structuralLine,
   type PseudocodeProcedure,
@@ -71,7 +71,7 @@ export const MEMBERSHIP_PROCEDURES: readonly PseudocodeProcedure[] = [
             (f) => {
               if (f.old === undefined) return null;
               const count = f.kind === 'committed' ? f.copies : f.votes;
-              return lineMark(
+              return lineExecution(
                 f.despite !== 'too-few',
                 formatMajorityCheck(count, FIGURE_2_RULES.majority(f.clusterSize), f),
               );
@@ -103,7 +103,7 @@ export const MEMBERSHIP_PROCEDURES: readonly PseudocodeProcedure[] = [
         editableLine(
           ['considers-vote'],
           codeLine(2, 'consider every RequestVote, voter or not', 'learners', 'vote-refused', () =>
-            lineMark(false, ''),
+            lineExecution(false, ''),
           ),
         ),
       ]),

@@ -1,7 +1,7 @@
 import {
   editableLine,
   codeLine,
-  lineMark,
+  lineExecution,
   capabilityLines,
   structuralLine,
   type PseudocodeProcedure,
@@ -80,10 +80,10 @@ export const SNAPSHOT_AND_SESSION_PROCEDURES: readonly PseudocodeProcedure[] = [
           ['snapshot-ignored', 'snapshot-installed'],
           (f) => {
             if (f.kind === 'snapshot-installed')
-              return f.despite === 'old' ? lineMark(false, 'true') : 'false';
+              return f.despite === 'old' ? lineExecution(false, 'true') : 'false';
             return f.lastIncludedIndex <= f.commitIndex
               ? `${f.lastIncludedIndex} ≤ ${f.commitIndex}`
-              : lineMark(false, 'false');
+              : lineExecution(false, 'false');
           },
         ),
       ),
@@ -95,7 +95,7 @@ export const SNAPSHOT_AND_SESSION_PROCEDURES: readonly PseudocodeProcedure[] = [
           'snapshots',
           'snapshot-installed',
           (f) =>
-            f.despite === 'old' ? null : lineMark(f.despite === undefined, `kept = ${f.kept}`),
+            f.despite === 'old' ? null : lineExecution(f.despite === undefined, `kept = ${f.kept}`),
         ),
       ),
       codeLine(

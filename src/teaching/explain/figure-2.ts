@@ -8,7 +8,7 @@ import {
   editableLine,
   formatMajorityCheck,
   codeLine,
-  lineMark,
+  lineExecution,
   structuralLine,
   type PseudocodeLine,
   type PseudocodeProcedure,
@@ -44,7 +44,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
       editableLine(
         ['election-term'],
         codeLine(1, 'currentTerm ← currentTerm + 1', ELECTION_RULES, 'election-started', (f) =>
-          lineMark(f.term === f.before + 1, `currentTerm = ${f.term}`),
+          lineExecution(f.term === f.before + 1, `currentTerm = ${f.term}`),
         ),
       ),
       codeLine(
@@ -108,7 +108,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
             const own = `(${f.ownLastLogTerm}, ${f.ownLastLogIndex})`;
             return f.despite === undefined
               ? `${last} < ${own}`
-              : lineMark(false, `${last} ≥ ${own}`);
+              : lineExecution(false, `${last} ≥ ${own}`);
           },
         ),
       ),
@@ -147,7 +147,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
           'vote-counted',
           (f) => {
             const isCounted = f.granted && (!f.again || f.despite === 'twice');
-            return isCounted ? lineMark(f.despite !== 'twice', `votes = ${f.votes}`) : 'false';
+            return isCounted ? lineExecution(f.despite !== 'twice', `votes = ${f.votes}`) : 'false';
           },
         ),
       ),
@@ -163,7 +163,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
               f.kind === 'vote-counted' ? f.needed : FIGURE_2_RULES.majority(f.clusterSize);
             const isEnough =
               f.votes >= needed && (f.old === undefined || f.old.count >= f.old.needed);
-            return lineMark(
+            return lineExecution(
               f.kind === 'vote-counted' || isEnough,
               formatMajorityCheck(f.votes, needed, f),
             );
@@ -180,7 +180,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
       editableLine(
         ['first-match'],
         codeLine(1, 'matchIndex[i] ← 0', 'candidates-2', 'became-leader', (f) =>
-          lineMark(!f.remembers, ''),
+          lineExecution(!f.remembers, ''),
         ),
       ),
       capabilityLine(
@@ -188,7 +188,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
         editableLine(
           ['first-entry', 'skips-no-op'],
           codeLine(1, 'append an empty entry of this term', 'no-op', 'entry-stored', (f) =>
-            lineMark(f.despite === undefined, `log[${f.index}].term = ${f.term}`),
+            lineExecution(f.despite === undefined, `log[${f.index}].term = ${f.term}`),
           ),
         ),
       ),
@@ -256,7 +256,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
           'append-entries-2',
           ['append-refused', 'append-accepted'],
           (f) => {
-            if ('despite' in f && f.despite === 'no-match') return lineMark(false, 'true');
+            if ('despite' in f && f.despite === 'no-match') return lineExecution(false, 'true');
             if ('uncompared' in f || ('snapshot' in f && f.prevLogIndex < f.snapshot)) return null;
             if (!('ownTerm' in f)) return 'false';
             return f.ownTerm === null
@@ -291,14 +291,14 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
           'entries-deleted',
           (f) =>
             f.despite === 'no-conflict'
-              ? lineMark(false, 'false')
+              ? lineExecution(false, 'false')
               : `log[${f.from}].term = ${f.ownTerm} ≠ ${f.leaderTerm}`,
         ),
       ),
       editableLine(
         ['delete-to'],
         codeLine(2, 'delete it and all that follow', 'append-entries-3', 'entries-deleted', (f) =>
-          lineMark(
+          lineExecution(
             f.despite !== 'tail-kept',
             f.from === f.to ? `log[${f.from}]` : `log[${f.from}…${f.to}]`,
           ),
@@ -311,7 +311,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
           'append entries not already in the log',
           'append-entries-4',
           'append-accepted',
-          (f) => lineMark(f.despite !== 'stored-already', `${f.stored} / ${f.entries}`),
+          (f) => lineExecution(f.despite !== 'stored-already', `${f.stored} / ${f.entries}`),
         ),
       ),
       codeLine(
@@ -328,7 +328,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
           'raise commitIndex to min(leaderCommit, last new index)',
           'append-entries-5',
           'commit-learned',
-          (f) => lineMark(f.despite === undefined, `commitIndex = ${f.to}`),
+          (f) => lineExecution(f.despite === undefined, `commitIndex = ${f.to}`),
         ),
       ),
       codeLine(1, 'return (currentTerm, true)', APPEND_RULES, 'append-accepted'),
@@ -350,7 +350,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
             const deviates =
               typeof f.despite === 'object' &&
               f.matchIndex !== Math.max(f.before, f.despite.vouched);
-            return lineMark(!deviates, `matchIndex[${f.follower}] = ${f.matchIndex}`);
+            return lineExecution(!deviates, `matchIndex[${f.follower}] = ${f.matchIndex}`);
           },
         ),
       ),
@@ -360,7 +360,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
         ...editableLine(
           ['next-index'],
           codeLine(2, 'decrement nextIndex', 'leaders-3', 'next-index-lowered', (f) =>
-            lineMark(f.nextIndex === f.before - 1, `nextIndex[${f.follower}] = ${f.nextIndex}`),
+            lineExecution(f.nextIndex === f.before - 1, `nextIndex[${f.follower}] = ${f.nextIndex}`),
           ),
         ),
         replacedBy: 'fast-backup',
@@ -396,7 +396,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
         'leaders-4',
         ['committed', 'commit-withheld'],
         (f) =>
-          lineMark(!('despite' in f && f.despite === 'too-few'), `${f.copies} / ${f.clusterSize}`),
+          lineExecution(!('despite' in f && f.despite === 'too-few'), `${f.copies} / ${f.clusterSize}`),
       ),
       editableLine(
         ['commit'],
@@ -407,7 +407,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
           ['committed', 'commit-withheld'],
           (f) => {
             if (f.kind === 'commit-withheld') return `${f.term} ≠ ${f.currentTerm}`;
-            return f.despite === 'earlier-term' ? lineMark(false, 'false') : '';
+            return f.despite === 'earlier-term' ? lineExecution(false, 'false') : '';
           },
         ),
       ),

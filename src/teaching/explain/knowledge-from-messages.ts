@@ -3,7 +3,7 @@ import { Log } from '../../core/raft/log.js';
 import type {
   AppendExchange,
   Exchange,
-  CallFailure,
+  ExchangeFailure,
   VoteExchange,
 } from '../../core/simulation/exchange.js';
 import { termOrNullAt } from './log-lookup.js';
@@ -24,7 +24,7 @@ export interface PeerKnowledge {
   readonly reaches: { readonly index: number; readonly exactly: boolean } | null;
   readonly commitIndex: number | null;
   /** The last failed call to it, if that was after the last message. Time in ms. */
-  readonly silent: { readonly at: number; readonly failure: CallFailure } | null;
+  readonly silent: { readonly at: number; readonly failure: ExchangeFailure } | null;
 }
 
 export function emptyPeerKnowledge(id: NodeId): PeerKnowledge {
@@ -42,7 +42,7 @@ export function emptyPeerKnowledge(id: NodeId): PeerKnowledge {
 }
 
 /** The receiver of a message: its log after handling the message, and the time in ms. */
-export interface MessageReceiver {
+export interface ReceiverLogAndTime {
   readonly log: Log;
   readonly now: number;
 }
@@ -51,7 +51,7 @@ export interface MessageReceiver {
 export function learnFromRequestVote(
   peer: PeerKnowledge,
   { from, request }: VoteExchange,
-  { log }: MessageReceiver,
+  { log }: ReceiverLogAndTime,
 ): PeerKnowledge {
   const { term, lastLogIndex: index, lastLogTerm } = request;
   return {
@@ -66,7 +66,7 @@ export function learnFromRequestVote(
 export function learnFromPreVote(
   peer: PeerKnowledge,
   { request }: Exchange<'/pre_vote'>,
-  { log }: MessageReceiver,
+  { log }: ReceiverLogAndTime,
 ): PeerKnowledge {
   const { lastLogIndex: index, lastLogTerm } = request;
   return {
@@ -97,7 +97,7 @@ export function learnFromTimeoutNow(
 export function learnFromAppendEntries(
   peer: PeerKnowledge,
   { from, request }: AppendExchange,
-  { log }: MessageReceiver,
+  { log }: ReceiverLogAndTime,
 ): PeerKnowledge {
   const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
   const prefix = findLogPrefix(prevLogIndex, prevLogTerm, log, peer.log);
@@ -165,7 +165,7 @@ export function learnFromVoteReply(
 export function learnFromAppendReply(
   peer: PeerKnowledge,
   { request, reply }: AppendExchange,
-  { log }: MessageReceiver,
+  { log }: ReceiverLogAndTime,
 ): PeerKnowledge {
   const { term, success } = reply?.body ?? { term: request.term, success: false };
   const updated = withTermAndRole(peer, term, term === request.term ? 'follower' : null);

@@ -4,7 +4,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { findPartitionGroups } from '../../core/simulation/partition-groups.js';
 import type { World } from '../../core/simulation/world.js';
 import type { Moment } from '../../core/history/moment.js';
-import { hasFactRole } from '../../core/history/fact-traits.js';
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { Branch, RunSource } from '../../core/history/run-source.js';
 
 /** One message: a request or a reply. Times in ms. */
@@ -37,7 +37,7 @@ export interface ElectionTimerSpan {
 }
 
 /** An event of a node: its time in ms and its event number. */
-export type LaneEvent = { readonly at: number; readonly event: number; readonly node: NodeId } & (
+export type SpaceTimeNodeEvent = { readonly at: number; readonly event: number; readonly node: NodeId } & (
   | { readonly kind: 'election' | 'leader' | 'pre-vote'; readonly term: number }
   | { readonly kind: 'request'; readonly command: string }
   | { readonly kind: 'commit' | 'snapshot' | 'install' | 'duplicate'; readonly index: number }
@@ -53,10 +53,10 @@ export interface PartitionSpan {
 }
 
 /** Messages and events in a window of a branch. Each list starts with the earliest. */
-export interface WindowTraffic {
+export interface SpaceTimeData {
   readonly flights: readonly MessageFlight[];
   readonly timers: readonly ElectionTimerSpan[];
-  readonly events: readonly LaneEvent[];
+  readonly events: readonly SpaceTimeNodeEvent[];
   readonly partitions: readonly PartitionSpan[];
 }
 
@@ -66,7 +66,7 @@ const MAX_WINDOW_EVENTS = 5000;
 interface CachedTraffic {
   readonly from: number;
   readonly to: number;
-  readonly traffic: WindowTraffic;
+  readonly traffic: SpaceTimeData;
 }
 
 /** The last result for each branch, by its newest moment. */
@@ -76,12 +76,12 @@ const cache = new WeakMap<Moment, CachedTraffic>();
  * Messages and events on a branch between two times, in whole ms, both included. Messages from before the window are
  * included if they were still in flight.
  */
-export function collectTraffic(
+export function collectSpaceTimeData(
   run: RunSource,
   branch: Branch,
   from: number,
   to: number,
-): WindowTraffic {
+): SpaceTimeData {
   const cached = cache.get(branch.tip);
   if (cached?.from === from && cached.to === to) return cached.traffic;
   let moment = run.atTime(branch.id, from);
@@ -101,7 +101,7 @@ export function collectTraffic(
 class TrafficRecorder {
   readonly #flights: MessageFlight[] = [];
   readonly #timers: ElectionTimerSpan[] = [];
-  readonly #events: LaneEvent[] = [];
+  readonly #events: SpaceTimeNodeEvent[] = [];
   /** The groups after each change, including a single group for a connected cluster. */
   readonly #groupings: Omit<PartitionSpan, 'to'>[];
   #cuts: World['cuts'];
@@ -130,7 +130,7 @@ class TrafficRecorder {
     }
   }
 
-  traffic(end: number): WindowTraffic {
+  traffic(end: number): SpaceTimeData {
     const openSpans = this.#runningTimers.flatMap((one) =>
       one === null ? [] : toSpan(one, Infinity),
     );
@@ -219,7 +219,7 @@ export function currentFlightOf(exchange: Exchange): MessageFlight {
 
 /** The reason why a node's election timer was set, from the facts of an event. */
 function timerResetCauseOf(facts: readonly Fact[], node: NodeId): TimerResetCause | null {
-  const fact = facts.findLast((one) => hasFactRole(one, 'sets electionTimer') && one.node === node);
+  const fact = facts.findLast((one) => hasFactPurpose(one, 'sets electionTimer') && one.node === node);
   switch (fact?.kind) {
     case 'vote-granted':
       return 'vote';
@@ -234,7 +234,7 @@ function timerResetCauseOf(facts: readonly Fact[], node: NodeId): TimerResetCaus
   }
 }
 
-function toLaneEvent(fact: Fact, { time: at, events: event }: World): LaneEvent | null {
+function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeNodeEvent | null {
   switch (fact.kind) {
     case 'election-started':
       return { at, event, node: fact.node, kind: 'election', term: fact.term };

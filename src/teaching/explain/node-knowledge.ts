@@ -1,11 +1,11 @@
 import type { RpcPath } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Exchange, CallFailure } from '../../core/simulation/exchange.js';
+import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
 import { startsNewCluster, findServer, type World } from '../../core/simulation/world.js';
 import { findReceivedExchange } from './event-exchange.js';
 import {
   emptyPeerKnowledge,
-  type MessageReceiver,
+  type ReceiverLogAndTime,
   type PeerKnowledge,
 } from './knowledge-from-messages.js';
 import { RPC_INTERPRETERS } from './rpc-interpreters.js';
@@ -124,7 +124,7 @@ function updatePeer(
 function applyRequest(
   peer: PeerKnowledge,
   exchange: Exchange,
-  receiver: MessageReceiver,
+  receiver: ReceiverLogAndTime,
 ): PeerKnowledge {
   const { sentAt } = exchange;
   return isOutdated(sentAt, peer)
@@ -136,7 +136,7 @@ function applyRequest(
 function applyReply(
   peer: PeerKnowledge,
   exchange: Exchange,
-  receiver: MessageReceiver,
+  receiver: ReceiverLogAndTime,
 ): PeerKnowledge {
   const { reply } = exchange;
   if (reply === null || isOutdated(reply.sentAt, peer)) return peer;
@@ -151,8 +151,8 @@ function applyReply(
 
 function applyFailure(
   peer: PeerKnowledge,
-  failure: CallFailure,
-  { now }: MessageReceiver,
+  failure: ExchangeFailure,
+  { now }: ReceiverLogAndTime,
 ): PeerKnowledge {
   return { ...peer, silent: { at: now, failure } };
 }
@@ -163,7 +163,7 @@ const isOutdated = (sentAt: number, { heard }: PeerKnowledge) =>
 const withContactTime = (
   peer: PeerKnowledge,
   sentAt: number,
-  { now }: MessageReceiver,
+  { now }: ReceiverLogAndTime,
 ): PeerKnowledge => ({
   ...peer,
   heard: { at: now, sentAt },
@@ -175,7 +175,7 @@ function learnFromExchange(
   leg: 'request' | 'reply',
   peer: PeerKnowledge,
   exchange: Exchange,
-  receiver: MessageReceiver,
+  receiver: ReceiverLogAndTime,
 ): PeerKnowledge {
   return exchange.path === '/request' ? peer : learnFromRpc(leg, peer, exchange, receiver);
 }
@@ -184,7 +184,7 @@ function learnFromRpc<Path extends RpcPath>(
   leg: 'request' | 'reply',
   peer: PeerKnowledge,
   exchange: Exchange<Path>,
-  receiver: MessageReceiver,
+  receiver: ReceiverLogAndTime,
 ): PeerKnowledge {
   return RPC_INTERPRETERS[exchange.path][leg](peer, exchange, receiver);
 }

@@ -4,7 +4,7 @@ import {
   hasFixedMembers,
   type NodeId,
 } from '../../core/raft/node.js';
-import type { Server } from '../../core/server/server.js';
+import type { RaftServer } from '../../core/server/server.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import type { PeerKnowledge } from './knowledge-from-messages.js';
 import { createNodeKnowledgeCache, type NodeKnowledge } from './node-knowledge.js';
@@ -12,14 +12,14 @@ import type { RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 
 /** A node's knowledge, and a world that shows only that. */
-export interface NodeView {
+export interface NodePerspective {
   readonly knowledge: NodeKnowledge;
   readonly world: World;
 }
 
 /** Another node's membership in the viewing node's configuration; null if the members are fixed. */
-export function membershipInNodeView(
-  { world, knowledge }: NodeView,
+export function membershipInPerspective(
+  { world, knowledge }: NodePerspective,
   id: NodeId,
 ): 'voter' | 'old' | 'new' | 'learner' | 'none' | null {
   const viewer = findServer(world, knowledge.node)?.node;
@@ -31,17 +31,17 @@ export function membershipInNodeView(
   return learners.includes(id) ? 'learner' : 'none';
 }
 
-export type NodeViewGetter = (
+export type NodePerspectiveGetter = (
   run: RunSource,
   branch: number,
   node: NodeId,
   moment: Moment,
-) => NodeView;
+) => NodePerspective;
 
 /** Caches the last view, because several panels need the same moment. */
-export function createNodeViewCache(): NodeViewGetter {
+export function createNodePerspectiveCache(): NodePerspectiveGetter {
   const getKnowledge = createNodeKnowledgeCache();
-  let last: { readonly moment: Moment; readonly node: NodeId; readonly view: NodeView } | null =
+  let last: { readonly moment: Moment; readonly node: NodeId; readonly view: NodePerspective } | null =
     null;
   return (run, branch, node, moment) => {
     if (last?.moment === moment && last.node === node) return last.view;
@@ -73,9 +73,9 @@ function worldFromKnowledge(world: World, { node, others }: NodeKnowledge): Worl
 
 /** A node without messages so far, or without a known role, counts as unreachable. */
 function serverFromKnowledge(
-  { id, node: { peers, firstConfiguration } }: Server,
+  { id, node: { peers, firstConfiguration } }: RaftServer,
   peer: PeerKnowledge,
-): Server {
+): RaftServer {
   const { heard, role, term, votedFor, log, commitIndex } = peer;
   const timer = { deadline: Infinity, duration: 0 };
   return {

@@ -5,9 +5,9 @@ import { whyNotCommittable } from '../../core/raft/rules.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { rulesOf, findServer, type World } from '../../core/simulation/world.js';
-import { hasFactRole } from '../../core/history/fact-traits.js';
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import {
-  CAPABILITY_OUTCOMES,
+  CAPABILITY_PREDICTION_OPTIONS,
   findCapabilityDecision,
   type CapabilityDecision,
 } from './capability-predictions.js';
@@ -32,7 +32,7 @@ const MESSAGE_OUTCOMES = {
   refusal: ['tries-again', 'steps-down'],
 } as const;
 
-export const OUTCOMES_BY_DECISION = { ...MESSAGE_OUTCOMES, ...CAPABILITY_OUTCOMES };
+export const OUTCOMES_BY_DECISION = { ...MESSAGE_OUTCOMES, ...CAPABILITY_PREDICTION_OPTIONS };
 
 export type DecisionKind = keyof typeof OUTCOMES_BY_DECISION;
 export type DecisionOutcome = (typeof OUTCOMES_BY_DECISION)[DecisionKind][number];
@@ -150,7 +150,7 @@ function decisionOnReply(
     if (fact.kind === 'commit-withheld') {
       return { decision: 'commit', outcome: 'earlier-term', fact };
     }
-    if (!hasFactRole(fact, 'reacts')) continue;
+    if (!hasFactPurpose(fact, 'reacts')) continue;
     switch (fact.kind) {
       case 'became-leader':
         return { decision: 'election', outcome: 'leads', fact };

@@ -1,14 +1,14 @@
 import type { EditableLineName } from '../../core/edits/editable-lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { RaftFact, RuleId } from '../../core/raft/facts.js';
-import type { JointTallyFields } from '../../core/raft/quorum.js';
+import type { OldVotersTallyField } from '../../core/raft/quorum.js';
 import type { Fact } from '../../core/simulation/facts.js';
 
 type RaftFactKind = RaftFact['kind'];
 type RaftFactOfKind<K extends RaftFactKind> = Extract<RaftFact, { kind: K }>;
 
 /** How a node executed a line: whether it did what the line says, and any values, with the names of Figure 2. */
-export interface LineMark {
+export interface LineExecution {
   readonly asWritten: boolean;
   readonly values: string;
 }
@@ -18,7 +18,7 @@ export interface PseudocodeLine {
   readonly depth: number;
   readonly text: string;
   readonly rules: readonly RuleId[];
-  readonly markFor: (fact: RaftFact) => LineMark | null;
+  readonly markFor: (fact: RaftFact) => LineExecution | null;
   /** The line is shown only if the cluster has one of these capabilities. */
   readonly requires?: readonly CapabilityName[];
   /** A capability that does something else here by design, and has its own line for that. */
@@ -65,7 +65,7 @@ export function codeLine<K extends RaftFactKind>(
   text: string,
   rules: RuleId | readonly RuleId[],
   kinds: K | readonly K[],
-  describe: (fact: RaftFactOfKind<K>) => string | LineMark | null = () => '',
+  describe: (fact: RaftFactOfKind<K>) => string | LineExecution | null = () => '',
 ): PseudocodeLine {
   return {
     depth,
@@ -75,13 +75,13 @@ export function codeLine<K extends RaftFactKind>(
       const result = [kinds].flat().includes(fact.kind as K)
         ? describe(fact as RaftFactOfKind<K>)
         : null;
-      return typeof result === 'string' ? lineMark(true, result) : result;
+      return typeof result === 'string' ? lineExecution(true, result) : result;
     },
   };
 }
 
 /** A mark with values. They belong to the line only if the node did what it says. */
-export function lineMark(asWritten: boolean, values: string): LineMark {
+export function lineExecution(asWritten: boolean, values: string): LineExecution {
   return { asWritten, values };
 }
 
@@ -89,7 +89,7 @@ export function lineMark(asWritten: boolean, values: string): LineMark {
 export function formatMajorityCheck(
   count: number,
   needed: number,
-  { old }: JointTallyFields = {},
+  { old }: OldVotersTallyField = {},
 ): string {
   const comparison = `${count} ${count >= needed ? '≥' : '<'} ${needed}`;
   return old === undefined
@@ -119,10 +119,10 @@ export function structuralLine(depth: number, text: string): PseudocodeLine {
 }
 
 /** The mark of a line for an event; null if it did not run. A node that did something else takes precedence. */
-export function markLineForFacts(
+export function lineExecutionForFacts(
   { rules, markFor }: PseudocodeLine,
   facts: readonly Fact[],
-): LineMark | null {
+): LineExecution | null {
   const marks = facts.flatMap((fact) => {
     if (!('rule' in fact) || !rules.includes(fact.rule)) return [];
     return markFor(fact) ?? [];
@@ -130,7 +130,7 @@ export function markLineForFacts(
   if (marks.length === 0) return null;
   const asWritten = marks.every((one) => one.asWritten);
   const withValues = marks.filter((one) => one.asWritten === asWritten && one.values !== '');
-  return lineMark(asWritten, [...new Set(withValues.map(({ values }) => values))].join('; '));
+  return lineExecution(asWritten, [...new Set(withValues.map(({ values }) => values))].join('; '));
 }
 
 export const capabilityLines = (

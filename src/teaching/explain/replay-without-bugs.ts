@@ -1,7 +1,7 @@
 import { NO_EDITS } from '../../core/edits/with-edits.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
-import type { Server } from '../../core/server/server.js';
-import { advanceWorld } from '../../core/simulation/advance.js';
+import type { RaftServer } from '../../core/server/server.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
 import { applyUserCommand } from '../../core/simulation/apply-command.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 
@@ -16,7 +16,7 @@ export function divergesFromCorrectRaft(before: World, after: World, node: NodeI
   );
 }
 
-const stateMachineJson = ({ machine, sessions, node }: Server) =>
+const stateMachineJson = ({ machine, sessions, node }: RaftServer) =>
   JSON.stringify([machine, sessions, node.log.snapshot]);
 
 /** The result of an event if every node ran correct Raft. */
@@ -30,7 +30,7 @@ export function replayEventWithoutBugs(before: World, { event, time }: World): W
   };
   return event.kind === 'command' && event.by === 'you'
     ? applyUserCommand(withoutBugs, { at: time, command: event.command })
-    : advanceWorld(withoutBugs);
+    : advanceWorldOneEvent(withoutBugs);
 }
 
 /** Compares persistent state, role, votes and matchIndex. Timers can differ. */

@@ -1,7 +1,7 @@
 import type { RpcPath } from '../../core/raft/messages.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { hasFactRole } from '../../core/history/fact-traits.js';
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { RPC_INTERPRETERS, type ExpectedReplyOutcome } from './rpc-interpreters.js';
 import { findRpcDecision } from './rpc-decision.js';
 
@@ -33,7 +33,7 @@ function expectedRpcOutcome<Path extends RpcPath>({
 export function reactionsToReply(facts: readonly Fact[]): readonly Fact[] {
   return facts.filter(
     (fact) =>
-      hasFactRole(fact, 'reacts') &&
+      hasFactPurpose(fact, 'reacts') &&
       !(fact.kind === 'append-acknowledged' && fact.matchIndex === fact.before),
   );
 }

@@ -2,7 +2,7 @@ import type { RuleId } from '../../core/raft/facts.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { AppendExchange, Exchange, VoteExchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { hasFactRole, type FactKindWithRole } from '../../core/history/fact-traits.js';
+import { hasFactPurpose, type FactKindWithPurpose } from '../../core/history/fact-traits.js';
 
 /** A rule that the receiver of a request checked: whether its condition held, and the compared values. */
 export type RpcRuleCheck = { readonly rule: RuleId; readonly holds: boolean } & (
@@ -51,8 +51,8 @@ type FactOfKind<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 /** The fact with the decision about a request. */
 export function findRpcDecision(
   facts: readonly Fact[],
-): FactOfKind<FactKindWithRole<'decides'>> | null {
-  return facts.find((fact) => hasFactRole(fact, 'decides')) ?? null;
+): FactOfKind<FactKindWithPurpose<'decides'>> | null {
+  return facts.find((fact) => hasFactPurpose(fact, 'decides')) ?? null;
 }
 
 /** The receiver's rules up to the one that decided, from the facts of the event. */

@@ -1,5 +1,5 @@
 import type { RpcPath } from '../../core/raft/messages.js';
-import type { CallBodies, Exchange } from '../../core/simulation/exchange.js';
+import type { ExchangeBodiesByPath, Exchange } from '../../core/simulation/exchange.js';
 import {
   learnFromPreVote,
   learnFromRequestVote,
@@ -10,7 +10,7 @@ import {
   learnFromInstallSnapshot,
   learnFromReplyTerm,
   learnFromVoteReply,
-  type MessageReceiver,
+  type ReceiverLogAndTime,
   type PeerKnowledge,
 } from './knowledge-from-messages.js';
 
@@ -27,7 +27,7 @@ export type ExpectedReplyOutcome =
 type KnowledgeUpdate<Path extends RpcPath> = (
   peer: PeerKnowledge,
   exchange: Exchange<Path>,
-  receiver: MessageReceiver,
+  receiver: ReceiverLogAndTime,
 ) => PeerKnowledge;
 
 /** How to interpret the request and the reply of each RPC. */
@@ -38,8 +38,8 @@ export const RPC_INTERPRETERS: {
     readonly reply: KnowledgeUpdate<Path>;
     /** The meaning of a reply from the same term. */
     readonly expected: (
-      reply: CallBodies[Path]['reply'],
-      request: CallBodies[Path]['request'],
+      reply: ExchangeBodiesByPath[Path]['reply'],
+      request: ExchangeBodiesByPath[Path]['request'],
     ) => ExpectedReplyOutcome;
   };
 } = {

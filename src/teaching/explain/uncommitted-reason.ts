@@ -1,12 +1,12 @@
 import {
-  clusterSize,
+  numberOfVoters,
   hasFixedMembers,
   type Entry,
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
-import { countCopies } from '../../core/raft/rules.js';
+import { countEntryReplicas } from '../../core/raft/rules.js';
 import { isServerRunning } from '../../core/server/server.js';
 import { findLeader, rulesOf, findServer, type World } from '../../core/simulation/world.js';
 import { tallyPendingEntry, type PendingEntryTally } from './voter-tallies.js';
@@ -81,11 +81,11 @@ export function explainUncommittedEntry(
       kind: 'few-voters',
       entryTerm: entry.term,
     };
-  const copies = countCopies(index, matchIndexesOf(leader));
+  const copies = countEntryReplicas(index, matchIndexesOf(leader));
   const needed = rulesOf(world).majority(world.servers.length);
   return copies >= needed && entry.term < leader.currentTerm
     ? { ...withLeader, kind: 'earlier-term', entryTerm: entry.term }
-    : { ...withLeader, kind: 'few-copies', copies, needed, nodes: clusterSize(leader) };
+    : { ...withLeader, kind: 'few-copies', copies, needed, nodes: numberOfVoters(leader) };
 }
 
 /** The last index that the leader knows to be on each node, including itself. */

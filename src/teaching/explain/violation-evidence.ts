@@ -12,10 +12,10 @@ import {
 import { divergesFromCorrectRaft } from './replay-without-bugs.js';
 import { Run } from '../../core/history/run.js';
 import {
-  crashStep,
-  entryStepsAt,
+  crashEvidenceStep,
+  entryEvidenceStepsAt,
   stepLacksMajority,
-  electionWonStep,
+  electionWonEvidenceStep,
   crashLosesEntries,
   restartEvidenceStep,
   type EvidenceStep,
@@ -94,11 +94,11 @@ class EvidenceCollector {
       case 'vote-granted':
         return this.#recordVote(fact);
       case 'became-leader':
-        return electionWonStep(fact, before, after);
+        return electionWonEvidenceStep(fact, before, after);
       case 'killed':
       case 'wiped':
       case 'panicked':
-        return crashStep(fact.node, before, after);
+        return crashEvidenceStep(fact.node, before, after);
       case 'restarted':
         return restartEvidenceStep(fact.node, after);
       case 'snapshot-taken':
@@ -138,7 +138,7 @@ class EvidenceCollector {
     const { index, property, first } = this.#violation;
     if (index === null) return [];
     const indexes = property === 'log-matching' ? [index - 1, index] : [index];
-    return [first ?? [], indexes].flat().flatMap((one) => entryStepsAt(one, before, after));
+    return [first ?? [], indexes].flat().flatMap((one) => entryEvidenceStepsAt(one, before, after));
   }
 
   #isWrong(step: EvidenceStep, before: World, after: World): boolean {

@@ -2,7 +2,7 @@ import { isSameEntry } from '../../core/raft/log.js';
 import type { Entry, Log, NodeId } from '../../core/raft/node.js';
 import type {
   SafetyProperty,
-  SafetyState,
+  SafetyCheckerState,
   SafetyViolation,
 } from '../../core/safety/check-safety.js';
 import { findServer } from '../../core/simulation/world.js';
@@ -112,7 +112,7 @@ function firstDifferingIndex(a: Log, b: Log, last: number): number {
 
 /** The entry that was committed, applied or stored first at an index, depending on the property. */
 function expectedEntryAt(
-  { committed, applied, stored }: SafetyState,
+  { committed, applied, stored }: SafetyCheckerState,
   { property, term, index }: SafetyViolation,
   at: number,
 ): Entry | null {

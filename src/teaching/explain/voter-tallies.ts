@@ -23,7 +23,7 @@ export function tallyPerVoterSet(node: RaftNode, ids: readonly NodeId[]): readon
 export const isShortOfMajority = ({ count, needed }: QuorumTally): boolean => count < needed;
 
 /** The voters that are down and not yet counted, if a majority is impossible without them. */
-export function findBlockingDownVoters(
+export function downVotersNeededForQuorum(
   world: World,
   counts: readonly VoterSetTally[],
 ): readonly NodeId[] {
@@ -57,7 +57,7 @@ export function tallyPendingEntry(
     leader: leader.id,
     index,
     counts,
-    down: findBlockingDownVoters(world, counts),
+    down: downVotersNeededForQuorum(world, counts),
     uncounted,
   };
 }

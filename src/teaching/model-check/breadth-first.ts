@@ -29,7 +29,7 @@ const MAX_MOVES_PER_LEVEL = { figure2: 500_000, beyond: 100_000 };
  * Explores all runs of a cluster, the shortest first. States that differ only in the names of nodes count as one,
  * which keeps their number manageable.
  */
-export class BreadthFirstSearch {
+export class BreadthFirstSearcher {
   readonly scope: SearchScope;
   readonly #visited = new Set<number>();
   #frontier: readonly SearchPath[];

@@ -2,7 +2,7 @@ import type { TimedCommand } from '../../core/simulation/command.js';
 import { linkName, type Origin } from '../../core/simulation/world.js';
 import { MODEL_LATENCY_MS, STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
 import { isLocalAction, type ModelMove } from './model-move.js';
-import { ScriptBuilder } from './script-builder.js';
+import { SimulationScriptBuilder } from './script-builder.js';
 import {
   applyMove,
   initialModelState,
@@ -33,7 +33,7 @@ export function* confirmInSimulation(
 ): Generator<void, Counterexample | null> {
   const { origin } = cluster;
   const steps: TimedMove[] = [];
-  let script = ScriptBuilder.create(origin);
+  let script = SimulationScriptBuilder.create(origin);
   let state = initialModelState(cluster);
   for (const move of moves) {
     const next = yield* scriptMove(
@@ -54,19 +54,19 @@ export function* confirmInSimulation(
   return null;
 }
 
-function cutAllLinks(script: ScriptBuilder, at: number): ScriptBuilder {
+function cutAllLinks(script: SimulationScriptBuilder, at: number): SimulationScriptBuilder {
   const groups = script.world.servers.map(({ id }) => [id]);
   return script.advanceUntil(at).withCommands(at, [{ do: 'partition', groups }]);
 }
 
 interface ScriptedMove {
-  readonly script: ScriptBuilder;
+  readonly script: SimulationScriptBuilder;
   readonly from: number;
 }
 
 /** Looks for a time and a set of cut links with which a move has the same result as in the model. */
 function* scriptMove(
-  script: ScriptBuilder,
+  script: SimulationScriptBuilder,
   state: ModelState,
   move: ModelMove,
 ): Generator<void, ScriptedMove | null> {
@@ -97,7 +97,7 @@ function* scriptMove(
 
 /** Ways to restrict a move to its group: keep the current links, split into two groups, or isolate every other node. */
 function linkCommandOptions(
-  { world }: ScriptBuilder,
+  { world }: SimulationScriptBuilder,
   { action, group }: ModelMove,
 ): readonly (readonly TimedCommand['command'][])[] {
   const ids = world.servers.map(({ id }) => id);

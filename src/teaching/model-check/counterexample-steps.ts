@@ -1,6 +1,6 @@
 import type { EditableLineName } from '../../core/edits/editable-lines.js';
-import { EMPTY_SAFETY_STATE, checkSafety } from '../../core/safety/check-safety.js';
-import { advanceWorld } from '../../core/simulation/advance.js';
+import { EMPTY_SAFETY_CHECKER_STATE, checkSafety } from '../../core/safety/check-safety.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { createWorld, nextEventAt, type Origin } from '../../core/simulation/world.js';
 import { findDecisiveEdits } from './decisive-edits.js';
@@ -31,7 +31,7 @@ export function annotateMovesWithResults(
   steps: readonly TimedMove[],
 ): readonly CounterexampleStep[] {
   let world = createWorld(origin);
-  let safety = EMPTY_SAFETY_STATE;
+  let safety = EMPTY_SAFETY_CHECKER_STATE;
   let isBroken = false;
   return steps.map((step) => {
     const results: MoveResultFact[] = [];
@@ -39,7 +39,7 @@ export function annotateMovesWithResults(
     let event: number | undefined;
     while (!isBroken && nextEventAt(world) <= step.to) {
       const before = world;
-      world = advanceWorld(before);
+      world = advanceWorldOneEvent(before);
       safety = checkSafety(safety, before, world);
       isBroken =
         safety.violations.length > 0 || world.event.facts.some(({ kind }) => kind === 'panicked');

@@ -1,5 +1,5 @@
 import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
-import { advanceWorld } from '../../core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
 import { applyUserCommand } from '../../core/simulation/apply-command.js';
 import type { World } from '../../core/simulation/world.js';
 
@@ -14,7 +14,7 @@ export function findDecisiveEdits(before: World, after: World): readonly Editabl
 function replayEvent(before: World, { event, time }: World): World {
   return event.kind === 'command' && event.by === 'you'
     ? applyUserCommand(before, { at: time, command: event.command })
-    : advanceWorld(before);
+    : advanceWorldOneEvent(before);
 }
 
 /** Leaves out the entries, because a log can be long and the facts show how it has changed. */

@@ -1,16 +1,16 @@
 import { measureRunInSlices, type RunMetrics } from '../bug-lab/metrics.js';
-import { advanceWorld } from '../../core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
 import type { TimedCommand } from '../../core/simulation/command.js';
 import { createWorld, findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
 import type { ModelCheckQuery } from './find-counterexample.js';
 
 /** Metrics for ten seconds of an ordinary workload. Each value is the median of several runs. */
-export type RunCost = Pick<RunMetrics, 'committed' | 'leaderless' | 'elections'>;
+export type RunPerformance = Pick<RunMetrics, 'committed' | 'leaderless' | 'elections'>;
 
 /** An edit can be safe because nothing ever happens, so its cost is always compared with that of Figure 2. */
-export interface EditCostComparison {
-  readonly figure2: RunCost;
-  readonly edited: RunCost;
+export interface EditPerformanceComparison {
+  readonly figure2: RunPerformance;
+  readonly edited: RunPerformance;
 }
 
 const RUN_COUNT = 9;
@@ -29,9 +29,9 @@ const WORKLOAD: readonly TimedCommand[] = [
 ];
 
 /** Plays ordinary runs of the smallest cluster, with the edits and without. Pauses every few ms. */
-export function* measureEditCost(query: ModelCheckQuery): Generator<undefined, EditCostComparison> {
+export function* measureEditPerformance(query: ModelCheckQuery): Generator<undefined, EditPerformanceComparison> {
   const cluster = { ...query, nodes: Math.min(...query.nodes) };
-  const samples: { readonly [Kind in keyof EditCostComparison]: RunCost[] } = {
+  const samples: { readonly [Kind in keyof EditPerformanceComparison]: RunPerformance[] } = {
     figure2: [],
     edited: [],
   };
@@ -44,20 +44,20 @@ export function* measureEditCost(query: ModelCheckQuery): Generator<undefined, E
 }
 
 /** The lab counts elections from the first leader on. With edits there may never be one, so the earlier ones count too. */
-function* measureCost(origin: Origin): Generator<undefined, RunCost> {
+function* measureCost(origin: Origin): Generator<undefined, RunPerformance> {
   const metrics = yield* measureRunInSlices(origin);
   let { elections } = metrics;
   let world = createWorld(origin);
   while (findLeader(world) === null && nextEventAt(world) <= MEASURED_PERIOD_MS) {
-    world = advanceWorld(world);
+    world = advanceWorldOneEvent(world);
     elections += world.event.facts.filter(({ kind }) => kind === 'election-started').length;
     if (world.events % 128 === 0) yield;
   }
   return { ...metrics, elections };
 }
 
-function medians(costs: readonly RunCost[]): RunCost {
-  const median = (key: keyof RunCost) =>
+function medians(costs: readonly RunPerformance[]): RunPerformance {
+  const median = (key: keyof RunPerformance) =>
     costs.map((cost) => cost[key]).toSorted((a, b) => a - b)[Math.floor(costs.length / 2)] ?? 0;
   return {
     committed: median('committed'),

@@ -1,10 +1,10 @@
 import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
-import { BreadthFirstSearch } from './breadth-first.js';
+import { BreadthFirstSearcher } from './breadth-first.js';
 import { createModelCluster } from './model-cluster.js';
 import { createDelayFilter } from './delayed-messages.js';
 import { confirmInSimulation, type Counterexample } from './confirm-in-simulation.js';
-import { RandomSearch } from './random-search.js';
+import { RandomSearcher } from './random-search.js';
 import { shrinkCounterexample } from './shrink-counterexample.js';
 
 export interface ModelCheckQuery {
@@ -62,8 +62,8 @@ export function* searchForCounterexample(
 
 class CounterexampleSearch {
   result: ModelCheckResult;
-  readonly #randomSearches: readonly RandomSearch[];
-  readonly #exhaustiveSearches: readonly BreadthFirstSearch[];
+  readonly #randomSearches: readonly RandomSearcher[];
+  readonly #exhaustiveSearches: readonly BreadthFirstSearcher[];
   /** Random runs with a violation in the model but not in the simulation. They count neither way. */
   #unconfirmed = 0;
 
@@ -74,15 +74,15 @@ class CounterexampleSearch {
     // In Figure 2, the small clusters are searched so far that random runs add little.
     this.#randomSearches = clusters
       .slice(capabilities.length === 0 ? -1 : 0)
-      .map((cluster) => new RandomSearch(cluster, canBeLate, SEED));
+      .map((cluster) => new RandomSearcher(cluster, canBeLate, SEED));
     this.#exhaustiveSearches = clusters.flatMap((cluster) => {
       const size = cluster.world.servers.length;
-      const withoutDelays = new BreadthFirstSearch({
+      const withoutDelays = new BreadthFirstSearcher({
         cluster,
         steps: MAX_STEPS_BY_SIZE[size] ?? 1,
         canBeLate: null,
       });
-      const withDelays = new BreadthFirstSearch({
+      const withDelays = new BreadthFirstSearcher({
         cluster,
         steps: MAX_STEPS_WITH_DELAYS_BY_SIZE[size] ?? 1,
         canBeLate,
@@ -104,7 +104,7 @@ class CounterexampleSearch {
   }
 
   /** Returns true if a run of this length is a counterexample. */
-  *#searchNextLevel(searcher: BreadthFirstSearch, steps: number): Generator<void, boolean> {
+  *#searchNextLevel(searcher: BreadthFirstSearcher, steps: number): Generator<void, boolean> {
     let found = 0;
     for (const moves of searcher.searchNextLevel()) {
       yield;
@@ -130,7 +130,7 @@ class CounterexampleSearch {
       yield;
       const searcher = this.#randomSearches[
         (randomRuns + this.#unconfirmed) % this.#randomSearches.length
-      ] as RandomSearch;
+      ] as RandomSearcher;
       const moves = searcher.next();
       if (moves === null) {
         if (++randomRuns % INITIAL_RANDOM_RUNS === 0) this.#updateCoverage({ randomRuns });

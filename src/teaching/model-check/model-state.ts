@@ -1,17 +1,17 @@
-import type { StepTime, RaftReply, RaftRequest } from '../../core/raft/messages.js';
+import type { StepClockAndTimeouts, RaftReply, RaftRequest } from '../../core/raft/messages.js';
 import { mutableCopyOfNode, type RaftNode } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
 import {
-  EMPTY_SAFETY_STATE,
+  EMPTY_SAFETY_CHECKER_STATE,
   checkSafety,
   type SafetyProperty,
-  type SafetyState,
+  type SafetyCheckerState,
 } from '../../core/safety/check-safety.js';
 import { stepServer } from '../../core/server/step-server.js';
 import {
   crashServer,
-  startServer,
-  type Server,
+  startRaftServer,
+  type RaftServer,
   type ServerInput,
 } from '../../core/server/server.js';
 import type { Fact } from '../../core/simulation/facts.js';
@@ -34,8 +34,8 @@ export const receiverIndexOf = ({ reply, from, to }: ModelMessage): number =>
 /** A cluster between two moves. Nothing is in flight, except for one delayed message. */
 export interface ModelState {
   readonly cluster: ModelCluster;
-  readonly servers: readonly Server[];
-  readonly safety: SafetyState;
+  readonly servers: readonly RaftServer[];
+  readonly safety: SafetyCheckerState;
   readonly late: ModelMessage | null;
   /** The number of writes so far, so that each writes something else. */
   readonly writes: number;
@@ -54,14 +54,14 @@ const MOVE_DURATION_MS = 30;
 const [MAX_MESSAGES, MAX_ROUND_TRIPS] = [200, 20];
 
 export const modelNodeAt = ({ servers }: ModelState, position: number): RaftNode =>
-  (servers[position] as Server).node;
+  (servers[position] as RaftServer).node;
 
 export function initialModelState(cluster: ModelCluster): ModelState {
   const { servers } = cluster.world;
   return {
     cluster,
     servers,
-    safety: EMPTY_SAFETY_STATE,
+    safety: EMPTY_SAFETY_CHECKER_STATE,
     late: null,
     writes: 0,
     now: 0,
@@ -90,9 +90,9 @@ class MoveExecution {
   readonly #before: ModelState;
   readonly #move: ModelMove;
   readonly #rules: Rules;
-  readonly #servers: Server[];
-  readonly #timing: StepTime;
-  #safety: SafetyState;
+  readonly #servers: RaftServer[];
+  readonly #timing: StepClockAndTimeouts;
+  #safety: SafetyCheckerState;
   #late: ModelMessage | null;
   #violation: ModelViolation | null = null;
 
@@ -177,8 +177,8 @@ class MoveExecution {
     }
   }
 
-  #server(position: number): Server {
-    return this.#servers[position] as Server;
+  #server(position: number): RaftServer {
+    return this.#servers[position] as RaftServer;
   }
 
   #expireElectionTimer(position: number): void {
@@ -190,7 +190,7 @@ class MoveExecution {
 
   #restart(position: number): void {
     this.#setServer(position, crashServer(this.#server(position), this.#rules));
-    this.#setServer(position, startServer(this.#server(position), this.#timing, this.#rules));
+    this.#setServer(position, startRaftServer(this.#server(position), this.#timing, this.#rules));
     // A process that crashes loses its connections.
     const late = this.#late;
     if (late !== null && receiverIndexOf(late) === position) this.#late = null;
@@ -258,7 +258,7 @@ class MoveExecution {
     return served.reply;
   }
 
-  #setServer(position: number, server: Server): void {
+  #setServer(position: number, server: RaftServer): void {
     const previous = this.#server(position);
     this.#servers[position] = server;
     if (server !== previous) this.#checkSafety([previous], [server], []);
@@ -270,8 +270,8 @@ class MoveExecution {
 
   /** Checks every property after a change of servers, or after a fact about a client. */
   #checkSafety(
-    previous: readonly Server[],
-    servers: readonly Server[],
+    previous: readonly RaftServer[],
+    servers: readonly RaftServer[],
     facts: readonly Fact[],
   ): void {
     const { capabilities } = this.#before.cluster.world;

@@ -26,7 +26,7 @@ const MIN_STEPS = 7;
 const MAX_STEPS = 14;
 
 /** Plays seeded random runs. Many of them continue from the riskiest states found so far. */
-export class RandomSearch {
+export class RandomSearcher {
   readonly cluster: ModelCluster;
   readonly #canBeLate: DelayFilter | null;
   readonly #visited = new Set<number>();

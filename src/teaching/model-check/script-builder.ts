@@ -1,13 +1,13 @@
 import type { RaftNode } from '../../core/raft/node.js';
 import {
-  EMPTY_SAFETY_STATE,
+  EMPTY_SAFETY_CHECKER_STATE,
   checkSafety,
-  type SafetyState,
+  type SafetyCheckerState,
 } from '../../core/safety/check-safety.js';
-import { advanceWorld } from '../../core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
 import { applyCommand } from '../../core/simulation/apply-command.js';
 import type { SimulationCommand, TimedCommand } from '../../core/simulation/command.js';
-import { CLIENT_ID, isInFlight, type Exchange } from '../../core/simulation/exchange.js';
+import { CLIENT_SENDER_ID, isInFlight, type Exchange } from '../../core/simulation/exchange.js';
 import { createWorld, nextEventAt, type Origin, type World } from '../../core/simulation/world.js';
 import { modelClientRequest, type ModelMove } from './model-move.js';
 import type { ModelViolation, ModelMessage, ModelState } from './model-state.js';
@@ -19,7 +19,7 @@ const LATE_MESSAGE_DELAY_MS = 900;
 
 interface ScriptState {
   readonly world: World;
-  readonly safety: SafetyState;
+  readonly safety: SafetyCheckerState;
   /** The commands so far. */
   readonly agenda: readonly TimedCommand[];
   readonly violation: ModelViolation | null;
@@ -28,7 +28,7 @@ interface ScriptState {
 }
 
 /** A simulated run up to a moment, with the commands that lead there. Immutable. */
-export class ScriptBuilder {
+export class SimulationScriptBuilder {
   readonly world: World;
   readonly agenda: readonly TimedCommand[];
   readonly violation: ModelViolation | null;
@@ -41,35 +41,35 @@ export class ScriptBuilder {
     this.violation = state.violation;
   }
 
-  static create(origin: Origin): ScriptBuilder {
+  static create(origin: Origin): SimulationScriptBuilder {
     const world = createWorld(origin);
-    return new ScriptBuilder({
+    return new SimulationScriptBuilder({
       world,
-      safety: EMPTY_SAFETY_STATE,
+      safety: EMPTY_SAFETY_CHECKER_STATE,
       agenda: [],
       violation: null,
       late: null,
     });
   }
 
-  #withWorld(world: World, changed: Partial<ScriptState> = {}): ScriptBuilder {
+  #withWorld(world: World, changed: Partial<ScriptState> = {}): SimulationScriptBuilder {
     const safety = checkSafety(this.#state.safety, this.world, world);
     const hasPanicked = world.event.facts.some(({ kind }) => kind === 'panicked');
     const violation =
       this.violation ?? safety.violations[0]?.property ?? (hasPanicked ? 'panic' : null);
-    return new ScriptBuilder({ ...this.#state, world, safety, violation, ...changed });
+    return new SimulationScriptBuilder({ ...this.#state, world, safety, violation, ...changed });
   }
 
   /** Plays everything before a time. */
-  advanceUntil(time: number): ScriptBuilder {
-    let script = new ScriptBuilder(this.#state);
-    while (nextEventAt(script.world) < time) script = script.#withWorld(advanceWorld(script.world));
+  advanceUntil(time: number): SimulationScriptBuilder {
+    let script = new SimulationScriptBuilder(this.#state);
+    while (nextEventAt(script.world) < time) script = script.#withWorld(advanceWorldOneEvent(script.world));
     return script;
   }
 
   /** Carries out commands, as the script of a run does. */
-  withCommands(at: number, commands: readonly SimulationCommand[]): ScriptBuilder {
-    return commands.reduce<ScriptBuilder>((script, command) => {
+  withCommands(at: number, commands: readonly SimulationCommand[]): SimulationScriptBuilder {
+    return commands.reduce<SimulationScriptBuilder>((script, command) => {
       const timed = { at, command };
       const agenda = [...script.agenda, timed];
       return script.#withWorld(applyCommand(script.world, timed, 'script'), { agenda });
@@ -85,7 +85,7 @@ export class ScriptBuilder {
     { action, node: position }: ModelMove,
     { writes, cluster }: ModelState,
     at: number,
-  ): ScriptBuilder {
+  ): SimulationScriptBuilder {
     const node = this.world.servers[position]?.id ?? '';
     const { late } = this.#state;
     switch (action.what) {
@@ -120,7 +120,7 @@ export class ScriptBuilder {
    * Plays until no message is in flight, except for one that the move delays. `first` is the id of the move's first
    * exchange.
    */
-  settle({ delay }: ModelMove, messages: readonly ModelMessage[], first: number): ScriptBuilder {
+  settle({ delay }: ModelMove, messages: readonly ModelMessage[], first: number): SimulationScriptBuilder {
     const toDelay = delay === null ? undefined : messages[delay.message];
     const before = messages.slice(0, delay?.message ?? 0);
     const matchingIds = new Set<number>();
@@ -136,7 +136,7 @@ export class ScriptBuilder {
         isDelayed = true;
       }
       if (script.#isQuiet()) break;
-      script = script.#withWorld(advanceWorld(script.world));
+      script = script.#withWorld(advanceWorldOneEvent(script.world));
     }
     return script;
   }
@@ -145,7 +145,7 @@ export class ScriptBuilder {
     const { late } = this.#state;
     return !this.world.exchanges.some(
       (exchange) =>
-        exchange.from !== CLIENT_ID &&
+        exchange.from !== CLIENT_SENDER_ID &&
         isInFlight(exchange) &&
         exchange.lost === null &&
         exchange.id !== late,
@@ -188,7 +188,7 @@ export class ScriptBuilder {
     );
   }
 
-  #delayExchange({ id }: Exchange, isCopy: boolean): ScriptBuilder {
+  #delayExchange({ id }: Exchange, isCopy: boolean): SimulationScriptBuilder {
     // A command comes before everything else at its time, so the message would not be there yet.
     const at = this.world.time + 1;
     const now = this.advanceUntil(at);
@@ -204,8 +204,8 @@ export class ScriptBuilder {
     return now.withCommands(at, commands).#withLateExchange(copy);
   }
 
-  #withLateExchange(late: number): ScriptBuilder {
-    return new ScriptBuilder({ ...this.#state, late });
+  #withLateExchange(late: number): SimulationScriptBuilder {
+    return new SimulationScriptBuilder({ ...this.#state, late });
   }
 
   /** Timers can differ. */

@@ -1,5 +1,5 @@
 import { hasFixedMembers, type RaftNode } from '../../core/raft/node.js';
-import type { Server } from '../../core/server/server.js';
+import type { RaftServer } from '../../core/server/server.js';
 import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './model-cluster.js';
 import type { ModelState } from './model-state.js';
 
@@ -30,7 +30,7 @@ export function hashModelState(state: ModelState): number {
         text += `${leadership.nextIndex[id] ?? ''},${leadership.matchIndex[id] ?? ''};`;
       }
     }
-    if (hasCapabilities) text += capabilityKeyOf(state, state.servers[at] as Server, rankOf);
+    if (hasCapabilities) text += capabilityKeyOf(state, state.servers[at] as RaftServer, rankOf);
     const { rememberedMatch } = node;
     if (rememberedMatch !== null) {
       for (const other of order) text += `r${rememberedMatch[(nodes[other] as RaftNode).id] ?? ''}`;
@@ -70,7 +70,7 @@ const ageOf = ({ cluster, now }: ModelState, time: number | null) =>
 /** The state that capabilities add to a server. */
 function capabilityKeyOf(
   state: ModelState,
-  { node, machine, sessions }: Server,
+  { node, machine, sessions }: RaftServer,
   rankOf: (id: string | null) => string,
 ): string {
   const { log, leaderHeardAt, candidacy, leadership } = node;

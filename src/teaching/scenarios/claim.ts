@@ -3,8 +3,8 @@ import { isSplitVote } from '../../core/history/split-vote.js';
 import type { VoteHistory } from '../../core/history/votes.js';
 import type { VoterSets } from '../../core/raft/configuration.js';
 import { configurationOf, type Entry, type NodeId } from '../../core/raft/node.js';
-import type { SafetyProperty, SafetyState } from '../../core/safety/check-safety.js';
-import { roleOrStatusOf, type Server, type RoleOrStatus } from '../../core/server/server.js';
+import type { SafetyProperty, SafetyCheckerState } from '../../core/safety/check-safety.js';
+import { roleOrStatusOf, type RaftServer, type RoleOrStatus } from '../../core/server/server.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';
 
@@ -18,7 +18,7 @@ export type NodeSelector = readonly NodeId[] | number;
 export const CLAIM_WILDCARD = 'any';
 
 /** Things that can be counted in a run. */
-export type CounterName =
+export type FactCounterName =
   | 'elections'
   | 'wins'
   | 'depositions'
@@ -32,7 +32,7 @@ export type CounterName =
   | 'changesRefused';
 
 /** The facts that each counter includes. */
-export const COUNTER_PREDICATES: Readonly<Record<CounterName, (fact: Fact) => boolean>> = {
+export const FACT_COUNTER_PREDICATES: Readonly<Record<FactCounterName, (fact: Fact) => boolean>> = {
   elections: (fact: Fact) => fact.kind === 'election-started',
   wins: (fact: Fact) => fact.kind === 'became-leader',
   depositions: (fact: Fact) => fact.kind === 'term-adopted' && fact.role === 'leader',
@@ -84,20 +84,20 @@ interface AnswerClaim {
 }
 
 export type CountClaim = {
-  readonly [Name in CounterName]: { readonly [Key in Name]: CountOrRange } & {
+  readonly [Name in FactCounterName]: { readonly [Key in Name]: CountOrRange } & {
     readonly on?: readonly NodeId[];
   };
-}[CounterName];
+}[FactCounterName];
 
 /** Null if the claim is only about the current moment. */
-export function counterNameOf(claim: RunClaim): CounterName | null {
-  return (Object.keys(COUNTER_PREDICATES) as CounterName[]).find((name) => name in claim) ?? null;
+export function counterNameOf(claim: RunClaim): FactCounterName | null {
+  return (Object.keys(FACT_COUNTER_PREDICATES) as FactCounterName[]).find((name) => name in claim) ?? null;
 }
 
 export function countFactsForClaim(claim: RunClaim, facts: readonly Fact[]): number {
   const name = counterNameOf(claim);
   const isCounted =
-    'answered' in claim ? isMatchingAnswer(claim) : name && COUNTER_PREDICATES[name];
+    'answered' in claim ? isMatchingAnswer(claim) : name && FACT_COUNTER_PREDICATES[name];
   if (isCounted === null) return 0;
   const { on } = claim as CountClaim;
   const isAtNodes = (fact: Fact) =>
@@ -127,11 +127,11 @@ export function claimHolds(
   }
   if ('role' in claim) {
     const { role, term } = claim;
-    const predicate = (server: Server) =>
+    const predicate = (server: RaftServer) =>
       roleOrStatusOf(server) === role && isInRange(term, server.node.currentTerm);
     return holdsOnNodes(claim.on, world, predicate);
   }
-  const indexOf = (server: Server, command: string) =>
+  const indexOf = (server: RaftServer, command: string) =>
     entriesOf(server, safety).findIndex((entry) => entry.command === command) + 1;
   if ('log' in claim)
     return holdsOnNodes(claim.on, world, (server) =>
@@ -161,7 +161,7 @@ export function claimHolds(
   if ('splitVotes' in claim)
     return isInRange(claim.splitVotes, longestSplitVoteStreak(votes, world));
   return isInRange(
-    (claim as Record<CounterName, CountOrRange>)[counterNameOf(claim) as CounterName],
+    (claim as Record<FactCounterName, CountOrRange>)[counterNameOf(claim) as FactCounterName],
     count,
   );
 }
@@ -177,7 +177,7 @@ function isInRange(expected: CountOrRange | undefined, value: number): boolean {
 function holdsOnNodes(
   nodes: NodeSelector = 1,
   { servers }: World,
-  predicate: (server: Server) => boolean,
+  predicate: (server: RaftServer) => boolean,
 ): boolean {
   if (typeof nodes === 'number') return servers.filter(predicate).length >= nodes;
   return nodes.every((id) => servers.some((server) => server.id === id && predicate(server)));
@@ -191,13 +191,13 @@ function logMatches(log: readonly Entry[], expected: readonly (number | string)[
 }
 
 /** A node's entries from index 1 on, including those that its snapshot has replaced. */
-function entriesOf({ node: { log } }: Server, { applied }: SafetyState): readonly Entry[] {
+function entriesOf({ node: { log } }: RaftServer, { applied }: SafetyCheckerState): readonly Entry[] {
   return [...applied.slice(1, log.start).map(({ entry }) => entry), ...log];
 }
 
 const votersKey = (all: VoterSets) => all.map((set) => [...new Set(set)].toSorted()).join('+');
 
-function hasVoters({ node }: Server, members: readonly NodeId[] | VoterSets): boolean {
+function hasVoters({ node }: RaftServer, members: readonly NodeId[] | VoterSets): boolean {
   const { voters } = configurationOf(node);
   return members.every((one) => typeof one === 'string')
     ? votersKey([voters.flat()]) === votersKey([members])

@@ -1,15 +1,15 @@
 import {
   ownField,
-  listOf,
-  objectWith,
-  oneOfWords,
-  discriminatedUnion,
-  nullable,
-  optionalFields,
-  stringUpTo,
+  listValidator,
+  objectValidator,
+  enumValidator,
+  unionValidator,
+  nullableValidator,
+  optionalFieldsValidator,
+  boundedStringValidator,
   mergeValidators,
-  integerBetween,
-  throwExpected,
+  integerRangeValidator,
+  throwUnexpectedValue,
   type ExpectedValueKind,
   type Validator,
 } from '../../core/history/validators.js';
@@ -20,7 +20,7 @@ import { checkedProperties, type SafetyProperty } from '../../core/safety/safety
 import type { RoleOrStatus as Role } from '../../core/server/server.js';
 import {
   CLAIM_WILDCARD,
-  COUNTER_PREDICATES,
+  FACT_COUNTER_PREDICATES,
   type CountOrRange,
   type RunClaim,
   type NodeSelector,
@@ -39,19 +39,19 @@ export const SCENARIO_LIMITS = {
 } as const;
 
 const ROLES: readonly Role[] = ['leader', 'candidate', 'follower', 'down'];
-const time = integerBetween(0, SCENARIO_LIMITS.time);
-const term = integerBetween(0, RUN_FILE_LIMITS.term);
+const time = integerRangeValidator(0, SCENARIO_LIMITS.time);
+const term = integerRangeValidator(0, RUN_FILE_LIMITS.term);
 
 const amount: Validator<CountOrRange> = (value, path, ctx) => {
   if (!Array.isArray(value)) return countReader(value, path, ctx);
   const [from, to] = [0, 1].map((i) => countReader(value[i], path, ctx)) as [number, number];
-  return value.length === 2 && from <= to ? [from, to] : throwExpected(path, 'amount');
+  return value.length === 2 && from <= to ? [from, to] : throwUnexpectedValue(path, 'amount');
 };
 
 const countReader: Validator<number> = (value, path) =>
   Number.isSafeInteger(value) && (value as number) >= 0
     ? (value as number)
-    : throwExpected(path, 'amount');
+    : throwUnexpectedValue(path, 'amount');
 
 /** A client's command, converted to its log form. */
 const command: Validator<string> = (value, path, ctx) =>
@@ -61,11 +61,11 @@ const logEntry: Validator<number | string> = (value, path, ctx) =>
   typeof value === 'number' ? term(value, path, ctx) : command(value, path, ctx);
 
 const TIMING_READERS: Readonly<Record<string, Validator<ExpectationTiming>>> = {
-  at: objectWith({ at: time }),
-  by: objectWith({ by: time }),
-  never: objectWith({ never: time }),
-  next: objectWith<{ next: true }>({
-    next: (value, path) => (value === true ? value : throwExpected(path, 'when')),
+  at: objectValidator({ at: time }),
+  by: objectValidator({ by: time }),
+  never: objectValidator({ never: time }),
+  next: objectValidator<{ next: true }>({
+    next: (value, path) => (value === true ? value : throwUnexpectedValue(path, 'when')),
   }),
 };
 
@@ -74,37 +74,37 @@ const oneOfByField = <T extends object>(
   readers: Readonly<Record<string, Validator<T>>>,
   expected: ExpectedValueKind,
 ): Validator<T> =>
-  discriminatedUnion(readers, (value, path) => {
+  unionValidator(readers, (value, path) => {
     const presentFields = Object.keys(readers).filter(
       (name) => ownField(value as object, name) !== undefined,
     );
     const [name = '', ...others] = presentFields;
-    return name !== '' && others.length === 0 ? name : throwExpected(path, expected);
+    return name !== '' && others.length === 0 ? name : throwUnexpectedValue(path, expected);
   });
 
 const objectWithOptional = <A extends object, B extends object>(
   required: Readers<A>,
   optional: Readers<B>,
-) => mergeValidators(objectWith(required), optionalFields(optional));
+) => mergeValidators(objectValidator(required), optionalFieldsValidator(optional));
 
 type Readers<T> = { readonly [Key in keyof T]: Validator<T[Key]> };
 
 /** `nodes` is the size of the run's largest cluster. */
-export const expectationsReader = (nodes: number): Validator<readonly Expectation[]> =>
-  listOf(
+export const expectationsValidator = (nodes: number): Validator<readonly Expectation[]> =>
+  listValidator(
     SCENARIO_LIMITS.expectations,
-    mergeValidators(oneOfByField(TIMING_READERS, 'when'), claimReader(nodes)),
+    mergeValidators(oneOfByField(TIMING_READERS, 'when'), claimValidator(nodes)),
   );
 
 /** `nodes` is the size of the run's largest cluster. */
-export function claimReader(nodes: number): Validator<RunClaim> {
+export function claimValidator(nodes: number): Validator<RunClaim> {
   const ids = nodeIdsForSize(nodes);
-  const nodeList = listOf(nodes, oneOfWords(ids, 'node'));
+  const nodeList = listValidator(nodes, enumValidator(ids, 'node'));
   const on: Validator<NodeSelector> = (value, path, ctx) => {
     if (Array.isArray(value)) return nodeList(value, path, ctx);
     return Number.isSafeInteger(value)
-      ? integerBetween(1, nodes)(value, path, ctx)
-      : throwExpected(path, 'nodes');
+      ? integerRangeValidator(1, nodes)(value, path, ctx)
+      : throwUnexpectedValue(path, 'nodes');
   };
   const voters: Validator<readonly string[] | readonly (readonly string[])[]> = (
     value,
@@ -112,10 +112,10 @@ export function claimReader(nodes: number): Validator<RunClaim> {
     ctx,
   ) =>
     Array.isArray(value) && value.length === 2 && Array.isArray(value[0])
-      ? listOf(2, nodeList)(value, path, ctx)
+      ? listValidator(2, nodeList)(value, path, ctx)
       : nodeList(value, path, ctx);
-  const leader = nullable(oneOfWords([...ids, CLAIM_WILDCARD], 'leader'));
-  const counts = Object.keys(COUNTER_PREDICATES).map(
+  const leader = nullableValidator(enumValidator([...ids, CLAIM_WILDCARD], 'leader'));
+  const counts = Object.keys(FACT_COUNTER_PREDICATES).map(
     (name) =>
       [
         name,
@@ -125,24 +125,24 @@ export function claimReader(nodes: number): Validator<RunClaim> {
   return oneOfByField<RunClaim>(
     {
       leader: objectWithOptional({ leader }, { term: amount }),
-      role: objectWithOptional({ role: oneOfWords(ROLES, 'role') }, { on, term: amount }),
-      log: objectWithOptional({ log: listOf(RUN_FILE_LIMITS.entries, logEntry) }, { on }),
+      role: objectWithOptional({ role: enumValidator(ROLES, 'role') }, { on, term: amount }),
+      log: objectWithOptional({ log: listValidator(RUN_FILE_LIMITS.entries, logEntry) }, { on }),
       stored: objectWithOptional({ stored: command }, { on }),
       lacks: objectWithOptional({ lacks: command }, { on }),
       committed: objectWithOptional({ committed: command }, { on }),
       answered: objectWithOptional(
         { answered: command },
-        { value: nullable(stringUpTo(SCENARIO_LIMITS.watch)), on: nodeList },
+        { value: nullableValidator(boundedStringValidator(SCENARIO_LIMITS.watch)), on: nodeList },
       ),
       snapshot: objectWithOptional({ snapshot: amount }, { on }),
       members: objectWithOptional({ members: voters }, { on }),
-      violation: objectWith({
-        violation: oneOfWords<SafetyProperty | typeof CLAIM_WILDCARD>(
+      violation: objectValidator({
+        violation: enumValidator<SafetyProperty | typeof CLAIM_WILDCARD>(
           [...checkedProperties(CAPABILITY_NAMES), CLAIM_WILDCARD],
           'property',
         ),
       }),
-      splitVotes: objectWith({ splitVotes: amount }),
+      splitVotes: objectValidator({ splitVotes: amount }),
       ...Object.fromEntries(counts),
     },
     'claim',

@@ -1,4 +1,4 @@
-import { FIGURE_3_PROPERTIES } from '../../core/safety/safety-state.js';
+import { PAPER_SAFETY_PROPERTIES } from '../../core/safety/safety-state.js';
 import { CLAIM_WILDCARD } from './claim.js';
 import { SCENARIOS_BY_TOPIC, type ScenarioName } from './scenario-names.js';
 import type { LessonStep, StepEndCondition } from './lesson-steps.js';
@@ -12,17 +12,17 @@ export const VERSION_2_SCENARIO_NAMES: ReadonlySet<ScenarioName | null> = new Se
 ] as const);
 const VERSION_2_CLAIMS = ['answered', 'snapshot', 'members', 'changes', 'changesRefused'];
 
-export function stepNeedsVersion2({ id, bet, answers = [], until }: LessonStep): boolean {
+export function lessonStepNeedsFileVersion2({ id, bet, answers = [], until }: LessonStep): boolean {
   const version2Fields = [id, bet, ...answers.map((answer) => answer.id)];
   return (
     version2Fields.some((one) => one !== undefined) ||
-    (until !== undefined && claimNeedsVersion2(until))
+    (until !== undefined && claimNeedsFileVersion2(until))
   );
 }
 
-export function claimNeedsVersion2(claim: StepEndCondition): boolean {
+export function claimNeedsFileVersion2(claim: StepEndCondition): boolean {
   if ('violation' in claim)
-    return ![CLAIM_WILDCARD, ...FIGURE_3_PROPERTIES].includes(claim.violation);
+    return ![CLAIM_WILDCARD, ...PAPER_SAFETY_PROPERTIES].includes(claim.violation);
   const usesAddCommand = Object.values(claim)
     .flat()
     .some((value) => typeof value === 'string' && value.startsWith('ADD '));

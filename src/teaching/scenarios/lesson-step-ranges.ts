@@ -1,5 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
-import { SavedRunReplay } from '../../core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../core/history/saved-run-replay.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { countFactsForClaim, claimHolds } from './claim.js';
 import type { LessonPart } from './scenario-document.js';
@@ -31,7 +31,7 @@ export function computeStepRanges({
   from,
   steps,
 }: LessonPart): readonly LessonStepRange[] {
-  const run = SavedRunReplay.of(data).run;
+  const run = SavedRunReplayer.of(data).run;
   const { id } = run.branches[view.branch] ?? run.branch(0);
   const facts: Fact[] = [];
   let moment = run.at(id, 0);

@@ -1,22 +1,22 @@
 import {
-  anyBoolean,
+  booleanValidator,
   isJsonObject,
-  listOf,
-  onlyNull,
-  objectWith,
-  oneOfWords,
-  throwProblems,
-  optionalFields,
-  stringUpTo,
+  listValidator,
+  nullValidator,
+  objectValidator,
+  enumValidator,
+  throwValidationProblems,
+  optionalFieldsValidator,
+  boundedStringValidator,
   mergeValidators,
-  withDefault,
-  integerBetween,
+  validatorWithDefault,
+  integerRangeValidator,
   type Validator,
 } from '../../core/history/validators.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
 import type { RunClaim } from './claim.js';
 import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.js';
-import { claimReader, SCENARIO_LIMITS } from './expectation-readers.js';
+import { claimValidator, SCENARIO_LIMITS } from './expectation-readers.js';
 
 /** A text, or one for each language: `{ "en": …, "zh": … }`. */
 export type LocalizedText = string | Readonly<Record<string, string>>;
@@ -73,62 +73,62 @@ export interface LessonStep {
 const LIMITS = { parts: 9, steps: 50, answers: 4, rows: 9 } as const;
 
 /** A text with a limit in characters, or one for each language. */
-export const localizedTextReader =
+export const localizedTextValidator =
   (maxLength: number): Validator<LocalizedText> =>
   (value, path, ctx) => {
-    if (!isJsonObject(value)) return stringUpTo(maxLength)(value, path, ctx);
+    if (!isJsonObject(value)) return boundedStringValidator(maxLength)(value, path, ctx);
     const languages = Object.keys(value);
-    if (languages.length === 0) throwProblems({ kind: 'wrong', path, expected: 'text' });
-    return objectWith(
-      Object.fromEntries(languages.map((language) => [language, stringUpTo(maxLength)])),
+    if (languages.length === 0) throwValidationProblems({ kind: 'wrong', path, expected: 'text' });
+    return objectValidator(
+      Object.fromEntries(languages.map((language) => [language, boundedStringValidator(maxLength)])),
     )(value, path, ctx);
   };
 
-const longText = localizedTextReader(SCENARIO_LIMITS.watch);
+const longText = localizedTextValidator(SCENARIO_LIMITS.watch);
 
-const id = integerBetween(0, 999);
+const id = integerRangeValidator(0, 999);
 
 const answer: Validator<LessonAnswer> = mergeValidators(
-  optionalFields({ id }) as Validator<Pick<LessonAnswer, 'id'>>,
-  objectWith<Omit<LessonAnswer, 'id'>>({
+  optionalFieldsValidator({ id }) as Validator<Pick<LessonAnswer, 'id'>>,
+  objectValidator<Omit<LessonAnswer, 'id'>>({
     say: longText,
-    right: withDefault(false, anyBoolean),
-    reply: withDefault('', longText),
+    right: validatorWithDefault(false, booleanValidator),
+    reply: validatorWithDefault('', longText),
   }),
 );
 
-const figureRow = objectWith<LogFigureRow>({
-  name: stringUpTo(SCENARIO_LIMITS.title),
-  log: listOf(SCENARIO_LIMITS.columns, (value, path, ctx) =>
+const figureRow = objectValidator<LogFigureRow>({
+  name: boundedStringValidator(SCENARIO_LIMITS.title),
+  log: listValidator(SCENARIO_LIMITS.columns, (value, path, ctx) =>
     value === null
-      ? onlyNull(value, path, ctx)
-      : integerBetween(1, RUN_FILE_LIMITS.term)(value, path, ctx),
+      ? nullValidator(value, path, ctx)
+      : integerRangeValidator(1, RUN_FILE_LIMITS.term)(value, path, ctx),
   ),
 });
 
 /** `nodes` is the size of the run's largest cluster. */
-export function lessonStepsReader(nodes: number): Validator<readonly LessonStep[]> {
-  const claim = claimReader(nodes);
-  const time = objectWith({ at: integerBetween(0, SCENARIO_LIMITS.time) });
+export function lessonStepsValidator(nodes: number): Validator<readonly LessonStep[]> {
+  const claim = claimValidator(nodes);
+  const time = objectValidator({ at: integerRangeValidator(0, SCENARIO_LIMITS.time) });
   const until: Validator<StepEndCondition> = (value, path, ctx) =>
     isJsonObject(value) && Object.hasOwn(value, 'at')
       ? time(value, path, ctx)
       : claim(value, path, ctx);
-  const step = optionalFields<Required<LessonStep>>({
+  const step = optionalFieldsValidator<Required<LessonStep>>({
     id,
-    shows: oneOfWords(PAGE_PARTS_IN_COURSE_ORDER, 'page-part'),
+    shows: enumValidator(PAGE_PARTS_IN_COURSE_ORDER, 'page-part'),
     say: longText,
-    figure: listOf(LIMITS.rows, figureRow),
-    bet: anyBoolean,
+    figure: listValidator(LIMITS.rows, figureRow),
+    bet: booleanValidator,
     ask: longText,
-    answers: listOf(LIMITS.answers, answer),
-    points: listOf(LIMITS.answers, longText),
+    answers: listValidator(LIMITS.answers, answer),
+    points: listValidator(LIMITS.answers, longText),
     do: longText,
     until,
     seen: longText,
   }) as Validator<LessonStep>;
-  return listOf(LIMITS.steps, step);
+  return listValidator(LIMITS.steps, step);
 }
 
-export const lessonPartsReader = <T>(part: Validator<T>): Validator<readonly T[]> =>
-  listOf(LIMITS.parts, part);
+export const lessonPartsValidator = <T>(part: Validator<T>): Validator<readonly T[]> =>
+  listValidator(LIMITS.parts, part);

@@ -23,7 +23,7 @@ export const LESSON_LOADERS = {
 } as const;
 
 /** The test for before and after the course, in two forms. */
-export const COURSE_TEST_LOADERS = {
+export const COURSE_EXAM_LOADERS = {
   'test-a': () => import('./tests/test-a.json'),
   'test-b': () => import('./tests/test-b.json'),
 } as const;

@@ -109,7 +109,7 @@ export function loadScenario(name: ScenarioName): ScenarioDocument {
 }
 
 /** The run's own expectations, or those of its scenario in the library. */
-export function expectationsOfSubject({ name, expect }: RunSubject): readonly Expectation[] {
+export function expectationsFromMetadata({ name, expect }: RunSubject): readonly Expectation[] {
   if (expect !== null) return expect;
   return name === null ? [] : (loadScenario(name).subject?.expect ?? []);
 }

@@ -1,11 +1,11 @@
 import type { IgnoredField, LineAndColumn } from '../../core/history/validators.js';
-import type { ReplayDifference } from '../../core/history/saved-run-replay.js';
+import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replay.js';
 import type { LessonStepProblem } from './validate-lesson.js';
 
 /** Warnings about a file or link that could be opened nevertheless. */
 export interface LoadWarnings {
   readonly ignored: readonly IgnoredField[];
-  readonly difference: ReplayDifference | null;
+  readonly difference: ReplayEventCountMismatch | null;
   /** The first character that could not be decoded. */
   readonly garbled?: LineAndColumn | null;
   /** Problems with the steps of a lesson. */

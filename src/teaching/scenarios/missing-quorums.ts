@@ -4,7 +4,7 @@ import { nodesWithEntry, tallyVoterSet, type QuorumTally } from '../../core/raft
 import type { World } from '../../core/simulation/world.js';
 
 /** One of the two majorities of a joint configuration (§6) that a node lacks. */
-export interface MissingQuorum extends QuorumTally {
+export interface MissingJointQuorum extends QuorumTally {
   readonly node: NodeId;
   /** A candidate needs votes, and a leader needs copies of the configuration's entry. */
   readonly of: 'votes' | 'copies';
@@ -14,14 +14,14 @@ export interface MissingQuorum extends QuorumTally {
 }
 
 /** The majorities that candidates and leaders in a joint configuration lack at this moment. */
-export function findMissingQuorums({ servers }: World): readonly MissingQuorum[] {
+export function findMissingJointQuorums({ servers }: World): readonly MissingJointQuorum[] {
   return servers.flatMap(({ node }) => {
     const configuration = configurationOf(node);
     const supporters = supportersOf(node);
     if (supporters === undefined || !isJointConfiguration(configuration)) return [];
     const of = node.leadership === null ? 'votes' : 'copies';
     return configuration.voters
-      .map((voters, i): MissingQuorum => ({
+      .map((voters, i): MissingJointQuorum => ({
         node: node.id,
         of,
         set: i === 0 ? 'old' : 'new',

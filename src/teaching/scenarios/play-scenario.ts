@@ -1,6 +1,6 @@
 import type { Moment } from '../../core/history/moment.js';
-import { runToEnd } from '../../core/util/run-to-end.js';
-import { SavedRunReplay, type ReplayDifference } from '../../core/history/saved-run-replay.js';
+import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
+import { SavedRunReplayer, type ReplayEventCountMismatch } from '../../core/history/saved-run-replay.js';
 import type { ScenarioDocument } from './scenario-document.js';
 import {
   initialExpectationStatuses,
@@ -17,7 +17,7 @@ export interface ScenarioOutcome {
   readonly last: Moment;
   readonly time: number;
   /** The first difference from the saved run. */
-  readonly difference: ReplayDifference | null;
+  readonly difference: ReplayEventCountMismatch | null;
 }
 
 /**
@@ -30,7 +30,7 @@ export function playScenario(
   onMoment: (moment: Moment) => void = () => {},
   until = 0,
 ): ScenarioOutcome {
-  const replay = SavedRunReplay.of(data);
+  const replay = SavedRunReplayer.of(data);
   const { run } = replay;
   const { id, tip } = run.branches[view.branch] ?? run.branch(0);
   const commandTimes = data.origin.agenda?.map(({ at }) => at) ?? [];
@@ -42,7 +42,7 @@ export function playScenario(
     ...expectations.map(expectationDeadline),
   );
   // Observing the run can reveal that it differs.
-  runToEnd(replay.findViewMoment(view));
+  runGeneratorToEnd(replay.findViewMoment(view));
   let last = run.at(id, 0);
   let statuses = initialExpectationStatuses(expectations, last);
   onMoment(last);

@@ -4,39 +4,39 @@ import {
   maxClusterSizeIn,
   runDocumentSchema,
   toRunFileJson,
-  type RunDocument,
+  type RunWithSavedView,
 } from '../../core/history/run-file.js';
 import {
   tryValidate,
-  anyBoolean,
+  booleanValidator,
   isJsonObject,
-  objectWith,
-  oneOfWords,
-  nullable,
-  optionalFields,
-  stringUpTo,
+  objectValidator,
+  enumValidator,
+  nullableValidator,
+  optionalFieldsValidator,
+  boundedStringValidator,
   mergeValidators,
-  withDefault,
-  integerBetween,
+  validatorWithDefault,
+  integerRangeValidator,
   checkInRange,
-  throwExpected,
+  throwUnexpectedValue,
   type ValidationResult,
   type Validator,
 } from '../../core/history/validators.js';
 import type { Expectation } from './expectation.js';
-import { expectationsReader, SCENARIO_LIMITS } from './expectation-readers.js';
+import { expectationsValidator, SCENARIO_LIMITS } from './expectation-readers.js';
 import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.js';
-import type { RecordingName } from './recordings.js';
+import type { BuiltInTraceName } from './recordings.js';
 import {
-  lessonPartsReader,
-  lessonStepsReader,
-  localizedTextReader,
+  lessonPartsValidator,
+  lessonStepsValidator,
+  localizedTextValidator,
   type LessonStep,
   type LocalizedText,
 } from './lesson-steps.js';
 import {
-  claimNeedsVersion2,
-  stepNeedsVersion2,
+  claimNeedsFileVersion2,
+  lessonStepNeedsFileVersion2,
   VERSION_2_SCENARIO_NAMES,
 } from './format-versions.js';
 
@@ -44,7 +44,7 @@ import {
 export interface RunSubject {
   readonly name: ScenarioName | null;
   /** The name of a recording that comes with the page. */
-  readonly recording?: RecordingName;
+  readonly recording?: BuiltInTraceName;
   readonly title: LocalizedText | null;
   /** Hint for viewers. */
   readonly watch: LocalizedText | null;
@@ -84,7 +84,7 @@ export interface Lesson {
 }
 
 /** A run of a lesson, before anyone has acted in it. */
-export interface LessonPart extends RunDocument {
+export interface LessonPart extends RunWithSavedView {
   readonly from: number;
   readonly steps: readonly LessonStep[];
   readonly expect: readonly Expectation[];
@@ -92,7 +92,7 @@ export interface LessonPart extends RunDocument {
 }
 
 /** A run with its subject, if it has one. */
-export interface ScenarioDocument extends RunDocument {
+export interface ScenarioDocument extends RunWithSavedView {
   readonly subject?: RunSubject;
   /** The sender's note on the opening moment. */
   readonly says?: string;
@@ -122,8 +122,8 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     const hasSubject = [name, title, watch, expect, marks ?? null].some((one) => one !== null);
     const challenge = challengeFields && { ...challengeFields, from };
     if (challenge !== null) {
-      if ((expect ?? []).length === 0) throwExpected('expect', 'goal');
-      if (title === null) throwExpected('title', 'text');
+      if ((expect ?? []).length === 0) throwUnexpectedValue('expect', 'goal');
+      if (title === null) throwUnexpectedValue('title', 'text');
     }
     const optionalFields = {
       ...(marks && { marks }),
@@ -150,19 +150,19 @@ export function documentForLesson(description: RunSubject, lesson: Lesson): Scen
 
 export const BOOKMARK_LETTERS: readonly string[] = 'abcdefghi'.split('');
 
-const time = integerBetween(0, SCENARIO_LIMITS.time);
+const time = integerRangeValidator(0, SCENARIO_LIMITS.time);
 
-const marksReader = optionalFields(
+const marksReader = optionalFieldsValidator(
   Object.fromEntries(BOOKMARK_LETTERS.map((one) => [one, time])),
 ) as Validator<BookmarkTimes>;
 
 /** The fields of a scenario that depend on its number of nodes. */
 const runFieldsReader = (nodes: number) =>
-  objectWith({
-    from: withDefault(0, time),
-    expect: withDefault(null, nullable(expectationsReader(nodes))),
-    steps: withDefault([], lessonStepsReader(nodes)),
-    marks: withDefault(undefined, marksReader),
+  objectValidator({
+    from: validatorWithDefault(0, time),
+    expect: validatorWithDefault(null, nullableValidator(expectationsValidator(nodes))),
+    steps: validatorWithDefault([], lessonStepsValidator(nodes)),
+    marks: validatorWithDefault(undefined, marksReader),
   });
 
 type PartFields = Omit<LessonPart, 'expect'> & { readonly expect: readonly Expectation[] | null };
@@ -171,31 +171,31 @@ const toPart = ({ expect, ...rest }: PartFields): LessonPart => ({ ...rest, expe
 
 /** A later run of a lesson: a scenario without its own name. The first run has the version already. */
 const laterPartReader: Validator<LessonPart> = (value, path, ctx) => {
-  if (!isJsonObject(value)) return throwExpected(path, 'object');
+  if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
   const run = { raftarium: RUN_FILE_VERSION, ...value };
   return toPart(
     mergeValidators(runDocumentSchema, runFieldsReader(maxClusterSizeIn(run)))(run, path, ctx),
   );
 };
 
-const challengeReader = objectWith<Omit<CustomChallenge, 'from'>>({
-  goal: localizedTextReader(SCENARIO_LIMITS.watch),
-  hint: withDefault(null, nullable(localizedTextReader(SCENARIO_LIMITS.watch))),
-  fewest: withDefault(null, nullable(integerBetween(0, SCENARIO_LIMITS.time))),
+const challengeReader = objectValidator<Omit<CustomChallenge, 'from'>>({
+  goal: localizedTextValidator(SCENARIO_LIMITS.watch),
+  hint: validatorWithDefault(null, nullableValidator(localizedTextValidator(SCENARIO_LIMITS.watch))),
+  fewest: validatorWithDefault(null, nullableValidator(integerRangeValidator(0, SCENARIO_LIMITS.time))),
 });
 
 /** The descriptive fields of a scenario. */
-const descriptionReader = objectWith({
-  scenario: withDefault(null, nullable(oneOfWords(SCENARIO_NAMES, 'scenario'))),
-  lesson: withDefault(null, nullable(stringUpTo(SCENARIO_LIMITS.title))),
-  title: withDefault(null, nullable(localizedTextReader(SCENARIO_LIMITS.title))),
-  watch: withDefault(null, nullable(localizedTextReader(SCENARIO_LIMITS.watch))),
-  says: withDefault(null, nullable(stringUpTo(SCENARIO_LIMITS.says))),
-  version: withDefault(null, nullable(stringUpTo(SCENARIO_LIMITS.version))),
-  challenge: withDefault(null, nullable(challengeReader)),
-  test: withDefault(false, anyBoolean),
-  next: withDefault([], lessonPartsReader(laterPartReader)),
-  part: withDefault(0, integerBetween(0, SCENARIO_LIMITS.time)),
+const descriptionReader = objectValidator({
+  scenario: validatorWithDefault(null, nullableValidator(enumValidator(SCENARIO_NAMES, 'scenario'))),
+  lesson: validatorWithDefault(null, nullableValidator(boundedStringValidator(SCENARIO_LIMITS.title))),
+  title: validatorWithDefault(null, nullableValidator(localizedTextValidator(SCENARIO_LIMITS.title))),
+  watch: validatorWithDefault(null, nullableValidator(localizedTextValidator(SCENARIO_LIMITS.watch))),
+  says: validatorWithDefault(null, nullableValidator(boundedStringValidator(SCENARIO_LIMITS.says))),
+  version: validatorWithDefault(null, nullableValidator(boundedStringValidator(SCENARIO_LIMITS.version))),
+  challenge: validatorWithDefault(null, nullableValidator(challengeReader)),
+  test: validatorWithDefault(false, booleanValidator),
+  next: validatorWithDefault([], lessonPartsValidator(laterPartReader)),
+  part: validatorWithDefault(0, integerRangeValidator(0, SCENARIO_LIMITS.time)),
 });
 
 /** The inverse of `parseScenario`: JSON that people can read and write. */
@@ -236,11 +236,11 @@ function subjectNeedsVersion2({ name, expect, lesson, challenge, version }: RunS
   if (challenge !== undefined || version !== undefined || VERSION_2_SCENARIO_NAMES.has(name))
     return true;
   if (lesson !== undefined) return lesson.name !== null || lesson.parts.some(partNeedsVersion2);
-  return (expect ?? []).some(claimNeedsVersion2);
+  return (expect ?? []).some(claimNeedsFileVersion2);
 }
 
 const partNeedsVersion2 = ({ expect, steps }: LessonPart) =>
-  expect.some(claimNeedsVersion2) || steps.some(stepNeedsVersion2);
+  expect.some(claimNeedsFileVersion2) || steps.some(lessonStepNeedsFileVersion2);
 
 function partToJson({ run, view, from, steps, expect, marks }: LessonPart): object {
   return {

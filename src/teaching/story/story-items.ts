@@ -4,7 +4,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
 
 /** A line of the Story, and a mark on the timeline. */
-export type StoryItem = StoryEvent | StoryStop;
+export type StoryItem = StoryEvent | StoryPausePoint;
 
 export type StoryEventKind =
   | 'request'
@@ -31,7 +31,7 @@ export interface StoryEvent extends TimedFact {
 }
 
 /** A moment at which a scenario pauses. */
-export interface StoryStop {
+export interface StoryPausePoint {
   readonly kind: 'stop';
   /** In ms. */
   readonly at: number;
@@ -42,9 +42,9 @@ export interface StoryStop {
 }
 
 /** Numbers a scenario's bookmarks in the order of their times. */
-export function storyStops(
+export function storyPausePoints(
   bookmarks: readonly (readonly [name: string, time: number])[],
-): readonly StoryStop[] {
+): readonly StoryPausePoint[] {
   return bookmarks
     .toSorted(([, a], [, b]) => a - b)
     .map(([name, at], i) => ({ kind: 'stop', at, number: i + 1, name }));

@@ -5,7 +5,7 @@ import { loadScenario } from '../../../src/teaching/scenarios/library.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
 import { openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { pacedHeadline } from '../../../src/app/diagrams/headline/caption-pacing.js';
+import { headlineHeldForReading } from '../../../src/app/diagrams/headline/caption-pacing.js';
 import {
   notableFactsOf,
   pausedHeadline,
@@ -31,7 +31,7 @@ function collectCaptions(
   let [text, since] = ['', 0];
   raftarium.play();
   for (let now = 0; now < ms && raftarium.store.getState().playing; now += FRAME_MS) {
-    const { title, why = '' } = pacedHeadline(raftarium, words);
+    const { title, why = '' } = headlineHeldForReading(raftarium, words);
     const next = `${title} ${why}`.trim();
     if (next !== text) {
       if (text !== '') shown.push({ text, ms: now - since });
@@ -87,7 +87,7 @@ describe('The captions of a playing run', () => {
 
   it('are replaced on pausing when their candidate has become leader', () => {
     const raftarium = openScenario('leader-crash');
-    const title = () => pacedHeadline(raftarium, en).title;
+    const title = () => headlineHeldForReading(raftarium, en).title;
     let now = 0;
     const tickUntil = (holds: () => boolean) => {
       while (!holds() && now < 60_000) raftarium.tick(16, (now += 16));
@@ -111,7 +111,7 @@ describe('The captions of a playing run', () => {
     const next = () => {
       raftarium.seekBy(3000);
       raftarium.play();
-      return pacedHeadline(raftarium, en).title;
+      return headlineHeldForReading(raftarium, en).title;
     };
     expect(next()).toMatch(factPattern('crashes'));
     expect(next()).toMatch(situationPattern('is-leading'));
@@ -119,7 +119,7 @@ describe('The captions of a playing run', () => {
 
   it('change immediately after each user action', () => {
     const raftarium = openScenario('replication');
-    const shownText = () => pacedHeadline(raftarium, en).title;
+    const shownText = () => headlineHeldForReading(raftarium, en).title;
     raftarium.play();
     for (let now = 0; now < 1000; now += FRAME_MS) raftarium.tick(FRAME_MS, now);
     shownText();
@@ -135,7 +135,7 @@ describe('The captions of a playing run', () => {
     raftarium.play();
     const isRoutine = () => notableFactsOf(raftarium.playhead().moment).length === 0;
     let now = 0;
-    const headline = () => pacedHeadline(raftarium, en);
+    const headline = () => headlineHeldForReading(raftarium, en);
     while (!factPattern('commits').test(headline().title) || !isRoutine())
       raftarium.tick(16, (now += 16));
     const { title } = headline();

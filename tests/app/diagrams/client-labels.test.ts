@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientCall, ClientCallResult } from '../../../src/core/history/client-calls.js';
-import { enClients as words } from '../../../src/i18n/en/clients.js';
+import type { TrackedClientRequest, TrackedClientResult } from '../../../src/core/history/client-calls.js';
+import { enClientStatus as words } from '../../../src/i18n/en/clients.js';
 import {
   clientLetter,
   clientDisplayStatus,
   describeClientStatus,
 } from '../../../src/app/diagrams/stage/client-labels.js';
 
-const waitingClient: ClientCall = {
+const waitingClient: TrackedClientRequest = {
   number: 0,
   call: 1,
   node: 'S1',
@@ -17,7 +17,7 @@ const waitingClient: ClientCall = {
   end: null,
 };
 
-const displayAfter = (answer: ClientCallResult['answer']) => {
+const displayAfter = (answer: TrackedClientResult['answer']) => {
   const client = { ...waitingClient, end: { at: 150, answer } };
   return [clientDisplayStatus(client), describeClientStatus(client, 160, words)];
 };

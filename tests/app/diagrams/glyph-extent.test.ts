@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import {
   unobstructedLaneRange,
-  distanceToBorder,
+  centerToBorderDistance,
   signedDistanceToShape,
-  type GlyphExtent,
+  type MessageShapeSize,
 } from '../../../src/app/diagrams/stage/glyph-extent.js';
 import { laneBetween, pointOnLane } from '../../../src/app/diagrams/stage/message-lanes.js';
 import { layOutStage } from '../../../src/app/diagrams/stage/stage-layout.js';
 
-const BEAD: GlyphExtent = { halfWidth: 6.5, halfHeight: 6.5, cornerRadius: 6.5 };
-const SQUARE: GlyphExtent = { halfWidth: 13, halfHeight: 13, cornerRadius: 4 };
-const CAPSULE: GlyphExtent = { halfWidth: 70, halfHeight: 15, cornerRadius: 8 };
+const BEAD: MessageShapeSize = { halfWidth: 6.5, halfHeight: 6.5, cornerRadius: 6.5 };
+const SQUARE: MessageShapeSize = { halfWidth: 13, halfHeight: 13, cornerRadius: 4 };
+const CAPSULE: MessageShapeSize = { halfWidth: 70, halfHeight: 15, cornerRadius: 8 };
 const shapes = Object.entries({ bead: BEAD, square: SQUARE, capsule: CAPSULE });
 
 describe('The distance to a glyph’s border', () => {
   it.each(shapes)('lies on the outline of a %s at every angle', (_, extent) => {
     for (let degrees = -180; degrees <= 540; degrees++) {
-      const edge = distanceToBorder(extent, degrees);
+      const edge = centerToBorderDistance(extent, degrees);
       const angle = (degrees * Math.PI) / 180;
       const point = { x: edge * Math.cos(angle), y: edge * Math.sin(angle) };
       expect(signedDistanceToShape(extent, point)).toBeCloseTo(0, 1);

@@ -3,7 +3,7 @@ import { classifySituation } from '../../../src/teaching/explain/cluster-situati
 import type { Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { formatFact, formatSituation } from '../../../src/i18n/headlines.js';
+import { formatFactHeadline, formatSituationHeadline } from '../../../src/i18n/headlines.js';
 import { zh } from '../../../src/i18n/zh/words.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
@@ -38,7 +38,7 @@ describe('The headline', () => {
     while (!moment.world.event.facts.some((item) => item.kind === kind))
       moment = run.next(0, moment);
     const fact = moment.world.event.facts.find((item) => item.kind === other) as Fact;
-    expect(headlineForMoment(moment, en).why).toContain(formatFact(en.facts, fact).title);
+    expect(headlineForMoment(moment, en).why).toContain(formatFactHeadline(en.facts, fact).title);
   });
 
   it('reports a split vote together with the vote that decides it', () => {
@@ -71,9 +71,9 @@ describe('The headline', () => {
     let { tip } = run.branch(0);
     for (const command of commands) ({ tip } = run.addAction(0, tip, { at: 10, command }));
     const fact = tip.world.event.facts.find(({ kind }) => kind === 'restarted') as Fact;
-    const { title } = formatFact(words.facts, fact);
+    const { title } = formatFactHeadline(words.facts, fact);
     const headline = headlineForMoment(tip, words);
     expect(headline.title).toBe(words.headline.several(title, ['S3', 'S4']));
-    expect(headline.why).toBe(formatSituation(words.facts, classifySituation(tip.world)).title);
+    expect(headline.why).toBe(formatSituationHeadline(words.facts, classifySituation(tip.world)).title);
   });
 });

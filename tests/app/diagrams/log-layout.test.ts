@@ -2,16 +2,16 @@ import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { Log } from '../../../src/core/raft/log.js';
-import { createServer, type Server } from '../../../src/core/server/server.js';
+import { createRaftServer, type RaftServer } from '../../../src/core/server/server.js';
 import { findServer } from '../../../src/core/simulation/world.js';
 import {
-  boxOf,
+  indexRangeBounds,
   CELL_WIDTH_EM,
   layOutColumns,
   type LogColumns,
 } from '../../../src/app/diagrams/log/log-columns.js';
-import { outlineLogs } from '../../../src/app/diagrams/log/log-outline.js';
-import { isRepairing } from '../../../src/app/diagrams/log/log-repair.js';
+import { findLogLandmarks } from '../../../src/app/diagrams/log/log-outline.js';
+import { isRepairingFollowerLog } from '../../../src/app/diagrams/log/log-repair.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
 import { applyUserCommand, playFor } from '../../support/moments.js';
 
@@ -20,13 +20,13 @@ const EM = 14;
 const WIDTH = { laptop: 450, phone: 214 };
 
 /** A log with one entry for each of these terms. */
-function withLog(terms: readonly number[]): Server {
-  const empty = createServer('S1', []);
+function withLog(terms: readonly number[]): RaftServer {
+  const empty = createRaftServer('S1', []);
   const log = Log.of(terms.map((term) => ({ term, command: 'SET x = 1' })));
   return { ...empty, node: { ...empty.node, log } };
 }
 
-const server = ({ world }: Moment, id: string) => findServer(world, id) as Server;
+const server = ({ world }: Moment, id: string) => findServer(world, id) as RaftServer;
 const repeat = (term: number, count: number) => Array.from({ length: count }, () => term);
 const foldsOf = ({ ranges }: LogColumns) => ranges.filter(({ from, to }) => from < to);
 const isUnfolded = ({ ranges }: LogColumns, index: number) =>
@@ -62,7 +62,7 @@ describe('The columns of the logs', () => {
         expect(ranges.at(-1)?.to).toBeGreaterThanOrEqual(outline.length);
         expect(x(0)).toBeCloseTo(0);
         expect(x(ranges.at(-1)?.to ?? 0)).toBeCloseTo(width);
-        for (const column of ranges) expect(boxOf(columns, column).width).toBeGreaterThan(0);
+        for (const column of ranges) expect(indexRangeBounds(columns, column).width).toBeGreaterThan(0);
       }),
     );
   });
@@ -93,7 +93,7 @@ describe('The columns of the logs', () => {
         const pinned = outline.pinned.slice(0, 4);
         const columns = layOutColumns({ ...outline, pinned }, WIDTH.laptop, EM);
         for (const column of columns.ranges)
-          expect(boxOf(columns, column).width).toBeGreaterThanOrEqual(24);
+          expect(indexRangeBounds(columns, column).width).toBeGreaterThanOrEqual(24);
       }),
     );
   });
@@ -121,7 +121,7 @@ describe('The columns of the logs', () => {
       '1114444',
       '11122233333',
     ];
-    const outline = outlineLogs(
+    const outline = findLogLandmarks(
       logs.map((terms) => withLog(Array.from(terms, Number))),
       [],
     );
@@ -134,7 +134,7 @@ describe('The columns of the logs', () => {
       [...repeat(1, 40), ...repeat(2, 21)],
       repeat(1, 20),
     ].map(withLog);
-    const columns = layOutColumns(outlineLogs(servers, [100]), WIDTH.phone, EM);
+    const columns = layOutColumns(findLogLandmarks(servers, [100]), WIDTH.phone, EM);
     expect([1, 20, 41, 61, 100, 199, 200].filter((index) => !isUnfolded(columns, index))).toEqual(
       [],
     );
@@ -143,7 +143,7 @@ describe('The columns of the logs', () => {
   it('read only a few of 100,000 entries', () => {
     const servers = [repeat(1, 100_000), repeat(1, 70_000)].map(withLog);
     const at = vi.spyOn(Log.prototype, 'at');
-    const columns = layOutColumns(outlineLogs(servers, []), WIDTH.laptop, EM);
+    const columns = layOutColumns(findLogLandmarks(servers, []), WIDTH.laptop, EM);
     expect(at.mock.calls.length).toBeLessThan(200);
     at.mockRestore();
     expect(columns.ranges.length).toBeLessThan(20);
@@ -166,7 +166,7 @@ it('The rows of one to nine servers fit, and each cell fits in its row', () => {
 });
 
 const repaired = (now: Moment) =>
-  ['S2', 'S3'].filter((id) => isRepairing(server(now, 'S1'), server(now, id)));
+  ['S2', 'S3'].filter((id) => isRepairingFollowerLog(server(now, 'S1'), server(now, id)));
 
 it('A repair lasts from the restart of a follower that is behind until the leader knows that it has caught up', () => {
   let moment = playFor(

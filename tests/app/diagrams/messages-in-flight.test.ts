@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { findLeader } from '../../../src/core/simulation/world.js';
-import { stageFlightsOf } from '../../../src/app/diagrams/stage/messages-in-flight.js';
+import { stageMessagesOf } from '../../../src/app/diagrams/stage/messages-in-flight.js';
 import { layOutStage } from '../../../src/app/diagrams/stage/stage-layout.js';
 import { applyUserCommand, firstLeaderMoment, playFor } from '../../support/moments.js';
 
@@ -9,7 +9,7 @@ const geometry = layOutStage(['S1', 'S2', 'S3'], { width: 738, height: 390 }, 14
 
 /** The drawn messages by sender and receiver; queued ones are marked. */
 const routesIn = ({ world }: ReturnType<typeof firstLeaderMoment>) =>
-  stageFlightsOf(geometry, world.exchanges).map(
+  stageMessagesOf(geometry, world.exchanges).map(
     ({ from, to, exchange }) => `${from.id}>${to.id}${exchange.held ? ' waits' : ''}`,
   );
 

@@ -8,7 +8,7 @@ import type { AppState } from '../../../src/app/store/app-state.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
   describeShortcutEffects,
-  describeModeChanges,
+  describeViewAndModeChanges,
   describeMomentChange,
   announcementsBetween,
   describeSelectionChange,
@@ -178,7 +178,7 @@ describe('The screen reader', () => {
       const states = statesAround(raftarium, action);
       expect([
         ...describeShortcutEffects(...states, words),
-        ...describeModeChanges(...states, words),
+        ...describeViewAndModeChanges(...states, words),
       ]).toEqual([sentence]);
     }
   });

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Run } from '../../../src/core/history/run.js';
-import { collectTraffic } from '../../../src/teaching/explain/message-traffic.js';
+import { collectSpaceTimeData } from '../../../src/teaching/explain/message-traffic.js';
 import { loadLanguage, loadedWords, type Language } from '../../../src/i18n/languages.js';
-import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
 import {
   boxCenteredAt,
   lineIntersectsBox,
@@ -17,7 +17,7 @@ import {
 import { spaceTimeWords } from '../../../src/i18n/catalogs/space-time.js';
 import {
   placeSpaceTimeElements,
-  withoutFailedReplies,
+  withoutConnectionErrors,
   type SpaceTimePlacement,
 } from '../../../src/app/diagrams/space-time/element-placement.js';
 import {
@@ -43,7 +43,7 @@ function runOf(nodes: number): Run {
     nodes,
     settings: { loss: 0.1 },
     agenda: [
-      { at: 400, command: { do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' } },
+      { at: 400, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' } },
       { at: 460, command: { do: 'kill', node: 'S1' } },
       { at: 530, command: { do: 'restart', node: 'S1' } },
       { at: 560, command: { do: 'time-out', node: 'S1' } },
@@ -88,7 +88,7 @@ function draw(
 ): Omit<Drawn, 'what'> {
   const window = windowAroundPlayhead(time, layout);
   const pxPerMs = pixelsPerMs(layout, window);
-  const traffic = withoutFailedReplies(collectTraffic(run, run.branch(0), ...window));
+  const traffic = withoutConnectionErrors(collectSpaceTimeData(run, run.branch(0), ...window));
   const x = (at: number) => (at - window[0]) * pxPerMs;
   const words = { ...loadedWords(language), spaceTime: spaceTimeWords[language] };
   return { layout, picture: placeSpaceTimeElements(traffic, layout, x, words) };

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { bandSegments, segmentLabel } from '../../../src/app/diagrams/timeline/band-segments.js';
+import { layOutTermSegments, fittingTermLabel } from '../../../src/app/diagrams/timeline/band-segments.js';
 import {
-  placeEvents,
-  placeStops,
+  placeTimelineEvents,
+  placeTimelineStops,
   placeTicks,
   stopWidth,
   type PlacedText,
@@ -18,7 +18,7 @@ import { visiblePixelSpans } from '../../../src/app/diagrams/timeline/visible-sp
 import { eventMarkLabel } from '../../../src/app/features/playback/mark-labels.js';
 import { Run } from '../../../src/core/history/run.js';
 import type { RolePeriod } from '../../../src/core/history/timeline.js';
-import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
 import { findAllLeaders } from '../../../src/core/simulation/world.js';
 import { PersistentList } from '../../../src/core/util/persistent-list.js';
 import { en } from '../../../src/i18n/en/words.js';
@@ -57,13 +57,13 @@ const runWithCrashes = (seed: number) =>
 
 /** One px for each ms. */
 const segmentsOf = (run: Run) =>
-  bandSegments(run.branch(0).tip.timeline, createTimeScale([0, END_MS], [0, END_MS]), [0, END_MS]);
+  layOutTermSegments(run.branch(0).tip.timeline, createTimeScale([0, END_MS], [0, END_MS]), [0, END_MS]);
 
 describe('The band of terms', () => {
   it('shows no leader, an election and then its winner', () => {
     const segments = segmentsOf(playedRun({ seed: 1 }));
     expect(
-      segments.map((segment) => segmentLabel({ ...segment, until: Infinity }, Infinity, 12, en)),
+      segments.map((segment) => fittingTermLabel({ ...segment, until: Infinity }, Infinity, 12, en)),
     ).toEqual(['no leader', 'term 1 · election', expect.stringMatching(/^term 1 · S\d leads$/)]);
   });
 
@@ -89,7 +89,7 @@ describe('The band of terms', () => {
 
   it('shortens a label, and leaves it out if the run has not made room for it yet', () => {
     const segment = { kind: 'led', term: 2, leader: 'S1', x: 0, until: 500 } as const;
-    expect([500, 80, 30].map((end) => segmentLabel(segment, end, 12, en))).toEqual([
+    expect([500, 80, 30].map((end) => fittingTermLabel(segment, end, 12, en))).toEqual([
       'term 2 · S1 leads',
       'term 2',
       null,
@@ -103,7 +103,7 @@ describe('The band of terms', () => {
     );
     const lanes = [PersistentList.of(terms.map((term) => roleRange(term, term, 'leader')))];
     const scale = createTimeScale([0, terms.length], [0, 1000]);
-    expect(bandSegments({ termPeriods, lanes }, scale, [0, 1000]).length).toBeLessThan(1002);
+    expect(layOutTermSegments({ termPeriods, lanes }, scale, [0, 1000]).length).toBeLessThan(1002);
   });
 });
 
@@ -207,13 +207,13 @@ function overlapping(labels: readonly PlacedText[]): readonly PlacedText[] {
 }
 
 const request = (at: number) =>
-  ({ at, command: { do: 'request', to: CURRENT_LEADER, command: `SET x = ${at}` } }) as const;
+  ({ at, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: `SET x = ${at}` } }) as const;
 
 describe('The marks under the band', () => {
   it('have labels that overlap neither each other, the times nor an edge', () => {
     fc.assert(
       fc.property(anyItems(['fault', 'major', 'medium', 'minor'], 80), (items) => {
-        const placed = placeEvents(items, wholeRun, layout);
+        const placed = placeTimelineEvents(items, wholeRun, layout);
         expect(
           overlapping([
             ...placed.flatMap(({ label }) => label ?? []),
@@ -228,7 +228,7 @@ describe('The marks under the band', () => {
     const items = upTo(END_MS).map((at) =>
       at === 1234 ? itemAt(at, 'fault', 'S1 crashes') : itemAt(at, 'minor', 'x=1 sent'),
     );
-    const placed = placeEvents(items, wholeRun, layout);
+    const placed = placeTimelineEvents(items, wholeRun, layout);
     expect(placed.length).toBeLessThan(120);
     expect(placed.map(({ label }) => label?.text)).toContain('S1 crashes');
   });
@@ -236,7 +236,7 @@ describe('The marks under the band', () => {
   it('include every stop, with room to press it, and always label the current one', () => {
     fc.assert(
       fc.property(anyItems(['stop'], 12), fc.nat(11), (stops, index) => {
-        const placed = placeStops(stops, stops[index], wholeRun, layout);
+        const placed = placeTimelineStops(stops, stops[index], wholeRun, layout);
         expect(placed.map(({ item }) => item)).toEqual(stops);
         for (const [i, { x }] of placed.entries()) {
           expect(x - (placed[i - 1]?.x ?? -Infinity)).toBeGreaterThan(stopWidth(layout) - 0.01);

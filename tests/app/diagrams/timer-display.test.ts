@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createWorld } from '../../../src/core/simulation/world.js';
 import {
-  createArcScale,
+  createTimerArcScale,
   formatShortTimeLeft,
   longestTimeoutOf,
 } from '../../../src/app/diagrams/stage/timer-display.js';
@@ -15,7 +15,7 @@ it('A timer’s range is shown in seconds that contain it, and an exact timer in
 
 it('All arcs share one scale, on which a full circle is the longest timeout', () => {
   const world = createWorld({ seed: 1, settings: { electionTimeout: [100, 400] } });
-  const scale = createArcScale(longestTimeoutOf(world));
+  const scale = createTimerArcScale(longestTimeoutOf(world));
   expect([0, 100, 400].map(scale)).toEqual([0, 0.25, 1]);
   expect(longestTimeoutOf({ ...world, oddities: { ...world.oddities, clocks: { S2: 0.5 } } })).toBe(
     800,

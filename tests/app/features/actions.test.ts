@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import {
   crashLeaderAction,
   lastCrashedServer,
-  networkAction,
+  partitionOrHealAction,
   suggestedAction,
 } from '../../../src/app/features/actions/fixed-actions.js';
 import { placeMenuBeside } from '../../../src/app/features/actions/menu-placement.js';
 import {
   makeLeaderAction,
-  serverFaults,
+  serverFaultActions,
 } from '../../../src/app/features/actions/selection-actions.js';
 import { createInitialState } from '../../../src/app/store/initial-state.js';
 import type { Moment } from '../../../src/core/history/moment.js';
@@ -42,8 +42,8 @@ describe('The fixed actions', () => {
   });
 
   it('offer Heal instead of Partition while any link is cut', () => {
-    expect(networkAction(elected).name).toBe('partition');
-    expect(networkAction(after([{ do: 'cut', from: 'S1', to: 'S2' }])).name).toBe('heal');
+    expect(partitionOrHealAction(elected).name).toBe('partition');
+    expect(partitionOrHealAction(after([{ do: 'cut', from: 'S1', to: 'S2' }])).name).toBe('heal');
   });
 
   it('suggest a next step only in free play', () => {
@@ -61,7 +61,7 @@ describe('The actions of a server', () => {
 
   it('are refused by the simulation exactly if they are marked as impossible', () => {
     for (const server of start.world.servers) {
-      for (const { command, impossible } of serverFaults(start.world, server)) {
+      for (const { command, impossible } of serverFaultActions(start.world, server)) {
         const { facts } = after([command], start).world.event;
         const isRefused = facts.some(({ kind }) => kind === 'command-refused');
         expect([command, isRefused]).toEqual([command, impossible !== undefined]);
@@ -77,7 +77,7 @@ describe('The actions of a server', () => {
   });
 
   it('keep their positions in every state', () => {
-    const counts = start.world.servers.map((server) => serverFaults(start.world, server).length);
+    const counts = start.world.servers.map((server) => serverFaultActions(start.world, server).length);
     expect(new Set(counts).size).toBe(1);
   });
 });

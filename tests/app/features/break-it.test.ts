@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { editsOf, findKnownBug } from '../../../src/app/features/break-it/rule-draft.js';
+import { lineEditsOfDraft, findKnownBug } from '../../../src/app/features/break-it/rule-draft.js';
 import { RULE_GROUPS } from '../../../src/app/features/break-it/rule-topics.js';
 import { BUG_EDITS } from '../../../src/core/edits/bugs.js';
 import { EDITABLE_LINES } from '../../../src/core/edits/editable-lines.js';
@@ -12,16 +12,16 @@ describe('Break it', () => {
 
   it('recognises each known bug from its boxes', () => {
     for (const [bug, edits] of Object.entries(BUG_EDITS))
-      expect(findKnownBug(editsOf(edits) ?? {})).toBe(bug);
+      expect(findKnownBug(lineEditsOfDraft(edits) ?? {})).toBe(bug);
   });
 
   it('ignores how an expression is spelled', () => {
-    expect(editsOf({ stale: 'term<currentTerm' })).toEqual({});
-    expect(findKnownBug(editsOf({ vote: ' true ' }) ?? {})).toBe('votes-for-anyone');
+    expect(lineEditsOfDraft({ stale: 'term<currentTerm' })).toEqual({});
+    expect(findKnownBug(lineEditsOfDraft({ vote: ' true ' }) ?? {})).toBe('votes-for-anyone');
   });
 
   it('has no verdict for a line with an error, and no name for an unknown change', () => {
-    expect(editsOf({ vote: 'votedfor = null' })).toBeNull();
+    expect(lineEditsOfDraft({ vote: 'votedfor = null' })).toBeNull();
     expect(findKnownBug({ vote: 'true', stale: 'false' })).toBeNull();
   });
 });

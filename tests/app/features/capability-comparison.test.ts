@@ -13,7 +13,7 @@ import { initialMembersOf } from '../../../src/core/simulation/initial-members.j
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { restartClusterWith } from '../../../src/app/features/settings/restart-cluster.js';
 import { startRunWithNewSeed } from '../../../src/app/features/settings/new-run.js';
-import { layOutClientCalls } from '../../../src/app/features/capabilities/client-call-layout.js';
+import { layOutClientRequests } from '../../../src/app/features/capabilities/client-call-layout.js';
 import { layOutComparisonChart } from '../../../src/app/features/capabilities/comparison-chart-layout.js';
 import {
   withCapabilityToggled,
@@ -116,7 +116,7 @@ it('The chart data includes the requests that find no leader', () => {
 function layOutCalls(name: CapabilityName, side: ComparisonSide, width: number) {
   const pair = createPairedRuns(comparisonForCapability(name), returningVisitorPreferences);
   const { chartData } = pair.sides[side];
-  return layOutClientCalls(
+  return layOutClientRequests(
     chartData.calls,
     layOutComparisonChart(chartData, pair, { width, height: 150 }, 16),
     enCapabilities,

@@ -3,7 +3,7 @@ import { enScenarios } from '../../../src/i18n/en/scenarios.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { currentBookmark } from '../../../src/app/store/view-actions.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
-import { isStepStop } from '../../../src/app/store/stepping.js';
+import { shouldStepStopAtFact } from '../../../src/app/store/stepping.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
   startManualMode,
@@ -151,7 +151,7 @@ describe('A lecture', () => {
     const state = () => raftarium.store.getState();
     await openLectureFromHash(raftarium, '#class=scenario/with-pre-vote,scenario/leader-crash');
     for (let i = 0; i < 100 && state().lecture?.slideAt(state()) !== 'point'; i++) {
-      expect(i === 0 || state().moment.world.event.facts.some(isStepStop)).toBe(true);
+      expect(i === 0 || state().moment.world.event.facts.some(shouldStepStopAtFact)).toBe(true);
       raftarium.stepOver(1);
     }
     expect([...currentItem(raftarium), raftarium.playhead().time]).toEqual([

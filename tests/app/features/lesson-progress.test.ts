@@ -4,7 +4,7 @@ import {
   parseScenario,
   type RunSubject,
 } from '../../../src/teaching/scenarios/scenario-document.js';
-import { LESSON_NAMES, COURSE_TEST_LOADERS } from '../../../src/teaching/scenarios/lessons.js';
+import { LESSON_NAMES, COURSE_EXAM_LOADERS } from '../../../src/teaching/scenarios/lessons.js';
 import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../src/teaching/scenarios/lesson-steps.js';
 import {
@@ -23,7 +23,7 @@ const saved = JSON.parse(
 };
 
 const LESSONS = LESSON_NAMES.map((name) => [name, `lessons/${name}`] as const);
-const TESTS = Object.keys(COURSE_TEST_LOADERS).map((name) => [name, `tests/${name}`] as const);
+const TESTS = Object.keys(COURSE_EXAM_LOADERS).map((name) => [name, `tests/${name}`] as const);
 
 function readLesson(path: string): RunSubject {
   const read = parseScenario(

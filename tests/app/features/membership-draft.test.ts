@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import {
   startAddServerDraft,
-  startDraftedChange,
+  startDraftedMembershipChange,
   startRemoveServerDraft,
 } from '../../../src/app/features/members/draft-actions.js';
-import { summarizeDraft } from '../../../src/app/features/members/draft-headline.js';
+import { summarizeMembershipDraft } from '../../../src/app/features/members/draft-headline.js';
 import type { MembershipDraft } from '../../../src/app/features/members/draft-plan.js';
 import {
   memberSelectionOf,
   toggleSelectedMember,
 } from '../../../src/app/features/members/member-selection.js';
-import { describeSetCount } from '../../../src/app/features/members/voter-set-bands.js';
+import { describeVoterSetCount } from '../../../src/app/features/members/voter-set-bands.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
 import { displayedConfiguration } from '../../../src/teaching/explain/members/voter-change.js';
@@ -21,7 +21,7 @@ const { draft: text } = words.members;
 const worldOf = (raftarium: Raftarium) => raftarium.playhead().moment.world;
 const draftOf = (raftarium: Raftarium) => memberSelectionOf(raftarium) as MembershipDraft;
 const summaryOf = (raftarium: Raftarium) =>
-  summarizeDraft(worldOf(raftarium), draftOf(raftarium), false, words.members, words.page);
+  summarizeMembershipDraft(worldOf(raftarium), draftOf(raftarium), false, words.members, words.page);
 const commandsOnS1 = (raftarium: Raftarium) =>
   [...(worldOf(raftarium).servers[0]?.node.log ?? [])].map(({ command }) => command);
 
@@ -41,7 +41,7 @@ function ledCluster(...capabilities: readonly CapabilityName[]): Raftarium {
 }
 
 async function finishChange(raftarium: Raftarium) {
-  await startDraftedChange(raftarium, draftOf(raftarium));
+  await startDraftedMembershipChange(raftarium, draftOf(raftarium));
   advance(raftarium, 600);
   return displayedConfiguration(worldOf(raftarium));
 }
@@ -96,7 +96,7 @@ describe('A membership draft', () => {
     const { voters } = await finishChange(raftarium);
     expect(
       voters.map((set) =>
-        describeSetCount(set, null, raftarium.playhead().moment, true, words.members),
+        describeVoterSetCount(set, null, raftarium.playhead().moment, true, words.members),
       ),
     ).toEqual([
       ['2 of 3', 'enough'],

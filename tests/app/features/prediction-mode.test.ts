@@ -13,7 +13,7 @@ import {
   predictionAtPlayhead,
 } from '../../../src/app/features/predict/prediction-mode.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { predictionOf } from '../../../src/app/store/app-state.js';
+import { predictionStateOf } from '../../../src/app/store/app-state.js';
 
 /** A run at real speed with predictions switched on. */
 function startPredicting(): Raftarium {
@@ -34,7 +34,7 @@ function playUntilStopped(raftarium: Raftarium): void {
 const state = ({ store }: Raftarium) => store.getState();
 const pending = (raftarium: Raftarium) => predictionAtPlayhead(state(raftarium));
 const score = (raftarium: Raftarium) => {
-  const { answerCount, correctCount } = predictionOf(state(raftarium).tool) ?? {
+  const { answerCount, correctCount } = predictionStateOf(state(raftarium).tool) ?? {
     answerCount: NaN,
     correctCount: NaN,
   };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { encodeRunLink } from '../../../src/formats/run-link.js';
-import { replaySolution, type LessonResult } from '../../../src/formats/lesson-result.js';
+import { replayChallengeSolution, type LessonResult } from '../../../src/formats/lesson-result.js';
 import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import {
@@ -100,7 +100,7 @@ async function solvedBy(who: string, waitMs: number, playMs: number): Promise<Ch
     about: 'A new leader',
     run: await encodeRunLink(toRunDocument(raftarium)),
   });
-  return { ...line, solution: await replaySolution(line.result) };
+  return { ...line, solution: await replayChallengeSolution(line.result) };
 }
 
 it('Students with the same actions are flagged wherever they paused, unless they acted at the opening moment', async () => {

@@ -3,14 +3,14 @@ import { countFactsForClaim } from '../../../src/teaching/scenarios/claim.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { createTotalsCounter } from '../../../src/app/features/embed/run-totals.js';
+import { createRunEventCounter } from '../../../src/app/features/embed/run-totals.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 it('The totals for an embedding page count all events, even after skipping ahead or going back', () => {
   const raftarium = createRaftarium({ seed: 3, nodes: 5 }, returningVisitorPreferences);
   raftarium.dispatch({ do: 'stream', every: 100, to: 'leader' });
   raftarium.dispatch({ do: 'weather', strength: 3 });
-  const count = createTotalsCounter();
+  const count = createRunEventCounter();
   const checkTotalsAt = (time: number) => {
     while (raftarium.playhead().time < time) raftarium.advanceTowards(time);
     const { moment } = raftarium.playhead();

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
-  FIRST_SCENARIOS,
+  STARTER_SCENARIOS,
   LISTED_TOPICS,
   searchGallery,
-  type StoryName,
+  type NonChallengeScenarioName,
 } from '../../../src/app/features/scenarios/gallery-search.js';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
-import { scenarioTimes, sequelOf } from '../../../src/app/features/scenarios/scenario-progress.js';
+import { scenarioStopAndEndTimes, watchNextSuggestionFor } from '../../../src/app/features/scenarios/scenario-progress.js';
 import {
   COMPARISON_THUMBNAILS,
   SCENARIO_THUMBNAILS,
@@ -55,12 +55,12 @@ const thumbnails = [
   ...Object.entries(COMPARISON_THUMBNAILS).flatMap(([name, pair]) =>
     Object.entries(pair).map(([side, parts]) => [`${side}-${name}`, parts]),
   ),
-] as [StoryName, Thumbnail][];
+] as [NonChallengeScenarioName, Thumbnail][];
 
 it.each(thumbnails)('The picture on the card of %s agrees with its run', (name, parts) => {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   openScenario(raftarium, name, false);
-  raftarium.seekBy(scenarioTimes(name).end - raftarium.playhead().time);
+  raftarium.seekBy(scenarioStopAndEndTimes(name).end - raftarium.playhead().time);
   const { timeline, world } = raftarium.playhead().moment;
   const leaders = timeline.lanes
     .flatMap((lane, i) =>
@@ -84,10 +84,10 @@ it.each(thumbnails)('The picture on the card of %s agrees with its run', (name, 
 });
 
 it('The first six scenarios lead to each other, and a half leads to its comparison', () => {
-  expect(FIRST_SCENARIOS.map((name) => sequelOf(name)?.name)).toEqual([
-    ...FIRST_SCENARIOS.slice(1),
+  expect(STARTER_SCENARIOS.map((name) => watchNextSuggestionFor(name)?.name)).toEqual([
+    ...STARTER_SCENARIOS.slice(1),
     'figure-8-saved',
   ]);
-  expect(sequelOf('with-learners')).toEqual({ kind: 'comparison', name: 'learners' });
-  expect(sequelOf('removed-server')).toBeNull();
+  expect(watchNextSuggestionFor('with-learners')).toEqual({ kind: 'comparison', name: 'learners' });
+  expect(watchNextSuggestionFor('removed-server')).toBeNull();
 });

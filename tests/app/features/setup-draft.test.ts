@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
-import { describeDraft } from '../../../src/app/features/settings/describe-draft.js';
+import { describeSetupDraft } from '../../../src/app/features/settings/describe-draft.js';
 import {
-  draftOf,
-  originOf,
+  setupDraftOf,
+  runOriginOfDraft,
   settingsToApply,
   toleratedFailures,
-  votersOf,
+  initialVotersOfDraft,
   type SetupDraft,
 } from '../../../src/app/features/settings/setup-draft.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { createWorld, findLeader } from '../../../src/core/simulation/world.js';
 import { enCapabilities } from '../../../src/i18n/en/capabilities.js';
-import { enSettings } from '../../../src/i18n/en/settings.js';
+import { enClusterSetup } from '../../../src/i18n/en/settings.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
-const before = draftOf(createWorld({ seed: 1 }));
+const before = setupDraftOf(createWorld({ seed: 1 }));
 const draft = (changes: Partial<SetupDraft>): SetupDraft => ({ ...before, ...changes });
 const withOutsiders = draft({ nodes: 5, capabilities: ETCD_CAPABILITIES, outsiders: ['S4', 'S5'] });
 
 function electsLeader(setup: SetupDraft, crashes: number): boolean {
-  const raftarium = createRaftarium(originOf(setup), returningVisitorPreferences);
-  for (const node of votersOf(setup).slice(0, crashes)) raftarium.dispatch({ do: 'kill', node });
+  const raftarium = createRaftarium(runOriginOfDraft(setup), returningVisitorPreferences);
+  for (const node of initialVotersOfDraft(setup).slice(0, crashes)) raftarium.dispatch({ do: 'kill', node });
   raftarium.seekBy(3000);
   return findLeader(raftarium.playhead().moment.world) != null;
 }
@@ -50,15 +50,15 @@ describe('The headline of Setup', () => {
       'Three servers with no disk. Restarts can lose committed entries.',
     ],
   ])('describes draft %#', (setup, headline) => {
-    expect(describeDraft(setup, enSettings, enCapabilities)).toBe(headline);
+    expect(describeSetupDraft(setup, enClusterSetup, enCapabilities)).toBe(headline);
   });
 });
 
 it('Servers only start outside a cluster that can add them, and that has a member', () => {
-  expect(originOf(withOutsiders).members).toEqual(['S1', 'S2', 'S3']);
-  expect(draftOf(createWorld(originOf(withOutsiders)))).toEqual(withOutsiders);
-  expect(originOf({ ...withOutsiders, capabilities: [] })).not.toHaveProperty('members');
-  expect(originOf({ ...withOutsiders, nodes: 1, outsiders: ['S1'] })).not.toHaveProperty('members');
+  expect(runOriginOfDraft(withOutsiders).members).toEqual(['S1', 'S2', 'S3']);
+  expect(setupDraftOf(createWorld(runOriginOfDraft(withOutsiders)))).toEqual(withOutsiders);
+  expect(runOriginOfDraft({ ...withOutsiders, capabilities: [] })).not.toHaveProperty('members');
+  expect(runOriginOfDraft({ ...withOutsiders, nodes: 1, outsiders: ['S1'] })).not.toHaveProperty('members');
 });
 
 it('A running cluster takes the changed settings only if nothing else differs', () => {

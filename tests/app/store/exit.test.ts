@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
 import { shortcutActionFor } from '../../../src/app/shell/shortcuts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
-import { currentMode } from '../../../src/app/store/modes.js';
+import { currentPageMode } from '../../../src/app/store/modes.js';
 import { openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { loadScenario } from '../../../src/teaching/scenarios/library.js';
@@ -31,7 +31,7 @@ function openFiveModes(): Raftarium {
   return raftarium;
 }
 
-const modeOf = ({ store }: Raftarium) => currentMode(store.getState());
+const modeOf = ({ store }: Raftarium) => currentPageMode(store.getState());
 
 /** The mode after each of six presses. */
 const modesAfter = (raftarium: Raftarium, press: () => void) =>

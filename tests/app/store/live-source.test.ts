@@ -5,7 +5,7 @@ import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import type { LiveSource } from '../../../src/app/store/live-source.js';
+import type { LiveClusterSource } from '../../../src/app/store/live-source.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
@@ -23,7 +23,7 @@ function createLivePage() {
   const calls = { refused: 0, closed: 0 };
   let now = 0;
   let next = 0;
-  const liveSource: LiveSource = {
+  const liveSource: LiveClusterSource = {
     run: liveRun,
     latestTime() {
       liveRun.processEvents(now);

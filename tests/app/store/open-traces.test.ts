@@ -10,12 +10,12 @@ import {
 import { openCorrectedBranch } from '../../../src/app/features/trace-report/corrected-branch.js';
 import { traceFilesToStore } from '../../../src/app/features/share/stored-trace-files.js';
 import { openUserFiles } from '../../../src/app/features/share/open-files.js';
-import { restoreSavedTab } from '../../../src/app/features/share/restore-tab.js';
-import type { SavedTab } from '../../../src/app/features/share/saved-tab.js';
+import { restoreSavedBrowserTab } from '../../../src/app/features/share/restore-tab.js';
+import type { SavedBrowserTab } from '../../../src/app/features/share/saved-tab.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const createStore = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
-const savedTab = (run: SavedTab['run']) => ({
+const savedTab = (run: SavedBrowserTab['run']) => ({
   playing: false,
   run,
   url: '',
@@ -157,7 +157,7 @@ describe('A trace of another Raft implementation', () => {
 
     const saved = traceFilesToStore(before)!;
     const after = createStore();
-    expect(await restoreSavedTab(after, savedTab(saved))).toBe(true);
+    expect(await restoreSavedBrowserTab(after, savedTab(saved))).toBe(true);
     expect(traceFilesToStore(after)).toMatchObject({
       cluster,
       branch: 1,
@@ -166,7 +166,7 @@ describe('A trace of another Raft implementation', () => {
     expect(after.branch().tip.world).toEqual(tried);
 
     const other = createStore();
-    expect(await restoreSavedTab(other, savedTab({ ...saved, packed: null }))).toBe(false);
+    expect(await restoreSavedBrowserTab(other, savedTab({ ...saved, packed: null }))).toBe(false);
     expect(other.store.getState().problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
   });
 

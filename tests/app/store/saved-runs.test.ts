@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replay.js';
 import { rerunWithCorrectRaft } from '../../../src/core/history/corrected-rerun.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
 import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
@@ -38,7 +38,7 @@ const actions: Readonly<Record<string, (raftarium: Raftarium, n: number) => void
     if (all.length > 2) raftarium.removeBranch(all[n % all.length]!.id);
   },
   rerun(raftarium) {
-    const branch = runToEnd(
+    const branch = runGeneratorToEnd(
       rerunWithCorrectRaft(raftarium.run(), raftarium.branch().id, raftarium.playhead().moment),
     );
     if (branch !== null) raftarium.goToBranch(branch.id);
@@ -49,7 +49,7 @@ const actions: Readonly<Record<string, (raftarium: Raftarium, n: number) => void
     const exchange = flying[n % Math.max(1, flying.length)]?.id ?? 1;
     const node = `S${1 + (n % 3)}`;
     const commands: readonly SimulationCommand[] = [
-      { do: 'request', to: CURRENT_LEADER, command: `SET x = ${n}` },
+      { do: 'request', to: CURRENT_LEADER_ALIAS, command: `SET x = ${n}` },
       { do: 'request', to: node, command: `SET y = ${n}` },
       { do: 'kill', node },
       { do: 'restart', node },
@@ -58,7 +58,7 @@ const actions: Readonly<Record<string, (raftarium: Raftarium, n: number) => void
       { do: 'time-out', node },
       { do: 'beat', node },
       { do: 'meet' },
-      { do: 'stream', to: CURRENT_LEADER, every: n % 2 === 0 ? 30 : null },
+      { do: 'stream', to: CURRENT_LEADER_ALIAS, every: n % 2 === 0 ? 30 : null },
       { do: 'partition', groups: [[node]] },
       { do: 'heal-all' },
       { do: 'deliver', exchange },
@@ -74,7 +74,7 @@ const actions: Readonly<Record<string, (raftarium: Raftarium, n: number) => void
 const agenda = [
   { at: 0, command: { do: 'mistake', mistake: 'votes-for-anyone', node: 'S1' } },
   { at: 0, command: { do: 'meet' } },
-  { at: 400, command: { do: 'request', to: CURRENT_LEADER, command: 'SET a = 1' } },
+  { at: 400, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET a = 1' } },
 ] as const;
 
 const sessions = fc.record({
@@ -107,7 +107,7 @@ it('A run reopens from its link with the same branches and playhead after any ac
       expect(other.run().toData().branches).toEqual(raftarium.run().toData().branches);
       expect(other.playhead().moment).toEqual(raftarium.playhead().moment);
       expect(Math.abs(other.playhead().time - raftarium.playhead().time)).toBeLessThan(1);
-      expect(SavedRunReplay.of(read.value.run).difference).toBeNull();
+      expect(SavedRunReplayer.of(read.value.run).difference).toBeNull();
     }),
     { numRuns: Number(process.env['RUNS'] ?? 40) },
   );

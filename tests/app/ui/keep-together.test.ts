@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { keepTogether } from '../../../src/app/ui/keep-together.js';
+import { withNonBreakingPhrases } from '../../../src/app/ui/keep-together.js';
 
 const marked = (text: string) =>
-  renderToStaticMarkup(keepTogether(text)).replaceAll(/<\/?span[^>]*>/g, '|');
+  renderToStaticMarkup(withNonBreakingPhrases(text)).replaceAll(/<\/?span[^>]*>/g, '|');
 
 it.each([
   ['S1 leads term 12.', 'S1 leads |term 12|.'],

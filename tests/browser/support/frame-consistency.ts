@@ -2,8 +2,8 @@ import type { Moment } from '../../../src/core/history/moment.js';
 import { mostImportantFact } from '../../../src/core/history/fact-priority.js';
 import type { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { formatFact } from '../../../src/i18n/headlines.js';
-import { roleOrStatusOf, type Server } from '../../../src/core/server/server.js';
+import { formatFactHeadline } from '../../../src/i18n/headlines.js';
+import { roleOrStatusOf, type RaftServer } from '../../../src/core/server/server.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import {
   differOnlyInAnimatedParts,
@@ -139,7 +139,7 @@ function isRecentHeadline(headline: string, run: Run, branch: number, moment: Mo
   }
   return (
     [...recent.values()].some(
-      (facts) => formatFact(en.facts, mostImportantFact(facts)!).title === headline,
+      (facts) => formatFactHeadline(en.facts, mostImportantFact(facts)!).title === headline,
     ) || [...recent.keys()].some((event) => situationAfter(run, branch, event) === headline)
   );
 }
@@ -158,7 +158,7 @@ const FRAME_MS = 17;
 
 /** The texts that a node's countdown can show between two times. */
 function possibleCountdowns({ world }: Moment, i: number, from: number, to: number): string[] {
-  const { node, status } = world.servers[i] as Server;
+  const { node, status } = world.servers[i] as RaftServer;
   const timer = status === 'up' ? displayedTimerOf(node) : null;
   if (timer === null) return ['none'];
   const [maxMs, minMs] = [remainingTimerMs(timer, from), remainingTimerMs(timer, to)];

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { enClients } from '../../../src/i18n/en/clients.js';
-import { enFaults } from '../../../src/i18n/en/faults.js';
-import { enLog } from '../../../src/i18n/en/log.js';
+import { enClientStatus } from '../../../src/i18n/en/clients.js';
+import { enFaultControls } from '../../../src/i18n/en/faults.js';
+import { enVotesAndLogMarks } from '../../../src/i18n/en/log.js';
 import { enShare } from '../../../src/i18n/en/share.js';
 import { ANY_VALUE, textPattern } from '../../support/text-pattern.js';
 import { factPattern, words } from '../../support/words.js';
@@ -65,13 +65,13 @@ export class RaftariumPage {
     this.cluster = page.getByRole('region', { name: stage.label });
     this.panel = page.getByRole('tabpanel');
     this.log = page.getByRole('region', { name: log.title });
-    this.votes = page.getByRole('region', { name: enLog.votes.title });
+    this.votes = page.getByRole('region', { name: enVotesAndLogMarks.votes.title });
     this.feed = page.getByRole('log', { name: words.feed.title });
     this.actions = page.getByRole('region', { name: actions.title });
     this.commandField = this.actions.getByRole('textbox', { name: client.command });
     this.sendButton = this.actions.getByRole('button', { name: new RegExp(`^${client.send}`) });
     this.clients = this.cluster.getByRole('listitem').filter({
-      hasText: textPattern(enClients.inWords(ANY_VALUE, ANY_VALUE, ANY_VALUE, ANY_VALUE)),
+      hasText: textPattern(enClientStatus.inWords(ANY_VALUE, ANY_VALUE, ANY_VALUE, ANY_VALUE)),
     });
     this.help = page.getByRole('region', { name: sheets.help, exact: true });
     this.exitButton = page.getByRole('button', { name: top.exit, exact: true });
@@ -398,7 +398,7 @@ export class RaftariumPage {
   /** Cuts these servers off from the others. */
   async partition(...ids: readonly string[]): Promise<void> {
     await this.action('partition').click();
-    const start = this.headlineRegion.getByRole('button', { name: enFaults.partition.start });
+    const start = this.headlineRegion.getByRole('button', { name: enFaultControls.partition.start });
     await expect(start).toBeVisible();
     for (const id of ids) await this.node(id).click();
     await start.click();

@@ -4,14 +4,14 @@ import { EDITABLE_LINES, type LineEdits } from '../../../src/core/edits/editable
 import { momentAfterCommand, createFirstMoment } from '../../../src/core/history/moment.js';
 import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-schema.js';
-import { originOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
+import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import {
   areCapabilitiesCompatible,
   CAPABILITY_NAMES,
   withRequiredCapabilities,
 } from '../../../src/core/raft/capabilities.js';
-import { CURRENT_LEADER, type TimedCommand } from '../../../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type TimedCommand } from '../../../src/core/simulation/command.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../support/random-runs.js';
 
 /** Every line of Figure 2, interpreted instead of built in. */
@@ -21,9 +21,9 @@ const ALL_LINES_INTERPRETED = Object.fromEntries(
 
 /** Reads and transfers, so that the lines about them are used. */
 const readsAndTransfers = [500, 900, 1300, 1700].flatMap((at): readonly TimedCommand[] => [
-  { at, command: { do: 'request', to: CURRENT_LEADER, command: 'GET x' } },
+  { at, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'GET x' } },
   { at, command: { do: 'transfer', to: 'S2' } },
-  { at: at + 1, command: { do: 'request', to: CURRENT_LEADER, command: 'GET x' } },
+  { at: at + 1, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'GET x' } },
 ]);
 
 it('gives the same run with interpreted lines as with built-in rules, for any capabilities', () => {
@@ -56,7 +56,7 @@ it('gives the same run with interpreted lines as with built-in rules, for any ca
 it.each(Object.entries(BUG_REPROS))(
   'gives the same run with interpreted lines in the repro of %s',
   (_, run) => {
-    const origin = originOfRepro(null, run);
+    const origin = runSetupOfRepro(null, run);
     const [plain, edited] = [origin, { ...origin, edits: ALL_LINES_INTERPRETED }].map((variant) => {
       const { world, feed } = playEvents(variant, 700).branch(0).tip;
       return JSON.stringify([world.servers, [...feed]]);

@@ -2,7 +2,7 @@ import { cpuUsage } from 'node:process';
 import { EDITABLE_LINES, type LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { NO_EDITS } from '../../../src/core/edits/with-edits.js';
 import { printLine } from '../../../src/node/http/terminal-output.js';
-import { advanceWorld } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
 import { createWorld } from '../../../src/core/simulation/world.js';
 
 /* The CPU time of the engine with built-in rules and with interpreted lines, measured in turn. */
@@ -23,7 +23,7 @@ function microsPerEvent(edits: LineEdits): number {
   const agenda = [{ at: 0, command: { do: 'stream', to: 'leader', every: 70 } }] as const;
   let world = createWorld({ seed: 1, edits, agenda });
   const start = cpuUsage();
-  while (world.events < EVENTS) world = advanceWorld(world);
+  while (world.events < EVENTS) world = advanceWorldOneEvent(world);
   return cpuUsage(start).user / EVENTS;
 }
 

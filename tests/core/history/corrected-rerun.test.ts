@@ -6,15 +6,15 @@ import {
   type Moment,
 } from '../../../src/core/history/moment.js';
 import {
-  findRunCorrection,
+  findCorrectionForRerun,
   firstRerunDifference,
   activeBugsAt,
   findOriginalOfRerun,
   rerunWithCorrectRaft as rerunSteps,
 } from '../../../src/core/history/corrected-rerun.js';
 import { Run } from '../../../src/core/history/run.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
-import { originOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
+import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import type { BugName } from '../../../src/core/edits/bugs.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
@@ -24,7 +24,7 @@ import { playBugRepro } from '../../support/bug-repros.js';
 
 const allBugs = Object.keys(BUG_REPROS) as BugName[];
 
-const rerunToEnd = (...args: Parameters<typeof rerunSteps>) => runToEnd(rerunSteps(...args));
+const rerunToEnd = (...args: Parameters<typeof rerunSteps>) => runGeneratorToEnd(rerunSteps(...args));
 
 /** The commands of a branch with their times, without those about bugs. */
 function commandsOf(run: Run, branch: Branch): readonly (readonly [number, SimulationCommand])[] {
@@ -65,7 +65,7 @@ describe('a rerun with correct Raft', () => {
   );
 
   it.each(['at the start', 'during the run'])('restores lines that were edited %s', (when) => {
-    const { agenda: [, ...commands] = [], ...origin } = originOfRepro(
+    const { agenda: [, ...commands] = [], ...origin } = runSetupOfRepro(
       'votes-for-anyone',
       BUG_REPROS['votes-for-anyone'],
     );
@@ -188,8 +188,8 @@ describe('a rerun of memory-only nodes', () => {
   it('removes an active bug before it changes the preset', () => {
     const { run, moment } = memoryOnlyRun(0);
     const branch = run.addAction(0, run.at(0, 0), { at: 0, command: setBug('half-is-majority') });
-    expect(findRunCorrection(run, branch.tip)?.command).toEqual(setBug(null));
-    expect(findRunCorrection(run, moment)?.command.do).toBe('cluster');
+    expect(findCorrectionForRerun(run, branch.tip)?.command).toEqual(setBug(null));
+    expect(findCorrectionForRerun(run, moment)?.command.do).toBe('cluster');
   });
 
   it('returns null when the nodes began with data on their disks', () => {

@@ -7,16 +7,16 @@ import {
   toRunFileJson,
   FIRST_RUN_FILE_VERSION,
   RUN_FILE_VERSION,
-  type RunDocument,
-  type SavedView,
+  type RunWithSavedView,
+  type SavedPlaybackPosition,
 } from '../../../src/core/history/run-file.js';
 import { RUN_FILE_LIMITS, RUN_FILE_DEFAULTS } from '../../../src/core/history/run-schema.js';
 import type { ValidationProblem } from '../../../src/core/history/validators.js';
 import { formatFileWarnings, fileProblemWords } from '../../../src/i18n/catalogs/file-problems.js';
 import { MAX_KV_COMMAND_LENGTH } from '../../../src/core/kv/command.js';
-import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replay.js';
 import { Run, type RunData } from '../../../src/core/history/run.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld } from '../../../src/core/simulation/world.js';
 import { DEFAULT_PLAYBACK_SPEED, PLAYBACK_SPEEDS } from '../../../src/app/store/playback-speeds.js';
@@ -29,10 +29,10 @@ import {
 } from '../../support/random-documents.js';
 import { words } from '../../support/words.js';
 
-const DEFAULT_VIEW: SavedView = RUN_FILE_DEFAULTS.view;
+const DEFAULT_VIEW: SavedPlaybackPosition = RUN_FILE_DEFAULTS.view;
 
 /** Reads a value as a run; throws if it is not one. */
-function read(value: unknown): RunDocument {
+function read(value: unknown): RunWithSavedView {
   const result = parseRunDocument(value);
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return result.value;
@@ -65,10 +65,10 @@ describe('A run file', () => {
   it('replays to the same worlds after it is written and read', () => {
     fc.assert(
       fc.property(arbitraryDocument, ({ run, view }) => {
-        const opened = SavedRunReplay.of(read(toRunFileJson(run, view)).run).run;
+        const opened = SavedRunReplayer.of(read(toRunFileJson(run, view)).run).run;
         expect(opened.toData()).toEqual(run);
         expect(opened.branches.map(({ tip }) => tip.world)).toEqual(
-          SavedRunReplay.of(run).run.branches.map(({ tip }) => tip.world),
+          SavedRunReplayer.of(run).run.branches.map(({ tip }) => tip.world),
         );
       }),
       { numRuns: 20 },
@@ -156,13 +156,13 @@ describe('docs/run-file.md', () => {
 
   it('has an example that opens at its saved view', () => {
     const { run, view } = read(example);
-    const replay = SavedRunReplay.of(run);
+    const replay = SavedRunReplayer.of(run);
     expect(replay.run.branches.map(({ name, fork }) => [name, fork])).toEqual([
       [null, 0],
       ['S1 stays down', 88],
     ]);
     expect(view).toEqual({ branch: 1, events: 118, time: 712.5, speed: 0.02, selected: 'S1' });
-    expect(runToEnd(replay.findViewMoment(view)).world.time).toBeLessThanOrEqual(view.time);
+    expect(runGeneratorToEnd(replay.findViewMoment(view)).world.time).toBeLessThanOrEqual(view.time);
     expect(replay.difference).toBeNull();
   });
 

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
-import type { UserAction, Branch } from '../../../src/core/history/run-source.js';
-import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
+import type { UserCommandAtEvent, Branch } from '../../../src/core/history/run-source.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replay.js';
 import { Run, type RunData } from '../../../src/core/history/run.js';
 import { Log } from '../../../src/core/raft/log.js';
 import { PersistentList } from '../../../src/core/util/persistent-list.js';
 import {
-  CURRENT_LEADER,
+  CURRENT_LEADER_ALIAS,
   type SimulationCommand,
   type TimedCommand,
 } from '../../../src/core/simulation/command.js';
@@ -96,7 +96,7 @@ const move: fc.Arbitrary<Move> = fc.oneof(
 );
 
 const agenda = [
-  { at: 400, command: { do: 'request', to: CURRENT_LEADER, command: 'SET a = 1' } },
+  { at: 400, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET a = 1' } },
   { at: 650, command: { do: 'kill', node: 'S1' } },
 ] as const;
 
@@ -164,7 +164,7 @@ function commandFor(
   const exchange = flying[a % (flying.length + 1)]?.id ?? a;
   switch (how) {
     case 'request':
-      return { do: how, to: a % 4 === 0 ? node(b) : CURRENT_LEADER, command: `SET x = ${b}` };
+      return { do: how, to: a % 4 === 0 ? node(b) : CURRENT_LEADER_ALIAS, command: `SET x = ${b}` };
     case 'restart': {
       const down = servers.filter(({ status }) => status === 'down');
       return { do: how, node: down[a % (down.length + 1)]?.id ?? node(b) };
@@ -192,7 +192,7 @@ function commandFor(
     case 'stream':
       return {
         do: how,
-        to: a % 3 === 0 ? node(b) : CURRENT_LEADER,
+        to: a % 3 === 0 ? node(b) : CURRENT_LEADER_ALIAS,
         every: a % 2 === 0 ? null : 20 + b,
       };
     case 'clock':
@@ -228,7 +228,7 @@ interface ActionRecord {
   readonly isNew: boolean;
   readonly events: number;
   readonly timed: TimedCommand;
-  readonly recorded: UserAction | undefined;
+  readonly recorded: UserCommandAtEvent | undefined;
   readonly branch: Branch;
   readonly before: RunData;
   readonly after: RunData;
@@ -444,7 +444,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
   it('is the same after a replay from its saved data', () => {
     forAll(12, ({ run, records }, random) => {
       const data = run.toData();
-      const again = SavedRunReplay.of(JSON.parse(JSON.stringify(data)) as RunData).run;
+      const again = SavedRunReplayer.of(JSON.parse(JSON.stringify(data)) as RunData).run;
       expect(again.toData()).toEqual(data);
       expect(again.branches).toHaveLength(records.size);
       run.branches.forEach(({ id, name, parent, fork, actions }, i) => {
@@ -468,7 +468,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
         run.remove(removed.id);
         const remaining = branches.map(({ id }) => id).filter((id) => id !== removed.id);
         expect(new Set(run.branches.map(({ id }) => id))).toEqual(new Set(remaining));
-        const again = SavedRunReplay.of(run.toData()).run;
+        const again = SavedRunReplayer.of(run.toData()).run;
         for (const [position, { id }] of run.branches.entries()) {
           const moments = records.get(id) ?? [];
           for (let i = 0; i < 5; i++) {
@@ -480,7 +480,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
           }
         }
         expect(() => run.branch(removed.id)).toThrow(RangeError);
-        expect(SavedRunReplay.of(run.toData()).run.branches).toHaveLength(remaining.length);
+        expect(SavedRunReplayer.of(run.toData()).run.branches).toHaveLength(remaining.length);
       },
       play,
     );
@@ -498,7 +498,7 @@ function runWithBranches() {
     return run.addAction(id, moment, { at: moment.world.time, command }).id;
   };
   grow(0, 40);
-  at(0, 40, { do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
+  at(0, 40, { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' });
   const child = at(0, 10, { do: 'kill', node: 'S1' });
   grow(child, 20);
   const grandchild = at(child, 15, { do: 'restart', node: 'S1' });
@@ -538,7 +538,7 @@ describe('the branches', () => {
     const [first] = branches;
     if (first === undefined) throw new Error('every run has a branch');
     const withoutActions = { name: null, parent: 0, fork: 12, actions: [], events: 12 };
-    const run = SavedRunReplay.of({ origin, branches: [first, withoutActions] }).run;
+    const run = SavedRunReplayer.of({ origin, branches: [first, withoutActions] }).run;
     expect(run.branch(1).forkAt).toBe(run.at(0, 12).world.time);
   });
 
@@ -546,7 +546,7 @@ describe('the branches', () => {
     const { run, child } = runWithBranches();
     run.rename(child, 'without S1');
     expect(run.branch(child).name).toBe('without S1');
-    expect(SavedRunReplay.of(run.toData()).run.branches.map(({ name }) => name)).toEqual([
+    expect(SavedRunReplayer.of(run.toData()).run.branches.map(({ name }) => name)).toEqual([
       null,
       'without S1',
       null,
@@ -605,7 +605,7 @@ const commandsOf = (run: Run, id: number) => {
 
 describe('a script', () => {
   const mistake: SimulationCommand = { do: 'mistake', mistake: 'vote-forgotten', node: null };
-  const later: SimulationCommand = { do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' };
+  const later: SimulationCommand = { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' };
   const kill: SimulationCommand = { do: 'kill', node: 'S1' };
   const origin: Origin = {
     seed: 1,
@@ -638,13 +638,13 @@ describe('a script', () => {
       expect(branch).toMatchObject({ parent: 0, forkAt: 0 });
       expect(commandsOf(run, branch.id)).toEqual(asScripted);
       expect(branch.tip.world.oddities.mistakes).toHaveProperty('S3', 'vote-forgotten');
-      expect(SavedRunReplay.of(run.toData()).run.branch(branch.id).tip).toEqual(branch.tip);
+      expect(SavedRunReplayer.of(run.toData()).run.branch(branch.id).tip).toEqual(branch.tip);
     },
   );
 
   it('still runs first on a new branch when a saved branch had skipped it', () => {
     const actions = [{ after: 0, timed: { at: 0, command: kill } }];
-    const run = SavedRunReplay.of({
+    const run = SavedRunReplayer.of({
       origin,
       branches: [{ ...rootFields, actions, events: 20 }],
     }).run;
@@ -695,6 +695,6 @@ describe('a run with invalid arguments', () => {
     ['two first branches', [first, { ...second, parent: null }]],
     ['a parent that comes later', [first, { ...second, parent: 2 }, second]],
   ])('throws when it replays data with %s', (_, branches) => {
-    expect(() => SavedRunReplay.of({ ...data, branches })).toThrow(RangeError);
+    expect(() => SavedRunReplayer.of({ ...data, branches })).toThrow(RangeError);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { recordVoteFact, type VoteHistory } from '../../../src/core/history/votes.js';
+import { addFactToVoteHistory, type VoteHistory } from '../../../src/core/history/votes.js';
 import { PersistentList } from '../../../src/core/util/persistent-list.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { firstLeaderMoment } from '../../support/moments.js';
@@ -55,7 +55,7 @@ const becameLeader = (node: string, term: number): Fact => ({
 /** The votes after these facts, one per ms from 0 on. */
 function votesAfter(...facts: readonly Fact[]): VoteHistory {
   return facts.reduce(
-    (votes, fact, at) => recordVoteFact(votes, fact, at),
+    (votes, fact, at) => addFactToVoteHistory(votes, fact, at),
     PersistentList.empty as VoteHistory,
   );
 }
@@ -156,7 +156,7 @@ describe('the votes of a term (§5.2)', () => {
   it('are unchanged by facts that are not about votes', () => {
     const before = votesAfter(electionStarted('S1', 1));
     const heartbeat: Fact = { kind: 'heartbeat-sent', rule: 'leaders-1', node: 'S1', term: 1 };
-    expect(recordVoteFact(before, heartbeat, 9)).toBe(before);
+    expect(addFactToVoteHistory(before, heartbeat, 9)).toBe(before);
   });
 
   it('include a majority of counted votes for the leader of a simulated run', () => {

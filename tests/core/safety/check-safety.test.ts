@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { RaftNode } from '../../../src/core/raft/node.js';
 import { Log } from '../../../src/core/raft/log.js';
 import {
-  EMPTY_SAFETY_STATE,
+  EMPTY_SAFETY_CHECKER_STATE,
   checkSafety,
-  FIGURE_3_PROPERTIES,
+  PAPER_SAFETY_PROPERTIES,
   type SafetyViolation,
 } from '../../../src/core/safety/check-safety.js';
 import { worldWithNodes } from '../../support/manual-cluster.js';
@@ -26,13 +26,13 @@ function violations(...moments: readonly (readonly RaftNode[])[]): readonly Safe
   }));
   return worlds.reduce(
     (state, world, i) => (i === 0 ? state : checkSafety(state, worlds[i - 1]!, world)),
-    EMPTY_SAFETY_STATE,
+    EMPTY_SAFETY_CHECKER_STATE,
   ).violations;
 }
 
 describe('the five properties (Figure 3)', () => {
   it('are all listed', () => {
-    expect(FIGURE_3_PROPERTIES).toHaveLength(5);
+    expect(PAPER_SAFETY_PROPERTIES).toHaveLength(5);
   });
 
   describe('Election Safety (§5.2)', () => {

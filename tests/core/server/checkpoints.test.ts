@@ -4,9 +4,9 @@ import { FIGURE_2_RULES } from '../../../src/core/raft/rules.js';
 import { stepServer } from '../../../src/core/server/step-server.js';
 import {
   crashServer,
-  createServer,
-  startServer,
-  type Server,
+  createRaftServer,
+  startRaftServer,
+  type RaftServer,
 } from '../../../src/core/server/server.js';
 import { appendEntries, AT } from '../../support/nodes.js';
 
@@ -29,14 +29,14 @@ function countedEntries() {
 }
 
 const startedServer = (log: readonly Entry[]) =>
-  startServer(
-    createServer('S1', ['S2', 'S3'], { currentTerm: 1, votedFor: null, log }),
+  startRaftServer(
+    createRaftServer('S1', ['S2', 'S3'], { currentTerm: 1, votedFor: null, log }),
     AT,
     FIGURE_2_RULES,
   );
 
 /** The server after it has learned that its whole log is committed. */
-function afterFullCommit(server: Server): Server {
+function afterFullCommit(server: RaftServer): RaftServer {
   const heartbeat = { prevLogIndex: LENGTH, prevLogTerm: 1, leaderCommit: LENGTH };
   return stepServer(server, appendEntries(heartbeat), AT, FIGURE_2_RULES).server;
 }
@@ -47,7 +47,7 @@ it('A restarted server applies only the newest entries of its log again', () => 
   expect(reads.count).toBeGreaterThanOrEqual(LENGTH);
   reads.count = 0;
   const after = afterFullCommit(
-    startServer(crashServer(before, FIGURE_2_RULES), AT, FIGURE_2_RULES),
+    startRaftServer(crashServer(before, FIGURE_2_RULES), AT, FIGURE_2_RULES),
   );
   expect(reads.count).toBeLessThan(LENGTH / 10);
   expect(after.node.lastApplied).toBe(LENGTH);

@@ -5,10 +5,10 @@ import { stepServer } from '../../../src/core/server/step-server.js';
 import {
   crashServer,
   wasNeverReached,
-  createServer,
+  createRaftServer,
   roleOrStatusOf,
-  startServer,
-  type Server,
+  startRaftServer,
+  type RaftServer,
   type ServerInput,
 } from '../../../src/core/server/server.js';
 import {
@@ -24,15 +24,15 @@ import {
   requestVote,
 } from '../../support/nodes.js';
 
-function serverWith(node: RaftNode, changes: Partial<Server> = {}): Server {
-  return { ...createServer(node.id, node.peers), status: 'up', node, ...changes };
+function serverWith(node: RaftNode, changes: Partial<RaftServer> = {}): RaftServer {
+  return { ...createRaftServer(node.id, node.peers), status: 'up', node, ...changes };
 }
 
 function clientCommand(call: number, command: string, forwarded = false): ServerInput {
   return { kind: 'command', call, command, forwarded };
 }
 
-const runStep = (server: Server, input: ServerInput) =>
+const runStep = (server: RaftServer, input: ServerInput) =>
   stepServer(server, input, AT, FIGURE_2_RULES);
 
 describe('a client’s command (§8)', () => {
@@ -163,7 +163,7 @@ describe('a server’s status', () => {
   });
 
   it('counts as never reached only if it is unreachable and in term 0', () => {
-    const never = createServer('S1', ['S2']);
+    const never = createRaftServer('S1', ['S2']);
     expect(wasNeverReached({ ...never, status: 'unreachable' })).toBe(true);
     expect(wasNeverReached({ ...leader, status: 'unreachable' })).toBe(false);
     expect(wasNeverReached(never)).toBe(false);
@@ -177,7 +177,7 @@ describe('a process', () => {
   );
 
   it('is down until it is started', () => {
-    expect(createServer('S1', ['S2'])).toMatchObject({ status: 'down', panic: null, waiting: [] });
+    expect(createRaftServer('S1', ['S2'])).toMatchObject({ status: 'down', panic: null, waiting: [] });
   });
 
   it('loses its state machine, waiting clients and volatile state in a crash', () => {
@@ -198,11 +198,11 @@ describe('a process', () => {
   it('keeps the message of a panic until it is restarted', () => {
     const down = crashServer(running, FIGURE_2_RULES, 'no position 3');
     expect(down.panic).toBe('no position 3');
-    expect(startServer(down, AT, FIGURE_2_RULES).panic).toBeNull();
+    expect(startRaftServer(down, AT, FIGURE_2_RULES).panic).toBeNull();
   });
 
   it('starts as a follower with a fresh election timer (§5.2)', () => {
-    const { status, node } = startServer(crashServer(running, FIGURE_2_RULES), AT, FIGURE_2_RULES);
+    const { status, node } = startRaftServer(crashServer(running, FIGURE_2_RULES), AT, FIGURE_2_RULES);
     expect(status).toBe('up');
     expect(node).toMatchObject({ currentTerm: 3, leadership: null, electionTimer: FRESH_TIMER });
   });
@@ -212,7 +212,7 @@ describe('a process', () => {
     ['votes a second time in a term with the memory-only rules', MEMORY_ONLY_RULES, true],
   ])('%s', (_, rules, voteGranted) => {
     const voted = stepServer(serverWith(nodeWith()), requestVote(), AT, rules).server;
-    const again = startServer(crashServer(voted, rules), AT, rules);
+    const again = startRaftServer(crashServer(voted, rules), AT, rules);
     const { reply } = stepServer(again, requestVote({ candidateId: 'S3' }), AT, rules);
     expect(reply).toEqual({ term: 1, voteGranted });
   });

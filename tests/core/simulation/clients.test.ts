@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
-import { CALL_TIMEOUT_MS } from '../../../src/core/simulation/exchange.js';
+import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
+import { EXCHANGE_TIMEOUT_MS } from '../../../src/core/simulation/exchange.js';
 import { TestRun } from '../../support/test-run.js';
 
 /** A cluster whose followers know their leader. */
@@ -39,7 +39,7 @@ describe('a client’s request (§8)', () => {
 
   it('to "leader" goes to the current leader', () => {
     const run = clusterWithLeader();
-    expect(sendRequest(run, CURRENT_LEADER)[0]).toMatchObject({
+    expect(sendRequest(run, CURRENT_LEADER_ALIAS)[0]).toMatchObject({
       kind: 'client-asked',
       node: run.leader,
     });
@@ -48,7 +48,7 @@ describe('a client’s request (§8)', () => {
   it('reads what was written before it', () => {
     const run = clusterWithLeader();
     for (const command of ['SET x = 1', 'SET x = 2', 'GET x', 'DEL x', 'GET x']) {
-      sendRequest(run, CURRENT_LEADER, command);
+      sendRequest(run, CURRENT_LEADER_ALIAS, command);
       run.pass(100);
     }
     expect(run.answers).toMatchObject(
@@ -58,7 +58,7 @@ describe('a client’s request (§8)', () => {
 
   it('is eventually applied by every server, in the same order', () => {
     const run = clusterWithLeader(5);
-    for (const value of [1, 2, 3]) sendRequest(run, CURRENT_LEADER, `SET x = ${value}`);
+    for (const value of [1, 2, 3]) sendRequest(run, CURRENT_LEADER_ALIAS, `SET x = ${value}`);
     run.pass(500);
     for (const { machine, node } of run.world.servers) {
       expect(machine).toEqual({ x: '3' });
@@ -88,7 +88,7 @@ describe('a client’s request (§8)', () => {
 
   it('leaves no open exchange or waiting client after the reply', () => {
     const run = clusterWithLeader();
-    sendRequest(run, CURRENT_LEADER);
+    sendRequest(run, CURRENT_LEADER_ALIAS);
     run.pass(100);
     expect(run.world.exchanges.filter(({ path }) => path === '/request')).toEqual([]);
     expect(run.server(run.leader).waiting).toEqual([]);
@@ -157,21 +157,21 @@ describe('a failing client request', () => {
     const { run, rest } = leaderInMinority();
     const [follower = ''] = rest;
     const [asked] = sendRequest(run, follower);
-    run.pass(CALL_TIMEOUT_MS);
+    run.pass(EXCHANGE_TIMEOUT_MS);
     expect(run.factsOfKind('client-forwarded')).toHaveLength(1);
     expect(run.factsOfKind('client-answered')).toMatchObject([
-      { node: follower, at: (asked?.at ?? 0) + CALL_TIMEOUT_MS, answer: { failure: 'timed-out' } },
+      { node: follower, at: (asked?.at ?? 0) + EXCHANGE_TIMEOUT_MS, answer: { failure: 'timed-out' } },
     ]);
   });
 
   it('times out when the leader has no majority', () => {
     const { run, leader } = leaderInMinority();
     const [asked] = sendRequest(run, leader);
-    run.pass(CALL_TIMEOUT_MS - 1);
+    run.pass(EXCHANGE_TIMEOUT_MS - 1);
     expect(run.answers).toEqual([]);
     run.pass(1);
     expect(run.factsOfKind('client-answered')).toMatchObject([
-      { node: leader, at: (asked?.at ?? 0) + CALL_TIMEOUT_MS, answer: { failure: 'timed-out' } },
+      { node: leader, at: (asked?.at ?? 0) + EXCHANGE_TIMEOUT_MS, answer: { failure: 'timed-out' } },
     ]);
   });
 
@@ -202,7 +202,7 @@ describe('a failing client request', () => {
   it('gets only one reply, even if the network heals after the timeout', () => {
     const { run, leader, rest } = leaderInMinority();
     sendRequest(run, leader);
-    run.pass(CALL_TIMEOUT_MS + 500);
+    run.pass(EXCHANGE_TIMEOUT_MS + 500);
     run.setLinksBetween(
       'heal',
       run.world.servers.map(({ id }) => id),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { applyUserCommand } from '../../../src/core/simulation/apply-command.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
-import { CLIENT_ID } from '../../../src/core/simulation/exchange.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import { CLIENT_SENDER_ID } from '../../../src/core/simulation/exchange.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
 import { TestRun } from '../../support/test-run.js';
@@ -28,7 +28,7 @@ describe('a client’s command', () => {
     const { world } = new TestRun({ seed: 1 }).untilLeader();
     const command: SimulationCommand = {
       do: 'request',
-      to: CURRENT_LEADER,
+      to: CURRENT_LEADER_ALIAS,
       command: 'PUT x',
       foreign: true,
     };
@@ -54,7 +54,7 @@ describe('a refused command', () => {
     ['node-down', withCrashedNode, { do: 'kill', node: 'S2' }, 'S2'],
     ['node-down', withCrashedNode, { do: 'time-out', node: 'S2' }, 'S2'],
     ['node-up', withLeader, { do: 'restart', node: 'S2' }, 'S2'],
-    ['no-leader', withCrashedNode, { do: 'request', to: CURRENT_LEADER, command: 'GET x' }, null],
+    ['no-leader', withCrashedNode, { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'GET x' }, null],
     [
       'leader-has-no-election-timer',
       withLeader,
@@ -102,7 +102,7 @@ describe('kill and restart', () => {
   it('lose exactly the given number of unsynced entries', () => {
     const run = new TestRun({ seed: 2 }).untilLeader();
     for (const value of [1, 2, 3]) {
-      run.do({ do: 'request', to: CURRENT_LEADER, command: `SET x = ${value}` });
+      run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: `SET x = ${value}` });
     }
     run.pass(300);
     const { leader } = run;
@@ -119,7 +119,7 @@ describe('kill and restart', () => {
 
   it('report which fields a buggy node loses', () => {
     const run = new TestRun({ seed: 2 }).untilLeader();
-    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
+    run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' });
     run.pass(300);
     const [follower = '', other = ''] = run.others;
     run.do({ do: 'mistake', mistake: 'log-forgotten', node: follower });
@@ -130,7 +130,7 @@ describe('kill and restart', () => {
 
   it('lose everything with the memory-only preset', () => {
     const run = new TestRun({ seed: 2, preset: 'memory-only' }).untilLeader();
-    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
+    run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' });
     run.pass(300);
     const [follower = ''] = run.others;
     expect(run.do({ do: 'kill', node: follower })[0]).toMatchObject({
@@ -143,7 +143,7 @@ describe('kill and restart', () => {
   it('let a memory-only node get its log back from the leader (§5.3)', () => {
     const run = new TestRun({ seed: 2, preset: 'memory-only' }).untilLeader();
     for (const value of [1, 2, 3]) {
-      run.do({ do: 'request', to: CURRENT_LEADER, command: `SET x = ${value}` });
+      run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: `SET x = ${value}` });
       run.pass(200);
     }
     const [follower = ''] = run.others;
@@ -332,8 +332,8 @@ describe('drop, delay and duplicate', () => {
 
   it('drop is refused while the request is being served', () => {
     const run = new TestRun({ seed: 1 }).untilLeader();
-    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
-    const served = run.world.exchanges.find(({ from }) => from === CLIENT_ID)!;
+    run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' });
+    const served = run.world.exchanges.find(({ from }) => from === CLIENT_SENDER_ID)!;
     expect(served.phase).toBe('served');
     expect(run.do({ do: 'drop', exchange: served.id })).toMatchObject([
       { kind: 'command-refused', reason: 'no-such-message' },

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { applyUserCommand } from '../../../src/core/simulation/apply-command.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
-import { CALL_TIMEOUT_MS, CLIENT_ID } from '../../../src/core/simulation/exchange.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import { EXCHANGE_TIMEOUT_MS, CLIENT_SENDER_ID } from '../../../src/core/simulation/exchange.js';
 import { TestRun } from '../../support/test-run.js';
 
 /** A cluster whose followers know their leader. */
@@ -48,8 +48,8 @@ describe('a command that cannot be carried out', () => {
     ['no-such-mistake', run, { do: 'mistake', mistake: 'no' as never, node: null }, null],
     ['wrong-setting', run, { do: 'clock', node: 'S1', rate: 0.05 }, null],
     ['wrong-setting', run, { do: 'clock', node: 'S1', rate: 11 }, null],
-    ['wrong-setting', run, { do: 'stream', to: CURRENT_LEADER, every: 0 }, null],
-    ['wrong-setting', run, { do: 'stream', to: CURRENT_LEADER, every: 2.5 }, null],
+    ['wrong-setting', run, { do: 'stream', to: CURRENT_LEADER_ALIAS, every: 0 }, null],
+    ['wrong-setting', run, { do: 'stream', to: CURRENT_LEADER_ALIAS, every: 2.5 }, null],
     ['wrong-setting', run, { do: 'weather', strength: 1.1 }, null],
     ['wrong-setting', run, { do: 'link', from: 'S1', to: 'S2', latency: [9, 8], loss: null }, null],
     ['wrong-setting', run, { do: 'link', from: 'S1', to: 'S2', latency: null, loss: 2 }, null],
@@ -64,7 +64,7 @@ describe('wipe', () => {
   it('stops the process and deletes its term, vote and log', () => {
     const run = clusterWithLeader();
     const [node = ''] = run.others;
-    sendRequest(run, CURRENT_LEADER);
+    sendRequest(run, CURRENT_LEADER_ALIAS);
     run.pass(300);
     expect(run.node(node).log.length).toBe(1);
     expect(run.do({ do: 'wipe', node })).toMatchObject([{ kind: 'wiped', by: 'you', node }]);
@@ -80,7 +80,7 @@ describe('wipe', () => {
   it('makes the leader resend entries that the node had confirmed (§5.3)', () => {
     const run = clusterWithLeader();
     const [node = ''] = run.others;
-    sendRequest(run, CURRENT_LEADER);
+    sendRequest(run, CURRENT_LEADER_ALIAS);
     run.pass(300);
     run.do({ do: 'wipe', node });
     run.do({ do: 'restart', node });
@@ -93,7 +93,7 @@ describe('wipe', () => {
   it('deletes the disk of a process that has already crashed', () => {
     const run = clusterWithLeader();
     const [node = ''] = run.others;
-    sendRequest(run, CURRENT_LEADER);
+    sendRequest(run, CURRENT_LEADER_ALIAS);
     run.pass(300);
     run.do({ do: 'kill', node });
     run.do({ do: 'wipe', node });
@@ -161,7 +161,7 @@ describe('a frozen process (as by SIGSTOP)', () => {
     for (const one of held) expect(one).toMatchObject({ from: leader, to: node, leg: 'request' });
     expect(run.factsOfKind('call-refused')).toEqual([]);
     expect(run.world.exchanges.filter((one) => one.held)).toHaveLength(held.length);
-    run.pass(CALL_TIMEOUT_MS);
+    run.pass(EXCHANGE_TIMEOUT_MS);
     expect(run.factsOfKind('call-failed')[0]).toMatchObject({ failure: 'timed-out', to: node });
   });
 
@@ -174,7 +174,7 @@ describe('a frozen process (as by SIGSTOP)', () => {
       run.pass(60);
       run.do({ do: 'freeze', node: leader });
       // Some callers give up in the meantime, which does not affect messages in the queue.
-      run.pass(CALL_TIMEOUT_MS + 400);
+      run.pass(EXCHANGE_TIMEOUT_MS + 400);
       const arrivalOrder = run
         .factsOfKind('message-held')
         .map(({ exchange, leg }) => `${exchange} ${leg}`);
@@ -219,7 +219,7 @@ describe('a frozen process (as by SIGSTOP)', () => {
     const { leader } = run;
     run.do({ do: 'freeze', node: leader });
     sendRequest(run, leader);
-    expect(run.world.exchanges.find(({ from }) => from === CLIENT_ID)).toMatchObject({
+    expect(run.world.exchanges.find(({ from }) => from === CLIENT_SENDER_ID)).toMatchObject({
       held: true,
     });
     run.pass(60);
@@ -235,7 +235,7 @@ describe('a frozen process (as by SIGSTOP)', () => {
     for (const node of run.others) run.do({ do: 'kill', node });
     run.do({ do: 'freeze', node: leader });
     sendRequest(run, leader);
-    run.pass(CALL_TIMEOUT_MS + 100);
+    run.pass(EXCHANGE_TIMEOUT_MS + 100);
     expect(run.answers).toEqual([{ failure: 'timed-out' }]);
     run.do({ do: 'thaw', node: leader });
     run.pass(20);
@@ -475,8 +475,8 @@ describe('a stream of requests', () => {
   it('sends one request per interval with rising values, until it is stopped', () => {
     const run = clusterWithLeader();
     const { time } = run.world;
-    expect(run.do({ do: 'stream', to: CURRENT_LEADER, every: 50 })).toMatchObject([
-      { kind: 'stream-set', by: 'you', to: CURRENT_LEADER, every: 50 },
+    expect(run.do({ do: 'stream', to: CURRENT_LEADER_ALIAS, every: 50 })).toMatchObject([
+      { kind: 'stream-set', by: 'you', to: CURRENT_LEADER_ALIAS, every: 50 },
     ]);
     run.pass(200);
     const asked = run.factsOfKind('client-asked');
@@ -488,7 +488,7 @@ describe('a stream of requests', () => {
     ]);
     expect(asked.map(({ at }) => at - asked[0]!.at)).toEqual([0, 50, 100, 150]);
     expect(asked[0]!.at - time).toBeGreaterThanOrEqual(50);
-    run.do({ do: 'stream', to: CURRENT_LEADER, every: null });
+    run.do({ do: 'stream', to: CURRENT_LEADER_ALIAS, every: null });
     expect(run.world.stream).toBeNull();
     run.pass(500);
     expect(run.factsOfKind('client-asked')).toHaveLength(4);
@@ -507,7 +507,7 @@ describe('a stream of requests', () => {
 
   it('is refused during an election, and continues after it', () => {
     const run = clusterWithLeader();
-    run.do({ do: 'stream', to: CURRENT_LEADER, every: 50 });
+    run.do({ do: 'stream', to: CURRENT_LEADER_ALIAS, every: 50 });
     run.do({ do: 'kill', node: run.leader });
     run.pass(1000);
     expect(run.factsOfKind('command-refused').map(({ reason }) => reason)).toContain('no-leader');
@@ -518,7 +518,7 @@ describe('a stream of requests', () => {
     const run = new TestRun({
       seed: 1,
       agenda: [
-        { at: 5, command: { do: 'stream', to: CURRENT_LEADER, every: 10 } },
+        { at: 5, command: { do: 'stream', to: CURRENT_LEADER_ALIAS, every: 10 } },
         { at: 100, command: { do: 'kill', node: 'S1' } },
       ],
     });

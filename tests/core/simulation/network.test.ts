@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { advanceWorld, advanceWorldTo } from '../../../src/core/simulation/advance.js';
-import { CALL_TIMEOUT_MS } from '../../../src/core/simulation/exchange.js';
+import { advanceWorldOneEvent, advanceWorldToTime } from '../../../src/core/simulation/advance.js';
+import { EXCHANGE_TIMEOUT_MS } from '../../../src/core/simulation/exchange.js';
 import { findLeader, findServer, type World } from '../../../src/core/simulation/world.js';
 import { TestRun } from '../../support/test-run.js';
 
@@ -56,7 +56,7 @@ describe('a message', () => {
     )) {
       for (const { phase, arrivesAt, reply, sentAt } of exchanges) {
         const arrival = phase === 'reply' ? (reply?.arrivesAt ?? 0) : arrivesAt;
-        const due = phase === 'silent' ? sentAt + CALL_TIMEOUT_MS : arrival;
+        const due = phase === 'silent' ? sentAt + EXCHANGE_TIMEOUT_MS : arrival;
         expect(due).toBeGreaterThanOrEqual(time);
       }
     }
@@ -117,17 +117,17 @@ describe('a caller', () => {
   });
 
   it.each(['request', 'reply'] as const)(
-    `times out when the %s is lost, after ${CALL_TIMEOUT_MS} ms`,
+    `times out when the %s is lost, after ${EXCHANGE_TIMEOUT_MS} ms`,
     (leg) => {
       const run = clusterWithLeader().until(({ world }) =>
         world.exchanges.some(({ phase }) => phase === leg),
       );
       const { id, sentAt, from, to } = run.world.exchanges.find(({ phase }) => phase === leg)!;
       run.do({ do: 'drop', exchange: id });
-      run.pass(CALL_TIMEOUT_MS + 100);
+      run.pass(EXCHANGE_TIMEOUT_MS + 100);
       expect(run.factsOfKind('message-lost')).toMatchObject([{ exchange: id, leg }]);
       expect(run.factsOfKind('call-failed')).toMatchObject([
-        { exchange: id, from, to, failure: 'timed-out', at: sentAt + CALL_TIMEOUT_MS },
+        { exchange: id, from, to, failure: 'timed-out', at: sentAt + EXCHANGE_TIMEOUT_MS },
       ]);
     },
   );
@@ -136,7 +136,7 @@ describe('a caller', () => {
     const run = clusterWithLeader().until(({ world }) => world.exchanges.length === 2);
     const { id, to } = run.world.exchanges[0]!;
     run.do({ do: 'delay', exchange: id, by: 1500 });
-    run.pass(CALL_TIMEOUT_MS + 100);
+    run.pass(EXCHANGE_TIMEOUT_MS + 100);
     expect(run.factsOfKind('call-failed')).toMatchObject([{ exchange: id, failure: 'timed-out' }]);
     expect(run.world.exchanges.find((exchange) => exchange.id === id)).toMatchObject({
       abandoned: true,
@@ -186,7 +186,7 @@ describe('an error in a node', () => {
   it('crashes its process and is reported as a panic', () => {
     let current: World = { ...world, servers };
     for (let events = 0; events < 100 && !hasPanicked(current); events++)
-      current = advanceWorld(current);
+      current = advanceWorldOneEvent(current);
     expect(current.event.facts).toEqual([{ kind: 'panicked', node: leader, message }]);
     expect(findServer(current, leader)).toMatchObject({
       status: 'down',
@@ -195,7 +195,7 @@ describe('an error in a node', () => {
   });
 
   it('leads the other nodes to elect a new leader', () => {
-    const later = advanceWorldTo({ ...world, servers }, world.time + 2000);
+    const later = advanceWorldToTime({ ...world, servers }, world.time + 2000);
     expect(hasPanicked(later)).toBe(true);
     expect(findLeader(later)?.id).toMatch(/^S[123]$/);
     expect(findLeader(later)?.id).not.toBe(leader);

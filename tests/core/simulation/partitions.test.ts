@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   findPartitionGroups,
-  moveToNextGroup,
+  moveToNextPartitionGroup,
 } from '../../../src/core/simulation/partition-groups.js';
 import { linkName } from '../../../src/core/simulation/world.js';
 import { TestRun } from '../../support/test-run.js';
@@ -161,15 +161,15 @@ describe('the groups of a cluster', () => {
 
   it('change as a node is moved to the next group, to its own, and back to the first', () => {
     const all = [['S1', 'S2', 'S3']];
-    const alone = moveToNextGroup(all, 'S2');
+    const alone = moveToNextPartitionGroup(all, 'S2');
     expect(alone).toEqual([['S1', 'S3'], ['S2']]);
-    expect(moveToNextGroup(alone, 'S2')).toEqual(all);
-    const two = moveToNextGroup(alone, 'S1');
+    expect(moveToNextPartitionGroup(alone, 'S2')).toEqual(all);
+    const two = moveToNextPartitionGroup(alone, 'S1');
     expect(two).toEqual([['S3'], ['S1', 'S2']]);
-    const three = moveToNextGroup(two, 'S1');
+    const three = moveToNextPartitionGroup(two, 'S1');
     expect(three).toEqual([['S3'], ['S2'], ['S1']]);
-    expect(moveToNextGroup(three, 'S1')).toEqual([['S1', 'S3'], ['S2']]);
-    expect(moveToNextGroup(three, 'S3')).toEqual([['S2', 'S3'], ['S1']]);
+    expect(moveToNextPartitionGroup(three, 'S1')).toEqual([['S1', 'S3'], ['S2']]);
+    expect(moveToNextPartitionGroup(three, 'S3')).toEqual([['S2', 'S3'], ['S1']]);
   });
 
   it('are a single group in a partial mesh', () => {

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { advanceWorld } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
 import {
-  CURRENT_LEADER,
+  CURRENT_LEADER_ALIAS,
   type SimulationCommand,
   type TimedCommand,
 } from '../../../src/core/simulation/command.js';
@@ -20,7 +20,7 @@ import { createWorld, type Origin } from '../../../src/core/simulation/world.js'
 /** Random faults, with a request at this interval in ms. */
 const faultyAgenda = (strength: number, every: number): readonly TimedCommand[] => [
   { at: 0, command: { do: 'weather', strength } },
-  { at: 300, command: { do: 'stream', to: CURRENT_LEADER, every } },
+  { at: 300, command: { do: 'stream', to: CURRENT_LEADER_ALIAS, every } },
   { at: 4000, command: { do: 'weather', strength: 0 } },
 ];
 
@@ -30,7 +30,7 @@ const everyKind: readonly SimulationCommand[] = [
   { do: 'request', to: 'S2', command: 'SET x = 1' },
   { do: 'spread' },
   { do: 'time-out', node: 'S1' },
-  { do: 'request', to: CURRENT_LEADER, command: 'SET x = 2' },
+  { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 2' },
   { do: 'kill', node: 'S1', loses: 1 },
   { do: 'time-out', node: 'S2' },
   { do: 'restart', node: 'S1' },
@@ -56,7 +56,7 @@ const everyKind: readonly SimulationCommand[] = [
   { do: 'kill', node: 'S3' },
   { do: 'mistake', mistake: null, node: null },
   { do: 'cluster', nodes: 4, preset: 'memory-only' },
-  { do: 'stream', to: CURRENT_LEADER, every: null },
+  { do: 'stream', to: CURRENT_LEADER_ALIAS, every: null },
 ];
 
 /** These bugs are switched on in all nodes, one after the other. */
@@ -175,7 +175,7 @@ function hashesOf(origin: Origin): readonly string[] {
   const messages = createHash('sha256');
   const facts = createHash('sha256');
   let before = createWorld(origin);
-  for (let now = advanceWorld(before); now.time <= 5000; now = advanceWorld(now)) {
+  for (let now = advanceWorldOneEvent(before); now.time <= 5000; now = advanceWorldOneEvent(now)) {
     const known = new Set(before.exchanges);
     const newExchanges = now.exchanges
       .filter((exchange) => !known.has(exchange))

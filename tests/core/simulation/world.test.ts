@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nextDeadline } from '../../../src/core/raft/node.js';
-import { advanceWorld, advanceWorldTo } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent, advanceWorldToTime } from '../../../src/core/simulation/advance.js';
 import type { TimedCommand } from '../../../src/core/simulation/command.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld, nextEventAt, type World } from '../../../src/core/simulation/world.js';
@@ -19,7 +19,7 @@ function* events(world: World, until: number): Generator<World> {
   let current = world;
   for (let count = 0; nextEventAt(current) <= until; count++) {
     if (count > 2000) throw new Error('time stands still');
-    yield (current = advanceWorld(current));
+    yield (current = advanceWorldOneEvent(current));
   }
 }
 
@@ -101,7 +101,7 @@ describe('an event', () => {
     const all = [...events(createWorld(busy), 1000)];
     const middle = all[Math.floor(all.length / 2)]!;
     const last = all.findLast(({ time }) => time === middle.time);
-    expect(advanceWorldTo(createWorld(busy), middle.time)).toEqual(last);
+    expect(advanceWorldToTime(createWorld(busy), middle.time)).toEqual(last);
   });
 
   it('happens at whole milliseconds', () => {
@@ -111,7 +111,7 @@ describe('an event', () => {
   it('for a timer makes the node with the earliest deadline act', () => {
     const world = createWorld({ seed: 3 });
     const first = Math.min(...world.servers.map(({ node }) => nextDeadline(node)));
-    const { event, time } = advanceWorld(world);
+    const { event, time } = advanceWorldOneEvent(world);
     const node = world.servers.find((server) => nextDeadline(server.node) === first);
     expect(time).toBe(first);
     expect(event).toMatchObject({ kind: 'timer', node: node?.id });
@@ -119,9 +119,9 @@ describe('an event', () => {
   });
 
   it('for a message names the first open exchange', () => {
-    const world = advanceWorld(createWorld({ seed: 3 }));
+    const world = advanceWorldOneEvent(createWorld({ seed: 3 }));
     const exchange = world.exchanges[0];
-    expect(advanceWorld(world).event).toMatchObject({ kind: 'message', exchange });
+    expect(advanceWorldOneEvent(world).event).toMatchObject({ kind: 'message', exchange });
   });
 
   it('never happens when every process is down', () => {
@@ -129,7 +129,7 @@ describe('an event', () => {
     for (const node of ['S1', 'S2', 'S3']) run.do({ do: 'kill', node });
     run.pass(10);
     expect(nextEventAt(run.world)).toBe(Infinity);
-    expect(advanceWorld(run.world)).toBe(run.world);
+    expect(advanceWorldOneEvent(run.world)).toBe(run.world);
   });
 });
 
@@ -145,10 +145,10 @@ describe('the agenda', () => {
 
   it('runs before a timer that is due at the same time', () => {
     const deadline = nextEventAt(createWorld({ seed: 5 }));
-    const node = advanceWorld(createWorld({ seed: 5 })).event;
+    const node = advanceWorldOneEvent(createWorld({ seed: 5 })).event;
     if (node.kind !== 'timer') throw new Error('the first event is a timer');
     const kill: TimedCommand = { at: deadline, command: { do: 'kill', node: node.node } };
-    const { time, event } = advanceWorld(createWorld({ seed: 5, agenda: [kill] }));
+    const { time, event } = advanceWorldOneEvent(createWorld({ seed: 5, agenda: [kill] }));
     expect({ time, kind: event.kind }).toEqual({ time: deadline, kind: 'command' });
   });
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { originOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
+import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { FIGURE_2_BUG_NAMES, type BugName } from '../../../src/core/edits/bugs.js';
 import {
@@ -32,7 +32,7 @@ describe('a simulated run that is written as a trace and parsed again', () => {
   });
 
   it('ends with the states that its nodes had', () => {
-    const worlds = simulateWorlds(originOfRepro(null, BUG_REPROS['always-truncates']), 1500);
+    const worlds = simulateWorlds(runSetupOfRepro(null, BUG_REPROS['always-truncates']), 1500);
     const { steps } = parseTraceTexts(formatOwnTrace(worlds)).recordings[0]!;
     for (const { id, node, status } of worlds.at(-1)!.servers) {
       if (status === 'down') continue;
@@ -60,7 +60,7 @@ const FOUND_AT_OTHER_EVENT: Partial<Record<BugName, string>> = {
 };
 
 describe.each(FIGURE_2_BUG_NAMES)('a run with the bug %s', (bug) => {
-  const worlds = simulateWorlds(originOfRepro(bug, BUG_REPROS[bug]), 1500);
+  const worlds = simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500);
 
   it('has its first finding at the event that the engine marks as wrong', () => {
     const wrong = firstWorldWithFinding(worlds);
@@ -88,7 +88,7 @@ describe('a run with a bug in snapshots or members', () => {
     ['no-joint', 'promise-broken'],
   ] as const)('%s is judged as %s', (bug, kind) => {
     const { findings } = judgeTexts(
-      formatOwnTrace(simulateWorlds(originOfRepro(bug, BUG_REPROS[bug]), 1500)),
+      formatOwnTrace(simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500)),
     );
     expect(findings.map(({ divergence }) => divergence.kind)).toContain(kind);
   });

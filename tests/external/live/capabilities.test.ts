@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { traceEventCauses } from '../../../src/teaching/explain/causal-chain.js';
+import { buildEventCausalChain } from '../../../src/teaching/explain/causal-chain.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { epochNowMs } from '../../../src/node/http/clock.js';
 import { LiveRun } from '../../../src/external/live/live-run.js';
@@ -69,7 +69,7 @@ describe('Real processes with capabilities', () => {
       { read: 'local' },
     ]);
     const causes = Array.from(run.tip.feed, ({ event, fact }) =>
-      traceEventCauses(run, 0, event, fact.kind),
+      buildEventCausalChain(run, 0, event, fact.kind),
     );
     expect(causes.some((trail) => (trail?.steps.length ?? 0) > 2)).toBe(true);
     const kinds = [

@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { ClockAligner } from '../../../src/external/live/clock-aligner.js';
 import { LiveEventQueue } from '../../../src/external/live/event-queue.js';
 import type {
-  StreamEvent,
-  StreamEventInput,
-  StreamEventRequest,
+  NodeStepEvent,
+  NodeStepEventInput,
+  NodeStepEventRequest,
 } from '../../../src/core/server/event-stream.js';
 import { appendEntries } from '../../support/nodes.js';
 
 const HEARTBEAT = appendEntries();
 
-const EMPTY: StreamEvent['state'] = {
+const EMPTY: NodeStepEvent['state'] = {
   currentTerm: 1,
   votedFor: null,
   log: { length: 0, from: 1, entries: [] },
@@ -28,10 +28,10 @@ const EMPTY: StreamEvent['state'] = {
 function step(
   node: string,
   at: number,
-  input: StreamEventInput,
+  input: NodeStepEventInput,
   sends: readonly string[] = [],
   answers: readonly string[] = [],
-): StreamEvent {
+): NodeStepEvent {
   if (HEARTBEAT.path !== '/append_entries') throw new Error('no heartbeat');
   const { path, body } = HEARTBEAT;
   return {
@@ -40,7 +40,7 @@ function step(
     node,
     at,
     input,
-    sends: sends.map((exchange): StreamEventRequest => ({ exchange, to: 'S9', path, body })),
+    sends: sends.map((exchange): NodeStepEventRequest => ({ exchange, to: 'S9', path, body })),
     answers: answers.map((exchange) => ({
       exchange,
       status: 200,
@@ -51,14 +51,14 @@ function step(
   };
 }
 
-const deadline: StreamEventInput = { kind: 'deadline' };
-const request = (exchange: string): StreamEventInput => ({
+const deadline: NodeStepEventInput = { kind: 'deadline' };
+const request = (exchange: string): NodeStepEventInput => ({
   kind: 'command',
   exchange,
   from: 'S1',
   command: 'GET x',
 });
-const reply = (exchange: string): StreamEventInput => ({
+const reply = (exchange: string): NodeStepEventInput => ({
   kind: 'reply',
   exchange,
   from: 'S2',
@@ -67,7 +67,7 @@ const reply = (exchange: string): StreamEventInput => ({
 });
 
 /** The order and times of events from a queue: `S1 10`. */
-function dequeueAll(steps: readonly StreamEvent[], clocks = new ClockAligner()): readonly string[] {
+function dequeueAll(steps: readonly NodeStepEvent[], clocks = new ClockAligner()): readonly string[] {
   const queue = new LiveEventQueue(clocks);
   for (const one of steps) queue.enqueue({ kind: 'step', step: one });
   const taken = [];

@@ -1,14 +1,14 @@
 import { array, assert, constantFrom, jsonValue, nat, oneof, property, tuple } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { factPriority } from '../../../src/core/history/fact-priority.js';
-import { formatFact } from '../../../src/i18n/headlines.js';
+import { formatFactHeadline } from '../../../src/i18n/headlines.js';
 import {
-  parseReplyBody,
+  parseClientReplyBody,
   parseLiveNodeInfo,
   parseStepEvent,
 } from '../../../src/external/live/parse-events.js';
 import { roleOf } from '../../../src/core/raft/node.js';
-import type { StreamEvent } from '../../../src/core/server/event-stream.js';
+import type { NodeStepEvent } from '../../../src/core/server/event-stream.js';
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
 import { displayedTimerOf } from '../../../src/app/diagrams/stage/timer-display.js';
 import { languages } from '../../support/languages.js';
@@ -102,7 +102,7 @@ describe('A reported step', () => {
     const heard = arrivals.map((arrival) => {
       if (arrival.heard.kind === 'gone') return arrival;
       const step = parseStepEvent(JSON.stringify(arrival.heard.step, withoutTimers));
-      return { ...arrival, heard: { kind: 'step', step: step as StreamEvent } as const };
+      return { ...arrival, heard: { kind: 'step', step: step as NodeStepEvent } as const };
     });
     const worlds = liveMoments(playLiveRun(heard)).map(({ world }) => world);
     const timed = liveMoments(playLiveRun(arrivals)).map(({ world }) => world);
@@ -144,7 +144,7 @@ describe('A reply to a client', () => {
   it.each([null, 'SET x = 1', [], {}, { index: '1' }, { error: 'not-leader', leader: {} }])(
     'is rejected when it is %j',
     (body) => {
-      expect(parseReplyBody(body)).toBeNull();
+      expect(parseClientReplyBody(body)).toBeNull();
     },
   );
 });
@@ -173,13 +173,13 @@ describe('A reported fact', () => {
     const pick = <T>(list: readonly T[]) => list[Math.floor(random() * list.length)] as T;
     let factCount = 0;
     for (let i = 0; i < 10_000; i++) {
-      const line = JSON.parse(JSON.stringify(pick(lines))) as StreamEvent;
+      const line = JSON.parse(JSON.stringify(pick(lines))) as NodeStepEvent;
       const path = Array.from({ length: 1 + Math.floor(random() * 4) }, () => pick(POSITIONS));
       damage(random() < 0.5 ? line.facts : line, path, pick(values));
       for (const fact of parseStepEvent(JSON.stringify(line))?.facts ?? []) {
         expect(factPriority(fact)).toBeGreaterThanOrEqual(0);
         for (const { facts: sentences } of Object.values(languages)) {
-          expect(formatFact(sentences, fact).title).not.toMatch(/undefined|object Object/);
+          expect(formatFactHeadline(sentences, fact).title).not.toMatch(/undefined|object Object/);
         }
         factCount++;
       }

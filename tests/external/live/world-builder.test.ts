@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { LiveWorldBuilder } from '../../../src/external/live/world-builder.js';
-import type { StreamEvent } from '../../../src/core/server/event-stream.js';
+import type { NodeStepEvent } from '../../../src/core/server/event-stream.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { startsNewCluster, findLeader } from '../../../src/core/simulation/world.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';
@@ -31,7 +31,7 @@ function buildUpTo(kind: string) {
   const earlier = steps.slice(0, steps.indexOf(next));
   for (const step of earlier) builder.applyEvent({ kind: 'step', step }, 0, Number);
   const last = earlier.findLast(({ node }) => node === next.node)!;
-  const idle: StreamEvent = { ...last, input: { kind: 'snapshot' }, sends: [], facts: [] };
+  const idle: NodeStepEvent = { ...last, input: { kind: 'snapshot' }, sends: [], facts: [] };
   return { sight: builder, next, idle };
 }
 
@@ -61,7 +61,7 @@ it.each([
 ])('Processes that all return with %s disks are a new cluster: %s', (disk, isNew) => {
   const builder = new LiveWorldBuilder(['S1'], DEFAULT_SETTINGS, noLookahead);
   const [first] = arrivals.map(({ heard }) => heard);
-  const { step } = first as { step: StreamEvent };
+  const { step } = first as { step: NodeStepEvent };
   builder.recordSetup('S1', { disk: 'old' });
   builder.applyEvent({ kind: 'step', step }, 0, Number);
   builder.applyEvent({ kind: 'gone', node: 'S1', at: 1 }, 1, Number);

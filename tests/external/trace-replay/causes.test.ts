@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { traceEventCauses } from '../../../src/teaching/explain/causal-chain.js';
+import { buildEventCausalChain } from '../../../src/teaching/explain/causal-chain.js';
 import { Run } from '../../../src/core/history/run.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
 import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/traces.js';
@@ -16,7 +16,7 @@ function elections(run: Run) {
   return Array.from({ length: events }, (_, i) => run.at(0, i + 1)).flatMap(({ world }) => {
     const fact = world.event.facts.find(({ kind }) => KINDS.includes(kind));
     if (fact === undefined) return [];
-    const steps = traceEventCauses(run, 0, world.events, fact.kind)?.steps ?? [];
+    const steps = buildEventCausalChain(run, 0, world.events, fact.kind)?.steps ?? [];
     return [{ at: world.time, kind: fact.kind, causes: steps.map(({ at }) => at) }];
   });
 }
@@ -25,7 +25,7 @@ const origin = { seed: 3, agenda: [{ at: 700, command: { do: 'kill', node: 'S1' 
 
 function recordedRun(text: string): Run {
   const [recording] = parseTraceTexts(text).recordings;
-  const builder = runToEnd(prepareTraceReplay(recording!));
+  const builder = runGeneratorToEnd(prepareTraceReplay(recording!));
   const after = builder.after.bind(builder);
   const { first, end } = builder;
   return new Run(

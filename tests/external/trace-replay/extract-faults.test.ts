@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
 import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';
-import { extractFaultCommands } from '../../../src/external/trace-replay/extract-faults.js';
+import { extractFaultsAndRequests } from '../../../src/external/trace-replay/extract-faults.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/traces.js';
 
@@ -18,7 +18,7 @@ function partitionedRun(): { readonly run: Run; readonly end: number } {
   const [recording] = parseTraceTexts(
     formatOwnTrace(simulateWorlds({ seed: 3, agenda }, 2500)),
   ).recordings;
-  const builder = runToEnd(prepareTraceReplay(recording!));
+  const builder = runGeneratorToEnd(prepareTraceReplay(recording!));
   const after = builder.after.bind(builder);
   const { first, end } = builder;
   const run = new Run(
@@ -30,7 +30,7 @@ function partitionedRun(): { readonly run: Run; readonly end: number } {
 
 it('infers cuts from lost messages, and heals each link when a message arrives again', () => {
   const { run, end } = partitionedRun();
-  const links = extractFaultCommands(run, 0, end).flatMap(({ at, command }) =>
+  const links = extractFaultsAndRequests(run, 0, end).flatMap(({ at, command }) =>
     command.do === 'cut' || command.do === 'heal' ? [{ at, ...command }] : [],
   );
   expect(links.length).toBeGreaterThan(0);
@@ -53,7 +53,7 @@ it('leaves out a cut whose lost message was already in flight at the starting ev
   while (!losesMessage(run.next(0, start))) start = run.next(0, start);
   const { events, time } = start.world;
   const earlyCommands = (event: number) =>
-    extractFaultCommands(run, event, end)
+    extractFaultsAndRequests(run, event, end)
       .filter(({ at }) => at <= time)
       .map(({ command }) => command.do);
   expect(earlyCommands(0)).toContain('cut');

@@ -4,16 +4,16 @@ import { describe, expect, it } from 'vitest';
 import { nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import type { TraceViolation } from '../../../src/external/judge/violation.js';
 import { judgeTrace } from '../../../src/external/judge/judge-trace.js';
-import { originOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
+import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { FIGURE_2_BUG_NAMES, type BugName } from '../../../src/core/edits/bugs.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
 import type { RaftFact } from '../../../src/core/raft/facts.js';
 import { roleOf } from '../../../src/core/raft/node.js';
 import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import type { World } from '../../../src/core/simulation/world.js';
-import type { ClusterRecording } from '../../../src/external/traces/trace.js';
+import type { SingleClusterTrace } from '../../../src/external/traces/trace.js';
 import {
   WorldCollectingRun,
   playFaultScript,
@@ -23,10 +23,10 @@ import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/t
 
 /** All moments of a recording. */
 function momentsOf(
-  recording: ClusterRecording | undefined,
+  recording: SingleClusterTrace | undefined,
   violations: readonly TraceViolation[] = [],
 ) {
-  const builder = runToEnd(prepareTraceReplay(recording!, violations));
+  const builder = runGeneratorToEnd(prepareTraceReplay(recording!, violations));
   const moments = [builder.first];
   for (let after = builder.after(builder.first); after !== null;) {
     moments.push(after);
@@ -96,7 +96,7 @@ describe('a simulated run that is replayed from its trace', () => {
   it.each(shown as BugName[])(
     'has the same facts, including the marks of wrong steps, with the bug %s',
     (bug) => {
-      const worlds = simulateWorlds(originOfRepro(bug, BUG_REPROS[bug]), 1500);
+      const worlds = simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500);
       expect(comparedFacts(replayedMoments(worlds).map(({ world }) => world))).toEqual(
         comparedFacts(worlds),
       );

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { replicationPhrases } from '../../../src/i18n/describe/replication.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
 import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
-import { RECORDING_LOADERS } from '../../../src/teaching/scenarios/recordings.js';
+import { BUILT_IN_TRACE_LOADERS } from '../../../src/teaching/scenarios/recordings.js';
 import { judgeTexts, parseTraceTexts, replayTraceWorlds } from '../../support/traces.js';
 
 it('The recorded etcd loses its leader and elects another, without findings', async () => {
-  const { text } = (await RECORDING_LOADERS['real-etcd']()).default;
+  const { text } = (await BUILT_IN_TRACE_LOADERS['real-etcd']()).default;
   expect(judgeTexts(text).findings).toEqual([]);
   const facts = replayTraceWorlds(text).flatMap(({ event }) => event.facts);
   expect(facts.filter((fact) => 'despite' in fact)).toEqual([]);
@@ -22,11 +22,11 @@ it('The recorded etcd loses its leader and elects another, without findings', as
 });
 
 it('The caption for a recorded etcd heartbeat does not claim that logs were compared', async () => {
-  const { text } = (await RECORDING_LOADERS['real-etcd']()).default;
+  const { text } = (await BUILT_IN_TRACE_LOADERS['real-etcd']()).default;
   const trace = parseTraceTexts(text);
   const recording = trace.recordings[0]!;
   const report = { files: [], names: new Map(), trace, verdict: judgeTexts(text) };
-  const run = new RecordedRun(report, recording, runToEnd(prepareTraceReplay(recording)));
+  const run = new RecordedRun(report, recording, runGeneratorToEnd(prepareTraceReplay(recording)));
   const moments = [run.at(0, 0)];
   for (const moment of moments) {
     const next = run.next(0, moment);

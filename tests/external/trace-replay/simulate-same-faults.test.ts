@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RunSource } from '../../../src/core/history/run-source.js';
 import { firstMomentOfWorld, type Moment } from '../../../src/core/history/moment.js';
-import { simulateWithSameFaults } from '../../../src/external/trace-replay/simulate-same-faults.js';
-import { advanceWorldTo } from '../../../src/core/simulation/advance.js';
+import { simulatedCounterpartOf } from '../../../src/external/trace-replay/simulate-same-faults.js';
+import { advanceWorldToTime } from '../../../src/core/simulation/advance.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { createWorld, findLeader } from '../../../src/core/simulation/world.js';
 
@@ -19,7 +19,7 @@ function liveRunWith(faults: readonly Fault[]): RunSource {
       agenda: [{ at: 0, command: { do: 'time-out', node: leader } }],
     });
     const facts: Fact[] = [{ kind: 'fault-used', node, fault, peer: null }];
-    const before = { ...advanceWorldTo(led, 100), time, event: idle.event };
+    const before = { ...advanceWorldToTime(led, 100), time, event: idle.event };
     return [
       firstMomentOfWorld(before),
       firstMomentOfWorld({ ...before, event: { kind: 'start', facts } }),
@@ -41,13 +41,13 @@ describe('Simulating the faults of a live run', () => {
         [10_000 * i, leader, 'stop', leader],
         [10_000 * i + 5000, leaders[i + 1] ?? '', 'start', leader],
       ]);
-      const { origin, differs } = simulateWithSameFaults(
+      const { origin, differs } = simulatedCounterpartOf(
         liveRunWith(faults.slice(0, -1)),
         SETTINGS,
       );
       const world = createWorld(origin);
       const kills = origin.agenda?.filter(({ command }) => command.do === 'kill') ?? [];
-      expect(kills.map(({ at }) => findLeader(advanceWorldTo(world, at - 1))?.id)).toEqual(leaders);
+      expect(kills.map(({ at }) => findLeader(advanceWorldToTime(world, at - 1))?.id)).toEqual(leaders);
       expect(differs).toBeNull();
     },
   );
@@ -57,7 +57,7 @@ describe('Simulating the faults of a live run', () => {
       [0, 'S1', 'stop', 'S3'],
       [3000, 'S2', 'stop', 'S2'],
     ];
-    expect(simulateWithSameFaults(liveRunWith(faults), SETTINGS).differs).toEqual({
+    expect(simulatedCounterpartOf(liveRunWith(faults), SETTINGS).differs).toEqual({
       at: 7000,
       leader: 'S2',
     });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { originOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
+import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import type { TimedCommand } from '../../../src/core/simulation/command.js';
 import { parseTrace } from '../../../src/external/traces/parse-trace.js';
@@ -70,7 +70,7 @@ describe.each(Object.entries(WRITERS))('a run in the format of %s', (name, write
 
 /** The steps of a run in which every node has a bug. */
 const stepsWithBug = (bug: 'votes-for-anyone' | 'always-truncates' | 'half-is-majority') =>
-  parseTraceTexts(formatOwnTrace(simulateWorlds(originOfRepro(bug, BUG_REPROS[bug]), 1500)))
+  parseTraceTexts(formatOwnTrace(simulateWorlds(runSetupOfRepro(bug, BUG_REPROS[bug]), 1500)))
     .recordings[0]!.steps;
 
 describe('a wrong step', () => {

@@ -3,17 +3,17 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { judgeTrace } from '../../../src/external/judge/judge-trace.js';
 import { parseTrace } from '../../../src/external/traces/parse-trace.js';
-import { UNKNOWN_LOG_ENTRY, type RecordedState } from '../../../src/external/traces/trace.js';
+import { UNKNOWN_LOG_ENTRY, type TraceNodeState } from '../../../src/external/traces/trace.js';
 import { judgeTexts, parseTraceTexts, summarizeFindings } from '../../support/traces.js';
 
 /** Lines in our own format. */
 const lines = (...all: readonly object[]) => all.map((line) => JSON.stringify(line)).join('\n');
 
-const statesIn = (text: string): readonly RecordedState[] =>
+const statesIn = (text: string): readonly TraceNodeState[] =>
   parseTraceTexts(text).recordings.flatMap(({ steps }) => steps.map(({ state }) => state));
 
 /** The states after these lines of a server that starts first. */
-function states(...all: readonly object[]): readonly RecordedState[] {
+function states(...all: readonly object[]): readonly TraceNodeState[] {
   const text = lines(
     { node: 1, ev: 'start' },
     ...all.map((state) => ({ node: 1, ev: 'other', state })),
@@ -21,7 +21,7 @@ function states(...all: readonly object[]): readonly RecordedState[] {
   return statesIn(text);
 }
 
-const logOf = (state: RecordedState | undefined) =>
+const logOf = (state: TraceNodeState | undefined) =>
   [...(state?.log ?? [])].map(({ term, command }) => `${term}:${command}`);
 
 /** The lines of a cluster whose servers all start first, before one reaches a term. */

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { createNodeClient, reserveEndpoints, buildCli } from '../../support/real-processes.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
-import { httpNodeWords } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/words.js';
 
 interface ExitResult {
   readonly code: number | null;
@@ -45,14 +45,14 @@ describe('raftarium node', () => {
   it('prints one sentence and exits with 1 when an option is invalid', async () => {
     const { code, out, err } = await run('node', '--id', 'S1', '--peers', 'S2');
     expect([code, out]).toEqual([1, '']);
-    expect(err).toBe(`${httpNodeWords.badPeer('S2')}\n`);
+    expect(err).toBe(`${httpNodeTexts.badPeer('S2')}\n`);
   });
 
   it('prints an error and exits with 1 when --listen is not an address of this machine', async () => {
     const { code, err } = await run('node', '--id', 'S1', '--listen', '192.0.2.1:7001');
     expect([code, err]).toEqual([
       1,
-      `${httpNodeWords.cannotListen('192.0.2.1', 7001, 'EADDRNOTAVAIL')}\n`,
+      `${httpNodeTexts.cannotListen('192.0.2.1', 7001, 'EADDRNOTAVAIL')}\n`,
     ]);
   });
 
@@ -65,7 +65,7 @@ describe('raftarium node', () => {
     server.close();
     expect([code, err]).toEqual([
       1,
-      `${httpNodeWords.cannotListen('127.0.0.1', Number(port), 'EADDRINUSE')}\n`,
+      `${httpNodeTexts.cannotListen('127.0.0.1', Number(port), 'EADDRINUSE')}\n`,
     ]);
   });
 
@@ -92,7 +92,7 @@ describe('raftarium node', () => {
       ended: exited,
     } = await start([file, 'node', '--id', 'A', '--listen', new URL(url).host]);
     await pollUntil('the node to listen', () =>
-      output.out === `${httpNodeWords.listening('A', [url], [])}\n` ? true : null,
+      output.out === `${httpNodeTexts.listening('A', [url], [])}\n` ? true : null,
     );
     await pollUntil('its answer', async () => {
       const body = JSON.stringify({ command: 'SET x = 1' });
@@ -151,14 +151,14 @@ describe('raftarium cluster', () => {
     const before = await bootOf();
     child.stdin.write('S2\n');
     await pollUntil('S2 to end', () =>
-      output.out.includes(httpNodeWords.nodeStopped('S2')) ? true : null,
+      output.out.includes(httpNodeTexts.nodeStopped('S2')) ? true : null,
     );
     child.stdin.write('s2\n');
     const after = await pollUntil('S2 to run', () => bootOf().catch(() => null));
     expect(after).not.toBe(before);
     child.stdin.write('S9\n');
     await pollUntil('an answer', () =>
-      output.out.includes(httpNodeWords.whichNode(['S1', 'S2', 'S3'])) ? true : null,
+      output.out.includes(httpNodeTexts.whichNode(['S1', 'S2', 'S3'])) ? true : null,
     );
     child.kill('SIGTERM');
     expect((await exited).code).toBe(0);
@@ -187,7 +187,7 @@ describe('raftarium cluster', () => {
     const { folder } = await serve('SET x = 1', ...options);
     expect(await serve('GET x', '--data', folder)).toMatchObject({ folder, body: { result: '1' } });
     const { err } = await run('cluster', '--data', folder, '--nodes', '3');
-    expect(err).toBe(`${httpNodeWords.disk.otherSize('1')}\n`);
+    expect(err).toBe(`${httpNodeTexts.disk.otherSize('1')}\n`);
   });
 
   it('leaves no node running when it is killed', async () => {
@@ -209,15 +209,15 @@ describe('raftarium cluster', () => {
     server.close();
     expect([code, err]).toEqual([
       1,
-      `${httpNodeWords.cannotListen('127.0.0.1', Number(ports[1]), 'EADDRINUSE')}\n`,
+      `${httpNodeTexts.cannotListen('127.0.0.1', Number(ports[1]), 'EADDRINUSE')}\n`,
     ]);
     await waitUntilDown(endpoints[0]?.url as string);
   });
 
   it.each([
-    [['--nodes', '10'], httpNodeWords.badNumber('--nodes', '10', 1, 9)],
-    [['--election', 'never'], httpNodeWords.badRange('never')],
-    [['--page', 'here'], httpNodeWords.badOrigin('here')],
+    [['--nodes', '10'], httpNodeTexts.badNumber('--nodes', '10', 1, 9)],
+    [['--election', 'never'], httpNodeTexts.badRange('never')],
+    [['--page', 'here'], httpNodeTexts.badOrigin('here')],
   ])('prints one sentence and exits with 1 when given %j', async (args, message) => {
     const { code, err } = await run('cluster', ...args);
     expect([code, err]).toEqual([1, expect.stringContaining(message)]);

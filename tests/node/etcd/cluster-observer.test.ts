@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { EtcdMemberTracker } from '../../../src/node/etcd/member-tracker.js';
-import { EtcdMemberDisk } from '../../../src/node/etcd/member-disk.js';
+import { EtcdMemberDiskReader } from '../../../src/node/etcd/member-disk.js';
 import type { EtcdMessage } from '../../../src/node/etcd/messages.js';
 import { EtcdRoster } from '../../../src/node/etcd/roster.js';
 import { EtcdClusterObserver } from '../../../src/node/etcd/cluster-observer.js';
@@ -44,7 +44,7 @@ describe('The observer of an etcd cluster', () => {
     observer = new EtcdClusterObserver(IDS);
     const roster = new EtcdRoster(Object.fromEntries(IDS.map((id) => [id, { url: id }])));
     for (const id of IDS) {
-      const disk = new EtcdMemberDisk(join(folder, id), roster, () => []);
+      const disk = new EtcdMemberDiskReader(join(folder, id), roster, () => []);
       observer.trackers.set(
         id,
         new EtcdMemberTracker(id, disk, { heartbeatInterval: 100, electionTimeout: 1000 }),

@@ -3,7 +3,7 @@ import { compareEtcdLogs, findEtcdDataDirectories } from '../../../src/node/etcd
 import type { EtcdBinary } from '../../../src/node/etcd/find-etcd.js';
 import { Run } from '../../../src/core/history/run.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
-import { simulateWithSameFaults } from '../../../src/external/trace-replay/simulate-same-faults.js';
+import { simulatedCounterpartOf } from '../../../src/external/trace-replay/simulate-same-faults.js';
 import type { NodeId } from '../../../src/core/raft/node.js';
 import { findLeader, findServer } from '../../../src/core/simulation/world.js';
 import { installedEtcd, SETTINGS, LiveEtcdCluster } from './live-etcd-cluster.js';
@@ -111,7 +111,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
   });
 
   it('can be repeated in the simulation', () => {
-    const { origin } = simulateWithSameFaults(live.run, SETTINGS);
+    const { origin } = simulatedCounterpartOf(live.run, SETTINGS);
     const kinds = origin.agenda?.map(({ command }) => command.do) ?? [];
     expect(kinds.filter((kind) => kind === 'kill')).toHaveLength(1);
     expect(kinds).toContain('cut');

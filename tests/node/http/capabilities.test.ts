@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
-import { httpNodeWords } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/words.js';
 import { electLeader, reserveEndpoints } from '../../support/real-processes.js';
 import { InProcessCluster } from './in-process-cluster.js';
 
@@ -87,9 +87,9 @@ it('a node warns once about each peer with other capabilities or an older releas
   await nodes.waitForState('S1', ({ role }) => role === 'leader');
   await pollUntil(
     'the warning',
-    () => warnings.includes(`${httpNodeWords.unknownCall('S4', '/pre_vote')}\n`) || null,
+    () => warnings.includes(`${httpNodeTexts.unknownCall('S4', '/pre_vote')}\n`) || null,
   );
   expect(warnings.filter((text) => !String(text).includes('S4'))).toEqual([
-    `${httpNodeWords.capabilityMismatch('S1', 'pre-vote', 'S2', '')}\n`,
+    `${httpNodeTexts.capabilityMismatch('S1', 'pre-vote', 'S2', '')}\n`,
   ]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { UsageError, parseNodeArgs } from '../../../src/node/http/cli-options.js';
-import { httpNodeWords } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/words.js';
 
 /** Too long for a name server, so none is asked. */
 const UNRESOLVABLE_HOST = `${'x'.repeat(64)}.invalid`;
@@ -57,84 +57,84 @@ describe('parsing a node’s arguments', () => {
     [
       'an unknown capability',
       ['--id', 'S1', '--capabilities', 'prevote'],
-      httpNodeWords.badCapability('prevote'),
+      httpNodeTexts.badCapability('prevote'),
     ],
     [
       'snapshots without a disk',
       ['--id=S1', '--capabilities=snapshots'],
-      httpNodeWords.needsData('--capabilities snapshots'),
+      httpNodeTexts.needsData('--capabilities snapshots'),
     ],
-    ['joining without a disk', ['--id=S1', '--join'], httpNodeWords.needsData('--join')],
+    ['joining without a disk', ['--id=S1', '--join'], httpNodeTexts.needsData('--join')],
     [
       '--join without a membership capability',
       ['--id=S1', '--join', '--data=here'],
-      httpNodeWords.needsMembershipCapability('--join'),
+      httpNodeTexts.needsMembershipCapability('--join'),
     ],
     [
       '--snapshot-after without snapshots',
       ['--id=S1', '--snapshot-after=5'],
-      httpNodeWords.needsSnapshots,
+      httpNodeTexts.needsSnapshots,
     ],
     [
       'both single-server and joint-consensus',
       ['--id=S1', '--capabilities=single-server,joint-consensus'],
-      httpNodeWords.incompatible,
+      httpNodeTexts.incompatible,
     ],
-    ['a missing --id', [], httpNodeWords.noId],
-    ['an invalid name', ['--id', 'S 1'], httpNodeWords.badId('S 1')],
+    ['a missing --id', [], httpNodeTexts.noId],
+    ['an invalid name', ['--id', 'S 1'], httpNodeTexts.badId('S 1')],
     ['an unknown option', ['--id', 'S1', '--port', '1'], "Unknown option '--port'."],
     [
       'an address without a port',
       ['--id', 'S1', '--listen', '127.0.0.1'],
-      httpNodeWords.badAddress('127.0.0.1'),
+      httpNodeTexts.badAddress('127.0.0.1'),
     ],
     [
       'a port above 65535',
       ['--id', 'S1', '--listen', 'localhost:70000'],
-      httpNodeWords.badAddress('localhost:70000'),
+      httpNodeTexts.badAddress('localhost:70000'),
     ],
-    ['a peer without an address', ['--id', 'S1', '--peers', 'S2'], httpNodeWords.badPeer('S2')],
+    ['a peer without an address', ['--id', 'S1', '--peers', 'S2'], httpNodeTexts.badPeer('S2')],
     [
       'a peer whose URL is not HTTP',
       ['--id', 'S1', '--peers', 'S2=ftp://a:1'],
-      httpNodeWords.badPeer('S2=ftp://a:1'),
+      httpNodeTexts.badPeer('S2=ftp://a:1'),
     ],
     [
       'itself as a peer',
       ['--id', 'S1', '--peers', 'S1=http://127.0.0.1:1'],
-      httpNodeWords.selfAsPeer('S1'),
+      httpNodeTexts.selfAsPeer('S1'),
     ],
     [
       'a duplicate peer',
       ['--id', 'S1', '--peers', 'S2=http://127.0.0.1:1,S2=http://127.0.0.1:2'],
-      httpNodeWords.duplicatePeer('S2'),
+      httpNodeTexts.duplicatePeer('S2'),
     ],
     [
       'a peer whose host cannot be resolved',
       ['--id', 'S1', '--peers', `S2=http://${UNRESOLVABLE_HOST}:7002`],
-      httpNodeWords.unknownPeer('S2', UNRESOLVABLE_HOST),
+      httpNodeTexts.unknownPeer('S2', UNRESOLVABLE_HOST),
     ],
     [
       'a heartbeat that is not a number',
       ['--id', 'S1', '--heartbeat', 'often'],
-      httpNodeWords.badNumber('--heartbeat', 'often', 10, 60_000),
+      httpNodeTexts.badNumber('--heartbeat', 'often', 10, 60_000),
     ],
     [
       'an election timeout that is not a range',
       ['--id', 'S1', '--election', '300'],
-      httpNodeWords.badRange('300'),
+      httpNodeTexts.badRange('300'),
     ],
     [
       'a reversed range',
       ['--id', 'S1', '--election', '300-150'],
-      httpNodeWords.badRange('300-150'),
+      httpNodeTexts.badRange('300-150'),
     ],
     [
       'a remote peer when the node listens only on loopback',
       ['--id', 'S1', '--peers', 'S2=http://localhost:7002,S3=http://192.0.2.1:7001'],
-      httpNodeWords.unreachableFromPeer('127.0.0.1', 7001, 'S3'),
+      httpNodeTexts.unreachableFromPeer('127.0.0.1', 7001, 'S3'),
     ],
-    ['an invalid origin', ['--id', 'S1', '--cors', '*'], httpNodeWords.badOrigin('*')],
+    ['an invalid origin', ['--id', 'S1', '--cors', '*'], httpNodeTexts.badOrigin('*')],
   ])('throws a one-sentence usage error for %s', async (_, args, message) => {
     const thrown = await parseNodeArgs(args).catch((error: unknown) => error);
     expect(thrown).toBeInstanceOf(UsageError);

@@ -2,11 +2,11 @@ import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { DataFolder } from '../../../src/node/http/data-folder.js';
+import { PersistentStateStore } from '../../../src/node/http/data-folder.js';
 import { NodeDriver } from '../../../src/node/http/node-driver.js';
 import { parseNodeArgs, type NodeCliOptions } from '../../../src/node/http/cli-options.js';
-import { RecordFile } from '../../../src/node/http/record-file.js';
-import { httpNodeWords } from '../../../src/node/http/words.js';
+import { ChecksummedJsonLinesFile } from '../../../src/node/http/record-file.js';
+import { httpNodeTexts } from '../../../src/node/http/words.js';
 import { electLeader, reserveEndpoints, NO_TIMEOUT_ARGS } from '../../support/real-processes.js';
 import { createTempFolder, InProcessCluster } from './in-process-cluster.js';
 
@@ -25,7 +25,7 @@ beforeAll(() => {
 const ignore = () => undefined;
 
 function writeThreeRecords() {
-  const records = new RecordFile(join(createTempFolder(), 'file'));
+  const records = new ChecksummedJsonLinesFile(join(createTempFolder(), 'file'));
   records.replace({ n: 1 });
   records.append({ n: 2 });
   records.append({ n: '三\n' });
@@ -64,7 +64,7 @@ async function startFollower(onDiskFailure: (error: unknown) => void = ignore) {
   const args = ['--id', 'S1', '--peers', `S2=${peer?.url}`, ...NO_TIMEOUT_ARGS];
   const { settings } = (await parseNodeArgs(args)) as NodeCliOptions;
   const folder = createTempFolder();
-  const open = () => new DataFolder(folder, settings, 'here', ignore);
+  const open = () => new PersistentStateStore(folder, settings, 'here', ignore);
   const driver = new NodeDriver(settings, { disk: open(), warn: ignore, onDiskFailure });
   onTestFinished(() => driver.stop());
   const append = (term: number, prevLogIndex: number, ...commands: string[]) => {
@@ -118,10 +118,10 @@ describe('--data', () => {
     await expect(nodes.start('S2', ['--data', folder])).rejects.toThrow(/is in use/);
     await nodes.stop('S1');
     await expect(nodes.start('S2', ['--data', folder])).rejects.toThrow(
-      httpNodeWords.disk.belongsToOtherNode(folder, 'S1', 'S2'),
+      httpNodeTexts.disk.belongsToOtherNode(folder, 'S1', 'S2'),
     );
     await expect(nodes.start('S1', ['--peers', ''])).rejects.toThrow(
-      httpNodeWords.disk.otherPeers(folder, ['S2']),
+      httpNodeTexts.disk.otherPeers(folder, ['S2']),
     );
     await expect(nodes.start('S1', ['--data', join(folder, 'raft.log')])).rejects.toThrow(
       /^Cannot keep data in/,

@@ -3,7 +3,7 @@ import { pollUntil, type LocalCluster } from '../../../src/node/http/local-clust
 import { NodeEventBuffer } from '../../../src/node/http/event-buffer.js';
 import { streamNodeEvents } from '../../../src/node/http/stream-events.js';
 import type { Entry } from '../../../src/core/raft/node.js';
-import type { StreamEvent } from '../../../src/core/server/event-stream.js';
+import type { NodeStepEvent } from '../../../src/core/server/event-stream.js';
 import { readEvents, type EventStreamReader } from '../../support/event-stream-reader.js';
 import {
   createNodeClient,
@@ -155,7 +155,7 @@ describe.concurrent('GET /events of a single node', () => {
 });
 
 /** The log that a reader has after these events. */
-function rebuildLog(events: readonly StreamEvent[]): readonly Entry[] {
+function rebuildLog(events: readonly NodeStepEvent[]): readonly Entry[] {
   let log: readonly Entry[] = [];
   for (const { state } of events) log = [...log.slice(0, state.log.from - 1), ...state.log.entries];
   return log;
@@ -229,7 +229,7 @@ describe('the events of three nodes', () => {
     const all = readers.flatMap(({ events }) => events);
     const first = all.find(
       ({ input }) => input.kind === 'command' && input.exchange === 'a-client',
-    ) as StreamEvent;
+    ) as NodeStepEvent;
     expect(first.input).toMatchObject({ from: 'client', command: 'SET x = 2' });
     const [forward] = first.sends;
     expect(forward).toMatchObject({ path: '/request', body: { command: 'SET x = 2' } });
@@ -253,7 +253,7 @@ const createEvent = (seq: number, machine = {}) =>
     boot: 'b',
     input: { kind: 'deadline' },
     state: { machine, log: { length: 0, from: 1, entries: [] } },
-  }) as unknown as StreamEvent;
+  }) as unknown as NodeStepEvent;
 
 const noop = () => undefined;
 
@@ -293,7 +293,7 @@ describe('a slow reader of events', () => {
       },
     };
     const fullStateEvent = () =>
-      ({ ...createEvent(buffer.lastSeq), input: { kind: 'snapshot' } }) as StreamEvent;
+      ({ ...createEvent(buffer.lastSeq), input: { kind: 'snapshot' } }) as NodeStepEvent;
     const done = streamNodeEvents({ eventBuffer: buffer, boot: 'b', fullStateEvent }, out, '1');
     await pollUntil('the first write', () => (written.length === 1 ? true : null));
     for (let seq = 4; seq <= 5000; seq++) buffer.add([createEvent(seq)]);

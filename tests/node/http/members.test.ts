@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { httpNodeWords } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/words.js';
 import { electLeader } from '../../support/real-processes.js';
 import { InProcessCluster } from './in-process-cluster.js';
 
@@ -33,19 +33,19 @@ describe('POST /members', () => {
     const four = ['S1', 'S2', 'S3', 'S4'];
     const { url } = nodes.client('S2');
     const invalidChanges = [
-      [{ voters: [] }, httpNodeWords.change['no-voters']],
-      [{ voters: ['S1', 'S1'] }, httpNodeWords.change['named-twice']],
-      [{ voters: ['S1'] }, httpNodeWords.change['too-many']],
-      [{ voters: ['S1', 'S2'], learners: ['S3'] }, httpNodeWords.change['no-learners']],
+      [{ voters: [] }, httpNodeTexts.change['no-voters']],
+      [{ voters: ['S1', 'S1'] }, httpNodeTexts.change['named-twice']],
+      [{ voters: ['S1'] }, httpNodeTexts.change['too-many']],
+      [{ voters: ['S1', 'S2'], learners: ['S3'] }, httpNodeTexts.change['no-learners']],
       [
         { voters: ['constructor'] },
-        httpNodeWords.invalidField('voters[0]', httpNodeWords.name, false),
+        httpNodeTexts.invalidField('voters[0]', httpNodeTexts.name, false),
       ],
-      [{ voters: four }, httpNodeWords.noAddress('S4')],
-      [{ voters: four, addresses: { S4: url } }, httpNodeWords.sharedAddress(url)],
+      [{ voters: four }, httpNodeTexts.noAddress('S4')],
+      [{ voters: four, addresses: { S4: url } }, httpNodeTexts.sharedAddress(url)],
       [
         { voters: four, addresses: { S4: 'here' } },
-        httpNodeWords.invalidField('addresses', httpNodeWords.addresses, false),
+        httpNodeTexts.invalidField('addresses', httpNodeTexts.addresses, false),
       ],
     ] as const;
     const replies = await Promise.all(

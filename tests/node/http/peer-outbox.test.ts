@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { PeerOutbox, type OutgoingRpc } from '../../../src/node/http/peer-outbox.js';
-import type { PendingStep } from '../../../src/node/http/event-encoding.js';
+import type { UnflushedStep } from '../../../src/node/http/event-encoding.js';
 
 function append(leaderCommit: number, ...commands: string[]): OutgoingRpc {
   const entries = commands.map((command) => ({ term: 1, command }));
   const body = { term: 1, leaderId: 'S1', prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit };
   return {
     send: { to: 'S2', path: '/append_entries', body },
-    step: { input: { kind: 'deadline' } } as PendingStep,
+    step: { input: { kind: 'deadline' } } as UnflushedStep,
   };
 }
 

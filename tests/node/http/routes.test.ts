@@ -10,7 +10,7 @@ import {
   withNode,
   type NodeClient,
 } from '../../support/real-processes.js';
-import { httpNodeWords } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/words.js';
 
 let cluster: LocalCluster;
 let node: NodeClient;
@@ -43,7 +43,7 @@ const append = {
   entries: [{ term: 1, command: 'SET x = 1' }],
   leaderCommit: 0,
 };
-const TERM_TOO_HIGH = `must be ${httpNodeWords.plausibleTerm}`;
+const TERM_TOO_HIGH = `must be ${httpNodeTexts.plausibleTerm}`;
 const without = (body: object, field: string) =>
   Object.fromEntries(Object.entries(body).filter(([key]) => key !== field));
 
@@ -106,10 +106,10 @@ describe('GET /state', () => {
   });
 
   it.each([
-    ['from=0', `from must be ${httpNodeWords.integer(1)}.`],
-    ['from=1e3', `from must be ${httpNodeWords.integer(1)}.`],
-    ['limit=-1', `limit must be ${httpNodeWords.integer(0)}.`],
-    ['limit=', `limit must be ${httpNodeWords.integer(0)}.`],
+    ['from=0', `from must be ${httpNodeTexts.integer(1)}.`],
+    ['from=1e3', `from must be ${httpNodeTexts.integer(1)}.`],
+    ['limit=-1', `limit must be ${httpNodeTexts.integer(0)}.`],
+    ['limit=', `limit must be ${httpNodeTexts.integer(0)}.`],
   ])('responds with 400 to ?%s', async (query, error) => {
     expect(await node.call(`/state?${query}`)).toMatchObject({ status: 400, body: { error } });
   });
@@ -134,10 +134,10 @@ describe('a node that gets an invalid body', () => {
       without(append, field),
       `${field} is missing.`,
     ]),
-    ['/request_vote', { ...vote, term: -1 }, `term must be ${httpNodeWords.integer(0)}.`],
-    ['/request_vote', { ...vote, term: 1.5 }, `term must be ${httpNodeWords.integer(0)}.`],
-    ['/request_vote', { ...vote, term: '1' }, `term must be ${httpNodeWords.integer(0)}.`],
-    ['/request_vote', { ...vote, term: 1e300 }, `term must be ${httpNodeWords.integer(0)}.`],
+    ['/request_vote', { ...vote, term: -1 }, `term must be ${httpNodeTexts.integer(0)}.`],
+    ['/request_vote', { ...vote, term: 1.5 }, `term must be ${httpNodeTexts.integer(0)}.`],
+    ['/request_vote', { ...vote, term: '1' }, `term must be ${httpNodeTexts.integer(0)}.`],
+    ['/request_vote', { ...vote, term: 1e300 }, `term must be ${httpNodeTexts.integer(0)}.`],
     ['/request_vote', { ...vote, term: Number.MAX_SAFE_INTEGER }, `term ${TERM_TOO_HIGH}`],
     ['/request_vote', { ...vote, lastLogTerm: 2 ** 48 }, `lastLogTerm ${TERM_TOO_HIGH}`],
     ['/append_entries', { ...append, term: 2 ** 48 }, `term ${TERM_TOO_HIGH}`],
@@ -147,7 +147,7 @@ describe('a node that gets an invalid body', () => {
     [
       '/request_vote',
       { ...vote, lastLogTerm: null },
-      `lastLogTerm must be ${httpNodeWords.integer(0)}.`,
+      `lastLogTerm must be ${httpNodeTexts.integer(0)}.`,
     ],
     ['/append_entries', { ...append, leaderId: 7 }, 'leaderId must be one of S2, S3.'],
     ['/append_entries', { ...append, entries: {} }, 'entries must be a list.'],
@@ -160,20 +160,20 @@ describe('a node that gets an invalid body', () => {
     [
       '/append_entries',
       { ...append, entries: [{ term: 0, command: 'GET x' }] },
-      `entries[0].term must be ${httpNodeWords.integer(1)}.`,
+      `entries[0].term must be ${httpNodeTexts.integer(1)}.`,
     ],
     [
       '/append_entries',
       { ...append, entries: [{ term: 2, command: 'GET x' }] },
-      `entries must be ${httpNodeWords.entriesOfLaterTerm}.`,
+      `entries must be ${httpNodeTexts.entriesOfLaterTerm}.`,
     ],
     [
       '/append_entries',
       { ...append, entries: [{ term: 1, command: 'x'.repeat(1001) }] },
-      `entries[0].command must be ${httpNodeWords.shortText(1000)}.`,
+      `entries[0].command must be ${httpNodeTexts.shortText(1000)}.`,
     ],
     ['/request', {}, 'command is missing.'],
-    ['/request', { command: 5 }, `command must be ${httpNodeWords.text}.`],
+    ['/request', { command: 5 }, `command must be ${httpNodeTexts.text}.`],
     [
       '/request',
       { command: ' ' },
@@ -242,7 +242,7 @@ describe('a node that gets an unknown route or method', () => {
       const { status, body } = await node.post(path, vote);
       expect({ status, body }).toEqual({
         status: 404,
-        body: { error: httpNodeWords.notFound(path) },
+        body: { error: httpNodeTexts.notFound(path) },
       });
     },
   );
@@ -259,7 +259,7 @@ describe('a node that gets an unknown route or method', () => {
     const { status, body, headers } = await node.call(path, { method });
     expect({ status, body }).toEqual({
       status: 405,
-      body: { error: httpNodeWords.methodNotAllowed(allowed) },
+      body: { error: httpNodeTexts.methodNotAllowed(allowed) },
     });
     expect(headers.get('allow')).toBe(allowed);
     expect(await fetchStableState(node)).toEqual(before);

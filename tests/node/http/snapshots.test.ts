@@ -6,7 +6,7 @@ import {
   splitSnapshotIntoChunks,
   type SnapshotChunk,
 } from '../../../src/node/http/snapshot-chunks.js';
-import { httpNodeWords } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/words.js';
 import { electLeader, reserveEndpoints, withNode } from '../../support/real-processes.js';
 import { InProcessCluster } from './in-process-cluster.js';
 
@@ -54,7 +54,7 @@ describe('snapshots over HTTP', () => {
     const nodes = await InProcessCluster.startWithLeader('snapshots,no-op');
     await nodes.sendCommand('S1', 'SET x = 1');
     const compact = async (body: object) => (await nodes.client('S1').post('/compact', body)).body;
-    expect(await compact({ index: 3 })).toEqual({ error: httpNodeWords.notApplied(2) });
+    expect(await compact({ index: 3 })).toEqual({ error: httpNodeTexts.notApplied(2) });
     expect(await compact({ index: 1 })).toEqual({ lastIncludedIndex: 1 });
     expect(await compact({})).toEqual({ lastIncludedIndex: 2 });
   });

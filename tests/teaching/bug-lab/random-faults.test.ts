@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { measureRun, type RunMetrics } from '../../../src/teaching/bug-lab/metrics.js';
 import type { BugName } from '../../../src/core/edits/bugs.js';
-import { EMPTY_SAFETY_STATE, checkSafety } from '../../../src/core/safety/check-safety.js';
-import { advanceWorld } from '../../../src/core/simulation/advance.js';
+import { EMPTY_SAFETY_CHECKER_STATE, checkSafety } from '../../../src/core/safety/check-safety.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { createWorld, nextEventAt, type Origin } from '../../../src/core/simulation/world.js';
 import { SEED } from '../../support/seed.js';
@@ -29,10 +29,10 @@ function withRandomFaults(seed: number, bug: BugName | null): Origin {
 /** The first broken property in a few seconds with random faults; null if there is none. */
 function firstViolationIn(from: Origin): string | null {
   let world = createWorld(from);
-  let safety = EMPTY_SAFETY_STATE;
+  let safety = EMPTY_SAFETY_CHECKER_STATE;
   while (nextEventAt(world) <= DURATION_MS) {
     const before = world;
-    world = advanceWorld(before);
+    world = advanceWorldOneEvent(before);
     safety = checkSafety(safety, before, world);
     const [violation] = safety.violations;
     if (violation !== undefined) return violation.property;

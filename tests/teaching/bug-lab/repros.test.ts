@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { capabilitiesNeededByEdits } from '../../../src/core/edits/editable-lines.js';
 import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
-import { clusterCommandWith } from '../../../src/teaching/bug-lab/required-capabilities.js';
+import { commandToAddCapabilities } from '../../../src/teaching/bug-lab/required-capabilities.js';
 import {
-  originOfRepro,
+  runSetupOfRepro,
   type BugRepro,
   type BugSymptom,
 } from '../../../src/teaching/bug-lab/repro-builders.js';
@@ -20,7 +20,7 @@ const DURATION_MS = 1500;
 
 /** The broken properties of a run with their nodes, in order. */
 function violationsIn(bug: BugName | null, run: BugRepro): readonly string[] {
-  let moment: Moment = createFirstMoment(originOfRepro(bug, run));
+  let moment: Moment = createFirstMoment(runSetupOfRepro(bug, run));
   const violations = new Set<string>();
   while (nextEventAt(moment.world) <= DURATION_MS) {
     moment = nextMoment(moment);
@@ -51,8 +51,8 @@ const isMetric = (symptom: BugSymptom): symptom is keyof RunMetrics => symptom i
 function firstSymptomOf(bug: BugName, run: BugRepro): string | undefined {
   const [first] = violationsIn(bug, run);
   if (first !== undefined || !isMetric(run.breaks)) return first;
-  const withBug = measureRun(originOfRepro(bug, run))[run.breaks];
-  const withoutBug = measureRun(originOfRepro(null, run))[run.breaks];
+  const withBug = measureRun(runSetupOfRepro(bug, run))[run.breaks];
+  const withoutBug = measureRun(runSetupOfRepro(null, run))[run.breaks];
   return isBad[run.breaks](withBug, withoutBug) ? run.breaks : undefined;
 }
 
@@ -72,7 +72,7 @@ describe('Every bug', () => {
   });
 
   it.each(allRepros)('%s: no command of its repro is rejected', (bug, run) => {
-    let moment = createFirstMoment(originOfRepro(bug, run));
+    let moment = createFirstMoment(runSetupOfRepro(bug, run));
     const last = run.agenda?.at(-1)?.at ?? 0;
     while (nextEventAt(moment.world) <= last) {
       moment = nextMoment(moment);
@@ -81,7 +81,7 @@ describe('Every bug', () => {
   });
 
   it.each(allRepros)('%s: its repro can be saved and read back', (bug, run) => {
-    const origin = originOfRepro(bug, run);
+    const origin = runSetupOfRepro(bug, run);
     const branch = { name: null, parent: null, fork: 0, actions: [], events: 0 };
     const view = { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null };
     const read = parseRunDocument(toRunFileJson({ origin, branches: [branch] }, view));
@@ -112,8 +112,8 @@ it.each(CAPABILITY_NAMES)('%s has at least two bugs of its own', (capability) =>
 it('the cluster for a bug gains the capabilities that it needs, and keeps the rest', () => {
   const cluster = { nodes: 4, members: ['S1', 'S2'] };
   const world = createWorld({ seed: 1, ...cluster, capabilities: ['pre-vote', 'single-server'] });
-  expect(clusterCommandWith(['pre-vote'], world)).toBeNull();
-  expect(clusterCommandWith(['joint-consensus'], world)).toMatchObject({
+  expect(commandToAddCapabilities(['pre-vote'], world)).toBeNull();
+  expect(commandToAddCapabilities(['joint-consensus'], world)).toMatchObject({
     ...cluster,
     capabilities: ['no-op', 'pre-vote', 'joint-consensus'],
   });
@@ -123,7 +123,7 @@ describe('a cluster that is left alone for ten seconds', () => {
   const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
 
   function mean(metric: keyof RunMetrics, bug: BugName | null, run: BugRepro): number {
-    const all = seeds.map((seed) => measureRun(originOfRepro(bug, { ...run, seed }))[metric]);
+    const all = seeds.map((seed) => measureRun(runSetupOfRepro(bug, { ...run, seed }))[metric]);
     return all.reduce((sum, one) => sum + one, 0) / all.length;
   }
 

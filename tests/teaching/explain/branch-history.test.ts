@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   MAX_LOOK_BACK_EVENTS,
-  BranchHistory,
+  BranchWorldCache,
 } from '../../../src/teaching/explain/branch-history.js';
 import { Run } from '../../../src/core/history/run.js';
 
@@ -14,7 +14,7 @@ function runWithoutFaults(events: number): Run {
 
 describe('The history of a branch', () => {
   const run = runWithoutFaults(MAX_LOOK_BACK_EVENTS + 3000);
-  const history = new BranchHistory(run, 0);
+  const history = new BranchWorldCache(run, 0);
 
   it('returns the world after any event, and throws beyond the end', () => {
     for (const events of [0, 1, 127, 128, 129, 1000, 999]) {

@@ -5,12 +5,12 @@ import type { TimedFact } from '../../../src/core/history/moment.js';
 import { MAX_LOOK_BACK_EVENTS } from '../../../src/teaching/explain/branch-history.js';
 import { Run } from '../../../src/core/history/run.js';
 import {
-  traceEventCauses,
-  traceEntryCauses,
+  buildEventCausalChain,
+  buildEntryCausalChain,
   type CausalLink,
   type CausalChain,
 } from '../../../src/teaching/explain/causal-chain.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { findLeader, type Origin } from '../../../src/core/simulation/world.js';
 import { loadScenario } from '../../../src/teaching/scenarios/library.js';
@@ -45,7 +45,7 @@ function timedFactsOf<K extends Fact['kind']>(run: Run, kind: K): readonly Timed
 }
 
 function chainFor(run: RunSource, { event, fact }: TimedFact): CausalChain {
-  const chain = traceEventCauses(run, 0, event, fact.kind);
+  const chain = buildEventCausalChain(run, 0, event, fact.kind);
   if (chain === null) throw new Error(`nothing is told of event ${event}`);
   return chain;
 }
@@ -73,7 +73,7 @@ function factOf<K extends Fact['kind']>(chain: CausalChain, kind: K): Of<K> | un
   return factsOf(chain).find((fact): fact is Of<K> => fact.kind === kind);
 }
 
-const request = (command: string, to = CURRENT_LEADER) => ({ do: 'request', to, command }) as const;
+const request = (command: string, to = CURRENT_LEADER_ALIAS) => ({ do: 'request', to, command }) as const;
 
 describe('the causes of an election', () => {
   it('are the counted votes, their RequestVote and the election timeout (§5.2)', () => {
@@ -148,16 +148,16 @@ describe('the causes of a commit', () => {
     const run = runTo(460, { seed: 3, nodes: 5, settings }, [420, request('SET x = 1')]);
     const { tip } = run.branch(0);
     const leader = findLeader(tip.world)!.id;
-    const committed = traceEntryCauses(run, 0, tip, leader, 1);
+    const committed = buildEntryCausalChain(run, 0, tip, leader, 1);
     expect(committed).toEqual({
       ...chainFor(run, timedFactsOf(run, 'committed')[0]!),
       entry: { node: leader, index: 1, events: tip.world.events },
     });
-    const stored = traceEntryCauses(run, 0, tip, 'S1', 1)!;
+    const stored = buildEntryCausalChain(run, 0, tip, 'S1', 1)!;
     expect(stored.steps.at(-1)?.facts).toMatchObject([{ kind: 'append-accepted', node: 'S1' }]);
     expect(factOf(stored, 'client-asked')).toBeDefined();
-    expect(traceEntryCauses(run, 0, tip, 'S1', 2)).toBeNull();
-    expect(traceEntryCauses(run, 0, tip, 'S9', 1)).toBeNull();
+    expect(buildEntryCausalChain(run, 0, tip, 'S1', 2)).toBeNull();
+    expect(buildEntryCausalChain(run, 0, tip, 'S9', 1)).toBeNull();
   });
 });
 

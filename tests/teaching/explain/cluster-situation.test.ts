@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { classifySituation } from '../../../src/teaching/explain/cluster-situation.js';
-import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
 import { TestRun } from '../../support/test-run.js';
 
 const runWithLeader = (nodes = 3) => new TestRun({ seed: 1, nodes }).untilLeader().pass(150);
@@ -100,8 +100,8 @@ describe('The situation of a cluster', () => {
 
   it('is replicating, with the count of copies, while an entry waits for a majority (§5.3)', () => {
     const run = runWithLeader(5);
-    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
-    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 2' });
+    run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' });
+    run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 2' });
     const entry = { kind: 'replicating', command: 'SET x = 1', needed: 3, nodes: 5 };
     expect(classifySituation(run.world)).toEqual({ ...entry, copies: 1 });
     run.until(() =>

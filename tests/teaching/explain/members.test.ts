@@ -4,7 +4,7 @@ import {
   quizOutcome,
   findQuorumQuiz,
   quizStartEvent,
-  quizTrialCommands,
+  commandsToTryQuizAnswer,
 } from '../../../src/teaching/explain/members/quorum-quiz.js';
 import {
   findVoterChange,
@@ -235,7 +235,7 @@ describe('The quorum quiz', () => {
     for (const selected of FOLLOWERS.map((ids) => ['S1', ...ids])) {
       const outcome = ({ world }: Moment) => quizOutcome(question, selected, world);
       const end = playUntil(
-        after(quizMoment, ...quizTrialCommands(selected, quizMoment.world)),
+        after(quizMoment, ...commandsToTryQuizAnswer(selected, quizMoment.world)),
         (now) => outcome(now) !== 'open',
       );
       const expected = hasQuorum([OLD, NEW], selected) ? 'committed' : 'stuck';

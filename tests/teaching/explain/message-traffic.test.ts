@@ -3,10 +3,10 @@ import type { Branch } from '../../../src/core/history/run-source.js';
 import { Run } from '../../../src/core/history/run.js';
 import {
   messageKeyOf,
-  collectTraffic,
-  type WindowTraffic,
+  collectSpaceTimeData,
+  type SpaceTimeData,
 } from '../../../src/teaching/explain/message-traffic.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import type { Origin, World } from '../../../src/core/simulation/world.js';
 
@@ -30,7 +30,7 @@ const EVENTFUL: Origin = {
   nodes: 5,
   settings: { loss: 0.1 },
   agenda: [
-    { at: 420, command: { do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' } },
+    { at: 420, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' } },
     { at: 470, command: { do: 'cut', from: 'S1', to: 'S2' } },
     { at: 500, command: { do: 'kill', node: 'S2' } },
     { at: 640, command: { do: 'restart', node: 'S2' } },
@@ -53,7 +53,7 @@ function worldsOf(run: Run, branch: Branch, from: number, to: number): readonly 
 
 const messageKeysOf = ({ exchanges }: World) => exchanges.filter(isInFlight).map(messageKeyOf);
 const sorted = (legs: Iterable<string>) => [...new Set(legs)].toSorted();
-const flightKeys = ({ flights }: WindowTraffic) =>
+const flightKeys = ({ flights }: SpaceTimeData) =>
   flights.map(({ exchange }) => messageKeyOf(exchange));
 
 describe('the flights of a window', () => {
@@ -64,13 +64,13 @@ describe('the flights of a window', () => {
 
   it.each(windows)('from %i to %i ms are exactly the messages that were in flight', (from, to) => {
     const worlds = worldsOf(run, branch, from, to);
-    const collected = flightKeys(collectTraffic(run, branch, from, to));
+    const collected = flightKeys(collectSpaceTimeData(run, branch, from, to));
     expect(sorted(collected)).toEqual(sorted(worlds.flatMap(messageKeysOf)));
     expect(collected).toHaveLength(new Set(collected).size);
   });
 
   it('match the world’s messages in flight at every ms', () => {
-    const { flights } = collectTraffic(run, branch, 300, 900);
+    const { flights } = collectSpaceTimeData(run, branch, 300, 900);
     for (let time = 300; time <= 900; time++) {
       const here = flights.filter(({ sentAt, endsAt }) => sentAt <= time && time < endsAt);
       const { world } = run.atTime(branch.id, time);
@@ -81,7 +81,7 @@ describe('the flights of a window', () => {
   });
 
   it('have the sender, receiver, times and loss of their request or reply', () => {
-    const { flights } = collectTraffic(run, branch, 0, 1200);
+    const { flights } = collectSpaceTimeData(run, branch, 0, 1200);
     expect(flights.some(({ lost }) => lost)).toBe(true);
     for (const { exchange, from, to, sentAt, arrivesAt, endsAt, lost } of flights) {
       const back = exchange.phase === 'reply';
@@ -105,7 +105,7 @@ describe('the flights of a window', () => {
       { at: pausedAt, command: { do: 'duplicate', exchange: leg.id } },
       { at: pausedAt, command: { do: 'drop', exchange: leg.id } },
     ]);
-    const { flights } = collectTraffic(run, branch, pausedAt - 5, pausedAt + 100);
+    const { flights } = collectSpaceTimeData(run, branch, pausedAt - 5, pausedAt + 100);
     const changed = flights.find(({ exchange }) => messageKeyOf(exchange) === messageKeyOf(leg));
     expect(changed?.lost).toBe(true);
     expect(changed?.arrivesAt).toBe(
@@ -128,7 +128,7 @@ describe('the flights of a window', () => {
     if (replying === undefined || reply === undefined) throw new Error('nobody has replied');
     const at = replying.time + 2;
     const cut = runTo(700, { seed: 1 }, [{ at, command: { do: 'kill', node: reply.from } }]);
-    const collected = collectTraffic(cut.run, cut.branch, at - 20, at + 50).flights;
+    const collected = collectSpaceTimeData(cut.run, cut.branch, at - 20, at + 50).flights;
     const flight = collected.find(({ exchange }) => messageKeyOf(exchange) === messageKeyOf(reply));
     expect(flight?.endsAt).toBe(at);
     expect(flight?.arrivesAt).toBeGreaterThan(at);
@@ -139,7 +139,7 @@ describe('the election timers of a window', () => {
   const { run, branch } = runTo(1200, EVENTFUL);
 
   it('match the world’s deadlines at every ms', () => {
-    const { timers } = collectTraffic(run, branch, 250, 800);
+    const { timers } = collectSpaceTimeData(run, branch, 250, 800);
     for (let time = 250; time <= 800; time++) {
       for (const { id, node } of run.atTime(branch.id, time).world.servers) {
         const here = timers.filter((one) => one.node === id && one.from <= time && time < one.to);
@@ -150,7 +150,7 @@ describe('the election timers of a window', () => {
   });
 
   it('record the reason for each reset', () => {
-    const causes = new Set(collectTraffic(run, branch, 0, 1200).timers.map(({ cause }) => cause));
+    const causes = new Set(collectSpaceTimeData(run, branch, 0, 1200).timers.map(({ cause }) => cause));
     for (const cause of ['vote', 'heartbeat', 'append', 'election', 'start', null] as const) {
       expect(causes).toContain(cause);
     }
@@ -159,7 +159,7 @@ describe('the election timers of a window', () => {
 
 describe('the events of a window', () => {
   const { run, branch } = runTo(1200, EVENTFUL);
-  const { events } = collectTraffic(run, branch, 0, 1200);
+  const { events } = collectSpaceTimeData(run, branch, 0, 1200);
 
   it('cover six kinds, and each has the number of its event in the run', () => {
     expect(new Set(events.map(({ kind }) => kind)).size).toBe(6);
@@ -177,7 +177,7 @@ describe('the events of a window', () => {
   });
 
   it('exclude events outside the window', () => {
-    const inside = collectTraffic(run, branch, 480, 660).events;
+    const inside = collectSpaceTimeData(run, branch, 480, 660).events;
     expect(inside).toEqual(events.filter(({ at }) => at > 480 && at <= 660));
   });
 });
@@ -185,15 +185,15 @@ describe('the events of a window', () => {
 describe('The traffic of a window', () => {
   it('is cached until the branch grows', () => {
     const { run, branch } = runTo(400, { seed: 1 });
-    const collected = collectTraffic(run, branch, 100, 400);
-    expect(collectTraffic(run, run.branch(0), 100, 400)).toBe(collected);
+    const collected = collectSpaceTimeData(run, branch, 100, 400);
+    expect(collectSpaceTimeData(run, run.branch(0), 100, 400)).toBe(collected);
     run.next(0, run.branch(0).tip);
-    expect(collectTraffic(run, run.branch(0), 100, 400)).not.toBe(collected);
+    expect(collectSpaceTimeData(run, run.branch(0), 100, 400)).not.toBe(collected);
   });
 
   it('has no events after the end of the run, only running timers', () => {
     const { run, branch } = runTo(400, { seed: 1 });
-    const { events, timers } = collectTraffic(run, branch, 5000, 5200);
+    const { events, timers } = collectSpaceTimeData(run, branch, 5000, 5200);
     expect(events).toEqual([]);
     expect(timers.every(({ to }) => to === Infinity)).toBe(true);
   });

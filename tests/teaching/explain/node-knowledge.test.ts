@@ -6,12 +6,12 @@ import {
   MAX_KNOWLEDGE_REPLAY_EVENTS,
   createNodeKnowledgeCache,
 } from '../../../src/teaching/explain/node-knowledge.js';
-import { createNodeViewCache, type NodeView } from '../../../src/teaching/explain/node-view.js';
+import { createNodePerspectiveCache, type NodePerspective } from '../../../src/teaching/explain/node-view.js';
 import { Run } from '../../../src/core/history/run.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { roleOf, type NodeId } from '../../../src/core/raft/node.js';
 import { loadScenario } from '../../../src/teaching/scenarios/library.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
 import { wasNeverReached, roleOrStatusOf } from '../../../src/core/server/server.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import {
@@ -114,7 +114,7 @@ describe('A node’s knowledge', () => {
       (id) => testRun.peerKnowledge(leader, id).votedFor === leader,
     );
     expect(voters.length).toBeGreaterThan(0);
-    testRun.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
+    testRun.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' });
     const [first] = testRun.followers;
     expect(testRun.peerKnowledge(leader, first!)).toMatchObject({
       role: 'follower',
@@ -132,7 +132,7 @@ describe('A node’s knowledge', () => {
     const testRun = runUntilElected().untilQuiet();
     const { leader, followers } = testRun;
     const [one, other] = followers as [NodeId, NodeId];
-    testRun.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' }).untilQuiet();
+    testRun.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' }).untilQuiet();
     expect(testRun.peerKnowledge(one, leader)).toMatchObject({
       term: 1,
       role: 'leader',
@@ -191,7 +191,7 @@ describe('A node’s knowledge', () => {
     );
     const late = testRun.world.exchanges.find(({ from, to }) => from === leader && to === one)!;
     testRun.do({ do: 'delay', exchange: late.id, by: 60 }).pass(5);
-    testRun.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
+    testRun.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' });
     testRun.pass(40);
     const newer = testRun.peerKnowledge(one, leader);
     expect(newer).toMatchObject({ log: { length: 1 } });
@@ -287,8 +287,8 @@ describe('A node’s knowledge of a peer', () => {
 });
 
 /** The cluster as a node sees it at the end of a run. */
-function viewOf(testRun: TestRun, node: NodeId): NodeView {
-  return createNodeViewCache()(testRun.run, 0, node, testRun.run.branch(0).tip);
+function viewOf(testRun: TestRun, node: NodeId): NodePerspective {
+  return createNodePerspectiveCache()(testRun.run, 0, node, testRun.run.branch(0).tip);
 }
 
 describe('The world as a node knows it', () => {
@@ -321,7 +321,7 @@ describe('The world as a node knows it', () => {
 
   it('is cached for the same node and moment', () => {
     const testRun = runUntilElected();
-    const getView = createNodeViewCache();
+    const getView = createNodePerspectiveCache();
     const moment = testRun.run.branch(0).tip;
     expect(getView(testRun.run, 0, 'S1', moment)).toBe(getView(testRun.run, 0, 'S1', moment));
     expect(getView(testRun.run, 0, 'S2', moment).knowledge.node).toBe('S2');

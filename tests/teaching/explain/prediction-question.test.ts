@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { CAPABILITY_OUTCOMES } from '../../../src/teaching/explain/capability-predictions.js';
+import { CAPABILITY_PREDICTION_OPTIONS } from '../../../src/teaching/explain/capability-predictions.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import {
   OUTCOMES_BY_DECISION,
@@ -17,7 +17,7 @@ import { enPredict } from '../../../src/i18n/en/predict.js';
 import { zhPredict } from '../../../src/i18n/zh/predict.js';
 import type { AppendEntries, RequestVote } from '../../../src/core/raft/messages.js';
 import {
-  clusterSize,
+  numberOfVoters,
   configurationOf,
   lastLogTerm,
   termAt,
@@ -27,7 +27,7 @@ import { loadScenario } from '../../../src/teaching/scenarios/library.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 import type { TimedCommand } from '../../../src/core/simulation/command.js';
-import { advanceWorld } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
 import {
   arrivalTimeOf,
   type AppendExchange,
@@ -87,7 +87,7 @@ function append({ currentTerm, log, leaderId }: RaftNode, request: AppendEntries
 function outcomeOfReply(node: RaftNode, exchange: VoteExchange | AppendExchange): Answer | null {
   const { currentTerm, candidacy, leadership, log, commitIndex } = node;
   if (exchange.reply?.body == null) return null;
-  const majority = Math.floor(clusterSize(node) / 2) + 1;
+  const majority = Math.floor(numberOfVoters(node) / 2) + 1;
   const isCandidateOrLeader = candidacy !== null || leadership !== null;
   if (exchange.path === '/request_vote') {
     const { term, voteGranted } = exchange.reply.body as { term: number; voteGranted: boolean };
@@ -144,7 +144,7 @@ function conditionHolds(
 ): boolean {
   const node = findServer(before, id)!.node;
   const { currentTerm, votedFor, log, leadership, candidacy, commitIndex } = node;
-  const isMajority = (count: number) => count * 2 > clusterSize(node);
+  const isMajority = (count: number) => count * 2 > numberOfVoters(node);
   if (predicted === 'stale-term') return exchange.request.term < currentTerm;
   if (predicted === 'steps-down') return exchange.reply!.body!.term > currentTerm;
   // As if its term were unknown.
@@ -206,7 +206,7 @@ function anyRun(findErrors: (before: World, after: World) => readonly unknown[])
     let before = createWorld({ ...origin, nodes });
     const wrong: unknown[] = [];
     for (let event = 1; event <= 500; event++) {
-      const after = advanceWorld(before);
+      const after = advanceWorldOneEvent(before);
       wrong.push(...findErrors(before, after));
       before = after;
     }
@@ -301,13 +301,13 @@ describe('The prediction question for an event', () => {
         agenda: randomFaults,
       });
       for (let events = 0; events < 3000; events++) {
-        const next = advanceWorld(world);
+        const next = advanceWorldOneEvent(world);
         seen.add(String(decisionAndOutcome(world, next)));
         world = next;
       }
     }
     const offered = Object.entries(OUTCOMES_BY_DECISION).flatMap(([decision, outcomes]) =>
-      decision in CAPABILITY_OUTCOMES ? [] : outcomes.map((outcome) => `${decision},${outcome}`),
+      decision in CAPABILITY_PREDICTION_OPTIONS ? [] : outcomes.map((outcome) => `${decision},${outcome}`),
     );
     expect(offered.filter((outcome) => !seen.has(outcome))).toEqual([]);
   });
@@ -328,16 +328,16 @@ describe('The prediction question for an event', () => {
     });
     const outcomes: (DecisionOutcome | undefined)[] = [];
     while (world.time < 1000)
-      outcomes.push(predictionQuestionFor(world, (world = advanceWorld(world)))?.outcome);
+      outcomes.push(predictionQuestionFor(world, (world = advanceWorldOneEvent(world)))?.outcome);
     expect(configurationOf(findServer(world, 'S1')!.node).voters).toHaveLength(2);
     expect(outcomes).toContain('resigns');
   });
 
   describe('about a real leader that checks its contacts at other times', () => {
     let before = createWorld(loadScenario('with-check-quorum').run.origin);
-    let after = advanceWorld(before);
+    let after = advanceWorldOneEvent(before);
     while (after.time < 3000 && predictionQuestionFor(before, after)?.outcome !== 'resigns')
-      after = advanceWorld((before = after));
+      after = advanceWorldOneEvent((before = after));
     const resigned = after.event.facts.find(
       (fact) => fact.kind === 'stepped-down' && fact.rule === 'check-quorum',
     )!;
@@ -375,7 +375,7 @@ describe('The prediction question for an event', () => {
     let world = createWorld(loadScenario(`with-${capability}`).run.origin);
     const seen = new Set<DecisionKind | undefined>();
     while (world.time < 3000 && !seen.has(decision))
-      seen.add(predictionQuestionFor(world, (world = advanceWorld(world)))?.decision);
+      seen.add(predictionQuestionFor(world, (world = advanceWorldOneEvent(world)))?.decision);
     expect([...seen]).toContain(decision);
   });
 

@@ -4,12 +4,12 @@ import {
   PSEUDOCODE_PROCEDURES,
   proceduresForCapabilities,
 } from '../../../src/teaching/explain/figure-2.js';
-import { markLineForFacts } from '../../../src/teaching/explain/pseudocode.js';
+import { lineExecutionForFacts } from '../../../src/teaching/explain/pseudocode.js';
 import { PAPER_SECTION_BY_RULE, type RaftFact, type RuleId } from '../../../src/core/raft/facts.js';
-import { advanceWorld } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
 import { createWorld, type World } from '../../../src/core/simulation/world.js';
 import { arbitraryDocument } from '../../support/random-documents.js';
-import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replay.js';
 import {
   appendEntries,
   DEADLINE,
@@ -25,7 +25,7 @@ const LINES = PSEUDOCODE_PROCEDURES.flatMap(({ lines }) => lines);
 /** The lines executed according to these facts, with their values. */
 function markedLines(facts: readonly RaftFact[]): readonly string[] {
   return LINES.flatMap((line) => {
-    const mark = markLineForFacts(line, facts);
+    const mark = lineExecutionForFacts(line, facts);
     return mark === null ? [] : [`${line.text} ${mark.values}`.trim()];
   });
 }
@@ -34,10 +34,10 @@ function markedLines(facts: readonly RaftFact[]): readonly string[] {
 function disagreements({ event: { facts } }: World): readonly string[] {
   const citing = facts.filter((fact) => 'rule' in fact);
   const unmarked = citing.filter((fact) =>
-    LINES.every((line) => markLineForFacts(line, [fact]) === null),
+    LINES.every((line) => lineExecutionForFacts(line, [fact]) === null),
   );
   const unfounded = LINES.filter((line) => {
-    const mark = markLineForFacts(line, facts);
+    const mark = lineExecutionForFacts(line, facts);
     if (mark === null) return false;
     const founded = citing.some(({ rule }) => line.rules.includes(rule));
     return !founded || /undefined|NaN|\[object/.test(mark.values);
@@ -52,7 +52,7 @@ describe('the pseudocode', () => {
   it('marks a line for every fact that cites a rule, and no line without one, in runs of all kinds', () => {
     fc.assert(
       fc.property(arbitraryDocument, ({ run: data }) => {
-        const run = SavedRunReplay.of(data).run;
+        const run = SavedRunReplayer.of(data).run;
         for (const { id, tip } of run.branches) {
           for (let events = 0; events <= tip.world.events; events++) {
             expect(disagreements(run.at(id, events).world)).toEqual([]);
@@ -72,7 +72,7 @@ describe('the pseudocode', () => {
         }));
         let world = createWorld({ seed, nodes: 5, settings: { loss }, agenda });
         for (let events = 0; events < 600; events++) {
-          world = advanceWorld(world);
+          world = advanceWorldOneEvent(world);
           expect(disagreements(world)).toEqual([]);
         }
       }),
@@ -90,7 +90,7 @@ describe('the pseudocode', () => {
       nextIndex: 2,
     } as const;
     const marks = proceduresForCapabilities(['fast-backup']).flatMap(({ lines }) =>
-      lines.flatMap((line) => markLineForFacts(line, [fact]) ?? []),
+      lines.flatMap((line) => lineExecutionForFacts(line, [fact]) ?? []),
     );
     expect(marks.map(({ asWritten }) => asWritten)).toEqual([true, true]);
   });

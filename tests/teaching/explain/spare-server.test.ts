@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { replayWithSpareServer } from '../../../src/teaching/explain/members/spare-server.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
@@ -23,7 +23,7 @@ function playAndAddSpare(origin: Origin, ...commands: readonly SimulationCommand
     moment = run.addAction(0, moment, { at, command: one }).tip;
     while (run.nextAt(0, moment) < at + 100) moment = run.next(0, moment);
   }
-  return { was: moment, is: runToEnd(replayWithSpareServer(run, run.branch(0), moment)) };
+  return { was: moment, is: runGeneratorToEnd(replayWithSpareServer(run, run.branch(0), moment)) };
 }
 
 const feedSummary = ({ feed }: Moment) => [...feed].map(({ at, fact }) => `${at} ${fact.kind}`);

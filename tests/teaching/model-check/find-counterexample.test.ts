@@ -2,28 +2,28 @@ import { describe, expect, it } from 'vitest';
 import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
 import {
   ETCD_CAPABILITIES,
   CAPABILITY_NAMES,
   withRequiredCapabilities,
 } from '../../../src/core/raft/capabilities.js';
 import { createModelCluster } from '../../../src/teaching/model-check/model-cluster.js';
-import { measureEditCost } from '../../../src/teaching/model-check/edit-cost.js';
+import { measureEditPerformance } from '../../../src/teaching/model-check/edit-cost.js';
 import { createDelayFilter } from '../../../src/teaching/model-check/delayed-messages.js';
 import { isLocalAction, type ModelMove } from '../../../src/teaching/model-check/model-move.js';
 import {
   confirmInSimulation,
   type Counterexample,
 } from '../../../src/teaching/model-check/confirm-in-simulation.js';
-import { RandomSearch } from '../../../src/teaching/model-check/random-search.js';
+import { RandomSearcher } from '../../../src/teaching/model-check/random-search.js';
 import { shrinkCounterexample } from '../../../src/teaching/model-check/shrink-counterexample.js';
 import {
   searchForCounterexample,
   type ModelCheckQuery,
   type ModelCheckResult,
 } from '../../../src/teaching/model-check/find-counterexample.js';
-import { advanceWorld } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
 import {
   createWorld,
   linkName,
@@ -54,14 +54,14 @@ function expectValidCounterexample(broken: Counterexample | null): void {
   expectEvents(broken);
   let world = createWorld(broken.origin);
   for (const { move, from, to, results } of broken.steps) {
-    while (nextEventAt(world) <= from) world = advanceWorld(world);
+    while (nextEventAt(world) <= from) world = advanceWorldOneEvent(world);
     const { servers, cuts } = world;
     const reached = servers.reduce(
       (bits, { id }, i) => bits + (cuts.includes(linkName(`S${move.node + 1}`, id)) ? 0 : 2 ** i),
       0,
     );
     expect(isLocalAction(move.action) || reached === move.group).toBe(true);
-    while (nextEventAt(world) <= to) world = advanceWorld(world);
+    while (nextEventAt(world) <= to) world = advanceWorldOneEvent(world);
     for (const fact of results) {
       const { commitIndex = 0, currentTerm = 0 } = findServer(world, fact.node)?.node ?? {};
       expect(fact.kind === 'committed' ? commitIndex >= fact.to : currentTerm >= fact.term).toBe(
@@ -177,9 +177,9 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
       { action: { what: 'request' }, node: 1, group: 0b110, delay: null },
       { action: { what: 'read' }, node: 0, group: 0b001, delay: null },
     ];
-    const needed = runToEnd(shrinkCounterexample(cluster, moves));
+    const needed = runGeneratorToEnd(shrinkCounterexample(cluster, moves));
     expect(needed).toEqual(moves.toSpliced(1, 1));
-    expectValidCounterexample(runToEnd(confirmInSimulation(cluster, needed)));
+    expectValidCounterexample(runGeneratorToEnd(confirmInSimulation(cluster, needed)));
   });
 
   it('names the edited line at the step in which it changes the result', () => {
@@ -207,7 +207,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
   it.each(lists.map((names) => [withRequiredCapabilities(names)]))(
     'raises no false alarm with %j',
     (capabilities) => {
-      const random = new RandomSearch(
+      const random = new RandomSearcher(
         createModelCluster(3, {}, capabilities),
         createDelayFilter([], capabilities),
         SEED,
@@ -224,8 +224,8 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
 });
 
 it('the cost of an edit includes elections that nobody wins', () => {
-  const { figure2, edited } = runToEnd(
-    measureEditCost({ edits: { vote: 'false' }, capabilities: [], nodes: [3] }),
+  const { figure2, edited } = runGeneratorToEnd(
+    measureEditPerformance({ edits: { vote: 'false' }, capabilities: [], nodes: [3] }),
   );
   expect(edited.elections).toBeGreaterThan(5 * figure2.elections);
 });

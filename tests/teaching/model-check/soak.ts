@@ -2,7 +2,7 @@ import { argv, cpuUsage } from 'node:process';
 import { printLine } from '../../../src/node/http/terminal-output.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { FIGURE_2_BUG_NAMES, BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
 import {
   ETCD_CAPABILITIES,
   CAPABILITY_NAMES,
@@ -27,7 +27,7 @@ const isSelected = (...names: readonly string[]) =>
 /** Returns true if nothing was found. */
 function report(name: string, query: Omit<ModelCheckQuery, 'nodes'>): boolean {
   const start = cpuUsage();
-  const { broken, searched } = runToEnd(
+  const { broken, searched } = runGeneratorToEnd(
     searchForCounterexample({ ...query, nodes: DEFAULT_CLUSTER_SIZES }),
   );
   const { user, system } = cpuUsage(start);

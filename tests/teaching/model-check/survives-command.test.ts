@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { runSurvivesCommand } from '../../../src/node/cli/survives.js';
+import { runModelCheckCommand } from '../../../src/node/cli/survives.js';
 import { parseRunDocument } from '../../../src/core/history/run-file.js';
 
 function run(...args: readonly string[]) {
   const out: string[] = [];
   const err: string[] = [];
-  const code = runSurvivesCommand(args, {
+  const code = runModelCheckCommand(args, {
     out: (line) => out.push(line),
     err: (line) => err.push(line),
   });

@@ -17,7 +17,7 @@ import type {
   WithOrWithout,
   ScenarioName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
-import { findMissingQuorums } from '../../../src/teaching/scenarios/missing-quorums.js';
+import { findMissingJointQuorums } from '../../../src/teaching/scenarios/missing-quorums.js';
 import type { SimulationCommand, TimedCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
@@ -156,7 +156,7 @@ describe('The scenarios about members', () => {
 });
 
 const missingQuorumsAt = (name: ScenarioName, time: number) =>
-  findMissingQuorums(playUntil(originOf(name), time).last.world);
+  findMissingJointQuorums(playUntil(originOf(name), time).last.world);
 
 describe('A missing majority', () => {
   const old = { set: 'old', voters: ['S1', 'S2', 'S3'], needed: 2 };

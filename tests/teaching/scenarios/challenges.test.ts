@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { rerunWithCorrectRaft } from '../../../src/core/history/corrected-rerun.js';
-import { runToEnd } from '../../../src/core/util/run-to-end.js';
-import { findMissingQuorums } from '../../../src/teaching/scenarios/missing-quorums.js';
+import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
+import { findMissingJointQuorums } from '../../../src/teaching/scenarios/missing-quorums.js';
 import type { ExpectationStatuses } from '../../../src/teaching/scenarios/expectation.js';
 import { ExpectationTracker } from '../../../src/teaching/scenarios/expectation-tracker.js';
 import { loadScenario } from '../../../src/teaching/scenarios/library.js';
@@ -80,11 +80,11 @@ it('Joint consensus defeats the solution of change-the-members, which then lacks
   raftarium.seekBy(at - raftarium.playhead().time);
   raftarium.dispatch(command);
   raftarium.seekBy(by - at);
-  const { tip } = runToEnd(
+  const { tip } = runGeneratorToEnd(
     rerunWithCorrectRaft(raftarium.run(), raftarium.branch().id, raftarium.playhead().moment),
   )!;
   expect(tip.safety.violations).toEqual([]);
-  expect(findMissingQuorums(tip.world)).toContainEqual(
+  expect(findMissingJointQuorums(tip.world)).toContainEqual(
     expect.objectContaining({ set: 'new', count: 0 }),
   );
 });

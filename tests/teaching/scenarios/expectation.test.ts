@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replay.js';
 import type { RunClaim } from '../../../src/teaching/scenarios/claim.js';
 import type { ScenarioDocument } from '../../../src/teaching/scenarios/scenario-document.js';
 import type {
@@ -175,7 +175,7 @@ describe('The expectation tracker', () => {
   ];
 
   it('returns the same statuses in whatever order moments are requested', () => {
-    const run = SavedRunReplay.of(leaderCrash.run).run;
+    const run = SavedRunReplayer.of(leaderCrash.run).run;
     let moment = run.at(0, 0);
     while (moment.world.time < 1200) moment = run.next(0, moment);
     const end = moment.world.events;
@@ -190,7 +190,7 @@ describe('The expectation tracker', () => {
   });
 
   it('continues a branch from its parent’s statuses at the fork', () => {
-    const run = SavedRunReplay.of(leaderCrash.run).run;
+    const run = SavedRunReplayer.of(leaderCrash.run).run;
     let moment = run.at(0, 0);
     while (moment.world.time < 1200) moment = run.next(0, moment);
     const tracker = new ExpectationTracker(run, expectations);

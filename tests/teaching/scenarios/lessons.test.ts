@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replay.js';
 import { Run } from '../../../src/core/history/run.js';
 import {
   parseScenario,
@@ -22,7 +22,7 @@ import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 import type { LessonAnswer, LessonStep } from '../../../src/teaching/scenarios/lesson-steps.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { roleOrStatusOf } from '../../../src/core/server/server.js';
-import { linkPacking } from '../../../src/formats/link-packing.js';
+import { runLinkCodec } from '../../../src/formats/link-packing.js';
 
 const FOLDER = 'src/teaching/scenarios/lessons';
 
@@ -80,7 +80,7 @@ describe('The course', () => {
     '%s keeps roles, terms and logs unchanged while a step waits for the learner',
     (name) => {
       for (const part of lessonIn(fileOf(name)).parts) {
-        const run = SavedRunReplay.of(part.run).run;
+        const run = SavedRunReplayer.of(part.run).run;
         const ranges = computeStepRanges(part).filter(({ acts }) => acts !== null);
         for (const { begins, acts } of ranges) {
           expect(serversAt(run, acts! - 1)).toEqual(serversAt(run, begins));
@@ -163,7 +163,7 @@ describe('The course', () => {
 
 describe('The lesson on Figure 8', () => {
   const steps = lessonIn(fileOf('own-term')).parts.flatMap((part) => {
-    const { run } = SavedRunReplay.of(part.run);
+    const { run } = SavedRunReplayer.of(part.run);
     return computeStepRanges(part).map(({ begins, ends }, i) => {
       let moment = run.at(0, 0);
       const commands: string[] = [];
@@ -226,7 +226,7 @@ describe('A lesson', () => {
       expect(read.value.subject?.lesson?.part).toBe(last);
       const written = scenarioToJson(read.value);
       expect(parseScenario(JSON.parse(JSON.stringify(written)))).toEqual(read);
-      expect(parseScenario(linkPacking.unpack(linkPacking.pack(written)))).toEqual(read);
+      expect(parseScenario(runLinkCodec.unpack(runLinkCodec.pack(written)))).toEqual(read);
     }
   });
 

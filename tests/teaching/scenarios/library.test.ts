@@ -7,7 +7,7 @@ import {
   expectationDeadline,
   type Expectation,
 } from '../../../src/teaching/scenarios/expectation.js';
-import { expectationsOfSubject, loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { expectationsFromMetadata, loadScenario } from '../../../src/teaching/scenarios/library.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   SCENARIO_NAMES,
@@ -22,7 +22,7 @@ const names = Object.values(SCENARIOS_BY_TOPIC).flat();
 /** The expectations of a scenario. */
 function expected(name: ScenarioName): readonly Expectation[] {
   const { subject } = loadScenario(name);
-  return subject === undefined ? [] : expectationsOfSubject(subject);
+  return subject === undefined ? [] : expectationsFromMetadata(subject);
 }
 
 /** Every moment of a scenario, and the final status of its expectations. */

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { nextMoment, createFirstMoment, type Moment } from '../../../src/core/history/moment.js';
 import { findLeader, findServer } from '../../../src/core/simulation/world.js';
-import { enFeed } from '../../../src/i18n/en/feed.js';
+import { enStory } from '../../../src/i18n/en/feed.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { formatStoryEvent } from '../../../src/i18n/story-lines.js';
 import { loadScenario } from '../../../src/teaching/scenarios/library.js';
 import { mainEventsOf, NO_MAIN_EVENTS } from '../../../src/teaching/story/main-events.js';
 import { effectiveStoryFilter, filterOfScope } from '../../../src/teaching/story/story-filter.js';
-import { storyStops } from '../../../src/teaching/story/story-items.js';
+import { storyPausePoints } from '../../../src/teaching/story/story-items.js';
 import { applyUserCommand, firstLeaderMoment, playFor } from '../../support/moments.js';
 
 const elected = firstLeaderMoment();
@@ -24,29 +24,29 @@ function afterWrites(from: Moment, count: number): Moment {
 }
 
 const sentences = ({ feed }: Moment): readonly string[] =>
-  mainEventsOf(feed).items.map((item) => formatStoryEvent(item, enFeed, en.facts).text);
+  mainEventsOf(feed).items.map((item) => formatStoryEvent(item, enStory, en.facts).text);
 
 describe('The main events', () => {
   it('name the request that a commit covers', () => {
     expect(sentences(afterWrites(elected, 1)).slice(1)).toEqual([
-      enFeed.lines.elected(leader, 1),
-      enFeed.lines.request('x=1', leader),
-      enFeed.lines.requestCommitted('x=1'),
+      enStory.lines.elected(leader, 1),
+      enStory.lines.request('x=1', leader),
+      enStory.lines.requestCommitted('x=1'),
     ]);
   });
 
   it('merge a run of commits, with its requests, into one line', () => {
     expect(sentences(afterWrites(elected, 30)).slice(2)).toEqual([
-      enFeed.lines.entriesCommitted(1, 30),
+      enStory.lines.entriesCommitted(1, 30),
     ]);
   });
 
   it('start a new run after a crash, and leave out the messages that fail to reach the server', () => {
     const crashed = applyUserCommand(afterWrites(elected, 5), { do: 'kill', node: follower });
     expect(sentences(afterWrites(crashed, 5)).slice(2)).toEqual([
-      enFeed.lines.entriesCommitted(1, 5),
+      enStory.lines.entriesCommitted(1, 5),
       `You crashed ${follower}`,
-      enFeed.lines.entriesCommitted(6, 10),
+      enStory.lines.entriesCommitted(6, 10),
     ]);
   });
 
@@ -56,7 +56,7 @@ describe('The main events', () => {
       if (id !== follower) moment = applyUserCommand(moment, { do: 'kill', node: id });
     moment = playFor(moment, 4000);
     const term = findServer(moment.world, follower)?.node.currentTerm ?? 0;
-    expect(sentences(moment).at(-1)).toBe(enFeed.lines.elections(term - 1));
+    expect(sentences(moment).at(-1)).toBe(enStory.lines.elections(term - 1));
   });
 
   it('keep their identity while only heartbeats are sent', () => {
@@ -96,7 +96,7 @@ describe('The main events', () => {
 });
 
 it('Stops are numbered in the order of their times', () => {
-  const stops = storyStops(Object.entries({ b: 20, a: 10 }));
+  const stops = storyPausePoints(Object.entries({ b: 20, a: 10 }));
   expect(stops.map(({ number, name }) => `${number} ${name}`)).toEqual(['1 a', '2 b']);
 });
 

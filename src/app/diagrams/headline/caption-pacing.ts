@@ -1,5 +1,5 @@
 import { classifySituation } from '../../../teaching/explain/cluster-situation.js';
-import type { UserAction } from '../../../core/history/run-source.js';
+import type { UserCommandAtEvent } from '../../../core/history/run-source.js';
 import { mostImportantFact } from '../../../core/history/fact-priority.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -34,7 +34,7 @@ interface ShownCaption {
   readonly words: Words;
   readonly branch: number;
   /** The user's last action. The next one has its caption at once. */
-  readonly action: UserAction | undefined;
+  readonly action: UserCommandAtEvent | undefined;
   /** Events up to this number have been considered for a caption. */
   readonly events: number;
   /** The time of the run at which it has been read at this speed, in ms. */
@@ -48,7 +48,7 @@ const shownCaptions = new WeakMap<Raftarium, ShownCaption>();
  * The headline: the last event while the run is paused. While it plays, a caption stays until it can be read, less
  * important events pass without one, and an explanation is only as long as there is time for it.
  */
-export function pacedHeadline(raftarium: Raftarium, words: Words): HeadlineContent {
+export function headlineHeldForReading(raftarium: Raftarium, words: Words): HeadlineContent {
   const state = raftarium.store.getState();
   const { playing, branch, speed } = state;
   if (!playing) {

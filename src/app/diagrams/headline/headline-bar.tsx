@@ -1,7 +1,7 @@
 import { Suspense } from 'react';
 import { currentBookmark, visibleSenderNote } from '../../store/view-actions.js';
-import { predictionOf, type AppState } from '../../store/app-state.js';
-import { LiveActionErrorNotice, LiveButtons } from '../../features/attached/lazy.js';
+import { predictionStateOf, type AppState } from '../../store/app-state.js';
+import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/attached/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
 import {
   isNarratedByLesson,
@@ -12,7 +12,7 @@ import {
 } from '../../ui/app-context.js';
 import { NewcomerGreeting } from './newcomer-greeting.js';
 import { CurrentEventHeadline } from './event-headline.js';
-import { HeadlineOverride, type HeadlineKind } from './headline-overrides.js';
+import { HeadlineOfKind, type HeadlineKind } from './headline-overrides.js';
 import { LessonControls } from '../../features/lesson/lazy.js';
 
 /**
@@ -35,12 +35,12 @@ export function HeadlineBar() {
         ) : name === 'run' && !isRecorded ? (
           <CurrentEventHeadline />
         ) : (
-          <HeadlineOverride name={name} />
+          <HeadlineOfKind name={name} />
         )}
       </Suspense>
       <Suspense>{followsScenario && <ScenarioButtons />}</Suspense>
       <Suspense>{useIsLive() && <LiveActionErrorNotice />}</Suspense>
-      <Suspense>{useIsLive() && <LiveButtons />}</Suspense>
+      <Suspense>{useIsLive() && <LiveClusterButtons />}</Suspense>
       <Suspense>{useAppState(isLesson) && <LessonControls />}</Suspense>
     </section>
   );
@@ -67,7 +67,7 @@ function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {
     return 'lesson';
   if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
   if (tool?.name === 'partition') return 'tool';
-  const pending = predictionOf(tool)?.pending;
+  const pending = predictionStateOf(tool)?.pending;
   if (pending?.answer === null && pending.moment === moment) return 'question';
   if (viewpoint !== null) return 'sight';
   if (causalChain?.entry?.events === moment.world.events) return 'entry';

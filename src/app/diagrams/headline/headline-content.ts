@@ -3,7 +3,7 @@ import { classifySituation } from '../../../teaching/explain/cluster-situation.j
 import type { Moment } from '../../../core/history/moment.js';
 import { mostImportantFact, factPriority } from '../../../core/history/fact-priority.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFact, formatSituation, formatViolation } from '../../../i18n/headlines.js';
+import { formatFactHeadline, formatSituationHeadline, formatViolationHeadline } from '../../../i18n/headlines.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { wasEverCommitted } from '../../../core/safety/check-safety.js';
@@ -39,7 +39,7 @@ export function headlineForMoment(
 ): HeadlineContent {
   const violation = moment.safety.violations.at(-1);
   if (violation?.event === moment.world.events && violation !== undefined) {
-    return formatViolation(words.facts, violation);
+    return formatViolationHeadline(words.facts, violation);
   }
   const mainFact = mostImportantFact(facts) ?? facts.at(-1) ?? null;
   const situation = classifySituation(moment.world, (index, entry) =>
@@ -55,24 +55,24 @@ export function headlineForMoment(
   }
   const section = 'rule' in mainFact ? PAPER_SECTION_BY_RULE[mainFact.rule] : undefined;
   // For an event without a sentence, such as the reply to a heartbeat, the situation is described.
-  const headline = formatFact(words.facts, mainFact);
+  const headline = formatFactHeadline(words.facts, mainFact);
   const others = otherNodesWithFact(mainFact, facts);
   const title =
     others.length === 0 ? headline.title : words.headline.several(headline.title, others);
-  const situationTitle = formatSituation(words.facts, situation).title;
+  const situationTitle = formatSituationHeadline(words.facts, situation).title;
   // The reason only applies to the first node.
   const why = others.length === 0 ? (headline.why ?? situationTitle) : situationTitle;
   const forcedTimeout =
     mainFact.kind.endsWith('-started') && facts.find(({ kind }) => kind === 'timed-out-by-hand');
   // The client's reply is less important than the commit, but belongs to it.
   const clientReply = facts.find((fact) => fact.kind === 'client-answered' && fact !== mainFact);
-  const reasons = [forcedTimeout ? formatFact(words.facts, forcedTimeout).title : why];
+  const reasons = [forcedTimeout ? formatFactHeadline(words.facts, forcedTimeout).title : why];
   const noOp = facts.find((fact) => fact.kind === 'entry-stored' && fact.rule === 'no-op');
-  if (noOp && mainFact.kind === 'became-leader') reasons.push(formatFact(words.facts, noOp).title);
+  if (noOp && mainFact.kind === 'became-leader') reasons.push(formatFactHeadline(words.facts, noOp).title);
   // The vote that makes an election fail also states that result.
   if (situation.kind === 'split' && mainFact.kind.startsWith('vote-'))
-    reasons.unshift(formatSituation(words.facts, situation).title);
-  if (clientReply !== undefined) reasons.unshift(formatFact(words.facts, clientReply).title);
+    reasons.unshift(formatSituationHeadline(words.facts, situation).title);
+  if (clientReply !== undefined) reasons.unshift(formatFactHeadline(words.facts, clientReply).title);
   return {
     title,
     why: reasons.reduce((before, next) => `${withChineseFullStop(before)} ${next}`).trim(),
@@ -109,5 +109,5 @@ function situationHeadline(situation: ClusterSituation, words: Words): HeadlineC
     'rule' in situation
       ? PAPER_SECTION_BY_RULE[situation.rule]
       : (SECTION_BY_SITUATION[situation.kind] ?? '§5.2');
-  return { ...formatSituation(words.facts, situation), ...(section !== '' && { section }) };
+  return { ...formatSituationHeadline(words.facts, situation), ...(section !== '' && { section }) };
 }

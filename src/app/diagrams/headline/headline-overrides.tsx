@@ -2,10 +2,10 @@ import { useIsRecorded } from '../../ui/app-context.js';
 import { PartitionHeadline } from '../../features/faults/lazy.js';
 import { ViolationHeadline } from '../../features/bug-lab/lazy.js';
 import { WrongStepHeadline } from '../../features/trace-report/lazy.js';
-import { BookmarkCaption, DescriptionHeadline } from '../../features/scenarios/lazy.js';
+import { BookmarkCaption, RunIntroHeadline } from '../../features/scenarios/lazy.js';
 import { CurrentEventHeadline } from './event-headline.js';
 import { MembershipHeadline } from '../../features/members/lazy.js';
-import { LoadProgressBanner, LoadNotesBanner, LoadProblemsBanner } from './load-banners.js';
+import { LoadProgressBanner, LoadWarningsBanner, LoadProblemsBanner } from './load-banners.js';
 import { SenderNoteHeadline } from '../../features/share/lazy.js';
 import { PredictionHeadline } from '../../features/predict/lazy.js';
 import { NodeViewHeadline } from '../../features/node-knowledge/lazy.js';
@@ -16,14 +16,14 @@ import { LectureSlideHeadline } from '../../features/presenter/lazy.js';
 const HEADLINE_COMPONENTS = {
   opening: LoadProgressBanner,
   problems: LoadProblemsBanner,
-  notes: LoadNotesBanner,
+  notes: LoadWarningsBanner,
   remark: SenderNoteHeadline,
   broken: ViolationHeadline,
   tool: PartitionHeadline,
   question: PredictionHeadline,
   sight: NodeViewHeadline,
   entry: UncommittedEntryHeadline,
-  description: DescriptionHeadline,
+  description: RunIntroHeadline,
   caption: BookmarkCaption,
   sign: LectureSlideHeadline,
   members: MembershipHeadline,
@@ -34,7 +34,7 @@ const HEADLINE_COMPONENTS = {
 export type HeadlineKind = keyof typeof HEADLINE_COMPONENTS;
 
 /** Shows the headline of the given kind. In a recorded run, a wrong step comes before the run's own headline. */
-export function HeadlineOverride({ name }: { readonly name: HeadlineKind }) {
+export function HeadlineOfKind({ name }: { readonly name: HeadlineKind }) {
   const Component = HEADLINE_COMPONENTS[name];
   const mayShowWrongStep = useIsRecorded() && (name === 'run' || name === 'broken');
   return mayShowWrongStep ? <WrongStepHeadline otherwise={<Component />} /> : <Component />;

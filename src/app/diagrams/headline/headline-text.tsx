@@ -1,6 +1,6 @@
 import { useLayoutEffect, type ReactNode } from 'react';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { keepTogether } from '../../ui/keep-together.js';
+import { withNonBreakingPhrases } from '../../ui/keep-together.js';
 import { fitHeadline } from './fit-headline.js';
 
 /** A headline and its reason, in a space of fixed size. If they do not fit, whole sentences are left out. */
@@ -43,12 +43,12 @@ export function HeadlineText({
   }, [container]);
   return (
     <div className="headline" ref={container}>
-      <h1>{keepTogether(title)}</h1>
+      <h1>{withNonBreakingPhrases(title)}</h1>
       <p className={brief === undefined ? undefined : 'has-brief'}>
-        {brief !== undefined && <span className="brief">{keepTogether(brief)}</span>}
+        {brief !== undefined && <span className="brief">{withNonBreakingPhrases(brief)}</span>}
         {splitSentences(why).map((sentence) => (
           <span key={sentence} className="part">
-            {keepTogether(sentence)}
+            {withNonBreakingPhrases(sentence)}
           </span>
         ))}{' '}
         {cite !== undefined && <span className="cite part">{cite}</span>} {children}

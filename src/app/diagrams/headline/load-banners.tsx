@@ -27,7 +27,7 @@ export function LoadProblemsBanner() {
 }
 
 /** Differences from the saved run, and fields that were ignored. */
-export function LoadNotesBanner() {
+export function LoadWarningsBanner() {
   const words = useCatalogWords(fileProblemWords);
   const { raftarium } = useApp();
   const notes = useAppState((state) => state.loadNotes);

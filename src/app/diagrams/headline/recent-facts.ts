@@ -1,6 +1,6 @@
 import type { Moment, TimedFact } from '../../../core/history/moment.js';
 import { factPriority } from '../../../core/history/fact-priority.js';
-import { hasFactRole } from '../../../core/history/fact-traits.js';
+import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 
 /** Minimum priority of an event that gets a headline while the run plays. */
@@ -12,7 +12,7 @@ const [MAX_AGE_REAL_MS, MIN_RECENT_SIMULATED_MS] = [3000, 150];
 const NETWORK_CHANGE_PRIORITY = 10;
 
 export const captionPriorityOf = (fact: Fact): number =>
-  hasFactRole(fact, 'sets cuts') ? NETWORK_CHANGE_PRIORITY : factPriority(fact);
+  hasFactPurpose(fact, 'sets cuts') ? NETWORK_CHANGE_PRIORITY : factPriority(fact);
 
 /** True if the fact's node has changed its role or term since. */
 function isOutdated({ world, timeline }: Moment, { fact, at }: TimedFact): boolean {

@@ -1,18 +1,18 @@
 import { classifySituation } from '../../../teaching/explain/cluster-situation.js';
 import { mostImportantFact, factPriority } from '../../../core/history/fact-priority.js';
 import type { Moment } from '../../../core/history/moment.js';
-import { hasFactRole } from '../../../core/history/fact-traits.js';
+import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import type { AnnouncementWords } from '../../../i18n/en/announcements.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFact, formatSituation } from '../../../i18n/headlines.js';
+import { formatFactHeadline, formatSituationHeadline } from '../../../i18n/headlines.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
-import { currentMode, modeDepth } from '../../store/modes.js';
+import { currentPageMode, countActivePageModes } from '../../store/modes.js';
 import { formatSpeed } from '../../store/playback-speeds.js';
-import { predictionOf, type AppState } from '../../store/app-state.js';
+import { predictionStateOf, type AppState } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { isNarratedByLesson } from '../../ui/app-context.js';
-import { modeName } from '../../ui/mode-name.js';
+import { pageModeLabel } from '../../ui/mode-name.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { describeMessageInFlight } from '../stage/message-descriptions.js';
 import { pausedHeadline } from './headline-content.js';
@@ -71,7 +71,7 @@ export function describeSelectionChange(
       const previous = before.selection;
       const isSame = previous?.kind === 'message' && previous.exchange.id === exchange.id;
       // A question about the message names it already.
-      return isSame || predictionOf(tool) !== undefined
+      return isSame || predictionStateOf(tool) !== undefined
         ? null
         : describeMessageInFlight(exchange, world.time, words);
     }
@@ -103,24 +103,24 @@ export function describeShortcutEffects(
 }
 
 /** A new view, and the mode that the page has entered or left. */
-export function describeModeChanges(
+export function describeViewAndModeChanges(
   now: AppState,
   before: AppState,
   words: ScreenReaderWords,
 ): readonly string[] {
   const { aloud, view } = words;
-  const [depth, depthBefore] = [modeDepth(now), modeDepth(before)];
+  const [depth, depthBefore] = [countActivePageModes(now), countActivePageModes(before)];
   return [
     now.view !== before.view && `${view.names[now.view]}.`,
-    depth > depthBefore && isAnnounced(now) && aloud.state(modeName(now, words) ?? '', true),
-    depth < depthBefore && isAnnounced(before) && aloud.state(modeName(before, words) ?? '', false),
+    depth > depthBefore && isAnnounced(now) && aloud.state(pageModeLabel(now, words) ?? '', true),
+    depth < depthBefore && isAnnounced(before) && aloud.state(pageModeLabel(before, words) ?? '', false),
     depth === 0 && depthBefore > 0 && before.subject !== null && aloud.freePlay,
   ].filter((sentence) => typeof sentence === 'string');
 }
 
 /** A sheet takes the focus, and a scenario and a detour have announcements of their own. */
 function isAnnounced(state: AppState): boolean {
-  const mode = currentMode(state);
+  const mode = currentPageMode(state);
   return mode !== 'sheet' && mode !== 'subject' && mode !== 'detour';
 }
 
@@ -132,7 +132,7 @@ function describeNewSplitVote(moment: Moment, before: AppState, words: Words): r
   const situation = classifySituation(moment.world);
   if (situation.kind !== 'split' || classifySituation(before.moment.world).kind === 'split')
     return [];
-  return [formatSituation(words.facts, situation).title];
+  return [formatSituationHeadline(words.facts, situation).title];
 }
 
 /** Only the latest announcement on each topic matters. */
@@ -160,11 +160,11 @@ export function announcementsBetween(
     // A scenario is often about changes of the network.
     if (
       mainFact === null ||
-      !(factPriority(mainFact) >= MIN_ANNOUNCED_PRIORITY || hasFactRole(mainFact, 'sets cuts'))
+      !(factPriority(mainFact) >= MIN_ANNOUNCED_PRIORITY || hasFactPurpose(mainFact, 'sets cuts'))
     )
       return [];
     const node = 'node' in mainFact ? mainFact.node : '';
-    const { title, why } = formatFact(words.facts, mainFact);
+    const { title, why } = formatFactHeadline(words.facts, mainFact);
     // Without its reason, this one sounds like a bug.
     const text = mainFact.kind === 'commit-withheld' ? joinSentences([title, why ?? '']) : title;
     return { topic: `${mainFact.kind} ${node}`, text };
@@ -190,7 +190,7 @@ export function replyAnnouncementsBetween(
     : [
         {
           topic: 'answer',
-          text: `${clientRequest.command}: ${formatFact(words.facts, fact).title}`,
+          text: `${clientRequest.command}: ${formatFactHeadline(words.facts, fact).title}`,
         },
       ];
 }

@@ -10,7 +10,7 @@ import { isAwaitingQuizAnswer } from '../../ui/awaits-answer.js';
 import {
   replyAnnouncementsBetween,
   describeShortcutEffects,
-  describeModeChanges,
+  describeViewAndModeChanges,
   describeMomentChange,
   announcementsBetween,
   describeSelectionChange,
@@ -43,7 +43,7 @@ export function startScreenReaderNarration(
       now.subject?.name !== before.subject?.name || now.subject?.title !== before.subject?.title;
     if (now.subject !== null && hasNewSubject && now.moment !== before.moment)
       void announceSubject(now.subject);
-    for (const sentence of describeModeChanges(now, before, words()))
+    for (const sentence of describeViewAndModeChanges(now, before, words()))
       announcer.announceNow(sentence);
     if (isOnDetour(before) && now.branch.id === before.detourStart?.branch)
       announcer.announceNow(hints().back);

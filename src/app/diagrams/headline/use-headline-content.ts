@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
-import { pacedHeadline } from './caption-pacing.js';
+import { headlineHeldForReading } from './caption-pacing.js';
 import { pausedHeadline, type HeadlineContent } from './headline-content.js';
 
 /** Minimum real time between two checks for the next caption. */
@@ -21,8 +21,8 @@ export function useHeadlineContent(): HeadlineContent {
   useEffect(() => {
     // The next one can be due while nothing happens.
     return playing
-      ? frames.add(() => setContent(pacedHeadline(raftarium, words)), POLL_INTERVAL_MS)
+      ? frames.add(() => setContent(headlineHeldForReading(raftarium, words)), POLL_INTERVAL_MS)
       : undefined;
   }, [playing, frames, raftarium, words]);
-  return pacedHeadline(raftarium, words) ?? pausedHeadline({ moment, preferences }, words);
+  return headlineHeldForReading(raftarium, words) ?? pausedHeadline({ moment, preferences }, words);
 }

@@ -1,5 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
-import type { LogWords } from '../../../i18n/en/log.js';
+import type { VotesAndLogMarksWords } from '../../../i18n/en/log.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
 import {
@@ -9,8 +9,8 @@ import {
   type Configuration,
 } from '../../../core/raft/configuration.js';
 import { configurationOf } from '../../../core/raft/node.js';
-import type { Server } from '../../../core/server/server.js';
-import { skippedEntriesOf } from './skipped-entries.js';
+import type { RaftServer } from '../../../core/server/server.js';
+import { createIsSkippedDuplicate } from './skipped-entries.js';
 
 /** An entry's CSS class, its text in the cell, and its description for screen readers. */
 export interface EntryAppearance {
@@ -20,12 +20,12 @@ export interface EntryAppearance {
 }
 
 export function entryAppearancesOf(
-  server: Server,
+  server: RaftServer,
   moment: Moment,
-  words: LogWords,
+  words: VotesAndLogMarksWords,
 ): (index: number) => EntryAppearance {
   const { node } = server;
-  const isSkipped = skippedEntriesOf(server, moment);
+  const isSkipped = createIsSkippedDuplicate(server, moment);
   return (index) => {
     const { command, session, configuration } = node.log.at(index);
     const text = shortCommand(command);
@@ -64,7 +64,7 @@ export function entryAppearancesOf(
 function formatMembershipChange(
   before: Configuration,
   after: Configuration,
-  words: LogWords,
+  words: VotesAndLogMarksWords,
 ): string {
   if (isJointConfiguration(after)) return words.joint;
   if (isJointConfiguration(before)) return words.sets.new;

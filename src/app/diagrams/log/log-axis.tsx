@@ -1,7 +1,7 @@
 import type { Ref } from 'react';
 import { useWords } from '../../ui/app-context.js';
-import { useTextSize } from '../../ui/use-text-size.js';
-import { boxOf, type LogColumns } from './log-columns.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { indexRangeBounds, type LogColumns } from './log-columns.js';
 
 /** Width of a digit, in em. */
 const DIGIT_EM = 0.55;
@@ -15,7 +15,7 @@ interface Props {
 /** The headings above the rows. An index that is too wide for its column keeps its last digits. */
 export function LogAxis({ columns, trackRef }: Props) {
   const { log } = useWords();
-  const em = useTextSize();
+  const em = useRootFontSizePx();
   return (
     <div className="log-axis" aria-hidden="true">
       <span />
@@ -27,7 +27,7 @@ export function LogAxis({ columns, trackRef }: Props) {
       </span>
       <div ref={trackRef}>
         {columns.ranges.map(({ from, to }) => {
-          const box = boxOf(columns, { from, to });
+          const box = indexRangeBounds(columns, { from, to });
           const labels =
             from === to ? [`${to}`, `…${`${to}`.slice(-2)}`] : [`${from}–${to}`, `…${to}`];
           return (

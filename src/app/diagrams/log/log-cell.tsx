@@ -1,7 +1,7 @@
 import type { Words } from '../../../i18n/en/words.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
 import type { Entry } from '../../../core/raft/node.js';
-import { isServerRunning, type Server } from '../../../core/server/server.js';
+import { isServerRunning, type RaftServer } from '../../../core/server/server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { buttonPressProps } from '../space-time/press-props.js';
 import { termColorClass } from '../../ui/formatting.js';
@@ -12,7 +12,7 @@ import { loadCauses } from '../../features/causes/lazy.js';
 export type CellState = keyof Words['log']['states'];
 
 /** The room in a cell. */
-export interface CellRoom {
+export interface CellSpace {
   readonly widthEm: number;
   readonly isTall: boolean;
 }
@@ -22,11 +22,11 @@ interface Props {
   readonly entry: Entry;
   readonly index: number;
   readonly state: CellState;
-  readonly room: CellRoom;
+  readonly room: CellSpace;
   readonly appearance?: EntryAppearance | undefined;
 }
 
-export function logCellState(server: Server, index: number): CellState {
+export function logCellState(server: RaftServer, index: number): CellState {
   if (server.status === 'down') return 'kept';
   if (!isServerRunning(server)) return 'seen';
   return index <= server.node.commitIndex ? 'committed' : 'stored';
@@ -37,7 +37,7 @@ const CHAR_EM = 0.5;
 const MIN_WIDTH_EM = { beside: 4.25, above: 2, term: 1.6 } as const;
 
 /** The CSS class for a cell's form: the request beside the term, above it, the term alone, or only its number. */
-export function cellFormOf(text: string, { widthEm, isTall }: CellRoom): string {
+export function cellLayoutClassOf(text: string, { widthEm, isTall }: CellSpace): string {
   const textEm = textWidthInChars(text) * CHAR_EM;
   if (widthEm >= MIN_WIDTH_EM.beside) return isTall && textEm + 2.6 > widthEm ? 'above' : 'beside';
   if (isTall && widthEm >= Math.max(MIN_WIDTH_EM.above, textEm + 0.4)) return 'above';
@@ -61,7 +61,7 @@ export function LogCell({ node, entry, index, state, room, appearance }: Props) 
   });
   return (
     <span
-      className={`cell ${state} ${termColorClass(entry.term)} ${cellFormOf(text, room)} ${appearance?.className ?? ''}`}
+      className={`cell ${state} ${termColorClass(entry.term)} ${cellLayoutClassOf(text, room)} ${appearance?.className ?? ''}`}
       role="button"
       tabIndex={-1}
       aria-label={words.log.cellOf(node, label)}

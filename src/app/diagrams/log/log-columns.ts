@@ -15,7 +15,7 @@ export interface LogColumns {
 }
 
 /** The parts of the logs that matter when not everything fits. */
-export interface LogOutline {
+export interface LogLandmarks {
   /** Length of the longest log. */
   readonly length: number;
   /** No log has an entry up to this index, because snapshots replace them all. */
@@ -41,7 +41,7 @@ const MIN_COLUMNS = 3;
  * that the user opened. The cost depends on the width, not on the length of the logs.
  */
 export function layOutColumns(
-  outline: LogOutline,
+  outline: LogLandmarks,
   width: number,
   em: number,
   opened: number | null = null,
@@ -75,7 +75,7 @@ const singleIndex = (index: number): IndexRange => ({ from: index, to: index });
 
 /** Starts with the entries that must be visible, and adds detail while there is room. */
 function foldToFit(
-  { length, compacted, pinned, breaks }: LogOutline,
+  { length, compacted, pinned, breaks }: LogLandmarks,
   opened: number | null,
   capacity: number,
   slotsOf: (column: IndexRange) => number,
@@ -124,7 +124,7 @@ function placeColumns(
 }
 
 /** The position of some indexes in their row, in px. */
-export function boxOf(
+export function indexRangeBounds(
   { x }: Pick<LogColumns, 'x'>,
   { from, to }: IndexRange,
 ): { readonly left: number; readonly width: number } {

@@ -1,17 +1,17 @@
 import type { ReactNode } from 'react';
-import { logWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
 import type { Log } from '../../../core/raft/log.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
-import { useTextSize } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
 import { entryAppearancesOf } from './entry-appearance.js';
 import { LogCell, logCellState, type CellState } from './log-cell.js';
-import { boxOf, type IndexRange, type LogColumns } from './log-columns.js';
+import { indexRangeBounds, type IndexRange, type LogColumns } from './log-columns.js';
 import { LogFold } from './log-fold.js';
 import { SnapshotBlock } from './snapshot-block.js';
 
 interface Props {
-  readonly server: Server;
+  readonly server: RaftServer;
   readonly columns: LogColumns;
   readonly isTall: boolean;
   /** These replace the server's own log and states, to show what another server knows of them. */
@@ -27,8 +27,8 @@ export function LogEntries(props: Props) {
   const { server, columns, isTall, log = server.node.log, renderMissing, onOpenFold } = props;
   const { stateAt = (index: number) => logCellState(server, index) } = props;
   const { raftarium } = useApp();
-  const words = useCatalogWords(logWords);
-  const em = useTextSize();
+  const words = useCatalogWords(votesAndLogMarksWords);
+  const em = useRootFontSizePx();
   const { id } = server;
   const appearanceOf =
     log === server.node.log
@@ -44,7 +44,7 @@ export function LogEntries(props: Props) {
     const from = Math.max(column.from, log.start + 1);
     if (from > column.to) return null;
     const to = from > log.length ? column.to : Math.min(column.to, log.length);
-    const box = boxOf(columns, { from, to });
+    const box = indexRangeBounds(columns, { from, to });
     const widthEm = box.width / em;
     const shared = { node: id, state: stateAt(to) };
     const content =

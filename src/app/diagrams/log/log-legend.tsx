@@ -1,5 +1,5 @@
 import { findLeader } from '../../../core/simulation/world.js';
-import { logWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
 import { useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
@@ -9,7 +9,7 @@ const CELL_STATES = ['committed', 'stored', 'kept'] as const;
 /** Explains the cells, in the colour of the newest entry. Items that do not fit are left out. */
 export function CellStateLegend({ tabIndex = 0 }: { readonly tabIndex?: number }) {
   const { log } = useWords();
-  const { snapshot } = useCatalogWords(logWords);
+  const { snapshot } = useCatalogWords(votesAndLogMarksWords);
   const term = useAppState(({ moment: { world } }) => {
     const entries = (findLeader(world) ?? world.servers[0])?.node.log;
     return entries?.has(entries.length) ? Math.max(1, entries.at(entries.length).term) : 1;

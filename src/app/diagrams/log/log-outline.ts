@@ -1,14 +1,14 @@
 import { greatest, min } from 'd3';
 import { isSameEntry, Log } from '../../../core/raft/log.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
-import type { LogOutline } from './log-columns.js';
+import type { LogLandmarks } from './log-columns.js';
 
 /** More folds than this do not fit on any screen. */
 const MAX_TERM_BREAKS = 12;
 
 /** Finds the entries that must stay in view, besides those at the `mentioned` indexes. */
-export function outlineLogs(servers: readonly Server[], mentioned: readonly number[]): LogOutline {
+export function findLogLandmarks(servers: readonly RaftServer[], mentioned: readonly number[]): LogLandmarks {
   const logs = servers.map(({ node }) => node.log).filter(({ length }) => length > 0);
   const longest = greatest(logs, ({ length }) => length) ?? Log.empty;
   const conflicts = logs.flatMap((a, i) =>

@@ -2,7 +2,7 @@ import { max } from 'd3';
 import { Suspense, useCallback, useState } from 'react';
 import { mostImportantFact } from '../../../core/history/fact-priority.js';
 import { factTrait } from '../../../core/history/fact-traits.js';
-import { isServerRunning, type Server } from '../../../core/server/server.js';
+import { isServerRunning, type RaftServer } from '../../../core/server/server.js';
 import { findLeader, findServer } from '../../../core/simulation/world.js';
 import type { AppState } from '../../store/app-state.js';
 import {
@@ -14,15 +14,15 @@ import {
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { useNodeView } from '../../ui/use-node-view.js';
-import { useTextSize } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
 import { findViolationAt } from '../../ui/violation-at.js';
 import { NodeViewLogRow } from '../../features/node-knowledge/lazy.js';
 import { focusAdjacentCell } from './arrow-key-navigation.js';
 import { LogAxis } from './log-axis.js';
 import { layOutColumns } from './log-columns.js';
 import { CellStateLegend } from './log-legend.js';
-import { outlineLogs } from './log-outline.js';
-import { isRepairing } from './log-repair.js';
+import { findLogLandmarks } from './log-outline.js';
+import { isRepairingFollowerLog } from './log-repair.js';
 import { LogRow } from './log-row.js';
 import { layOutRows, rowCssVariables } from './row-layout.js';
 import { SafetyMenu } from './safety-menu.js';
@@ -32,11 +32,11 @@ export function LogPanel() {
   const words = useWords().log;
   const world = useWorldIgnoringTimers();
   const { servers } = world;
-  const em = useTextSize();
+  const em = useRootFontSizePx();
   const [list, { height }] = useElementSize<HTMLDivElement>();
   const [track, { width }] = useElementSize<HTMLDivElement>();
   const mentioned = useAppState(mentionedIndexes, (a, b) => a.join() === b.join());
-  const outline = outlineLogs(servers, mentioned);
+  const outline = findLogLandmarks(servers, mentioned);
   const [opened, onOpenFold] = useOpenedFold(outline.length);
   const columns = layOutColumns(outline, width, em, opened);
   const rows = layOutRows(height, em, servers.length);
@@ -52,15 +52,15 @@ export function LogPanel() {
   const leader = findLeader(world);
   const selected = findServer(world, nodeView?.knowledge.node ?? selectedId);
 
-  function markingLeaderOf(server: Server): Server | null {
+  function markingLeaderOf(server: RaftServer): RaftServer | null {
     if (selected?.node.leadership) return selected === server ? null : selected;
     if (nodeView !== null || leader === null || leader === server) return null;
-    return isLesson || isRepairing(leader, server) ? leader : null;
+    return isLesson || isRepairingFollowerLog(leader, server) ? leader : null;
   }
 
   // Without a leader, the longest log may be the wrong one, so only committed entries count.
   const fullLength = leader?.node.log.length ?? max(servers, ({ node }) => node.commitIndex) ?? 0;
-  function entriesBehind(server: Server): number {
+  function entriesBehind(server: RaftServer): number {
     const behind = fullLength - server.node.log.length;
     // Every running follower is one entry behind after each request.
     return nodeView === null && behind > (isServerRunning(server) ? 1 : 0) ? behind : 0;

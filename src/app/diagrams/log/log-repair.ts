@@ -1,8 +1,8 @@
-import { isServerRunning, type Server } from '../../../core/server/server.js';
+import { isServerRunning, type RaftServer } from '../../../core/server/server.js';
 import { firstConflictOf } from './log-outline.js';
 
 /** True while a leader brings a follower's log in line with its own, as opposed to sending it the newest entries. */
-export function isRepairing({ node: leader }: Server, follower: Server): boolean {
+export function isRepairingFollowerLog({ node: leader }: RaftServer, follower: RaftServer): boolean {
   const next = leader.leadership?.nextIndex[follower.id];
   if (next === undefined || !isServerRunning(follower)) return false;
   const { log } = follower.node;

@@ -1,6 +1,6 @@
 import { memo, Suspense, type ReactNode } from 'react';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
-import { isServerRunning, roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { isServerRunning, roleOrStatusOf, type RaftServer } from '../../../core/server/server.js';
 import { useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { termColorClass } from '../../ui/formatting.js';
@@ -11,16 +11,16 @@ import { LogCauseHighlights } from '../../features/causes/lazy.js';
 import type { LogColumns } from './log-columns.js';
 import { LogEntries } from './log-entries.js';
 import {
-  BehindNote,
+  MissingEntriesLabel,
   ConflictRangeBracket,
   MatchAndNextIndexMarks,
-  TransferNote,
+  LeadershipTransferLabel,
 } from './row-annotations.js';
 
 export interface LogRowProps {
-  readonly server: Server;
+  readonly server: RaftServer;
   /** The leader whose matchIndex and nextIndex for this follower are shown above the row. */
-  readonly leader: Server | null;
+  readonly leader: RaftServer | null;
   readonly columns: LogColumns;
   readonly isTall: boolean;
   readonly onOpenFold?: (index: number) => void;
@@ -68,10 +68,10 @@ export const LogRow = memo(function LogRow(props: Props) {
           {...{ server, columns, isTall, onOpenFold }}
           renderMissing={({ from }) => from > log.length + behind && <i className="missing-dot" />}
         />
-        {behind > 0 && <BehindNote length={log.length} behind={behind} columns={columns} />}
+        {behind > 0 && <MissingEntriesLabel length={log.length} behind={behind} columns={columns} />}
         {hasMarks && <MatchAndNextIndexMarks leader={leader} follower={id} columns={columns} />}
         {hasMarks && <ConflictRangeBracket follower={id} columns={columns} />}
-        {transferTo !== undefined && <TransferNote to={transferTo} />}
+        {transferTo !== undefined && <LeadershipTransferLabel to={transferTo} />}
         <Suspense>
           {violation && <ConflictingEntryMark node={id} violation={violation} columns={columns} />}
         </Suspense>
@@ -102,7 +102,7 @@ export function RowHeading({
   isTermKnown,
   isVoteKnown,
 }: {
-  readonly server: Server;
+  readonly server: RaftServer;
   readonly isTermKnown: boolean;
   readonly isVoteKnown: boolean;
 }): ReactNode {
@@ -124,7 +124,7 @@ export function RowHeading({
   );
 }
 
-export function ServerName({ server }: { readonly server: Server }) {
+export function ServerName({ server }: { readonly server: RaftServer }) {
   return (
     <div className="log-name">
       <RoleIcon role={roleOrStatusOf(server)} />

@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import { logWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
 import { tallyVoterSet, type VoterSets } from '../../../core/raft/quorum.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import './majority-tallies.css';
@@ -15,7 +15,7 @@ interface Props {
 
 /** A tally for each set of voters: one field per server, and a post after those that make a majority. */
 export function MajorityTallies({ voters, counted, singleSetLabel, ariaLabel }: Props) {
-  const names = useCatalogWords(logWords).sets;
+  const names = useCatalogWords(votesAndLogMarksWords).sets;
   return voters.map((set, i) => {
     const { count, needed } = tallyVoterSet(set, counted);
     const name = voters.length === 1 ? 'only' : i === 0 ? 'old' : 'new';

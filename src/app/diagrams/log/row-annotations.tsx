@@ -1,9 +1,9 @@
-import { logWords } from '../../../i18n/catalogs/log.js';
-import type { Server } from '../../../core/server/server.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import type { World } from '../../../core/simulation/world.js';
 import { useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
-import { useTextSize } from '../../ui/use-text-size.js';
-import { boxOf, type LogColumns } from './log-columns.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { indexRangeBounds, type LogColumns } from './log-columns.js';
 
 interface FollowerProps {
   readonly follower: string;
@@ -14,7 +14,7 @@ interface FollowerProps {
 const BEHIND_WORDS_EM = 4.2;
 
 /** Spans the entries that a short log lacks. */
-export function BehindNote({
+export function MissingEntriesLabel({
   length,
   behind,
   columns,
@@ -24,8 +24,8 @@ export function BehindNote({
   readonly columns: LogColumns;
 }) {
   const text = useWords().log.behind(behind);
-  const box = boxOf(columns, { from: length + 1, to: length + behind });
-  const fits = box.width >= BEHIND_WORDS_EM * useTextSize();
+  const box = indexRangeBounds(columns, { from: length + 1, to: length + behind });
+  const fits = box.width >= BEHIND_WORDS_EM * useRootFontSizePx();
   return (
     <p className="log-behind" style={box} title={text}>
       <i />
@@ -43,9 +43,9 @@ export function MatchAndNextIndexMarks({
   leader,
   follower,
   columns,
-}: FollowerProps & { readonly leader: Server }) {
+}: FollowerProps & { readonly leader: RaftServer }) {
   const words = useWords().log;
-  const em = useTextSize();
+  const em = useRootFontSizePx();
   const match = leader.node.leadership?.matchIndex[follower] ?? 0;
   const next = leader.node.leadership?.nextIndex[follower] ?? 1;
   const middleOf = (index: number) => (columns.x(index - 1) + columns.x(index)) / 2;
@@ -89,13 +89,13 @@ function MarkTriangle({ filled }: { readonly filled: boolean }) {
 }
 
 /** Above the row of a leader that is handing over. */
-export function TransferNote({ to }: { readonly to: string }) {
-  return <p className="log-note">{useCatalogWords(logWords).handsOver(to)}</p>;
+export function LeadershipTransferLabel({ to }: { readonly to: string }) {
+  return <p className="log-note">{useCatalogWords(votesAndLogMarksWords).handsOver(to)}</p>;
 }
 
 /** A bracket around the entries that one rejection covers, while it is in flight and when the leader reads it. */
 export function ConflictRangeBracket({ follower, columns }: FollowerProps) {
-  const words = useCatalogWords(logWords);
+  const words = useCatalogWords(votesAndLogMarksWords);
   const conflict = useAppState(
     ({ moment }) => findConflictRange(moment.world, follower),
     (a, b) => JSON.stringify(a) === JSON.stringify(b),
@@ -103,7 +103,7 @@ export function ConflictRangeBracket({ follower, columns }: FollowerProps) {
   if (conflict === null) return null;
   const { from, to, term } = conflict;
   return (
-    <div className="skipped-term" style={boxOf(columns, conflict)}>
+    <div className="skipped-term" style={indexRangeBounds(columns, conflict)}>
       <b>{term === null ? words.skips(to - from + 1) : words.conflict(term)}</b>
     </div>
   );

@@ -1,15 +1,15 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
-import { replicatedStateAt } from '../../../core/server/checkpoints.js';
-import type { Server } from '../../../core/server/server.js';
+import { stateMachineStateAt } from '../../../core/server/checkpoints.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { executeEntry } from '../../../core/server/replicated-state.js';
 
 /**
  * Tells which entries a server skipped as duplicates. For a correct server, this follows from its log. One with a bug
  * may have done otherwise, so its facts decide.
  */
-export function skippedEntriesOf(
-  { id, node }: Server,
+export function createIsSkippedDuplicate(
+  { id, node }: RaftServer,
   { world, feed }: Moment,
 ): (index: number) => boolean {
   const { log, lastApplied } = node;
@@ -18,7 +18,7 @@ export function skippedEntriesOf(
   if (world.oddities.mistakes[id] === undefined && Object.keys(world.edits).length === 0) {
     return (index) =>
       isAppliedWithSession(index) &&
-      executeEntry(replicatedStateAt(log, index - 1), log.at(index), index, FIGURE_2_RULES)
+      executeEntry(stateMachineStateAt(log, index - 1), log.at(index), index, FIGURE_2_RULES)
         .skippedBy !== null;
   }
   let skipped: ReadonlySet<number> | undefined;

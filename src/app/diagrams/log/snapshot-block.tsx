@@ -1,9 +1,9 @@
 import { Archive } from 'lucide-react';
-import { logWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
 import type { Log } from '../../../core/raft/log.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { useTextSize } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
 import { buttonPressProps } from '../space-time/press-props.js';
 
 interface Props {
@@ -18,8 +18,8 @@ const MIN_WIDTH_EM = { name: 4.7, term: 6.8, range: 11 } as const;
 
 /** A snapshot as a bound block, as wide as the entries that it replaces. */
 export function SnapshotBlock({ log: { snapshot, start }, x, press }: Props) {
-  const words = useCatalogWords(logWords);
-  const widthEm = x(start) / useTextSize();
+  const words = useCatalogWords(votesAndLogMarksWords);
+  const widthEm = x(start) / useRootFontSizePx();
   if (snapshot === null) return null;
   const button = press && {
     role: 'button',

@@ -2,7 +2,7 @@ import { Fragment, useEffect, useRef } from 'react';
 import { countBallotsByCandidate, isSplitVote } from '../../../core/history/split-vote.js';
 import type { Ballot, TermVotes } from '../../../core/history/votes.js';
 import type { StoryEvent } from '../../../teaching/story/story-items.js';
-import { logWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
 import { useNodeIds, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { formatMs, termColorClass } from '../../ui/formatting.js';
@@ -16,7 +16,7 @@ const MAX_TERMS = 30;
 
 /** The votes and the winner of each term. */
 export function VoteTable() {
-  const words = useCatalogWords(logWords);
+  const words = useCatalogWords(votesAndLogMarksWords);
   const termName = useWords().term;
   const votes = useAppState((state) => state.moment.votes);
   const ids = useNodeIds();
@@ -97,7 +97,7 @@ function VoterSetTallyRows({
   readonly votes: TermVotes;
   readonly columns: number;
 }) {
-  const words = useCatalogWords(logWords).votes;
+  const words = useCatalogWords(votesAndLogMarksWords).votes;
   return Object.entries(voters ?? {}).map(([candidate, sets]) => (
     <tr key={candidate} className="by-set">
       <td colSpan={columns}>
@@ -124,7 +124,7 @@ function VoteCell({
   readonly voter: string;
   readonly ballots: readonly Ballot[];
 }) {
-  const words = useCatalogWords(logWords);
+  const words = useCatalogWords(votesAndLogMarksWords);
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const shown = granted.length > 0 ? granted : ballots.slice(-1);
   if (shown.length === 0) {
@@ -171,7 +171,7 @@ interface OutcomeProps {
 }
 
 function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: OutcomeProps) {
-  const words = useCatalogWords(logWords);
+  const words = useCatalogWords(votesAndLogMarksWords);
   const { ballots, leader } = votes;
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const counted = countBallotsByCandidate(ballots.filter(({ state }) => state === 'counted'));

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { MessageFlight, LaneEvent } from '../../../teaching/explain/message-traffic.js';
+import type { MessageFlight, SpaceTimeNodeEvent } from '../../../teaching/explain/message-traffic.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
@@ -18,7 +18,7 @@ export function useSpaceTimeWords(): SpaceTimeDiagramWords {
 }
 
 /** A message as a sentence, with sender, receiver and times. */
-export function describeFlight(flight: MessageFlight, words: SpaceTimeDiagramWords): string {
+export function describeMessageFlight(flight: MessageFlight, words: SpaceTimeDiagramWords): string {
   const { exchange, from, to, sentAt, arrivesAt, endsAt, lost } = flight;
   const verb = messageVerbPhrase(exchange, words);
   const { sentence, sentenceLost } = words.spaceTime;
@@ -28,7 +28,7 @@ export function describeFlight(flight: MessageFlight, words: SpaceTimeDiagramWor
 }
 
 /** A short label for an event. */
-export function laneEventLabel(event: LaneEvent, { spaceTime }: SpaceTimeDiagramWords): string {
+export function laneEventLabel(event: SpaceTimeNodeEvent, { spaceTime }: SpaceTimeDiagramWords): string {
   const { events } = spaceTime;
   switch (event.kind) {
     case 'leader':
@@ -53,6 +53,6 @@ export function laneEventLabel(event: LaneEvent, { spaceTime }: SpaceTimeDiagram
   }
 }
 
-export function describeLaneEvent(event: LaneEvent, words: SpaceTimeDiagramWords): string {
+export function describeLaneEvent(event: SpaceTimeNodeEvent, words: SpaceTimeDiagramWords): string {
   return words.spaceTime.event(formatMs(event.at), event.node, laneEventLabel(event, words));
 }

@@ -1,8 +1,8 @@
 import type {
   MessageFlight,
-  LaneEvent,
+  SpaceTimeNodeEvent,
   ElectionTimerSpan,
-  WindowTraffic,
+  SpaceTimeData,
 } from '../../../teaching/explain/message-traffic.js';
 import { messageKeyOf } from '../../../teaching/explain/message-traffic.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
@@ -10,8 +10,8 @@ import type { Box, Point } from '../stage/geometry.js';
 import { isHeartbeat } from '../stage/message-glyphs.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { hasPositiveReply } from '../stage/message-labels.js';
-import { fractionAtBand, partitionBands } from './partition-bands.js';
-import { glyphHalfWidth, shortMessageLabel } from './rpc-labels.js';
+import { lineFractionAtPartition, partitionBarrierBoxes } from './partition-bands.js';
+import { messageShapeHalfWidth, shortMessageLabel } from './rpc-labels.js';
 import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';
 import { timerWedgeShape, nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
 import { laneEventLabel, type SpaceTimeDiagramWords } from './diagram-words.js';
@@ -34,7 +34,7 @@ export interface PlacedMessage {
 
 export interface PlacedEvent extends Point {
   readonly key: string;
-  readonly event: LaneEvent;
+  readonly event: SpaceTimeNodeEvent;
   readonly label: PlacedLabel | null;
 }
 
@@ -61,7 +61,7 @@ const BOLD_CHAR_WIDTH_EM = 0.545;
 const LABEL_PADDING_EM = 0.3;
 
 /** A refused or reset connection is not a message: nothing comes back from a crashed server. */
-export function withoutFailedReplies(traffic: WindowTraffic): WindowTraffic {
+export function withoutConnectionErrors(traffic: SpaceTimeData): SpaceTimeData {
   const flights = traffic.flights.filter(
     ({ exchange: { phase, reply } }) =>
       phase !== 'reply' || reply?.failure == null || reply.failure === 'bad-answer',
@@ -70,13 +70,13 @@ export function withoutFailedReplies(traffic: WindowTraffic): WindowTraffic {
 }
 
 /** True if there are too many messages to draw without zooming in. */
-export function hasTooManyMessages({ flights }: WindowTraffic): boolean {
+export function hasTooManyMessages({ flights }: SpaceTimeData): boolean {
   return flights.length > MAX_MESSAGES;
 }
 
 /** Finds a place for everything. The places of marks are fixed, then come glyphs, then labels. */
 export function placeSpaceTimeElements(
-  traffic: WindowTraffic,
+  traffic: SpaceTimeData,
   layout: SpaceTimeLayout,
   x: (time: number) => number,
   words: SpaceTimeDiagramWords,
@@ -87,7 +87,7 @@ export function placeSpaceTimeElements(
   for (const y of layout.middles) {
     collisions.addBox(boxCenteredAt({ x: width / 2, y }, 3 * width, layout.thin + 2));
   }
-  const bands = partitionBands(traffic.partitions, layout, x);
+  const bands = partitionBarrierBoxes(traffic.partitions, layout, x);
   const bandLabel = placeBandLabel(bands, words.spaceTime.partition, layout);
   for (const box of bandLabel === null ? bands : [...bands, bandLabel]) collisions.addBox(box);
   const lines = shown.flatMap((flight) => {
@@ -161,7 +161,7 @@ function lineOf(
   };
   if (arrives(flight)) return { line: fullLine, endsAtBand: false };
   const fraction = (flight.endsAt - flight.sentAt) / (flight.arrivesAt - flight.sentAt || 1);
-  const atBand = flight.exchange.lost === 'cut' ? fractionAtBand(fullLine, bands) : null;
+  const atBand = flight.exchange.lost === 'cut' ? lineFractionAtPartition(fullLine, bands) : null;
   const end = Math.min(fraction, atBand ?? (flight.lost ? LOST_AT_FRACTION : 1));
   return {
     line: { from: fullLine.from, to: pointAlongLine(fullLine, end) },
@@ -170,14 +170,14 @@ function lineOf(
 }
 
 interface Mark {
-  readonly event: LaneEvent;
+  readonly event: SpaceTimeNodeEvent;
   readonly point: Point;
   readonly box: Box;
 }
 
 /** The marks of the events. If two fall on the same time and lane, the later one is placed beside the earlier one. */
 function placeEventMarks(
-  events: readonly LaneEvent[],
+  events: readonly SpaceTimeNodeEvent[],
   layout: SpaceTimeLayout,
   x: (time: number) => number,
 ): readonly Mark[] {
@@ -197,7 +197,7 @@ function movedTo(x: number, { event, point, box }: Mark): Mark {
 }
 
 function placeEventMark(
-  event: LaneEvent,
+  event: SpaceTimeNodeEvent,
   layout: SpaceTimeLayout,
   x: (time: number) => number,
 ): Mark {
@@ -227,7 +227,7 @@ function placeGlyph(
   const gaps = Math.abs(layout.ids.indexOf(flight.from) - layout.ids.indexOf(flight.to));
   const fractions = Array.from({ length: gaps }, (_, i) => (i + 0.5) / gaps);
   if (exchange.phase !== 'reply') fractions.reverse();
-  const width = 2 * glyphHalfWidth(exchange) * layout.scale + 4;
+  const width = 2 * messageShapeHalfWidth(exchange) * layout.scale + 4;
   const height = 30 * layout.scale;
   for (const fraction of flight.lost ? [0.45 / gaps] : fractions) {
     const point = pointAlongLine(line, fraction);
@@ -297,7 +297,7 @@ function placeMessageLabel(
   if (text === '') return null;
   const [height, padding] = [LINE_HEIGHT_EM * layout.em, LABEL_PADDING_EM * layout.em];
   const width = textWidthInChars(text) * CHAR_WIDTH_EM * layout.em + padding;
-  const clearance = padding + (glyph === null ? 0 : glyphHalfWidth(exchange) * layout.scale);
+  const clearance = padding + (glyph === null ? 0 : messageShapeHalfWidth(exchange) * layout.scale);
   const fractions = glyph === null ? [0.5, 0.35, 0.65] : [0];
   const candidates = fractions.flatMap((fraction) => {
     const { x, y } = glyph ?? pointAlongLine(line, fraction);

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { LaneEvent } from '../../../teaching/explain/message-traffic.js';
+import type { SpaceTimeNodeEvent } from '../../../teaching/explain/message-traffic.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 
 const SNAPSHOT_ICON = (
@@ -9,7 +9,7 @@ const SNAPSHOT_ICON = (
   </>
 );
 
-const ICON_BY_KIND: Readonly<Record<LaneEvent['kind'], ReactNode>> = {
+const ICON_BY_KIND: Readonly<Record<SpaceTimeNodeEvent['kind'], ReactNode>> = {
   election: <rect className="outline" x="-8" y="-8" width="16" height="16" rx="1" />,
   leader: (
     <>
@@ -70,6 +70,6 @@ const ICON_BY_KIND: Readonly<Record<LaneEvent['kind'], ReactNode>> = {
 };
 
 /** The shape of an event on a lane: at most 26 × 26 px, around the origin. */
-export function LaneEventIcon({ kind }: Pick<LaneEvent, 'kind'>) {
+export function LaneEventIcon({ kind }: Pick<SpaceTimeNodeEvent, 'kind'>) {
   return ICON_BY_KIND[kind];
 }

@@ -1,4 +1,4 @@
-import { wasNeverReached, roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { wasNeverReached, roleOrStatusOf, type RaftServer } from '../../../core/server/server.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { nodeAriaLabel } from '../../ui/formatting.js';
@@ -13,7 +13,7 @@ export function LaneNames({
   servers,
 }: {
   readonly layout: SpaceTimeLayout;
-  readonly servers: readonly Server[];
+  readonly servers: readonly RaftServer[];
 }) {
   const { raftarium } = useApp();
   const words = useWords();

@@ -2,13 +2,13 @@ import { select } from 'd3';
 import { memo, useLayoutEffect, useRef } from 'react';
 import type { MessageFlight } from '../../../teaching/explain/message-traffic.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { drawMessageGlyph, isHeartbeat, messageTerm } from '../stage/message-glyphs.js';
+import { drawMessageShape, isHeartbeat, messageTerm } from '../stage/message-glyphs.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { LineSegment } from './collision-map.js';
-import { SMALL_GLYPH_SCALE } from './space-time-layout.js';
+import { SMALL_MESSAGE_SCALE } from './space-time-layout.js';
 import { isDrawnAsPlainLine, type PlacedMessage } from './element-placement.js';
 import { buttonPressProps } from './press-props.js';
-import { describeFlight, type SpaceTimeDiagramWords } from './diagram-words.js';
+import { describeMessageFlight, type SpaceTimeDiagramWords } from './diagram-words.js';
 
 interface Props {
   readonly flights: readonly PlacedMessage[];
@@ -49,7 +49,7 @@ export const MessageArrows = memo(function MessageArrows({
 });
 
 /** The shapes and labels of the messages on those lines. */
-export const MessageGlyphs = memo(function MessageGlyphs({
+export const MessageShapes = memo(function MessageShapes({
   flights,
   scale,
   selected,
@@ -63,7 +63,7 @@ export const MessageGlyphs = memo(function MessageGlyphs({
       className={`${unknown.has(key) ? 'unknown' : ''} ${flightClassNames(flight, arrives, flight.exchange.id === selected)}`}
       role="button"
       tabIndex={0}
-      aria-label={describeFlight(flight, words)}
+      aria-label={describeMessageFlight(flight, words)}
       {...buttonPressProps(() => onSelect(flight))}
     >
       <path className="focus-line" d={pathOf(line)} />
@@ -118,7 +118,7 @@ function Glyph({ exchange }: { readonly exchange: Exchange }) {
     if (group.current === null) return undefined;
     const drawn = select<SVGGElement, unknown>(group.current).append('g');
     drawn.append('circle').attr('class', 'halo').attr('r', 23);
-    drawMessageGlyph(drawn, exchange, SMALL_GLYPH_SCALE);
+    drawMessageShape(drawn, exchange, SMALL_MESSAGE_SCALE);
     return () => {
       drawn.remove();
     };

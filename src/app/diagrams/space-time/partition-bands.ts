@@ -10,7 +10,7 @@ const BAND_HEIGHT = 0.3;
 const MAX_BAND_HEIGHT_EM = 1.3;
 
 /** A band between each two neighbouring lanes that a partition separates. Every cut-off message has to cross one. */
-export function partitionBands(
+export function partitionBarrierBoxes(
   partitions: readonly PartitionSpan[],
   { ids, middles, pitch, em }: SpaceTimeLayout,
   x: (time: number) => number,
@@ -26,7 +26,7 @@ export function partitionBands(
 }
 
 /** The fraction of a line at which it first meets a band; null if it meets none. */
-export function fractionAtBand({ from, to }: LineSegment, bands: readonly Box[]): number | null {
+export function lineFractionAtPartition({ from, to }: LineSegment, bands: readonly Box[]): number | null {
   const fractions = bands.flatMap(({ x, y, width, height }) => {
     const fraction = ((to.y > from.y ? y : y + height) - from.y) / (to.y - from.y);
     const at = from.x + fraction * (to.x - from.x);

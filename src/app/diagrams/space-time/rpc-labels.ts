@@ -1,6 +1,6 @@
 import type { MessageFlight } from '../../../teaching/explain/message-traffic.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
-import type { CallPath, CallBodies, Exchange } from '../../../core/simulation/exchange.js';
+import type { ExchangePath, ExchangeBodiesByPath, Exchange } from '../../../core/simulation/exchange.js';
 import { isHeartbeat } from '../stage/message-glyphs.js';
 import { hasPositiveReply } from '../stage/message-labels.js';
 
@@ -9,10 +9,10 @@ type LabelKey = keyof SpaceTimeWords['short'];
 type LabelKeys = readonly [request: LabelKey, yes: LabelKey, no: LabelKey];
 
 const RPC_STYLES: {
-  readonly [Path in CallPath]: {
+  readonly [Path in ExchangePath]: {
     readonly labels: LabelKeys;
     /** Half the width of a small request in px, before scaling. */
-    readonly halfWidth: (request: CallBodies[Path]['request']) => number;
+    readonly halfWidth: (request: ExchangeBodiesByPath[Path]['request']) => number;
   };
 } = {
   '/request_vote': { labels: ['vote', 'granted', 'refused'], halfWidth: () => 13 },
@@ -44,7 +44,7 @@ export function shortMessageLabel(
 }
 
 /** Half the width of a small glyph in px, before scaling. */
-export function glyphHalfWidth<Path extends CallPath>({
+export function messageShapeHalfWidth<Path extends ExchangePath>({
   phase,
   path,
   request,

@@ -1,11 +1,11 @@
-import type { WindowTraffic } from '../../../teaching/explain/message-traffic.js';
-import { describeLaneEvent, describeFlight, useSpaceTimeWords } from './diagram-words.js';
+import type { SpaceTimeData } from '../../../teaching/explain/message-traffic.js';
+import { describeLaneEvent, describeMessageFlight, useSpaceTimeWords } from './diagram-words.js';
 
 /** Only this many items are listed, the newest ones. Nobody listens to hundreds. */
 const MAX_ITEMS = 40;
 
 /** The picture as text lists for screen readers. */
-export function SpaceTimeScreenReaderLists({ traffic }: { readonly traffic: WindowTraffic }) {
+export function SpaceTimeScreenReaderLists({ traffic }: { readonly traffic: SpaceTimeData }) {
   const words = useSpaceTimeWords();
   const { events, messages, none } = words.spaceTime.lists;
   return (
@@ -27,7 +27,7 @@ export function SpaceTimeScreenReaderLists({ traffic }: { readonly traffic: Wind
         <ul>
           {traffic.flights.slice(-MAX_ITEMS).map((flight) => (
             <li key={`${flight.exchange.id} ${flight.exchange.phase}`}>
-              {describeFlight(flight, words)}
+              {describeMessageFlight(flight, words)}
             </li>
           ))}
         </ul>

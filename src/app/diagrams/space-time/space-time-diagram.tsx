@@ -2,17 +2,17 @@ import { scaleLinear } from 'd3';
 import { Suspense, useCallback, useMemo, useRef, useState } from 'react';
 import {
   messageKeyOf,
-  collectTraffic,
+  collectSpaceTimeData,
   type MessageFlight,
-  type WindowTraffic,
+  type SpaceTimeData,
 } from '../../../teaching/explain/message-traffic.js';
 import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
 import type { TimeWindow } from '../../store/app-state.js';
 import { useApp, useNodeIds, useAppState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
-import type { NodeView } from '../../../teaching/explain/node-view.js';
+import type { NodePerspective } from '../../../teaching/explain/node-view.js';
 import { useNodeView } from '../../ui/use-node-view.js';
-import { useTextSize } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { TimeAxis } from './time-axis.js';
 import { LaneEventMarkers } from './lane-events.js';
@@ -20,13 +20,13 @@ import { usePanZoomHandlers } from './use-pan-zoom-handlers.js';
 import { SpaceTimeScreenReaderLists } from './screen-reader-lists.js';
 import { NodeLanes } from './node-lanes.js';
 import { layOutSpaceTime, type SpaceTimeLayout } from './space-time-layout.js';
-import { MessageGlyphs, MessageArrows } from './message-arrows.js';
+import { MessageShapes, MessageArrows } from './message-arrows.js';
 import { PAST_CLIP_WIDTH_FACTOR, usePlayheadAnimation } from './use-playhead-animation.js';
 import { LaneNames } from './lane-names.js';
 import {
   placeSpaceTimeElements,
   hasTooManyMessages,
-  withoutFailedReplies,
+  withoutConnectionErrors,
 } from './element-placement.js';
 import { windowWithOverdraw, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
@@ -39,7 +39,7 @@ import './space-time-diagram.css';
 
 /** In a window longer than this, in ms, only the lanes are drawn. Other marks could not be told apart. */
 const MAX_DETAILED_WINDOW_MS = 4000;
-const NO_TRAFFIC: WindowTraffic = { flights: [], timers: [], events: [], partitions: [] };
+const NO_TRAFFIC: SpaceTimeData = { flights: [], timers: [], events: [], partitions: [] };
 
 /**
  * The space-time diagram: a lane for each node, time from left to right, and messages as slanted lines between
@@ -53,7 +53,7 @@ export function SpaceTimeDiagram() {
   const zoomedWindow = useAppState((state) => state.timeWindow);
   const showsCauses = useCausalChain() !== null;
   const [box, size] = useElementSize<HTMLDivElement>();
-  const textSize = useTextSize();
+  const textSize = useRootFontSizePx();
   const layout = useMemo(() => layOutSpaceTime(ids, size, textSize), [ids, size, textSize]);
   const [renderTime, setRenderTime] = useState(() =>
     quantizeRenderTime(raftarium.playhead().time, false),
@@ -68,7 +68,7 @@ export function SpaceTimeDiagram() {
     () =>
       tooLong
         ? NO_TRAFFIC
-        : withoutFailedReplies(collectTraffic(raftarium.runSource(), branch, ...drawn)),
+        : withoutConnectionErrors(collectSpaceTimeData(raftarium.runSource(), branch, ...drawn)),
     [branch, drawn, raftarium, tooLong],
   );
   return (
@@ -102,7 +102,7 @@ interface DiagramProps {
   /** The visible part of the run, and the larger part that is drawn. */
   readonly shown: TimeWindow;
   readonly drawn: TimeWindow;
-  readonly traffic: WindowTraffic;
+  readonly traffic: SpaceTimeData;
   /** The time for which the picture is drawn; null if the user looks at a part without the playhead. */
   readonly renderTime: number | null;
   readonly onRenderTime: (step: number) => void;
@@ -212,7 +212,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
               highlighted={highlighted}
               onSelect={select}
             />
-            <MessageGlyphs
+            <MessageShapes
               flights={placement.flights}
               scale={layout.scale}
               selected={selected}
@@ -260,8 +260,8 @@ function messageKeysInChain(chain: CausalChain | null): ReadonlySet<string> {
 
 /** The messages that a node cannot know yet, since it neither sent nor received them. */
 function messageKeysUnknownTo(
-  nodeView: NodeView | null,
-  { flights }: WindowTraffic,
+  nodeView: NodePerspective | null,
+  { flights }: SpaceTimeData,
 ): ReadonlySet<string> {
   if (nodeView === null) return new Set();
   const { node } = nodeView.knowledge;

@@ -36,7 +36,7 @@ const MAX_PITCH_EM = 10.7;
 const MAX_LANE_THICKNESS_EM = 1.15;
 const MAX_TIMER_HEIGHT_EM = 2.7;
 /** Scale of messages, compared with a large diagram. If the lanes are closer than this, messages have no glyphs. */
-export const SMALL_GLYPH_SCALE = 0.78;
+export const SMALL_MESSAGE_SCALE = 0.78;
 const MIN_GLYPH_PITCH_EM = 2.6;
 /** Space above the first lane, as a fraction of the height at most. */
 const MAX_TOP_FRACTION = 0.12;
@@ -70,7 +70,7 @@ export function layOutSpaceTime(
     thick,
     thin: Math.max(px(0.21), thick * 0.4),
     timerHeight: Math.min(px(MAX_TIMER_HEIGHT_EM), pitch * BOTTOM_MARGIN_FRACTION - thick / 2),
-    scale: (SMALL_GLYPH_SCALE * Math.min(em, pitch / MIN_GLYPH_PITCH_EM)) / 14,
+    scale: (SMALL_MESSAGE_SCALE * Math.min(em, pitch / MIN_GLYPH_PITCH_EM)) / 14,
     hasGlyphs: pitch >= px(MIN_GLYPH_PITCH_EM),
     axisTop,
   };

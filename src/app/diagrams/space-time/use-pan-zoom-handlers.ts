@@ -1,7 +1,7 @@
 import { useRef, type PointerEvent, type WheelEvent } from 'react';
 import type { TimeWindow } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { panTimeWindow, wholeRunLength, zoomTimeWindow } from '../timeline/time-window.js';
+import { panTimeWindow, fullTimelineLengthMs, zoomTimeWindow } from '../timeline/time-window.js';
 import { pointerPositionIn } from '../../ui/css-zoom.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 import { windowAroundPlayhead } from './visible-window.js';
@@ -129,6 +129,6 @@ function zoomWithinRun(raftarium: Raftarium, factor: number, around: number): vo
   if (before === null || raftarium.store.getState().timeWindow !== null) return;
   raftarium.setTimeWindow([
     0,
-    wholeRunLength(raftarium.store.getState(), raftarium.playhead().time),
+    fullTimelineLengthMs(raftarium.store.getState(), raftarium.playhead().time),
   ]);
 }

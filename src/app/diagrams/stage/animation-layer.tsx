@@ -1,5 +1,5 @@
 import { memo, useEffect, useRef } from 'react';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { TEXT_UPDATE_INTERVAL_MS } from '../../ui/frame-loop.js';
 import { createCountdownLayer } from './countdown-layer.js';
@@ -31,7 +31,7 @@ export const StageAnimationLayer = memo(function StageAnimationLayer({
   useEffect(() => {
     const root = countdowns.current;
     if (root === null) return undefined;
-    const isKnown = ({ id }: Server) => viewer === null || id === viewer;
+    const isKnown = ({ id }: RaftServer) => viewer === null || id === viewer;
     const { rings, numbers } = createCountdownLayer(root, labelledGeometry, words, isKnown);
     const unsubscribers = [frames.add(rings), frames.add(numbers, TEXT_UPDATE_INTERVAL_MS)];
     return () => {

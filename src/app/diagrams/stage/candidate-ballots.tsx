@@ -1,12 +1,12 @@
 import { isPreCandidate } from '../../../core/raft/node.js';
 import { tallyVoterSet, voterSetsOf } from '../../../core/raft/quorum.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { rulesOf } from '../../../core/simulation/world.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { StageGeometry, NodePlacement } from './geometry.js';
-import { layOutNodeLabel, lineIn, placeInNoteBox } from './node-label-layout.js';
+import { layOutNodeLabel, textPositionInBox, alignInCornerNearestNode } from './node-label-layout.js';
 import { useVisibleClients } from './use-clients.js';
 
 /** In em: distance between ballots, ballot width, height of their row, and line height. */
@@ -26,7 +26,7 @@ export function CandidateBallots({
   geometry,
   countedOnly = false,
 }: {
-  readonly server: Server;
+  readonly server: RaftServer;
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
   /** True to show only the votes that the candidate has counted, without those on their way. */
@@ -67,7 +67,7 @@ export function CandidateBallots({
     sets.length === 1 &&
     rowWidth <= noteBox.width &&
     noteBox.height >= (ROW_HEIGHT_EM + LINE_HEIGHT_EM) * em;
-  const box = placeInNoteBox(spot, noteBox, {
+  const box = alignInCornerNearestNode(spot, noteBox, {
     width: rowWidth,
     height: ((showsBallots ? ROW_HEIGHT_EM : 0) + LINE_HEIGHT_EM) * em,
   });
@@ -84,7 +84,7 @@ export function CandidateBallots({
             <BallotIcon name={id} state={ballotStateOf(id)} />
           </g>
         ))}
-      <text {...lineIn(noteBox, box.y - noteBox.y + box.height - 0.25 * em)}>
+      <text {...textPositionInBox(noteBox, box.y - noteBox.y + box.height - 0.25 * em)}>
         <tspan className="strong">
           {isLong
             ? formatCount(votes, voterCount)
@@ -96,7 +96,7 @@ export function CandidateBallots({
   );
 }
 
-function useBallotStateLookup({ id, node }: Server, countedOnly: boolean) {
+function useBallotStateLookup({ id, node }: RaftServer, countedOnly: boolean) {
   const votes = useAppState((state) => state.moment.votes);
   const term = votes
     .slice(Math.max(1, votes.length - 5))

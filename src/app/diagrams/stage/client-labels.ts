@@ -1,9 +1,9 @@
-import type { ClientCall } from '../../../core/history/client-calls.js';
-import type { ClientWords } from '../../../i18n/en/clients.js';
+import type { TrackedClientRequest } from '../../../core/history/client-calls.js';
+import type { ClientStatusWords } from '../../../i18n/en/clients.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
 
 /** A client's own name if it is short enough for its figure, or else a letter in order of arrival. */
-export function clientLetter({ number, session }: ClientCall): string {
+export function clientLetter({ number, session }: TrackedClientRequest): string {
   if (session !== undefined && session.client.length <= 2) return session.client;
   return String.fromCharCode('A'.charCodeAt(0) + (number % 26));
 }
@@ -12,14 +12,14 @@ export function clientLetter({ number, session }: ClientCall): string {
 export function clientResultValue({
   command,
   end,
-}: ClientCall): readonly [key: string, value: string | null] | null {
+}: TrackedClientRequest): readonly [key: string, value: string | null] | null {
   const parsed = parseKvCommand(command);
   if (end?.result === undefined || !parsed.ok) return null;
   const { do: verb, key } = parsed.command;
   return verb === 'GET' || (verb === 'ADD' && end.result !== null) ? [key, end.result] : null;
 }
 
-export function describeClientStatus(client: ClientCall, time: number, words: ClientWords): string {
+export function describeClientStatus(client: TrackedClientRequest, time: number, words: ClientStatusWords): string {
   const { end, askedAt, tries } = client;
   if (end === null) return words.waits(Math.max(0, Math.floor(time - askedAt)), tries);
   const value = clientResultValue(client);
@@ -30,7 +30,7 @@ export function describeClientStatus(client: ClientCall, time: number, words: Cl
 }
 
 /** For a client without room for its status: its value or its sequence number; null if there is neither. */
-export function shortClientLabel(client: ClientCall): string | null {
+export function shortClientLabel(client: TrackedClientRequest): string | null {
   const value = clientResultValue(client);
   if (value !== null) return `${value[0]}=${value[1] ?? '∅'}`;
   return client.session === undefined ? null : `#${client.session.sequence}`;
@@ -38,7 +38,7 @@ export function shortClientLabel(client: ClientCall): string | null {
 
 export type ClientDisplayStatus = 'waits' | 'done' | 'refused' | 'gone';
 
-export function clientDisplayStatus({ end }: ClientCall): ClientDisplayStatus {
+export function clientDisplayStatus({ end }: TrackedClientRequest): ClientDisplayStatus {
   if (end === null) return 'waits';
   if (end.answer === 'done') return 'done';
   return 'failure' in end.answer ? 'gone' : 'refused';

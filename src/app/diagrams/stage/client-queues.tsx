@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
-import type { ClientCall } from '../../../core/history/client-calls.js';
+import type { TrackedClientRequest } from '../../../core/history/client-calls.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
-import { clientWords } from '../../../i18n/catalogs/clients.js';
+import { clientStatusWords } from '../../../i18n/catalogs/clients.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { PlayheadSvgText } from '../../ui/playhead-text.js';
@@ -14,7 +14,7 @@ import {
 } from './client-labels.js';
 import type { Box, StageGeometry, Point, NodePlacement } from './geometry.js';
 import { unitVector } from './message-lanes.js';
-import { placeInNoteBox, layOutNodeLabel } from './node-label-layout.js';
+import { alignInCornerNearestNode, layOutNodeLabel } from './node-label-layout.js';
 import { useVisibleClients } from './use-clients.js';
 import './client-queues.css';
 
@@ -35,7 +35,7 @@ const STATUS_CHAR_WIDTH_EM = 0.48;
 
 interface Props {
   /** The clients of this node, the first in front. */
-  readonly clients: readonly ClientCall[];
+  readonly clients: readonly TrackedClientRequest[];
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
 }
@@ -60,7 +60,7 @@ export function AllClientQueues({ geometry }: { readonly geometry: StageGeometry
 }
 
 /** Waiting clients come first, then those with the newest replies. */
-const sortClients = (clients: readonly ClientCall[]) => [
+const sortClients = (clients: readonly TrackedClientRequest[]) => [
   ...clients.filter(({ end }) => end === null),
   ...clients.filter(({ end }) => end !== null).toReversed(),
 ];
@@ -113,7 +113,7 @@ export function ClientQueue({ clients, spot, geometry }: Props) {
     maxChars,
   );
   const bubble = textWidthInChars(command) * CHAR_WIDTH_EM + BUBBLE_PADDING_EM + sign;
-  const box = placeInNoteBox(spot, noteBox, {
+  const box = alignInCornerNearestNode(spot, noteBox, {
     width: (bubble + queueWidthWithGap) * em,
     height: (showsStatus ? HEIGHT_WITH_STATUS_EM : BUBBLE_HEIGHT_EM) * em,
   });
@@ -204,13 +204,13 @@ function ClientStatusText({
   maxChars,
   ...place
 }: {
-  readonly client: ClientCall;
+  readonly client: TrackedClientRequest;
   readonly x: number;
   readonly y: number;
   readonly away: 1 | -1;
   readonly maxChars: number;
 }) {
-  const words = useCatalogWords(clientWords);
+  const words = useCatalogWords(clientStatusWords);
   const text = useCallback(
     (time: number) => {
       const { session, end, tries } = client;

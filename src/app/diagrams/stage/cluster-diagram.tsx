@@ -1,6 +1,6 @@
 import { Suspense, useCallback, useMemo, useReducer, type ReactNode } from 'react';
-import type { NodeView } from '../../../teaching/explain/node-view.js';
-import { isServerRunning, type Server } from '../../../core/server/server.js';
+import type { NodePerspective } from '../../../teaching/explain/node-view.js';
+import { isServerRunning, type RaftServer } from '../../../core/server/server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import {
@@ -10,7 +10,7 @@ import {
   useAppState,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
-import { useTextSize } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { RenderWhenIdle } from '../../ui/render-when-idle.js';
 import {
@@ -27,7 +27,7 @@ import { layOutStage } from './stage-layout.js';
 import { StaticNetworkLinks } from './network-links.js';
 import { StageAnimationLayer } from './animation-layer.js';
 import { SelectableNode, type NodeDecoration } from './node-disc.js';
-import { plannedGroupsOf } from '../../store/app-state.js';
+import { plannedPartitionGroupsOf } from '../../store/app-state.js';
 import { StageCauseNumbers, StageCauseHighlights } from '../../features/causes/lazy.js';
 import { NodeViewScreenReaderLists, NodeViewNodes } from '../../features/node-knowledge/lazy.js';
 import { AllClientQueues } from './client-queues.js';
@@ -36,13 +36,13 @@ import { StageScreenReaderLists } from './screen-reader-lists.js';
 /** In a narrower stage, the hint would run into the top server's label. */
 const MIN_WIDTH_FOR_HINT_EM = 46;
 
-const NO_SERVERS: readonly Server[] = [];
+const NO_SERVERS: readonly RaftServer[] = [];
 
 /** All props are for clusters with capabilities. */
 interface Props {
   /** Servers that a draft would add to the run. */
-  readonly draftServers?: readonly Server[];
-  readonly decorationOf?: (server: Server) => NodeDecoration;
+  readonly draftServers?: readonly RaftServer[];
+  readonly decorationOf?: (server: RaftServer) => NodeDecoration;
   /** Drawn before everything else. */
   readonly renderUnder?: (geometry: StageGeometry) => ReactNode;
   /** Replaces the default action of a press on a node. */
@@ -64,7 +64,7 @@ export function ClusterDiagram({
   );
   const [box, size] = useElementSize<HTMLDivElement>();
   const [tabsRoom, tabs] = useElementSize<HTMLDivElement>();
-  const em = useTextSize();
+  const em = useRootFontSizePx();
   const ids = useNodeIds();
   const geometry = useMemo(
     () => layOutStage([...ids, ...draftServers.map(({ id }) => id)], size, em, tabs),
@@ -75,7 +75,7 @@ export function ClusterDiagram({
   const causalChain = useCausalChain();
   const nodeView = useNodeView();
   const tool = useAppState((state) => state.tool?.name);
-  const groups = useAppState((state) => plannedGroupsOf(state.tool));
+  const groups = useAppState((state) => plannedPartitionGroupsOf(state.tool));
   const showsHint = useAppState((state) => state.showsClickHint && state.tool === null);
 
   const pressNode = useCallback(
@@ -205,7 +205,7 @@ function replaceUnlessBothEmpty(old: readonly Box[], boxes: readonly Box[]): rea
 }
 
 /** The node that knows its own timers and messages. A stopped node knows none. */
-function runningViewerId({ knowledge: { node }, world }: NodeView): string {
+function runningViewerId({ knowledge: { node }, world }: NodePerspective): string {
   const server = findServer(world, node);
   return server !== undefined && isServerRunning(server) ? node : '';
 }

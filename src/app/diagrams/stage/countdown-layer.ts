@@ -1,20 +1,20 @@
 import { range, select } from 'd3';
 import type { Words } from '../../../i18n/en/words.js';
 import type { Timer } from '../../../core/raft/node.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Playhead } from '../../store/playhead.js';
 import { insertTextNode, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
 import { findNodePlacement, type StageGeometry, type NodePlacement } from './geometry.js';
-import { selectionElement, appendSvgMarker, type SvgGroupSelection } from './message-glyphs.js';
+import { elementOfD3Selection, appendSvgMarker, type SvgGroupSelection } from './message-glyphs.js';
 import { formatSvgPoints, pointOnCircle, roundToTenth } from './message-lanes.js';
 import { layOutNodeLabel, type NodeLabelLayout } from './node-label-layout.js';
 import {
   TIMER_WARNING_FRACTION,
-  heartbeatBeadRadius,
-  countFilledBeads,
-  createArcScale,
-  heartbeatBeadPositions,
+  heartbeatDotRadius,
+  countFilledHeartbeatDots,
+  createTimerArcScale,
+  heartbeatDotPositions,
   longestTimeoutOf,
   remainingTimerFraction,
   formatShortTimeLeft,
@@ -38,7 +38,7 @@ interface Countdown extends CountdownForm {
   lastWrittenTimer: Timer | null;
 }
 
-const formOf = ({ node }: Server, timer: Timer, longestTimeout: number): CountdownForm => ({
+const formOf = ({ node }: RaftServer, timer: Timer, longestTimeout: number): CountdownForm => ({
   isHeartbeat: node.leadership !== null,
   unsure: timer.unsure ?? 0,
   longestTimeout,
@@ -52,11 +52,11 @@ export function createCountdownLayer(
   root: SVGGElement,
   geometry: StageGeometry,
   words: Words,
-  isShown: (server: Server) => boolean,
+  isShown: (server: RaftServer) => boolean,
 ): { readonly rings: FrameCallback; readonly numbers: FrameCallback } {
   const countdowns = new Map<string, Countdown>();
-  let syncedServers: readonly Server[] = [];
-  const shownTimerOf = (server: Server | undefined) =>
+  let syncedServers: readonly RaftServer[] = [];
+  const shownTimerOf = (server: RaftServer | undefined) =>
     server === undefined || server.status === 'paused' || !isShown(server)
       ? null
       : displayedTimerOf(server.node);
@@ -118,7 +118,7 @@ export function createCountdownLayer(
 /** The countdown of a server at one moment, for still pictures. */
 export function drawCountdown(
   root: SVGGElement,
-  server: Server,
+  server: RaftServer,
   geometry: StageGeometry,
   words: Words,
   time: number,
@@ -147,13 +147,13 @@ function createCountdown(
   const lines = layOutNodeLabel(spot, geometry);
   const name = isHeartbeat ? stage.heartbeatIn : stage.electionIn;
   const writeText = lines && appendText(group, spot, lines, name, unsure > 0 ? 's' : 'ms');
-  const arcScale = createArcScale(longestTimeout);
+  const arcScale = createTimerArcScale(longestTimeout);
   const writeFraction = isHeartbeat
     ? appendBeads(group, geometry)
     : appendArc(group, geometry, arcScale(unsure));
   return {
     ...form,
-    element: selectionElement(group),
+    element: elementOfD3Selection(group),
     writeRing: (timer, time) =>
       writeFraction(
         isHeartbeat ? remainingTimerFraction(timer, time) : arcScale(timer.deadline - time),
@@ -185,7 +185,7 @@ function appendText(
   const rest = text.append('tspan');
   if (secondLineY === null) rest.text(' ');
   else rest.attr('x', x).attr('y', secondLineY - spot.y);
-  const number = insertTextNode(selectionElement(rest.append('tspan').attr('class', 'ms')));
+  const number = insertTextNode(elementOfD3Selection(rest.append('tspan').attr('class', 'ms')));
   rest.append('tspan').text(` ${unit}`);
   return skipUnchanged((remaining: string) => {
     number.data = remaining;
@@ -217,7 +217,7 @@ function appendArc(
     .attr('d', `M0,${-ring - ringWidth * 0.9}V${-ring + ringWidth * 0.9}`);
   const corners = range(0, 360, ARC_SEGMENT_DEGREES).map((degrees) => pointOnCircle(ring, degrees));
   const prefixes = corners.map((_, i) => formatSvgPoints(corners.slice(0, i + 1)));
-  const element = selectionElement(arc);
+  const element = elementOfD3Selection(arc);
   const writeWidth = skipUnchanged((width: number) => arc.attr('stroke-width', width));
   // The arc runs clockwise from 12 o'clock. It is written as points, like a message's trail.
   const writeEnd = skipUnchanged((degrees: number) => {
@@ -234,8 +234,8 @@ function appendBeads(
   group: SvgGroupSelection,
   { ring, ringWidth }: StageGeometry,
 ): (fraction: number) => void {
-  const size = heartbeatBeadRadius(ringWidth);
-  const positions = heartbeatBeadPositions(ring);
+  const size = heartbeatDotRadius(ringWidth);
+  const positions = heartbeatDotPositions(ring);
   group
     .selectAll('circle')
     .data(positions)
@@ -252,5 +252,5 @@ function appendBeads(
   const write = skipUnchanged((left: number) =>
     line.attr('points', formatSvgPoints(positions.slice(0, left))),
   );
-  return (fraction) => write(countFilledBeads(fraction));
+  return (fraction) => write(countFilledHeartbeatDots(fraction));
 }

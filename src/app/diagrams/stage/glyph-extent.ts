@@ -3,7 +3,7 @@ import type { Box, StageGeometry, Point } from './geometry.js';
 import { pointOnLane, type MessageLane } from './message-lanes.js';
 
 /** The size of a shape around its centre in px: half its width, half its height, and its corner radius. */
-export interface GlyphExtent {
+export interface MessageShapeSize {
   readonly halfWidth: number;
   readonly halfHeight: number;
   readonly cornerRadius: number;
@@ -21,10 +21,10 @@ const SEARCH_STEP = 0.01;
 /** Steps of the search for a shape's border. */
 const BORDER_SEARCH_ITERATIONS = 30;
 
-export function scaleExtent(
+export function scaleShapeSize(
   scale: number,
-  { halfWidth, halfHeight, cornerRadius }: GlyphExtent,
-): GlyphExtent {
+  { halfWidth, halfHeight, cornerRadius }: MessageShapeSize,
+): MessageShapeSize {
   return {
     halfWidth: scale * halfWidth,
     halfHeight: scale * halfHeight,
@@ -34,7 +34,7 @@ export function scaleExtent(
 
 /** Distance in px from a point to a shape around the origin; negative inside it. */
 export function signedDistanceToShape(
-  { halfWidth, halfHeight, cornerRadius }: GlyphExtent,
+  { halfWidth, halfHeight, cornerRadius }: MessageShapeSize,
   { x, y }: Point,
 ): number {
   const [dx, dy] = [
@@ -47,7 +47,7 @@ export function signedDistanceToShape(
 }
 
 /** Distance in px from a shape's centre to its border, in a direction given in degrees; rounded to a tenth. */
-export function distanceToBorder(extent: GlyphExtent, degrees: number): number {
+export function centerToBorderDistance(extent: MessageShapeSize, degrees: number): number {
   const angle = (degrees * Math.PI) / 180;
   const [dx, dy] = [Math.cos(angle), Math.sin(angle)];
   // Starts outside the shape and moves inwards by the free distance each time.
@@ -58,8 +58,8 @@ export function distanceToBorder(extent: GlyphExtent, degrees: number): number {
 }
 
 /** The box around a shape and its arrowhead. */
-export function glyphBoundingBox(
-  { halfWidth, halfHeight }: GlyphExtent,
+export function messageBoundingBox(
+  { halfWidth, halfHeight }: MessageShapeSize,
   { x, y, angle }: Point & { readonly angle: number },
   arrowLength: number,
 ): Box {
@@ -77,7 +77,7 @@ export function glyphBoundingBox(
 export function unobstructedLaneRange(
   lane: MessageLane,
   [from, to]: readonly [Point, Point],
-  extent: GlyphExtent,
+  extent: MessageShapeSize,
   { outerRadius, em }: Pick<StageGeometry, 'outerRadius' | 'em'>,
 ): readonly [first: number, last: number] | null {
   const isClear = (t: number, node: Point, room: number) => {

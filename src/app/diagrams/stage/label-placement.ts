@@ -38,7 +38,7 @@ const LABEL_SHIFTS = range(-0.6, 0.61, 0.1).toSorted((a, b) => Math.abs(a) - Mat
 const LABEL_OFFSETS_EM = [0, 0.6, 1.2, 1.8];
 
 /** The servers of a stage, each within a circle with the radius `reach`. */
-export interface Ring {
+export interface RingOfServers {
   readonly room: Size;
   readonly tabs: Box;
   readonly points: readonly Point[];
@@ -46,12 +46,12 @@ export interface Ring {
 }
 
 /** Checks that a box is clear of the edge, the tabs, the servers, their links and the boxes that are taken. */
-export function createIsFree({
+export function createIsBoxFree({
   room,
   tabs,
   points,
   reach,
-}: Ring): (box: Box, taken: readonly Box[]) => boolean {
+}: RingOfServers): (box: Box, taken: readonly Box[]) => boolean {
   // Links between neighbours enclose all others.
   const linkPoints = cross(
     pairs([...points, ...points.slice(0, 1)]),
@@ -84,13 +84,13 @@ const sideOf = ({ x }: Point, { width }: Size) =>
  * The place of each server's role and countdown: on its outer side, or else below it. Null for a server that has none.
  * Labels that are shown one at a time may share their space.
  */
-export function placeLabels(
-  ring: Ring,
+export function placeNodeLabels(
+  ring: RingOfServers,
   size: Size,
   areAllShown: boolean,
 ): readonly (NodeLabelBox | null)[] {
   const { room, points, reach } = ring;
-  const isFree = createIsFree(ring);
+  const isFree = createIsBoxFree(ring);
   const taken: Box[] = [];
   const lowest = Math.max(...points.map(({ y }) => y));
   return points.map((at) => {
@@ -112,12 +112,12 @@ export function placeLabels(
 }
 
 /** The largest free place for each server's client or ballots: next to its label, or else next to its ring. */
-export function placeNotes(
-  ring: Ring,
+export function placeClientAndBallotBoxes(
+  ring: RingOfServers,
   labels: readonly (NodeLabelBox | null)[],
 ): readonly (NodeLabelBox | undefined)[] {
   const { room, points, reach } = ring;
-  const isFree = createIsFree(ring);
+  const isFree = createIsBoxFree(ring);
   const taken: Box[] = labels.filter((label) => label !== null);
   function candidatesFor(at: Point, label: NodeLabelBox, size: Size): readonly NodeLabelBox[] {
     const side = sideOf(at, room);

@@ -1,11 +1,11 @@
 import type { BaseType, Selection } from 'd3';
 import { shortCommand } from '../../../i18n/short-forms.js';
 import type { Entry } from '../../../core/raft/node.js';
-import type { CallPath, CallBodies, Exchange } from '../../../core/simulation/exchange.js';
+import type { ExchangePath, ExchangeBodiesByPath, Exchange } from '../../../core/simulation/exchange.js';
 import { skipUnchanged } from '../../ui/frame-loop.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { distanceToBorder, scaleExtent, type GlyphExtent } from './glyph-extent.js';
+import { centerToBorderDistance, scaleShapeSize, type MessageShapeSize } from './glyph-extent.js';
 import { roundToTenth } from './message-lanes.js';
 import { hasPositiveReply } from './message-labels.js';
 import './capability-glyphs.css';
@@ -24,7 +24,7 @@ const MAX_CELLS = { commands: 3, terms: 2 };
 const CELL_FONT_PX = 12.5;
 
 /** The amount of detail: a whole message, one with less padding, or a dot. */
-export type GlyphDetailLevel = 'whole' | 'small' | 'bead';
+export type MessageDetailLevel = 'whole' | 'small' | 'bead';
 
 /** Scale of each form. Letters keep their size. */
 const SCALE_BY_FORM = { whole: 1, small: 0.78, bead: 1 };
@@ -51,53 +51,53 @@ export function isHeartbeat(exchange: Exchange): boolean {
  * A message's glyph with an arrowhead that points right, a function that turns the arrowhead to an angle in degrees,
  * and the glyph's size.
  */
-export interface DirectedGlyph {
+export interface MessageShapeWithArrow {
   readonly glyph: SVGGElement;
   readonly rotateArrow: (angle: number) => void;
-  readonly extent: GlyphExtent;
+  readonly extent: MessageShapeSize;
   /** Distance in px from the glyph to the tip of its arrowhead. */
   readonly arrowLength: number;
 }
 
 /** Draws a message's glyph around the origin, for the given text size in px. */
-export function drawDirectedGlyph(
+export function drawMessageWithArrow(
   group: SvgGroupSelection,
   exchange: Exchange,
-  form: GlyphDetailLevel,
+  form: MessageDetailLevel,
   em: number,
-): DirectedGlyph {
+): MessageShapeWithArrow {
   const size = (SCALE_BY_FORM[form] * em) / DESIGN_TEXT_SIZE_PX;
   const glyph = group.append('g').attr('class', 'glyph').attr('transform', `scale(${size})`);
   const arrow = form === 'bead' ? null : glyph.append('path').attr('class', 'arrow');
   const extent =
     form === 'bead'
       ? drawBead(glyph, exchange)
-      : drawMessageGlyph(glyph, exchange, SCALE_BY_FORM[form]);
+      : drawMessageShape(glyph, exchange, SCALE_BY_FORM[form]);
   const [gap, half] = isHeartbeat(exchange) ? [3, 4] : [5, 6];
   arrow?.attr('d', `M${gap},${-half}L${gap + 2 * half - 1},0L${gap},${half}Z`);
   const rotateArrow = skipUnchanged(
     (angle: number) =>
       void arrow?.attr(
         'transform',
-        `rotate(${angle}) translate(${roundToTenth(distanceToBorder(extent, angle))})`,
+        `rotate(${angle}) translate(${roundToTenth(centerToBorderDistance(extent, angle))})`,
       ),
   );
   rotateArrow(0);
   return {
-    glyph: selectionElement(glyph),
+    glyph: elementOfD3Selection(glyph),
     rotateArrow,
-    extent: scaleExtent(size, extent),
+    extent: scaleShapeSize(size, extent),
     arrowLength: arrow === null ? 0 : size * (gap + 2 * half - 1),
   };
 }
 
 /** Draws the request of each RPC. */
 type RequestDrawers = {
-  readonly [Path in CallPath]: (
+  readonly [Path in ExchangePath]: (
     group: SvgGroupSelection,
-    request: CallBodies[Path]['request'],
+    request: ExchangeBodiesByPath[Path]['request'],
     scale: number,
-  ) => GlyphExtent;
+  ) => MessageShapeSize;
 };
 
 const REQUEST_DRAWERS: RequestDrawers = {
@@ -116,12 +116,12 @@ const drawDot = (group: SvgGroupSelection) => drawCircle(group, 6.5, 'filled');
 const isAboutVote = ({ request }: Exchange) => 'candidateId' in request;
 
 /** The smallest form of a message: a square for a vote, a capsule for entries, otherwise a dot. */
-function drawBead(group: SvgGroupSelection, exchange: Exchange): GlyphExtent {
+function drawBead(group: SvgGroupSelection, exchange: Exchange): MessageShapeSize {
   const kind = exchange.phase === 'reply' ? 'outlined' : 'filled';
   const isVote = isAboutVote(exchange);
   // A refusal keeps its cross at any size.
   if (kind === 'outlined' && !hasPositiveReply(exchange))
-    return scaleExtent(
+    return scaleShapeSize(
       BEAD_REFUSAL_SCALE,
       drawReply(group.append('g').attr('transform', `scale(${BEAD_REFUSAL_SCALE})`), exchange),
     );
@@ -163,7 +163,7 @@ export function appendSvgMarker(group: SvgGroupSelection): {
   return { marker, url: `url(#${id})` };
 }
 
-export function selectionElement<E extends BaseType>(
+export function elementOfD3Selection<E extends BaseType>(
   selection: Selection<E, unknown, null, undefined>,
 ): E {
   return selection.node() as E;
@@ -173,11 +173,11 @@ export function selectionElement<E extends BaseType>(
  * Draws a message around the origin: a square for a vote, a capsule or circle for AppendEntries, a dot for a
  * heartbeat. Requests are filled, and replies are outlined. Returns the size.
  */
-export function drawMessageGlyph(
+export function drawMessageShape(
   group: SvgGroupSelection,
   exchange: Exchange,
   scale = 1,
-): GlyphExtent {
+): MessageShapeSize {
   const extent =
     exchange.phase === 'reply' ? drawReply(group, exchange) : drawRequest(group, exchange, scale);
   group
@@ -188,21 +188,21 @@ export function drawMessageGlyph(
   return extent;
 }
 
-function drawRequest<Path extends CallPath>(
+function drawRequest<Path extends ExchangePath>(
   group: SvgGroupSelection,
   { path, request }: Exchange<Path>,
   scale: number,
-): GlyphExtent {
+): MessageShapeSize {
   return REQUEST_DRAWERS[path](group, request, scale);
 }
 
-function drawQuestion(group: SvgGroupSelection): GlyphExtent {
+function drawQuestion(group: SvgGroupSelection): MessageShapeSize {
   const extent = drawSquare(group, 'filled');
   group.append('text').attr('class', 'mark').attr('dy', '0.36em').text('?');
   return extent;
 }
 
-function drawReply(group: SvgGroupSelection, exchange: Exchange): GlyphExtent {
+function drawReply(group: SvgGroupSelection, exchange: Exchange): MessageShapeSize {
   const isPositive = hasPositiveReply(exchange);
   if (isPositive && isHeartbeat(exchange)) return drawCircle(group, 5.5, 'outlined');
   const extent = isAboutVote(exchange)
@@ -217,13 +217,13 @@ function drawReply(group: SvgGroupSelection, exchange: Exchange): GlyphExtent {
   return extent;
 }
 
-function drawSquare(group: SvgGroupSelection, kind: string): GlyphExtent {
+function drawSquare(group: SvgGroupSelection, kind: string): MessageShapeSize {
   const extent = { halfWidth: 13, halfHeight: 13, cornerRadius: 4 };
   drawRect(group, extent).attr('class', `body ${kind}`);
   return extent;
 }
 
-function drawCircle(group: SvgGroupSelection, r: number, kind: string): GlyphExtent {
+function drawCircle(group: SvgGroupSelection, r: number, kind: string): MessageShapeSize {
   group.append('circle').attr('class', `body ${kind}`).attr('r', r);
   return { halfWidth: r, halfHeight: r, cornerRadius: r };
 }
@@ -236,7 +236,7 @@ function drawEntries(
   group: SvgGroupSelection,
   entries: readonly Entry[],
   scale: number,
-): GlyphExtent {
+): MessageShapeSize {
   const terse = scale < 1 && entries.length > 1;
   const shown = entries.slice(0, terse ? MAX_CELLS.terms : MAX_CELLS.commands);
   const more = entries.length - shown.length;
@@ -256,9 +256,9 @@ function drawEntries(
 
 function drawCommand(
   group: SvgGroupSelection,
-  { command, sequence }: CallBodies['/request']['request'],
+  { command, sequence }: ExchangeBodiesByPath['/request']['request'],
   scale: number,
-): GlyphExtent {
+): MessageShapeSize {
   const text = (sequence === undefined ? '' : `#${sequence} `) + truncate(shortCommand(command), 6);
   const extent = drawCapsuleOutline(group, (text.length * 7.5) / scale + 30);
   group
@@ -269,7 +269,7 @@ function drawCommand(
   return extent;
 }
 
-function drawCrown(group: SvgGroupSelection): GlyphExtent {
+function drawCrown(group: SvgGroupSelection): MessageShapeSize {
   const extent = drawCapsuleOutline(group, 36);
   group.append('path').attr('class', 'crown').attr('d', CROWN_PATH);
   return extent;
@@ -278,9 +278,9 @@ function drawCrown(group: SvgGroupSelection): GlyphExtent {
 /** A bound block as in the log. Its spine has the term of its last entry. */
 function drawSnapshot(
   group: SvgGroupSelection,
-  { lastIncludedIndex, lastIncludedTerm }: CallBodies['/install_snapshot']['request'],
+  { lastIncludedIndex, lastIncludedTerm }: ExchangeBodiesByPath['/install_snapshot']['request'],
   scale: number,
-): GlyphExtent {
+): MessageShapeSize {
   const { spine, halfHeight } = SNAPSHOT_PX;
   const text = `1–${lastIncludedIndex}`;
   const halfWidth = (text.length * CELL_PX.letter) / scale / 2 + spine + 3;
@@ -292,7 +292,7 @@ function drawSnapshot(
   return extent;
 }
 
-function drawCapsuleOutline(group: SvgGroupSelection, width: number): GlyphExtent {
+function drawCapsuleOutline(group: SvgGroupSelection, width: number): MessageShapeSize {
   const extent = {
     halfWidth: width / 2,
     halfHeight: CELL_PX.height / 2 + CELL_PX.pad,
@@ -304,7 +304,7 @@ function drawCapsuleOutline(group: SvgGroupSelection, width: number): GlyphExten
 
 function drawRect(
   group: SvgGroupSelection,
-  { halfWidth, halfHeight, cornerRadius }: GlyphExtent,
+  { halfWidth, halfHeight, cornerRadius }: MessageShapeSize,
   x = 0,
 ) {
   return group

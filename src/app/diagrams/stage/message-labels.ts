@@ -1,6 +1,6 @@
 import type { Words } from '../../../i18n/en/words.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
-import type { CallPath, CallBodies, Exchange } from '../../../core/simulation/exchange.js';
+import type { ExchangePath, ExchangeBodiesByPath, Exchange } from '../../../core/simulation/exchange.js';
 
 /** The two lines beside a message: its HTTP form and its meaning. */
 export interface MessageLabel {
@@ -19,7 +19,7 @@ interface RpcWording<Request, Reply> {
 }
 
 const WORDING_BY_PATH: {
-  readonly [Path in CallPath]: RpcWording<CallBodies[Path]['request'], CallBodies[Path]['reply']>;
+  readonly [Path in ExchangePath]: RpcWording<ExchangeBodiesByPath[Path]['request'], ExchangeBodiesByPath[Path]['reply']>;
 } = {
   '/request_vote': {
     request: (words, { term, lastLogIndex, lastLogTerm }) =>
@@ -61,7 +61,7 @@ const WORDING_BY_PATH: {
   },
 };
 
-export function messageLabelOf<Path extends CallPath>(
+export function messageLabelOf<Path extends ExchangePath>(
   exchange: Exchange<Path>,
   { messages }: Words,
 ): MessageLabel {
@@ -82,7 +82,7 @@ export function messageLabelOf<Path extends CallPath>(
 }
 
 /** True if the reply in flight is positive. */
-export function hasPositiveReply<Path extends CallPath>({
+export function hasPositiveReply<Path extends ExchangePath>({
   path,
   request,
   reply,

@@ -3,14 +3,14 @@ import type { Words } from '../../../i18n/en/words.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { FrameCallback } from '../../ui/frame-loop.js';
-import { stageFlightsOf, type StageFlight } from './messages-in-flight.js';
+import { stageMessagesOf, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from './geometry.js';
-import { selectionElement, isHeartbeat, messageClassNames } from './message-glyphs.js';
+import { elementOfD3Selection, isHeartbeat, messageClassNames } from './message-glyphs.js';
 import { createMessageMover, type MessageMover } from './message-mover.js';
 import { messageLabelOf } from './message-labels.js';
 
 interface DrawnMessage {
-  readonly flight: StageFlight;
+  readonly flight: StageMessage;
   readonly element: SVGGElement;
   readonly move: MessageMover;
 }
@@ -44,7 +44,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
 
   function syncElements(exchanges: readonly Exchange[], minFlightMs: number): void {
     const previous = new Map(drawn.map((message) => [message.flight.key, message]));
-    drawn = stageFlightsOf(geometry, exchanges).flatMap((flight) => {
+    drawn = stageMessagesOf(geometry, exchanges).flatMap((flight) => {
       if (flight.arrivesAt - flight.sentAt < minFlightMs) return [];
       const old = previous.get(flight.key);
       if (old === undefined || !looksSame(old.flight.exchange, flight.exchange))
@@ -108,7 +108,7 @@ function lastEventExchangeId({ event }: World): number | null {
  * the newest is first.
  */
 function byPriority(selected: number | null, mentioned: number | null) {
-  const priorityOf = ({ exchange }: StageFlight) =>
+  const priorityOf = ({ exchange }: StageMessage) =>
     exchange.id === selected ? 3 : exchange.id === mentioned ? 2 : isHeartbeat(exchange) ? 0 : 1;
   return ({ flight: a }: DrawnMessage, { flight: b }: DrawnMessage) =>
     priorityOf(b) - priorityOf(a) || b.sentAt - a.sentAt || b.exchange.id - a.exchange.id;
@@ -140,7 +140,7 @@ function looksSame(a: Exchange, b: Exchange): boolean {
 
 function drawMessage(
   root: SVGGElement,
-  flight: StageFlight,
+  flight: StageMessage,
   options: MessageLayerOptions,
 ): DrawnMessage {
   const { geometry, walls, words, isUnknown, onPress } = options;
@@ -161,13 +161,13 @@ function drawMessage(
     });
   return {
     flight,
-    element: selectionElement(group),
+    element: elementOfD3Selection(group),
     move: createMessageMover(group, flight, geometry, walls),
   };
 }
 
 /** The fraction of its path that a message has covered. A held message has reached the end. */
-function progressOf({ exchange, sentAt, arrivesAt }: StageFlight, time: number): number {
+function progressOf({ exchange, sentAt, arrivesAt }: StageMessage, time: number): number {
   if (exchange.held || arrivesAt <= sentAt) return 1;
   return Math.min(1, Math.max(0, (time - sentAt) / (arrivesAt - sentAt)));
 }
@@ -177,7 +177,7 @@ function progressOf({ exchange, sentAt, arrivesAt }: StageFlight, time: number):
  * message.
  */
 function progressInQueue(
-  { exchange, from, to, key }: StageFlight,
+  { exchange, from, to, key }: StageMessage,
   drawn: readonly DrawnMessage[],
 ): number {
   if (exchange.lost) return 1;

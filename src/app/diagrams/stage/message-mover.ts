@@ -1,15 +1,15 @@
 import { range } from 'd3';
 import { skipUnchanged } from '../../ui/frame-loop.js';
-import { glyphBoundingBox, unobstructedLaneRange, signedDistanceToShape } from './glyph-extent.js';
-import type { StageFlight } from './messages-in-flight.js';
+import { messageBoundingBox, unobstructedLaneRange, signedDistanceToShape } from './glyph-extent.js';
+import type { StageMessage } from './messages-in-flight.js';
 import { boxesCollide, type Box, type StageGeometry, type Point } from './geometry.js';
 import {
-  drawDirectedGlyph,
-  selectionElement,
+  drawMessageWithArrow,
+  elementOfD3Selection,
   appendSvgMarker,
-  type GlyphDetailLevel,
+  type MessageDetailLevel,
   type SvgGroupSelection,
-  type DirectedGlyph,
+  type MessageShapeWithArrow,
 } from './message-glyphs.js';
 import { formatSvgPoints, pointOnLane, lanePolylinePoints, roundToTenth } from './message-lanes.js';
 
@@ -25,7 +25,7 @@ const MIN_HIT_AREA_PX = 22;
 const [PADDING_EM, SLASHES_HALF_SIZE_EM] = [0.15, 0.5];
 
 /** From the most to the least detail. */
-const FORMS: readonly GlyphDetailLevel[] = ['whole', 'small', 'bead'];
+const FORMS: readonly MessageDetailLevel[] = ['whole', 'small', 'bead'];
 /** The part of the path on which messages show if two nodes almost touch. */
 const CROWDED_LANE_RANGE = [0.4, 0.6] as const;
 
@@ -40,18 +40,18 @@ export type MessageMover = (progress: number, taken: Box[]) => void;
  */
 export function createMessageMover(
   group: SvgGroupSelection,
-  { exchange, lane, from, to }: StageFlight,
+  { exchange, lane, from, to }: StageMessage,
   geometry: StageGeometry,
   walls: readonly Box[],
 ): MessageMover {
   const { em, outerRadius, spots } = geometry;
-  const halo = selectionElement(group.append('polygon').attr('class', 'halo'));
-  const trail = selectionElement(group.append('polyline').attr('class', 'trail'));
+  const halo = elementOfD3Selection(group.append('polygon').attr('class', 'halo'));
+  const trail = elementOfD3Selection(group.append('polyline').attr('class', 'trail'));
   const shapeFor = createShapeCache(group, (marker, form) =>
-    drawDirectedGlyph(marker, exchange, form, em),
+    drawMessageWithArrow(marker, exchange, form, em),
   );
   // On a short path, only small forms fit.
-  const fitsOnLane = (form: GlyphDetailLevel) =>
+  const fitsOnLane = (form: MessageDetailLevel) =>
     unobstructedLaneRange(lane, [from, to], shapeFor(form).extent, geometry) !== null;
   const forms = FORMS.slice(FORMS.findIndex((form) => form === 'bead' || fitsOnLane(form)));
   const { extent, arrowLength } = shapeFor(forms[0] ?? 'bead');
@@ -65,7 +65,7 @@ export function createMessageMover(
       ? [...walls, squareAround(pointOnLane(lane, 0.5), SLASHES_HALF_SIZE_EM * em)]
       : [];
   const isBeforeBarrier = (fraction: number) => {
-    const box = glyphBoundingBox(extent, pointOnLane(lane, alongLane(fraction)), arrowLength);
+    const box = messageBoundingBox(extent, pointOnLane(lane, alongLane(fraction)), arrowLength);
     return !barriers.some((barrier) => boxesCollide(box, barrier, 2 * PADDING_EM * em));
   };
   const end = lost === null ? 1 : lastFractionWhere(isBeforeBarrier);
@@ -76,13 +76,13 @@ export function createMessageMover(
     url === null ? trail.removeAttribute('marker-end') : trail.setAttribute('marker-end', url),
   );
   const setGone = skipUnchanged((gone: boolean) =>
-    selectionElement(group).classList.toggle('gone', gone),
+    elementOfD3Selection(group).classList.toggle('gone', gone),
   );
   return (progress, taken) => {
     // A message dropped by the user disappears at once, wherever it is.
     const fraction = lost === 'dropped' ? end : Math.min(progress, end);
     const position = pointOnLane(lane, alongLane(fraction));
-    const isFree = (shape: DirectedGlyph, box: Box) =>
+    const isFree = (shape: MessageShapeWithArrow, box: Box) =>
       spots.every(
         ({ x, y }) =>
           signedDistanceToShape(shape.extent, { x: x - position.x, y: y - position.y }) >=
@@ -90,7 +90,7 @@ export function createMessageMover(
       ) && !taken.some((other) => boxesCollide(box, other, PADDING_EM * em));
     const form = forms.find((candidate) => {
       const shape = shapeFor(candidate);
-      const box = glyphBoundingBox(shape.extent, position, shape.arrowLength);
+      const box = messageBoundingBox(shape.extent, position, shape.arrowLength);
       const fits = isFree(shape, box);
       if (fits) taken.push(box);
       return fits;
@@ -114,10 +114,10 @@ export function createMessageMover(
 /** The shapes of a message. Each is a named marker, drawn when it is first needed. */
 function createShapeCache(
   group: SvgGroupSelection,
-  draw: (marker: SvgGroupSelection, form: GlyphDetailLevel) => DirectedGlyph,
+  draw: (marker: SvgGroupSelection, form: MessageDetailLevel) => MessageShapeWithArrow,
 ) {
-  const shapes = new Map<GlyphDetailLevel, DirectedGlyph & { readonly url: string }>();
-  return (form: GlyphDetailLevel) => {
+  const shapes = new Map<MessageDetailLevel, MessageShapeWithArrow & { readonly url: string }>();
+  return (form: MessageDetailLevel) => {
     const cached = shapes.get(form);
     if (cached !== undefined) return cached;
     const { marker, url } = appendSvgMarker(group);

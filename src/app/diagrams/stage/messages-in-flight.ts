@@ -2,7 +2,7 @@ import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js'
 import { findNodePlacement, type StageGeometry, type NodePlacement } from './geometry.js';
 import { laneBetween, type MessageLane } from './message-lanes.js';
 
-export interface StageFlight {
+export interface StageMessage {
   readonly key: string;
   readonly exchange: Exchange;
   readonly lane: MessageLane;
@@ -18,10 +18,10 @@ export function isConnectionError({ phase, reply }: Exchange): boolean {
 }
 
 /** Messages between nodes. If several wait at a frozen node, there is one for each sender. */
-export function stageFlightsOf(
+export function stageMessagesOf(
   geometry: StageGeometry,
   exchanges: readonly Exchange[],
-): readonly StageFlight[] {
+): readonly StageMessage[] {
   const heldLinks = new Set<string>();
   return exchanges.flatMap((exchange) => {
     const flight = isConnectionError(exchange) ? null : toStageFlight(exchange, geometry);
@@ -34,7 +34,7 @@ export function stageFlightsOf(
   });
 }
 
-function toStageFlight(exchange: Exchange, geometry: StageGeometry): StageFlight | null {
+function toStageFlight(exchange: Exchange, geometry: StageGeometry): StageMessage | null {
   const { id, phase, reply } = exchange;
   const isReply = phase === 'reply';
   const ends = [exchange.from, exchange.to].map((end) => findNodePlacement(geometry, end));

@@ -5,7 +5,7 @@ import {
   isServerRunning,
   wasNeverReached,
   roleOrStatusOf,
-  type Server,
+  type RaftServer,
 } from '../../../core/server/server.js';
 import { partsHiddenByLesson, useAppState } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
@@ -13,7 +13,7 @@ import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import type { StageGeometry, NodePlacement } from './geometry.js';
-import { layOutNodeLabel, wrapStatus, type NodeLabelLayout } from './node-label-layout.js';
+import { layOutNodeLabel, splitStatusIntoTwoLines, type NodeLabelLayout } from './node-label-layout.js';
 
 /** The changes that a capability makes to a node's appearance. */
 export interface NodeDecoration {
@@ -31,7 +31,7 @@ export interface NodeDecoration {
 }
 
 interface Props extends NodeDecoration {
-  readonly server: Server;
+  readonly server: RaftServer;
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
   readonly selected: boolean;
@@ -77,7 +77,7 @@ const boxOf = ({ x, y, width, height }: NonNullable<NodePlacement['labelBox']>) 
   height,
 });
 
-export function nodeClassNames(server: Server, selected: boolean): string {
+export function nodeClassNames(server: RaftServer, selected: boolean): string {
   return `node ${roleOrStatusOf(server)} ${termColorClass(server.node.currentTerm)} ${selected ? 'selected' : ''}`;
 }
 
@@ -146,7 +146,7 @@ function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' |
 }
 
 /** The last command in a node's log. */
-function lastCommand({ node: { log } }: Server): string {
+function lastCommand({ node: { log } }: RaftServer): string {
   const last = [...log].findLast(({ command }) => command !== '' && !command.startsWith('GET'));
   return last === undefined ? '' : shortCommand(last.command);
 }
@@ -201,7 +201,7 @@ function WrappedStatus({
   readonly lines: NodeLabelLayout;
 }) {
   if (secondLineY === null) return text;
-  const [first, second] = wrapStatus(text);
+  const [first, second] = splitStatusIntoTwoLines(text);
   return (
     <>
       {first}
@@ -213,7 +213,7 @@ function WrappedStatus({
 }
 
 /** The text for the timers of a node that does not run or cannot be reached. */
-function stoppedStatusText(server: Server, { stage }: Words): string {
+function stoppedStatusText(server: RaftServer, { stage }: Words): string {
   if (server.panic !== null) return stage.panicked;
   if (server.status === 'paused') return stage.frozen;
   if (server.status === 'unreachable')

@@ -27,15 +27,15 @@ export function layOutNodeLabel(
   const isNarrow = labelBox.width < (WIDE_LABEL_EM.width - 1) * em;
   const { x, y, width, anchor } = labelBox;
   return {
-    role: lineIn(labelBox, (isNarrow ? 0.85 : 1) * em),
-    status: lineIn(labelBox, (isNarrow ? 1.85 : 2.22) * em),
+    role: textPositionInBox(labelBox, (isNarrow ? 0.85 : 1) * em),
+    status: textPositionInBox(labelBox, (isNarrow ? 1.85 : 2.22) * em),
     secondLineY: isNarrow ? y + 2.88 * em : null,
     mark: { x: x + (anchor === 'end' ? em : width - em), y: y + (isNarrow ? 2.55 : 0.68) * em },
   };
 }
 
 /** A line of text whose baseline is `offset` px below the top of a box. */
-export function lineIn({ x, y, width, anchor }: NodeLabelBox, offset: number): TextPosition {
+export function textPositionInBox({ x, y, width, anchor }: NodeLabelBox, offset: number): TextPosition {
   return {
     x: x + { start: 0, middle: width / 2, end: width }[anchor],
     y: y + offset,
@@ -44,7 +44,7 @@ export function lineIn({ x, y, width, anchor }: NodeLabelBox, offset: number): T
 }
 
 /** Places a client or ballots in the corner of their box that is nearest to the server. */
-export function placeInNoteBox(spot: Point, box: NodeLabelBox, size: Size): Box {
+export function alignInCornerNearestNode(spot: Point, box: NodeLabelBox, size: Size): Box {
   const isAbove = box.y + box.height / 2 < spot.y;
   return {
     ...size,
@@ -56,7 +56,7 @@ export function placeInNoteBox(spot: Point, box: NodeLabelBox, size: Size): Box 
 const MAX_NARROW_LINE_CHARS = 12;
 
 /** Splits a status into the two lines of a narrow label: at a space or, in Chinese, anywhere. */
-export function wrapStatus(text: string): readonly [first: string, second: string] {
+export function splitStatusIntoTwoLines(text: string): readonly [first: string, second: string] {
   if (textWidthInChars(text) <= MAX_NARROW_LINE_CHARS) return [text, ''];
   const space = text.lastIndexOf(' ', MAX_NARROW_LINE_CHARS);
   const at = space > 0 ? space : Math.ceil(text.length / 2);

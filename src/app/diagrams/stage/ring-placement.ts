@@ -12,12 +12,12 @@ import {
   RING_LABEL_GAP_EM,
   STAGE_MARGIN_EM,
   WIDE_LABEL_EM,
-  placeLabels,
-  type Ring,
+  placeNodeLabels,
+  type RingOfServers,
 } from './label-placement.js';
 
 /** All lengths here are in em, so the same places work on a phone, on a projector and in a zoomed window. */
-export interface RingLayout extends Ring {
+export interface RingLayout extends RingOfServers {
   readonly disc: number;
   readonly labels: readonly (NodeLabelBox | null)[];
 }
@@ -71,7 +71,7 @@ export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLa
       if (points.length === 0 || shortestLink(points) - 2 * reach < minGap(disc)) continue;
       if (points.some((at) => distanceToBox(tabs, at) < reach)) continue;
       const ring = { room, tabs, points, reach };
-      const labels = placeLabels(ring, label, areAllShown);
+      const labels = placeNodeLabels(ring, label, areAllShown);
       if (!areAllShown || !labels.includes(null)) return { ...ring, disc, labels };
     }
     return undefined;

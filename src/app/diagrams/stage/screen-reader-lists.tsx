@@ -1,4 +1,4 @@
-import { clientWords } from '../../../i18n/catalogs/clients.js';
+import { clientStatusWords } from '../../../i18n/catalogs/clients.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import { useWords, useScreenReaderState, useCatalogWords } from '../../ui/app-context.js';
 import { nodeAriaLabel } from '../../ui/formatting.js';
@@ -11,7 +11,7 @@ import { displayedTimerOf, formatTimeLeft } from './timer-display.js';
 /** Nodes, clients and messages in flight as text lists for screen readers. */
 export function StageScreenReaderLists() {
   const words = useWords();
-  const clientText = useCatalogWords(clientWords);
+  const clientText = useCatalogWords(clientStatusWords);
   const appState = useScreenReaderState();
   const { world } = appState.moment;
   const clients = visibleClients(appState);

@@ -7,7 +7,7 @@ import {
   type Size,
   type StageGeometry,
 } from './geometry.js';
-import { STAGE_MARGIN_EM, WIDE_LABEL_EM, placeNotes } from './label-placement.js';
+import { STAGE_MARGIN_EM, WIDE_LABEL_EM, placeClientAndBallotBoxes } from './label-placement.js';
 import { placeServersOnRing, OUTER_RADIUS_RATIO } from './ring-placement.js';
 
 /** Radius of the ring and width of its stroke, for a disc with radius 1. */
@@ -24,7 +24,7 @@ export function layOutStage(
 ): StageGeometry {
   const room = { width: width / em, height: height / em };
   const ring = placeServersOnRing(ids.length, room, scaleBox({ ...tabs, x: 0, y: 0 }, 1 / em));
-  const notes = placeNotes(ring, ring.labels);
+  const notes = placeClientAndBallotBoxes(ring, ring.labels);
   // Only the selected server of a large cluster has a label, so a crowded ring can share this corner.
   const corner: NodeLabelBox = {
     ...WIDE_LABEL_EM,

@@ -8,14 +8,14 @@ import { pointOnCircle } from './message-lanes.js';
 const HEARTBEAT_BEAD_COUNT = 10;
 
 /** Positions of the beads on a ring around the origin. */
-export function heartbeatBeadPositions(ring: number): readonly Point[] {
+export function heartbeatDotPositions(ring: number): readonly Point[] {
   return range(HEARTBEAT_BEAD_COUNT).map((i) =>
     pointOnCircle(ring, ((i + 0.5) * 360) / HEARTBEAT_BEAD_COUNT),
   );
 }
 
 /** The radius of a bead, by the width of its ring. */
-export function heartbeatBeadRadius(ringWidth: number): number {
+export function heartbeatDotRadius(ringWidth: number): number {
   return ringWidth * 0.78;
 }
 
@@ -61,7 +61,7 @@ export function longestTimeoutOf({ settings, oddities, servers }: World): number
 }
 
 /** From the remaining ms to the fraction of a circle. All arcs share it, so the shortest one runs out first. */
-export function createArcScale(longestTimeout: number): ScaleLinear<number, number> {
+export function createTimerArcScale(longestTimeout: number): ScaleLinear<number, number> {
   return scaleLinear([0, longestTimeout], [0, 1]).clamp(true);
 }
 
@@ -71,6 +71,6 @@ export function remainingTimerFraction({ deadline, duration }: Timer, time: numb
 }
 
 /** The number of filled beads. */
-export function countFilledBeads(fraction: number): number {
+export function countFilledHeartbeatDots(fraction: number): number {
   return Math.ceil(fraction * HEARTBEAT_BEAD_COUNT);
 }

@@ -1,4 +1,4 @@
-import { visibleClientCalls, type ClientCall } from '../../../core/history/client-calls.js';
+import { visibleClientRequests, type TrackedClientRequest } from '../../../core/history/client-calls.js';
 import type { AppState } from '../../store/app-state.js';
 import { useAppState } from '../../ui/app-context.js';
 
@@ -6,15 +6,15 @@ import { useAppState } from '../../ui/app-context.js';
 const LIVE_RESULT_DISPLAY_MS = 2000;
 
 /** The present clients. The list keeps its identity until one of them changes. */
-export function useVisibleClients(): readonly ClientCall[] {
+export function useVisibleClients(): readonly TrackedClientRequest[] {
   return useAppState(visibleClients, areClientsEqual);
 }
 
-export function visibleClients({ moment, liveSource }: AppState): readonly ClientCall[] {
-  return visibleClientCalls(moment, liveSource === null ? undefined : LIVE_RESULT_DISPLAY_MS);
+export function visibleClients({ moment, liveSource }: AppState): readonly TrackedClientRequest[] {
+  return visibleClientRequests(moment, liveSource === null ? undefined : LIVE_RESULT_DISPLAY_MS);
 }
 
-function areClientsEqual(before: readonly ClientCall[], now: readonly ClientCall[]): boolean {
+function areClientsEqual(before: readonly TrackedClientRequest[], now: readonly TrackedClientRequest[]): boolean {
   return (
     before.length === now.length &&
     before.every(({ call, end }, i) => call === now[i]?.call && end?.at === now[i].end?.at)

@@ -5,7 +5,7 @@ import { estimateTextWidth, type HorizontalBounds, type TimeScale } from './time
 import { firstIndexAtOrAfter, visiblePixelSpans } from './visible-spans.js';
 
 /** A part of the band of terms, from `x` to `until` in px. */
-export type BandSegment = { readonly x: number; readonly until: number } & (
+export type TermSegment = { readonly x: number; readonly until: number } & (
   | { readonly kind: 'led'; readonly term: number; readonly leader: NodeId }
   | { readonly kind: 'election'; readonly term: number }
   | { readonly kind: 'leaderless'; readonly term: 0; readonly isNewCluster: boolean }
@@ -15,13 +15,13 @@ export type BandSegment = { readonly x: number; readonly until: number } & (
 const MIN_DIVIDED_PX = 4;
 
 /** The band from left to right, without gaps. The last segment reaches the right edge, as if nothing else happened. */
-export function bandSegments(
+export function layOutTermSegments(
   { termPeriods, lanes }: Pick<RunTimeline, 'termPeriods' | 'lanes'>,
   scale: TimeScale,
   edges: HorizontalBounds,
-): readonly BandSegment[] {
+): readonly TermSegment[] {
   const spans = visiblePixelSpans(termPeriods, scale.invert(edges[1]), scale, edges, termPriority);
-  const segments: BandSegment[] = [];
+  const segments: TermSegment[] = [];
   for (const { item, x, until } of spans) {
     const { term, leader } = item;
     const isDivided = until - x >= MIN_DIVIDED_PX;
@@ -46,7 +46,7 @@ function termPriority({ leader }: TermPeriod): number {
 }
 
 /** Skips an empty segment, and joins one that continues the last. */
-function append(segments: BandSegment[], segment: BandSegment): void {
+function append(segments: TermSegment[], segment: TermSegment): void {
   if (segment.until <= segment.x) return;
   const last = segments.at(-1);
   const startsAnew = segment.kind === 'leaderless' ? segment.isNewCluster : segment.kind === 'led';
@@ -72,7 +72,7 @@ function electionSegments(
   lanes: RunTimeline['lanes'],
   scale: TimeScale,
   edges: HorizontalBounds,
-): readonly BandSegment[] {
+): readonly TermSegment[] {
   const candidacies = lanes
     .flatMap((lane) =>
       visiblePixelSpans(lane, scale.invert(edges[1]), scale, edges, rolePriority).filter(
@@ -101,8 +101,8 @@ function rolePriority({ role }: RolePeriod): number {
 export const SEGMENT_PADDING_EM = 0.7;
 
 /** The longest label that fits between the segment's start and `end`, in px; null if none does. */
-export function segmentLabel(
-  segment: BandSegment,
+export function fittingTermLabel(
+  segment: TermSegment,
   end: number,
   fontSize: number,
   words: Words,
@@ -112,7 +112,7 @@ export function segmentLabel(
   return labelsOf(segment, words).find((text) => estimateTextWidth(text, fontSize) <= room) ?? null;
 }
 
-function labelsOf(segment: BandSegment, { playback, term, newCluster }: Words): readonly string[] {
+function labelsOf(segment: TermSegment, { playback, term, newCluster }: Words): readonly string[] {
   switch (segment.kind) {
     case 'led':
       return [playback.leads(segment.term, segment.leader), term(segment.term)];

@@ -40,7 +40,7 @@ const STOP_WIDTH = { em: 1.6, px: 24 };
 const KINDS_BY_PRIORITY = ['fault', 'major', 'medium', 'minor'] as const;
 
 /** Marks for the visible events, from left to right. Neither marks nor labels overlap; the less important ones go. */
-export function placeEvents(
+export function placeTimelineEvents(
   items: readonly TimelineItem[],
   scale: TimeScale,
   layout: TimelineLayout,
@@ -60,7 +60,7 @@ export function placeEvents(
 }
 
 /** Every visible stop, moved aside as far as its neighbours require. The current stop gets its label first. */
-export function placeStops(
+export function placeTimelineStops(
   stops: readonly TimelineItem[],
   current: TimelineItem | undefined,
   scale: TimeScale,

@@ -2,8 +2,8 @@ import { group } from 'd3';
 import { memo, useCallback, useId } from 'react';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { SEGMENT_PADDING_EM, segmentLabel, type BandSegment } from './band-segments.js';
-import { revealedEnd } from './time-window.js';
+import { SEGMENT_PADDING_EM, fittingTermLabel, type TermSegment } from './band-segments.js';
+import { revealedUntilMs } from './time-window.js';
 import {
   estimateTextWidth,
   type HorizontalBounds,
@@ -13,7 +13,7 @@ import {
 import { usePlayheadValue } from './use-playhead-value.js';
 
 interface Props {
-  readonly segments: readonly BandSegment[];
+  readonly segments: readonly TermSegment[];
   readonly layout: Pick<TimelineLayout, 'bandTop' | 'bandHeight' | 'fontSize'>;
 }
 
@@ -25,7 +25,7 @@ export const TermBand = memo(function TermBand({ segments, layout }: Props) {
   const id = useId();
   const { bandTop, bandHeight } = layout;
   return [...group(segments, ({ term }) => termColorClass(term))].map(([colour, ofColour]) => {
-    const pathOf = (kind: BandSegment['kind'], height = bandHeight) =>
+    const pathOf = (kind: TermSegment['kind'], height = bandHeight) =>
       ofColour
         .filter((segment) => segment.kind === kind)
         .map(({ x, until }) => rectPath(x, until, bandTop + bandHeight, height))
@@ -63,7 +63,7 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
   const { bandTop, bandHeight, fontSize } = layout;
   const end = usePlayheadValue(
     useCallback(
-      (state, time) => Math.floor(scale(revealedEnd(state, time)) / LABEL_STEP_PX) * LABEL_STEP_PX,
+      (state, time) => Math.floor(scale(revealedUntilMs(state, time)) / LABEL_STEP_PX) * LABEL_STEP_PX,
       [scale],
     ),
   );
@@ -74,7 +74,7 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
     <g className="term-labels">
       {segments.map((segment) => {
         const meetsFlag = flag !== null && flag[0] < segment.until && flag[1] > segment.x;
-        const label = segmentLabel(
+        const label = fittingTermLabel(
           segment,
           meetsFlag ? Math.min(flag[0], end) : end,
           fontSize,

@@ -7,7 +7,7 @@ import { timelineLengthFor } from './timeline-layout.js';
 const MIN_WINDOW_MS = 40;
 
 /** The length of the whole timeline in ms: the run so far, the stops that are still to come, and room to grow. */
-export function wholeRunLength({ branch, subject }: AppState, time: number): number {
+export function fullTimelineLengthMs({ branch, subject }: AppState, time: number): number {
   // A lesson must not reveal what comes next.
   const stops =
     subject === null || subject.lesson !== undefined ? [] : activeBookmarks(subject, branch);
@@ -15,7 +15,7 @@ export function wholeRunLength({ branch, subject }: AppState, time: number): num
 }
 
 /** The band shows the run up to this time, in ms. A lesson must not reveal what comes next. */
-export function revealedEnd({ branch, tool }: AppState, time: number): number {
+export function revealedUntilMs({ branch, tool }: AppState, time: number): number {
   return lessonProgressOf(tool) === undefined ? Math.max(time, branch.tip.world.time) : time;
 }
 
@@ -63,7 +63,7 @@ function currentWindow(raftarium: Raftarium): {
   readonly window: TimeWindow;
 } {
   const state = raftarium.store.getState();
-  const fullLength = wholeRunLength(state, raftarium.playhead().time);
+  const fullLength = fullTimelineLengthMs(state, raftarium.playhead().time);
   return { fullLength, window: state.timeWindow ?? [0, fullLength] };
 }
 

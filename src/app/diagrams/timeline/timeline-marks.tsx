@@ -55,7 +55,7 @@ export const TimelineMarks = memo(function TimelineMarks({
 });
 
 /** The numbered stops of a scenario. `stops` includes those outside a zoomed window. */
-export function StopButtons({
+export function ScenarioStopButtons({
   stops,
   placed,
   current,

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { useApp } from '../../ui/app-context.js';
 import { skipUnchanged } from '../../ui/frame-loop.js';
-import { revealedEnd } from './time-window.js';
+import { revealedUntilMs } from './time-window.js';
 import type { TimelineLayout, TimeScale } from './timeline-layout.js';
 import { useKeepPlayheadInView } from './use-keep-playhead-in-view.js';
 
@@ -38,7 +38,7 @@ export function TimelinePlayhead({
     );
     return frames.add(({ time }) => {
       keepInView(time);
-      const end = revealedEnd(raftarium.store.getState(), time);
+      const end = revealedUntilMs(raftarium.store.getState(), time);
       const x = Math.round(scale(time));
       writePlayhead(x);
       writeVeil(end > time ? x : right);

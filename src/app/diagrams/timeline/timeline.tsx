@@ -2,17 +2,17 @@ import { useMemo, type ReactNode } from 'react';
 import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useElementSize } from '../../ui/use-element-size.js';
-import { useTextSize } from '../../ui/use-text-size.js';
-import { bandSegments } from './band-segments.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { layOutTermSegments } from './band-segments.js';
 import {
-  placeEvents,
-  placeStops,
+  placeTimelineEvents,
+  placeTimelineStops,
   placeTicks,
   type PlacedItem,
   type TimelineItem,
 } from './mark-placement.js';
 import { TermBand, TermLabels } from './term-band.js';
-import { wholeRunLength } from './time-window.js';
+import { fullTimelineLengthMs } from './time-window.js';
 import { describeTimeline } from './timeline-description.js';
 import {
   createTimeScale,
@@ -20,7 +20,7 @@ import {
   type TimelineLayout,
   type TimeScale,
 } from './timeline-layout.js';
-import { StopButtons, TimelineMarks } from './timeline-marks.js';
+import { ScenarioStopButtons, TimelineMarks } from './timeline-marks.js';
 import { TimelinePlayhead } from './timeline-playhead.js';
 import { usePlayheadValue } from './use-playhead-value.js';
 import { useScrubbing } from './use-scrubbing.js';
@@ -38,10 +38,10 @@ interface DrawingProps {
 /** The whole run as one band of terms, with marks under it. It is also the slider that moves the playhead. */
 export function Timeline({ items }: Props) {
   const [box, size] = useElementSize<HTMLDivElement>();
-  const textSize = useTextSize();
+  const textSize = useRootFontSizePx();
   const layout = useMemo(() => layOutTimeline(size, textSize), [size, textSize]);
   const zoomedWindow = useAppState((state) => state.timeWindow);
-  const length = usePlayheadValue(wholeRunLength);
+  const length = usePlayheadValue(fullTimelineLengthMs);
   const scale = useMemo(
     () => createTimeScale(zoomedWindow ?? [0, length], layout.edges),
     [layout, length, zoomedWindow],
@@ -51,8 +51,8 @@ export function Timeline({ items }: Props) {
     hasStops ? items.findLast(({ at }) => at <= moment.world.time) : undefined,
   );
   const placed = useMemo(() => {
-    if (hasStops) return placeStops(items, current, scale, layout);
-    return layout.hasMarkRow ? placeEvents(items, scale, layout) : [];
+    if (hasStops) return placeTimelineStops(items, current, scale, layout);
+    return layout.hasMarkRow ? placeTimelineEvents(items, scale, layout) : [];
   }, [current, hasStops, items, layout, scale]);
   // A zoomed band no longer starts at 0, so it needs times.
   const showsTicks = zoomedWindow !== null && layout.hasMarkRow;
@@ -72,7 +72,7 @@ export function Timeline({ items }: Props) {
         )}
       </Scrubber>
       {hasStops && layout.hasMarkRow && (
-        <StopButtons stops={items} {...{ placed, current, layout }} />
+        <ScenarioStopButtons stops={items} {...{ placed, current, layout }} />
       )}
     </div>
   );
@@ -108,7 +108,7 @@ function Band({ scale, layout }: DrawingProps) {
   const lanes = useAppState(({ branch }) => branch.tip.timeline.lanes);
   const { edges, bandTop, bandHeight } = layout;
   const segments = useMemo(
-    () => bandSegments({ termPeriods, lanes }, scale, edges),
+    () => layOutTermSegments({ termPeriods, lanes }, scale, edges),
     [edges, lanes, scale, termPeriods],
   );
   return (

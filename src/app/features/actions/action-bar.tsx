@@ -1,8 +1,8 @@
 import { ChevronUp } from 'lucide-react';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
-import { ClientForm } from '../client/client-form.js';
-import { useRequestDraft } from '../client/use-request-draft.js';
+import { ClientRequestForm } from '../client/client-form.js';
+import { useClientRequestDraft } from '../client/use-request-draft.js';
 import { CommandButton } from './action-button.js';
 import { isSameAction, type ActionName } from './action.js';
 import { AddServerButton, PartitionOrHealButton } from './cluster-buttons.js';
@@ -17,14 +17,14 @@ import { MoreActions } from './lazy.js';
 /** The fixed actions. They keep their places and widths, whatever happens in the run. */
 export function ActionBar() {
   const words = useWords().actions;
-  const draft = useRequestDraft();
+  const draft = useClientRequestDraft();
   const crashLeader = useAppState(({ moment }) => crashLeaderAction(moment), isSameAction);
   const lastCrashed = useAppState(({ moment }) => lastCrashedServer(moment));
   const suggested = useAppState(suggestedAction);
   const emphasis = (name: ActionName) => (name === suggested ? 'primary' : '');
   return (
     <section className="acts" aria-label={words.title}>
-      <ClientForm draft={draft} />
+      <ClientRequestForm draft={draft} />
       <CommandButton className={`crash-leader ${emphasis('crashLeader')}`} action={crashLeader} />
       <CommandButton
         className={`restart ${emphasis('restart')}`}

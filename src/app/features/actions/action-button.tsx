@@ -1,6 +1,6 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
-import { withLiveLimits, type Action, type ImpossibleReason } from './action.js';
+import { withLiveClusterLimits, type Action, type ImpossibleReason } from './action.js';
 
 /** The reason for a refusal stays this long, in ms. */
 const REASON_DISPLAY_MS = 5000;
@@ -54,7 +54,7 @@ interface CommandProps extends Pick<Props, 'className' | 'note'> {
 export function CommandButton({ action, onDone, children, ...props }: CommandProps) {
   const { names } = useWords().actions;
   const { raftarium } = useApp();
-  const impossible = useAppState(({ liveSource }) => withLiveLimits(action, liveSource).impossible);
+  const impossible = useAppState(({ liveSource }) => withLiveClusterLimits(action, liveSource).impossible);
   return (
     <ActionButton
       {...props}

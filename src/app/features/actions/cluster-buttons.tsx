@@ -5,8 +5,8 @@ import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { loadFaults } from '../faults/lazy.js';
 import { loadMembers } from '../members/lazy.js';
 import { ActionButton } from './action-button.js';
-import { isSameAction, withLiveLimits } from './action.js';
-import { networkAction } from './fixed-actions.js';
+import { isSameAction, withLiveClusterLimits } from './action.js';
+import { partitionOrHealAction } from './fixed-actions.js';
 
 /** These buttons are in the bar if it has room for them, and otherwise under More. */
 interface Props {
@@ -18,7 +18,7 @@ export function PartitionOrHealButton({ className, onDone }: Props) {
   const { names } = useWords().actions;
   const { raftarium } = useApp();
   const { name, command, impossible } = useAppState(
-    ({ moment, liveSource }) => withLiveLimits(networkAction(moment), liveSource),
+    ({ moment, liveSource }) => withLiveClusterLimits(partitionOrHealAction(moment), liveSource),
     isSameAction,
   );
   function press(): void {

@@ -3,7 +3,7 @@ import type { Moment } from '../../../core/history/moment.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import type { AppState } from '../../store/app-state.js';
-import { currentMode } from '../../store/modes.js';
+import { currentPageMode } from '../../store/modes.js';
 import type { Action, ActionName } from './action.js';
 
 export function crashLeaderAction({ world }: Moment): Action {
@@ -24,7 +24,7 @@ export function restartAction(node: NodeId | null): Action {
 }
 
 /** Heal replaces Partition while any link is cut. The user still has to choose the groups of a partition. */
-export function networkAction({ world: { cuts, servers } }: Moment): Action {
+export function partitionOrHealAction({ world: { cuts, servers } }: Moment): Action {
   if (cuts.length > 0) return { name: 'heal', command: { do: 'heal-all' } };
   return {
     name: 'partition',
@@ -47,7 +47,7 @@ export function lastCrashedServer({ world, feed }: Moment): NodeId | null {
 /** The fixed action that is the next step in free play. Modes and violations have their own, beside the headline. */
 export function suggestedAction(state: AppState): ActionName | null {
   const { world, safety } = state.moment;
-  const mode = currentMode(state);
+  const mode = currentPageMode(state);
   if ((mode !== null && mode !== 'presenting') || safety.violations.length > 0) return null;
   if (state.showsGreeting) return 'crashLeader';
   if (world.servers.some(({ status }) => status === 'down')) return 'restart';

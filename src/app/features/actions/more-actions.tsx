@@ -1,14 +1,14 @@
-import { CURRENT_LEADER } from '../../../core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { useApp, useAppState, useIsLive, useNodeIds, useWords } from '../../ui/app-context.js';
-import { ClientForm } from '../client/client-form.js';
-import type { RequestDraft } from '../client/use-request-draft.js';
+import { ClientRequestForm } from '../client/client-form.js';
+import type { ClientRequestDraft } from '../client/use-request-draft.js';
 import { startManualMode } from '../faults/fault-tools.js';
 import { useFaultWords } from '../faults/words.js';
 import { CommandButton } from './action-button.js';
 import { AddServerButton, PartitionOrHealButton } from './cluster-buttons.js';
 
 interface Props {
-  readonly draft: RequestDraft;
+  readonly draft: ClientRequestDraft;
   readonly close: () => void;
 }
 
@@ -16,7 +16,7 @@ interface Props {
 export function MoreActions({ draft, close }: Props) {
   return (
     <div className="more-actions">
-      <ClientForm draft={draft} onSent={close} />
+      <ClientRequestForm draft={draft} onSent={close} />
       <PartitionOrHealButton className="menu-item" onDone={close} />
       <AddServerButton className="menu-item" onDone={close} />
       <hr className="add-server" />
@@ -45,7 +45,7 @@ function TargetPicker({ draft }: Pick<Props, 'draft'>) {
     <MenuPicker
       label={words.to}
       value={draft.to}
-      options={[CURRENT_LEADER, ...ids].map((id) => [id, ids.includes(id) ? id : words.leader])}
+      options={[CURRENT_LEADER_ALIAS, ...ids].map((id) => [id, ids.includes(id) ? id : words.leader])}
       onChange={(to) => {
         draft.setTarget(to);
         if (stream !== null) raftarium.dispatch({ do: 'stream', to, every: stream.every });

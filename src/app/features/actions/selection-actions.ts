@@ -1,13 +1,13 @@
 import { membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../../core/raft/node.js';
 import { otherVotersOf } from '../../../core/raft/quorum.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { findLeader, linkName, type World } from '../../../core/simulation/world.js';
 import type { Action, ImpossibleReason } from './action.js';
 
 /** The faults of a server. An action and its opposite have the same position. */
-export function serverFaults(world: World, server: Server): readonly Action[] {
+export function serverFaultActions(world: World, server: RaftServer): readonly Action[] {
   const { id: node, status } = server;
   const notRunning = status === 'up' ? undefined : 'notRunning';
   return [
@@ -44,27 +44,27 @@ export function makeLeaderAction(world: World, to: NodeId): Action {
   };
 }
 
-function obstacleToTransfer(leader: Server | null, to: NodeId): ImpossibleReason | undefined {
+function obstacleToTransfer(leader: RaftServer | null, to: NodeId): ImpossibleReason | undefined {
   if (leader?.status !== 'up') return 'noLeader';
   if (leader.id === to) return 'isLeader';
   if (!otherVotersOf(leader.node).includes(to)) return 'notVoter';
   return leader.node.leadership?.beyond?.transfer ? 'transferring' : undefined;
 }
 
-export function obstacleToRemoval(world: World, server: Server): ImpossibleReason | undefined {
+export function obstacleToRemoval(world: World, server: RaftServer): ImpossibleReason | undefined {
   const members = membersOf(configurationOf((findLeader(world) ?? server).node));
   if (!members.includes(server.id)) return 'notMember';
   return members.length < 2 ? 'lastMember' : undefined;
 }
 
 /** Cuts a link in one direction, or heals it. */
-export function directionAction({ cuts }: World, from: NodeId, to: NodeId): Action {
+export function toggleOneWayCutAction({ cuts }: World, from: NodeId, to: NodeId): Action {
   const name = cuts.includes(linkName(from, to)) ? 'heal' : 'cut';
   return { name, command: { do: name, from, to } };
 }
 
 /** Cuts a link in both directions, or heals it if either direction is cut. */
-export function linkAction({ cuts }: World, from: NodeId, to: NodeId): Action {
+export function toggleLinkCutAction({ cuts }: World, from: NodeId, to: NodeId): Action {
   const isCut = cuts.includes(linkName(from, to)) || cuts.includes(linkName(to, from));
   const name = isCut ? 'heal' : 'cut';
   return { name, command: { do: name, from, to, both: true } };

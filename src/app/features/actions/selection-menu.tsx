@@ -5,8 +5,8 @@ import type { AppState, DiagramSelection } from '../../store/app-state.js';
 import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { useFaultWords } from '../faults/words.js';
 import { CommandButton } from './action-button.js';
-import { directionAction, linkAction, messageActions } from './selection-actions.js';
-import { ServerButtons } from './server-buttons.js';
+import { toggleOneWayCutAction, toggleLinkCutAction, messageActions } from './selection-actions.js';
+import { ServerActionButtons } from './server-buttons.js';
 import { useMenuAnchor } from './use-menu-anchor.js';
 import './selection-menu.css';
 
@@ -71,7 +71,7 @@ function Menu({ selection, dismiss }: MenuProps) {
       role="group"
       aria-label={kind === 'message' ? words.message : words.of(nameOf(selection))}
     >
-      {kind === 'node' && <ServerButtons id={selection.id} onDone={dismiss} />}
+      {kind === 'node' && <ServerActionButtons id={selection.id} onDone={dismiss} />}
       {kind === 'link' && <LinkButtons from={selection.from} to={selection.to} onDone={dismiss} />}
       {kind === 'message' &&
         messageActions(selection.exchange).map((action) => (
@@ -92,7 +92,7 @@ function LinkButtons({ from, to, onDone }: LinkProps) {
   const world = useWorldIgnoringTimers();
   const isLive = useAppState(({ liveSource }) => liveSource !== null);
   const directionButton = (sender: NodeId, receiver: NodeId) => {
-    const action = directionAction(world, sender, receiver);
+    const action = toggleOneWayCutAction(world, sender, receiver);
     return (
       <CommandButton action={action} onDone={onDone}>
         {names[action.name]} {sender} → {receiver}
@@ -101,7 +101,7 @@ function LinkButtons({ from, to, onDone }: LinkProps) {
   };
   return (
     <>
-      <CommandButton className="wide" action={linkAction(world, from, to)} onDone={onDone} />
+      <CommandButton className="wide" action={toggleLinkCutAction(world, from, to)} onDone={onDone} />
       {!isLive && directionButton(from, to)}
       {!isLive && directionButton(to, from)}
     </>

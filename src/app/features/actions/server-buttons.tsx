@@ -3,7 +3,7 @@ import { sessionRequestsSince } from '../../../core/history/client-calls.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findServer, rulesOf } from '../../../core/simulation/world.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
-import { clusterCommandWith } from '../../../teaching/bug-lab/required-capabilities.js';
+import { commandToAddCapabilities } from '../../../teaching/bug-lab/required-capabilities.js';
 import {
   partsHiddenByLesson,
   useApp,
@@ -16,8 +16,8 @@ import {
 import { useFaultWords } from '../faults/words.js';
 import { loadMembers } from '../members/lazy.js';
 import { ActionButton, CommandButton } from './action-button.js';
-import { withLiveLimits, type ActionName } from './action.js';
-import { makeLeaderAction, obstacleToRemoval, serverFaults } from './selection-actions.js';
+import { withLiveClusterLimits, type ActionName } from './action.js';
+import { makeLeaderAction, obstacleToRemoval, serverFaultActions } from './selection-actions.js';
 
 /** A lesson that has not explained the actions yet offers only these. */
 const BEGINNER_ACTIONS: ReadonlySet<ActionName> = new Set(['crash', 'restart', 'cutOff', 'heal']);
@@ -28,7 +28,7 @@ interface Props {
 }
 
 /** Everything that the user can do to one server. */
-export function ServerButtons({ id, onDone }: Props) {
+export function ServerActionButtons({ id, onDone }: Props) {
   const { names } = useWords().actions;
   const notes: Partial<Record<ActionName, string>> = useFaultWords().notes;
   const { raftarium } = useApp();
@@ -37,8 +37,8 @@ export function ServerButtons({ id, onDone }: Props) {
   const isBeginner = useAppState((state) => partsHiddenByLesson(state).includes('acts'));
   const server = findServer(world, id);
   if (server === undefined) return null;
-  const faults = serverFaults(world, server)
-    .filter((action) => withLiveLimits(action, liveSource).impossible !== 'onlySimulated')
+  const faults = serverFaultActions(world, server)
+    .filter((action) => withLiveClusterLimits(action, liveSource).impossible !== 'onlySimulated')
     .filter(({ name }) => !isBeginner || BEGINNER_ACTIONS.has(name))
     .map((action, position) => (
       // oxlint-disable-next-line react/no-array-index-key -- a button keeps the focus when its opposite replaces it
@@ -108,7 +108,7 @@ function MakeLeaderButton({ id, onDone }: Props) {
   const isLive = useIsLive();
   const [isOffering, setOffering] = useState(false);
   const action = makeLeaderAction(world, id);
-  const newCluster = clusterCommandWith(['transfer'], world);
+  const newCluster = commandToAddCapabilities(['transfer'], world);
   if (newCluster === null || isLive) return <CommandButton action={action} onDone={onDone} />;
   return (
     <>

@@ -1,11 +1,11 @@
 import { useNodeIds, useWords } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { useFaultWords } from '../faults/words.js';
-import { ServerButtons } from './server-buttons.js';
+import { ServerActionButtons } from './server-buttons.js';
 import './selection-menu.css';
 
 /** A menu for each server, for a window that does not show the cluster. */
-export function ServerMenus() {
+export function ServerActionMenus() {
   const words = useFaultWords().menu;
   const { nodes } = useWords().stage;
   return (
@@ -14,7 +14,7 @@ export function ServerMenus() {
         <MenuButton key={id} label={words.of(id)} button={id}>
           {(close) => (
             <div className="selection-actions">
-              <ServerButtons id={id} onDone={close} />
+              <ServerActionButtons id={id} onDone={close} />
             </div>
           )}
         </MenuButton>

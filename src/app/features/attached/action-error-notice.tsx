@@ -2,19 +2,19 @@ import { useState } from 'react';
 import { findCapabilityMismatch } from '../../store/attached/node-addresses.js';
 import type {
   ClusterAttachment,
-  AttachmentNotice,
+  LiveActionError,
 } from '../../store/attached/cluster-attachment.js';
-import { useAttachment, useAttachmentState } from './use-attachment.js';
-import { useLiveWords } from './words.js';
+import { useClusterAttachment, useAttachmentState } from './use-attachment.js';
+import { useLiveClusterWords } from './words.js';
 
 /** The reason why an action on a real node failed. */
 export function LiveActionErrorNotice() {
-  const attachment = useAttachment();
+  const attachment = useClusterAttachment();
   return attachment === null ? null : <NoticeBanner attachment={attachment} />;
 }
 
 function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }) {
-  const words = useLiveWords().notices;
+  const words = useLiveClusterWords().notices;
   const notice = useAttachmentState(attachment, (state) => state.notice);
   const mixed = findCapabilityMismatch(useAttachmentState(attachment, (state) => state.nodes));
   const [isWarned, setWarned] = useState(false);
@@ -42,8 +42,8 @@ function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }
 }
 
 function formatNotice(
-  notice: AttachmentNotice,
-  words: ReturnType<typeof useLiveWords>['notices'],
+  notice: LiveActionError,
+  words: ReturnType<typeof useLiveClusterWords>['notices'],
 ): string {
   return 'node' in notice ? words[notice.kind](notice.node) : words[notice.kind];
 }

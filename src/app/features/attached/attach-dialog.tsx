@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useRef, useState, type SyntheticEvent } from 'react';
-import type { AttachedWords } from '../../../i18n/en/attached.js';
+import type { LiveClusterWords } from '../../../i18n/en/attached.js';
 import { hasRemoteAddress, type AttachProblem } from '../../store/attached/node-addresses.js';
 import { attachToCluster } from '../../store/attached/attach.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { ModalDialog } from '../../ui/dialog.js';
-import { useLiveWords } from './words.js';
+import { useLiveClusterWords } from './words.js';
 import './attached.css';
 
 /**
@@ -12,7 +12,7 @@ import './attached.css';
  * others need a click.
  */
 export function AttachDialog({ initialAddresses }: { readonly initialAddresses: string }) {
-  const words = useLiveWords();
+  const words = useLiveClusterWords();
   const { close } = useWords();
   const { raftarium } = useApp();
   const [text, setText] = useState(initialAddresses);
@@ -91,7 +91,7 @@ export function AttachDialog({ initialAddresses }: { readonly initialAddresses: 
   );
 }
 
-function formatProblem(problem: AttachProblem, words: AttachedWords['problems']): string {
+function formatProblem(problem: AttachProblem, words: LiveClusterWords['problems']): string {
   switch (problem.kind) {
     case 'no-address':
     case 'not-allowed':

@@ -8,7 +8,7 @@ import { ModalDialog } from '../../ui/dialog.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { simulateLiveFaultsInNewTab } from './simulate-live-faults.js';
 import { useAttachmentState } from './use-attachment.js';
-import { useLiveWords } from './words.js';
+import { useLiveClusterWords } from './words.js';
 
 /** Says that this is a real etcd. A click explains it, and how to write with etcdctl. */
 export function EtcdInfoButton({
@@ -18,7 +18,7 @@ export function EtcdInfoButton({
   readonly attachment: ClusterAttachment;
   readonly version: string;
 }) {
-  const { bar, etcd: words } = useLiveWords();
+  const { bar, etcd: words } = useLiveClusterWords();
   const { close } = useWords();
   const [isOpen, setOpen] = useState(false);
   const { raftarium } = useApp();
@@ -60,7 +60,7 @@ export function EtcdInfoButton({
 const PEER_PORT_BASE = 9800;
 
 function EtcdctlCommands({ attachment }: { readonly attachment: ClusterAttachment }) {
-  const words = useLiveWords().etcd;
+  const words = useLiveClusterWords().etcd;
   const nodes = useAttachmentState(attachment, (state) => state.nodes);
   // Learners reject writes, and etcdctl would wait for a paused member.
   const serving = nodes.filter(({ id }) => {
@@ -94,7 +94,7 @@ function CopyableCommand({
   note,
   line,
 }: Readonly<Record<'title' | 'note' | 'line', string>>) {
-  const words = useLiveWords().etcd;
+  const words = useLiveClusterWords().etcd;
   const [copied, setCopied] = useState(false);
   return (
     <>

@@ -3,7 +3,7 @@ import { lazyComponent } from '../../ui/lazy-component.js';
 const loadAttached = () => import('./index.js');
 
 export const AttachDialog = lazyComponent(async () => (await loadAttached()).AttachDialog);
-export const LiveButtons = lazyComponent(async () => (await loadAttached()).LiveButtons);
+export const LiveClusterButtons = lazyComponent(async () => (await loadAttached()).LiveClusterButtons);
 export const LiveActionErrorNotice = lazyComponent(
   async () => (await loadAttached()).LiveActionErrorNotice,
 );

@@ -2,18 +2,18 @@ import { Radio } from 'lucide-react';
 import type { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { EtcdInfoButton } from './etcd-info.js';
-import { useAttachment, useAttachmentState } from './use-attachment.js';
-import { useLiveWords } from './words.js';
+import { useClusterAttachment, useAttachmentState } from './use-attachment.js';
+import { useLiveClusterWords } from './words.js';
 import './attached.css';
 
 /** Beside the headline while the page shows real servers. Live is black whenever the user has left the present. */
-export function LiveButtons() {
-  const attachment = useAttachment();
+export function LiveClusterButtons() {
+  const attachment = useClusterAttachment();
   return attachment === null ? null : <Buttons attachment={attachment} />;
 }
 
 function Buttons({ attachment }: { readonly attachment: ClusterAttachment }) {
-  const words = useLiveWords().bar;
+  const words = useLiveClusterWords().bar;
   const { raftarium } = useApp();
   const follows = useAppState((state) => state.followsLive);
   const nodes = useAttachmentState(attachment, (state) => state.nodes);

@@ -1,11 +1,11 @@
 import { Download } from 'lucide-react';
-import { useAttachment } from './use-attachment.js';
-import { useLiveWords } from './words.js';
+import { useClusterAttachment } from './use-attachment.js';
+import { useLiveClusterWords } from './words.js';
 
 /** Saves everything that the real nodes have reported as a file that this page can open. */
 export function SaveRecordingButton() {
-  const { share } = useLiveWords();
-  const attachment = useAttachment();
+  const { share } = useLiveClusterWords();
+  const attachment = useClusterAttachment();
   if (attachment === null) return null;
 
   function save(): void {

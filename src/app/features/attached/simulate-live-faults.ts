@@ -1,22 +1,22 @@
 import { Run } from '../../../core/history/run.js';
 import { inAllLanguages } from '../../../i18n/catalogs/in-all-languages.js';
-import { attachedWords } from '../../../i18n/catalogs/attached.js';
-import { simulateWithSameFaults } from '../../../external/trace-replay/simulate-same-faults.js';
+import { liveClusterWords } from '../../../i18n/catalogs/attached.js';
+import { simulatedCounterpartOf } from '../../../external/trace-replay/simulate-same-faults.js';
 import type { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
 import { findReopenProblems, formatRunFile } from '../../../formats/run-file.js';
 import type { Raftarium } from '../../store/store.js';
 import { formatMs } from '../../ui/formatting.js';
 import { LAST_RUN_STORAGE_KEY, pageBaseUrl } from '../share/page-urls.js';
-import { writeSavedTab } from '../share/saved-tab.js';
+import { writeSavedBrowserTab } from '../share/saved-tab.js';
 
 /** Plays the real run's faults in a simulation in a new tab, so that both can be watched side by side. */
 export function simulateLiveFaultsInNewTab(
   raftarium: Raftarium,
   attachment: ClusterAttachment,
 ): void {
-  const { origin, differs } = simulateWithSameFaults(attachment.run, attachment.settings);
-  const title = inAllLanguages(attachedWords, ({ etcd }) => etcd.againTitle);
-  const watch = inAllLanguages(attachedWords, ({ etcd: words }) =>
+  const { origin, differs } = simulatedCounterpartOf(attachment.run, attachment.settings);
+  const title = inAllLanguages(liveClusterWords, ({ etcd }) => etcd.againTitle);
+  const watch = inAllLanguages(liveClusterWords, ({ etcd: words }) =>
     words.againWatch(
       differs === null
         ? words.sameLeaders
@@ -36,7 +36,7 @@ export function simulateLiveFaultsInNewTab(
 /** Hands the run over in session storage, which a new tab inherits and which holds longer runs than a link. */
 function openTab(file: string): boolean {
   try {
-    writeSavedTab({ playing: true, run: file, url: '', previousRun: null, detour: null });
+    writeSavedBrowserTab({ playing: true, run: file, url: '', previousRun: null, detour: null });
     const tab = window.open(`${pageBaseUrl()}${window.location.search}`);
     sessionStorage.removeItem(LAST_RUN_STORAGE_KEY);
     return tab !== null;

@@ -3,7 +3,7 @@ import { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
 import { useAppState } from '../../ui/app-context.js';
 
 /** The connection to real nodes, or null. */
-export function useAttachment(): ClusterAttachment | null {
+export function useClusterAttachment(): ClusterAttachment | null {
   const liveSource = useAppState((state) => state.liveSource);
   return liveSource instanceof ClusterAttachment ? liveSource : null;
 }

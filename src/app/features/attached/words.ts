@@ -1,7 +1,7 @@
-import type { AttachedWords } from '../../../i18n/en/attached.js';
-import { attachedWords } from '../../../i18n/catalogs/attached.js';
+import type { LiveClusterWords } from '../../../i18n/en/attached.js';
+import { liveClusterWords } from '../../../i18n/catalogs/attached.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 
-export function useLiveWords(): AttachedWords {
-  return useCatalogWords(attachedWords);
+export function useLiveClusterWords(): LiveClusterWords {
+  return useCatalogWords(liveClusterWords);
 }

@@ -2,7 +2,7 @@ import type { Moment } from '../../../core/history/moment.js';
 import { branchesWords } from '../../../i18n/catalogs/branches.js';
 import type { BranchesWords } from '../../../i18n/en/branches.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
-import { isServerRunning, roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { isServerRunning, roleOrStatusOf, type RaftServer } from '../../../core/server/server.js';
 import { findAllLeaders, findServer } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
@@ -75,7 +75,7 @@ function comparisonRows(
     current: format(current),
     other: format(other),
   });
-  const nodeRow = (id: string, label: string, format: (server: Server) => string): Row =>
+  const nodeRow = (id: string, label: string, format: (server: RaftServer) => string): Row =>
     row(`${id} ${label}`, ({ world }) => {
       const server = findServer(world, id);
       return server === undefined ? '' : format(server);
@@ -101,7 +101,7 @@ function comparisonRows(
   ];
 }
 
-function formatLog({ log }: Server['node'], compareWords: CompareWords): string {
+function formatLog({ log }: RaftServer['node'], compareWords: CompareWords): string {
   if (log.length === 0) return compareWords.empty;
   const from = Math.max(1, log.length - MAX_ENTRIES_SHOWN + 1);
   const shown = log.slice(from).map(({ term, command }) => `${shortCommand(command)} t${term}`);

@@ -13,7 +13,7 @@ interface Props {
   readonly question: ModelCheckQuery;
 }
 
-export function AskClassButton({ question }: Props) {
+export function StudentQuestionLinkButton({ question }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
   return (
     <MenuButton label={words.ask} button={words.ask}>

@@ -3,18 +3,18 @@ import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
 import { capabilitiesNeededByEdits, type LineEdits } from '../../../core/edits/editable-lines.js';
-import { capabilitiesWith } from '../../../teaching/bug-lab/required-capabilities.js';
+import { mergeCompatibleCapabilities } from '../../../teaching/bug-lab/required-capabilities.js';
 import {
   DEFAULT_CLUSTER_SIZES,
   type ModelCheckQuery,
 } from '../../../teaching/model-check/find-counterexample.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import { BugIndex } from './bug-index.js';
-import { draftOf, editsOf, findKnownBug, type RuleDraft } from './rule-draft.js';
+import { KnownBugList } from './bug-index.js';
+import { ruleDraftOf, lineEditsOfDraft, findKnownBug, type RuleDraft } from './rule-draft.js';
 import { RuleEditor } from './rule-editor.js';
-import { topicOf } from './rule-topics.js';
+import { ruleTopicOfLines } from './rule-topics.js';
 import { searchControllerFor, searchKeyOf } from './search-controller.js';
-import { Verdict } from './verdict.js';
+import { RuleEditVerdict } from './verdict.js';
 import '../../ui/gallery.css';
 import './break-it-sheet.css';
 
@@ -23,15 +23,15 @@ export function BreakItSheet() {
   const { raftarium } = useApp();
   const controller = searchControllerFor(raftarium);
   const sheet = useRef<HTMLDivElement>(null);
-  const [draft, setDraft] = useState(() => draftOf(raftarium.playhead().moment));
-  const [topic, setTopic] = useState(() => topicOf(Object.keys(draft)));
+  const [draft, setDraft] = useState(() => ruleDraftOf(raftarium.playhead().moment));
+  const [topic, setTopic] = useState(() => ruleTopicOfLines(Object.keys(draft)));
   const [query, setQuery] = useState('');
   const capabilities = useAppState((state) => state.moment.world.capabilities);
-  const edits = editsOf(draft);
+  const edits = lineEditsOfDraft(draft);
   const bug = edits && findKnownBug(edits);
   const questionAbout = (changed: LineEdits): ModelCheckQuery => ({
     edits: changed,
-    capabilities: capabilitiesWith(capabilitiesNeededByEdits(changed), capabilities),
+    capabilities: mergeCompatibleCapabilities(capabilitiesNeededByEdits(changed), capabilities),
     nodes: DEFAULT_CLUSTER_SIZES,
   });
   const question = edits && Object.keys(edits).length > 0 ? questionAbout(edits) : null;
@@ -51,7 +51,7 @@ export function BreakItSheet() {
   function pickBug(picked: BugName): void {
     flushSync(() => {
       change(BUG_EDITS[picked]);
-      setTopic(topicOf(Object.keys(BUG_EDITS[picked])));
+      setTopic(ruleTopicOfLines(Object.keys(BUG_EDITS[picked])));
     });
     reveal('.rule.edited');
     reveal('.rule-verdict h2');
@@ -71,14 +71,14 @@ export function BreakItSheet() {
       reveal('.rule-verdict');
       return;
     }
-    const invalid = Object.entries(draft).find(([name, text]) => !editsOf({ [name]: text }));
-    if (invalid !== undefined) flushSync(() => setTopic(topicOf(invalid)));
+    const invalid = Object.entries(draft).find(([name, text]) => !lineEditsOfDraft({ [name]: text }));
+    if (invalid !== undefined) flushSync(() => setTopic(ruleTopicOfLines(invalid)));
     find('[aria-invalid="true"]')?.focus();
   }
 
   return (
     <div className="break-it" ref={sheet}>
-      <BugIndex {...{ query, bug }} onQuery={setQuery} onPick={pickBug} onEdit={editFreely} />
+      <KnownBugList {...{ query, bug }} onQuery={setQuery} onPick={pickBug} onEdit={editFreely} />
       <RuleEditor
         {...{ draft, topic, query }}
         isAnswered={search !== null || bug !== null}
@@ -89,7 +89,7 @@ export function BreakItSheet() {
         }}
         onFindOut={findOut}
       />
-      <Verdict {...{ question, bug, search }} />
+      <RuleEditVerdict {...{ question, bug, search }} />
     </div>
   );
 }

@@ -19,7 +19,7 @@ interface Props {
 }
 
 /** The known bugs by topic, with a search, and the way to the challenges. */
-export function BugIndex({ query, bug: current, onQuery, onPick, onEdit }: Props) {
+export function KnownBugList({ query, bug: current, onQuery, onPick, onEdit }: Props) {
   const words = useBugLabWords();
   const { bugNames, sheets } = useWords();
   const { raftarium } = useApp();

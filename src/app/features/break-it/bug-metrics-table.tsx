@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { originOfRepro } from '../../../teaching/bug-lab/repro-builders.js';
+import { runSetupOfRepro } from '../../../teaching/bug-lab/repro-builders.js';
 import { measureRun, type RunMetrics } from '../../../teaching/bug-lab/metrics.js';
 import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
 import type { BugName } from '../../../core/edits/bugs.js';
@@ -52,9 +52,9 @@ function useMetricsComparison(bug: BugName): MetricsComparison | undefined {
   useEffect(() => {
     if (cache.has(bug)) return undefined;
     let timer = setTimeout(() => {
-      const withBug = measureRun(originOfRepro(bug, BUG_REPROS[bug]));
+      const withBug = measureRun(runSetupOfRepro(bug, BUG_REPROS[bug]));
       timer = setTimeout(() => {
-        cache.set(bug, { withBug, withoutBug: measureRun(originOfRepro(null, BUG_REPROS[bug])) });
+        cache.set(bug, { withBug, withoutBug: measureRun(runSetupOfRepro(null, BUG_REPROS[bug])) });
         setDone((done) => done + 1);
       });
     });

@@ -3,11 +3,11 @@ import {
   counterexampleSearchWords,
   formatPerformanceVerdict,
 } from '../../../i18n/catalogs/counterexample-search.js';
-import type { EditCostComparison } from '../../../teaching/model-check/edit-cost.js';
+import type { EditPerformanceComparison } from '../../../teaching/model-check/edit-cost.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 
 /** Performance under normal load: a solid bar for correct Raft, a dashed one for the edited version. */
-export function EditCostBars({ costs }: { readonly costs: EditCostComparison }) {
+export function EditPerformanceBars({ costs }: { readonly costs: EditPerformanceComparison }) {
   const words = useCatalogWords(counterexampleSearchWords);
   return (
     <div className="cost">

@@ -18,7 +18,7 @@ interface Props {
 }
 
 /** One rule, with its expression as a text field. Enter does the same as Find out. */
-export function RuleBox({ name, text, isLastEdit, isAnswered, onChange, onFindOut }: Props) {
+export function RuleExpressionField({ name, text, isLastEdit, isAnswered, onChange, onFindOut }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
   const describeError = useCatalogWords(expressionErrorWords);
   const { label, text: original, scope, type } = EDITABLE_LINES[name];

@@ -12,14 +12,14 @@ import type { Moment } from '../../../core/history/moment.js';
 export type RuleDraft = LineEdits;
 
 /** The sheet opens with the run's edited lines, or else with its bug. */
-export function draftOf(moment: Moment): RuleDraft {
+export function ruleDraftOf(moment: Moment): RuleDraft {
   const [active] = activeBugsAt(moment);
   const { edits } = moment.world;
   return active === undefined || Object.keys(edits).length > 0 ? edits : BUG_EDITS[active.mistake];
 }
 
 /** The lines that differ from Raft, in their canonical form and order; null if one of them has an error. */
-export function editsOf(draft: RuleDraft): LineEdits | null {
+export function lineEditsOfDraft(draft: RuleDraft): LineEdits | null {
   const edits: Partial<Record<EditableLineName, string>> = {};
   for (const name of Object.keys(draft).toSorted() as EditableLineName[]) {
     const line = validateEditedLine(name, draft[name] ?? '');
@@ -35,6 +35,6 @@ export function findKnownBug(edits: LineEdits): BugName | null {
   const isSame = (bug: LineEdits) =>
     Object.keys(bug).length === lineCount &&
     Object.keys(bug).every((name) => name in edits) &&
-    JSON.stringify(editsOf(bug)) === JSON.stringify(edits);
+    JSON.stringify(lineEditsOfDraft(bug)) === JSON.stringify(edits);
   return (Object.keys(BUG_EDITS) as BugName[]).find((bug) => isSame(BUG_EDITS[bug])) ?? null;
 }

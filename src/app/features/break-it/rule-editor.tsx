@@ -6,12 +6,12 @@ import { capitalizeName } from '../../ui/formatting.js';
 import { TabList } from '../../ui/tab-list.js';
 import { useBugLabWords } from '../bug-lab/words.js';
 import { matchesQuery } from './matches-query.js';
-import { RuleBox } from './rule-box.js';
+import { RuleExpressionField } from './rule-box.js';
 import type { RuleDraft } from './rule-draft.js';
 import {
   RULE_GROUPS,
   RULE_TOPICS,
-  topicOf,
+  ruleTopicOfLines,
   type RuleGroup,
   type RuleTopic,
 } from './rule-topics.js';
@@ -42,7 +42,7 @@ export function RuleEditor({ draft, topic, query, onChange, onTopic, ...boxProps
   const hasFound = RULE_GROUPS.some((group) => group.lines.some((line) => isFound(group, line)));
   const isShown = (group: RuleGroup, line: EditableLineName) =>
     hasFound ? line in draft || isFound(group, line) : group.topic === topic;
-  const editedTopics = new Set(Object.keys(draft).map((line) => topicOf([line])));
+  const editedTopics = new Set(Object.keys(draft).map((line) => ruleTopicOfLines([line])));
 
   function setLine(line: EditableLineName, text: string): void {
     const { [line]: _, ...others } = draft;
@@ -72,7 +72,7 @@ export function RuleEditor({ draft, topic, query, onChange, onTopic, ...boxProps
               <div key={titleOf(group)} role="group" aria-label={titleOf(group)}>
                 <h3>{titleOf(group)}</h3>
                 {lines.map((line) => (
-                  <RuleBox
+                  <RuleExpressionField
                     key={line}
                     name={line}
                     text={draft[line] ?? EDITABLE_LINES[line].text}

@@ -64,7 +64,7 @@ export const RULE_GROUPS: readonly RuleGroup[] = [
 ];
 
 /** The topic of the first of these lines. */
-export function topicOf(lines: readonly string[]): RuleTopic {
+export function ruleTopicOfLines(lines: readonly string[]): RuleTopic {
   const group = RULE_GROUPS.find((one) => one.lines.some((line) => line === lines[0]));
   return group?.topic ?? 'elections';
 }

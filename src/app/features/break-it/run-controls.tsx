@@ -4,11 +4,11 @@ import { capabilitiesNeededByEdits, type LineEdits } from '../../../core/edits/e
 import { activeBugsAt } from '../../../core/history/corrected-rerun.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
-import { clusterCommandWith } from '../../../teaching/bug-lab/required-capabilities.js';
+import { commandToAddCapabilities } from '../../../teaching/bug-lab/required-capabilities.js';
 import { useApp, useAppState, useNodeIds, useWords } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { openRerunWithoutBug } from '../bug-lab/rerun-without-bug.js';
-import { useBugLabWords, useProofWords } from '../bug-lab/words.js';
+import { useBugLabWords, useViolationProofWords } from '../bug-lab/words.js';
 
 interface Props {
   readonly edits: LineEdits;
@@ -18,13 +18,13 @@ interface Props {
 }
 
 /** Changes the rules of the user's run. A known bug can also be given to a single server. */
-export function AddToRunControls({ edits, bug, children }: Props) {
+export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
   const words = useBugLabWords();
   const { raftarium } = useApp();
   const ids = useNodeIds();
   const world = useAppState((state) => state.moment.world);
   const [node, setNode] = useState<NodeId | null>(null);
-  const newCluster = clusterCommandWith(capabilitiesNeededByEdits(edits), world);
+  const newCluster = commandToAddCapabilities(capabilitiesNeededByEdits(edits), world);
 
   function add(): void {
     raftarium.toggleSheet(null);
@@ -59,9 +59,9 @@ export function AddToRunControls({ edits, bug, children }: Props) {
 }
 
 /** The bugs and changed rules that the run has now, and ways to get rid of them. */
-export function ChangesInRun() {
+export function ActiveBugsAndEditsList() {
   const words = useBugLabWords();
-  const { rerun } = useProofWords();
+  const { rerun } = useViolationProofWords();
   const { bugNames } = useWords();
   const { raftarium } = useApp();
   const moment = useAppState((state) => state.moment);

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { EditCostComparison } from '../../../teaching/model-check/edit-cost.js';
+import type { EditPerformanceComparison } from '../../../teaching/model-check/edit-cost.js';
 import type {
   ModelCheckQuery,
   ModelCheckResult,
@@ -12,7 +12,7 @@ import { runSearchJob, type SearchProgressUpdate } from './search-job.js';
 /** The query of a search, and its results so far. */
 export interface CounterexampleSearchState extends ModelCheckResult {
   readonly question: ModelCheckQuery;
-  readonly costs: EditCostComparison | null;
+  readonly costs: EditPerformanceComparison | null;
   readonly state: 'searching' | 'stopped' | 'done';
 }
 

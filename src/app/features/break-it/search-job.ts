@@ -1,6 +1,6 @@
 import {
-  measureEditCost,
-  type EditCostComparison,
+  measureEditPerformance,
+  type EditPerformanceComparison,
 } from '../../../teaching/model-check/edit-cost.js';
 import {
   searchForCounterexample,
@@ -10,7 +10,7 @@ import {
 
 /** The parts of the result that have changed. Worker messages are copied, so a counterexample is only sent once. */
 export type SearchProgressUpdate = Partial<
-  ModelCheckResult & { readonly costs: EditCostComparison }
+  ModelCheckResult & { readonly costs: EditPerformanceComparison }
 >;
 
 /**
@@ -22,7 +22,7 @@ export function* runSearchJob(
 ): Generator<SearchProgressUpdate | undefined, SearchProgressUpdate> {
   const search = searchForCounterexample(question);
   let lastReported: ModelCheckResult | null = null;
-  let costs: EditCostComparison | null = null;
+  let costs: EditPerformanceComparison | null = null;
   for (;;) {
     const { done, value } = search.next();
     const { broken, searched } = value;
@@ -33,7 +33,7 @@ export function* runSearchJob(
       costs === null &&
       (done === true || broken !== null || searched.steps >= STEPS_BEFORE_COSTS)
     ) {
-      costs = yield* measureEditCost(question);
+      costs = yield* measureEditPerformance(question);
       yield { costs };
     }
     if (done === true) return {};

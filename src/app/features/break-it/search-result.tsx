@@ -12,7 +12,7 @@ interface Props {
   readonly search: CounterexampleSearchState;
 }
 
-export function SearchAnswer({ search }: { readonly search: CounterexampleSearchState | null }) {
+export function CounterexampleSearchAnswer({ search }: { readonly search: CounterexampleSearchState | null }) {
   const words = useCatalogWords(counterexampleSearchWords);
   if (search?.broken != null) {
     return (
@@ -39,7 +39,7 @@ function SearchOutcome({ search: { state, searched } }: Props) {
 }
 
 /** The steps of the counterexample, and the progress of the search. */
-export function SearchDetails({
+export function CounterexampleSearchDetails({
   search,
   isAnswerShown,
 }: Props & { readonly isAnswerShown: boolean }) {

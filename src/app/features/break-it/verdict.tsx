@@ -6,12 +6,12 @@ import { useApp, useCatalogWords } from '../../ui/app-context.js';
 import { openBugRepro, playFromStart } from '../bug-lab/open-bug-repro.js';
 import { useBugLabWords } from '../bug-lab/words.js';
 import { loadLesson } from '../lesson/lazy.js';
-import { AskClassButton } from './ask-class.js';
-import { EditCostBars } from './edit-cost-bars.js';
+import { StudentQuestionLinkButton } from './ask-class.js';
+import { EditPerformanceBars } from './edit-cost-bars.js';
 import { KnownBugDetails, KnownBugSummary } from './known-bug.js';
-import { AddToRunControls, ChangesInRun } from './run-controls.js';
+import { ApplyRuleEditsControls, ActiveBugsAndEditsList } from './run-controls.js';
 import { searchControllerFor, type CounterexampleSearchState } from './search-controller.js';
-import { SearchAnswer, SearchDetails } from './search-result.js';
+import { CounterexampleSearchAnswer, CounterexampleSearchDetails } from './search-result.js';
 import './verdict.css';
 
 interface Props {
@@ -22,7 +22,7 @@ interface Props {
 }
 
 /** Says whether Raft survives the changed rules, and offers to show it. */
-export function Verdict({ question, bug, search }: Props) {
+export function RuleEditVerdict({ question, bug, search }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
   const { showIt } = useBugLabWords();
   const { raftarium } = useApp();
@@ -45,22 +45,22 @@ export function Verdict({ question, bug, search }: Props) {
         {bug !== null && counterexample === null ? (
           <KnownBugSummary bug={bug} />
         ) : (
-          <SearchAnswer search={search} />
+          <CounterexampleSearchAnswer search={search} />
         )}
       </div>
-      {search !== null && <SearchDetails search={search} isAnswerShown={bug === null} />}
+      {search !== null && <CounterexampleSearchDetails search={search} isAnswerShown={bug === null} />}
       {question !== null && (
-        <AddToRunControls key={bug} edits={question.edits} bug={bug}>
+        <ApplyRuleEditsControls key={bug} edits={question.edits} bug={bug}>
           {(counterexample !== null || bug !== null) && (
             <button type="button" className="primary" onClick={show}>
               <Play size="1em" fill="currentColor" aria-hidden="true" /> {showIt}
             </button>
           )}
-        </AddToRunControls>
+        </ApplyRuleEditsControls>
       )}
-      <ChangesInRun />
+      <ActiveBugsAndEditsList />
       {bug !== null && <KnownBugDetails bug={bug} />}
-      {search?.costs != null && <EditCostBars costs={search.costs} />}
+      {search?.costs != null && <EditPerformanceBars costs={search.costs} />}
       {search !== null && (
         <details>
           <summary>{words.whatIsStep}</summary>
@@ -68,7 +68,7 @@ export function Verdict({ question, bug, search }: Props) {
         </details>
       )}
       <footer>
-        {question !== null && <AskClassButton question={question} />}
+        {question !== null && <StudentQuestionLinkButton question={question} />}
         <button type="button" onClick={() => void openQuestions()}>
           {words.questions}
         </button>

@@ -1,5 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
-import { expectationsOfSubject } from '../../../teaching/scenarios/library.js';
+import { expectationsFromMetadata } from '../../../teaching/scenarios/library.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { useExpectationStatuses } from '../scenarios/goal-checklist.js';
 import { useScenarioWords } from '../scenarios/words.js';
@@ -10,7 +10,7 @@ export function ChallengeGoalButton({ children }: { readonly children: ReactNode
   const { card } = useScenarioWords();
   const subject = useAppState((state) => state.subject);
   const statuses = useExpectationStatuses(
-    useMemo(() => (subject ? expectationsOfSubject(subject) : []), [subject]),
+    useMemo(() => (subject ? expectationsFromMetadata(subject) : []), [subject]),
   );
   if (statuses.some(({ is }) => is === 'missed')) return children;
   const isSolved = statuses.every(({ is }) => is === 'met');

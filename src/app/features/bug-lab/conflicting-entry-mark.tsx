@@ -4,9 +4,9 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useAppState } from '../../ui/app-context.js';
-import { useTextSize } from '../../ui/use-text-size.js';
-import { boxOf, type LogColumns } from '../../diagrams/log/log-columns.js';
-import { useProofWords } from './words.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { indexRangeBounds, type LogColumns } from '../../diagrams/log/log-columns.js';
+import { useViolationProofWords } from './words.js';
 import './conflicting-entry-mark.css';
 
 interface Props {
@@ -20,8 +20,8 @@ const CHAR_EM = 0.6;
 
 /** Frames two entries that contradict each other, and shows the correct entry on the wrong one. */
 export function ConflictingEntryMark({ node, violation, columns }: Props) {
-  const words = useProofWords();
-  const em = useTextSize();
+  const words = useViolationProofWords();
+  const em = useRootFontSizePx();
   const moment = useAppState((state) => state.moment);
   const proof = buildViolationProof(moment, violation);
   if (proof?.kind !== 'entries' || (node !== proof.holder && node !== proof.other)) return null;
@@ -33,7 +33,7 @@ export function ConflictingEntryMark({ node, violation, columns }: Props) {
       : entry.term === instead.term
         ? `${shortCommand(entry.command)} ≠ ${shortCommand(instead.command)}`
         : `t${entry.term} ≠ t${instead.term}`;
-  const box = boxOf(columns, { from: index, to: index });
+  const box = indexRangeBounds(columns, { from: index, to: index });
   const [end, rowWidth] = [columns.x(Math.max(length, index)), columns.x(Infinity)];
   const labelWidth = (label.length * CHAR_EM + 1) * em;
   // The label stands after the log. Without room there it would cover entries, so the frames stand alone.

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
-import { findRunCorrection, activeBugsAt } from '../../../core/history/corrected-rerun.js';
+import { findCorrectionForRerun, activeBugsAt } from '../../../core/history/corrected-rerun.js';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
 import { openRerunWithoutBug } from './rerun-without-bug.js';
-import { useProofWords } from './words.js';
+import { useViolationProofWords } from './words.js';
 
 /** Repeats the same commands without the bug, if that is known to help. */
 export function RerunWithoutBugButton({ violation }: { readonly violation: SafetyViolation }) {
-  const words = useProofWords();
+  const words = useViolationProofWords();
   const bugNames = useWords().bugNames;
   const { raftarium } = useApp();
   const isLive = useIsLive();
@@ -17,7 +17,7 @@ export function RerunWithoutBugButton({ violation }: { readonly violation: Safet
     [branch, raftarium, violation],
   );
   const fix = useMemo(
-    () => (isLive ? null : findRunCorrection(raftarium.run(), violationMoment)),
+    () => (isLive ? null : findCorrectionForRerun(raftarium.run(), violationMoment)),
     [violationMoment, raftarium, isLive],
   );
   if (fix === null) return null;

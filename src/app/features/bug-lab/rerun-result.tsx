@@ -1,17 +1,17 @@
 import { Check } from 'lucide-react';
 import { Suspense, useMemo } from 'react';
 import { firstRerunDifference } from '../../../core/history/corrected-rerun.js';
-import { formatFact } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/headlines.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
-import { useProofWords } from './words.js';
+import { useViolationProofWords } from './words.js';
 import { MenuButton } from '../../ui/menu.js';
 import { BranchComparison } from '../branches/branch-comparison.js';
-import { AvoidedWrongStepNote } from '../trace-report/lazy.js';
+import { ReplacedWrongStepNotice } from '../trace-report/lazy.js';
 
 /** Shown on a branch that reruns another one without its bug: the first difference. */
 export function RerunWithoutBugResult({ originalBranch }: { readonly originalBranch: number }) {
-  const words = useProofWords().rerun;
+  const words = useViolationProofWords().rerun;
   const { raftarium } = useApp();
   const endTime = useAppState((state) => state.branch.tip.world.time);
   const { isRecorded } = raftarium.run();
@@ -29,7 +29,7 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
       <h2>{words.holds(formatMs(endTime))}</h2>
       <Suspense>
         {isRecorded ? (
-          <AvoidedWrongStepNote />
+          <ReplacedWrongStepNotice />
         ) : (
           <FirstDifference originalBranch={originalBranch} />
         )}
@@ -48,7 +48,7 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
 
 /** The first event that only one of the two branches has. */
 function FirstDifference({ originalBranch }: { readonly originalBranch: number }) {
-  const words = useProofWords().rerun;
+  const words = useViolationProofWords().rerun;
   const { facts } = useWords();
   const { raftarium } = useApp();
   const branch = useAppState((state) => state.branch.id);
@@ -61,7 +61,7 @@ function FirstDifference({ originalBranch }: { readonly originalBranch: number }
   return (
     <p>
       {(isInRerun ? words.instead : words.not)(formatMs(timedFact.at))}{' '}
-      <q>{formatFact(facts, timedFact.fact).title}</q>
+      <q>{formatFactHeadline(facts, timedFact.fact).title}</q>
     </p>
   );
 }

@@ -7,7 +7,7 @@ import { findProofGap } from '../../../teaching/explain/proof-gap.js';
 import { buildViolationProof } from '../../../teaching/explain/violation-proof.js';
 import { activeBugsAt } from '../../../core/history/corrected-rerun.js';
 import {
-  diffAgainstFigure2,
+  diffAgainstCorrectLines,
   BUG_DIFFS,
   MEMORY_ONLY_DIFF,
 } from '../../../teaching/bug-lab/bug-diffs.js';
@@ -16,11 +16,11 @@ import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { PseudocodeDiff } from './pseudocode-diff.js';
-import { useBugLabWords, useProofWords } from './words.js';
+import { useBugLabWords, useViolationProofWords } from './words.js';
 
 /** The steps that led to a violation, the bug behind it, and the proof. */
 export function ViolationEvidencePanel({ violation }: { readonly violation: SafetyViolation }) {
-  const words = useProofWords();
+  const words = useViolationProofWords();
   const { raftarium } = useApp();
   const branch = useAppState((state) => state.branch.id);
   const { violationMoment, evidence, argument } = useMemo(() => {
@@ -88,7 +88,7 @@ type ViolationMoment = Parameters<typeof activeBugsAt>[0];
 
 /** The cause of the violation: an active bug, edited lines, or a cluster without a disk. */
 function RootCause({ violationMoment }: { readonly violationMoment: ViolationMoment }) {
-  const words = useProofWords();
+  const words = useViolationProofWords();
   const labWords = useBugLabWords();
   const bugNames = useWords().bugNames;
   const activeBugs = activeBugsAt(violationMoment);
@@ -103,7 +103,7 @@ function RootCause({ violationMoment }: { readonly violationMoment: ViolationMom
       </section>
     ));
   }
-  const diff = diffAgainstFigure2(violationMoment.world.edits);
+  const diff = diffAgainstCorrectLines(violationMoment.world.edits);
   if (diff.length > 0) {
     return (
       <section>
@@ -133,7 +133,7 @@ interface EvidenceButtonsProps {
 
 /** Buttons to jump to the first wrong step or to the violation. */
 function EvidenceButtons({ violation, firstWrongStep }: EvidenceButtonsProps) {
-  const words = useProofWords();
+  const words = useViolationProofWords();
   const { raftarium } = useApp();
   const currentEvent = useAppState((state) => state.moment.world.events);
   const { event, at } = violation;

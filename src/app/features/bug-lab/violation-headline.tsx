@@ -1,7 +1,7 @@
 import { Suspense, useEffect } from 'react';
 import { PAPER_SECTION_BY_PROPERTY } from '../../../teaching/explain/violation-proof.js';
-import { formatViolation } from '../../../i18n/headlines.js';
-import { FIGURE_3_PROPERTIES } from '../../../core/safety/check-safety.js';
+import { formatViolationHeadline } from '../../../i18n/headlines.js';
+import { PAPER_SAFETY_PROPERTIES } from '../../../core/safety/check-safety.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
@@ -36,7 +36,7 @@ export function ViolationHeadline() {
   }, [announcer, current, name]);
   if (first === undefined || violation === undefined || name === undefined) return null;
   const rerunButton = <RerunWithoutBugButton violation={first} />;
-  const { why = '' } = formatViolation(words.facts, violation);
+  const { why = '' } = formatViolationHeadline(words.facts, violation);
   const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);
   return (
     <>
@@ -44,7 +44,7 @@ export function ViolationHeadline() {
         title={title}
         why={words.headline.broken(name, why)}
         cite={
-          FIGURE_3_PROPERTIES.some((one) => one === violation.property)
+          PAPER_SAFETY_PROPERTIES.some((one) => one === violation.property)
             ? `${section}, Figure 3`
             : section
         }

@@ -1,5 +1,5 @@
 import { findOriginalOfRerun } from '../../../core/history/corrected-rerun.js';
-import { formatViolation } from '../../../i18n/headlines.js';
+import { formatViolationHeadline } from '../../../i18n/headlines.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
@@ -32,7 +32,7 @@ export function ViolationPanel() {
       <p className="violated">
         {name} <span>{words.safety.at(formatMs(violation.at))}</span>
       </p>
-      <h2>{formatViolation(words.facts, violation).title}</h2>
+      <h2>{formatViolationHeadline(words.facts, violation).title}</h2>
       <ViolationEvidencePanel key={`${branch} ${violation.event}`} violation={violation} />
     </section>
   );

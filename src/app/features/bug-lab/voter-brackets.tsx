@@ -4,7 +4,7 @@ import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { useAppState } from '../../ui/app-context.js';
 import type { StageGeometry } from '../../diagrams/stage/geometry.js';
 import { formatSvgPoints, pointOnCircle } from '../../diagrams/stage/message-lanes.js';
-import { useProofWords } from './words.js';
+import { useViolationProofWords } from './words.js';
 import './voter-brackets.css';
 
 /** Distance between a bracket and the ring of its node. */
@@ -23,7 +23,7 @@ export function TwoLeadersVoterBrackets({
   readonly geometry: StageGeometry;
   readonly violation: SafetyViolation;
 }) {
-  const words = useProofWords();
+  const words = useViolationProofWords();
   const moment: Moment = useAppState((state) => state.moment);
   const proof = buildViolationProof(moment, violation);
   if (proof?.kind !== 'majorities') return null;

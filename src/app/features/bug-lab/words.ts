@@ -8,6 +8,6 @@ export function useBugLabWords(): BugLabWords {
   return useCatalogWords(bugLabWords);
 }
 
-export function useProofWords(): ViolationProofWords {
+export function useViolationProofWords(): ViolationProofWords {
   return useCatalogWords(violationProofWords);
 }

@@ -10,7 +10,7 @@ import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { ComparisonChartLegend } from './comparison-chart.js';
 import { ComparisonPlaybackControls } from './comparison-controls.js';
 import { createPairedRuns, COMPARISON_SIDES } from './paired-runs.js';
-import { ComparisonSidePanel } from './comparison-side.js';
+import { ComparedRunPanel } from './comparison-side.js';
 import './capability-comparison.css';
 
 /** Compares a run without and with a capability. It covers the user's own run, which stays as it is. */
@@ -37,7 +37,7 @@ export function CapabilityComparison({ name }: { readonly name: CapabilityName }
       </div>
       <section className="difference" aria-label={words.twice} ref={results} tabIndex={-1}>
         {COMPARISON_SIDES.map((side) => (
-          <ComparisonSidePanel key={side} runs={runs} name={name} side={side} />
+          <ComparedRunPanel key={side} runs={runs} name={name} side={side} />
         ))}
         <ComparisonChartLegend
           charts={COMPARISON_SIDES.map((side) => runs.sides[side].chartData)}

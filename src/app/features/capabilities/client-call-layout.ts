@@ -3,20 +3,20 @@ import { shortCommand } from '../../../i18n/short-forms.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { CollisionMap } from '../../diagrams/space-time/collision-map.js';
 import { CHART_CHAR_WIDTH_EM, type ComparisonChartLayout } from './comparison-chart-layout.js';
-import type { ChartClientCall } from './comparison-chart-data.js';
+import type { ChartClientRequest } from './comparison-chart-data.js';
 
 const [CALL_ROW, ROW_BELOW] = [0, 1];
 
-const durationOf = ({ from, to }: ChartClientCall) => to - from;
+const durationOf = ({ from, to }: ChartClientRequest) => to - from;
 
 /** The line and the label of each call. Lengths are in px, and the `y` of a label is its row. */
-export function layOutClientCalls(
-  calls: readonly ChartClientCall[],
+export function layOutClientRequests(
+  calls: readonly ChartClientRequest[],
   layout: ComparisonChartLayout,
   words: CapabilityWords,
 ) {
   const { x, em, window } = layout;
-  const onBaseline: ChartClientCall[] = [];
+  const onBaseline: ChartClientRequest[] = [];
   for (const call of calls.toSorted((a, b) => durationOf(a) - durationOf(b))) {
     if (!onBaseline.some(({ from, to }) => from < call.to && call.from < to)) onBaseline.push(call);
   }
@@ -63,7 +63,7 @@ export function layOutClientCalls(
 
 /** A call's state, and its label in a long, a medium and a short form. */
 function describeCall(
-  { command, from, to, answer, isStale }: ChartClientCall,
+  { command, from, to, answer, isStale }: ChartClientRequest,
   words: CapabilityWords,
 ) {
   const commandText = shortCommand(command);

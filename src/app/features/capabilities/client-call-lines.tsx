@@ -1,23 +1,23 @@
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import { useCatalogWords } from '../../ui/app-context.js';
-import { layOutClientCalls } from './client-call-layout.js';
+import { layOutClientRequests } from './client-call-layout.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
-import type { ChartClientCall } from './comparison-chart-data.js';
+import type { ChartClientRequest } from './comparison-chart-data.js';
 
 interface Props {
-  readonly calls: readonly ChartClientCall[];
+  readonly calls: readonly ChartClientRequest[];
   readonly layout: ComparisonChartLayout;
 }
 
 /** Each call of a client as a line from request to answer. */
-export function ClientCallLines({ calls, layout }: Props) {
+export function ClientRequestLines({ calls, layout }: Props) {
   const words = useCatalogWords(capabilityWords);
   const { callsY: middle, em } = layout;
   if (middle === null) return null;
   return (
     <>
       <text y={middle}>{words.client}</text>
-      {layOutClientCalls(calls, layout, words).map(({ left, right, state, isRaised, label }, i) => {
+      {layOutClientRequests(calls, layout, words).map(({ left, right, state, isRaised, label }, i) => {
         const y = isRaised ? middle - 0.45 * em : middle;
         return (
           <g key={i} className={`call ${state}`}>

@@ -1,4 +1,4 @@
-import { collectTraffic, type WindowTraffic } from '../../../teaching/explain/message-traffic.js';
+import { collectSpaceTimeData, type SpaceTimeData } from '../../../teaching/explain/message-traffic.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
@@ -8,7 +8,7 @@ import { findPartitionGroups } from '../../../core/simulation/partition-groups.j
 import type { World } from '../../../core/simulation/world.js';
 
 /** A client's call. Times in ms. */
-export interface ChartClientCall {
+export interface ChartClientRequest {
   readonly command: string;
   readonly from: number;
   readonly to: number;
@@ -29,8 +29,8 @@ interface CutPeriod {
 /** Everything that the comparison draws of one run. */
 export interface ComparisonChartData {
   readonly lastMoment: Moment;
-  readonly traffic: WindowTraffic;
-  readonly calls: readonly ChartClientCall[];
+  readonly traffic: SpaceTimeData;
+  readonly calls: readonly ChartClientRequest[];
   readonly cuts: readonly CutPeriod[];
   readonly maxLogLength: number;
   /** Times at which stepping stops, in ms. */
@@ -39,7 +39,7 @@ export interface ComparisonChartData {
 
 /** Plays a run, and collects what happens between two times in ms. */
 export function collectChartData(run: Run, from: number, to: number): ComparisonChartData {
-  const calls = new Map<number, ChartClientCall>();
+  const calls = new Map<number, ChartClientRequest>();
   const cutChanges: World[] = [];
   let lastMoment = run.at(0, 0);
   let maxLogLength = 0;
@@ -79,7 +79,7 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
     )
     .filter((cut) => cut.from < cut.to);
   // One ms earlier, so that events at the very start are included.
-  const traffic = collectTraffic(run, run.branch(0), from - 1, to);
+  const traffic = collectSpaceTimeData(run, run.branch(0), from - 1, to);
   const allCalls = [...calls.values()];
   const visibleCalls = allCalls
     .filter((call) => call.to >= from)
@@ -89,7 +89,7 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
   return { lastMoment, traffic, calls: visibleCalls, cuts, maxLogLength, stopTimes };
 }
 
-function missesWrite(read: ChartClientCall, write: ChartClientCall): boolean {
+function missesWrite(read: ChartClientRequest, write: ChartClientRequest): boolean {
   const [parsedRead, parsedWrite] = [parseKvCommand(read.command), parseKvCommand(write.command)];
   if (
     !parsedRead.ok ||
@@ -105,7 +105,7 @@ function missesWrite(read: ChartClientCall, write: ChartClientCall): boolean {
   );
 }
 
-const logIndexOf = ({ answer }: ChartClientCall) =>
+const logIndexOf = ({ answer }: ChartClientRequest) =>
   answer !== null && 'index' in answer ? answer.index : NaN;
 
 function isolatedNodes(world: World): readonly NodeId[] {

@@ -1,5 +1,5 @@
 import type { Raftarium } from '../../store/store.js';
-import { playbackActionOf, type Player } from '../playback/player.js';
+import { playbackActionForKey, type PlaybackTarget } from '../playback/player.js';
 import type { PairedRuns } from './paired-runs.js';
 
 /** Keys that do not act on a run: Exit, Help, presenter mode and the black screen. */
@@ -9,12 +9,12 @@ const PAGE_KEYS = /^(Tab|Escape|[?pb.])$/i;
 export const isScreenBlack = (): boolean => document.querySelector('dialog.black') !== null;
 
 /** Handles keys before the page does, so that none acts on the hidden run. Returns a function that ends this. */
-export function captureKeys(
+export function interceptComparisonKeys(
   runs: PairedRuns,
   raftarium: Raftarium,
   presenterWindow: Window | null,
 ): () => void {
-  const player: Player = {
+  const player: PlaybackTarget = {
     ...runs,
     step(direction) {
       const { presenting, lecture } = raftarium.store.getState();
@@ -31,7 +31,7 @@ export function captureKeys(
     if (isScreenBlack() || isIn('dialog, [popover], .sheet')) return;
     event.stopPropagation();
     if (key === ' ' && isIn('button')) return;
-    const action = playbackActionOf(player, key, raftarium.store.getState().presenting);
+    const action = playbackActionForKey(player, key, raftarium.store.getState().presenting);
     if (action === null) return;
     event.preventDefault();
     action();

@@ -5,7 +5,7 @@ import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import { createAnnouncer } from '../../ui/screen-reader-announcer.js';
 import { AppProvider, useApp, useCatalogWords } from '../../ui/app-context.js';
-import { useTextSize } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { openScenario } from '../scenarios/open-scenario.js';
 import { Stage } from '../../diagrams/stage/stage.js';
@@ -37,7 +37,7 @@ interface Props {
 }
 
 /** One of the two compared runs: its result, its chart, and its state at the playhead. */
-export function ComparisonSidePanel({ runs, name, side }: Props) {
+export function ComparedRunPanel({ runs, name, side }: Props) {
   const app = useApp();
   const words = useCatalogWords(capabilityWords);
   const { title, why } = useCatalogWords(capabilityComparisonWords)[name][side];
@@ -48,7 +48,7 @@ export function ComparisonSidePanel({ runs, name, side }: Props) {
     [frames, app.root, raftarium],
   );
   const [box, size] = useElementSize<HTMLDivElement>();
-  const em = useTextSize();
+  const em = useRootFontSizePx();
   const layout = useMemo(
     () => layOutComparisonChart(chartData, runs, size, em),
     [runs, em, size, chartData],

@@ -7,7 +7,7 @@ import type {
 } from '../../../teaching/explain/causal-chain.js';
 import { causesWords } from '../../../i18n/catalogs/causes.js';
 import type { CausesWords } from '../../../i18n/en/causes.js';
-import { formatFact } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/headlines.js';
 import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
@@ -42,7 +42,7 @@ function CauseList({ chain, words }: Props) {
     <div className="causes-panel">
       <header>
         <p className="why" ref={text}>
-          <span>{formatFact(facts, chain.fact).title}</span>
+          <span>{formatFactHeadline(facts, chain.fact).title}</span>
           <small>
             {chain.steps.length === 1 && chain.steps[0]?.ends === 'far'
               ? words.ends.far
@@ -165,7 +165,7 @@ function CauseSentence({
 }) {
   const { facts } = useWords();
   if (step.facts.length === 0) return words.start;
-  return step.facts.map((fact) => formatFact(facts, fact).title).join(words.between);
+  return step.facts.map((fact) => formatFactHeadline(facts, fact).title).join(words.between);
 }
 
 /** The connection between two steps, for example "by RequestVote, 11 ms". */

@@ -14,6 +14,6 @@ export function nodesInChain({ steps }: Pick<CausalChain, 'steps'>): readonly No
 }
 
 /** One pair for each step and each node that it involves. */
-export function stepNodePairs({ steps }: Pick<CausalChain, 'steps'>) {
+export function causeStepNodePairs({ steps }: Pick<CausalChain, 'steps'>) {
   return steps.flatMap((step) => nodesInChain({ steps: [step] }).map((node) => ({ step, node })));
 }

@@ -1,6 +1,6 @@
 import {
-  traceEventCauses,
-  traceEntryCauses,
+  buildEventCausalChain,
+  buildEntryCausalChain,
   type CausalChain,
 } from '../../../teaching/explain/causal-chain.js';
 import {
@@ -24,7 +24,7 @@ const MAX_FACTS_SEARCHED = 100;
 /** Highlights the causes of an event. `kind` selects one of its facts; by default, the most important one. */
 export function explainEvent(raftarium: Raftarium, event: number, kind?: Fact['kind']): void {
   raftarium.highlightCauses(
-    traceEventCauses(raftarium.runSource(), raftarium.branch().id, event, kind),
+    buildEventCausalChain(raftarium.runSource(), raftarium.branch().id, event, kind),
   );
 }
 
@@ -36,7 +36,7 @@ export function explainEntry(raftarium: Raftarium, node: NodeId, index: number):
   raftarium.pause();
   const { moment } = raftarium.playhead();
   raftarium.highlightCauses(
-    traceEntryCauses(raftarium.runSource(), raftarium.branch().id, moment, node, index),
+    buildEntryCausalChain(raftarium.runSource(), raftarium.branch().id, moment, node, index),
   );
 
   raftarium.openTemporaryTab('inspect');

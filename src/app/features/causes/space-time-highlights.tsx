@@ -2,7 +2,7 @@ import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
 import { useAppState } from '../../ui/app-context.js';
 import { nodeLaneY, type SpaceTimeLayout } from '../../diagrams/space-time/space-time-layout.js';
 import { CAUSE_BADGE_WIDTH_PX, CauseNumberBadge } from './cause-number-badge.js';
-import { causeNumberOf, stepNodePairs } from './chain-queries.js';
+import { causeNumberOf, causeStepNodePairs } from './chain-queries.js';
 import './causes.css';
 
 interface Props {
@@ -13,7 +13,7 @@ interface Props {
 
 /** Highlights the causes in the space-time diagram. */
 export function SpaceTimeCauseHighlights({ trail, layout, x }: Props) {
-  return stepNodePairs(trail).map(({ step, node }) => (
+  return causeStepNodePairs(trail).map(({ step, node }) => (
     <circle
       key={`${step.event} ${node}`}
       className="lit-node"
@@ -29,7 +29,7 @@ export function SpaceTimeCauseNumbers({ trail, layout, x }: Props) {
   const currentEvent = useAppState((state) => state.moment.world.events);
   return (
     <g className="lit-lanes" aria-hidden="true">
-      {stepNodePairs(trail).map(({ step, node }) => {
+      {causeStepNodePairs(trail).map(({ step, node }) => {
         const middle = nodeLaneY(layout, node);
         return (
           middle !== null && (

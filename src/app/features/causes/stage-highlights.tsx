@@ -9,9 +9,9 @@ import {
   type NodePlacement,
 } from '../../diagrams/stage/geometry.js';
 import {
-  drawDirectedGlyph,
+  drawMessageWithArrow,
   messageClassNames,
-  type GlyphDetailLevel,
+  type MessageDetailLevel,
 } from '../../diagrams/stage/message-glyphs.js';
 import {
   unitVector,
@@ -24,13 +24,13 @@ import {
   type MessageLane,
 } from '../../diagrams/stage/message-lanes.js';
 import { CAUSE_BADGE_WIDTH_PX, CauseNumberBadge } from './cause-number-badge.js';
-import { nodesInChain, causeNumberOf, stepNodePairs } from './chain-queries.js';
+import { nodesInChain, causeNumberOf, causeStepNodePairs } from './chain-queries.js';
 import './causes.css';
 
 /** The fraction of its path at which a past message is drawn. There, a request and its reply are side by side. */
 const PAST_MESSAGE_PROGRESS = 0.66;
 /** The form of a message for each minimum path length, in em. */
-const FORM_BY_PATH_LENGTH: readonly (readonly [length: number, form: GlyphDetailLevel])[] = [
+const FORM_BY_PATH_LENGTH: readonly (readonly [length: number, form: MessageDetailLevel])[] = [
   [9, 'whole'],
   [6, 'small'],
   [0, 'bead'],
@@ -78,7 +78,7 @@ export function StageCauseHighlights({ trail, geometry }: Props) {
 export function StageCauseNumbers({ trail, geometry }: Props) {
   return nodesInChain(trail).map((id) => {
     const spot = findNodePlacement(geometry, id);
-    const events = stepNodePairs(trail)
+    const events = causeStepNodePairs(trail)
       .filter(({ node }) => node === id)
       .map(({ step }) => step.event);
     return (
@@ -147,7 +147,7 @@ function PastMessage({
       .attr('transform', `translate(${roundToTenth(x)},${roundToTenth(y)})`);
     const form =
       FORM_BY_PATH_LENGTH.find(([length]) => lengthOf(lane) >= length * em)?.[1] ?? 'bead';
-    drawDirectedGlyph(marker, exchange, form, em).rotateArrow(roundToTenth(angle));
+    drawMessageWithArrow(marker, exchange, form, em).rotateArrow(roundToTenth(angle));
     return () => {
       drawn.remove();
     };

@@ -1,17 +1,17 @@
 import { useId, type SyntheticEvent } from 'react';
 import { MAX_TYPED_COMMAND_LENGTH } from '../../../core/kv/command.js';
-import { CURRENT_LEADER } from '../../../core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
 import { useCatalogWords, useWords } from '../../ui/app-context.js';
-import type { RequestDraft } from './use-request-draft.js';
+import type { ClientRequestDraft } from './use-request-draft.js';
 
 interface Props {
-  readonly draft: RequestDraft;
+  readonly draft: ClientRequestDraft;
   readonly onSent?: () => void;
 }
 
 /** The field for a client's request, and Send. An error, or the choice of how to read, appears above it. */
-export function ClientForm({ draft, onSent }: Props) {
+export function ClientRequestForm({ draft, onSent }: Props) {
   const words = useWords().client;
   const errorId = useId();
   const { text, suggestion, to, obstacle, error } = draft;
@@ -36,7 +36,7 @@ export function ClientForm({ draft, onSent }: Props) {
         onChange={({ target }) => draft.setText(target.value)}
       />
       <button type="submit" aria-disabled={obstacle !== null} title={obstacle ?? undefined}>
-        {to === CURRENT_LEADER ? words.send : words.sendTo(to)}{' '}
+        {to === CURRENT_LEADER_ALIAS ? words.send : words.sendTo(to)}{' '}
         <code>{(text.trim() || suggestion).replace(/^SET /i, '')}</code>
       </button>
       {error !== null && (
@@ -56,7 +56,7 @@ function ReadModePicker({ draft: { readModes, readMode, setReadMode } }: Pick<Pr
       {words.read}{' '}
       <select
         value={readMode}
-        onChange={({ target }) => setReadMode(target.value as RequestDraft['readMode'])}
+        onChange={({ target }) => setReadMode(target.value as ClientRequestDraft['readMode'])}
       >
         {readModes.map((mode) => (
           <option key={mode} value={mode}>

@@ -3,7 +3,7 @@ import { nextClientSequence } from '../../../core/history/client-calls.js';
 import { formatKvCommand, parseKvCommand, toHalfWidth } from '../../../core/kv/command.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { chooseReadMode, READ_MODES, supportsReadMode } from '../../../core/server/read-modes.js';
-import { CURRENT_LEADER } from '../../../core/simulation/command.js';
+import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { findLeader, findServer, rulesOf } from '../../../core/simulation/world.js';
 import { useApp, useAppState, useNodeIds, useWords } from '../../ui/app-context.js';
 
@@ -13,7 +13,7 @@ const ERROR_DISPLAY_MS = 8000;
 type ReadMode = (typeof READ_MODES)[number];
 
 /** The user's next request. The field in the bar and the one under More share it. */
-export interface RequestDraft {
+export interface ClientRequestDraft {
   readonly text: string;
   readonly setText: (text: string) => void;
   /** Sent if nothing is typed. */
@@ -32,20 +32,20 @@ export interface RequestDraft {
   readonly send: () => boolean;
 }
 
-export function useRequestDraft(): RequestDraft {
+export function useClientRequestDraft(): ClientRequestDraft {
   const { client: words, actions } = useWords();
   const { raftarium } = useApp();
   const ids = useNodeIds();
   const rules = useAppState(({ moment }) => rulesOf(moment.world));
   const [text, setText] = useState('');
   const [lastSent, setLastSent] = useState<string | null>(null);
-  const [target, setTarget] = useState(CURRENT_LEADER);
+  const [target, setTarget] = useState(CURRENT_LEADER_ALIAS);
   const [chosenReadMode, setReadMode] = useState<ReadMode>();
   const [hasFailed, setFailed] = useState(false);
   // The chosen server may not exist in a smaller cluster.
-  const to = ids.includes(target) ? target : CURRENT_LEADER;
+  const to = ids.includes(target) ? target : CURRENT_LEADER_ALIAS;
   const obstacle = useAppState(({ moment: { world } }) => {
-    if (to === CURRENT_LEADER) return findLeader(world) === null ? actions.reasons.noLeader : null;
+    if (to === CURRENT_LEADER_ALIAS) return findLeader(world) === null ? actions.reasons.noLeader : null;
     return findServer(world, to)?.status === 'down' ? words.down(to) : null;
   });
   const firstSuggestion = rules.hasSessions() ? 'ADD x 1' : words.placeholder;

@@ -3,9 +3,9 @@ import { findLeader } from '../../../core/simulation/world.js';
 import type { ConsoleApi } from '../../store/console-api.js';
 import type { AppState } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { pacedHeadline } from '../../diagrams/headline/caption-pacing.js';
+import { headlineHeldForReading } from '../../diagrams/headline/caption-pacing.js';
 import type { HeadlineContent } from '../../diagrams/headline/headline-content.js';
-import { createTotalsCounter, type RunTotals } from './run-totals.js';
+import { createRunEventCounter, type RunEventCounts } from './run-totals.js';
 
 /** The functions that an embedding page can call, named as in the console. */
 const ALLOWED_CALLS = ['play', 'pause', 'advance', 'seek', 'dispatch'] as const;
@@ -21,11 +21,11 @@ export function servePostMessageApi(
 ): void {
   // The messages contain no secrets: the embedding page chose the run itself.
   const post = (message: object) => parentWindow.postMessage(message, '*');
-  const countTotals = createTotalsCounter();
+  const countTotals = createRunEventCounter();
   const describeState = (state: AppState) =>
     toMessageFields(
       state,
-      pacedHeadline(raftarium, loadedWords(state.preferences.language)),
+      headlineHeldForReading(raftarium, loadedWords(state.preferences.language)),
       countTotals(state.moment),
     );
 
@@ -63,7 +63,7 @@ export function servePostMessageApi(
 function toMessageFields(
   { moment, playing }: AppState,
   { title, why = '' }: HeadlineContent,
-  totals: RunTotals,
+  totals: RunEventCounts,
 ) {
   const { time, events, event } = moment.world;
   const leader = findLeader(moment.world);

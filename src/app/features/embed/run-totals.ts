@@ -1,7 +1,7 @@
 import type { Moment, TimedFact } from '../../../core/history/moment.js';
 
 /** Counts since the run began, so that an embedding page need not count events itself. */
-export interface RunTotals {
+export interface RunEventCounts {
   readonly elections: number;
   /** Elections that were won. */
   readonly wins: number;
@@ -11,12 +11,12 @@ export interface RunTotals {
   readonly commits: number;
 }
 
-const ZERO_TOTALS: RunTotals = { elections: 0, wins: 0, term: 0, commits: 0 };
+const ZERO_TOTALS: RunEventCounts = { elections: 0, wins: 0, term: 0, commits: 0 };
 
 /**
  * Returns a function that counts up to a moment. It continues its last count if the moment extends the previous one.
  */
-export function createTotalsCounter(): (moment: Moment) => RunTotals {
+export function createRunEventCounter(): (moment: Moment) => RunEventCounts {
   let factsCounted = 0;
   let lastCounted: TimedFact | undefined;
   let totals = ZERO_TOTALS;
@@ -35,7 +35,7 @@ export function createTotalsCounter(): (moment: Moment) => RunTotals {
   };
 }
 
-function withFact(totals: RunTotals, fact: TimedFact['fact']): RunTotals {
+function withFact(totals: RunEventCounts, fact: TimedFact['fact']): RunEventCounts {
   switch (fact.kind) {
     case 'election-started':
       return { ...totals, elections: totals.elections + 1, term: Math.max(totals.term, fact.term) };

@@ -1,4 +1,4 @@
-import { type CaptureContext, requiredClip, parsePaint } from './capture-styles.js';
+import { type CaptureContext, clipRectNeededForBox, parsePaint } from './capture-styles.js';
 import { type Drawable, DEFAULT_PATH_STYLE } from './drawable.js';
 
 /** Dash and gap lengths for each border style, as multiples of the border's width. */
@@ -13,7 +13,7 @@ export function captureCssBox(
   box: DOMRect,
   { opacity, clip }: CaptureContext,
 ): Drawable[] {
-  const visibleClip = requiredClip(clip, box);
+  const visibleClip = clipRectNeededForBox(clip, box);
   if (visibleClip === undefined || style.visibility === 'hidden') return [];
   const fill = parsePaint(style.backgroundColor, opacity);
   const sides = (['Top', 'Right', 'Bottom', 'Left'] as const).map((side) => ({

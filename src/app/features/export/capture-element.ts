@@ -1,6 +1,6 @@
 import { capturePseudoElements, captureCssBox } from './capture-css-boxes.js';
 import { svgElementToPath, captureSvgShape, captureSvgText } from './capture-svg.js';
-import { type CaptureContext, clipToBox } from './capture-styles.js';
+import { type CaptureContext, intersectClipRectWithBox } from './capture-styles.js';
 import type { Drawable } from './drawable.js';
 import { isHtmlNode, isInlineElement, captureHtmlText } from './capture-html-text.js';
 
@@ -19,7 +19,7 @@ function captureElement(element: Element, context: CaptureContext): Drawable[] {
   if (element instanceof windowOf(element).SVGElement)
     return captureSvgElement(element, style, ownContext);
   const box = element.getBoundingClientRect();
-  const childContext = { ...ownContext, clip: clipToBox(context.clip, style, box) };
+  const childContext = { ...ownContext, clip: intersectClipRectWithBox(context.clip, style, box) };
   // Of inline elements, only the text is drawn.
   const blockChildren = Array.from(element.children).filter(
     (child) => !isHtmlNode(child) || !isInlineElement(child),
@@ -55,7 +55,7 @@ function captureSvgElement(
   if (path === null) {
     const clip =
       name === 'svg'
-        ? clipToBox(context.clip, style, element.getBoundingClientRect())
+        ? intersectClipRectWithBox(context.clip, style, element.getBoundingClientRect())
         : context.clip;
     return Array.from(element.children).flatMap((child) =>
       captureElement(child, { ...context, clip }),

@@ -1,6 +1,6 @@
 import {
   type CaptureContext,
-  requiredClip,
+  clipRectNeededForBox,
   toCssFont,
   createTextLine,
   readFontStyle,
@@ -39,7 +39,7 @@ export function captureHtmlText(
   const isRight = style.textAlign === 'right' || style.textAlign === 'end';
   const anchor = style.textAlign === 'center' ? 'middle' : isRight ? 'end' : 'start';
   return lines.flatMap(({ y, runs, box }): Drawable[] => {
-    const visibleClip = requiredClip(clip, box);
+    const visibleClip = clipRectNeededForBox(clip, box);
     return visibleClip === undefined ? [] : [createTextLine(runs, y, anchor, visibleClip)];
   });
 }

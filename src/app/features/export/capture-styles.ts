@@ -18,7 +18,7 @@ export function parsePaint(value: string, opacity: number): PaintColor | null {
 }
 
 /** The visible area within a box that can hide overflow. */
-export function clipToBox(clip: ClipRect, style: CSSStyleDeclaration, box: DOMRect): ClipRect {
+export function intersectClipRectWithBox(clip: ClipRect, style: CSSStyleDeclaration, box: DOMRect): ClipRect {
   if (style.overflowX === 'visible' && !style.contain.includes('paint')) return clip;
   const [left, top, right, bottom] = clip ?? [-Infinity, -Infinity, Infinity, Infinity];
   return [
@@ -30,7 +30,7 @@ export function clipToBox(clip: ClipRect, style: CSSStyleDeclaration, box: DOMRe
 }
 
 /** Returns null if all of the box is visible, and undefined if none of it is. */
-export function requiredClip(
+export function clipRectNeededForBox(
   clip: ClipRect,
   { left, top, right, bottom }: Omit<DOMRect, 'toJSON'>,
 ) {

@@ -2,7 +2,7 @@ import { range } from 'd3';
 import { roundedRectPath } from './capture-css-boxes.js';
 import {
   type CaptureContext,
-  requiredClip,
+  clipRectNeededForBox,
   createTextLine,
   readFontStyle,
   parsePaint,
@@ -24,7 +24,7 @@ export function captureSvgShape(
   style: CSSStyleDeclaration,
   context: CaptureContext,
 ): Drawable[] {
-  const clip = requiredClip(context.clip, shape.getBoundingClientRect());
+  const clip = clipRectNeededForBox(context.clip, shape.getBoundingClientRect());
   if (clip === undefined || style.visibility === 'hidden' || path === '') return [];
   const matrix = matrixOf(shape);
   const stroke = parsePaint(style.stroke, context.opacity * Number(style.strokeOpacity));
@@ -128,7 +128,7 @@ export function captureSvgText(
   elementStyle: CSSStyleDeclaration,
   context: CaptureContext,
 ): Drawable[] {
-  const clip = requiredClip(context.clip, element.getBoundingClientRect());
+  const clip = clipRectNeededForBox(context.clip, element.getBoundingClientRect());
   if (clip === undefined || elementStyle.visibility === 'hidden') return [];
   const [a = 1, b = 0, c = 0, d = 1, e = 0, f = 0] = matrixOf(element);
   const toScreen = ({ x, y }: DOMPoint) => ({ x: a * x + c * y + e, y: b * x + d * y + f });

@@ -1,5 +1,5 @@
 /** Takes frames in order, and returns a file. */
-export interface ClipEncoder {
+export interface VideoClipEncoder {
   readonly add: (picture: HTMLCanvasElement) => void | Promise<void>;
   readonly finish: () => Promise<Blob>;
 }
@@ -9,4 +9,4 @@ export type ClipEncoderFactory = (
   canvas: HTMLCanvasElement,
   framesPerSecond: number,
   drawFrameAt: (fraction: number) => Promise<void>,
-) => Promise<ClipEncoder>;
+) => Promise<VideoClipEncoder>;

@@ -1,6 +1,6 @@
 import { Clapperboard, Square } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { exportWords } from '../../../i18n/catalogs/export.js';
+import { pictureExportWords } from '../../../i18n/catalogs/export.js';
 import { PLAYBACK_SPEEDS } from '../../store/playback-speeds.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
@@ -17,7 +17,7 @@ const MAX_CLIP_SECONDS = 60;
 
 /** Exports a clip of the range selected on the timeline or, by default, of the time around the playhead. */
 export function ClipExportForm({ options }: { readonly options: PictureOptions }) {
-  const { clip: words, saved, failed } = useCatalogWords(exportWords);
+  const { clip: words, saved, failed } = useCatalogWords(pictureExportWords);
   const { raftarium } = useApp();
   const { speed: speedWord, speedName } = useWords().playback;
   const [speed, setSpeed] = useState(() => raftarium.store.getState().speed);

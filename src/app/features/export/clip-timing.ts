@@ -1,5 +1,5 @@
 /** A time range of the run in ms, and its speed in simulated ms per ms of the clip. */
-export interface ClipRange {
+export interface ClipTimeRange {
   readonly from: number;
   readonly to: number;
   readonly speed: number;
@@ -7,7 +7,7 @@ export interface ClipRange {
 
 /** The simulated time of each frame, in ms. */
 export function clipFrameTimes(
-  { from, to, speed }: ClipRange,
+  { from, to, speed }: ClipTimeRange,
   framesPerSecond: number,
 ): readonly number[] {
   const step = (1000 / framesPerSecond) * speed;

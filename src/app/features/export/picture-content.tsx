@@ -1,4 +1,4 @@
-import { formatViolation } from '../../../i18n/headlines.js';
+import { formatViolationHeadline } from '../../../i18n/headlines.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { HatchPattern } from '../../ui/icons.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';
@@ -49,7 +49,7 @@ function PictureHeadline() {
   const { title, why, section }: HeadlineContent =
     violation === undefined
       ? headlineForMoment(moment, words)
-      : formatViolation(words.facts, violation);
+      : formatViolationHeadline(words.facts, violation);
   return (
     <section className="sentence">
       <HeadlineText title={title} why={why} cite={section && words.sections(section)} />

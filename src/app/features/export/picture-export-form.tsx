@@ -1,7 +1,7 @@
 import { Copy, Download } from 'lucide-react';
 import { useState } from 'react';
 import { LANGUAGE_NAMES, type Language } from '../../../i18n/languages.js';
-import { exportWords } from '../../../i18n/catalogs/export.js';
+import { pictureExportWords } from '../../../i18n/catalogs/export.js';
 import type { Theme } from '../../store/preferences.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { SelectField } from './select-field.js';
@@ -41,7 +41,7 @@ function PictureActions({
   readonly options: PictureOptions;
   readonly note: string;
 }) {
-  const words = useCatalogWords(exportWords);
+  const words = useCatalogWords(pictureExportWords);
   const { raftarium } = useApp();
   const [status, setStatus] = useState('');
 
@@ -97,7 +97,7 @@ function PictureOptionFields({
   readonly options: PictureOptions;
   readonly onChange: (options: PictureOptions) => void;
 }) {
-  const words = useCatalogWords(exportWords);
+  const words = useCatalogWords(pictureExportWords);
   const { themes, language } = useWords().top;
   return (
     <>

@@ -1,5 +1,5 @@
 import { listNextEventChoices } from '../../../core/simulation/next-event-choices.js';
-import { findPartitionGroups, moveToNextGroup } from '../../../core/simulation/partition-groups.js';
+import { findPartitionGroups, moveToNextPartitionGroup } from '../../../core/simulation/partition-groups.js';
 import type { Tool } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 
@@ -18,7 +18,7 @@ export function startPartitionTool(
   startTool(raftarium, {
     name: 'partition',
     groups,
-    onNodePress: (id) => startPartitionTool(raftarium, moveToNextGroup(groups, id)),
+    onNodePress: (id) => startPartitionTool(raftarium, moveToNextPartitionGroup(groups, id)),
   });
 }
 

@@ -1,6 +1,6 @@
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
-import { heartbeatBeadRadius, heartbeatBeadPositions } from '../../diagrams/stage/timer-display.js';
+import { heartbeatDotRadius, heartbeatDotPositions } from '../../diagrams/stage/timer-display.js';
 
 /** The stopped countdown and the pause sign of a frozen process. */
 export function FrozenNodeMark({
@@ -8,7 +8,7 @@ export function FrozenNodeMark({
   spot,
   geometry: { ring, ringWidth, em },
 }: {
-  readonly server: Server;
+  readonly server: RaftServer;
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
 }) {
@@ -17,13 +17,13 @@ export function FrozenNodeMark({
       {server.node.leadership === null ? (
         <circle className="track" r={ring} strokeWidth={ringWidth} />
       ) : (
-        heartbeatBeadPositions(ring).map(({ x, y }) => (
+        heartbeatDotPositions(ring).map(({ x, y }) => (
           <circle
             key={`${x},${y}`}
             className="bead"
             cx={x}
             cy={y}
-            r={heartbeatBeadRadius(ringWidth)}
+            r={heartbeatDotRadius(ringWidth)}
           />
         ))
       )}

@@ -1,6 +1,6 @@
 import {
   listNextEventChoices,
-  type TimerChoice,
+  type ExpirableTimer,
 } from '../../../core/simulation/next-event-choices.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
@@ -73,7 +73,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   );
 }
 
-function TimerItem({ choice, now }: { readonly choice: TimerChoice; readonly now: number }) {
+function TimerItem({ choice, now }: { readonly choice: ExpirableTimer; readonly now: number }) {
   const words = useFaultWords().hand;
   const { raftarium } = useApp();
   const kind = words.kinds[choice.kind];

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { plannedGroupsOf } from '../../store/app-state.js';
+import { plannedPartitionGroupsOf } from '../../store/app-state.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { useFaultWords } from './words.js';
@@ -8,7 +8,7 @@ import { useFaultWords } from './words.js';
 export function PartitionHeadline() {
   const words = useFaultWords().partition;
   const { raftarium } = useApp();
-  const groups = useAppState((state) => plannedGroupsOf(state.tool));
+  const groups = useAppState((state) => plannedPartitionGroupsOf(state.tool));
   useEffect(focusFirstServer, []);
   if (groups === undefined) return null;
   const isSplit = groups.length > 1;

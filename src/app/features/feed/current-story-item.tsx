@@ -1,15 +1,15 @@
-import { feedWords } from '../../../i18n/catalogs/feed.js';
+import { storyWords } from '../../../i18n/catalogs/feed.js';
 import { useCatalogWords, useWords } from '../../ui/app-context.js';
-import { useMainEvents, useStops } from '../../ui/use-story-items.js';
-import { ItemText } from './story-row.js';
-import { useReachedCount } from './use-reached-count.js';
+import { useMainEvents, useScenarioStops } from '../../ui/use-story-items.js';
+import { StoryItemText } from './story-row.js';
+import { useReachedItemCount } from './use-reached-count.js';
 
 /** The Story in one line: the last stop and the next one, or else the last main event. */
 export function CurrentStoryItem() {
-  const words = useCatalogWords(feedWords);
+  const words = useCatalogWords(storyWords);
   const { tabs } = useWords();
-  const [stops, events] = [useStops(), useMainEvents()];
-  const [stopCount, eventCount] = [useReachedCount(stops), useReachedCount(events)];
+  const [stops, events] = [useScenarioStops(), useMainEvents()];
+  const [stopCount, eventCount] = [useReachedItemCount(stops), useReachedItemCount(events)];
   const item = stopCount > 0 ? stops[stopCount] : events[eventCount - 1];
   return (
     <>
@@ -17,7 +17,7 @@ export function CurrentStoryItem() {
       {item !== undefined && (
         <span>
           {item.kind === 'stop' && words.upNext}
-          <ItemText item={item} />
+          <StoryItemText item={item} />
         </span>
       )}
     </>

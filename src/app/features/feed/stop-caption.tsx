@@ -1,10 +1,10 @@
 import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import { withoutFullStop } from '../../../i18n/story-lines.js';
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryPausePoint } from '../../../teaching/story/story-items.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 
 /** A stop's letter and, in a scenario of the library, its sentence. */
-export function StopCaption({ stop }: { readonly stop: StoryStop }): string {
+export function StopCaption({ stop }: { readonly stop: StoryPausePoint }): string {
   const { captions } = useCatalogWords(scenarioWords);
   const scenario = useAppState((state) => state.subject?.name ?? null);
   const title = scenario === null ? undefined : captions[scenario]?.[stop.name]?.title;

@@ -1,10 +1,10 @@
 import { Check, ChevronDown } from 'lucide-react';
 import type { FactTopic } from '../../../core/history/fact-traits.js';
-import { feedWords } from '../../../i18n/catalogs/feed.js';
+import { storyWords } from '../../../i18n/catalogs/feed.js';
 import { filterOfScope, type StoryFilter } from '../../../teaching/story/story-filter.js';
 import { useCatalogWords, useNodeIds } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
-import { useStops } from '../../ui/use-story-items.js';
+import { useScenarioStops } from '../../ui/use-story-items.js';
 
 const TOPICS: readonly FactTopic[] = ['elections', 'log', 'clients', 'faults'];
 
@@ -15,9 +15,9 @@ interface Props {
 
 /** Chooses the rows of the Story. A server and a topic can be combined; pressing one again drops it. */
 export function StoryFilterMenu({ filter, onChange }: Props) {
-  const words = useCatalogWords(feedWords);
+  const words = useCatalogWords(storyWords);
   const ids = useNodeIds();
-  const hasStops = useStops().length > 0;
+  const hasStops = useScenarioStops().length > 0;
   const { scope, node, topic } = filter;
   const narrowed = [node, topic && words.topics[topic]].filter((part) => part !== null).join(' · ');
   const name = narrowed === '' ? words.scopes[scope] : narrowed;

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { feedWords } from '../../../i18n/catalogs/feed.js';
+import { storyWords } from '../../../i18n/catalogs/feed.js';
 import { newestFeedLines, type FeedFilter } from '../../../teaching/explain/feed-filter.js';
 import type { StoryFilter } from '../../../teaching/story/story-filter.js';
 import type { StoryItem } from '../../../teaching/story/story-items.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
-import { hidesComingItems, useMainEvents, useStops } from '../../ui/use-story-items.js';
-import { FactRow, ItemRow, tenseOfRow } from './story-row.js';
-import { useReachedCount } from './use-reached-count.js';
+import { hidesFutureStoryItems, useMainEvents, useScenarioStops } from '../../ui/use-story-items.js';
+import { FactRow, StoryItemRow, rowPlayheadPosition } from './story-row.js';
+import { useReachedItemCount } from './use-reached-count.js';
 import './story.css';
 
 const ROWS_PER_PAGE = 60;
@@ -27,7 +27,7 @@ export function StoryList({ filter, follows }: Props & { readonly filter: StoryF
 }
 
 function Stops({ follows }: Props) {
-  return <Items items={useStops()} follows={follows} />;
+  return <Items items={useScenarioStops()} follows={follows} />;
 }
 
 function MainEvents({ follows }: Props) {
@@ -35,9 +35,9 @@ function MainEvents({ follows }: Props) {
 }
 
 function Items({ items, follows }: Props & { readonly items: readonly StoryItem[] }) {
-  const words = useCatalogWords(feedWords);
+  const words = useCatalogWords(storyWords);
   const [pages, setPages] = useState(1);
-  const reached = useReachedCount(items);
+  const reached = useReachedItemCount(items);
   const start = Math.max(0, reached - pages * ROWS_PER_PAGE);
   return (
     <Rows
@@ -48,17 +48,17 @@ function Items({ items, follows }: Props & { readonly items: readonly StoryItem[
       {items.slice(start, reached + ROWS_PER_PAGE).map((item, i) => (
         // Rows are only added or merged at the end, so their positions last.
         // oxlint-disable-next-line react/no-array-index-key
-        <ItemRow key={start + i} item={item} tense={tenseOfRow(start + i, reached)} />
+        <StoryItemRow key={start + i} item={item} tense={rowPlayheadPosition(start + i, reached)} />
       ))}
     </Rows>
   );
 }
 
 function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter }) {
-  const words = useCatalogWords(feedWords);
+  const words = useCatalogWords(storyWords);
   const [pages, setPages] = useState(1);
   const feed = useAppState((state) => state.moment.feed);
-  const whole = useAppState((state) => (hidesComingItems(state) ? feed : state.branch.tip.feed));
+  const whole = useAppState((state) => (hidesFutureStoryItems(state) ? feed : state.branch.tip.feed));
   const past = newestFeedLines(feed, filter, pages * ROWS_PER_PAGE, pages * MAX_FACTS_SCANNED);
   const ahead = whole.truncate(feed.length + ROWS_PER_PAGE);
   const coming = newestFeedLines(ahead, filter, ROWS_PER_PAGE, ahead.length - feed.length);
@@ -71,7 +71,7 @@ function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter })
       onEarlier={past.rest > 0 ? () => setPages(pages + 1) : null}
     >
       {lines.map(({ position, ...line }, i) => (
-        <FactRow key={position} {...line} tense={tenseOfRow(i, past.lines.length)} />
+        <FactRow key={position} {...line} tense={rowPlayheadPosition(i, past.lines.length)} />
       ))}
     </Rows>
   );
@@ -89,7 +89,7 @@ function Rows({
   readonly onEarlier: (() => void) | null;
   readonly children: ReactNode;
 }) {
-  const words = useCatalogWords(feedWords);
+  const words = useCatalogWords(storyWords);
   const list = useRef<HTMLDivElement>(null);
   const playing = useAppState((state) => state.playing);
   useEffect(() => {

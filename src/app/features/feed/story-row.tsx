@@ -2,8 +2,8 @@ import { X } from 'lucide-react';
 import { memo, Suspense, type ReactNode } from 'react';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import type { TimedFact } from '../../../core/history/moment.js';
-import { feedWords } from '../../../i18n/catalogs/feed.js';
-import { formatFact } from '../../../i18n/headlines.js';
+import { storyWords } from '../../../i18n/catalogs/feed.js';
+import { formatFactHeadline } from '../../../i18n/headlines.js';
 import { formatStoryEvent, withoutFullStop } from '../../../i18n/story-lines.js';
 import { storyEventOf, type StoryItem } from '../../../teaching/story/story-items.js';
 import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
@@ -21,30 +21,30 @@ const StopCaption = lazyComponent(
 const MAX_REPEAT_COUNT = 99;
 
 /** A row's place relative to the playhead. The last row that was reached is the current one. */
-export type RowTense = 'past' | 'current' | 'coming';
+export type RowPlayheadPosition = 'past' | 'current' | 'coming';
 
-export function tenseOfRow(index: number, reachedCount: number): RowTense {
+export function rowPlayheadPosition(index: number, reachedCount: number): RowPlayheadPosition {
   if (index === reachedCount - 1) return 'current';
   return index < reachedCount ? 'past' : 'coming';
 }
 
 /** A stop or a main event. */
-export const ItemRow = memo(function ItemRow({
+export const StoryItemRow = memo(function StoryItemRow({
   item,
   tense,
 }: {
   readonly item: StoryItem;
-  readonly tense: RowTense;
+  readonly tense: RowPlayheadPosition;
 }) {
   return (
     <StoryRow item={item} tense={tense}>
-      <ItemText item={item} />
+      <StoryItemText item={item} />
     </StoryRow>
   );
 });
 
-export function ItemText({ item }: { readonly item: StoryItem }) {
-  const words = useCatalogWords(feedWords);
+export function StoryItemText({ item }: { readonly item: StoryItem }) {
+  const words = useCatalogWords(storyWords);
   const { facts } = useWords();
   if (item.kind === 'stop') {
     return (
@@ -69,14 +69,14 @@ export const FactRow = memo(function FactRow({
 }: {
   readonly timedFact: TimedFact;
   readonly times: number;
-  readonly tense: RowTense;
+  readonly tense: RowPlayheadPosition;
 }) {
   const { facts, cited } = useWords();
-  const { rules } = useCatalogWords(feedWords);
+  const { rules } = useCatalogWords(storyWords);
   const { fact } = timedFact;
   return (
     <StoryRow item={storyEventOf(timedFact)} tense={tense}>
-      {withoutFullStop(formatFact(facts, fact).title)}{' '}
+      {withoutFullStop(formatFactHeadline(facts, fact).title)}{' '}
       {times > 1 && <small>{times > MAX_REPEAT_COUNT ? `> ${MAX_REPEAT_COUNT}` : times}× </small>}
       {'rule' in fact && <small>{cited(rules[fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}</small>}
     </StoryRow>
@@ -89,11 +89,11 @@ function StoryRow({
   children,
 }: {
   readonly item: StoryItem;
-  readonly tense: RowTense;
+  readonly tense: RowPlayheadPosition;
   readonly children: ReactNode;
 }) {
   const { raftarium } = useApp();
-  const words = useCatalogWords(feedWords);
+  const words = useCatalogWords(storyWords);
   return (
     <li>
       <button

@@ -3,7 +3,7 @@ import { helpWords } from '../../../i18n/catalogs/help.js';
 import { Log } from '../../../core/raft/log.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { CROWN_PATH } from '../../ui/icons.js';
-import { useTextSize } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
 import { SnapshotBlock } from '../../diagrams/log/snapshot-block.js';
 import { VoterSetTallies } from '../members/voter-set-tallies.js';
 import { LegendMessageFigure, LegendNodeFigure } from './legend-figures.js';
@@ -66,6 +66,6 @@ function EntryFigure({ kind, text }: { readonly kind: string; readonly text: str
 }
 
 function SnapshotFigure() {
-  const column = 6.2 * useTextSize();
+  const column = 6.2 * useRootFontSizePx();
   return <SnapshotBlock log={Log.of([], SAMPLE_SNAPSHOT)} x={(index) => index * column} />;
 }

@@ -1,6 +1,6 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { glossaryWords, formatGlossarySource } from '../../../i18n/catalogs/glossary.js';
+import { glossaryWords, formatPaperReference } from '../../../i18n/catalogs/glossary.js';
 import type { GlossaryId } from '../../../i18n/glossary-sources.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { positionTooltip } from './tooltip-position.js';
@@ -36,7 +36,7 @@ export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Ele
   const field = anchor.getAttribute('data-field') as GlossaryId;
   return createPortal(
     <div className="meaning" id={id} role="tooltip" ref={box}>
-      {words.meanings[field]} <span className="cite">{formatGlossarySource(field, words)}</span>
+      {words.meanings[field]} <span className="cite">{formatPaperReference(field, words)}</span>
     </div>,
     // The tooltip goes into the same landmark as its term. While a dialog is open, nothing outside it is visible.
     anchor.closest('dialog, header, main, .transport') ?? document.body,

@@ -1,13 +1,13 @@
 import { select } from 'd3';
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import { PersistentList } from '../../../core/util/persistent-list.js';
-import type { ClientCall } from '../../../core/history/client-calls.js';
-import type { Server } from '../../../core/server/server.js';
+import type { TrackedClientRequest } from '../../../core/history/client-calls.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords } from '../../ui/app-context.js';
-import { useTextSize } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
 import type { RolePeriod } from '../../../core/history/timeline.js';
-import type { BandSegment } from '../../diagrams/timeline/band-segments.js';
+import type { TermSegment } from '../../diagrams/timeline/band-segments.js';
 import { TermBand } from '../../diagrams/timeline/term-band.js';
 import { NodeLanes } from '../../diagrams/space-time/node-lanes.js';
 
@@ -16,7 +16,7 @@ import { PartitionWallLines } from '../faults/partition-wall-lines.js';
 import { ClientQueue } from '../../diagrams/stage/client-queues.js';
 import { drawCountdown } from '../../diagrams/stage/countdown-layer.js';
 import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
-import { drawDirectedGlyph, messageClassNames } from '../../diagrams/stage/message-glyphs.js';
+import { drawMessageWithArrow, messageClassNames } from '../../diagrams/stage/message-glyphs.js';
 import { nodeRadiiFor } from '../../diagrams/stage/stage-layout.js';
 import { ARROWHEAD_PATH, CUT_SLASHES_PATH } from '../../diagrams/stage/network-links.js';
 import { nodeClassNames, NodeShape } from '../../diagrams/stage/node-disc.js';
@@ -38,14 +38,14 @@ export function LegendNodeFigure({
   ringOnly = false,
   className = '',
 }: {
-  readonly server: Server;
+  readonly server: RaftServer;
   readonly selected: boolean;
   readonly ringOnly?: boolean;
   readonly className?: string;
 }) {
   const words = useWords();
   const countdown = useRef<SVGGElement>(null);
-  const em = useTextSize();
+  const em = useRootFontSizePx();
   const geometry = useMemo(() => singleNodeGeometry(ringOnly ? 1.4 : 2.6, em), [ringOnly, em]);
   const spot = geometry.spots[0] as NodePlacement;
   useLayoutEffect(() => {
@@ -70,8 +70,8 @@ export function LegendNodeFigure({
 }
 
 /** A client beside a node with room for a short command. */
-export function LegendClientFigure({ client }: { readonly client: ClientCall }) {
-  const em = useTextSize();
+export function LegendClientFigure({ client }: { readonly client: TrackedClientRequest }) {
+  const em = useRootFontSizePx();
   const [width, height] = [6.6 * em, 1.9 * em];
   const noteBox = { x: 0, y: 0, width, height, anchor: 'start' } as const;
   const spot = { id: 'S2', x: -em, y: 0, labelBox: null, noteBox };
@@ -101,7 +101,7 @@ export function LegendMessageFigure({ exchange }: { readonly exchange: Exchange 
     const drawn = select<SVGGElement, unknown>(group.current).append('g');
     drawn.attr('class', messageClassNames(exchange)).classed('gone', exchange.lost !== null);
     drawn.append('polyline').attr('class', 'trail').attr('points', `${-TRAIL_LENGTH_PX},0 0,0`);
-    drawDirectedGlyph(drawn, exchange, 'whole', BASE_TEXT_SIZE_PX);
+    drawMessageWithArrow(drawn, exchange, 'whole', BASE_TEXT_SIZE_PX);
     return () => {
       drawn.remove();
     };
@@ -156,7 +156,7 @@ export function LegendPartitionFigure() {
 const SAMPLE_SIZE_PX = { width: 92, height: 16 };
 
 /** A part of the timeline's band. */
-export function LegendBandFigure({ kind }: { readonly kind: BandSegment['kind'] }) {
+export function LegendTermSegmentFigure({ kind }: { readonly kind: TermSegment['kind'] }) {
   const sample = { x: 0, until: SAMPLE_SIZE_PX.width, leader: 'S1', isNewCluster: false };
   return (
     <svg {...SAMPLE_SIZE_PX} aria-hidden="true">

@@ -1,4 +1,4 @@
-import type { ClientCall } from '../../../core/history/client-calls.js';
+import type { TrackedClientRequest } from '../../../core/history/client-calls.js';
 import {
   createEmptyNode,
   type Entry,
@@ -7,7 +7,7 @@ import {
 } from '../../../core/raft/node.js';
 import { Log } from '../../../core/raft/log.js';
 import { asUnreachableServer } from '../../../external/observed/server-reachability.js';
-import { createServer, type Server } from '../../../core/server/server.js';
+import { createRaftServer, type RaftServer } from '../../../core/server/server.js';
 import type {
   AppendExchange,
   ClientExchange,
@@ -27,9 +27,9 @@ const entries: readonly Entry[] = [
   { term: 3, command: 'SET x = 5' },
 ];
 
-function sampleServer(id: NodeId, changes: Partial<RaftNode>): Server {
+function sampleServer(id: NodeId, changes: Partial<RaftNode>): RaftServer {
   const node = { ...createEmptyNode(id, []), currentTerm: TERM, ...changes };
-  return { ...createServer(id, []), status: 'up', node };
+  return { ...createRaftServer(id, []), status: 'up', node };
 }
 
 /** A timer with this much time left at time 0, in ms. */
@@ -37,11 +37,11 @@ function timerWith(ms: number, duration: number) {
   return { deadline: ms, duration };
 }
 
-function followerWithTimer(ms: number): Server {
+function followerWithTimer(ms: number): RaftServer {
   return sampleServer('S2', { electionTimer: timerWith(ms, 240) });
 }
 
-function leaderWithTimer(ms: number): Server {
+function leaderWithTimer(ms: number): RaftServer {
   const heartbeatTimer = timerWith(ms, 100);
   return sampleServer('S2', {
     leadership: { nextIndex: {}, matchIndex: {}, heartbeatTimer, sent: {}, beyond: null },
@@ -58,7 +58,7 @@ export const SAMPLE_SERVERS_BY_ROLE = {
   leader: leaderWithTimer(60),
   frozen: { ...followerWithTimer(175), status: 'paused' },
   unreachable: asUnreachableServer(followerWithTimer(175)),
-  down: { ...createServer('S2', []), node: { ...createEmptyNode('S2', []), currentTerm: TERM } },
+  down: { ...createRaftServer('S2', []), node: { ...createEmptyNode('S2', []), currentTerm: TERM } },
 } as const;
 
 /** Both timers with much, some and little time left. */
@@ -71,7 +71,7 @@ export const SAMPLE_TIMER_SERVERS = {
  * A leader, a follower without the newest entry, and a node that is down. The committed entries were committed in
  * term 2.
  */
-export const SAMPLE_LOG_SERVERS: readonly Server[] = [
+export const SAMPLE_LOG_SERVERS: readonly RaftServer[] = [
   sampleServer('S1', {
     votedFor: 'S1',
     log: Log.of(entries),
@@ -92,12 +92,12 @@ export const SAMPLE_LOG_SERVERS: readonly Server[] = [
     lastApplied: 2,
   }),
   {
-    ...createServer('S3', []),
+    ...createRaftServer('S3', []),
     node: { ...createEmptyNode('S3', []), currentTerm: 2, log: Log.of(entries.slice(0, 2)) },
   },
 ];
 
-const waitingClient: ClientCall = {
+const waitingClient: TrackedClientRequest = {
   number: 0,
   call: 0,
   node: 'S2',

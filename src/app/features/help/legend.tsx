@@ -4,17 +4,17 @@ import type { HelpWords } from '../../../i18n/en/help.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
-import { useTextSize } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-text-size.js';
 import { LogAxis } from '../../diagrams/log/log-axis.js';
 import { layOutColumns } from '../../diagrams/log/log-columns.js';
 import { CellStateLegend } from '../../diagrams/log/log-legend.js';
-import { outlineLogs } from '../../diagrams/log/log-outline.js';
+import { findLogLandmarks } from '../../diagrams/log/log-outline.js';
 import { layOutRows, rowCssVariables } from '../../diagrams/log/row-layout.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { LogRow } from '../../diagrams/log/log-row.js';
 import { messageLabelOf } from '../../diagrams/stage/message-labels.js';
 import {
-  LegendBandFigure,
+  LegendTermSegmentFigure,
   LegendClientFigure,
   LegendCutLinkFigure,
   LegendElectionTimerFigure,
@@ -208,9 +208,9 @@ function TermsSection({ words }: Props) {
 
 function LogSection({ words }: Props) {
   const [leader = null] = SAMPLE_LOG_SERVERS;
-  const em = useTextSize();
+  const em = useRootFontSizePx();
   const [track, { width }] = useElementSize<HTMLDivElement>();
-  const columns = layOutColumns(outlineLogs(SAMPLE_LOG_SERVERS, []), width, em);
+  const columns = layOutColumns(findLogLandmarks(SAMPLE_LOG_SERVERS, []), width, em);
   return (
     <section>
       <h3>{words.log.title}</h3>
@@ -244,7 +244,7 @@ function TimelineSection({ words }: Props) {
       <ul className="legend-row">
         {(['leaderless', 'election', 'led'] as const).map((kind) => (
           <li key={kind}>
-            <LegendBandFigure kind={kind} />
+            <LegendTermSegmentFigure kind={kind} />
             {words.time.band[kind]}
           </li>
         ))}

@@ -1,6 +1,6 @@
-import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
+import { nodeInspectorWords } from '../../../i18n/catalogs/inspector.js';
 import { formatConfiguration } from '../../../core/raft/configuration.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { stateInSnapshot, type SessionsByClient } from '../../../core/server/replicated-state.js';
 import { rulesOf } from '../../../core/simulation/world.js';
 import { useWorldIgnoringTimers, useCatalogWords } from '../../ui/app-context.js';
@@ -15,12 +15,12 @@ import { InspectorField, InspectorSection, KeyValueList } from './inspector-sect
 import { NodeConfigurationSection } from './configuration-section.js';
 
 interface Props {
-  readonly server: Server;
+  readonly server: RaftServer;
 }
 
 /** A node's configuration, and the current state of its pre-vote, transfer, lease, reads and no-op. */
 export function CapabilityStatusSections({ server }: Props) {
-  const words = useCatalogWords(inspectorWords);
+  const words = useCatalogWords(nodeInspectorWords);
   const world = useWorldIgnoringTimers();
   const { node } = server;
   const reads = node.leadership?.beyond?.reads;
@@ -78,7 +78,7 @@ export function CapabilityStatusSections({ server }: Props) {
 }
 
 export function SessionAndSnapshotSections({ server: { node, sessions } }: Props) {
-  const words = useCatalogWords(inspectorWords);
+  const words = useCatalogWords(nodeInspectorWords);
   const world = useWorldIgnoringTimers();
   const rules = rulesOf(world);
   const { snapshot } = node.log;
@@ -120,7 +120,7 @@ export function SessionAndSnapshotSections({ server: { node, sessions } }: Props
 }
 
 function SessionLines({ sessions }: { readonly sessions: SessionsByClient }) {
-  const words = useCatalogWords(inspectorWords);
+  const words = useCatalogWords(nodeInspectorWords);
   return Object.entries(sessions).map(([client, { sequence, result, index }]) => (
     <p key={client} className="field session">
       <code>

@@ -2,7 +2,7 @@ import {
   leaderQuorumContact,
   termAtCommitIndex,
 } from '../../../teaching/explain/members/leader-quorum-contact.js';
-import type { InspectorWords } from '../../../i18n/en/inspector.js';
+import type { NodeInspectorWords } from '../../../i18n/en/inspector.js';
 import { isPreCandidate, type PendingRead, type RaftNode } from '../../../core/raft/node.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
@@ -13,7 +13,7 @@ export type CapabilityStatusTexts = Readonly<
 
 /** The sentences about a node's capabilities at a time in ms; null for those that do not apply. */
 export function describeCapabilityStatus(
-  words: InspectorWords,
+  words: NodeInspectorWords,
   world: World,
   node: RaftNode,
   time: number,
@@ -40,11 +40,11 @@ export function describeCapabilityStatus(
   };
 }
 
-export const describePendingRead = (words: InspectorWords, { readIndex }: PendingRead): string =>
+export const describePendingRead = (words: NodeInspectorWords, { readIndex }: PendingRead): string =>
   readIndex === null ? words.reads.unknown : `readIndex ${readIndex}`;
 
 export function describeSnapshotStorage(
-  words: InspectorWords,
+  words: NodeInspectorWords,
   world: World,
   node: RaftNode,
 ): string {

@@ -1,12 +1,12 @@
 import { indexAwaitingCommit } from '../../../teaching/explain/members/quorum-progress.js';
-import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
+import { nodeInspectorWords } from '../../../i18n/catalogs/inspector.js';
 import { isVoter, membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf, hasFixedMembers } from '../../../core/raft/node.js';
 import { nodesWithEntry, tallyVoterSet } from '../../../core/raft/quorum.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 import { useUnrecordedFields, useCatalogWords } from '../../ui/app-context.js';
-import { useMemberWords } from '../members/hooks.js';
+import { useMembershipChangeWords } from '../members/hooks.js';
 import { voterSetName, VoterSetTallies } from '../members/voter-set-tallies.js';
 import { InspectorSection } from './inspector-section.js';
 
@@ -15,11 +15,11 @@ export function NodeConfigurationSection({
   server: { id, node },
   world,
 }: {
-  readonly server: Server;
+  readonly server: RaftServer;
   readonly world: World;
 }) {
-  const words = useCatalogWords(inspectorWords).members;
-  const { sets, draft } = useMemberWords();
+  const words = useCatalogWords(nodeInspectorWords).members;
+  const { sets, draft } = useMembershipChangeWords();
   const hasCopies =
     !useUnrecordedFields().has('matchIndex') && node.leadership !== null && node.log.length > 0;
   if (hasFixedMembers(node)) return null;

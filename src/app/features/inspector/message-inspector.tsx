@@ -6,20 +6,20 @@ import {
   type RpcRuleCheck,
 } from '../../../teaching/explain/rpc-decision.js';
 import type { MessageDetailsWords } from '../../../i18n/en/message-details.js';
-import { formatFact } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/headlines.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords } from '../../ui/app-context.js';
 import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
 import { CopyAsCurlButton } from './copy-as-curl-button.js';
 import { MessageBodyJson } from './message-json.js';
-import { useExchangeProgress, useMessageInspectorWords } from './use-exchange-progress.js';
+import { useExchangeStatus, useMessageInspectorWords } from './use-exchange-progress.js';
 import { ReceiverRuleChecklist, SenderReaction } from './receiver-checks.js';
 import './inspector.css';
 
 /** One HTTP exchange: its result and the reason, the request, the reply, and what happens next. */
 export function MessageInspector({ exchange }: { readonly exchange: Exchange }) {
-  const progress = useExchangeProgress(exchange);
+  const progress = useExchangeStatus(exchange);
   const { from, to } = exchange;
   return (
     <>
@@ -56,7 +56,7 @@ function Decision({
   const whyWords = useMessageInspectorWords();
   const decision = received === null ? null : findRpcDecision(received.facts);
   if (decision !== null) {
-    const { title, why } = formatFact(words.facts, decision);
+    const { title, why } = formatFactHeadline(words.facts, decision);
     return (
       <p className="why">
         {title} <small>{why}</small>

@@ -1,4 +1,4 @@
-import { GLOSSARY_SOURCES, type GlossaryId } from '../../../i18n/glossary-sources.js';
+import { GLOSSARY_PAPER_REFERENCES, type GlossaryId } from '../../../i18n/glossary-sources.js';
 import type { Entry } from '../../../core/raft/node.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
 import { termColorClass } from '../../ui/formatting.js';
@@ -30,7 +30,7 @@ export function MessageBodyJson({ value, compared }: Props) {
 /** Field names have an explanation. `matchIndex` in a reply differs from the leader's field of the same name. */
 function FieldName({ name }: { readonly name: string }) {
   const field = name === 'matchIndex' ? 'vouched' : name;
-  if (!(field in GLOSSARY_SOURCES)) return JSON.stringify(name);
+  if (!(field in GLOSSARY_PAPER_REFERENCES)) return JSON.stringify(name);
   return <GlossaryTerm field={field as GlossaryId}>{JSON.stringify(name)}</GlossaryTerm>;
 }
 

@@ -1,10 +1,10 @@
 import { Suspense, useCallback } from 'react';
 import type { GlossaryId } from '../../../i18n/glossary-sources.js';
-import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
-import type { InspectorWords } from '../../../i18n/en/inspector.js';
+import { nodeInspectorWords } from '../../../i18n/catalogs/inspector.js';
+import type { NodeInspectorWords } from '../../../i18n/en/inspector.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { canLead } from '../../../core/raft/quorum.js';
-import { isServerRunning, wasNeverReached, type Server } from '../../../core/server/server.js';
+import { isServerRunning, wasNeverReached, type RaftServer } from '../../../core/server/server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useApp, useWords, useAppState, useIsLive, useCatalogWords } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
@@ -17,13 +17,13 @@ import { loadNodeKnowledge, PeerKnowledgeList } from '../node-knowledge/lazy.js'
 import './inspector.css';
 
 interface ServerProps {
-  readonly server: Server;
+  readonly server: RaftServer;
 }
 
 /** A server's state in the order of Figure 2, and the content of its state machine. */
 export function NodeInspector({ id }: { readonly id: NodeId }) {
   const { stage, tabs } = useWords();
-  const words = useCatalogWords(inspectorWords);
+  const words = useCatalogWords(nodeInspectorWords);
   const { server } = useAppState(
     (state) => ({ server: findServer(state.moment.world, id) }),
     arePropsEqualIgnoringTimers,
@@ -57,7 +57,7 @@ export function NodeInspector({ id }: { readonly id: NodeId }) {
 }
 
 function NodeHeader({ server, isViewpoint }: ServerProps & { readonly isViewpoint: boolean }) {
-  const words = useCatalogWords(inspectorWords);
+  const words = useCatalogWords(nodeInspectorWords);
   const { raftarium } = useApp();
   const { id, node } = server;
   const lastContact = useCallback(
@@ -85,7 +85,7 @@ function NodeHeader({ server, isViewpoint }: ServerProps & { readonly isViewpoin
   );
 }
 
-function describeServer(server: Server, titles: InspectorWords['titles']): string {
+function describeServer(server: RaftServer, titles: NodeInspectorWords['titles']): string {
   const { id, node } = server;
   if (!isServerRunning(server)) return titles.down(id);
   if (server.status === 'paused') return titles.frozen(id);
@@ -95,7 +95,7 @@ function describeServer(server: Server, titles: InspectorWords['titles']): strin
 }
 
 function StateSections({ server }: ServerProps) {
-  const words = useCatalogWords(inspectorWords);
+  const words = useCatalogWords(nodeInspectorWords);
   const memoryOnly = useAppState((state) => state.moment.world.preset === 'memory-only');
   const isLive = useIsLive();
   const { node, machine } = server;
@@ -157,7 +157,7 @@ function FollowerIndexes({
 
 /** A leader's heartbeat timer, or another server's election timer. */
 function TimerField({ server: { id, node, status } }: ServerProps) {
-  const words = useCatalogWords(inspectorWords);
+  const words = useCatalogWords(nodeInspectorWords);
   const { raftarium } = useApp();
   // The server in the props does not change with its timers.
   const timeLeft = useCallback(

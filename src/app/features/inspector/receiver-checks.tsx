@@ -2,7 +2,7 @@ import { Check as Tick, X } from 'lucide-react';
 import type { ExchangeStatus } from '../../../teaching/explain/exchange-status.js';
 import { reactionsToReply, expectedReplyOutcome } from '../../../teaching/explain/reply-outcome.js';
 import { listRpcRuleChecks, type RpcRuleCheck } from '../../../teaching/explain/rpc-decision.js';
-import { formatFact } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/headlines.js';
 import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import { useWords } from '../../ui/app-context.js';
@@ -57,7 +57,7 @@ export function SenderReaction({ progress }: { readonly progress: ExchangeStatus
   const { from, to, reply } = exchange;
   if (received === null) return null;
   if (heard !== null) {
-    const sentences = reactionsToReply(heard.facts).map((fact) => formatFact(facts, fact).title);
+    const sentences = reactionsToReply(heard.facts).map((fact) => formatFactHeadline(facts, fact).title);
     return (
       <LabelledLine label={words.after}>
         {sentences.length === 0 ? words.nothing(from) : words.sentences(sentences)}

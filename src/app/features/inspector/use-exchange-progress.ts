@@ -10,7 +10,7 @@ import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 const cachedProgressOf = createExchangeStatusCache();
 
 /** The state of an exchange at the playhead. */
-export function useExchangeProgress(exchange: Exchange): ExchangeStatus {
+export function useExchangeStatus(exchange: Exchange): ExchangeStatus {
   const { raftarium } = useApp();
   const moment = useAppState((state) => state.moment);
   const branch = useAppState((state) => state.branch.id);

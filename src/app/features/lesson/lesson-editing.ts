@@ -17,7 +17,7 @@ import { cachedStepRanges } from './step-lookup.js';
 const EMPTY_DESCRIPTION: RunSubject = { name: null, title: null, watch: null, expect: null };
 
 /** The run's description for editing. Of a library scenario, only the bookmarks are kept. */
-export function editableDescription(subject: RunSubject | null): RunSubject {
+export function editableRunDescription(subject: RunSubject | null): RunSubject {
   return subject?.name === null
     ? subject
     : { ...EMPTY_DESCRIPTION, ...(subject?.marks && { marks: subject.marks }) };
@@ -25,7 +25,7 @@ export function editableDescription(subject: RunSubject | null): RunSubject {
 
 /** In a lesson, this also updates the current part to the current branch. */
 export function updateRunDescription(raftarium: Raftarium, changes: Partial<RunSubject>): void {
-  const subject = { ...editableDescription(raftarium.store.getState().subject), ...changes };
+  const subject = { ...editableRunDescription(raftarium.store.getState().subject), ...changes };
   const { lesson, marks } = subject;
   if (lesson === undefined) {
     raftarium.setSubject(subject);
@@ -54,7 +54,7 @@ const LEAD_IN_MS = 20;
 
 /** Replaces the steps of the run. Without steps, it is no longer a lesson. */
 export function setLessonSteps(raftarium: Raftarium, steps: readonly LessonStep[]): void {
-  const subject = editableDescription(raftarium.store.getState().subject);
+  const subject = editableRunDescription(raftarium.store.getState().subject);
   if (steps.length === 0 && (subject.lesson?.parts.length ?? 1) === 1) {
     const { lesson: _, ...rest } = subject;
     raftarium.setSubject(rest);

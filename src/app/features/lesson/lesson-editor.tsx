@@ -18,7 +18,7 @@ import { PlaybackBar } from '../playback/playback-bar.js';
 import { ShareMenu } from '../share/share-menu.js';
 import {
   addStepAtPlayhead,
-  editableDescription,
+  editableRunDescription,
   stepsFromUserActions,
   playheadTimeMs,
   setLessonSteps,
@@ -59,7 +59,7 @@ function LessonFields() {
   const { raftarium } = useApp();
   const words = useCatalogWords(lessonWords).make;
   const subject = useAppState((state) => state.subject);
-  const draft = editableDescription(subject);
+  const draft = editableRunDescription(subject);
   const steps = currentPartSteps(draft);
   const marks = Object.entries(draft.marks ?? {});
   const currentTime = () => raftarium.playhead().moment.world.time;

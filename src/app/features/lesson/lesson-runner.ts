@@ -11,7 +11,7 @@ import { openRunDocument } from '../../store/run-document.js';
 import {
   lessonProgressOf,
   type AppState,
-  type StopTiming,
+  type QuestionPauseTiming,
   type LessonProgress,
   type Tool,
 } from '../../store/app-state.js';
@@ -213,7 +213,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         if (current.phase === 'asks') answerLessonQuestion(raftarium, digit - 1);
       };
     },
-    stopAt(moment): StopTiming {
+    stopAt(moment): QuestionPauseTiming {
       const current = activeStepAtPlayhead(raftarium, moment);
       const { events } = moment.world;
       if (current === null || current.phase === 'away') return null;

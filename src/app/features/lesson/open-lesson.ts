@@ -7,7 +7,7 @@ import {
 import {
   LESSON_LOADERS,
   QUESTION_SET_LOADERS,
-  COURSE_TEST_LOADERS,
+  COURSE_EXAM_LOADERS,
 } from '../../../teaching/scenarios/lessons.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps, cachedStepRanges } from './step-lookup.js';
@@ -33,7 +33,7 @@ export function resumeLesson(raftarium: Raftarium, subject: RunSubject): void {
 
 /** For an unknown name, shows an error and returns false. */
 export async function openLessonByName(raftarium: Raftarium, name: string): Promise<boolean> {
-  const loaders = { ...LESSON_LOADERS, ...COURSE_TEST_LOADERS, ...QUESTION_SET_LOADERS };
+  const loaders = { ...LESSON_LOADERS, ...COURSE_EXAM_LOADERS, ...QUESTION_SET_LOADERS };
   const entry = Object.entries(loaders).find(([one]) => one === name);
   const nearest = findSimilarName(name, Object.keys(loaders));
   if (entry === undefined)

@@ -1,7 +1,7 @@
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import type { LogFigureRow, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
-import type { LessonResult, ReplayedSolution } from '../../../formats/lesson-result.js';
+import type { LessonResult, ReplayedChallengeSolution } from '../../../formats/lesson-result.js';
 import type { SubmittedResultLine } from '../../../formats/find-result-lines.js';
 import { stableLessonName } from './legacy-progress.js';
 import { lessonIdOf } from './progress-storage.js';
@@ -19,7 +19,7 @@ export function findLessonOfResult(
 /** A result line that could be parsed, and its replayed solution if it is for a challenge. */
 export interface CheckedSubmission extends SubmittedResultLine {
   readonly result: LessonResult;
-  readonly solution: ReplayedSolution | null;
+  readonly solution: ReplayedChallengeSolution | null;
 }
 
 /** The latest attempt of a student at a lesson or challenge, and the number of all attempts. */

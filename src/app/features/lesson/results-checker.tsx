@@ -2,7 +2,7 @@ import { Check, Download, X } from 'lucide-react';
 import { use, useEffect, useState } from 'react';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
-import { scoreLessonResult, replaySolution } from '../../../formats/lesson-result.js';
+import { scoreLessonResult, replayChallengeSolution } from '../../../formats/lesson-result.js';
 import { toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { findResultLines, type SubmittedResultLine } from '../../../formats/find-result-lines.js';
@@ -37,7 +37,7 @@ async function readOpenChallenge(raftarium: Raftarium): Promise<OriginalChalleng
   if (challenge === undefined) return null;
   const about = textInFirstLanguage(title ?? '');
   const { task } =
-    (await replaySolution({ about, run: await encodeRunLink(toRunDocument(raftarium)) })) ?? {};
+    (await replayChallengeSolution({ about, run: await encodeRunLink(toRunDocument(raftarium)) })) ?? {};
   return task == null ? null : { about, task, ...(version !== undefined && { version }) };
 }
 
@@ -47,7 +47,7 @@ async function parseResults(text: string, raftarium: Raftarium): Promise<ParsedR
     line.result === null ? [] : [{ ...line, result: line.result }],
   );
   const submissions = await Promise.all(
-    readable.map(async (line) => ({ ...line, solution: await replaySolution(line.result) })),
+    readable.map(async (line) => ({ ...line, solution: await replayChallengeSolution(line.result) })),
   );
   const damaged = lines.filter(({ result }) => result === null);
   return {

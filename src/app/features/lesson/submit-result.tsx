@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
-import { LESSON_LOADERS, COURSE_TEST_LOADERS } from '../../../teaching/scenarios/lessons.js';
+import { LESSON_LOADERS, COURSE_EXAM_LOADERS } from '../../../teaching/scenarios/lessons.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
@@ -46,7 +46,7 @@ export function buildLessonResult(
     told[id] = [truncated(ask), truncated(answers.find((one) => one.id === said)?.say ?? '')];
   }
   const about = lessonIdOf(subject);
-  const isBuiltIn = Object.hasOwn({ ...LESSON_LOADERS, ...COURSE_TEST_LOADERS }, about);
+  const isBuiltIn = Object.hasOwn({ ...LESSON_LOADERS, ...COURSE_EXAM_LOADERS }, about);
   return {
     about,
     // Questions that no longer exist leave a gap.

@@ -2,7 +2,7 @@ import { parseScenario, type RunSubject } from '../../../teaching/scenarios/scen
 import {
   CORE_LESSON_NAMES,
   LESSON_LOADERS,
-  COURSE_TEST_LOADERS,
+  COURSE_EXAM_LOADERS,
 } from '../../../teaching/scenarios/lessons.js';
 import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
 
@@ -28,7 +28,7 @@ let testsPromise: Promise<readonly RunSubject[]> | null = null;
 /** Both tests, fetched once. */
 // oxlint-disable-next-line typescript/promise-function-async
 export function loadCourseTests(): Promise<readonly RunSubject[]> {
-  return (testsPromise ??= Promise.all(Object.values(COURSE_TEST_LOADERS).map(loadLessonFile)));
+  return (testsPromise ??= Promise.all(Object.values(COURSE_EXAM_LOADERS).map(loadLessonFile)));
 }
 
 /** True if the learner has finished a lesson, even if it was started over since. */

@@ -8,11 +8,11 @@ import { isValidClusterSize, type World } from '../../../core/simulation/world.j
 import { loadWithProgress } from '../../store/load-with-progress.js';
 import type { Raftarium } from '../../store/store.js';
 import {
-  capabilitiesFor,
-  createDraft,
+  capabilitiesForDraft,
+  createMembershipDraft,
   needsNewCluster,
-  planDraft,
-  requiredSize,
+  planMembershipDraft,
+  requiredServerCount,
   runningLeader,
   type MembershipDraft,
 } from './draft-plan.js';
@@ -30,7 +30,7 @@ const worldOf = (raftarium: Raftarium) => raftarium.playhead().moment.world;
 function openDraft(raftarium: Raftarium): MembershipDraft {
   const selection = memberSelectionOf(raftarium);
   if (selection?.kind === 'draft' && !selection.isRunning) return selection;
-  const draft = createDraft(worldOf(raftarium));
+  const draft = createMembershipDraft(worldOf(raftarium));
   startMembersTool(raftarium, draft);
   return draft;
 }
@@ -70,17 +70,17 @@ export function startRemoveServerDraft(raftarium: Raftarium, id: string): void {
 }
 
 /** Gives the run the servers and capabilities that a draft needs, and asks the leader for the change. */
-export async function startDraftedChange(
+export async function startDraftedMembershipChange(
   raftarium: Raftarium,
   draft: MembershipDraft,
 ): Promise<void> {
   const before = worldOf(raftarium);
-  const size = requiredSize(before, draft);
+  const size = requiredServerCount(before, draft);
   if (needsNewCluster(before, draft)) startNewCluster(raftarium, draft);
   else if (size > before.servers.length && !(await addServers(raftarium, draft, size))) return;
 
   const started = { ...draft, size, changesHistory: false };
-  const plan = planDraft(worldOf(raftarium), started);
+  const plan = planMembershipDraft(worldOf(raftarium), started);
   // A new cluster may fail to elect a leader, for example if most messages are lost.
   if (plan === null) return startMembersTool(raftarium, started);
   raftarium.setTool(null);
@@ -99,9 +99,9 @@ function startNewCluster(raftarium: Raftarium, draft: MembershipDraft): void {
   raftarium.setTool(null);
   raftarium.dispatch({
     do: 'cluster',
-    nodes: requiredSize(world, draft),
+    nodes: requiredServerCount(world, draft),
     preset: world.preset,
-    capabilities: capabilitiesFor(world, draft),
+    capabilities: capabilitiesForDraft(world, draft),
     members: newestVoterSet(displayedConfiguration(world)),
   });
   // A leader must commit its no-op before it can change the members.

@@ -2,22 +2,22 @@ import {
   displayedConfiguration,
   withoutNodes,
 } from '../../../teaching/explain/members/voter-change.js';
-import type { MemberWords } from '../../../i18n/en/members.js';
+import type { MembershipChangeWords } from '../../../i18n/en/members.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFact } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/headlines.js';
 import { membersOf, newestVoterSet } from '../../../core/raft/configuration.js';
 import { whyCannotChangeMembers } from '../../../core/raft/members.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import { useApp, useIsLive, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
-import { startDraftedChange } from './draft-actions.js';
+import { startDraftedMembershipChange } from './draft-actions.js';
 import {
   missingCapabilities,
-  planDraft,
+  planMembershipDraft,
   runningLeader,
   type MembershipDraft,
 } from './draft-plan.js';
-import { useMemberWords } from './hooks.js';
+import { useMembershipChangeWords } from './hooks.js';
 
 /** A draft in words. `button` is null if the change cannot start. */
 interface DraftSummary {
@@ -26,11 +26,11 @@ interface DraftSummary {
   readonly button: string | null;
 }
 
-export function summarizeDraft(
+export function summarizeMembershipDraft(
   world: World,
   draft: MembershipDraft,
   isLive: boolean,
-  { draft: words }: MemberWords,
+  { draft: words }: MembershipChangeWords,
   { facts }: Words,
 ): DraftSummary {
   const { voters, learners } = draft.wanted;
@@ -51,7 +51,7 @@ export function summarizeDraft(
       : { title, why: words.needs(missing), button: words.switchOn };
   }
   if (draft.changesHistory) return { title, why: words.changesHistory, button: words.restart };
-  const [leader, plan] = [runningLeader(world), planDraft(world, draft)];
+  const [leader, plan] = [runningLeader(world), planMembershipDraft(world, draft)];
   if (leader === null || plan === null) return { title, why: words.noLeader, button: null };
   const reason = whyCannotChangeMembers(leader, plan.next, rulesOf(world, leader.id));
   if (reason !== null) {
@@ -61,7 +61,7 @@ export function summarizeDraft(
       node: leader.id,
       reason,
     } as const;
-    return { title, why: formatFact(facts, fact).why ?? '', button: null };
+    return { title, why: formatFactHeadline(facts, fact).why ?? '', button: null };
   }
   if (plan.stuck !== null)
     return { title, why: words.stuck(leader.id, plan.stuck.silent), button: words.anyway };
@@ -70,11 +70,11 @@ export function summarizeDraft(
 }
 
 /** Says what a draft would do, before the button that starts it. */
-export function DraftHeadline({ draft }: { readonly draft: MembershipDraft }) {
+export function MembershipDraftHeadline({ draft }: { readonly draft: MembershipDraft }) {
   const { raftarium } = useApp();
-  const words = useMemberWords();
+  const words = useMembershipChangeWords();
   const world = useWorldIgnoringTimers();
-  const { title, why, button } = summarizeDraft(world, draft, useIsLive(), words, useWords());
+  const { title, why, button } = summarizeMembershipDraft(world, draft, useIsLive(), words, useWords());
   return (
     <>
       <HeadlineText title={title} why={why} isAnnounced />
@@ -83,7 +83,7 @@ export function DraftHeadline({ draft }: { readonly draft: MembershipDraft }) {
           type="button"
           className="primary"
           disabled={button === null}
-          onClick={() => void startDraftedChange(raftarium, draft)}
+          onClick={() => void startDraftedMembershipChange(raftarium, draft)}
         >
           {button ?? words.draft.start}
         </button>

@@ -6,22 +6,22 @@ import { newestVoterSet } from '../../../core/raft/configuration.js';
 import { rulesOf } from '../../../core/simulation/world.js';
 import { useApp, useWorldIgnoringTimers, useIsLive } from '../../ui/app-context.js';
 import { nextServerToAdd, startAddServerDraft } from './draft-actions.js';
-import { draftServersOf, planDraft, type MembershipDraft } from './draft-plan.js';
+import { placeholderServersForDraft, planMembershipDraft, type MembershipDraft } from './draft-plan.js';
 import { setMemberSelection } from './member-selection.js';
-import { useMemberWords } from './hooks.js';
+import { useMembershipChangeWords } from './hooks.js';
 import { ServerPicker } from './panel-elements.js';
 import '../../ui/check.css';
 
 const METHODS = ['joint', 'single'] as const;
 
 /** The choices of a draft, and the steps that the change would take. */
-export function DraftPanel({ draft }: { readonly draft: MembershipDraft }) {
-  const words = useMemberWords().draft;
+export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraft }) {
+  const words = useMembershipChangeWords().draft;
   const { raftarium } = useApp();
   const world = useWorldIgnoringTimers();
   const isLive = useIsLive();
   const { wanted, method, catchUp, size } = draft;
-  const ids = [...world.servers, ...draftServersOf(world.servers.length, size)].map(({ id }) => id);
+  const ids = [...world.servers, ...placeholderServersForDraft(world.servers.length, size)].map(({ id }) => id);
   const nonVoters = withoutNodes(ids, newestVoterSet(displayedConfiguration(world)));
   const rules = rulesOf(world, world.servers[0]?.id);
   const skipsJointStep = rules.changesVoters() === 'joint' && !rules.needsJoint(size);
@@ -65,7 +65,7 @@ export function DraftPanel({ draft }: { readonly draft: MembershipDraft }) {
         )}
       </div>
       <ol className="change-phases">
-        {planDraft(world, draft)?.phases.map((phase) => {
+        {planMembershipDraft(world, draft)?.phases.map((phase) => {
           const [title, note] = words.phases[phase.kind](phase.ids);
           return (
             <li key={title}>

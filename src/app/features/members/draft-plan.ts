@@ -10,7 +10,7 @@ import {
 import { withRequiredCapabilities, type CapabilityName } from '../../../core/raft/capabilities.js';
 import { newestVoterSet, type TargetMembers } from '../../../core/raft/configuration.js';
 import { createEmptyNode, type RaftNode } from '../../../core/raft/node.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { findLeader, rulesOf, type World } from '../../../core/simulation/world.js';
 
 /** A membership change that has not touched the run yet. */
@@ -29,7 +29,7 @@ export interface MembershipDraft {
 }
 
 /** A draft that changes nothing yet. */
-export function createDraft(world: World): MembershipDraft {
+export function createMembershipDraft(world: World): MembershipDraft {
   const members = displayedConfiguration(world);
   return {
     kind: 'draft',
@@ -43,7 +43,7 @@ export function createDraft(world: World): MembershipDraft {
 }
 
 /** Stand-ins for the servers that a draft of this size adds to a run. */
-export function draftServersOf(runSize: number, size: number): readonly Server[] {
+export function placeholderServersForDraft(runSize: number, size: number): readonly RaftServer[] {
   return Array.from({ length: size - runSize }, (_, i) => {
     const id = `S${runSize + i + 1}`;
     const node = createEmptyNode(id, []);
@@ -52,7 +52,7 @@ export function draftServersOf(runSize: number, size: number): readonly Server[]
 }
 
 /** The number of servers that the run needs for a draft. A new server that was clicked away again is left out. */
-export function requiredSize({ servers }: World, { wanted }: MembershipDraft): number {
+export function requiredServerCount({ servers }: World, { wanted }: MembershipDraft): number {
   const numbers = [...wanted.voters, ...wanted.learners].map((id) => Number(id.slice(1)));
   return Math.max(servers.length, ...numbers);
 }
@@ -73,7 +73,7 @@ export function missingCapabilities(
 }
 
 /** The capabilities of a cluster that can make the change. One method of changing voters excludes the other. */
-export function capabilitiesFor(world: World, draft: MembershipDraft): readonly CapabilityName[] {
+export function capabilitiesForDraft(world: World, draft: MembershipDraft): readonly CapabilityName[] {
   const missing = missingCapabilities(world, draft);
   const replaced = missing.includes(CAPABILITY_BY_METHOD[draft.method])
     ? CAPABILITY_BY_METHOD[draft.method === 'joint' ? 'single' : 'joint']
@@ -93,10 +93,10 @@ export function runningLeader(world: World): RaftNode | null {
 }
 
 /** The steps of a draft, as if the run had its servers and capabilities already; null without a running leader. */
-export function planDraft(world: World, draft: MembershipDraft): MembershipPlan | null {
+export function planMembershipDraft(world: World, draft: MembershipDraft): MembershipPlan | null {
   const leader = runningLeader(world);
-  const servers = [...world.servers, ...draftServersOf(world.servers.length, draft.size)];
-  const prepared = { ...world, servers, capabilities: capabilitiesFor(world, draft) };
+  const servers = [...world.servers, ...placeholderServersForDraft(world.servers.length, draft.size)];
+  const prepared = { ...world, servers, capabilities: capabilitiesForDraft(world, draft) };
   return (
     leader && planMembershipChange(prepared, leader, draft.wanted, draft.method, draft.catchUp)
   );

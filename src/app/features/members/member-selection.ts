@@ -3,7 +3,7 @@ import {
   allVotersOfChange,
   quizOutcome,
   quizStartEvent,
-  quizTrialCommands,
+  commandsToTryQuizAnswer,
   type QuorumQuiz,
 } from '../../../teaching/explain/members/quorum-quiz.js';
 import {
@@ -220,7 +220,7 @@ export function simulateQuorumGuess(raftarium: Raftarium, guess: QuorumGuess): v
     raftarium.play();
     return;
   }
-  for (const command of quizTrialCommands(chosen, raftarium.playhead().moment.world))
+  for (const command of commandsToTryQuizAnswer(chosen, raftarium.playhead().moment.world))
     raftarium.dispatch(command);
   setMemberSelection(raftarium, { ...guess, isRunning: true });
   if (quizOutcome(question, chosen, raftarium.playhead().moment.world) === 'open') raftarium.play();

@@ -1,16 +1,16 @@
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
-import { DraftHeadline } from './draft-headline.js';
-import { DraftPanel } from './draft-panel.js';
+import { MembershipDraftHeadline } from './draft-headline.js';
+import { MembershipDraftPanel } from './draft-panel.js';
 import { QuorumQuizPanel } from './quorum-quiz.js';
 import { useMemberSelection } from './member-selection.js';
-import { useMemberWords } from './hooks.js';
+import { useMembershipChangeWords } from './hooks.js';
 
 export function MembershipPanel() {
   const selection = useMemberSelection();
   if (selection === null) return null;
   return selection.kind === 'draft' ? (
-    <DraftPanel draft={selection} />
+    <MembershipDraftPanel draft={selection} />
   ) : (
     <QuorumQuizPanel guess={selection} />
   );
@@ -18,10 +18,10 @@ export function MembershipPanel() {
 
 /** Explains what a click on a server does, until the run continues. */
 export function MembershipHeadline() {
-  const { bet } = useMemberWords();
+  const { bet } = useMembershipChangeWords();
   const selection = useMemberSelection();
   if (selection === null || selection.isRunning) return <CurrentEventHeadline />;
-  if (selection.kind === 'draft') return <DraftHeadline draft={selection} />;
+  if (selection.kind === 'draft') return <MembershipDraftHeadline draft={selection} />;
   const { index, change } = selection.question;
   return <HeadlineText title={bet.ask(index)} why={bet.about(...change)} isAnnounced />;
 }

@@ -6,7 +6,7 @@ import {
   findQuorumQuiz,
 } from '../../../teaching/explain/members/quorum-quiz.js';
 import { isSameNodeSet, withoutNodes } from '../../../teaching/explain/members/voter-change.js';
-import type { MemberWords } from '../../../i18n/en/members.js';
+import type { MembershipChangeWords } from '../../../i18n/en/members.js';
 import { hasQuorum, tallyVoterSet } from '../../../core/raft/quorum.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import {
@@ -18,7 +18,7 @@ import {
   useMemberSelection,
   type QuorumGuess,
 } from './member-selection.js';
-import { useDeepEqualSlice, useMemberWords } from './hooks.js';
+import { useDeepEqualSlice, useMembershipChangeWords } from './hooks.js';
 import {
   FocusedSection,
   ServerPicker,
@@ -30,7 +30,7 @@ import {
 /** Says whether a guess is a quorum and, if not, which majority is missing. */
 function judgeGuess(
   { question: { change, leader }, chosen }: QuorumGuess,
-  { bet: words }: MemberWords,
+  { bet: words }: MembershipChangeWords,
 ): QuorumOutcomeText {
   const setsWithoutQuorum = change.filter((set) => !hasQuorum([set], chosen));
   const [set] = setsWithoutQuorum;
@@ -50,7 +50,7 @@ function judgeGuess(
 }
 
 function GuessPicker({ guess }: { readonly guess: QuorumGuess }) {
-  const words = useMemberWords();
+  const words = useMembershipChangeWords();
   const {
     question: { change, leader },
     chosen,
@@ -77,7 +77,7 @@ function GuessPicker({ guess }: { readonly guess: QuorumGuess }) {
  * The quiz inside a lesson step, about the uncommitted entry at the playhead. It changes neither the tool nor the run.
  */
 export function InlineQuorumQuiz({ onDone }: { readonly onDone?: (isRight: boolean) => void }) {
-  const words = useMemberWords().bet;
+  const words = useMembershipChangeWords().bet;
   const { raftarium } = useApp();
   const question = useDeepEqualSlice(({ moment, playing }) =>
     playing ? null : findQuorumQuiz(moment.world),
@@ -119,7 +119,7 @@ const ICON_BY_OUTCOME = {
 
 /** The quiz, its answer, and then the result of simulating the guess. */
 export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
-  const { bet: words } = useMemberWords();
+  const { bet: words } = useMembershipChangeWords();
   const { raftarium } = useApp();
   const { question, chosen, isChecked, isRunning, tried, start } = guess;
   const outcome = useAppState(({ moment }) => quizOutcome(question, chosen, moment.world));
@@ -154,7 +154,7 @@ export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
 
 /** Groups that look like a majority. Those that the user has tried show their answer. */
 function ExampleGuesses({ guess }: { readonly guess: QuorumGuess }) {
-  const words = useMemberWords().bet;
+  const words = useMembershipChangeWords().bet;
   const { raftarium } = useApp();
   const { question, chosen, tried } = guess;
   const { change } = question;

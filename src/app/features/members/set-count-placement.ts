@@ -1,10 +1,10 @@
 import { mean, range } from 'd3';
 import type { VoterChange } from '../../../teaching/explain/members/voter-change.js';
 import { scaleBox, type Box, type StageGeometry } from '../../diagrams/stage/geometry.js';
-import { STAGE_MARGIN_EM, createIsFree } from '../../diagrams/stage/label-placement.js';
+import { STAGE_MARGIN_EM, createIsBoxFree } from '../../diagrams/stage/label-placement.js';
 
 /** The place of a set's count, in px. A small one has no room to list the servers. */
-export interface SetCountBox extends Box {
+export interface VoterCountBox extends Box {
   readonly isSmall: boolean;
 }
 
@@ -20,13 +20,13 @@ const fullSizeFor = (servers: number) => ({
 });
 
 /** Places the two counts at the stage's edges, if possible each on the side of its set, or else as two lines at the top left. */
-export function placeSetCounts(
+export function placeVoterCountLabels(
   { width, height, em, spots, outerRadius, centre, tabs }: StageGeometry,
   change: VoterChange,
-): readonly SetCountBox[] {
+): readonly VoterCountBox[] {
   const room = { width: width / em, height: height / em };
   const points = spots.map(({ x, y }) => ({ x: x / em, y: y / em }));
-  const isFree = createIsFree({
+  const isFree = createIsBoxFree({
     room,
     tabs: scaleBox({ x: 0, y: 0, width: 0, height: 0, ...tabs }, 1 / em),
     points,

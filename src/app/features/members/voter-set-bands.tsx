@@ -3,13 +3,13 @@ import { useMemo } from 'react';
 import type { VoterChange, NodeIds } from '../../../teaching/explain/members/voter-change.js';
 import { quorumProgressIn } from '../../../teaching/explain/members/quorum-progress.js';
 import type { Moment } from '../../../core/history/moment.js';
-import type { MemberWords } from '../../../i18n/en/members.js';
+import type { MembershipChangeWords } from '../../../i18n/en/members.js';
 import { tallyVoterSet } from '../../../core/raft/quorum.js';
 import { useUnrecordedFields } from '../../ui/app-context.js';
 import type { NodePlacement, StageGeometry } from '../../diagrams/stage/geometry.js';
 import type { MemberSelection } from './member-selection.js';
-import { useDeepEqualSlice, useMemberWords } from './hooks.js';
-import { placeSetCounts, type SetCountBox } from './set-count-placement.js';
+import { useDeepEqualSlice, useMembershipChangeWords } from './hooks.js';
+import { placeVoterCountLabels, type VoterCountBox } from './set-count-placement.js';
 import './voter-set-bands.css';
 
 interface Props {
@@ -25,9 +25,9 @@ const SET_NAMES = ['old', 'new'] as const;
 const BAND_MARGINS_EM = [0.85, 0.2];
 
 /** The old and the new set of voters, each as a tinted band under the ring, with one count. */
-export function VoterSetBands({ geometry, change, choice }: Props) {
+export function VoterSetHighlights({ geometry, change, choice }: Props) {
   const { width, height, em, spots, outerRadius } = geometry;
-  const boxes = useMemo(() => placeSetCounts(geometry, change), [geometry, change]);
+  const boxes = useMemo(() => placeVoterCountLabels(geometry, change), [geometry, change]);
   const sets = SET_NAMES.map((name, i) => ({ name, set: change[i] ?? [], box: boxes[i] }));
   const bandOf = (set: NodeIds) =>
     line<NodePlacement>(
@@ -56,12 +56,12 @@ export function VoterSetBands({ geometry, change, choice }: Props) {
 }
 
 /** The count of a set and the words after it. If nobody is counting, it is the size of a majority. */
-export function describeSetCount(
+export function describeVoterSetCount(
   set: NodeIds,
   choice: MemberSelection,
   moment: Moment,
   knowsCopies: boolean,
-  { count, counts: words }: MemberWords,
+  { count, counts: words }: MembershipChangeWords,
 ): readonly [count: string, ending: string] {
   const progress = choice === null ? quorumProgressIn(set, moment) : null;
   const isKnown = progress !== null && (knowsCopies || progress.index === null);
@@ -83,13 +83,13 @@ function SetCount({
 }: {
   readonly name: (typeof SET_NAMES)[number];
   readonly set: NodeIds;
-  readonly box: SetCountBox;
+  readonly box: VoterCountBox;
   readonly choice: MemberSelection;
 }) {
-  const words = useMemberWords();
+  const words = useMembershipChangeWords();
   const knowsCopies = !useUnrecordedFields().has('matchIndex');
   const [count, ending] = useDeepEqualSlice(({ moment }) =>
-    describeSetCount(set, choice, moment, knowsCopies, words),
+    describeVoterSetCount(set, choice, moment, knowsCopies, words),
   );
   const detailClass = isSmall ? 'in-words' : undefined;
   return (

@@ -1,7 +1,7 @@
 import type { NodeIds } from '../../../teaching/explain/members/voter-change.js';
 import type { VoterSets } from '../../../core/raft/configuration.js';
 import { MajorityTallies } from '../../diagrams/log/majority-tallies.js';
-import { useMemberWords } from './hooks.js';
+import { useMembershipChangeWords } from './hooks.js';
 
 export const voterSetName = (voters: VoterSets, i: number): 'only' | 'old' | 'new' =>
   voters.length === 1 ? 'only' : i === 0 ? 'old' : 'new';
@@ -14,7 +14,7 @@ export function VoterSetTallies({
   readonly voters: VoterSets;
   readonly ids: NodeIds;
 }) {
-  const { count, counts } = useMemberWords();
+  const { count, counts } = useMembershipChangeWords();
   return (
     <MajorityTallies
       voters={voters}

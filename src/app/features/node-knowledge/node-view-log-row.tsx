@@ -1,10 +1,10 @@
 import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { NodeView } from '../../../teaching/explain/node-view.js';
+import type { NodePerspective } from '../../../teaching/explain/node-view.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
 import { roleOrStatusOf } from '../../../core/server/server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useWords } from '../../ui/app-context.js';
-import { cellFormOf, type CellRoom } from '../../diagrams/log/log-cell.js';
+import { cellLayoutClassOf, type CellSpace } from '../../diagrams/log/log-cell.js';
 import type { IndexRange } from '../../diagrams/log/log-columns.js';
 import { LogEntries } from '../../diagrams/log/log-entries.js';
 import { RowHeading, type LogRowProps } from '../../diagrams/log/log-row.js';
@@ -14,7 +14,7 @@ import './node-view.css';
 
 interface Props extends LogRowProps {
   readonly known: PeerKnowledge;
-  readonly view: NodeView;
+  readonly view: NodePerspective;
 }
 
 /** Another server's row as far as it is known. Unknown entries are pale. */
@@ -65,7 +65,7 @@ function UnknownEntries({
   server: { node },
   column: { from, to },
   room,
-}: Pick<Props, 'known' | 'server'> & { readonly column: IndexRange; readonly room: CellRoom }) {
+}: Pick<Props, 'known' | 'server'> & { readonly column: IndexRange; readonly room: CellSpace }) {
   const words = useNodeViewWords();
   if (reaches !== null && from <= reaches.index) {
     return (
@@ -90,7 +90,7 @@ function UnknownEntries({
   const { command, term } = node.log.at(from);
   const text = shortCommand(command);
   return (
-    <span className={`cell stored pale ${cellFormOf(text, room)}`} aria-hidden="true">
+    <span className={`cell stored pale ${cellLayoutClassOf(text, room)}`} aria-hidden="true">
       <code>{text}</code>
       <small>t{term}</small>
     </span>

@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { NodeView } from '../../../teaching/explain/node-view.js';
+import type { NodePerspective } from '../../../teaching/explain/node-view.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { CandidateBallots } from '../../diagrams/stage/candidate-ballots.js';
 import {
@@ -20,7 +20,7 @@ export function NodeViewNodes({
   geometry,
   onPress,
 }: {
-  readonly view: NodeView;
+  readonly view: NodePerspective;
   readonly geometry: StageGeometry;
   readonly onPress: (id: string) => void;
 }) {

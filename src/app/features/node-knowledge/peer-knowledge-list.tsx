@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
-import { membershipInNodeView, type NodeView } from '../../../teaching/explain/node-view.js';
+import { membershipInPerspective, type NodePerspective } from '../../../teaching/explain/node-view.js';
 import { useWords } from '../../ui/app-context.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
 import { useNodeView } from '../../ui/use-node-view.js';
@@ -25,9 +25,9 @@ export function PeerKnowledgeList() {
   );
 }
 
-function PeerItem({ peer, view }: { readonly peer: PeerKnowledge; readonly view: NodeView }) {
+function PeerItem({ peer, view }: { readonly peer: PeerKnowledge; readonly view: NodePerspective }) {
   const { knowledge } = view;
-  const membership = membershipInNodeView(view, peer.id);
+  const membership = membershipInPerspective(view, peer.id);
   const pageWords = useWords();
   const words = useNodeViewWords();
   const text = useCallback(

@@ -1,4 +1,4 @@
-import type { NodeView } from '../../../teaching/explain/node-view.js';
+import type { NodePerspective } from '../../../teaching/explain/node-view.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { describeMessageInFlight as messageInWords } from '../../diagrams/stage/message-descriptions.js';
 import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
@@ -7,7 +7,7 @@ import { describeLastContact, describeKnownPeerState, useNodeViewWords } from '.
 export function NodeViewScreenReaderLists({
   view: { knowledge, world },
 }: {
-  readonly view: NodeView;
+  readonly view: NodePerspective;
 }) {
   const pageWords = useWords();
   const words = useNodeViewWords();

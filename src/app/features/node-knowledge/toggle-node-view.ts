@@ -1,8 +1,8 @@
-import { createNodeViewCache } from '../../../teaching/explain/node-view.js';
+import { createNodePerspectiveCache } from '../../../teaching/explain/node-view.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Raftarium } from '../../store/store.js';
 
-const computeView = createNodeViewCache();
+const computeView = createNodePerspectiveCache();
 
 /** Shows the cluster as one node knows it, or ends that view. */
 export function toggleNodeView(raftarium: Raftarium, node: NodeId): void {

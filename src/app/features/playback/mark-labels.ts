@@ -1,9 +1,9 @@
 import type { Words } from '../../../i18n/en/words.js';
 import { commandInSentence, shortCommand } from '../../../i18n/short-forms.js';
-import type { StoryEvent, StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryEvent, StoryPausePoint } from '../../../teaching/story/story-items.js';
 
 /** A single letter is written as in the paper's figures: (a). */
-export function stopMarkLabel({ name }: StoryStop): string {
+export function stopMarkLabel({ name }: StoryPausePoint): string {
   return name.length === 1 ? `(${name})` : name;
 }
 

@@ -1,9 +1,9 @@
 import { ChevronFirst, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
 import type { MouseEvent, ReactNode } from 'react';
 import { useWords } from '../../ui/app-context.js';
-import type { Player } from './player.js';
+import type { PlaybackTarget } from './player.js';
 
-interface Props extends Pick<Player, 'toStart' | 'step'> {
+interface Props extends Pick<PlaybackTarget, 'toStart' | 'step'> {
   readonly toggle: (event: MouseEvent) => void;
   readonly playing: boolean;
   readonly isAtStart?: boolean;

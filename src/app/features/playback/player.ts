@@ -1,5 +1,5 @@
 /** Something that plays: the page's run, or both runs of a comparison. */
-export interface Player {
+export interface PlaybackTarget {
   readonly toggle: () => void;
   readonly step: (direction: 1 | -1) => void;
   readonly toStart: () => void;
@@ -7,8 +7,8 @@ export interface Player {
 }
 
 /** The action of a playback key, or null for any other key. */
-export function playbackActionOf(
-  player: Player,
+export function playbackActionForKey(
+  player: PlaybackTarget,
   key: string,
   presenting: boolean,
 ): (() => void) | null {

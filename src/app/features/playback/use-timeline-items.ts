@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { StoryEventKind } from '../../../teaching/story/story-items.js';
 import type { TimelineItem } from '../../diagrams/timeline/mark-placement.js';
 import { useApp, useWords } from '../../ui/app-context.js';
-import { goToStoryItem, useMainEvents, useStops } from '../../ui/use-story-items.js';
+import { goToStoryItem, useMainEvents, useScenarioStops } from '../../ui/use-story-items.js';
 import { loadCauses } from '../causes/lazy.js';
 import { eventMarkLabel, stopMarkLabel } from './mark-labels.js';
 
@@ -23,7 +23,7 @@ const MARK_KINDS: Readonly<Record<StoryEventKind, TimelineItem['kind']>> = {
 export function useTimelineItems(): readonly TimelineItem[] {
   const { raftarium } = useApp();
   const words = useWords().playback.marks;
-  const stops = useStops();
+  const stops = useScenarioStops();
   const events = useMainEvents();
   return useMemo(() => {
     if (stops.length > 0) {

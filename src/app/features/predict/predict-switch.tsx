@@ -3,7 +3,7 @@ import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { loadPredict } from './lazy.js';
 
 /** Real servers cannot be paused for a question, and another tool's choices would be lost, so both hide the switch. */
-export function PredictSwitch() {
+export function PredictionModeSwitch() {
   const { raftarium } = useApp();
   const { tabs } = useWords();
   const tool = useActiveToolTab();

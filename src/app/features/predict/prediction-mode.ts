@@ -6,7 +6,7 @@ import {
 } from '../../../teaching/explain/prediction-question.js';
 import { findQuorumQuiz } from '../../../teaching/explain/members/quorum-quiz.js';
 import {
-  predictionOf,
+  predictionStateOf,
   type PredictionState,
   type AppState,
   type Tool,
@@ -44,7 +44,7 @@ const INITIAL_STATE: PredictionState = {
  * elsewhere, so a question that was left is asked again.
  */
 export function predictionAtPlayhead({ tool, moment }: AppState): PendingQuestion | null {
-  const pending = predictionOf(tool)?.pending;
+  const pending = predictionStateOf(tool)?.pending;
   if (pending == null) return null;
   const { event, events } = moment.world;
   const { exchange, fact } = pending.question;
@@ -61,7 +61,7 @@ export function submitPrediction(
   raftarium: Raftarium,
   prediction: DecisionOutcome | 'shown',
 ): void {
-  const predicting = predictionOf(raftarium.store.getState().tool);
+  const predicting = predictionStateOf(raftarium.store.getState().tool);
   if (predicting == null || predicting.pending === null) return;
   const { pending, answerCount, correctCount } = predicting;
   const isRight =

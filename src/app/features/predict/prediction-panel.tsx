@@ -6,10 +6,10 @@ import {
   type PredictionQuestion,
 } from '../../../teaching/explain/prediction-question.js';
 import { refutePrediction } from '../../../teaching/explain/prediction-refutation.js';
-import { formatFact } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/headlines.js';
 import type { PredictWords } from '../../../i18n/en/predict.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
-import { predictionOf, type PendingQuestion } from '../../store/app-state.js';
+import { predictionStateOf, type PendingQuestion } from '../../store/app-state.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { submitPrediction, predictionAtPlayhead } from './prediction-mode.js';
@@ -84,7 +84,7 @@ const focusInPlace = (button: HTMLButtonElement | null): void =>
 function PredictionFooter({ pending }: { readonly pending: PendingQuestion | null }) {
   const words = usePredictWords();
   const { raftarium } = useApp();
-  const score = useAppState((state) => predictionOf(state.tool));
+  const score = useAppState((state) => predictionStateOf(state.tool));
   const playing = useAppState((state) => state.playing);
   return (
     <footer>
@@ -124,7 +124,7 @@ function PredictionResult({ pending }: { readonly pending: PendingQuestion }) {
   const { facts, sections, bugNames } = useWords();
   const { node, outcome, byPaper, fact } = question;
   const bug = moment.world.oddities.mistakes[node];
-  const { title, why } = formatFact(facts, fact);
+  const { title, why } = formatFactHeadline(facts, fact);
   const isBuggy = byPaper !== outcome && bug !== undefined;
   const because = isBuggy ? undefined : words.because[outcome];
   return (

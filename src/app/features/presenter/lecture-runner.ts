@@ -1,10 +1,10 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
 import { expectationDeadline } from '../../../teaching/scenarios/expectation.js';
 import { LESSON_LOADERS } from '../../../teaching/scenarios/lessons.js';
-import { expectationsOfSubject, loadScenario } from '../../../teaching/scenarios/library.js';
+import { expectationsFromMetadata, loadScenario } from '../../../teaching/scenarios/library.js';
 import { isOnDetour } from '../../store/detour.js';
 import type { AppState } from '../../store/app-state.js';
-import { isStepStop } from '../../store/stepping.js';
+import { shouldStepStopAtFact } from '../../store/stepping.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps } from '../lesson/step-lookup.js';
 import { loadLessonFile } from '../lesson/syllabus.js';
@@ -131,7 +131,7 @@ export function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): b
   if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
   while (run.nextAt(id, moment) <= end) {
     moment = run.peek(id, moment);
-    if (moment.world.event.facts.some(isStepStop)) return false;
+    if (moment.world.event.facts.some(shouldStepStopAtFact)) return false;
   }
   return true;
 }
@@ -139,7 +139,7 @@ export function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): b
 /** The time by which the current scenario has shown everything, in ms. */
 function scenarioEndTime(raftarium: Raftarium): number {
   const { subject } = raftarium.store.getState();
-  const dueTimes = (subject === null ? [] : expectationsOfSubject(subject))
+  const dueTimes = (subject === null ? [] : expectationsFromMetadata(subject))
     .filter((one) => !('never' in one))
     .map(expectationDeadline)
     .filter(Number.isFinite);

@@ -3,18 +3,18 @@ import {
   type EditableLineName,
   type LineEdits,
 } from '../../../core/edits/editable-lines.js';
-import type { LineMark, PseudocodeProcedure } from '../../../teaching/explain/pseudocode.js';
+import type { LineExecution, PseudocodeProcedure } from '../../../teaching/explain/pseudocode.js';
 import type { PseudocodeWords } from '../../../i18n/en/pseudocode.js';
 
 /** A procedure with a mark for each line; null for lines that did not run. */
-export interface MarkedProcedure {
+export interface ProcedureWithLineMarks {
   readonly procedure: PseudocodeProcedure;
-  readonly marks: readonly (LineMark | null)[];
+  readonly marks: readonly (LineExecution | null)[];
   readonly ran: boolean;
 }
 
 interface Props {
-  readonly marked: MarkedProcedure;
+  readonly marked: ProcedureWithLineMarks;
   readonly words: PseudocodeWords;
   readonly edits: LineEdits;
 }
@@ -72,7 +72,7 @@ function MarkedLine({
   otherwise,
 }: {
   readonly text: string;
-  readonly mark: LineMark | null;
+  readonly mark: LineExecution | null;
 } & Pick<PseudocodeWords, 'ran' | 'otherwise'>) {
   if (mark === null) return <code lang="en">{text}</code>;
   return (

@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import { proceduresForCapabilities } from '../../../teaching/explain/figure-2.js';
-import { markLineForFacts } from '../../../teaching/explain/pseudocode.js';
+import { lineExecutionForFacts } from '../../../teaching/explain/pseudocode.js';
 import { pseudocodeWords } from '../../../i18n/catalogs/pseudocode.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useCatalogWords, useIsLive } from '../../ui/app-context.js';
-import { ProcedureListing, type MarkedProcedure } from './procedure-listing.js';
+import { ProcedureListing, type ProcedureWithLineMarks } from './procedure-listing.js';
 import './pseudocode-panel.css';
 
 /**
@@ -17,8 +17,8 @@ export function PseudocodePanel() {
   const isLive = useIsLive();
   const event = useAppState((state) => state.moment.world.event);
   const capabilities = useAppState((state) => state.moment.world.capabilities);
-  const procedures = proceduresForCapabilities(capabilities).map((procedure): MarkedProcedure => {
-    const marks = procedure.lines.map((line) => markLineForFacts(line, event.facts));
+  const procedures = proceduresForCapabilities(capabilities).map((procedure): ProcedureWithLineMarks => {
+    const marks = procedure.lines.map((line) => lineExecutionForFacts(line, event.facts));
     return { procedure, marks, ran: marks.some((mark) => mark !== null) };
   });
   const executed = procedures.filter(({ ran }) => ran);

@@ -4,7 +4,7 @@ import { useAppState } from '../../ui/app-context.js';
 import { useLocalizedText, useRunTitle, useScenarioWords } from './words.js';
 
 /** Introduces a scenario, a challenge or a recording until it is played or stepped. */
-export function DescriptionHeadline() {
+export function RunIntroHeadline() {
   const { descriptions, challengeDescriptions, recorded } = useScenarioWords();
   const subject = useAppState((state) => state.subject);
   const presenting = useAppState((state) => state.presenting);

@@ -7,7 +7,7 @@ import { capitalizeName, termColorClass } from '../../ui/formatting.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import { OpenFileButton } from '../share/open-file-button.js';
 import { TraceRecorderDownloads } from '../share/recorder-downloads.js';
-import type { FirstScenarioName, RealSystem, StoryName } from './gallery-search.js';
+import type { StarterScenarioName, RealSystem, NonChallengeScenarioName } from './gallery-search.js';
 import { openBundledRecording } from './open-recording.js';
 import { openScenario } from './open-scenario.js';
 import { COMPARISON_THUMBNAILS, SCENARIO_THUMBNAILS, type Thumbnail } from './thumbnails.js';
@@ -55,7 +55,7 @@ function ScenarioCard({
   name,
   children,
 }: {
-  readonly name: StoryName;
+  readonly name: NonChallengeScenarioName;
   readonly children: ReactNode;
 }) {
   const { raftarium } = useApp();
@@ -68,7 +68,7 @@ function ScenarioCard({
   );
 }
 
-export function FirstScenarioCards({ names }: { readonly names: readonly FirstScenarioName[] }) {
+export function StarterScenarioCards({ names }: { readonly names: readonly StarterScenarioName[] }) {
   const { questions } = useScenarioWords().gallery;
   return (
     <ul className="cards first-scenarios">
@@ -82,7 +82,7 @@ export function FirstScenarioCards({ names }: { readonly names: readonly FirstSc
   );
 }
 
-export function TopicCards({ names }: { readonly names: readonly StoryName[] }) {
+export function TopicScenarioCards({ names }: { readonly names: readonly NonChallengeScenarioName[] }) {
   const { descriptions } = useScenarioWords();
   return (
     <ul className="cards">
@@ -96,7 +96,7 @@ export function TopicCards({ names }: { readonly names: readonly StoryName[] }) 
 }
 
 /** One card for each capability. Those without a picture show only their names, unless they were searched for. */
-export function ComparisonCards({
+export function CapabilityComparisonCards({
   names,
   isSearching,
 }: {

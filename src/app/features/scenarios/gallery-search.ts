@@ -9,7 +9,7 @@ import {
   type ScenarioTopic,
 } from '../../../teaching/scenarios/scenario-names.js';
 
-export type StoryName = Exclude<ScenarioName, ChallengeName>;
+export type NonChallengeScenarioName = Exclude<ScenarioName, ChallengeName>;
 
 /** The scenarios of the topic `beyond` are the halves of the comparisons, and have no cards of their own. */
 export type ListedTopic = Exclude<ScenarioTopic, 'beyond'>;
@@ -19,7 +19,7 @@ export const LISTED_TOPICS = (Object.keys(SCENARIOS_BY_TOPIC) as ScenarioTopic[]
 );
 
 /** In this order, they make a talk. */
-export const FIRST_SCENARIOS = [
+export const STARTER_SCENARIOS = [
   'first-election',
   'replication',
   'leader-crash',
@@ -28,15 +28,15 @@ export const FIRST_SCENARIOS = [
   'figure-8',
 ] as const;
 
-export type FirstScenarioName = (typeof FIRST_SCENARIOS)[number];
+export type StarterScenarioName = (typeof STARTER_SCENARIOS)[number];
 
 const REAL_SYSTEMS = ['real-etcd', 'own', 'connect'] as const;
 
 export type RealSystem = (typeof REAL_SYSTEMS)[number];
 
 /** The cards of each section of the gallery. */
-export interface GalleryCards extends Readonly<Record<ListedTopic, readonly StoryName[]>> {
-  readonly start: readonly FirstScenarioName[];
+export interface GalleryCards extends Readonly<Record<ListedTopic, readonly NonChallengeScenarioName[]>> {
+  readonly start: readonly StarterScenarioName[];
   readonly comparisons: readonly CapabilityName[];
   readonly real: readonly RealSystem[];
 }
@@ -57,7 +57,7 @@ export function searchGallery(query: string): GalleryCards {
     );
   return {
     // Each of these also has a card under its topic.
-    start: terms.length === 0 ? FIRST_SCENARIOS : [],
+    start: terms.length === 0 ? STARTER_SCENARIOS : [],
     comparisons: CAPABILITY_NAMES.filter((name) =>
       matches((language) => [
         scenarioWords[language].gallery.sections.comparisons,
@@ -76,12 +76,12 @@ export function searchGallery(query: string): GalleryCards {
     ),
     ...(Object.fromEntries(LISTED_TOPICS.map((topic) => [topic, storiesIn(topic)])) as Record<
       ListedTopic,
-      StoryName[]
+      NonChallengeScenarioName[]
     >),
   };
 }
 
-function storyTexts(name: StoryName, language: Language): readonly string[] {
+function storyTexts(name: NonChallengeScenarioName, language: Language): readonly string[] {
   const { title, about, watch } = scenarioWords[language].descriptions[name];
   return [name, title, about, watch];
 }

@@ -1,6 +1,6 @@
 import { Fragment, Suspense } from 'react';
 import { findOriginalOfRerun } from '../../../core/history/corrected-rerun.js';
-import { findMissingQuorums } from '../../../teaching/scenarios/missing-quorums.js';
+import { findMissingJointQuorums } from '../../../teaching/scenarios/missing-quorums.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { loadBugLab } from '../bug-lab/lazy.js';
 import { useScenarioWords } from './words.js';
@@ -47,7 +47,7 @@ export function JointConsensusReplayResult({
 }) {
   const { raftarium } = useApp();
   const { joint } = useScenarioWords();
-  const missingQuorums = findMissingQuorums(useAppState(({ moment }) => moment.world));
+  const missingQuorums = findMissingJointQuorums(useAppState(({ moment }) => moment.world));
   return (
     <div className="joint-replay" tabIndex={-1} ref={focus}>
       <h3>{joint.title}</h3>

@@ -5,12 +5,12 @@ export const loadScenarios = () => import('./index.js');
 export const ScenarioGallery = lazyComponent(
   async () => (await import('./scenario-gallery.js')).ScenarioGallery,
 );
-export const ScenarioTitle = lazyComponent(async () => (await loadScenarios()).ScenarioTitle, null);
+export const RunTitle = lazyComponent(async () => (await loadScenarios()).RunTitle, null);
 export const RunDescriptionCard = lazyComponent(
   async () => (await loadScenarios()).RunDescriptionCard,
 );
-export const DescriptionHeadline = lazyComponent(
-  async () => (await loadScenarios()).DescriptionHeadline,
+export const RunIntroHeadline = lazyComponent(
+  async () => (await loadScenarios()).RunIntroHeadline,
 );
 export const ScenarioButtons = lazyComponent(
   async () => (await loadScenarios()).ScenarioButtons,

@@ -1,15 +1,15 @@
 import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
 import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import { inAllLanguages } from '../../../i18n/catalogs/in-all-languages.js';
-import { RECORDING_LOADERS, type RecordingName } from '../../../teaching/scenarios/recordings.js';
+import { BUILT_IN_TRACE_LOADERS, type BuiltInTraceName } from '../../../teaching/scenarios/recordings.js';
 import type { Raftarium } from '../../store/store.js';
-import { retainTraceFiles } from '../share/stored-trace-files.js';
+import { precompressTraceFiles } from '../share/stored-trace-files.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
 
 /** Opens a recorded run that comes with the page, at its beginning. Returns whether it was opened. */
 export async function openBundledRecording(
   raftarium: Raftarium,
-  name: RecordingName,
+  name: BuiltInTraceName,
   autoplay: boolean,
 ): Promise<boolean> {
   const { language } = raftarium.store.getState().preferences;
@@ -18,13 +18,13 @@ export async function openBundledRecording(
   void loadTraceReport();
   const [{ openTraceFiles }, file] = await Promise.all([
     import('../../store/open-traces.js'),
-    RECORDING_LOADERS[name](),
+    BUILT_IN_TRACE_LOADERS[name](),
   ]);
   const files = [{ name: title, text: file.default.text }];
   const problems = await openTraceFiles(raftarium, files);
   raftarium.showProblems(problems);
   if (problems.length > 0 || !showRecordingDescription(raftarium, name)) return false;
-  void retainTraceFiles(raftarium, files);
+  void precompressTraceFiles(raftarium, files);
   // Skips the silence before its first event.
   raftarium.seekEvent(1);
   raftarium.showDescription();
@@ -36,7 +36,7 @@ export async function openBundledRecording(
  * Gives the open run this recording's title and description. Returns false if another run is open, because the user has
  * cancelled.
  */
-export function showRecordingDescription(raftarium: Raftarium, name: RecordingName): boolean {
+export function showRecordingDescription(raftarium: Raftarium, name: BuiltInTraceName): boolean {
   if (!raftarium.run().isRecorded) return false;
   const title = inAllLanguages(scenarioWords, ({ recorded }) => recorded.descriptions[name].title);
   const watch = inAllLanguages(traceReportWords, (words) => words.watch[name]);

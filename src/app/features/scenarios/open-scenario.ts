@@ -5,7 +5,7 @@ import {
   SCENARIO_NAMES,
   type ScenarioName,
 } from '../../../teaching/scenarios/scenario-names.js';
-import { RECORDING_NAMES } from '../../../teaching/scenarios/recordings.js';
+import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/recordings.js';
 
 import { openRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
@@ -25,7 +25,7 @@ export function openScenario(raftarium: Raftarium, name: ScenarioName, autoplay:
 export function openScenarioByName(raftarium: Raftarium, name: string, autoplay: boolean): boolean {
   const match = SCENARIO_NAMES.find((one) => one === name);
   if (match === undefined) {
-    const nearest = findSimilarName(name, [...SCENARIO_NAMES, ...RECORDING_NAMES]);
+    const nearest = findSimilarName(name, [...SCENARIO_NAMES, ...BUILT_IN_TRACE_NAMES]);
     raftarium.showProblems([{ kind: 'unknown', path: formatUntrustedName(name), nearest }]);
     raftarium.toggleSheet('scenarios');
     return false;

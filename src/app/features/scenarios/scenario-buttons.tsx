@@ -4,14 +4,14 @@ import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.j
 import type { AppState } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import type { StoryName } from './gallery-search.js';
+import type { NonChallengeScenarioName } from './gallery-search.js';
 import { openRelatedScenario } from './open-related-scenario.js';
 import { openScenario } from './open-scenario.js';
-import { scenarioTimes, sequelOf, type Sequel } from './scenario-progress.js';
+import { scenarioStopAndEndTimes, watchNextSuggestionFor, type WatchNextSuggestion } from './scenario-progress.js';
 import { useScenarioWords } from './words.js';
 
 /** The scenario that is following its script; null once the user has acted, or is using a tool. */
-function undisturbedScenario({ subject, liveSource, tool, branch }: AppState): StoryName | null {
+function undisturbedScenario({ subject, liveSource, tool, branch }: AppState): NonChallengeScenarioName | null {
   const name = subject?.name ?? null;
   if (isBuiltInChallenge(name) || liveSource !== null || tool !== null) return null;
   return branch.actions.length === 0 ? name : null;
@@ -23,10 +23,10 @@ export function ScenarioButtons() {
   return name === null ? null : <ButtonsOfScenario name={name} />;
 }
 
-function ButtonsOfScenario({ name }: { readonly name: StoryName }) {
+function ButtonsOfScenario({ name }: { readonly name: NonChallengeScenarioName }) {
   const { raftarium } = useApp();
   const { buttons, descriptions } = useScenarioWords();
-  const { stops, end } = useMemo(() => scenarioTimes(name), [name]);
+  const { stops, end } = useMemo(() => scenarioStopAndEndTimes(name), [name]);
   const passed = useAppState(({ moment }) => stops.filter((at) => at <= moment.world.time).length);
   const hasEnded = useAppState(({ moment }) => moment.world.time >= end);
   const isAtStart = useAppState(
@@ -39,7 +39,7 @@ function ButtonsOfScenario({ name }: { readonly name: StoryName }) {
     if (nextStop !== undefined) return [buttons.nextStop, () => goToStop(raftarium, nextStop)];
     if (isAtStart) return [buttons.watch, () => raftarium.play()];
     if (!hasEnded) return passed > 0 ? [buttons.playOn, () => raftarium.play()] : null;
-    const sequel = sequelOf(name);
+    const sequel = watchNextSuggestionFor(name);
     // A lecture has its own order.
     if (sequel === null || (sequel.kind === 'next' && isInLecture)) return null;
     const label =
@@ -78,7 +78,7 @@ function goToStop(raftarium: Raftarium, time: number): void {
   else raftarium.play();
 }
 
-function openSequel(raftarium: Raftarium, sequel: Sequel): void {
+function openSequel(raftarium: Raftarium, sequel: WatchNextSuggestion): void {
   if (sequel.kind === 'comparison') return raftarium.setComparison(sequel.name);
   openRelatedScenario(raftarium, sequel.name, false);
   if (sequel.kind === 'next') return;

@@ -2,10 +2,10 @@ import { Search } from 'lucide-react';
 import { useMemo, useRef, useState, type ReactNode, type UIEvent } from 'react';
 import { OpenFileButton } from '../share/open-file-button.js';
 import {
-  ComparisonCards,
-  FirstScenarioCards,
+  CapabilityComparisonCards,
+  StarterScenarioCards,
   RealSystemCards,
-  TopicCards,
+  TopicScenarioCards,
 } from './gallery-cards.js';
 import { LISTED_TOPICS, searchGallery, type GalleryCards } from './gallery-search.js';
 import { useScenarioWords } from './words.js';
@@ -93,15 +93,15 @@ export function ScenarioGallery() {
         <p role="status" className={total === 0 ? 'no-results' : 'in-words'}>
           {isSearching && gallery.found(total)}
         </p>
-        {section('start', gallery.notes.start, <FirstScenarioCards names={cards.start} />)}
+        {section('start', gallery.notes.start, <StarterScenarioCards names={cards.start} />)}
         {section(
           'comparisons',
           gallery.notes.comparisons,
-          <ComparisonCards names={cards.comparisons} isSearching={isSearching} />,
+          <CapabilityComparisonCards names={cards.comparisons} isSearching={isSearching} />,
         )}
         {section('real', gallery.notes.real, <RealSystemCards names={cards.real} />)}
         {LISTED_TOPICS.map((topic) =>
-          section(topic, gallery.count(cards[topic].length), <TopicCards names={cards[topic]} />),
+          section(topic, gallery.count(cards[topic].length), <TopicScenarioCards names={cards[topic]} />),
         )}
       </div>
     </div>

@@ -1,6 +1,6 @@
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { ExpectationTracker } from '../../../teaching/scenarios/expectation-tracker.js';
-import { expectationsOfSubject } from '../../../teaching/scenarios/library.js';
+import { expectationsFromMetadata } from '../../../teaching/scenarios/library.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** While a challenge is open, brings its card to the front when its goal is reached. */
@@ -23,7 +23,7 @@ export function showChallengeCardWhenSolved(raftarium: Raftarium, subject: RunSu
 
 function trackAttempt(raftarium: Raftarium, subject: RunSubject) {
   const run = raftarium.run();
-  const tracker = new ExpectationTracker(run, expectationsOfSubject(subject));
+  const tracker = new ExpectationTracker(run, expectationsFromMetadata(subject));
   function isSolved(): boolean {
     // While a run opens, the published branch still belongs to the previous one.
     const { branch, playhead } = raftarium.simulatedPosition();

@@ -1,6 +1,6 @@
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import type { WithOrWithout } from '../../../teaching/scenarios/scenario-names.js';
-import type { FirstScenarioName } from './gallery-search.js';
+import type { StarterScenarioName } from './gallery-search.js';
 
 /** A part of a card's small picture. Widths are relative, and not to scale. */
 export interface ThumbnailPart {
@@ -29,7 +29,7 @@ const entry = (label: string, term: number, width: number): ThumbnailPart => ({
 const entries = (length: number): Thumbnail => Array.from({ length }, () => entry('', 1, 1));
 
 /** `tests/app/features/scenario-gallery.test.ts` checks the leaders and terms against the runs. */
-export const SCENARIO_THUMBNAILS: Readonly<Record<FirstScenarioName, Thumbnail>> = {
+export const SCENARIO_THUMBNAILS: Readonly<Record<StarterScenarioName, Thumbnail>> = {
   'first-election': [gap(3), election(1), leader('S3', 1, 5)],
   replication: [entry('x = 5', 1, 2), gap(3)],
   'leader-crash': [leader('S3', 1), gap(1), leader('S2', 2)],

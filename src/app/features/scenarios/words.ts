@@ -25,7 +25,7 @@ export function useRunTitle(subject: RunSubject | null): string {
 }
 
 /** The title of the run, which is also the title of the document. */
-export function ScenarioTitle(): string {
+export function RunTitle(): string {
   const { title: defaultTitle } = useWords();
   const title = useRunTitle(useAppState((state) => state.subject));
   useEffect(() => {

@@ -2,21 +2,21 @@ import { ArrowRight, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
-import { describeDraft } from './describe-draft.js';
-import { useSettingsWords } from './number-field.js';
-import { RaftKindFields } from './raft-kind-fields.js';
-import { ServerFields } from './server-fields.js';
-import { draftOf, originOf, settingsToApply, type SetupDraft } from './setup-draft.js';
+import { describeSetupDraft } from './describe-draft.js';
+import { useClusterSetupWords } from './number-field.js';
+import { RaftVariantFields } from './raft-kind-fields.js';
+import { ServerCountAndVoterFields } from './server-fields.js';
+import { setupDraftOf, runOriginOfDraft, settingsToApply, type SetupDraft } from './setup-draft.js';
 import { TimingFields } from './timing-fields.js';
 import './cluster-setup.css';
 
 /** A draft of the cluster: its size, its timing, and the kind of Raft that it runs. */
 export function ClusterSetupForm() {
-  const words = useSettingsWords();
+  const words = useClusterSetupWords();
   const capabilityTexts = useCatalogWords(capabilityWords);
   const { raftarium } = useApp();
   const hasPreviousRun = useAppState(({ previousRun }) => previousRun !== null);
-  const [before] = useState(() => draftOf(raftarium.playhead().moment.world));
+  const [before] = useState(() => setupDraftOf(raftarium.playhead().moment.world));
   const [draft, setDraft] = useState(before);
   const onChange = (changes: Partial<SetupDraft>) => setDraft((old) => ({ ...old, ...changes }));
   const settings = settingsToApply(before, draft);
@@ -28,7 +28,7 @@ export function ClusterSetupForm() {
     <div className="setup">
       <header>
         <div aria-live="polite">
-          <h1>{describeDraft(draft, words, capabilityTexts)}</h1>
+          <h1>{describeSetupDraft(draft, words, capabilityTexts)}</h1>
           <p>{settings === null ? words.draftNote : words.applyNote}</p>
         </div>
         <div className="row">
@@ -49,15 +49,15 @@ export function ClusterSetupForm() {
           <button
             type="button"
             className={settings === null ? 'primary' : undefined}
-            onClick={closeAnd(() => raftarium.startNewRun(originOf(draft)))}
+            onClick={closeAnd(() => raftarium.startNewRun(runOriginOfDraft(draft)))}
           >
             {words.start} <ArrowRight size="1.1em" aria-hidden="true" />
           </button>
         </div>
       </header>
-      <ServerFields draft={draft} onChange={onChange} />
+      <ServerCountAndVoterFields draft={draft} onChange={onChange} />
       <TimingFields draft={draft} onChange={onChange} />
-      <RaftKindFields draft={draft} onChange={onChange} />
+      <RaftVariantFields draft={draft} onChange={onChange} />
     </div>
   );
 }

@@ -1,13 +1,13 @@
 import { withRequiredCapabilities } from '../../../core/raft/capabilities.js';
 import type { CapabilityWords } from '../../../i18n/en/capabilities.js';
-import type { SettingsWords } from '../../../i18n/en/settings.js';
+import type { ClusterSetupWords } from '../../../i18n/en/settings.js';
 import { raftVariantOf } from '../capabilities/raft-variants.js';
-import { toleratedFailures, votersOf, type SetupDraft } from './setup-draft.js';
+import { toleratedFailures, initialVotersOfDraft, type SetupDraft } from './setup-draft.js';
 
 /** The headline of Setup: the cluster that the draft would start, and the failures that it survives. */
-export function describeDraft(
+export function describeSetupDraft(
   draft: SetupDraft,
-  { headline }: SettingsWords,
+  { headline }: ClusterSetupWords,
   { names }: CapabilityWords,
 ): string {
   const { nodes, capabilities } = draft;
@@ -20,7 +20,7 @@ export function describeDraft(
     variant === 'own'
       ? headline.with(only === undefined ? headline.capabilities(capabilities.length) : names[only])
       : headline[variant];
-  const voters = votersOf(draft).length;
+  const voters = initialVotersOfDraft(draft).length;
   const failures = toleratedFailures(draft);
   return headline.cluster(
     nodes,

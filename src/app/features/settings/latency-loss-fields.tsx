@@ -1,5 +1,5 @@
 import { SETTING_LIMITS, type SimulationSettings } from '../../../core/simulation/settings.js';
-import { NumberField, MinMaxFields, useSettingsWords } from './number-field.js';
+import { NumberField, MinMaxFields, useClusterSetupWords } from './number-field.js';
 
 type Quality = Pick<SimulationSettings, 'latency' | 'loss'>;
 
@@ -11,7 +11,7 @@ export function LatencyAndLossFields({
   readonly quality: Quality;
   readonly onChange: (changed: Partial<Quality>) => void;
 }) {
-  const words = useSettingsWords();
+  const words = useClusterSetupWords();
   const [minLoss, maxLoss] = SETTING_LIMITS.loss;
   return (
     <>

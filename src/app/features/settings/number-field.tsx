@@ -1,12 +1,12 @@
 import { useEffect, useId, useRef } from 'react';
 import { isInRange, type NumberRange } from '../../../core/simulation/settings.js';
-import type { SettingsWords } from '../../../i18n/en/settings.js';
-import { settingsWords } from '../../../i18n/catalogs/settings.js';
+import type { ClusterSetupWords } from '../../../i18n/en/settings.js';
+import { clusterSetupWords } from '../../../i18n/catalogs/settings.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import './number-field.css';
 
-export function useSettingsWords(): SettingsWords {
-  return useCatalogWords(settingsWords);
+export function useClusterSetupWords(): ClusterSetupWords {
+  return useCatalogWords(clusterSetupWords);
 }
 
 /** Two fields for a range in ms. */
@@ -23,7 +23,7 @@ export function MinMaxFields({
   readonly limit: NumberRange;
   readonly onChange: (range: NumberRange) => void;
 }) {
-  const { ms } = useSettingsWords();
+  const { ms } = useClusterSetupWords();
   // Each end moves the other one if necessary, so the range stays valid.
   return (
     <>
@@ -56,7 +56,7 @@ interface NumberInputProps {
 }
 
 export function NumberField({ unit, ...input }: NumberInputProps & { readonly unit: string }) {
-  const words = useSettingsWords();
+  const words = useClusterSetupWords();
   const id = useId();
   return (
     <p className="number-field">

@@ -15,7 +15,7 @@ import {
   withCapabilityToggled,
 } from '../capabilities/raft-variants.js';
 import { NumberInput } from './number-field.js';
-import type { DraftProps } from './setup-draft.js';
+import type { SetupDraftProps } from './setup-draft.js';
 import '../../ui/check.css';
 
 const CAPABILITY_GROUPS = [
@@ -26,7 +26,7 @@ const CAPABILITY_GROUPS = [
 ] as const;
 
 /** The kind of Raft in a draft, and its capabilities. */
-export function RaftKindFields({ draft, onChange }: DraftProps) {
+export function RaftVariantFields({ draft, onChange }: SetupDraftProps) {
   const words = useCatalogWords(capabilityWords);
   const variant = raftVariantOf(draft);
   const kind = variant === 'own' ? 'figure-2' : variant;
@@ -73,7 +73,7 @@ function CapabilitySwitch({
   name,
   draft: { capabilities: enabled },
   onChange,
-}: DraftProps & { readonly name: CapabilityName }) {
+}: SetupDraftProps & { readonly name: CapabilityName }) {
   const words = useCatalogWords(capabilityWords);
   const { announcer } = useApp();
   const id = useId();
@@ -100,7 +100,7 @@ function CapabilitySwitch({
 }
 
 /** The number of entries after which a server takes a snapshot by itself. */
-function SnapshotThreshold({ draft: { settings }, onChange }: DraftProps) {
+function SnapshotThreshold({ draft: { settings }, onChange }: SetupDraftProps) {
   const words = useCatalogWords(capabilityWords);
   const { snapshotAfter = DEFAULT_ENTRIES_PER_SNAPSHOT } = settings;
   const set = (value: number) => onChange({ settings: { ...settings, snapshotAfter: value } });

@@ -1,13 +1,13 @@
 import { SETTING_LIMITS } from '../../../core/simulation/settings.js';
-import { useSettingsWords } from './number-field.js';
-import { allowsMembershipChanges, serverIdsOf, votersOf, type DraftProps } from './setup-draft.js';
+import { useClusterSetupWords } from './number-field.js';
+import { allowsMembershipChanges, serverIdsOf, initialVotersOfDraft, type SetupDraftProps } from './setup-draft.js';
 
 /** The number of servers, and which of them vote at first. */
-export function ServerFields({ draft, onChange }: DraftProps) {
-  const words = useSettingsWords();
+export function ServerCountAndVoterFields({ draft, onChange }: SetupDraftProps) {
+  const words = useClusterSetupWords();
   const [min, max] = SETTING_LIMITS.nodes;
   const ids = serverIdsOf(draft);
-  const voters = votersOf(draft);
+  const voters = initialVotersOfDraft(draft);
   return (
     <section className="setup-servers">
       <header>

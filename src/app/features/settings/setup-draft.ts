@@ -4,7 +4,7 @@ import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import {
   DEFAULT_ENTRIES_PER_SNAPSHOT,
-  type PresetName,
+  type RulePresetName,
   type SimulationSettings,
 } from '../../../core/simulation/settings.js';
 import type { Origin, World } from '../../../core/simulation/world.js';
@@ -12,7 +12,7 @@ import type { Origin, World } from '../../../core/simulation/world.js';
 /** The choices in Setup. They have no effect until they are confirmed. */
 export interface SetupDraft {
   readonly nodes: number;
-  readonly preset: PresetName;
+  readonly preset: RulePresetName;
   readonly capabilities: readonly CapabilityName[];
   /** Servers that start outside the cluster, and wait to be added. */
   readonly outsiders: readonly NodeId[];
@@ -20,12 +20,12 @@ export interface SetupDraft {
   readonly settings: SimulationSettings;
 }
 
-export interface DraftProps {
+export interface SetupDraftProps {
   readonly draft: SetupDraft;
   readonly onChange: (changes: Partial<SetupDraft>) => void;
 }
 
-export function draftOf(world: World): SetupDraft {
+export function setupDraftOf(world: World): SetupDraft {
   const { servers, preset, capabilities, seed, settings } = world;
   const ids = servers.map(({ id }) => id);
   const { members = ids } = initialMembersOf(world);
@@ -42,7 +42,7 @@ export function allowsMembershipChanges(capabilities: readonly CapabilityName[])
 }
 
 /** Servers only start outside if the cluster can add them later, and if a member is left. */
-export function votersOf(draft: SetupDraft): readonly NodeId[] {
+export function initialVotersOfDraft(draft: SetupDraft): readonly NodeId[] {
   const ids = serverIdsOf(draft);
   const members = ids.filter((id) => !draft.outsiders.includes(id));
   return allowsMembershipChanges(draft.capabilities) && members.length > 0 ? members : ids;
@@ -50,11 +50,11 @@ export function votersOf(draft: SetupDraft): readonly NodeId[] {
 
 /** The number of voters that can fail while a majority remains. */
 export const toleratedFailures = (draft: SetupDraft): number =>
-  Math.floor((votersOf(draft).length - 1) / 2);
+  Math.floor((initialVotersOfDraft(draft).length - 1) / 2);
 
-export function originOf(draft: SetupDraft): Origin {
+export function runOriginOfDraft(draft: SetupDraft): Origin {
   const { seed, nodes, preset, capabilities, settings } = draft;
-  const members = votersOf(draft);
+  const members = initialVotersOfDraft(draft);
   // Without the two lists, earlier releases can still read the run.
   return {
     seed,
@@ -72,7 +72,7 @@ export function settingsToApply(
   draft: SetupDraft,
 ): Partial<SimulationSettings> | null {
   const clusterOf = (one: SetupDraft) =>
-    [one.seed, one.nodes, one.preset, one.capabilities.toSorted(), votersOf(one)].join(';');
+    [one.seed, one.nodes, one.preset, one.capabilities.toSorted(), initialVotersOfDraft(one)].join(';');
   if (clusterOf(before) !== clusterOf(draft)) return null;
   const old: Record<string, unknown> = {
     snapshotAfter: DEFAULT_ENTRIES_PER_SNAPSHOT,

@@ -7,14 +7,14 @@ import {
   type SimulationSettings,
 } from '../../../core/simulation/settings.js';
 import { randomSeed } from './new-run.js';
-import { NumberInput, useSettingsWords } from './number-field.js';
-import type { DraftProps } from './setup-draft.js';
+import { NumberInput, useClusterSetupWords } from './number-field.js';
+import type { SetupDraftProps } from './setup-draft.js';
 
 const SEED_LIMIT: NumberRange = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
 
 /** The timers, the network and the seed of a draft. */
-export function TimingFields({ draft: { settings, seed }, onChange }: DraftProps) {
-  const words = useSettingsWords();
+export function TimingFields({ draft: { settings, seed }, onChange }: SetupDraftProps) {
+  const words = useClusterSetupWords();
   const { electionTimeout, heartbeatInterval, latency, loss } = settings;
   const configure = (changes: Partial<SimulationSettings>) =>
     onChange({ settings: { ...settings, ...changes } });
@@ -119,7 +119,7 @@ interface RangeProps {
 
 /** Each end moves the other one if necessary, but not while its number is half typed. */
 function RangeInputs({ name, value: [min, max], limit, onChange }: RangeProps) {
-  const words = useSettingsWords();
+  const words = useClusterSetupWords();
   return (
     <>
       <NumberInput

@@ -1,4 +1,4 @@
-import { modeDepth } from '../../store/modes.js';
+import { countActivePageModes } from '../../store/modes.js';
 import type { Raftarium } from '../../store/store.js';
 import { openRunFromUrl } from './open-url.js';
 import { scenarioNameInUrl } from './page-urls.js';
@@ -21,18 +21,18 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
   const { history } = window;
   let at = isOwnHistoryEntry(history.state) ? history.state.at : 0;
   // A sheet can be opened before this module has loaded.
-  let initialDepth = Math.max(0, modeDepth({ ...store.getState(), sheet: null }) - at);
+  let initialDepth = Math.max(0, countActivePageModes({ ...store.getState(), sheet: null }) - at);
   history.replaceState({ at }, '');
 
   function addEntries(): void {
-    const depth = modeDepth(store.getState());
+    const depth = countActivePageModes(store.getState());
     initialDepth = Math.min(initialDepth, depth);
     while (at < depth - initialDepth) history.pushState({ at: ++at }, '');
   }
   addEntries();
   // Leaving a mode takes several changes of the state, and those must not add the entry again.
   store.subscribe((state, before) => {
-    if (modeDepth(state) !== modeDepth(before)) addEntries();
+    if (countActivePageModes(state) !== countActivePageModes(before)) addEntries();
   });
 
   window.addEventListener('popstate', ({ state }) => {
@@ -47,7 +47,7 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
     ({ at } = state);
     if (at > before) {
       if (scenarioNameInUrl() !== store.getState().subject?.name) void openRunFromUrl(raftarium);
-    } else if (modeDepth(store.getState()) === 0) {
+    } else if (countActivePageModes(store.getState()) === 0) {
       // The mode was left in another way, so this press is meant for the entry before.
       history.back();
     } else {

@@ -9,9 +9,9 @@ import {
   useIsRecorded,
 } from '../../ui/app-context.js';
 import { SaveRecordingButton } from '../attached/lazy.js';
-import { documentWithNote } from './use-share-link.js';
+import { runDocumentWithSenderNote } from './use-share-link.js';
 
-export function FileTab({ note }: { readonly note: string }) {
+export function ShareFileTab({ note }: { readonly note: string }) {
   const words = useCatalogWords(shareWords);
   const { raftarium } = useApp();
   const isLive = useIsLive();
@@ -21,7 +21,7 @@ export function FileTab({ note }: { readonly note: string }) {
   if (isRecorded) return <p className="note">{isBundled ? words.bundled : words.ofFile}</p>;
 
   function save(): void {
-    const text = formatRunFile(documentWithNote(raftarium, note));
+    const text = formatRunFile(runDocumentWithSenderNote(raftarium, note));
     const problems = findReopenProblems(text);
     if (problems.length > 0) {
       raftarium.showProblems(problems);

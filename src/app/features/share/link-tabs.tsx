@@ -1,6 +1,6 @@
 import { Send } from 'lucide-react';
 import { useState } from 'react';
-import { attachedWords } from '../../../i18n/catalogs/attached.js';
+import { liveClusterWords } from '../../../i18n/catalogs/attached.js';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import type { ShareWords } from '../../../i18n/en/share.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-readers.js';
@@ -18,7 +18,7 @@ import '../../ui/check.css';
 import { formatIframeCode } from './iframe-code.js';
 import { useShareLink } from './use-share-link.js';
 
-export function LinkTab({
+export function ShareLinkTab({
   note,
   onNote,
 }: {
@@ -26,7 +26,7 @@ export function LinkTab({
   readonly onNote: (note: string) => void;
 }) {
   const words = useCatalogWords(shareWords);
-  const liveWords = useCatalogWords(attachedWords).share;
+  const liveWords = useCatalogWords(liveClusterWords).share;
   const explanations = useExplanations();
   const { title } = useWords();
   const { raftarium } = useApp();

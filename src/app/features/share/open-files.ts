@@ -8,7 +8,7 @@ import { openRunDocumentWithProgress } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
 import type { TraceInputFile } from '../../../external/traces/parse-trace.js';
-import { retainTraceFiles } from './stored-trace-files.js';
+import { precompressTraceFiles } from './stored-trace-files.js';
 import { rememberRemoteLessonUrl } from './remote-lesson.js';
 import { loadLesson } from '../lesson/lazy.js';
 
@@ -106,7 +106,7 @@ export async function openUserFiles(
   const problems = await openTraceFiles(raftarium, files);
   raftarium.showProblems(problems);
   if (problems.length > 0) return false;
-  void retainTraceFiles(raftarium, files);
+  void precompressTraceFiles(raftarium, files);
   return true;
 }
 

@@ -1,4 +1,4 @@
-import { RECORDING_NAMES } from '../../../teaching/scenarios/recordings.js';
+import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/recordings.js';
 import { ATTACH_HASH_PREFIX } from '../../store/attached/url-hash.js';
 import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
@@ -10,8 +10,8 @@ import {
   scenarioNameInUrl,
   TRACE_HASH_PREFIX,
 } from './page-urls.js';
-import { takeSavedTab, type SavedTab } from './saved-tab.js';
-import { restoreSavedTab } from './restore-tab.js';
+import { takeSavedBrowserTab, type SavedBrowserTab } from './saved-tab.js';
+import { restoreSavedBrowserTab } from './restore-tab.js';
 import { loadScenarios } from '../scenarios/lazy.js';
 import { loadPresenter } from '../presenter/lazy.js';
 import { openRemoteLesson, openFilesFromUrls, openRunLink } from './open-files.js';
@@ -27,14 +27,14 @@ export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
   const [navigation] = performance.getEntriesByType('navigation');
   const isReload =
     navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
-  const savedTab = takeSavedTab();
+  const savedTab = takeSavedBrowserTab();
   const shouldRestore = isReload && savedTab !== null && canRestore(savedTab);
   if (!shouldRestore && (await openRunFromUrl(raftarium))) return true;
   if (savedTab === null) return false;
   // Problems with the address are also shown beside the previous run.
   const { problems, sheet } = raftarium.store.getState();
   const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
-  const isOpen = await restoreSavedTab(raftarium, savedTab);
+  const isOpen = await restoreSavedBrowserTab(raftarium, savedTab);
   raftarium.showProblems(problems);
   if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.toggleSheet(sheet);
   if (isOpen && recording !== undefined)
@@ -91,7 +91,7 @@ export async function openRunFromUrl(
   return openBundledRecording(raftarium, recording, autoplay);
 }
 
-function canRestore({ url, run }: SavedTab): boolean {
+function canRestore({ url, run }: SavedBrowserTab): boolean {
   if (url !== window.location.href) return false;
   // A recording that was not saved in time is still at its address.
   if (typeof run !== 'string') return run.packed !== null;
@@ -99,7 +99,7 @@ function canRestore({ url, run }: SavedTab): boolean {
   return !(isLesson(run) && remoteLessonUrl() !== null);
 }
 
-const findRecordingName = (name: string | null) => RECORDING_NAMES.find((one) => one === name);
+const findRecordingName = (name: string | null) => BUILT_IN_TRACE_NAMES.find((one) => one === name);
 
 /** Whether a saved run is a lesson. */
 const isLesson = (file: string) => /^ {2}"steps": /m.test(file);

@@ -1,5 +1,5 @@
 import type { ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
-import type { RecordingName } from '../../../teaching/scenarios/recordings.js';
+import type { BuiltInTraceName } from '../../../teaching/scenarios/recordings.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 
 export const RUN_HASH_PREFIX = '#run=';
@@ -26,7 +26,7 @@ function isSite(): boolean {
 }
 
 /** A scenario's folder on a site, or a hash for a single file. */
-export function scenarioUrl(name: ScenarioName | RecordingName): string {
+export function scenarioUrl(name: ScenarioName | BuiltInTraceName): string {
   return isSite()
     ? `${pageBaseUrl()}scenario/${name}/`
     : `${pageBaseUrl()}${SCENARIO_HASH_PREFIX}${name}`;

@@ -1,19 +1,19 @@
-import { SavedRunReplay } from '../../../core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../core/history/saved-run-replay.js';
 import { inflateFromBase64Url } from '../../../formats/deflate.js';
 import { parseRunFile } from '../../../formats/run-file.js';
 import { loadWithProgress } from '../../store/load-with-progress.js';
 import { openRunDocumentWithProgress } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import type { SavedTab } from './saved-tab.js';
+import type { SavedBrowserTab } from './saved-tab.js';
 import { restoreStoredDetour } from './stored-detour.js';
 import { isRecordedRun, type StoredTraceFiles } from './stored-trace-files.js';
 import { MAX_OPENED_BYTES, openUserFiles } from './open-files.js';
 import { loadLesson } from '../lesson/lazy.js';
 
 /** Opens the last run again, playing if it was. Returns whether it was opened. */
-export async function restoreSavedTab(
+export async function restoreSavedBrowserTab(
   raftarium: Raftarium,
-  { playing, run, previousRun, detour }: SavedTab,
+  { playing, run, previousRun, detour }: SavedBrowserTab,
 ): Promise<boolean> {
   // The run that is opened next keeps this one as the previous run.
   const previous = previousRun === null ? null : parseRunFile(previousRun, previousRun.length);
@@ -39,7 +39,7 @@ export async function restoreSavedTab(
 async function restoreTraceFiles(
   raftarium: Raftarium,
   { names, packed, cluster, branches, branch, events }: StoredTraceFiles,
-  detour: SavedTab['detour'],
+  detour: SavedBrowserTab['detour'],
 ): Promise<boolean> {
   const texts = await Promise.all(
     (packed ?? []).map((one) => inflateFromBase64Url(one, MAX_OPENED_BYTES)),
@@ -58,7 +58,7 @@ async function restoreTraceFiles(
   await (await import('../../store/open-traces.js')).goToTraceCluster(raftarium, opened, cluster);
   const run = raftarium.run();
   // Repeats the user's actions.
-  await loadWithProgress(raftarium, new SavedRunReplay(run).play(branches));
+  await loadWithProgress(raftarium, new SavedRunReplayer(run).play(branches));
   raftarium.goToBranch(run.branches[branch]?.id ?? 0);
   raftarium.seekEvent(events);
   if (detour !== null) await restoreStoredDetour(raftarium, detour);

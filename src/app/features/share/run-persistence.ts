@@ -16,7 +16,7 @@ import {
 import { offerAttachFromUrl, openRunFromUrl } from './open-url.js';
 import { detourToStore } from './stored-detour.js';
 import { traceFilesToStore, type StoredTraceFiles } from './stored-trace-files.js';
-import { writeSavedTab, type SavedTab } from './saved-tab.js';
+import { writeSavedBrowserTab, type SavedBrowserTab } from './saved-tab.js';
 import { remoteLessonLink } from './remote-lesson.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
@@ -80,7 +80,7 @@ function saveTab(raftarium: Raftarium): string | StoredTraceFiles | null {
       previousRun: null,
       detour: detourToStore(raftarium),
     };
-    writeSavedTab(savedTab);
+    writeSavedBrowserTab(savedTab);
     savePreviousRun(raftarium, savedTab);
     return run;
   } catch {
@@ -89,11 +89,11 @@ function saveTab(raftarium: Raftarium): string | StoredTraceFiles | null {
 }
 
 /** Adds the previous run, if there is room for both. */
-function savePreviousRun(raftarium: Raftarium, savedTab: SavedTab): void {
+function savePreviousRun(raftarium: Raftarium, savedTab: SavedBrowserTab): void {
   const before = previousRunDocument(raftarium);
   if (before === null) return;
   try {
-    writeSavedTab({ ...savedTab, previousRun: formatRunFile(before) });
+    writeSavedBrowserTab({ ...savedTab, previousRun: formatRunFile(before) });
   } catch {
     // The current run is already saved.
   }

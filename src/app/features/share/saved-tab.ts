@@ -3,7 +3,7 @@ import type { StoredTraceFiles } from './stored-trace-files.js';
 import type { StoredDetour } from './stored-detour.js';
 
 /** The run that a tab keeps across a reload. */
-export interface SavedTab {
+export interface SavedBrowserTab {
   readonly playing: boolean;
   /** The text of a run file, or the files of a recorded run. */
   readonly run: string | StoredTraceFiles;
@@ -24,13 +24,13 @@ type StoredTab = readonly [
 ];
 
 /** Throws if the browser has no room for the run, or forbids storage. */
-export function writeSavedTab({ playing, run, url, previousRun, detour }: SavedTab): void {
+export function writeSavedBrowserTab({ playing, run, url, previousRun, detour }: SavedBrowserTab): void {
   const stored: StoredTab = [playing, run, url, previousRun, detour];
   sessionStorage.setItem(LAST_RUN_STORAGE_KEY, JSON.stringify(stored));
 }
 
 /** Removes the saved run from storage, so that one that breaks the page is not opened twice. */
-export function takeSavedTab(): SavedTab | null {
+export function takeSavedBrowserTab(): SavedBrowserTab | null {
   try {
     const stored = JSON.parse(
       sessionStorage.getItem(LAST_RUN_STORAGE_KEY) ?? 'null',

@@ -5,8 +5,8 @@ import { useApp, useCatalogWords, useIsLive, useWords } from '../../ui/app-conte
 import { TabList } from '../../ui/tab-list.js';
 import { PictureExportForm } from '../export/lazy.js';
 import { WarnIfLessonHasProblems } from '../lesson/lazy.js';
-import { FileTab } from './file-tab.js';
-import { EmbedTab, LinkTab } from './link-tabs.js';
+import { ShareFileTab } from './file-tab.js';
+import { EmbedTab, ShareLinkTab } from './link-tabs.js';
 import './share-form.css';
 
 const TABS = ['link', 'picture', 'clip', 'embed', 'file'] as const;
@@ -40,13 +40,13 @@ export function ShareForm() {
         <Suspense>
           {(tab === 'link' || tab === 'embed') && (
             <WarnIfLessonHasProblems>
-              {tab === 'link' ? <LinkTab note={note} onNote={setNote} /> : <EmbedTab note={note} />}
+              {tab === 'link' ? <ShareLinkTab note={note} onNote={setNote} /> : <EmbedTab note={note} />}
             </WarnIfLessonHasProblems>
           )}
           {(tab === 'picture' || tab === 'clip') && (
             <PictureExportForm kind={tab} note={note.trim()} />
           )}
-          {tab === 'file' && <FileTab note={note} />}
+          {tab === 'file' && <ShareFileTab note={note} />}
         </Suspense>
       </div>
     </div>

@@ -1,5 +1,5 @@
 import type { BranchData, Run } from '../../../core/history/run.js';
-import type { RecordedRun, TraceReport } from '../../../external/trace-replay/recorded-run.js';
+import type { RecordedRun, TraceFilesAndVerdict } from '../../../external/trace-replay/recorded-run.js';
 import { deflateToBase64Url } from '../../../formats/deflate.js';
 import { yieldToBrowser } from '../../store/time-slicing.js';
 import type { Raftarium } from '../../store/store.js';
@@ -21,12 +21,12 @@ export interface StoredTraceFiles {
 /** Fits into a tab's storage in any browser. */
 const MAX_STORED_CHARS = 2_500_000;
 
-const packedByReport = new WeakMap<TraceReport, readonly string[] | null>();
+const packedByReport = new WeakMap<TraceFilesAndVerdict, readonly string[] | null>();
 
 export const isRecordedRun = (run: Run): run is RecordedRun => run.isRecorded;
 
 /** Compresses the current run's files in advance, so that they can be saved when the page is left. */
-export async function retainTraceFiles(
+export async function precompressTraceFiles(
   raftarium: Raftarium,
   files: readonly TraceInputFile[],
 ): Promise<void> {

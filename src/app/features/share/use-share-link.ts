@@ -36,12 +36,12 @@ export async function createShareLink(raftarium: Raftarium, note = ''): Promise<
   const { liveSource, subject } = raftarium.store.getState();
   // While the page is attached to real nodes, its address names them.
   if (liveSource !== null) return window.location.href;
-  if (!raftarium.run().isRecorded) return createRunLink(documentWithNote(raftarium, note));
+  if (!raftarium.run().isRecorded) return createRunLink(runDocumentWithSenderNote(raftarium, note));
   return subject?.recording === undefined ? null : scenarioUrl(subject.recording);
 }
 
 /** The current run with the user's note on this moment. */
-export function documentWithNote(raftarium: Raftarium, text: string): ScenarioDocument {
+export function runDocumentWithSenderNote(raftarium: Raftarium, text: string): ScenarioDocument {
   const { says: _, ...document } = toRunDocument(raftarium);
   const says = text.trim();
   return says === '' ? document : { ...document, says };

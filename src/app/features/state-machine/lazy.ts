@@ -1,3 +1,3 @@
 import { lazyComponent } from '../../ui/lazy-component.js';
 
-export const ValuesView = lazyComponent(async () => (await import('./values-view.js')).ValuesView);
+export const StateMachineValuesView = lazyComponent(async () => (await import('./values-view.js')).StateMachineValuesView);

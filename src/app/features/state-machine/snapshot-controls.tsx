@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { findLeader, findServer, rulesOf, type World } from '../../../core/simulation/world.js';
 import type { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
 import { useApp, useCatalogWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
@@ -71,7 +71,7 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
   const { raftarium } = useApp();
   const [id, setId] = useState(initialId);
   const [chosenIndex, setChosenIndex] = useState(Infinity);
-  const server = findServer(world, id) ?? (world.servers[0] as Server);
+  const server = findServer(world, id) ?? (world.servers[0] as RaftServer);
   const { log, lastApplied } = server.node;
   const [first, last] = [log.start + 1, Math.min(lastApplied, log.length)];
   const isPossible = server.status === 'up' && first <= last;

@@ -1,18 +1,18 @@
 import { termAt } from '../../../core/raft/node.js';
 import { followersOf } from '../../../core/raft/quorum.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { applyUserCommand } from '../../../core/simulation/apply-command.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 
 /** Previews a snapshot by running the real command, so the preview cannot differ from the result. */
-export function worldAfterSnapshot(world: World, { id, node }: Server, index: number): World {
+export function worldAfterSnapshot(world: World, { id, node }: RaftServer, index: number): World {
   if (index <= node.log.start) return world;
   return applyUserCommand(world, { at: world.time, command: { do: 'compact', node: id, index } });
 }
 
 /** An index that a follower lacks, that is not in flight, and that the leader has compacted; null if there is none. */
 export function indexNeedingSnapshot(
-  { id, status, node: { log } }: Server,
+  { id, status, node: { log } }: RaftServer,
   world: World,
 ): number | null {
   const leader = findLeader(world)?.node;

@@ -1,7 +1,7 @@
 import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
 import type { Snapshot } from '../../../core/raft/log.js';
 import {
-  EMPTY_REPLICATED_STATE,
+  EMPTY_STATE_MACHINE_STATE,
   stateInSnapshot,
   type ReplicatedState,
 } from '../../../core/server/replicated-state.js';
@@ -12,10 +12,10 @@ const MAX_ITEMS = 40;
 
 /** A recording can mention a snapshot without containing its data. */
 export const isSnapshotContentUnknown = (snapshot: Snapshot | null): boolean =>
-  snapshot !== null && (snapshot.data ?? EMPTY_REPLICATED_STATE) === EMPTY_REPLICATED_STATE;
+  snapshot !== null && (snapshot.data ?? EMPTY_STATE_MACHINE_STATE) === EMPTY_STATE_MACHINE_STATE;
 
 /** The values of a state machine, and its table of clients (D§6.3). */
-export function StateContents({
+export function StateMachineContents({
   state: { machine, sessions },
 }: {
   readonly state: ReplicatedState;
@@ -50,7 +50,7 @@ export function SnapshotContents({ snapshot }: { readonly snapshot: Snapshot }) 
       {isSnapshotContentUnknown(snapshot) ? (
         <small>{words.unknown}</small>
       ) : (
-        <StateContents state={stateInSnapshot(snapshot)} />
+        <StateMachineContents state={stateInSnapshot(snapshot)} />
       )}
       {lastConfig !== null && (
         <small>{words.members(lastConfig.voters.map((set) => set.join(' ')).join(' + '))}</small>

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
 import { lastOpaqueEntryIndex } from '../../../external/trace-replay/opaque-etcd-commands.js';
-import type { Server } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/server.js';
 import { findLeader, findServer } from '../../../core/simulation/world.js';
 import {
   useAppState,
@@ -12,11 +12,11 @@ import {
 import { useNodeView } from '../../ui/use-node-view.js';
 import { ServerName } from '../../diagrams/log/log-row.js';
 import { SnapshotControls } from './snapshot-controls.js';
-import { isSnapshotContentUnknown, SnapshotContents, StateContents } from './state-contents.js';
+import { isSnapshotContentUnknown, SnapshotContents, StateMachineContents } from './state-contents.js';
 import './values-view.css';
 
 /** Each server's state machine. The selected server, or else the leader, also shows its snapshot. */
-export function ValuesView() {
+export function StateMachineValuesView() {
   const words = useCatalogWords(stateMachineWords);
   const world = useWorldIgnoringTimers();
   const selectedId = useAppState(({ selection }) =>
@@ -56,7 +56,7 @@ export function ValuesView() {
 }
 
 interface RowProps {
-  readonly server: Server;
+  readonly server: RaftServer;
   readonly isSelected: boolean;
   readonly showsSnapshot: boolean;
 }
@@ -80,7 +80,7 @@ function ValuesRow({ server, isSelected, showsSnapshot }: RowProps) {
           ) : isUnrecorded || isSnapshotContentUnknown(log.snapshot) ? (
             <small>{words.unknownValues}</small>
           ) : (
-            <StateContents state={server} />
+            <StateMachineContents state={server} />
           )}
           {lastOpaque > 0 && <small>{words.unfollowed(lastOpaque)}</small>}
         </p>

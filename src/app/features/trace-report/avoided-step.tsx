@@ -8,7 +8,7 @@ import { forkEventBefore } from './corrected-branch.js';
 import { useTraceLocationFormatter, useRecordedRun } from './use-recorded-run.js';
 
 /** Shown on a branch with the correct step: the wrong step that it replaces. */
-export function AvoidedWrongStepNote() {
+export function ReplacedWrongStepNotice() {
   const run = useRecordedRun();
   return run && <AvoidedStep run={run} />;
 }

@@ -1,4 +1,4 @@
-import { extractFaultCommands } from '../../../external/trace-replay/extract-faults.js';
+import { extractFaultsAndRequests } from '../../../external/trace-replay/extract-faults.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
@@ -48,7 +48,7 @@ function createCorrectedBranch(run: RecordedRun, event: number): { readonly id: 
   const command = commandCausing(world);
   if (command !== null) run.addAction(id, start, { at: world.time, command });
   const end = world.time + BRANCH_LENGTH_MS;
-  for (const timed of extractFaultCommands(run, event, end)) {
+  for (const timed of extractFaultsAndRequests(run, event, end)) {
     playTo(run, id, timed.at);
     run.addAction(id, run.branch(id).tip, timed);
   }

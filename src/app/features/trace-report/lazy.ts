@@ -9,7 +9,7 @@ export const WrongStepHeadline = lazyComponent(
   async () => (await loadTraceReport()).WrongStepHeadline,
   ({ otherwise }) => otherwise,
 );
-export const AvoidedWrongStepNote = lazyComponent(
-  async () => (await loadTraceReport()).AvoidedWrongStepNote,
+export const ReplacedWrongStepNotice = lazyComponent(
+  async () => (await loadTraceReport()).ReplacedWrongStepNotice,
   null,
 );

@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react';
 import { BUG_DIFFS } from '../../../teaching/bug-lab/bug-diffs.js';
-import { judgeWords } from '../../../i18n/catalogs/judge.js';
+import { traceFindingWords } from '../../../i18n/catalogs/judge.js';
 import type { BugName } from '../../../core/edits/bugs.js';
 import { useApp, useWords, useCatalogWords } from '../../ui/app-context.js';
 import { PseudocodeDiff } from '../bug-lab/pseudocode-diff.js';
@@ -10,7 +10,7 @@ import { useBugLabWords } from '../bug-lab/words.js';
 /** The bugs from the lab that would have the same effect, each with its diff and its shortest run. */
 export function MatchingKnownBugs({ bugs }: { readonly bugs: readonly BugName[] }) {
   const words = useBugLabWords();
-  const judge = useCatalogWords(judgeWords);
+  const judge = useCatalogWords(traceFindingWords);
   const bugNames = useWords().bugNames;
   const { raftarium } = useApp();
   return (

@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode } from 'react';
-import type { FormatTracePlace } from '../../../i18n/en/judge.js';
-import { formatFindingWithRule, judgeWords } from '../../../i18n/catalogs/judge.js';
+import type { FormatTraceLocation } from '../../../i18n/en/judge.js';
+import { formatFindingWithRule, traceFindingWords } from '../../../i18n/catalogs/judge.js';
 import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import {
@@ -32,7 +32,7 @@ interface RunProps {
 }
 
 function TraceReport({ run }: RunProps) {
-  const words = useCatalogWords(judgeWords);
+  const words = useCatalogWords(traceFindingWords);
   const { worstFinding, report } = run;
   const { verdict, trace } = report;
   const formatLocation = useTraceLocationFormatter(run);
@@ -120,9 +120,9 @@ function FirstFinding({ run, finding }: RunProps & { readonly finding: JudgeFind
 
 /** The safety properties that were violated as a result. */
 function ViolationList({ run }: RunProps) {
-  const words = useCatalogWords(judgeWords);
+  const words = useCatalogWords(traceFindingWords);
   const formatLocation = useTraceLocationFormatter(run);
-  const where: FormatTracePlace = ({ place }) => formatLocation(place);
+  const where: FormatTraceLocation = ({ place }) => formatLocation(place);
   const { violations } = run.report.verdict;
   if (violations.length === 0) return null;
   return (
@@ -145,7 +145,7 @@ const MAX_REPEATS_LISTED = 12;
 
 /** The other findings of one severity, collapsed, since the first one usually causes them. */
 function OtherFindings({ run, severity }: RunProps & { readonly severity: FindingSeverity }) {
-  const words = useCatalogWords(judgeWords);
+  const words = useCatalogWords(traceFindingWords);
   const { again } = useCatalogWords(traceReportWords).verdict;
   const { worstFinding, report } = run;
   const { verdict } = report;
@@ -185,7 +185,7 @@ function FindingLink({
 }: RunProps & { readonly finding: JudgeFinding; readonly short?: boolean }) {
   const language = useAppState((state) => state.preferences.language);
   const formatLocation = useTraceLocationFormatter(run);
-  const where: FormatTracePlace = ({ place }) => formatLocation(place);
+  const where: FormatTraceLocation = ({ place }) => formatLocation(place);
   return (
     <StepLink run={run} step={finding.step}>
       {!short && formatFindingWithRule(finding, language, where)}
@@ -217,7 +217,7 @@ function StepLink({
 }
 
 function UncheckedList({ run }: RunProps) {
-  const words = useCatalogWords(judgeWords);
+  const words = useCatalogWords(traceFindingWords);
   const { gaps } = useCatalogWords(traceReportWords).verdict;
   const missing = run.report.verdict.gaps;
   if (missing.length === 0) return null;

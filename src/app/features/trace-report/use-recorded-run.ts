@@ -1,5 +1,5 @@
 import { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
-import { judgeWords } from '../../../i18n/catalogs/judge.js';
+import { traceFindingWords } from '../../../i18n/catalogs/judge.js';
 import type { TraceFileLocation } from '../../../external/traces/trace.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 
@@ -14,7 +14,7 @@ export function useRecordedRun(): RecordedRun | null {
 export function useTraceLocationFormatter(
   run: RecordedRun | null,
 ): (location: TraceFileLocation) => string {
-  const words = useCatalogWords(judgeWords);
+  const words = useCatalogWords(traceFindingWords);
   const files = run?.report.files ?? [];
   return (location) =>
     words.place(location, files.length > 1 ? (files[location.file - 1] ?? null) : null);

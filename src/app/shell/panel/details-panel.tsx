@@ -1,14 +1,14 @@
 import { Suspense, useId } from 'react';
 import { VoteTable } from '../../diagrams/log/vote-table.js';
 import { StoryFilterMenu } from '../../features/feed/story-filter-menu.js';
-import { PredictSwitch } from '../../features/predict/predict-switch.js';
+import { PredictionModeSwitch } from '../../features/predict/predict-switch.js';
 import { PseudocodePanel } from '../../features/pseudocode/lazy.js';
 import type { AppState } from '../../store/app-state.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { TabList } from '../../ui/tab-list.js';
 import { InspectTab } from './inspect-tab.js';
-import { PanelLine } from './panel-line.js';
-import { storyHasChoices, StoryTab } from './story-tab.js';
+import { CollapsedPanelBar } from './panel-line.js';
+import { storyNeedsUserInput, StoryTab } from './story-tab.js';
 import { useStoryFilter } from './use-story-filter.js';
 
 const TABS = ['story', 'inspect', 'votes', 'rules'] as const;
@@ -23,7 +23,7 @@ export function DetailsPanel() {
   const { filter, isPicked, pick } = useStoryFilter();
   return (
     <div className="details-panel" data-narrow={narrowForm}>
-      <PanelLine controls={`${id}-body`} />
+      <CollapsedPanelBar controls={`${id}-body`} />
       <div className="panel-body" id={`${id}-body`}>
         <div className="panel-head">
           <TabList
@@ -39,7 +39,7 @@ export function DetailsPanel() {
               <Suspense>
                 <StoryFilterMenu filter={filter} onChange={pick} />
               </Suspense>
-              <PredictSwitch />
+              <PredictionModeSwitch />
             </div>
           )}
         </div>
@@ -68,5 +68,5 @@ export function DetailsPanel() {
 function narrowFormOf(state: AppState): 'expanded' | 'inline' | 'line' {
   if (state.isPanelExpanded) return 'expanded';
   const isExplaining = state.tab === 'inspect' && state.causalChain !== null;
-  return isExplaining || storyHasChoices(state) ? 'inline' : 'line';
+  return isExplaining || storyNeedsUserInput(state) ? 'inline' : 'line';
 }

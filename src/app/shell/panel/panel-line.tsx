@@ -5,7 +5,7 @@ import type { AppState } from '../../store/app-state.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 
 /** On a narrow page, this line stands for the panel and opens it. */
-export function PanelLine({ controls }: { readonly controls: string }) {
+export function CollapsedPanelBar({ controls }: { readonly controls: string }) {
   const { raftarium } = useApp();
   const { tabs } = useWords();
   const tab = useAppState((state) => state.tab);

@@ -12,7 +12,7 @@ import { activeToolTab, type AppState } from '../../store/app-state.js';
 import { useActiveToolTab, useAppState, useIsRecorded } from '../../ui/app-context.js';
 
 /** True if the Story asks the user to choose or to do something. */
-export function storyHasChoices(state: AppState): boolean {
+export function storyNeedsUserInput(state: AppState): boolean {
   const { subject } = state;
   if (activeToolTab(state) !== null) return true;
   return subject !== null && (subject.lesson !== undefined || hasChallengeGoal(subject));
@@ -27,7 +27,7 @@ interface Props {
 /** The card of the current tool or subject, above the run's stops or events. */
 export function StoryTab({ filter, isFilterPicked }: Props) {
   const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
-  const hasChoices = useAppState(storyHasChoices);
+  const hasChoices = useAppState(storyNeedsUserInput);
   const isRecorded = useIsRecorded();
   const hasTool = useActiveToolTab() !== null;
   return (

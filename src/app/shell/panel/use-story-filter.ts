@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { effectiveStoryFilter, type StoryFilter } from '../../../teaching/story/story-filter.js';
 import type { AppState } from '../../store/app-state.js';
 import { useAppState, useNodeIds } from '../../ui/app-context.js';
-import { useStops } from '../../ui/use-story-items.js';
+import { useScenarioStops } from '../../ui/use-story-items.js';
 
 interface StoryFilterState {
   readonly filter: StoryFilter;
@@ -16,7 +16,7 @@ export function useStoryFilter(): StoryFilterState {
   const [choice, setChoice] = useState<{ filter: StoryFilter; subject: AppState['subject'] }>();
   const picked = choice?.subject === subject ? choice.filter : null;
   return {
-    filter: effectiveStoryFilter(picked, useStops().length > 0, useNodeIds()),
+    filter: effectiveStoryFilter(picked, useScenarioStops().length > 0, useNodeIds()),
     isPicked: picked !== null,
     pick: (filter) => setChoice({ filter, subject }),
   };

@@ -4,14 +4,14 @@ import { LiveRun } from '../../../external/live/live-run.js';
 import { toClientReply } from '../../../external/live/rpc-matcher.js';
 import { membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../../core/raft/node.js';
-import { parseReplyBody, type LiveNodeInfo } from '../../../external/live/parse-events.js';
-import type { StreamEvent } from '../../../core/server/event-stream.js';
-import { CURRENT_LEADER, type SimulationCommand } from '../../../core/simulation/command.js';
+import { parseClientReplyBody, type LiveNodeInfo } from '../../../external/live/parse-events.js';
+import type { NodeStepEvent } from '../../../core/server/event-stream.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../core/simulation/command.js';
 import type { SimulationSettings } from '../../../core/simulation/settings.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import type { ClientRequestStatus } from '../app-state.js';
 import type { Raftarium } from '../store.js';
-import type { LiveSource } from '../live-source.js';
+import type { LiveClusterSource } from '../live-source.js';
 import type { LiveNode } from './node-addresses.js';
 import { fetchNodeInfo, postToLiveNode } from './http-requests.js';
 import { NodeConnection } from './node-connection.js';
@@ -20,7 +20,7 @@ import { ATTACH_HASH_PREFIX } from './url-hash.js';
 import { LiveEventRecorder } from './event-recorder.js';
 
 /** The reason why an action on real nodes is not possible, or failed. */
-export type AttachmentNotice =
+export type LiveActionError =
   | { readonly kind: 'in-the-past' | 'only-simulated' | 'no-leader' | 'capability-off' | 'no-tab' }
   | {
       readonly kind: 'no-restart' | 'no-faults' | 'no-answer' | 'refused' | 'unfinished';
@@ -32,7 +32,7 @@ export type AttachmentNotice =
 interface AttachmentState {
   readonly nodes: readonly LiveNode[];
   /** A message for the user, until it is closed. */
-  readonly notice: AttachmentNotice | null;
+  readonly notice: LiveActionError | null;
 }
 
 /** Interval between updates of the run in ms, even while it is paused. */
@@ -48,7 +48,7 @@ const MAX_NODES = 12;
 const MAX_ACTION_LAG_MS = 1000;
 
 /** Real nodes on the page. Their reports become a run, and the user's actions are sent to them. */
-export class ClusterAttachment implements LiveSource {
+export class ClusterAttachment implements LiveClusterSource {
   readonly run: LiveRun;
   readonly recording = new LiveEventRecorder();
   readonly settings: SimulationSettings;
@@ -82,7 +82,7 @@ export class ClusterAttachment implements LiveSource {
         const changed = nodes.map((node) => (node.id === id ? { ...node, info: info } : node));
         this.store.setState({ nodes: changed });
       },
-      onStep: (step: StreamEvent) => {
+      onStep: (step: NodeStepEvent) => {
         this.recording.add(step);
         const partners = peersInStep(step, this.store.getState().nodes.some(isEtcd));
         if (partners.some((id) => !this.#findNode(id))) void this.#discoverMembers(origin);
@@ -155,7 +155,7 @@ export class ClusterAttachment implements LiveSource {
     this.showNotice(null);
     if (command.do === 'request') void this.#sendClientRequest(command);
     else if (command.do === 'transfer')
-      void this.#postAdminRequest(CURRENT_LEADER, '/transfer', { to: command.to });
+      void this.#postAdminRequest(CURRENT_LEADER_ALIAS, '/transfer', { to: command.to });
     else if (command.do === 'compact')
       void this.#postAdminRequest(command.node, '/compact', { index: command.index });
     else if (command.do === 'reconfigure') this.#reconfigure(command);
@@ -199,7 +199,7 @@ export class ClusterAttachment implements LiveSource {
   }
 
   /** Null closes the notice. */
-  showNotice(notice: AttachmentNotice | null): void {
+  showNotice(notice: LiveActionError | null): void {
     this.store.setState({ notice });
   }
 
@@ -214,7 +214,7 @@ export class ClusterAttachment implements LiveSource {
   /** The node with this name, or the leader. Shows a notice if there is none. */
   #resolveTarget(to: NodeId): LiveNode | undefined {
     const { world } = this.#raftarium.playhead().moment;
-    const target = this.#findNode(to === CURRENT_LEADER ? findLeader(world)?.id : to);
+    const target = this.#findNode(to === CURRENT_LEADER_ALIAS ? findLeader(world)?.id : to);
     if (target === undefined) this.showNotice({ kind: 'no-leader' });
     return target;
   }
@@ -229,7 +229,7 @@ export class ClusterAttachment implements LiveSource {
 
   /** The leader knows its members' addresses, so only those of the other nodes are sent. */
   #reconfigure({
-    to = CURRENT_LEADER,
+    to = CURRENT_LEADER_ALIAS,
     voters,
     learners,
     catchUp,
@@ -261,7 +261,7 @@ export class ClusterAttachment implements LiveSource {
     const outcome =
       response === null
         ? ({ failure: 'connection-reset' } as const)
-        : toClientReply(parseReplyBody(response.body));
+        : toClientReply(parseClientReplyBody(response.body));
     // The live view lags by this delay, so the reply must not appear earlier.
     await new Promise((resolve) => {
       setTimeout(resolve, MIN_DISPLAY_DELAY_MS);
@@ -298,10 +298,10 @@ const isEtcd = ({ info }: LiveNode) => info?.etcd !== undefined;
 function noticeForFailure(
   response: Awaited<ReturnType<typeof postToLiveNode>>,
   node: NodeId,
-): AttachmentNotice {
+): LiveActionError {
   if (response === null) return { kind: 'no-answer', node };
   if (response.status === 404) return { kind: 'only-simulated' };
-  const { error = '' } = { ...parseReplyBody(response.body) } as { readonly error?: string };
+  const { error = '' } = { ...parseClientReplyBody(response.body) } as { readonly error?: string };
   if (error.includes('--capabilities')) return { kind: 'capability-off' };
   const isOutcomeUnknown = ['timed-out', 'given-up', 'outcome-unknown'].includes(error);
   return isOutcomeUnknown
@@ -311,7 +311,7 @@ function noticeForFailure(
 
 /** The nodes that a step calls or is called by. etcd also reports its present members with each step. */
 function peersInStep(
-  { input, sends, state }: StreamEvent,
+  { input, sends, state }: NodeStepEvent,
   isEtcdCluster: boolean,
 ): readonly NodeId[] {
   const members =

@@ -1,24 +1,24 @@
 import { applyLogUpdate } from '../../../external/live/reported-state.js';
 import { Log } from '../../../core/raft/log.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { StreamEvent, StreamEventInput } from '../../../core/server/event-stream.js';
+import type { NodeStepEvent, NodeStepEventInput } from '../../../core/server/event-stream.js';
 
 /** Limit for the kept steps. The older half becomes a snapshot when it is reached. */
 const MAX_STEPS = 60_000;
 
 /** A node's older steps, reduced to the last one, the full log, and the input that names its capabilities. */
 interface CompactedSteps {
-  readonly step: StreamEvent;
+  readonly step: NodeStepEvent;
   readonly log: Log;
-  readonly input: StreamEventInput;
+  readonly input: NodeStepEventInput;
 }
 
 /** Everything that real processes have reported, as a file that this page and the judge can read. */
 export class LiveEventRecorder {
   readonly #snapshots = new Map<NodeId, CompactedSteps>();
-  #steps: StreamEvent[] = [];
+  #steps: NodeStepEvent[] = [];
 
-  add(step: StreamEvent): void {
+  add(step: NodeStepEvent): void {
     if (this.#steps.length >= MAX_STEPS) {
       for (const old of this.#steps.splice(0, MAX_STEPS / 2)) this.#compact(old);
     }
@@ -33,7 +33,7 @@ export class LiveEventRecorder {
     }
   }
 
-  #compact(step: StreamEvent): void {
+  #compact(step: NodeStepEvent): void {
     const { node, state, input } = step;
     const before = this.#snapshots.get(node);
     const hasFullState = input.kind === 'start' || input.kind === 'snapshot';
@@ -47,7 +47,7 @@ export class LiveEventRecorder {
   }
 }
 
-function toSnapshotStep({ step, log, input }: CompactedSteps): StreamEvent {
+function toSnapshotStep({ step, log, input }: CompactedSteps): NodeStepEvent {
   const { length, start, snapshot } = log;
   const fullLog = {
     length,

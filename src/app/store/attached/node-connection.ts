@@ -1,6 +1,6 @@
 import { parseStepEvent, type LiveNodeInfo } from '../../../external/live/parse-events.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { StreamEvent } from '../../../core/server/event-stream.js';
+import type { NodeStepEvent } from '../../../core/server/event-stream.js';
 import { fetchNodeInfo } from './http-requests.js';
 
 /** Delay before trying again to reach a process, in ms. */
@@ -12,7 +12,7 @@ const MAX_SILENCE_MS = 1500;
 export interface NodeConnectionListener {
   /** The process replied and described itself. */
   readonly onConnected: (info: LiveNodeInfo) => void;
-  readonly onStep: (step: StreamEvent) => void;
+  readonly onStep: (step: NodeStepEvent) => void;
   /** The process cannot be reached, or no longer. */
   readonly onDisconnected: () => void;
 }

@@ -3,17 +3,17 @@ import {
   parseNonNegativeInteger,
   parseJsonLine,
   isDamagedJsonLine,
-  isJsonFields,
+  isJsonObjectFields,
   parseServerName,
   parseRole,
   stringifyValue,
-  type JsonFields,
+  type JsonObjectFields,
 } from '../parse-json-fields.js';
-import type { RecordedStateChanges } from '../trace-builder.js';
-import { StepAssembler } from '../step-assembler.js';
+import type { TraceNodeStateChanges } from '../trace-builder.js';
+import { TraceStepAssembler } from '../step-assembler.js';
 import type { TraceFormat } from '../trace-format.js';
 import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
-import { UNKNOWN_LOG_ENTRY, type RecordedReply, type RecordedRequest } from '../trace.js';
+import { UNKNOWN_LOG_ENTRY, type TraceRpcReply, type TraceRpcRequest } from '../trace.js';
 
 /**
  * The traces with which CCF is validated. They contain roles, terms, commits and the number of entries. Logs cannot be
@@ -30,7 +30,7 @@ export const ccfTraceFormat: TraceFormat = {
       if (event !== null) events.push(event);
       else if (isDamagedJsonLine(line)) builder.addUnreadableLine(i + 1);
     }
-    const assembler = new StepAssembler();
+    const assembler = new TraceStepAssembler();
     for (const event of sortByWriterSequence(events)) addEvent(event, assembler);
     assembler.flushTo(builder);
   },
@@ -61,8 +61,8 @@ interface CcfEvent {
   readonly at: number | undefined;
   readonly node: NodeId;
   readonly peer: NodeId | null;
-  readonly changes: RecordedStateChanges;
-  readonly packet: JsonFields;
+  readonly changes: TraceNodeStateChanges;
+  readonly packet: JsonObjectFields;
 }
 
 const TAGS: readonly unknown[] = ['tla', 'raft_trace', 'ccf.raft_trace', 'ccf.cft'];
@@ -70,10 +70,10 @@ const TAGS: readonly unknown[] = ['tla', 'raft_trace', 'ccf.raft_trace', 'ccf.cf
 function parseEvent(text: string, line = 0): CcfEvent | null {
   const fields = parseJsonLine(text);
   const { tag, msg, h_ts: time, ts, pid, m_ts: number } = fields ?? {};
-  if (fields === null || !TAGS.includes(tag) || !isJsonFields(msg)) return null;
+  if (fields === null || !TAGS.includes(tag) || !isJsonObjectFields(msg)) return null;
   const { state } = msg;
   const name = msg['function'] ?? fields['function'];
-  if (!isJsonFields(state) || typeof name !== 'string') return null;
+  if (!isJsonObjectFields(state) || typeof name !== 'string') return null;
   const node = parseServerName(state['node_id']);
   if (node === undefined) return null;
   const packet = msg['packet'] ?? msg['paket'];
@@ -90,14 +90,14 @@ function parseEvent(text: string, line = 0): CcfEvent | null {
       currentTerm: parseNonNegativeInteger(state['current_view']),
       commitIndex: parseNonNegativeInteger(state['commit_idx']),
     },
-    packet: isJsonFields(packet) ? packet : {},
+    packet: isJsonObjectFields(packet) ? packet : {},
   };
 }
 
 /** Passes on an event. Received messages come with the state before them. */
 function addEvent(
   { line, name, at, node, peer, changes, packet }: CcfEvent,
-  assembler: StepAssembler,
+  assembler: TraceStepAssembler,
 ): void {
   const common = { node, at, peer };
   if (name === 'become_candidate')
@@ -122,9 +122,9 @@ function addEvent(
 }
 
 /** The type of a message, without the `raft_` of older versions. */
-const messageType = ({ msg }: JsonFields) => stringifyValue(msg).replace(/^raft_/, '');
+const messageType = ({ msg }: JsonObjectFields) => stringifyValue(msg).replace(/^raft_/, '');
 
-function parseRequest(packet: JsonFields, from: NodeId): RecordedRequest | null {
+function parseRequest(packet: JsonObjectFields, from: NodeId): TraceRpcRequest | null {
   const count = (field: string) => parseNonNegativeInteger(packet[field]) ?? 0;
   const term = count('term');
   switch (messageType(packet)) {
@@ -155,7 +155,7 @@ function parseRequest(packet: JsonFields, from: NodeId): RecordedRequest | null 
 /** A message that claims more entries is probably damaged. */
 const MAX_ENTRIES = 100_000;
 
-function parseReply(packet: JsonFields): RecordedReply | null {
+function parseReply(packet: JsonObjectFields): TraceRpcReply | null {
   const term = parseNonNegativeInteger(packet['term']) ?? 0;
   const { vote_granted: voteGranted, success } = packet;
   const kind = messageType(packet);
@@ -167,10 +167,10 @@ function parseReply(packet: JsonFields): RecordedReply | null {
 
 /** The request that belongs to a reply, which does not repeat it. */
 function inferRequest(
-  packet: JsonFields,
+  packet: JsonObjectFields,
   node: NodeId,
   currentTerm: number,
-): RecordedRequest | null {
+): TraceRpcRequest | null {
   const kind = messageType(packet);
   const isPositive = packet['vote_granted'] === true || packet['success'] === 'OK';
   const term = isPositive ? (parseNonNegativeInteger(packet['term']) ?? currentTerm) : currentTerm;

@@ -2,7 +2,7 @@ import type { Entry, NodeId } from '../../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
 import { Log } from '../../../core/raft/log.js';
-import type { RecordedStateChanges, LogRewrite } from '../trace-builder.js';
+import type { TraceNodeStateChanges, LogSuffixReplacement } from '../trace-builder.js';
 import { UNKNOWN_LOG_ENTRY } from '../trace.js';
 
 /** An event in a state trace of etcd-raft, with our field names. */
@@ -10,7 +10,7 @@ export interface EtcdTraceEvent {
   readonly name: string;
   readonly at: number;
   readonly node: NodeId;
-  readonly changes: RecordedStateChanges;
+  readonly changes: TraceNodeStateChanges;
   readonly term: number;
   /** The index of its last entry. */
   readonly last: number;
@@ -53,7 +53,7 @@ export class EtcdLogReconstructor {
    * Adjusts a log to a reported length. A leader's additional entries are from its term. A follower only gets entries
    * without a message when its cluster is founded, and those are from term 1.
    */
-  resizeLog({ node, last, term, changes }: EtcdTraceEvent): LogRewrite | undefined {
+  resizeLog({ node, last, term, changes }: EtcdTraceEvent): LogSuffixReplacement | undefined {
     const log = this.logOf(node);
     const isKnown = this.#logs.has(node);
     if (!isKnown) this.#logs.set(node, log);
@@ -70,7 +70,7 @@ export class EtcdLogReconstructor {
   }
 
   /** The log with which a server restarts. Entries that were not written yet are lost or replaced by older ones. */
-  restart(event: EtcdTraceEvent): LogRewrite {
+  restart(event: EtcdTraceEvent): LogSuffixReplacement {
     const { node, last } = event;
     const log = this.logOf(node);
     const [written = Log.empty, writing = written] = this.#disks.get(node) ?? [];
@@ -109,7 +109,7 @@ export class EtcdLogReconstructor {
   }
 
   /** Records a reply. Unless the server rejected the message, its log now contains those entries. */
-  recordReply(event: EtcdTraceEvent, { type, reject }: EtcdTraceMessage): LogRewrite | undefined {
+  recordReply(event: EtcdTraceEvent, { type, reject }: EtcdTraceMessage): LogSuffixReplacement | undefined {
     const { node, last } = event;
     const received = this.#received.get(node);
     this.#received.delete(node);
@@ -124,7 +124,7 @@ export class EtcdLogReconstructor {
     return { from: index + 1, entries: this.logOf(node).slice(index + 1) };
   }
 
-  #rewrite(node: NodeId, from: number, entries: readonly Entry[]): LogRewrite {
+  #rewrite(node: NodeId, from: number, entries: readonly Entry[]): LogSuffixReplacement {
     const kept = this.logOf(node).truncate(from - 1);
     this.#logs.set(
       node,

@@ -3,11 +3,11 @@ import {
   parseNonNegativeInteger,
   parseJsonLine,
   isDamagedJsonLine,
-  isJsonFields,
+  isJsonObjectFields,
   parseServerName,
   memoizeBounded,
   parseRole,
-  type JsonFields,
+  type JsonObjectFields,
 } from '../parse-json-fields.js';
 import {
   EtcdLogReconstructor,
@@ -15,10 +15,10 @@ import {
   type EtcdTraceMessage,
 } from './etcd-log-reconstructor.js';
 import type { TraceBuilder } from '../trace-builder.js';
-import { StepAssembler } from '../step-assembler.js';
+import { TraceStepAssembler } from '../step-assembler.js';
 import type { TraceFormat } from '../trace-format.js';
 import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
-import type { RecordedReply, RecordedRequest, VoterSets } from '../trace.js';
+import type { TraceRpcReply, TraceRpcRequest, VoterSets } from '../trace.js';
 
 /**
  * State traces of etcd-raft, built with `with_tla`. Each event contains the server's state. Messages contain the number
@@ -55,9 +55,9 @@ const ALWAYS_RECORDED = [
 function parseEvent(line: string): EtcdTraceEvent | null {
   const fields = parseJsonLine(line);
   const event = fields?.['event'];
-  if (fields === null || !isJsonFields(event) || !isJsonFields(event['state'])) return null;
-  const { name, nid, state, role, log, conf, msg } = event as JsonFields & {
-    readonly state: JsonFields;
+  if (fields === null || !isJsonObjectFields(event) || !isJsonObjectFields(event['state'])) return null;
+  const { name, nid, state, role, log, conf, msg } = event as JsonObjectFields & {
+    readonly state: JsonObjectFields;
   };
   const node = parseServerName(nid);
   const term = parseNonNegativeInteger(state['term']);
@@ -77,7 +77,7 @@ function parseEvent(line: string): EtcdTraceEvent | null {
       voters: parseConf(JSON.stringify(conf)),
       commitIndex: parseNonNegativeInteger(state['commit']),
     },
-    message: isJsonFields(msg) ? parseMessage(msg) : null,
+    message: isJsonObjectFields(msg) ? parseMessage(msg) : null,
   };
 }
 
@@ -91,7 +91,7 @@ const parseConf = memoizeBounded((conf: string | undefined): VoterSets | undefin
   return voters.length === 0 ? undefined : voters;
 });
 
-function parseMessage(msg: JsonFields): EtcdTraceMessage | null {
+function parseMessage(msg: JsonObjectFields): EtcdTraceMessage | null {
   const [from, to] = [parseServerName(msg['from']), parseServerName(msg['to'])];
   const { type, reject } = msg;
   if (from === undefined || to === undefined || typeof type !== 'string') return null;
@@ -114,7 +114,7 @@ function parseMessage(msg: JsonFields): EtcdTraceMessage | null {
  * state after.
  */
 class EtcdTraceParser {
-  readonly #assembler = new StepAssembler();
+  readonly #assembler = new TraceStepAssembler();
   #logs = new EtcdLogReconstructor();
   readonly #last = new Map<NodeId, EtcdTraceEvent>();
 
@@ -209,7 +209,7 @@ function toRequest(
   message: EtcdTraceMessage,
   sent: readonly Entry[] | null,
   log: Log,
-): RecordedRequest | null {
+): TraceRpcRequest | null {
   const { type, from, term, index, logTerm, commit } = message;
   switch (type) {
     case 'MsgVote':
@@ -232,7 +232,7 @@ const toAppendEntries = (
   prevLogIndex: number,
   prevLogTerm: number,
   entries: readonly Entry[],
-): RecordedRequest => ({
+): TraceRpcRequest => ({
   path: '/append_entries',
   body: { term, leaderId: from, prevLogIndex, prevLogTerm, entries, leaderCommit: commit },
 });
@@ -243,7 +243,7 @@ const toAppendEntries = (
 function toReply(
   { type, term, reject, index }: EtcdTraceMessage,
   isLate: boolean,
-): RecordedReply | null {
+): TraceRpcReply | null {
   const isPositive = !reject && !isLate;
   if (type === 'MsgVoteResp') return { term, voteGranted: isPositive };
   const isAppend = type === 'MsgAppResp' || type === 'MsgHeartbeatResp';
@@ -256,7 +256,7 @@ function inferRequest(
   node: NodeId,
   currentTerm: number,
   log: Log,
-): RecordedRequest | null {
+): TraceRpcRequest | null {
   // Only a reply from a later term has another term than its request.
   const requestTerm = Math.min(term, currentTerm);
   if (type === 'MsgVoteResp') {

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { parseJsonLine, type JsonFields } from '../parse-json-fields.js';
+import { parseJsonLine, type JsonObjectFields } from '../parse-json-fields.js';
 import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
-import type { RecordedRequest } from '../trace.js';
+import type { TraceRpcRequest } from '../trace.js';
 
 /** The content of a line in an etcd server's log. */
 export interface EtcdLogLine {
   readonly at: number | undefined;
   readonly text: string;
-  readonly fields: JsonFields;
+  readonly fields: JsonObjectFields;
 }
 
 /** etcd's text formats, and that of etcd-raft's default logger. */
@@ -49,13 +49,13 @@ export const voteRequestFrom = (
   candidateId: NodeId,
   term: number,
   last: LastLogPosition,
-): RecordedRequest => ({
+): TraceRpcRequest => ({
   path: '/request_vote',
   body: { term, candidateId, lastLogIndex: last.index, lastLogTerm: last.term },
 });
 
 /** A leader's message of which only sender and term are known. */
-export const placeholderHeartbeat = (leaderId: NodeId, term: number): RecordedRequest => ({
+export const placeholderHeartbeat = (leaderId: NodeId, term: number): TraceRpcRequest => ({
   path: '/append_entries',
   body: { term, leaderId, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 },
 });

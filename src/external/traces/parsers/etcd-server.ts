@@ -7,10 +7,10 @@ import {
   type LastLogPosition,
 } from './etcd-server-lines.js';
 import { isDamagedJsonLine, parseServerName, stringifyValue } from '../parse-json-fields.js';
-import type { TraceBuilder, LogRewrite } from '../trace-builder.js';
-import { StepAssembler } from '../step-assembler.js';
+import type { TraceBuilder, LogSuffixReplacement } from '../trace-builder.js';
+import { TraceStepAssembler } from '../step-assembler.js';
 import type { TraceFormat } from '../trace-format.js';
-import type { RecordedRequest } from '../trace.js';
+import type { TraceRpcRequest } from '../trace.js';
 
 /**
  * The log of an etcd server, as JSON or text. It contains roles, terms, members and votes, and the end of both logs for
@@ -45,9 +45,9 @@ const STARTED =
 /** Interprets the messages of etcd-raft (3.2 to 3.7). */
 class EtcdLogParser {
   readonly #builder: TraceBuilder;
-  readonly #assembler = new StepAssembler();
+  readonly #assembler = new TraceStepAssembler();
   /** Requests of current candidates. */
-  readonly #campaigns = new Map<NodeId, RecordedRequest>();
+  readonly #campaigns = new Map<NodeId, TraceRpcRequest>();
   /** Senders whose message brought a server into a later term, in a step that is not complete yet. */
   readonly #newTermSenders = new Map<NodeId, NodeId>();
   /** Servers that were asked for a vote in a later term and have not decided yet. */
@@ -279,7 +279,7 @@ class EtcdLogParser {
   }
 
   /** Only the last entry of a log is known. */
-  #logEndingAt(node: NodeId, end: LastLogPosition): LogRewrite {
+  #logEndingAt(node: NodeId, end: LastLogPosition): LogSuffixReplacement {
     const { index, term } = end;
     this.#lastEntries.set(node, end);
     const entries = index === 0 ? [] : [{ term, command: '' }];

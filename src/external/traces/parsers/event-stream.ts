@@ -2,15 +2,15 @@ import type { NodeId } from '../../../core/raft/node.js';
 import {
   parseNonNegativeInteger,
   parseJsonLine,
-  isJsonFields,
+  isJsonObjectFields,
   parseServerName,
   stringifyValue,
-  type JsonFields,
+  type JsonObjectFields,
 } from '../parse-json-fields.js';
 import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
-import { RaftStructParser, type ParsedStateFields } from '../raft-struct-parser.js';
-import type { RecordedRequest } from '../trace.js';
+import { TraceStateAndRpcParser, type ParsedStateFields } from '../raft-struct-parser.js';
+import type { TraceRpcRequest } from '../trace.js';
 
 /** Saved output of `GET /events` (docs/http.md). */
 export const eventStreamTraceFormat: TraceFormat = {
@@ -37,9 +37,9 @@ export const eventStreamTraceFormat: TraceFormat = {
 
 class EventStreamParser {
   readonly #builder: TraceBuilder;
-  readonly #structs: RaftStructParser;
+  readonly #structs: TraceStateAndRpcParser;
   /** The request of each call, because replies don't repeat it. */
-  readonly #calls = new Map<string, RecordedRequest | null>();
+  readonly #calls = new Map<string, TraceRpcRequest | null>();
   /**
    * The current incarnation for each boot ID. A `snapshot` event also begins one, because earlier steps are missing.
    */
@@ -47,7 +47,7 @@ class EventStreamParser {
 
   constructor(builder: TraceBuilder) {
     this.#builder = builder;
-    this.#structs = new RaftStructParser(builder.recordedFields);
+    this.#structs = new TraceStateAndRpcParser(builder.recordedFields);
   }
 
   addEvent(line: number, data: string): void {
@@ -65,8 +65,8 @@ class EventStreamParser {
     const node = parseServerName(id);
     if (
       node === undefined ||
-      !isJsonFields(input) ||
-      !isJsonFields(state) ||
+      !isJsonObjectFields(input) ||
+      !isJsonObjectFields(state) ||
       typeof at !== 'number'
     ) {
       this.#builder.addUnreadableLine(line);
@@ -98,16 +98,16 @@ class EventStreamParser {
     }
   }
 
-  #parseRequest({ path, body }: JsonFields, sender: NodeId | null): RecordedRequest | null {
+  #parseRequest({ path, body }: JsonObjectFields, sender: NodeId | null): TraceRpcRequest | null {
     const request = this.#structs.request(body, sender, path);
     return request?.path === path ? request : null;
   }
 
   /** The kind of step; null if the node's own state did not change. */
   #parseInput(
-    input: JsonFields,
-    answers: readonly JsonFields[],
-    state: JsonFields,
+    input: JsonObjectFields,
+    answers: readonly JsonObjectFields[],
+    state: JsonObjectFields,
     node: NodeId,
   ): Pick<ParsedTraceLine, 'event' | 'peer' | 'request' | 'reply' | 'command'> | null {
     const { kind, exchange, from, body, command, fault } = input;
@@ -142,7 +142,7 @@ class EventStreamParser {
         return { event: 'reply', peer, request, reply: this.#structs.reply(body, request) };
       }
       case 'command':
-        return isJsonFields(state['leadership'])
+        return isJsonObjectFields(state['leadership'])
           ? { event: 'command', command: stringifyValue(command) }
           : null;
       case 'fault':
@@ -156,19 +156,19 @@ class EventStreamParser {
   #parseNewEntry({
     log,
     leadership,
-  }: JsonFields): Pick<ParsedTraceLine, 'event' | 'command'> | null {
-    const [entry, ...more] = objectsOf(isJsonFields(log) ? log['entries'] : undefined);
+  }: JsonObjectFields): Pick<ParsedTraceLine, 'event' | 'command'> | null {
+    const [entry, ...more] = objectsOf(isJsonObjectFields(log) ? log['entries'] : undefined);
     if (entry === undefined) return null;
-    const isOne = more.length === 0 && isJsonFields(leadership);
+    const isOne = more.length === 0 && isJsonObjectFields(leadership);
     return isOne
       ? { event: 'command', command: stringifyValue(entry['command']) }
       : { event: 'other' };
   }
 
   /** The state with the names of Figure 2, a derived role, and new log entries. */
-  #parseState(state: JsonFields): ParsedStateFields {
+  #parseState(state: JsonObjectFields): ParsedStateFields {
     const { leadership, electionTimer, log } = state;
-    const { from, entries, snapshot } = isJsonFields(log) ? log : {};
+    const { from, entries, snapshot } = isJsonObjectFields(log) ? log : {};
     if (isEstimate(electionTimer)) this.#builder.recordedFields.add('estimates');
     return this.#structs.state({
       currentTerm: state['currentTerm'],
@@ -178,9 +178,9 @@ class EventStreamParser {
       role: deriveRole(state),
       configuration: state['firstConfiguration'],
       snapshot,
-      ...(isJsonFields(electionTimer) &&
+      ...(isJsonObjectFields(electionTimer) &&
         !isEstimate(electionTimer) && { deadline: electionTimer['deadline'] }),
-      ...(isJsonFields(leadership) && {
+      ...(isJsonObjectFields(leadership) && {
         ...(!isEstimate(leadership['heartbeatTimer']) && { nextIndex: leadership['nextIndex'] }),
         matchIndex: leadership['matchIndex'],
       }),
@@ -190,21 +190,21 @@ class EventStreamParser {
   }
 }
 
-function deriveRole({ leadership, candidacy, currentTerm }: JsonFields): string {
-  if (isJsonFields(leadership)) return 'leader';
-  if (!isJsonFields(candidacy)) return 'follower';
+function deriveRole({ leadership, candidacy, currentTerm }: JsonObjectFields): string {
+  if (isJsonObjectFields(leadership)) return 'leader';
+  if (!isJsonObjectFields(candidacy)) return 'follower';
   return (candidacy['term'] ?? currentTerm) === currentTerm ? 'candidate' : 'pre-candidate';
 }
 
 /** Identifies a step by its facts, if it changes neither term nor log. */
-function eventFromFacts(facts: readonly JsonFields[]): Pick<ParsedTraceLine, 'event'> | null {
+function eventFromFacts(facts: readonly JsonObjectFields[]): Pick<ParsedTraceLine, 'event'> | null {
   const has = (kind: string) => facts.some((fact) => fact['kind'] === kind);
   if (has('pre-vote-started')) return { event: 'timeout' };
   return has('configured') || has('committed') ? { event: 'other' } : null;
 }
 
 /** True for values of another system that were estimated from outside, so that they cannot be compared. */
-const isEstimate = (timer: unknown) => isJsonFields(timer) && timer['unsure'] !== undefined;
+const isEstimate = (timer: unknown) => isJsonObjectFields(timer) && timer['unsure'] !== undefined;
 
-const objectsOf = (value: unknown): readonly JsonFields[] =>
-  Array.isArray(value) ? value.filter(isJsonFields) : [];
+const objectsOf = (value: unknown): readonly JsonObjectFields[] =>
+  Array.isArray(value) ? value.filter(isJsonObjectFields) : [];

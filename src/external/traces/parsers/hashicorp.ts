@@ -9,7 +9,7 @@ import {
 import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
 import { parseDateTime } from '../parse-timestamps.js';
-import type { RecordedRequest } from '../trace.js';
+import type { TraceRpcRequest } from '../trace.js';
 
 /** The log of hashicorp/raft, as text or JSON. It contains roles and votes, but terms only for elections. */
 export const hashicorpLogFormat: TraceFormat = {
@@ -193,7 +193,7 @@ function voteReplyLine(
   term: number,
 ): ParsedTraceLine | null {
   if (voter === undefined || voter === node) return null;
-  const request: RecordedRequest = {
+  const request: TraceRpcRequest = {
     path: '/request_vote',
     body: { term, candidateId: node, lastLogIndex: 0, lastLogTerm: 0 },
   };

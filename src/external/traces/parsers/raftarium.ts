@@ -1,15 +1,15 @@
 import {
   parseJsonLine,
-  isJsonFields,
+  isJsonObjectFields,
   parseServerName,
   stringifyValue,
-  type JsonFields,
+  type JsonObjectFields,
 } from '../parse-json-fields.js';
 import type { ParsedTraceLine } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
-import { RaftStructParser, type ParsedStateFields } from '../raft-struct-parser.js';
+import { TraceStateAndRpcParser, type ParsedStateFields } from '../raft-struct-parser.js';
 import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
-import { TRACE_EVENT_NAMES, type RecordedRequest, type RecordedState } from '../trace.js';
+import { TRACE_EVENT_NAMES, type TraceRpcRequest, type TraceNodeState } from '../trace.js';
 
 /** Our own format (docs/your-own-run.md): one JSON object per line, for each thing that a server has handled. */
 export const raftariumTraceFormat: TraceFormat = {
@@ -19,7 +19,7 @@ export const raftariumTraceFormat: TraceFormat = {
     return fields !== null && 'node' in fields && 'ev' in fields;
   },
   *read(lines, builder) {
-    const structs = new RaftStructParser(builder.recordedFields);
+    const structs = new TraceStateAndRpcParser(builder.recordedFields);
     for (const [i, line] of lines.entries()) {
       yield;
       // Tests print other text between the lines.
@@ -35,7 +35,7 @@ export const raftariumTraceFormat: TraceFormat = {
   },
 };
 
-function parseLine(fields: JsonFields, structs: RaftStructParser): ParsedTraceLine | null {
+function parseLine(fields: JsonObjectFields, structs: TraceStateAndRpcParser): ParsedTraceLine | null {
   const { t, node: id, boot, ev, peer: peerName, path, req, res, state } = fields;
   const event = TRACE_EVENT_NAMES.find((name) => name === stringifyValue(ev).toLowerCase());
   const node = parseServerName(id);
@@ -44,7 +44,7 @@ function parseLine(fields: JsonFields, structs: RaftStructParser): ParsedTraceLi
   const isCall = event === 'send' || event === 'request' || event === 'reply';
   const request = isCall ? structs.request(req, event === 'request' ? peer : node, path) : null;
   const takenSnapshot = event === 'snapshot' ? structs.snapshot(req) : undefined;
-  const parsedState = isJsonFields(state)
+  const parsedState = isJsonObjectFields(state)
     ? structs.state(state, takenSnapshot)
     : { snapshot: takenSnapshot };
   const finalState =
@@ -67,7 +67,7 @@ function parseLine(fields: JsonFields, structs: RaftStructParser): ParsedTraceLi
 /** A log can show that a snapshot was installed without naming it. An unknown request may have been one, too. */
 function withInstalledSnapshot(
   parsedState: ParsedStateFields,
-  request: RecordedRequest | null,
+  request: TraceRpcRequest | null,
 ): ParsedStateFields {
   const { snapshot, rewrites } = parsedState;
   if (rewrites === undefined) return parsedState;
@@ -80,7 +80,7 @@ function withInstalledSnapshot(
 }
 
 /** Some recorders show a snapshot only by writing the rest of the log again. */
-function withRepeatedLogMark(parsed: ParsedTraceLine, { log }: RecordedState): ParsedTraceLine {
+function withRepeatedLogMark(parsed: ParsedTraceLine, { log }: TraceNodeState): ParsedTraceLine {
   const { from = 1, entries = [] } = parsed.rewrites ?? {};
   if (from === 1 || log === undefined) return parsed;
   const existing = log.has(from) ? log.at(from) : undefined;

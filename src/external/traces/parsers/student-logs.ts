@@ -1,13 +1,13 @@
 import type { Role } from '../../../core/raft/node.js';
-import type { RecordedStateChanges } from '../trace-builder.js';
-import type { RoleLogPatterns, TraceFormat } from '../trace-format.js';
-import type { RecordedState } from '../trace.js';
+import type { TraceNodeStateChanges } from '../trace-builder.js';
+import type { RoleChangeRegexes, TraceFormat } from '../trace-format.js';
+import type { TraceNodeState } from '../trace.js';
 
 /** `000411 VOTE S1 <- S2 Got vote`: a time, a topic of four letters, a server, and free text. */
 const LINE = /^(?<time>\d{5,}) (?<topic>[A-Z][A-Z0-9]{3}) (?<node>S\d+) (?<text>.*)$/;
 
 /** The most common wording. */
-const DEFAULT_PATTERNS: RoleLogPatterns = {
+const DEFAULT_PATTERNS: RoleChangeRegexes = {
   leader: /(?:convert|becom|became|entering|achieved|won|elected)\w*.*\bleader\b|election won/i,
   follower: /(?:convert|becom|became|entering|step)\w*.*\b(?:follower|down)\b/i,
   candidate: /^(?!.*\bvote).*(?:\bcandidate\b|starting election|election timeout)/i,
@@ -19,7 +19,7 @@ export const studentLogFormat: TraceFormat = {
   name: 'course',
   matchesLine: (line) => LINE.test(line),
   *read(lines, builder, { patterns }) {
-    const wording: RoleLogPatterns = { ...DEFAULT_PATTERNS, ...patterns };
+    const wording: RoleChangeRegexes = { ...DEFAULT_PATTERNS, ...patterns };
     const perMs = unitsPerMs(lines);
     for (const [i, line] of lines.entries()) {
       yield;
@@ -55,9 +55,9 @@ const ABOUT_ANOTHER_SERVER = /\bS\d+\b[^,;:.]*\bleader\b|\bleader\b[^,;.]*\bS\d+
 
 function parseChanges(
   text: string,
-  wording: RoleLogPatterns,
-  { role: previousRole, currentTerm: known = 0 }: RecordedState,
-): RecordedStateChanges {
+  wording: RoleChangeRegexes,
+  { role: previousRole, currentTerm: known = 0 }: TraceNodeState,
+): TraceNodeStateChanges {
   const termText = wording.term.exec(text)?.slice(1).find(Boolean);
   const term = termText === undefined ? undefined : Number(termText);
   const role = matchRole(text, wording);
@@ -77,7 +77,7 @@ function parseChanges(
   };
 }
 
-function matchRole(text: string, wording: RoleLogPatterns): Role | undefined {
+function matchRole(text: string, wording: RoleChangeRegexes): Role | undefined {
   const message = text.replace(/^(?:<-|->) S\d+ /, '');
   const role =
     ROLES.find((one) => wording[one].test(message)) ??

@@ -1,4 +1,4 @@
-import { diskWithTerms, ELECT_S1, type BugRepro } from '../repro-builders.js';
+import { diskWithTerms, ELECT_S1_COMMAND, type BugRepro } from '../repro-builders.js';
 
 /** Bugs in the no-op, fast backup, pre-vote, CheckQuorum and leadership transfer. */
 export const LEADERSHIP_BUG_REPROS = {
@@ -6,14 +6,14 @@ export const LEADERSHIP_BUG_REPROS = {
   'no-op-of-old-term': {
     breaks: 'log-matching',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'partition', groups: [['S1']] },
       { at: 70, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 80, do: 'time-out', node: 'S2' },
     ],
   },
 
-  'no-op-not-understood': { breaks: 'panic', agenda: [ELECT_S1] },
+  'no-op-not-understood': { breaks: 'panic', agenda: [ELECT_S1_COMMAND] },
 
   // S1 needs S2, whose log is as long as its own and ends in another term.
   'hint-is-own-end': {
@@ -21,7 +21,7 @@ export const LEADERSHIP_BUG_REPROS = {
     disks: [diskWithTerms(1, 2, 2), diskWithTerms(1, 1, 1), diskWithTerms(1)],
     agenda: [
       { at: 0, do: 'kill', node: 'S3' },
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 100, do: 'request', to: 'S1', command: 'SET y = 1' },
     ],
   },
@@ -30,14 +30,14 @@ export const LEADERSHIP_BUG_REPROS = {
   'late-hint-believed': {
     breaks: 'repeated',
     disks: [diskWithTerms(1, 1, 1, 1, 1), diskWithTerms(), diskWithTerms(1, 1, 1, 1, 1)],
-    agenda: [ELECT_S1, { at: 55, do: 'delay', exchange: 3, by: 140 }],
+    agenda: [ELECT_S1_COMMAND, { at: 55, do: 'delay', exchange: 3, by: 140 }],
   },
 
   // S2's yes starts S1's election, and S3's yes wins it. Neither has voted.
   'pre-vote-is-vote': {
     breaks: 'election-safety',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 45, do: 'partition', groups: [['S1']] },
       { at: 60, do: 'time-out', node: 'S2' },
     ],
@@ -56,7 +56,7 @@ export const LEADERSHIP_BUG_REPROS = {
     agenda: [
       { at: 0, do: 'cut', from: 'S2', to: 'S1' },
       { at: 0, do: 'cut', from: 'S3', to: 'S1' },
-      ELECT_S1,
+      ELECT_S1_COMMAND,
     ],
   },
 
@@ -64,7 +64,7 @@ export const LEADERSHIP_BUG_REPROS = {
   'sticky-without-check': {
     breaks: 'committed',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'cut', from: 'S1', to: 'S3', both: true },
       { at: 65, do: 'cut', from: 'S2', to: 'S1' },
       { at: 1000, do: 'request', to: 'leader', command: 'SET x = 1' },
@@ -74,7 +74,7 @@ export const LEADERSHIP_BUG_REPROS = {
   // S3 does not hear the leader. Its term reaches S1 through S2.
   'sticky-adopts-term': {
     breaks: 'successors',
-    agenda: [ELECT_S1, { at: 65, do: 'cut', from: 'S1', to: 'S3', both: true }],
+    agenda: [ELECT_S1_COMMAND, { at: 65, do: 'cut', from: 'S1', to: 'S3', both: true }],
   },
 
   // A reply from S2 arrives when S2 already leads, and renews S1's lease.
@@ -82,7 +82,7 @@ export const LEADERSHIP_BUG_REPROS = {
     breaks: 'fresh-reads',
     capabilities: ['lease-reads'],
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 45, do: 'link', from: 'S2', to: 'S1', latency: [200, 200], loss: null },
       { at: 55, do: 'cut', from: 'S1', to: 'S2' },
       { at: 55, do: 'cut', from: 'S1', to: 'S3' },
@@ -96,7 +96,7 @@ export const LEADERSHIP_BUG_REPROS = {
   'transfer-to-laggard': {
     breaks: 'leaderless',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 70, do: 'drop', exchange: 7 },
       { at: 90, do: 'transfer', to: 'S3' },
@@ -107,7 +107,7 @@ export const LEADERSHIP_BUG_REPROS = {
   'commands-during-transfer': {
     breaks: 'leaderless',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 70, do: 'transfer', to: 'S2' },
       { at: 75, do: 'request', to: 'S1', command: 'SET x = 1' },
     ],
@@ -116,7 +116,7 @@ export const LEADERSHIP_BUG_REPROS = {
   'transfer-never-ends': {
     breaks: 'committed',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'kill', node: 'S2' },
       { at: 70, do: 'transfer', to: 'S2' },
       { at: 400, do: 'request', to: 'S1', command: 'SET x = 1' },

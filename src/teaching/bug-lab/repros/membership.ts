@@ -1,4 +1,4 @@
-import { ELECT_S1, type BugRepro } from '../repro-builders.js';
+import { ELECT_S1_COMMAND, type BugRepro } from '../repro-builders.js';
 
 const threeVoters = ['S1', 'S2', 'S3'] as const;
 
@@ -15,7 +15,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     agenda: [
       { at: 0, do: 'kill', node: 'S3' },
       { at: 0, do: 'kill', node: 'S4' },
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'reconfigure', voters: threeVoters, learners: ['S4'] },
     ],
   },
@@ -26,7 +26,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     capabilities: ['single-server'],
     members: ['S1', 'S2'],
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'reconfigure', voters: ['S1', 'S2'], learners: ['S3'] },
       { at: 90, do: 'cut', from: 'S1', to: 'S3' },
       { at: 95, do: 'reconfigure', voters: threeVoters },
@@ -39,7 +39,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     nodes: 4,
     members: threeVoters,
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'reconfigure', voters: threeVoters, learners: ['S4'] },
       { at: 90, do: 'cut', from: 'S1', to: 'S4' },
     ],
@@ -51,7 +51,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     nodes: 5,
     members: threeVoters,
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       isolateS2AndS3,
       { at: 70, do: 'time-out', node: 'S2' },
       { at: 100, do: 'reconfigure', to: 'S1', voters: ['S1', 'S4', 'S5'] },
@@ -66,7 +66,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     nodes: 5,
     members: threeVoters,
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       isolateS2AndS3,
       { at: 70, do: 'reconfigure', voters: ['S1', 'S4', 'S5'] },
       { at: 115, do: 'time-out', node: 'S2' },
@@ -79,7 +79,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     nodes: 4,
     members: threeVoters,
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'reconfigure', voters: ['S2', 'S3', 'S4'] },
       { ...isolateS2AndS3, at: 90 },
       { at: 115, do: 'time-out', node: 'S2' },
@@ -91,7 +91,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     breaks: 'leader-completeness',
     nodes: 4,
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'partition', groups: [['S1']] },
       { at: 65, do: 'reconfigure', voters: ['S1', 'S3', 'S4'] },
       { at: 70, do: 'time-out', node: 'S2' },
@@ -107,7 +107,7 @@ export const MEMBERSHIP_BUG_REPROS = {
     nodes: 5,
     members: threeVoters,
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       isolateS2AndS3,
       { at: 70, do: 'reconfigure', voters: [...threeVoters, 'S4'] },
       { at: 95, do: 'reconfigure', voters: [...threeVoters, 'S4', 'S5'] },

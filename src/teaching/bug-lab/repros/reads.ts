@@ -1,4 +1,4 @@
-import { ELECT_S1, type BugRepro } from '../repro-builders.js';
+import { ELECT_S1_COMMAND, type BugRepro } from '../repro-builders.js';
 
 /** In each run, a client reads no x after another has been told that x = 1. */
 export const READ_BUG_REPROS = {
@@ -6,7 +6,7 @@ export const READ_BUG_REPROS = {
   'reads-unconfirmed': {
     breaks: 'fresh-reads',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'partition', groups: [['S1']] },
       { at: 70, do: 'time-out', node: 'S2' },
       { at: 115, do: 'request', to: 'S2', command: 'SET x = 1' },
@@ -19,7 +19,7 @@ export const READ_BUG_REPROS = {
     breaks: 'fresh-reads',
     agenda: [
       { at: 0, do: 'partition', groups: [['S3']] },
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 90, do: 'partition', groups: [['S1']] },
       { at: 90, do: 'time-out', node: 'S2' },
@@ -33,7 +33,7 @@ export const READ_BUG_REPROS = {
     settings: { electionTimeout: [500, 1000] },
     agenda: [
       { at: 0, do: 'clock', node: 'S1', rate: 0.85 },
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'partition', groups: [['S1']] },
       { at: 555, do: 'time-out', node: 'S2' },
       { at: 580, do: 'request', to: 'S2', command: 'SET x = 1' },
@@ -45,7 +45,7 @@ export const READ_BUG_REPROS = {
   'lease-outlives-transfer': {
     breaks: 'fresh-reads',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'transfer', to: 'S2' },
       { at: 80, do: 'partition', groups: [['S1']] },
       { at: 120, do: 'request', to: 'S2', command: 'SET x = 1' },
@@ -58,7 +58,7 @@ export const READ_BUG_REPROS = {
     breaks: 'fresh-reads',
     settings: { heartbeatInterval: 130 },
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'partition', groups: [['S3']] },
       { at: 195, do: 'partition', groups: [['S1']] },
       { at: 195, do: 'kill', node: 'S2' },

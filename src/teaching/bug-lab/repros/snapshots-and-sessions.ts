@@ -1,4 +1,4 @@
-import { ELECT_S1, type BugRepro } from '../repro-builders.js';
+import { ELECT_S1_COMMAND, type BugRepro } from '../repro-builders.js';
 
 const addRequest = { do: 'request', to: 'S1', command: 'ADD x 1' } as const;
 const sessionRequest = { ...addRequest, client: 'C1', sequence: 1 } as const;
@@ -11,7 +11,7 @@ export const STATE_MACHINE_BUG_REPROS = {
     settings: { electionTimeout: [300, 600] },
     agenda: [
       { at: 0, do: 'partition', groups: [['S2']] },
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 90, do: 'compact', node: 'S1' },
       { at: 100, do: 'partition', groups: [['S3']] },
@@ -26,7 +26,7 @@ export const STATE_MACHINE_BUG_REPROS = {
   'restart-from-nothing': {
     breaks: 'state-machine-safety',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 155, do: 'compact', node: 'S2' },
       { at: 165, do: 'kill', node: 'S2' },
@@ -38,7 +38,7 @@ export const STATE_MACHINE_BUG_REPROS = {
   'snapshot-of-now': {
     breaks: 'state-machine-safety',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, ...addRequest },
       { at: 90, ...addRequest },
       { at: 155, do: 'compact', node: 'S2', index: 1 },
@@ -51,7 +51,7 @@ export const STATE_MACHINE_BUG_REPROS = {
   'sessions-of-the-leader': {
     breaks: 'exactly-once',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, ...sessionRequest },
       { at: 165, do: 'time-out', node: 'S2' },
       { at: 210, ...sessionRequest, to: 'S2' },
@@ -62,7 +62,7 @@ export const STATE_MACHINE_BUG_REPROS = {
   'sessions-not-in-snapshot': {
     breaks: 'state-machine-safety',
     agenda: [
-      ELECT_S1,
+      ELECT_S1_COMMAND,
       { at: 65, ...sessionRequest },
       { at: 155, do: 'compact', node: 'S2' },
       { at: 165, do: 'kill', node: 'S2' },

@@ -1,4 +1,4 @@
-import { nodesInContact } from '../../../core/raft/check-quorum.js';
+import { recentlyHeardNodes } from '../../../core/raft/check-quorum.js';
 import { termAt, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { rulesOf, stepTimeFor, type World } from '../../../core/simulation/world.js';
@@ -28,7 +28,7 @@ export function leaderQuorumContact(
   const rules = rulesOf(world, node.id);
   const beyond = node.leadership?.beyond;
   if (beyond == null || !(rules.checksQuorum() || rules.readsByLease())) return null;
-  const heardSince = (at: number) => nodesInContact(node, (heardAt) => heardAt >= at);
+  const heardSince = (at: number) => recentlyHeardNodes(node, (heardAt) => heardAt >= at);
   const at = [time, ...Object.values(beyond.heardAt)]
     .toSorted((a, b) => b - a)
     .find((candidate) => hasQuorum(voterSetsOf(node, rules), heardSince(candidate), rules));

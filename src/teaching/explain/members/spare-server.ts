@@ -1,6 +1,6 @@
 import type { Branch } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
-import { SavedRunReplay } from '../../../core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../core/history/saved-run-replay.js';
 import { Run } from '../../../core/history/run.js';
 import type { SimulationCommand, TimedCommand } from '../../../core/simulation/command.js';
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
@@ -51,7 +51,7 @@ export function* replayWithSpareServer(
       after,
       timed: adjust(timed, after + 1 >= (clusterStart?.event ?? 0)),
     }));
-  yield* new SavedRunReplay(run, Infinity).play([
+  yield* new SavedRunReplayer(run, Infinity).play([
     { name: null, parent: null, fork: 0, actions: pastActions, events: world.events },
   ]);
   const moment = run.branch(0).tip;

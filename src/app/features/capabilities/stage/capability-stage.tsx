@@ -8,14 +8,14 @@ import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-label
 import { newestVoterSet } from '../../../../core/raft/configuration.js';
 import type { AppState } from '../../../store/app-state.js';
 import { useApp, useWorldIgnoringTimers, useCatalogWords } from '../../../ui/app-context.js';
-import { draftServersOf } from '../../members/draft-plan.js';
+import { placeholderServersForDraft } from '../../members/draft-plan.js';
 import {
   toggleSelectedMember,
   useMemberSelection,
   type MemberSelection,
 } from '../../members/member-selection.js';
-import { visibleMembershipChange, useDeepEqualSlice, useMemberWords } from '../../members/hooks.js';
-import { VoterSetBands } from '../../members/voter-set-bands.js';
+import { visibleMembershipChange, useDeepEqualSlice, useMembershipChangeWords } from '../../members/hooks.js';
+import { VoterSetHighlights } from '../../members/voter-set-bands.js';
 import { ClusterDiagram } from '../../../diagrams/stage/cluster-diagram.js';
 import { membershipDecoration, capabilityDecoration } from './node-decoration.js';
 import './capability-stage.css';
@@ -33,14 +33,14 @@ function changeToDraw(state: AppState, choice: MemberSelection): VoterChange | n
 /** The cluster diagram with the decorations and the sets of voters that capabilities add. */
 export function CapabilityStage() {
   const { raftarium } = useApp();
-  const [capabilityWords, words] = [useCatalogWords(capabilityLabelWords), useMemberWords()];
+  const [capabilityWords, words] = [useCatalogWords(capabilityLabelWords), useMembershipChangeWords()];
   const world = useWorldIgnoringTimers();
   const selection = useMemberSelection();
   const choice = selection?.isRunning ? null : selection;
   const change = useDeepEqualSlice((state) => changeToDraw(state, choice));
   const runSize = world.servers.length;
   const size = choice?.kind === 'draft' ? choice.size : runSize;
-  const draftServers = useMemo(() => draftServersOf(runSize, size), [runSize, size]);
+  const draftServers = useMemo(() => placeholderServersForDraft(runSize, size), [runSize, size]);
   const scene = { world, members: displayedConfiguration(world), change, choice };
   return (
     <ClusterDiagram
@@ -49,7 +49,7 @@ export function CapabilityStage() {
         ...membershipDecoration(server, scene, words),
         ...(choice === null && capabilityDecoration(world, server, capabilityWords)),
       })}
-      renderUnder={(geometry) => change && <VoterSetBands {...{ geometry, change, choice }} />}
+      renderUnder={(geometry) => change && <VoterSetHighlights {...{ geometry, change, choice }} />}
       onNodePress={choice ? (id) => toggleSelectedMember(raftarium, id) : undefined}
     />
   );

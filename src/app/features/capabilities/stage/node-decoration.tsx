@@ -3,12 +3,12 @@ import {
   membershipRoleOf,
   type VoterChange,
 } from '../../../../teaching/explain/members/voter-change.js';
-import type { MemberWords } from '../../../../i18n/en/members.js';
+import type { MembershipChangeWords } from '../../../../i18n/en/members.js';
 import type { CapabilityLabelWords } from '../../../../i18n/en/capability-labels.js';
 import type { Configuration } from '../../../../core/raft/configuration.js';
 import { configurationOf, hasFixedMembers, isPreCandidate } from '../../../../core/raft/node.js';
 import { canLead } from '../../../../core/raft/quorum.js';
-import { isServerRunning, wasNeverReached, type Server } from '../../../../core/server/server.js';
+import { isServerRunning, wasNeverReached, type RaftServer } from '../../../../core/server/server.js';
 import { findLeader, type World } from '../../../../core/simulation/world.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import type { MembershipDraft } from '../../members/draft-plan.js';
@@ -19,7 +19,7 @@ import { LeaderCrownGauge, LeaseCountdownText } from './lease-gauge.js';
 /** Decorates a pre-candidate, a leader that transfers leadership, and a leader with a lease or CheckQuorum. */
 export function capabilityDecoration(
   world: World,
-  server: Server,
+  server: RaftServer,
   words: CapabilityLabelWords,
 ): NodeDecoration {
   const { id, node, status } = server;
@@ -52,9 +52,9 @@ interface MembershipScene {
 
 /** Decorates a learner, a server outside the cluster, and a server in a draft or a guess. */
 export function membershipDecoration(
-  server: Server,
+  server: RaftServer,
   scene: MembershipScene,
-  words: MemberWords,
+  words: MembershipChangeWords,
 ): NodeDecoration {
   const { choice, members, world } = scene;
   const decoration = decorateByMembership(server, scene, words);
@@ -81,9 +81,9 @@ function effectOfDraft(
 }
 
 function decorateByMembership(
-  server: Server,
+  server: RaftServer,
   scene: MembershipScene,
-  words: MemberWords,
+  words: MembershipChangeWords,
 ): NodeDecoration {
   const { node, status } = server;
   const role = wasNeverReached(server) ? null : nonVoterRoleOf(server, scene);
@@ -112,9 +112,9 @@ function decorateByMembership(
 
 /** A server's role in the configuration; null if it is a voter or about to become one. */
 function nonVoterRoleOf(
-  { id, node }: Server,
+  { id, node }: RaftServer,
   { members, change, choice }: MembershipScene,
-): keyof MemberWords['parts'] | null {
+): keyof MembershipChangeWords['parts'] | null {
   const role = membershipRoleOf(members, id);
   if (role !== 'outsider') return role === 'voter' ? null : role;
   const isInChange = choice?.kind !== 'draft' && change?.flat().includes(id) === true;
