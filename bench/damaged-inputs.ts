@@ -2,7 +2,7 @@ import { deflateRawSync } from 'node:zlib';
 import { scenarioToJson } from '../src/teaching/scenarios/scenario-document.js';
 import { seededRandom, RandomPurpose } from '../src/core/simulation/random.js';
 import type { ConsoleApi } from '../src/app/store/console-api.js';
-import { runLinkCodec } from '../src/formats/link-packing.js';
+import { runLinkCodec } from '../src/formats/run-link-codec.js';
 import { openMeasuredTab, startBenchBrowser } from './bench-browser.js';
 import type { Measurement } from './measurements.js';
 import { buildRunWithCommands } from './link-length.js';

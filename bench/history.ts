@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { Run } from '../src/core/history/run.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../src/core/simulation/command.js';
 import { nextEventAt } from '../src/core/simulation/world.js';
-import { layOutTermSegments } from '../src/app/diagrams/timeline/band-segments.js';
+import { layOutTermSegments } from '../src/app/diagrams/timeline/term-segments.js';
 import {
   createTimeScale,
   timelineLengthFor,

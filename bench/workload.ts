@@ -1,4 +1,4 @@
-import { advanceWorldOneEvent } from '../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../src/core/simulation/advance-world.js';
 import { applyUserCommand } from '../src/core/simulation/apply-command.js';
 import { nextEventAt, type World } from '../src/core/simulation/world.js';
 import { cpuTimeMicros, median } from './measurements.js';

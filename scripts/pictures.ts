@@ -3,7 +3,7 @@ import { env } from 'node:process';
 import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import { expectationDeadline } from '../src/teaching/scenarios/expectation.js';
-import { expectationsFromMetadata, loadScenario } from '../src/teaching/scenarios/library.js';
+import { expectationsFromMetadata, loadScenario } from '../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../src/teaching/scenarios/scenario-names.js';
 import { findChromium, launchOptions } from './browser.mjs';
 

@@ -9,7 +9,7 @@ import {
   renderRecordedRunPage,
   renderScenarioPage,
   type LessonLinkPreviewTexts,
-} from '../../src/node/cli/page-html.js';
+} from '../../src/node/cli/link-preview-pages.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 
 const LESSONS_FOLDER = 'src/teaching/scenarios/lessons';

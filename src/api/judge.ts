@@ -1,6 +1,11 @@
-import { listValidator, objectValidator, boundedStringValidator, type Validator } from '../core/history/validators.js';
+import {
+  listValidator,
+  objectValidator,
+  boundedStringValidator,
+  type Validator,
+} from '../core/history/json-validators.js';
 import { fileProblemWords } from '../i18n/catalogs/file-problems.js';
-import { formatFinding, traceFindingWords } from '../i18n/catalogs/judge.js';
+import { formatFinding, traceFindingWords } from '../i18n/catalogs/trace-findings.js';
 import { judgeTrace } from '../external/judge/judge-trace.js';
 import { parseTrace } from '../external/traces/parse-trace.js';
 import type { TraceFileLocation } from '../external/traces/trace.js';

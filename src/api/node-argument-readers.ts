@@ -11,8 +11,8 @@ import {
   validatorWithDefault,
   integerRangeValidator,
   type Validator,
-} from '../core/history/validators.js';
-import { MAX_TERM } from '../core/raft/terms.js';
+} from '../core/history/json-validators.js';
+import { MAX_TERM } from '../core/raft/term-and-role-changes.js';
 import { rejectUnknownFields } from './parse-argument.js';
 import type { Input, NodeOptions, Reply, Request, Send, Time } from './node-input.js';
 
@@ -20,7 +20,10 @@ const anyText = boundedStringValidator(Infinity);
 const anyTexts = listValidator(Infinity, anyText);
 const index = integerRangeValidator(0, Number.MAX_SAFE_INTEGER);
 const term = integerRangeValidator(0, MAX_TERM);
-const log = listValidator(Infinity, objectValidator({ term: integerRangeValidator(1, MAX_TERM), command: anyText }));
+const log = listValidator(
+  Infinity,
+  objectValidator({ term: integerRangeValidator(1, MAX_TERM), command: anyText }),
+);
 const ms = numberRangeValidator(0, Number.MAX_SAFE_INTEGER);
 
 export const nodeOptionsReader: Validator<Required<NodeOptions>> = rejectUnknownFields(
@@ -55,7 +58,12 @@ const rpcReaders: {
   };
 } = {
   '/request_vote': {
-    request: objectValidator({ term, candidateId: anyText, lastLogIndex: index, lastLogTerm: term }),
+    request: objectValidator({
+      term,
+      candidateId: anyText,
+      lastLogIndex: index,
+      lastLogTerm: term,
+    }),
     reply: objectValidator({ term, voteGranted: booleanValidator }),
   },
   '/append_entries': {
@@ -87,7 +95,10 @@ const request = unionValidator<Request>(
   (...args) => path(...args).path,
 );
 
-const send: Validator<Send> = mergeValidators(objectValidator({ to: anyText, sentAt: ms }), request);
+const send: Validator<Send> = mergeValidators(
+  objectValidator({ to: anyText, sentAt: ms }),
+  request,
+);
 
 const reply: Validator<Input> = (value, fieldPath, ctx) => {
   const parts = { kind: literal('reply'), send };

@@ -1,4 +1,8 @@
-import { tryValidate, throwValidationProblems, type Validator } from '../core/history/validators.js';
+import {
+  tryValidate,
+  throwValidationProblems,
+  type Validator,
+} from '../core/history/json-validators.js';
 import { enFileProblems } from '../i18n/en/file-problems.js';
 import { formatFileProblem } from '../i18n/catalogs/file-problems.js';
 

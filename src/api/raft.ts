@@ -2,7 +2,12 @@ import type { StepClockAndTimeouts, RaftInput as StepInput } from '../core/raft/
 import type { RaftNode } from '../core/raft/node.js';
 import { FIGURE_2_RULES } from '../core/raft/rules.js';
 import { step } from '../core/raft/step.js';
-import { crashServer, createRaftServer, startRaftServer, type RaftServer } from '../core/server/server.js';
+import {
+  crashServer,
+  createRaftServer,
+  startRaftServer,
+  type RaftServer,
+} from '../core/server/raft-server.js';
 import { parseArgument } from './parse-argument.js';
 import { inputReader, nodeOptionsReader, timeReader } from './node-argument-readers.js';
 import type { Input, NodeOptions, Reply, Send, Time } from './node-input.js';

@@ -10,9 +10,9 @@ import {
   objectValidator,
   validatorWithDefault,
   integerRangeValidator,
-} from '../core/history/validators.js';
+} from '../core/history/json-validators.js';
 import { configurationOf, termAt } from '../core/raft/node.js';
-import { advanceWorldOneEvent } from '../core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../core/simulation/advance-world.js';
 import { applyUserCommand } from '../core/simulation/apply-command.js';
 import { isInFlight, type Exchange } from '../core/simulation/exchange.js';
 import { SETTING_LIMITS } from '../core/simulation/settings.js';
@@ -22,7 +22,7 @@ import {
   nextEventAt,
   type World as EngineWorld,
 } from '../core/simulation/world.js';
-import type { RaftServer } from '../core/server/server.js';
+import type { RaftServer } from '../core/server/raft-server.js';
 import { rejectUnknownFields, parseArgument } from './parse-argument.js';
 import type { Entry, NodeState } from './node-state.js';
 import { toNodeState } from './to-node-state.js';

@@ -1,4 +1,4 @@
-import { fromBase64Url } from './deflate.js';
+import { fromBase64Url } from './deflate-base64url.js';
 import {
   parseResultLine,
   RESULT_LINE_PREFIX,

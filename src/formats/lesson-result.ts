@@ -1,9 +1,9 @@
-import { loadScenario } from '../teaching/scenarios/library.js';
+import { loadScenario } from '../teaching/scenarios/load-scenario.js';
 import { textInFirstLanguage } from '../teaching/scenarios/lesson-steps.js';
 import { isBuiltInChallenge } from '../teaching/scenarios/scenario-names.js';
 import { playScenario } from '../teaching/scenarios/play-scenario.js';
 import type { TimedCommand } from '../core/simulation/command.js';
-import { fromBase64Url, toBase64Url } from './deflate.js';
+import { fromBase64Url, toBase64Url } from './deflate-base64url.js';
 import { decodeRunLink } from './run-link.js';
 
 /** A submitted result: a line of text with the student, the lesson and the answers. */

@@ -3,13 +3,13 @@ import {
   isJsonObject,
   type ValidationProblem,
   type ValidationResult,
-} from '../core/history/validators.js';
+} from '../core/history/json-validators.js';
 import {
   parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../teaching/scenarios/scenario-document.js';
-import { parseJsonWithDiagnosis } from './json-errors.js';
+import { parseJsonWithDiagnosis } from './diagnose-json-errors.js';
 
 export const MAX_RUN_FILE_BYTES = 5_000_000;
 

@@ -1,11 +1,11 @@
-import type { ValidationProblem, ValidationResult } from '../core/history/validators.js';
+import type { ValidationProblem, ValidationResult } from '../core/history/json-validators.js';
 import {
   parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../teaching/scenarios/scenario-document.js';
-import { deflateToBase64Url, inflateFromBase64Url } from './deflate.js';
-import { runLinkCodec } from './link-packing.js';
+import { deflateToBase64Url, inflateFromBase64Url } from './deflate-base64url.js';
+import { runLinkCodec } from './run-link-codec.js';
 
 /** Maximum number of characters after `#run=`. */
 export const MAX_LINK_LENGTH = 8_000;

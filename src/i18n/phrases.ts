@@ -38,7 +38,10 @@ export interface PhraseTemplates<Key extends string = string> {
  */
 const PLACEHOLDER = /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g;
 
-export function formatPhrase(table: PhraseTemplates, { text: key, values: untyped }: Phrase): string {
+export function formatPhrase(
+  table: PhraseTemplates,
+  { text: key, values: untyped }: Phrase,
+): string {
   const values = untyped as Readonly<Record<string, PlaceholderValue>>;
   const template = table.texts[key];
   const text = (template ?? key).replace(
@@ -73,7 +76,10 @@ export const formatPhrases = (table: PhraseTemplates, phrases: readonly Phrase[]
   phrases.map((item) => formatPhrase(table, item)).join(table.grammar.gap);
 
 /** The first phrase is the title; the others are its reasons. */
-export function formatHeadline(table: PhraseTemplates, [title, ...reasons]: readonly Phrase[]): Headline {
+export function formatHeadline(
+  table: PhraseTemplates,
+  [title, ...reasons]: readonly Phrase[],
+): Headline {
   return {
     title: title === undefined ? '' : formatPhrase(table, title),
     ...(reasons.length > 0 && { why: formatPhrases(table, reasons) }),

@@ -1,5 +1,5 @@
-import { enAnnouncements } from '../../src/i18n/en/announcements.js';
-import { zhAnnouncements } from '../../src/i18n/zh/announcements.js';
+import { enAnnouncements } from '../../src/i18n/en/screen-reader-announcements.js';
+import { zhAnnouncements } from '../../src/i18n/zh/screen-reader-announcements.js';
 import { zh } from '../../src/i18n/zh/words.js';
 import { factPattern, words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';

@@ -1,4 +1,4 @@
-import { enVotesAndLogMarks } from '../../src/i18n/en/log.js';
+import { enVotesAndLogMarks } from '../../src/i18n/en/votes-and-log-marks.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
 import { clientReplyText, logCellName, nodeName } from './support/accessible-names.js';
@@ -107,7 +107,9 @@ test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', as
   await expect(ballots).toContainText(enVotesAndLogMarks.votes.won(leader));
   await expect(
     ballots.getByRole('img', {
-      name: textPattern(enVotesAndLogMarks.votes.cell(ANY_VALUE, leader, enVotesAndLogMarks.votes.states.counted)),
+      name: textPattern(
+        enVotesAndLogMarks.votes.cell(ANY_VALUE, leader, enVotesAndLogMarks.votes.states.counted),
+      ),
     }),
   ).toHaveCount(needed);
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { savePresenterMode } from '../../src/app/features/presenter/presenter-mode-storage.js';
-import { keepPresenterWindowForReload } from '../../src/app/features/presenter/window-lifecycle.js';
+import { keepPresenterWindowForReload } from '../../src/app/features/presenter/presenter-window-lifecycle.js';
 import { saveDraftPlaylist } from '../../src/app/features/presenter/playlist-storage.js';
 import { saveChallengeScore } from '../../src/app/features/scenarios/challenge-scores.js';
 import {
@@ -11,7 +11,7 @@ import {
   resetLessonProgress,
   saveFreeTextAnswer,
 } from '../../src/app/features/lesson/progress-storage.js';
-import { syncRunWithBrowser } from '../../src/app/features/share/run-persistence.js';
+import { syncRunWithBrowser } from '../../src/app/features/share/run-url-and-storage-sync.js';
 import { readPreferences, writePreferences } from '../../src/app/store/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { openTraceFiles } from '../../src/app/store/open-traces.js';

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { runJudgeCommand } from '../../src/node/cli/judge.js';
+import { runJudgeCommand } from '../../src/node/cli/judge-command.js';
 import type { CliOutput } from '../../src/node/cli/output.js';
-import { runScenarioCommand } from '../../src/node/cli/scenario.js';
-import { runModelCheckCommand } from '../../src/node/cli/survives.js';
-import { LESSON_NAMES } from '../../src/teaching/scenarios/lessons.js';
+import { runScenarioCommand } from '../../src/node/cli/scenario-command.js';
+import { runModelCheckCommand } from '../../src/node/cli/model-check-command.js';
+import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { identityRecord, putRecord, stateRecord, writeWal } from '../node/etcd/wal-writer.js';
 import { createTempFolder } from '../node/http/in-process-cluster.js';

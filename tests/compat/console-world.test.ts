@@ -4,7 +4,7 @@ import { createRaftarium } from '../../src/app/store/store.js';
 import { CAPABILITY_NAMES } from '../../src/core/raft/capabilities.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Origin } from '../../src/core/simulation/world.js';
-import { loadScenario } from '../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { FieldNames } from './field-names.js';
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { BugName } from '../../src/core/edits/bugs.js';
-import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import { createWorld, nextEventAt } from '../../src/core/simulation/world.js';
 import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
-import { loadScenario } from '../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { FieldNames } from './field-names.js';
 

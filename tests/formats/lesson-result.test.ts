@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario, scenarioToJson } from '../../src/teaching/scenarios/scenario-document.js';
-import { loadScenario } from '../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { encodeRunLink } from '../../src/formats/run-link.js';
 import {
   parseResultLine,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
-import type { RaftServer } from '../../src/core/server/server.js';
+import type { RaftServer } from '../../src/core/server/raft-server.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { openRunDocument } from '../../src/app/store/run-document.js';
 import { createRaftarium } from '../../src/app/store/store.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatFactHeadline } from '../../src/i18n/headlines.js';
+import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
 import type { Language } from '../../src/i18n/languages.js';
 import type { Fact, CommandRefusalReason } from '../../src/core/simulation/facts.js';
 import { DEFAULT_SETTINGS } from '../../src/core/simulation/settings.js';

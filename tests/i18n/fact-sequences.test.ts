@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createFirstMoment, nextMoment } from '../../src/core/history/moment.js';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
-import { factHeadlinePhrases, formatFactHeadline } from '../../src/i18n/headlines.js';
-import { commandInSentence, shortCommand } from '../../src/i18n/short-forms.js';
+import { factHeadlinePhrases, formatFactHeadline } from '../../src/i18n/format-headlines.js';
+import { commandInSentence, shortCommand } from '../../src/i18n/short-command-formats.js';
 import type { Language } from '../../src/i18n/languages.js';
-import { storyWords } from '../../src/i18n/catalogs/feed.js';
+import { storyWords } from '../../src/i18n/catalogs/story.js';
 import { PAPER_SECTION_BY_RULE } from '../../src/core/raft/facts.js';
 import { FIGURE_2_RULES } from '../../src/core/raft/rules.js';
 import type { Fact } from '../../src/core/simulation/facts.js';

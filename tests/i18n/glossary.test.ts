@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { glossaryWords, formatPaperReference } from '../../src/i18n/catalogs/glossary.js';
 import { LANGUAGE_NAMES, type Language } from '../../src/i18n/languages.js';
-import { GLOSSARY_PAPER_REFERENCES, type GlossaryId } from '../../src/i18n/glossary-sources.js';
+import {
+  GLOSSARY_PAPER_REFERENCES,
+  type GlossaryId,
+} from '../../src/i18n/glossary-paper-references.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../src/core/safety/check-safety.js';
 import { RULE_PRESETS } from '../../src/core/simulation/settings.js';
 import { TestRun } from '../support/test-run.js';

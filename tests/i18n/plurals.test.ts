@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { classifySituation } from '../../src/teaching/explain/cluster-situation.js';
+import { classifySituation } from '../../src/teaching/explain/classify-cluster-situation.js';
 import { en } from '../../src/i18n/en/words.js';
-import { formatFactHeadline, formatSituationHeadline } from '../../src/i18n/headlines.js';
+import { formatFactHeadline, formatSituationHeadline } from '../../src/i18n/format-headlines.js';
 import { formatPhrase, type PhraseTemplates } from '../../src/i18n/phrases.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { TestRun } from '../support/test-run.js';
@@ -38,7 +38,8 @@ const ones: object = new Proxy(
   },
 );
 
-const isTextTable = (value: object): value is PhraseTemplates => 'grammar' in value && 'texts' in value;
+const isTextTable = (value: object): value is PhraseTemplates =>
+  'grammar' in value && 'texts' in value;
 
 /** All texts in a part of the language files, with 1 for each number. */
 function* textsWithCountOne(part: unknown, path: string): Generator<readonly [string, string]> {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { languages } from '../support/languages.js';
 import { factPattern, situationPattern, words } from '../support/words.js';
-import { formatFactHeadline } from '../../src/i18n/headlines.js';
+import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
 
 it('factPattern matches a headline by its key and any given values', () => {
   const fact = { kind: 'applied', rule: 'all-servers-1', node: 'S2', from: 0, to: 3 } as const;

@@ -84,7 +84,13 @@ function commandFor(run: TestRun, [kind, pick]: CapabilityUse): SimulationComman
     case 'read':
       return { do: 'request', to, command: 'GET x' };
     case 'add':
-      return { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'ADD n 1', client, sequence: last + 1 };
+      return {
+        do: 'request',
+        to: CURRENT_LEADER_ALIAS,
+        command: 'ADD n 1',
+        client,
+        sequence: last + 1,
+      };
     case 'retry':
       return { do: 'request', to: id, command: 'ADD n 1', client, sequence: last };
     case 'transfer':

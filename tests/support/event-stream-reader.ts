@@ -1,5 +1,5 @@
 import { get, type IncomingMessage } from 'node:http';
-import type { NodeStepEvent } from '../../src/core/server/event-stream.js';
+import type { NodeStepEvent } from '../../src/core/server/node-step-event.js';
 
 export interface EventStreamReader {
   /** Events received so far. */

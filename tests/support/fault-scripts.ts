@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { membersOf } from '../../src/core/raft/configuration.js';
 import { configurationOf } from '../../src/core/raft/node.js';
-import type { RaftServer } from '../../src/core/server/server.js';
+import type { RaftServer } from '../../src/core/server/raft-server.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../src/core/simulation/command.js';
 import { EXCHANGE_TIMEOUT_MS, isInFlight } from '../../src/core/simulation/exchange.js';
 import { DEFAULT_SETTINGS, type NumberRange } from '../../src/core/simulation/settings.js';

@@ -1,7 +1,7 @@
 import { Log } from '../../src/core/raft/log.js';
 import type { Entry, NodeId, RaftNode } from '../../src/core/raft/node.js';
 import { applyKvCommand, EMPTY_KV_STATE } from '../../src/core/kv/machine.js';
-import type { ReplicatedState } from '../../src/core/server/replicated-state.js';
+import type { ReplicatedState } from '../../src/core/server/state-machine-state.js';
 import type { World } from '../../src/core/simulation/world.js';
 
 class InvariantError extends Error {

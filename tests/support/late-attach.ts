@@ -1,5 +1,5 @@
 import type { NodeId } from '../../src/core/raft/node.js';
-import type { NodeStepEvent } from '../../src/core/server/event-stream.js';
+import type { NodeStepEvent } from '../../src/core/server/node-step-event.js';
 import { findServer, type World } from '../../src/core/simulation/world.js';
 import type { EventArrival } from './simulated-processes.js';
 

@@ -1,5 +1,5 @@
 import type { Moment } from '../../src/core/history/moment.js';
-import { MIN_DISPLAY_DELAY_MS } from '../../src/external/live/display-delay.js';
+import { MIN_DISPLAY_DELAY_MS } from '../../src/external/live/display-delay-estimator.js';
 import { LiveRun } from '../../src/external/live/live-run.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import { DEFAULT_SETTINGS } from '../../src/core/simulation/settings.js';

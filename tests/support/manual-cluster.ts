@@ -13,7 +13,7 @@ import {
   createRaftServer,
   startRaftServer,
   type RaftServer,
-} from '../../src/core/server/server.js';
+} from '../../src/core/server/raft-server.js';
 import { createWorld, type World } from '../../src/core/simulation/world.js';
 
 /** A message in flight: a request, or the reply to it. */
@@ -115,7 +115,9 @@ export class ManualCluster {
   }
 
   restart(id: NodeId): void {
-    this.#replaceServer(startRaftServer(this.#server(id), this.#at(this.#world.time + 1), this.#rules));
+    this.#replaceServer(
+      startRaftServer(this.#server(id), this.#at(this.#world.time + 1), this.#rules),
+    );
   }
 
   #step(id: NodeId, input: Parameters<typeof stepServer>[1], now = this.#world.time + 1) {

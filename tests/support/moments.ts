@@ -36,6 +36,9 @@ export function applyUserCommand(moment: Moment, command: SimulationCommand): Mo
 }
 
 /** The marks of one kind on a timeline. */
-export function marksOf({ marks }: RunTimeline, kind: TimelineMarkKind): readonly TimelineEventMark[] {
+export function marksOf(
+  { marks }: RunTimeline,
+  kind: TimelineMarkKind,
+): readonly TimelineEventMark[] {
   return [...(marks[TIMELINE_MARK_KINDS.indexOf(kind)] ?? [])];
 }

@@ -89,7 +89,10 @@ export function leaderWith(
 export function stepNode(
   node: RaftNode,
   input: RaftInput,
-  { at = AT, rules = FIGURE_2_RULES }: { readonly at?: StepClockAndTimeouts; readonly rules?: Rules } = {},
+  {
+    at = AT,
+    rules = FIGURE_2_RULES,
+  }: { readonly at?: StepClockAndTimeouts; readonly rules?: Rules } = {},
 ): StepResult {
   return step(node, input, at, rules);
 }

@@ -1,7 +1,10 @@
 import * as fc from 'fast-check';
-import type { RunWithSavedView } from '../../src/core/history/run-file.js';
+import type { RunWithSavedView } from '../../src/core/history/run-file-json.js';
 import type { Moment } from '../../src/core/history/moment.js';
-import type { ValidationProblem, ValidationResult } from '../../src/core/history/validators.js';
+import type {
+  ValidationProblem,
+  ValidationResult,
+} from '../../src/core/history/json-validators.js';
 import { Run } from '../../src/core/history/run.js';
 import { formatFileProblem, fileProblemWords } from '../../src/i18n/catalogs/file-problems.js';
 import { parseKvCommand } from '../../src/core/kv/command.js';

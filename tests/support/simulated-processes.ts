@@ -6,9 +6,9 @@ import type {
   NodeStepEvent,
   NodeStepEventInput,
   NodeStepEventRequest,
-} from '../../src/core/server/event-stream.js';
-import type { RaftServer } from '../../src/core/server/server.js';
-import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
+} from '../../src/core/server/node-step-event.js';
+import type { RaftServer } from '../../src/core/server/raft-server.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { CLIENT_SENDER_ID, type Exchange } from '../../src/core/simulation/exchange.js';

@@ -1,4 +1,4 @@
-import type { RunWithSavedView } from '../../src/core/history/run-file.js';
+import type { RunWithSavedView } from '../../src/core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
 import type { UserCommandAtEvent } from '../../src/core/history/run-source.js';
 import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
@@ -7,8 +7,8 @@ import {
   initialSafetyState,
   type SafetyCheckerState,
 } from '../../src/core/safety/check-safety.js';
-import type { RaftServer } from '../../src/core/server/server.js';
-import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
+import type { RaftServer } from '../../src/core/server/raft-server.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';

@@ -1,9 +1,9 @@
 import { divergesFromCorrectRaft } from '../../src/teaching/explain/replay-without-bugs.js';
 import type { Origin, World } from '../../src/core/simulation/world.js';
 import { createWorld, nextEventAt } from '../../src/core/simulation/world.js';
-import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import { judgeTrace, type TraceVerdict } from '../../src/external/judge/judge-trace.js';
-import { runGeneratorToEnd } from '../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../src/core/util/progress-generators.js';
 import { prepareTraceReplay } from '../../src/external/trace-replay/moment-builder.js';
 import { parseTrace, type TraceInputFile } from '../../src/external/traces/parse-trace.js';
 import type { Trace } from '../../src/external/traces/trace.js';

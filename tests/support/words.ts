@@ -1,36 +1,40 @@
-import { enStory } from '../../src/i18n/en/feed.js';
+import { enStory } from '../../src/i18n/en/story.js';
 import { enCapabilityLabels } from '../../src/i18n/en/capability-labels.js';
-import { enMembershipChange } from '../../src/i18n/en/members.js';
-import { enVotesAndLogMarks } from '../../src/i18n/en/log.js';
-import { enNodeInspector } from '../../src/i18n/en/inspector.js';
-import { enClientStatus } from '../../src/i18n/en/clients.js';
+import { enMembershipChange } from '../../src/i18n/en/membership-change.js';
+import { enVotesAndLogMarks } from '../../src/i18n/en/votes-and-log-marks.js';
+import { enNodeInspector } from '../../src/i18n/en/node-inspector.js';
+import { enClientStatus } from '../../src/i18n/en/client-status.js';
 import { readFileSync } from 'node:fs';
 import { enBranches } from '../../src/i18n/en/branches.js';
 import { enCauses } from '../../src/i18n/en/causes.js';
 import { enExpectations } from '../../src/i18n/en/expectations.js';
 import { enPseudocode } from '../../src/i18n/en/pseudocode.js';
-import { enFaultControls } from '../../src/i18n/en/faults.js';
+import { enFaultControls } from '../../src/i18n/en/fault-controls.js';
 import { enGlossary } from '../../src/i18n/en/glossary.js';
 import { enHelp } from '../../src/i18n/en/help.js';
-import { enTraceFindings } from '../../src/i18n/en/judge.js';
+import { enTraceFindings } from '../../src/i18n/en/trace-findings.js';
 import { enBugLab } from '../../src/i18n/en/bug-lab.js';
-import { enLessonUi } from '../../src/i18n/en/lesson.js';
-import { enLiveCluster } from '../../src/i18n/en/attached.js';
+import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
+import { enLiveCluster } from '../../src/i18n/en/live-cluster.js';
 import { en } from '../../src/i18n/en/words.js';
-import { enPictureExport } from '../../src/i18n/en/export.js';
+import { enPictureExport } from '../../src/i18n/en/picture-export.js';
 import { enPredict } from '../../src/i18n/en/predict.js';
 import { enPresenter } from '../../src/i18n/en/presenter.js';
 import { enFileProblems } from '../../src/i18n/en/file-problems.js';
 import { enViolationProof } from '../../src/i18n/en/violation-proof.js';
 import { enTraceReport } from '../../src/i18n/en/trace-report.js';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
-import { enClusterSetup } from '../../src/i18n/en/settings.js';
+import { enClusterSetup } from '../../src/i18n/en/cluster-setup.js';
 import { enShare } from '../../src/i18n/en/share.js';
 import { enNodeKnowledge } from '../../src/i18n/en/node-knowledge.js';
 import { enSpaceTime } from '../../src/i18n/en/space-time.js';
 import { enMessageDescriptions } from '../../src/i18n/en/message-descriptions.js';
 import { enMessageDetails } from '../../src/i18n/en/message-details.js';
-import type { FactPhrase, SituationPhrase, ViolationPhrase } from '../../src/i18n/headlines.js';
+import type {
+  FactPhrase,
+  SituationPhrase,
+  ViolationPhrase,
+} from '../../src/i18n/format-headlines.js';
 import type { GreetingPhrase } from '../../src/i18n/describe/greeting.js';
 import { formatPhrase, type PhraseTemplates } from '../../src/i18n/phrases.js';
 import { ANY_VALUE, textPattern } from './text-pattern.js';

@@ -1,4 +1,4 @@
-import type { SituationPhrase } from '../../src/i18n/headlines.js';
+import type { SituationPhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { configurationIn, hasSameIds, isQuorum } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';

@@ -31,7 +31,8 @@ for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
     worlds.flatMap(({ event, events }) => event.facts.map(({ kind }) => [kind, events] as const)),
   );
   for (const [kind, effect] of last) {
-    for (const { event, leads, ends } of buildEventCausalChain(cached, 0, effect, kind)?.steps ?? []) {
+    for (const { event, leads, ends } of buildEventCausalChain(cached, 0, effect, kind)?.steps ??
+      []) {
       const passed = (to: number) => (worlds[to]?.time ?? NaN) - (worlds[event]?.time ?? NaN);
       const texts = leads.map((lead) => causePhrase(lead, passed(lead.to)));
       if (ends !== null && event > 0) texts.push(phrase(`ends: ${ends}`, {}));

@@ -1,4 +1,4 @@
-import type { CausalStateKind } from '../../src/teaching/explain/cause-search.js';
+import type { CausalStateKind } from '../../src/teaching/explain/cause-searcher.js';
 import type { ChainEndReason } from '../../src/teaching/explain/causal-chain.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';

@@ -1,4 +1,4 @@
-import type { ViolationPhrase } from '../../src/i18n/headlines.js';
+import type { ViolationPhrase } from '../../src/i18n/format-headlines.js';
 import type {
   SafetyArgumentPhrase,
   ProofStepPhrase,

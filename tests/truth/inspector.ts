@@ -1,4 +1,4 @@
-import { enNodeInspector } from '../../src/i18n/en/inspector.js';
+import { enNodeInspector } from '../../src/i18n/en/node-inspector.js';
 import type { RaftNode } from '../../src/core/raft/node.js';
 import { step } from '../../src/core/raft/step.js';
 import { rulesOf, findServer, stepTimeFor } from '../../src/core/simulation/world.js';
@@ -6,7 +6,7 @@ import {
   describePendingRead,
   describeSnapshotStorage,
   describeCapabilityStatus,
-} from '../../src/app/features/inspector/capability-status.js';
+} from '../../src/app/features/inspector/describe-capability-status.js';
 import { claimSentence, splitSentences, type Claim } from './claims.js';
 import { configurationIn, isQuorum, termIn } from './paper-rules.js';
 import type { Scene } from './scene.js';
@@ -19,7 +19,9 @@ export function inspectorTexts({ after, actor, now }: Scene): readonly string[] 
     ...Object.values(describeCapabilityStatus(enNodeInspector, after, node, now)).filter(
       (text) => text !== null,
     ),
-    ...(node.leadership?.beyond?.reads ?? []).map((read) => describePendingRead(enNodeInspector, read)),
+    ...(node.leadership?.beyond?.reads ?? []).map((read) =>
+      describePendingRead(enNodeInspector, read),
+    ),
     describeSnapshotStorage(enNodeInspector, after, node),
   ];
 }

@@ -1,9 +1,9 @@
 import type {
   RpcCheckPhrase,
   ExpectedReplyPhrase,
-} from '../../src/i18n/describe/message-details.js';
+} from '../../src/i18n/describe/rpc-checks-and-replies.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
-import { advanceWorldOneEvent } from '../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import type { World } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
 import { entryIn, isLogBehind, isSameEntry, termIn } from './paper-rules.js';

@@ -1,4 +1,4 @@
-import type { FactPhrase } from '../../src/i18n/headlines.js';
+import type { FactPhrase } from '../../src/i18n/format-headlines.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
 import type { Claim } from './claims.js';
 import type { Scene } from './scene.js';

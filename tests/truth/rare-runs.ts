@@ -1,6 +1,6 @@
 import type { LineEdits } from '../../src/core/edits/editable-lines.js';
 import type { Entry } from '../../src/core/raft/node.js';
-import type { DiskContents } from '../../src/core/server/server.js';
+import type { DiskContents } from '../../src/core/server/raft-server.js';
 import {
   ELECT_S1_COMMAND,
   runSetupOfRepro,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { SavedRunReplayer } from '../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../src/core/history/saved-run-replayer.js';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
-import { loadScenario } from '../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import type { ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
 

@@ -1,6 +1,6 @@
 import type { Configuration } from '../../src/core/raft/configuration.js';
 import type { RaftNode, NodeId } from '../../src/core/raft/node.js';
-import type { RaftServer } from '../../src/core/server/server.js';
+import type { RaftServer } from '../../src/core/server/raft-server.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
 import type { World } from '../../src/core/simulation/world.js';

@@ -1,6 +1,6 @@
-import type { SituationPhrase } from '../../src/i18n/headlines.js';
+import type { SituationPhrase } from '../../src/i18n/format-headlines.js';
 import type { Log } from '../../src/core/raft/node.js';
-import type { RaftServer } from '../../src/core/server/server.js';
+import type { RaftServer } from '../../src/core/server/raft-server.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
 import { configurationIn, isQuorum, majorityOf } from './paper-rules.js';

@@ -1,19 +1,22 @@
-import { latestWriteStatus } from '../../src/teaching/explain/latest-write.js';
-import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/figure-2.js';
-import { lineExecutionForFacts } from '../../src/teaching/explain/pseudocode.js';
+import { latestWriteStatus } from '../../src/teaching/explain/latest-write-status.js';
+import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode-procedures.js';
+import { lineExecutionForFacts } from '../../src/teaching/explain/pseudocode-line.js';
 import { findCapabilityDecision } from '../../src/teaching/explain/capability-predictions.js';
 import { expectedReplyOutcome } from '../../src/teaching/explain/reply-outcome.js';
-import { classifySituation } from '../../src/teaching/explain/cluster-situation.js';
-import { listRpcRuleChecks } from '../../src/teaching/explain/rpc-decision.js';
+import { classifySituation } from '../../src/teaching/explain/classify-cluster-situation.js';
+import { listRpcRuleChecks } from '../../src/teaching/explain/rpc-rule-checks.js';
 import { explainUncommittedEntry } from '../../src/teaching/explain/uncommitted-reason.js';
 import { enPseudocode } from '../../src/i18n/en/pseudocode.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
 import { en } from '../../src/i18n/en/words.js';
 import { greetingPhrases } from '../../src/i18n/describe/greeting.js';
-import { rpcCheckPhrase, expectedReplyPhrase } from '../../src/i18n/describe/message-details.js';
+import {
+  rpcCheckPhrase,
+  expectedReplyPhrase,
+} from '../../src/i18n/describe/rpc-checks-and-replies.js';
 import { enUncommittedEntry } from '../../src/i18n/en/uncommitted-entry.js';
 import { uncommittedEntryPhrases } from '../../src/i18n/describe/uncommitted-entry.js';
-import { factHeadlinePhrases, situationHeadlinePhrases } from '../../src/i18n/headlines.js';
+import { factHeadlinePhrases, situationHeadlinePhrases } from '../../src/i18n/format-headlines.js';
 import type { Phrase, PhraseTemplates } from '../../src/i18n/phrases.js';
 import { PAPER_SECTION_BY_RULE } from '../../src/core/raft/facts.js';
 import type { Claim } from './claims.js';

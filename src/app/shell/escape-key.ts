@@ -1,7 +1,7 @@
 import type { AppState } from '../store/app-state.js';
-import { currentPageMode, type PageMode } from '../store/modes.js';
+import { currentPageMode, type PageMode } from '../store/page-modes.js';
 import type { Raftarium } from '../store/store.js';
-import { canExitPageMode } from './can-exit.js';
+import { canExitPageMode } from './can-exit-page-mode.js';
 
 /** Some clickers send Escape. In front of a class, it leaves only these modes, so the lecture is never lost. */
 const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set(['sheet', 'tool', 'viewpoint', 'detour']);
@@ -14,7 +14,10 @@ export function handleEscapeKey(raftarium: Raftarium): void {
     raftarium.highlightCauses(null);
     raftarium.selectTab(state.baseTab);
     raftarium.setPanelExpanded(false);
-  } else if (canExitPageMode(state) && (!state.presenting || BRIEF_MODES.has(currentPageMode(state)))) {
+  } else if (
+    canExitPageMode(state) &&
+    (!state.presenting || BRIEF_MODES.has(currentPageMode(state)))
+  ) {
     raftarium.exit();
   }
 }

@@ -3,7 +3,7 @@ import { LessonStepTrack } from '../features/lesson/lazy.js';
 import { ActionBar } from '../features/actions/action-bar.js';
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../store/app-state.js';
-import { isRunCoveredBySheet } from '../store/modes.js';
+import { isRunCoveredBySheet } from '../store/page-modes.js';
 import { CapabilityComparison } from '../features/capabilities/lazy.js';
 import { partsHiddenByLesson, useWords, useAppState } from '../ui/app-context.js';
 import { GlossaryTooltipLoader } from './glossary-tooltip-loader.js';
@@ -16,7 +16,7 @@ import { TopBar } from './top-bar.js';
 import { LogView } from './log-view.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
 import { MainView } from './main-view.js';
-import { ActiveDialog } from './dialogs.js';
+import { ActiveDialog } from './active-dialog.js';
 
 /** The page for windows of any size: its regions, and the dialogs above them. `layout.css` positions them. */
 export function Page() {

@@ -9,16 +9,16 @@ import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { RunTitle } from '../features/scenarios/index.js';
 import { useScenarioWords } from '../features/scenarios/words.js';
 import { ActionBar } from '../features/actions/action-bar.js';
-import { ServerActionMenus } from '../features/actions/server-menus.js';
+import { ServerActionMenus } from '../features/actions/server-action-menus.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
-import { PageModeBar } from './mode-bar.js';
+import { PageModeBar } from './page-mode-bar.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
 import { PlaybackBar } from '../features/playback/playback-bar.js';
 import { currentBookmarkCaption, nextBookmarkAfter } from '../features/presenter/bookmarks.js';
 import {
   keepPresenterWindowForReload,
   mirrorStyleSheets,
-} from '../features/presenter/window-lifecycle.js';
+} from '../features/presenter/presenter-window-lifecycle.js';
 import { NextPlaylistItemTitle } from '../features/presenter/playlist-view.js';
 import { PresenterNotes } from '../features/presenter/presenter-notes.js';
 import { isAtScenarioBoundary } from '../features/presenter/lecture-runner.js';

@@ -1,12 +1,12 @@
 import { findServer } from '../../core/simulation/world.js';
-import { isRunPausedBySheet } from '../store/modes.js';
+import { isRunPausedBySheet } from '../store/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLinkCut } from '../features/actions/toggle-link.js';
-import { playbackActionForKey, type PlaybackTarget } from '../features/playback/player.js';
-import { startRunWithNewSeed } from '../features/settings/new-run.js';
+import { playbackActionForKey, type PlaybackTarget } from '../features/playback/playback-keys.js';
+import { startRunWithNewSeed } from '../features/settings/start-run-with-new-seed.js';
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
 import { handleEscapeKey } from './escape-key.js';
-import { isAwaitingQuizAnswer } from '../ui/awaits-answer.js';
+import { isAwaitingQuizAnswer } from '../ui/is-awaiting-quiz-answer.js';
 import { loadPresenter } from '../features/presenter/lazy.js';
 import { loadCauses } from '../features/causes/lazy.js';
 import { loadFaults } from '../features/faults/lazy.js';

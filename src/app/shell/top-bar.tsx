@@ -1,7 +1,7 @@
 import { Menu } from 'lucide-react';
 import { Suspense } from 'react';
 import { OpenFullPageLink } from '../features/embed/lazy.js';
-import { openPresenterWindow } from '../features/presenter/window-lifecycle.js';
+import { openPresenterWindow } from '../features/presenter/presenter-window-lifecycle.js';
 import { ShareMenu } from '../features/share/share-menu.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { BrandLogo, ZhongIcon } from '../ui/icons.js';
@@ -9,7 +9,7 @@ import { isEmbedded } from '../ui/is-embedded.js';
 import { MenuButton } from '../ui/menu.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { AppearanceSettings } from './appearance-settings.js';
-import { PageModeBar } from './mode-bar.js';
+import { PageModeBar } from './page-mode-bar.js';
 
 /** One door for each feature, and Exit. `top-bar.css` moves the doors that do not fit into ☰. */
 export function TopBar() {

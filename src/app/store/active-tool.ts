@@ -1,5 +1,5 @@
 import { isOnDetour } from './detour.js';
-import type { PlayheadController } from './run-cursor.js';
+import type { PlayheadController } from './playhead-controller.js';
 import { lessonToolOf, type Tool } from './app-state.js';
 
 /** Null clears the tool. A lesson is suspended while another tool is active, and resumes afterwards. */

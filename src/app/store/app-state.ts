@@ -4,20 +4,20 @@ import type {
   DecisionOutcome,
   PredictionQuestion,
 } from '../../teaching/explain/prediction-question.js';
-import type { ValidationProblem } from '../../core/history/validators.js';
+import type { ValidationProblem } from '../../core/history/json-validators.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { Run } from '../../core/history/run.js';
-import type { NodePerspectiveGetter } from '../../teaching/explain/node-view.js';
+import type { NodePerspectiveGetter } from '../../teaching/explain/node-perspective.js';
 import type { CausalChain } from '../../teaching/explain/causal-chain.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
-import type { ClientReply } from '../../core/server/server.js';
+import type { ClientReply } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
 import type { Preferences } from './preferences.js';
 import type { Playhead } from './playhead.js';
-import type { LiveClusterSource } from './live-source.js';
+import type { LiveClusterSource } from './live-cluster-source.js';
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
@@ -258,5 +258,7 @@ export const lessonProgressOf = (tool: Tool | null): LessonProgress | undefined 
 export const predictionStateOf = (tool: Tool | null): PredictionState | undefined =>
   tool?.name === 'predict' ? tool.prediction : undefined;
 
-export const plannedPartitionGroupsOf = (tool: Tool | null): readonly (readonly NodeId[])[] | undefined =>
+export const plannedPartitionGroupsOf = (
+  tool: Tool | null,
+): readonly (readonly NodeId[])[] | undefined =>
   tool?.name === 'partition' ? tool.groups : undefined;

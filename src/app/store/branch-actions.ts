@@ -1,4 +1,4 @@
-import type { PlayheadController } from './run-cursor.js';
+import type { PlayheadController } from './playhead-controller.js';
 import type { ViewActions } from './view-actions.js';
 import { lessonToolOf, type DetourStart } from './app-state.js';
 

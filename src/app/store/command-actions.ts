@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../core/simulation/command.js';
 import { isOnDetour, isScriptedRun, detourStartAt } from './detour.js';
-import type { PlayheadController } from './run-cursor.js';
+import type { PlayheadController } from './playhead-controller.js';
 import { setActiveTool } from './active-tool.js';
 import type { ClientRequestStatus, Tool } from './app-state.js';
 

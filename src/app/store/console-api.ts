@@ -1,5 +1,5 @@
 import { commandSchemaFor } from '../../core/history/run-schema.js';
-import { tryValidate } from '../../core/history/validators.js';
+import { tryValidate } from '../../core/history/json-validators.js';
 import { enFileProblems } from '../../i18n/en/file-problems.js';
 import { formatFileProblem } from '../../i18n/catalogs/file-problems.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';

@@ -1,4 +1,4 @@
-import type { RaftServer } from '../../core/server/server.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
 import type { World } from '../../core/simulation/world.js';
 
 const TIMER_FIELDS = new Set(['electionTimer', 'heartbeatTimer', 'retryTimer', 'leaderHeardAt']);

@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { AppState } from './app-state.js';
 import type { BranchActions } from './branch-actions.js';
 import type { createCommandActions } from './command-actions.js';
-import { currentPageMode, countActivePageModes, type PageMode } from './modes.js';
+import { currentPageMode, countActivePageModes, type PageMode } from './page-modes.js';
 import type { createOpenRunActions } from './open-run-actions.js';
 import type { ViewActions } from './view-actions.js';
 

@@ -1,10 +1,10 @@
 import { Run } from '../../core/history/run.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { Origin } from '../../core/simulation/world.js';
-import type { PlayheadController } from './run-cursor.js';
+import type { PlayheadController } from './playhead-controller.js';
 import type { Playhead } from './playhead.js';
 import type { RunPosition } from './app-state.js';
-import type { LiveClusterSource } from './live-source.js';
+import type { LiveClusterSource } from './live-cluster-source.js';
 
 /** Actions that open another run or real nodes, and that return to the previous run. */
 export function createOpenRunActions(cursor: PlayheadController) {

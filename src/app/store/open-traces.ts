@@ -1,7 +1,10 @@
-import type { ValidationProblem } from '../../core/history/validators.js';
+import type { ValidationProblem } from '../../core/history/json-validators.js';
 import { mostSevereFinding, judgeTraceWithProgress } from '../../external/judge/judge-trace.js';
-import { scaleProgress } from '../../core/util/run-to-end.js';
-import { RecordedRun, type TraceFilesAndVerdict } from '../../external/trace-replay/recorded-run.js';
+import { scaleProgress } from '../../core/util/progress-generators.js';
+import {
+  RecordedRun,
+  type TraceFilesAndVerdict,
+} from '../../external/trace-replay/recorded-run.js';
 import { prepareTraceReplay } from '../../external/trace-replay/moment-builder.js';
 import { shortenServerNames } from '../../external/trace-replay/short-server-names.js';
 import { runInTimeSlices } from './time-slicing.js';

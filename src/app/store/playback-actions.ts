@@ -1,8 +1,8 @@
 import type { Moment } from '../../core/history/moment.js';
-import type { PlayheadController } from './run-cursor.js';
+import type { PlayheadController } from './playhead-controller.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
 import { activeBookmarks, type ViewActions } from './view-actions.js';
-import { isRunPausedBySheet } from './modes.js';
+import { isRunPausedBySheet } from './page-modes.js';
 import { advancePlayhead } from './playhead.js';
 import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraw-throttle.js';
 import { startTimeSlice } from './time-slicing.js';

@@ -1,9 +1,12 @@
 import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
-import type { ValidationProblem } from '../../core/history/validators.js';
+import type { ValidationProblem } from '../../core/history/json-validators.js';
 import type { Moment } from '../../core/history/moment.js';
-import { SavedRunReplayer, type ReplayEventCountMismatch } from '../../core/history/saved-run-replay.js';
+import {
+  SavedRunReplayer,
+  type ReplayEventCountMismatch,
+} from '../../core/history/saved-run-replayer.js';
 import { Run } from '../../core/history/run.js';
-import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { visibleSenderNote } from './view-actions.js';

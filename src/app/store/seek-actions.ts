@@ -1,13 +1,13 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { BranchActions } from './branch-actions.js';
 import { isOnDetour, stepBackEndsDetour } from './detour.js';
-import type { PlayheadController } from './run-cursor.js';
+import type { PlayheadController } from './playhead-controller.js';
 import { delegateToTool } from './active-tool.js';
 import { findLandmarkEvent, type LandmarkEventKind } from './landmark-events.js';
 import type { ViewActions } from './view-actions.js';
 import { advancePlayheadTo } from './playhead.js';
 import { startTimeSlice } from './time-slicing.js';
-import { findPreviousStepEvent, countEventsInNextStep } from './stepping.js';
+import { findPreviousStepEvent, countEventsInNextStep } from './step-targets.js';
 import { lessonProgressOf } from './app-state.js';
 
 /** Actions that move the playhead, step by step or to any moment. They all pause the run. */
@@ -77,7 +77,9 @@ export function createSeekActions(
       viewActions.restoreTabIfPresenting();
       const { moment } = cursor.playhead;
       if (direction === -1) {
-        const to = everyEvent ? Math.max(0, moment.world.events - 1) : findPreviousStepEvent(moment);
+        const to = everyEvent
+          ? Math.max(0, moment.world.events - 1)
+          : findPreviousStepEvent(moment);
         if (stepBackEndsDetour({ ...get(), branch: cursor.branch }, to)) branchActions.endDetour();
         else cursor.goToEvent(to);
         return;

@@ -6,14 +6,14 @@ import { createCommandActions } from './command-actions.js';
 import { createBranchActions } from './branch-actions.js';
 import { createExitActions } from './exit-actions.js';
 import { createInitialState } from './initial-state.js';
-import { PlayheadController } from './run-cursor.js';
+import { PlayheadController } from './playhead-controller.js';
 import { createViewActions } from './view-actions.js';
 import type { Playhead } from './playhead.js';
 import { createPlaybackActions } from './playback-actions.js';
 import type { Preferences } from './preferences.js';
 import type { AppState } from './app-state.js';
 import { createSeekActions } from './seek-actions.js';
-import { leaveInspectWhenDeselected } from './temporary-tab.js';
+import { leaveInspectWhenDeselected } from './auto-leave-inspect-tab.js';
 import { createOpenRunActions } from './open-run-actions.js';
 
 export type Raftarium = ReturnType<typeof createRaftarium>;

@@ -2,7 +2,7 @@ import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Branch } from '../../core/history/run-source.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
-import type { ValidationProblem } from '../../core/history/validators.js';
+import type { ValidationProblem } from '../../core/history/json-validators.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../teaching/explain/causal-chain.js';
 import type { Preferences } from './preferences.js';

@@ -1,5 +1,5 @@
 import type { Words } from '../../i18n/en/words.js';
-import { wasNeverReached, roleOrStatusOf, type RaftServer } from '../../core/server/server.js';
+import { wasNeverReached, roleOrStatusOf, type RaftServer } from '../../core/server/raft-server.js';
 
 /** The class with the colours of a term: six colours in turn, and grey for term 0. */
 export function termColorClass(term: number): string {

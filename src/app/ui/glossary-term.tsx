@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { GlossaryId } from '../../i18n/glossary-sources.js';
+import type { GlossaryId } from '../../i18n/glossary-paper-references.js';
 
 /** A name with an explanation on hover, focus and tap. Other controls have their own `data-field`. */
 export function GlossaryTerm({

@@ -1,4 +1,4 @@
-import type { RoleOrStatus } from '../../core/server/server.js';
+import type { RoleOrStatus } from '../../core/server/raft-server.js';
 
 /** A leader's crown, 18 × 14 px around the origin. */
 export const CROWN_PATH = 'M-9,6.5V-5L-4.5,0.5L0,-7L4.5,0.5L9,-5V6.5Z';

@@ -1,5 +1,5 @@
 import { termAt } from '../raft/node.js';
-import { MAX_TERM } from '../raft/terms.js';
+import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { clampToInteger, type RuleBuilders } from './rule-builders.js';
 
 /** A line can switch off a part of a capability, but cannot switch it on in a cluster without it. */

@@ -1,6 +1,6 @@
 import { termAt, type Entry, type Log } from '../raft/node.js';
 import { FIGURE_2_RULES, type Rules } from '../raft/rules.js';
-import { MAX_TERM } from '../raft/terms.js';
+import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { compileExpression } from './compile-expression.js';
 import { EDITABLE_LINES, type LineEdits, type EditableLineName } from './editable-lines.js';
 import { clampToInteger, type CompiledLineLookup, type RuleBuilders } from './rule-builders.js';

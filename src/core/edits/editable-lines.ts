@@ -1,6 +1,6 @@
 import { areCapabilitiesCompatible, type CapabilityName } from '../raft/capabilities.js';
-import { defineFigure2Line, type EditableLine } from './define-line.js';
-import { CAPABILITY_EDITABLE_LINES } from './capability-lines.js';
+import { defineFigure2Line, type EditableLine } from './define-editable-line.js';
+import { CAPABILITY_EDITABLE_LINES } from './capability-editable-lines.js';
 import type { ExpressionType } from './expression-types.js';
 
 const logScope = { log: 'log', lastLogIndex: 'number' } as const;

@@ -11,7 +11,10 @@ export type EditedLineValidationResult =
   | { readonly ok: false; readonly error: ExpressionError };
 
 /** Checks the text that a user typed for a line, and converts it to the paper's notation. */
-export function validateEditedLine(name: EditableLineName, typed: string): EditedLineValidationResult {
+export function validateEditedLine(
+  name: EditableLineName,
+  typed: string,
+): EditedLineValidationResult {
   try {
     const tree = parseExpression(typed);
     const { type, scope } = EDITABLE_LINES[name];

@@ -1,6 +1,10 @@
 import { PersistentList } from '../util/persistent-list.js';
-import { checkSafety, initialSafetyState, type SafetyCheckerState } from '../safety/check-safety.js';
-import { advanceWorldOneEvent } from '../simulation/advance.js';
+import {
+  checkSafety,
+  initialSafetyState,
+  type SafetyCheckerState,
+} from '../safety/check-safety.js';
+import { advanceWorldOneEvent } from '../simulation/advance-world.js';
 import { applyUserCommand } from '../simulation/apply-command.js';
 import type { TimedCommand } from '../simulation/command.js';
 import type { Fact } from '../simulation/facts.js';
@@ -12,7 +16,7 @@ import {
   type RunTimeline,
 } from './timeline.js';
 import { factTrait } from './fact-traits.js';
-import { addFactToVoteHistory, type VoteHistory } from './votes.js';
+import { addFactToVoteHistory, type VoteHistory } from './vote-history.js';
 
 /** A fact with its time in ms and the number of its event. */
 export interface TimedFact {
@@ -68,7 +72,11 @@ export function momentFromNextWorld(moment: Moment, world: World): Moment {
 }
 
 /** The same for a world whose safety has been checked already. */
-export function momentFromWorldAndSafety(moment: Moment, world: World, safety: SafetyCheckerState): Moment {
+export function momentFromWorldAndSafety(
+  moment: Moment,
+  world: World,
+  safety: SafetyCheckerState,
+): Moment {
   let { votes, timeline, feed, answers } = moment;
   if (startsNewCluster(world)) votes = PersistentList.empty;
   let isRoutine = true;

@@ -71,7 +71,10 @@ export function isScriptedCommandDue({ world: { agenda, time } }: Moment): boole
 }
 
 /** The actions among the first `events` events. */
-export function actionsBefore(actions: readonly UserCommandAtEvent[], events: number): UserCommandAtEvent[] {
+export function actionsBefore(
+  actions: readonly UserCommandAtEvent[],
+  events: number,
+): UserCommandAtEvent[] {
   return actions.filter(({ after }) => after < events);
 }
 
@@ -122,6 +125,10 @@ export function findActionAfter(
   actions: readonly UserCommandAtEvent[],
   events: number,
 ): UserCommandAtEvent | undefined {
-  const index = binarySearch(0, actions.length, (i) => (actions[i] as UserCommandAtEvent).after >= events);
+  const index = binarySearch(
+    0,
+    actions.length,
+    (i) => (actions[i] as UserCommandAtEvent).after >= events,
+  );
   return actions[index]?.after === events ? actions[index] : undefined;
 }

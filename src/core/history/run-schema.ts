@@ -15,10 +15,10 @@ import {
 } from '../raft/capabilities.js';
 import type { ClientIdAndSequence } from '../raft/log.js';
 import type { Entry, NodeId } from '../raft/node.js';
-import { MAX_TERM } from '../raft/terms.js';
+import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { READ_MODES } from '../server/read-modes.js';
-import type { DiskContents } from '../server/server.js';
-import { MAX_CLIENT_NAME_LENGTH } from '../server/replicated-state.js';
+import type { DiskContents } from '../server/raft-server.js';
+import { MAX_CLIENT_NAME_LENGTH } from '../server/state-machine-state.js';
 import {
   CURRENT_LEADER_ALIAS,
   type SimulationCommand,
@@ -55,7 +55,7 @@ import {
   checkInRange,
   throwUnexpectedValue,
   type Validator,
-} from './validators.js';
+} from './json-validators.js';
 import type { UserCommandAtEvent } from './run-source.js';
 import { formatUntrustedName, suggestNameForError, findSimilarName } from './did-you-mean.js';
 import type { BranchData } from './run.js';
@@ -146,17 +146,22 @@ export const settingsSchema: Validator<Partial<SimulationSettings>> = (value, pa
   const setting = findInvalidSetting({ ...DEFAULT_SETTINGS, ...parsed });
   if (setting === null) return parsed;
   const [least, most] = SETTING_LIMITS[setting];
-  return throwValidationProblems({ kind: 'setting', path: childJsonPath(path, setting), setting, least, most });
+  return throwValidationProblems({
+    kind: 'setting',
+    path: childJsonPath(path, setting),
+    setting,
+    least,
+    most,
+  });
 };
 
 const presetSchema = enumValidator(Object.keys(RULE_PRESETS) as RulePresetName[], 'preset');
 
 export const capabilitiesSchema: Validator<readonly CapabilityName[]> = (value, path, ctx) => {
-  const names = listValidator(CAPABILITY_NAMES.length, enumValidator(CAPABILITY_NAMES, 'capability'))(
-    value,
-    path,
-    ctx,
-  );
+  const names = listValidator(
+    CAPABILITY_NAMES.length,
+    enumValidator(CAPABILITY_NAMES, 'capability'),
+  )(value, path, ctx);
   return areCapabilitiesCompatible(names) ? names : throwUnexpectedValue(path, 'compatible');
 };
 
@@ -166,7 +171,10 @@ export const withOptionalMembersField =
     cluster: Validator<T>,
   ): Validator<T & { members?: readonly NodeId[] }> =>
   (value, path, ctx) => {
-    const members = listValidator(SETTING_LIMITS.nodes[1], boundedStringValidator(RUN_FILE_LIMITS.characters, 'node'));
+    const members = listValidator(
+      SETTING_LIMITS.nodes[1],
+      boundedStringValidator(RUN_FILE_LIMITS.characters, 'node'),
+    );
     const parsed = mergeValidators(cluster, optionalFieldsValidator({ members }))(value, path, ctx);
     return areValidMembers(parsed.members, parsed.nodes)
       ? parsed
@@ -180,7 +188,8 @@ const clientSequenceSchema: Validator<Partial<ClientIdAndSequence>> = (value, pa
     sequence: integerRangeValidator(0, Number.MAX_SAFE_INTEGER),
   };
   const parsed = optionalFieldsValidator<ClientIdAndSequence>(fields)(value, path, ctx);
-  if (parsed.client?.trim() === '') return throwUnexpectedValue(childJsonPath(path, 'client'), 'client');
+  if (parsed.client?.trim() === '')
+    return throwUnexpectedValue(childJsonPath(path, 'client'), 'client');
   return Object.keys(parsed).length === 0
     ? parsed
     : objectValidator<ClientIdAndSequence>(fields)(value, path, ctx);
@@ -193,7 +202,9 @@ const diskSchema: Validator<InitialDisk> = (value, path, ctx) => {
     votedFor: validatorWithDefault(null, nullableValidator(boundedStringValidator(2, 'node'))),
     log: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.entries, entrySchema)),
   });
-  const committedField = optionalFieldsValidator({ committed: integerRangeValidator(0, RUN_FILE_LIMITS.entries) });
+  const committedField = optionalFieldsValidator({
+    committed: integerRangeValidator(0, RUN_FILE_LIMITS.entries),
+  });
   const parsed = mergeValidators(onDisk, committedField)(value, path, ctx);
   checkInRange(parsed.committed ?? 0, childJsonPath(path, 'committed'), 0, parsed.log.length);
   return parsed;
@@ -296,7 +307,10 @@ export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
   const exchange = integerRangeValidator(0, RUN_FILE_LIMITS.exchange);
   const commands: CommandSchemas = {
     request: mergeValidators(
-      objectValidator({ to: validatorWithDefault(CURRENT_LEADER_ALIAS, nodeOrLeader), command: commandTextSchema }),
+      objectValidator({
+        to: validatorWithDefault(CURRENT_LEADER_ALIAS, nodeOrLeader),
+        command: commandTextSchema,
+      }),
       mergeValidators(
         optionalFieldsValidator({ read: enumValidator(READ_MODES, 'way-to-read') }),
         clientSequenceSchema,
@@ -304,7 +318,10 @@ export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
     ),
     stream: objectValidator({
       to: validatorWithDefault(CURRENT_LEADER_ALIAS, nodeOrLeader),
-      every: validatorWithDefault(null, nullableValidator(integerRangeValidator(...SETTING_LIMITS.every))),
+      every: validatorWithDefault(
+        null,
+        nullableValidator(integerRangeValidator(...SETTING_LIMITS.every)),
+      ),
     }),
     kill: mergeValidators(
       objectValidator({ node }),
@@ -323,7 +340,11 @@ export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
     ),
     reconfigure: mergeValidators(
       objectValidator({ voters: listValidator(nodes, node) }),
-      optionalFieldsValidator({ learners: listValidator(nodes, node), catchUp: booleanValidator, to: nodeOrLeader }),
+      optionalFieldsValidator({
+        learners: listValidator(nodes, node),
+        catchUp: booleanValidator,
+        to: nodeOrLeader,
+      }),
     ),
     clock: objectValidator({ node, rate: numberRangeValidator(...SETTING_LIMITS.rate) }),
     meet: none,
@@ -339,7 +360,10 @@ export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
     deliver: objectValidator({ exchange }),
     cluster: withOptionalMembersField(
       mergeValidators(
-        objectValidator({ nodes: integerRangeValidator(...SETTING_LIMITS.nodes), preset: presetSchema }),
+        objectValidator({
+          nodes: integerRangeValidator(...SETTING_LIMITS.nodes),
+          preset: presetSchema,
+        }),
         optionalFieldsValidator({ capabilities: capabilitiesSchema }),
       ),
     ),
@@ -377,30 +401,44 @@ export function commandsAndViewSchemaFor(nodes: number) {
     return { at, command: rest };
   };
   const action: Validator<UserCommandAtEvent> = (value, path, ctx) => {
-    const { after, ...rest } = mergeValidators(objectValidator({ after: eventNumberSchema }), timed)(
-      value,
-      path,
-      ctx,
-    );
+    const { after, ...rest } = mergeValidators(
+      objectValidator({ after: eventNumberSchema }),
+      timed,
+    )(value, path, ctx);
     return { after, timed: rest };
   };
   const branch = objectValidator<BranchData>({
     name: validatorWithDefault(null, nullableValidator(nameSchema)),
-    parent: validatorWithDefault(null, nullableValidator(integerRangeValidator(0, RUN_FILE_LIMITS.branches))),
+    parent: validatorWithDefault(
+      null,
+      nullableValidator(integerRangeValidator(0, RUN_FILE_LIMITS.branches)),
+    ),
     fork: validatorWithDefault(0, eventNumberSchema),
     events: validatorWithDefault(0, eventCountSchema),
     actions: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.actions, action)),
   });
   const view = objectValidator<SavedPlaybackPosition>({
-    branch: validatorWithDefault(RUN_FILE_DEFAULTS.view.branch, integerRangeValidator(0, RUN_FILE_LIMITS.branches)),
+    branch: validatorWithDefault(
+      RUN_FILE_DEFAULTS.view.branch,
+      integerRangeValidator(0, RUN_FILE_LIMITS.branches),
+    ),
     events: validatorWithDefault(RUN_FILE_DEFAULTS.view.events, eventNumberSchema),
-    time: validatorWithDefault(RUN_FILE_DEFAULTS.view.time, numberRangeValidator(0, RUN_FILE_LIMITS.time)),
-    speed: validatorWithDefault(RUN_FILE_DEFAULTS.view.speed, numberRangeValidator(...RUN_FILE_LIMITS.speed)),
+    time: validatorWithDefault(
+      RUN_FILE_DEFAULTS.view.time,
+      numberRangeValidator(0, RUN_FILE_LIMITS.time),
+    ),
+    speed: validatorWithDefault(
+      RUN_FILE_DEFAULTS.view.speed,
+      numberRangeValidator(...RUN_FILE_LIMITS.speed),
+    ),
     selected: validatorWithDefault(RUN_FILE_DEFAULTS.view.selected, nullableValidator(node)),
   });
   return objectValidator({
     agenda: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.actions, timed)),
-    branches: validatorWithDefault([RUN_FILE_DEFAULTS.branch], listValidator(RUN_FILE_LIMITS.branches, branch)),
+    branches: validatorWithDefault(
+      [RUN_FILE_DEFAULTS.branch],
+      listValidator(RUN_FILE_LIMITS.branches, branch),
+    ),
     view: validatorWithDefault(RUN_FILE_DEFAULTS.view, view),
   });
 }

@@ -15,7 +15,11 @@ import {
   type MutableBranch,
 } from './mutable-branch.js';
 import { momentAfterCommand, createFirstMoment, nextMoment, type Moment } from './moment.js';
-import { NO_UNKNOWN_FIELDS, type ImportedTraceBranch, type PossiblyUnknownField } from './recorded-past.js';
+import {
+  NO_UNKNOWN_FIELDS,
+  type ImportedTraceBranch,
+  type PossiblyUnknownField,
+} from './imported-trace-branch.js';
 
 /** Everything that must be saved of a run. The rest can be computed. */
 export interface RunData {

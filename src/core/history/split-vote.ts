@@ -1,6 +1,6 @@
 import type { NodeId } from '../raft/node.js';
 import { hasQuorum } from '../raft/quorum.js';
-import type { Ballot, TermVotes } from './votes.js';
+import type { Ballot, TermVotes } from './vote-history.js';
 
 /** True if no candidate can win the term anymore. `nodes` and `needed` apply to candidates that count all nodes. */
 export function isSplitVote(

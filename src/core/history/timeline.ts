@@ -7,7 +7,7 @@ import {
   roleOrStatusOf,
   type RaftServer,
   type RoleOrStatus,
-} from '../server/server.js';
+} from '../server/raft-server.js';
 import { startsNewCluster, type World } from '../simulation/world.js';
 import { TIMELINE_MARK_KINDS, type TimelineMarkKind } from './fact-traits.js';
 
@@ -115,7 +115,8 @@ function extendTermPeriods(
 function majorityTerm(servers: readonly RaftServer[]): number {
   // The node that has committed most has a recent list of voters.
   const [mostCommitted] = servers.toSorted(
-    (a, b) => b.node.commitIndex - a.node.commitIndex || numberOfVoters(b.node) - numberOfVoters(a.node),
+    (a, b) =>
+      b.node.commitIndex - a.node.commitIndex || numberOfVoters(b.node) - numberOfVoters(a.node),
   );
   const isCounted = ({ id }: RaftServer) =>
     mostCommitted === undefined ||

@@ -1,6 +1,6 @@
 import type { NodeId, RaftNode } from './node.js';
 import { followersOf, hasQuorum, tallyQuorum, voterSetsOf } from './quorum.js';
-import { clearLeaderState } from './terms.js';
+import { clearLeaderState } from './term-and-role-changes.js';
 import type { StepContext } from './step-context.js';
 
 /** The leader and all followers whose latest contact passes a test. */

@@ -2,7 +2,10 @@ import type { LeaderCapabilityState, NodeId } from './node.js';
 import type { StepContext } from './step-context.js';
 
 /** A new leader's state for capabilities; null if no capability needs it. */
-export function initialLeaderCapabilityState({ rules, time }: StepContext): LeaderCapabilityState | null {
+export function initialLeaderCapabilityState({
+  rules,
+  time,
+}: StepContext): LeaderCapabilityState | null {
   return rules.checksQuorum() || rules.transfers() || rules.readsByIndex() || rules.hasLearners()
     ? { since: time.now, heardAt: {}, transfer: null, hasYielded: false, reads: [] }
     : null;
@@ -19,12 +22,18 @@ export function updateLeaderCapabilityState(
 }
 
 /** D§6.2: a reply proves that the follower still followed this leader when the request was sent. */
-export function updateFollowerLastContact(ctx: StepContext, follower: NodeId, sentAt: number): void {
+export function updateFollowerLastContact(
+  ctx: StepContext,
+  follower: NodeId,
+  sentAt: number,
+): void {
   const capabilityState = ctx.node.leadership?.beyond;
   if (capabilityState == null) return;
   const contactAt = ctx.rules.contactAt(sentAt, ctx.time.now);
   if (contactAt <= (capabilityState.heardAt[follower] ?? -Infinity)) return;
-  updateLeaderCapabilityState(ctx, { heardAt: { ...capabilityState.heardAt, [follower]: contactAt } });
+  updateLeaderCapabilityState(ctx, {
+    heardAt: { ...capabilityState.heardAt, [follower]: contactAt },
+  });
 }
 
 /** D§4.2.3: how long ago a node heard from a leader, if that is too recent to support a candidate; null otherwise. */

@@ -1,7 +1,7 @@
 import { advanceCommitIndex } from './commit.js';
 import { initialLeaderCapabilityState } from './follower-contact.js';
 import { stepDownWithoutQuorum } from './check-quorum.js';
-import { abortOverdueTransfer } from './transfer.js';
+import { abortOverdueTransfer } from './leadership-transfer.js';
 import type { RaftInput } from './messages.js';
 import { numberOfVoters, lastLogIndex } from './node.js';
 import { sendEntries, sendHeartbeats } from './send-entries.js';

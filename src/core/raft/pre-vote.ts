@@ -7,8 +7,8 @@ import {
   startElection,
   msSinceTimerReset,
   becomeLeaderIfElected,
-} from './request-vote.js';
-import { adoptNewerReplyTerm } from './terms.js';
+} from './election.js';
+import { adoptNewerReplyTerm } from './term-and-role-changes.js';
 import type { StepContext } from './step-context.js';
 
 /** D§9.6: asks the others whether they would vote for this node in the next term, without starting that term. */

@@ -203,7 +203,8 @@ export const FIGURE_2_RULES: Rules = {
   leaderCommit(commitIndex, matches, majority, log, term) {
     let majorityIndex = commitIndex;
     for (const match of matches) {
-      if (match > majorityIndex && countEntryReplicas(match, matches) >= majority) majorityIndex = match;
+      if (match > majorityIndex && countEntryReplicas(match, matches) >= majority)
+        majorityIndex = match;
     }
     // §5.4.2: an entry from an older term is only committed together with a later one from the current term.
     return majorityIndex > commitIndex && termAt(log, majorityIndex) === term

@@ -54,7 +54,10 @@ function sendAppendEntries(ctx: StepContext, to: NodeId, isHeartbeat: boolean): 
 }
 
 /** §5.1, "servers retry RPCs": entries without a reply after a heartbeat interval count as lost. */
-function isPresumedLost(sent: InFlightEntries, { now, heartbeatInterval }: StepClockAndTimeouts): boolean {
+function isPresumedLost(
+  sent: InFlightEntries,
+  { now, heartbeatInterval }: StepClockAndTimeouts,
+): boolean {
   return now >= sent.at + heartbeatInterval;
 }
 
@@ -108,4 +111,8 @@ export function lowerNextIndex(
   };
 }
 
-const nothingInFlight = ({ now }: StepClockAndTimeouts): InFlightEntries => ({ upTo: 0, since: now, at: now });
+const nothingInFlight = ({ now }: StepClockAndTimeouts): InFlightEntries => ({
+  upTo: 0,
+  since: now,
+  at: now,
+});

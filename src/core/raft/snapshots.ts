@@ -3,7 +3,12 @@ import { Log } from './log.js';
 import type { RaftInput, InstallSnapshot, ReplyInput } from './messages.js';
 import { termAt, type NodeId } from './node.js';
 import { advanceFollowerProgress, sendEntries } from './send-entries.js';
-import { adoptNewerTerm, adoptNewerReplyTerm, checkReplyIsCurrent, acceptLeader } from './terms.js';
+import {
+  adoptNewerTerm,
+  adoptNewerReplyTerm,
+  checkReplyIsCurrent,
+  acceptLeader,
+} from './term-and-role-changes.js';
 import type { StepContext } from './step-context.js';
 
 /** §7: replaces applied entries with the state that they produced. Each node does this on its own. */

@@ -1,11 +1,11 @@
-import { receiveAppendEntries } from './append-entries.js';
-import { receiveAppendReply } from './append-reply.js';
+import { receiveAppendEntries } from './receive-append-entries.js';
+import { receiveAppendReply } from './receive-append-reply.js';
 import { receiveCommand, handleHeartbeatTimeout } from './leader.js';
 import {
   continueMembershipChange,
   adoptLoggedConfiguration,
   startMembershipChange,
-} from './members.js';
+} from './membership-change.js';
 import type { StepClockAndTimeouts, RaftInput, RaftRequest, ReplyInput } from './messages.js';
 import type { RaftNode } from './node.js';
 import { receivePreVote, receivePreVoteReply, startPreVote } from './pre-vote.js';
@@ -15,13 +15,13 @@ import {
   receiveVoteReply,
   retryVoteRequests,
   startElection,
-} from './request-vote.js';
+} from './election.js';
 import type { Rules } from './rules.js';
 import { compactLog, receiveSnapshot, receiveSnapshotReply } from './snapshots.js';
 import { StepContext, type StepResult } from './step-context.js';
-import { adoptNewerReplyTerm } from './terms.js';
+import { adoptNewerReplyTerm } from './term-and-role-changes.js';
 import { receiveTimeoutNow } from './timeout-now.js';
-import { continueTransfer, startTransfer } from './transfer.js';
+import { continueTransfer, startTransfer } from './leadership-transfer.js';
 
 /**
  * Takes one node through one input. Pure: the node's driver sends `sends`, returns `reply` to the caller and reports
@@ -29,7 +29,12 @@ import { continueTransfer, startTransfer } from './transfer.js';
  *
  * Implements all of Figure 2 in the extended Raft paper: elections (§5.2, §5.4.1) and log replication (§5.3, §5.4.2).
  */
-export function step(node: RaftNode, input: RaftInput, time: StepClockAndTimeouts, rules: Rules): StepResult {
+export function step(
+  node: RaftNode,
+  input: RaftInput,
+  time: StepClockAndTimeouts,
+  rules: Rules,
+): StepResult {
   const ctx = new StepContext(node, time, rules);
   receiveInput(ctx, input);
   continuePendingWork(ctx, node);

@@ -1,5 +1,5 @@
 import type { TimeoutNow } from './messages.js';
-import { startElection } from './request-vote.js';
+import { startElection } from './election.js';
 import type { StepContext } from './step-context.js';
 
 /** D§3.10, the receiver: starts an election at once, without a pre-vote, if it is a voter in the leader's term. */

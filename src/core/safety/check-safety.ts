@@ -3,7 +3,7 @@ import { resetToEmptyNode, termAt, type RaftNode } from '../raft/node.js';
 import { PersistentList } from '../util/persistent-list.js';
 import type { InitialDisk, World } from '../simulation/world.js';
 import { checkStateMachineSafety } from './state-machine-safety.js';
-import { checkFreshReads, checkSameKvState } from './client-guarantees.js';
+import { checkFreshReads, checkSameKvState } from './client-guarantee-checks.js';
 import {
   withViolation,
   logContainsEntry,
@@ -143,7 +143,11 @@ function checkNode(
 }
 
 /** Checks Election Safety, and Leader Completeness for entries that are already committed. */
-function checkElection(safety: SafetyCheckerState, leader: RaftNode, world: SafetyCheckedCluster): SafetyCheckerState {
+function checkElection(
+  safety: SafetyCheckerState,
+  leader: RaftNode,
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
   const { id, currentTerm: term, log } = leader;
   let state = safety;
   for (const other of leadersSince(safety, term)) {
@@ -177,7 +181,10 @@ function leadersSince({ leaders }: SafetyCheckerState, term: number): readonly E
 }
 
 /** Inserts by term: a buggy Raft can elect a leader for a term that is over. */
-function withLeader(safety: SafetyCheckerState, leader: ElectedLeader): SafetyCheckerState['leaders'] {
+function withLeader(
+  safety: SafetyCheckerState,
+  leader: ElectedLeader,
+): SafetyCheckerState['leaders'] {
   const { leaders } = safety;
   const later = leadersSince(safety, leader.term + 1);
   if (later.length === 0) return leaders.append(leader);
@@ -195,7 +202,11 @@ function lastCommittedBefore({ committed }: SafetyCheckerState, term: number): n
  * Checks Leader Completeness for existing leaders of later terms. A commitIndex covers all entries before it, even if
  * nobody saw them being committed.
  */
-function checkCommit(safety: SafetyCheckerState, leader: RaftNode, world: SafetyCheckedCluster): SafetyCheckerState {
+function checkCommit(
+  safety: SafetyCheckerState,
+  leader: RaftNode,
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
   const { id: node, currentTerm: term, log } = leader;
   const later = leadersSince(safety, term + 1);
   let state = safety;

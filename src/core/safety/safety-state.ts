@@ -2,7 +2,7 @@ import type { CapabilityName } from '../raft/capabilities.js';
 import { isSameEntry, type Entry, type Log } from '../raft/log.js';
 import type { NodeId, RaftNode } from '../raft/node.js';
 import { PersistentList } from '../util/persistent-list.js';
-import type { ReplicatedState } from '../server/replicated-state.js';
+import type { ReplicatedState } from '../server/state-machine-state.js';
 import type { World } from '../simulation/world.js';
 
 /** The five properties of the paper's Figure 3, in its order. */
@@ -151,7 +151,11 @@ export function withViolation(
 }
 
 /** Placeholder for an entry that was already in a snapshot when the check first saw a real cluster. */
-export const COMPACTED_ENTRY_PLACEHOLDER: FirstSeenEntry = { entry: { term: 0, command: '' }, node: '', term: 0 };
+export const COMPACTED_ENTRY_PLACEHOLDER: FirstSeenEntry = {
+  entry: { term: 0, command: '' },
+  node: '',
+  term: 0,
+};
 
 export const matchesFirstSeenEntry = (witnessed: FirstSeenEntry, entry: Entry): boolean =>
   witnessed === COMPACTED_ENTRY_PLACEHOLDER || isSameEntry(witnessed.entry, entry);

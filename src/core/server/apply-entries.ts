@@ -1,9 +1,18 @@
 import type { ClientIdAndSequence } from '../raft/log.js';
 import type { Entry } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
-import { stateMachineStateAt } from './checkpoints.js';
-import { executeEntry, findClientSession, type EntryExecutionResult } from './replicated-state.js';
-import type { ReplyToWaitingClient, ServerStepResult, RaftServer, WaitingClient } from './server.js';
+import { stateMachineStateAt } from './state-machine-at-index.js';
+import {
+  executeEntry,
+  findClientSession,
+  type EntryExecutionResult,
+} from './state-machine-state.js';
+import type {
+  ReplyToWaitingClient,
+  ServerStepResult,
+  RaftServer,
+  WaitingClient,
+} from './raft-server.js';
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 export type ServerStepDraft = Mutable<Omit<ServerStepResult, 'server'>> & {

@@ -3,21 +3,21 @@ import type { StepClockAndTimeouts, RaftInput } from '../raft/messages.js';
 import type { Rules } from '../raft/rules.js';
 import { step } from '../raft/step.js';
 import { applyCommittedEntries, type ServerStepDraft } from './apply-entries.js';
-import { stateMachineStateAt } from './checkpoints.js';
+import { stateMachineStateAt } from './state-machine-at-index.js';
 import type { ResolvedRead, StepResult } from '../raft/step-context.js';
 import { buildReadReply, chooseReadMode } from './read-modes.js';
 import {
   EMPTY_STATE_MACHINE_STATE,
   stateInSnapshot,
   type ReplicatedState,
-} from './replicated-state.js';
+} from './state-machine-state.js';
 import type {
   ReplyToWaitingClient,
   ClientReply,
   ServerStepResult,
   RaftServer,
   ServerInput,
-} from './server.js';
+} from './raft-server.js';
 
 type ClientInput = Extract<ServerInput, { kind: 'command' }>;
 

@@ -3,8 +3,8 @@ import type { LineEdits } from '../edits/editable-lines.js';
 import { NO_EDITS } from '../edits/with-edits.js';
 import { isBugName } from '../edits/bugs.js';
 import { supportsReadMode } from '../server/read-modes.js';
-import type { ClientRequest } from '../server/server.js';
-import { deliverClientRequest } from './client-request.js';
+import type { ClientRequest } from '../server/raft-server.js';
+import { deliverClientRequest } from './deliver-client-request.js';
 import {
   CURRENT_LEADER_ALIAS,
   type CommandSource,
@@ -244,7 +244,8 @@ function sendClientRequest(
     };
     draft.emit({ kind: 'client-asked', call: exchange.id, node: id, ...body });
     if (exchange.held) draft.addExchange(exchange);
-    else if (status === 'down') draft.replyWith(exchange, failedExchangeOutcome('connection-refused'));
+    else if (status === 'down')
+      draft.replyWith(exchange, failedExchangeOutcome('connection-refused'));
     else deliverClientRequest(draft, exchange, index);
   });
 }

@@ -2,7 +2,7 @@ import type { LineEdits } from '../edits/editable-lines.js';
 import type { BugName } from '../edits/bugs.js';
 import type { CapabilityName } from '../raft/capabilities.js';
 import type { NodeId } from '../raft/node.js';
-import type { ClientRequest } from '../server/server.js';
+import type { ClientRequest } from '../server/raft-server.js';
 import type { RulePresetName, NumberRange, SimulationSettings } from './settings.js';
 
 /** Stands for the node that leads when a request is sent. */

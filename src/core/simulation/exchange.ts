@@ -1,12 +1,16 @@
 import type { RpcBodies } from '../raft/messages.js';
 import type { NodeId } from '../raft/node.js';
-import type { ClientReply, ClientRequest } from '../server/server.js';
+import type { ClientReply, ClientRequest } from '../server/raft-server.js';
 
 /**
  * Reasons why a caller gets no HTTP reply: no process listens, the process crashed before it replied, the call timed
  * out, or a real process sent an invalid reply.
  */
-export type ExchangeFailure = 'connection-refused' | 'connection-reset' | 'timed-out' | 'bad-answer';
+export type ExchangeFailure =
+  | 'connection-refused'
+  | 'connection-reset'
+  | 'timed-out'
+  | 'bad-answer';
 
 /** A reply: a status with its JSON body, or the failure that the caller sees. Times in ms. */
 export type ExchangeReply<Body> = { readonly sentAt: number; readonly arrivesAt: number } & (

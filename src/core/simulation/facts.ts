@@ -3,7 +3,7 @@ import type { BugName } from '../edits/bugs.js';
 import type { CapabilityName } from '../raft/capabilities.js';
 import type { RaftFact } from '../raft/facts.js';
 import type { NodeId } from '../raft/node.js';
-import type { ClientReply, ClientRequest, DiskLoss } from '../server/server.js';
+import type { ClientReply, ClientRequest, DiskLoss } from '../server/raft-server.js';
 import type { CommandSource, NetworkLink } from './command.js';
 import type { Exchange, ExchangeFailure, MessageLossReason } from './exchange.js';
 import type { RulePresetName, NumberRange, SimulationSettings } from './settings.js';

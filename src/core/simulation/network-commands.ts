@@ -1,5 +1,5 @@
 import type { NodeId } from '../raft/node.js';
-import { deliverExchange } from './delivery.js';
+import { deliverExchange } from './deliver-exchange.js';
 import type { SimulationCommand, NetworkLink } from './command.js';
 import { toMessageRef, type CommandWorldChanges, type WorldDraft } from './world-draft.js';
 import { arrivalTimeOf, withArrivalTime, isInFlight, type Exchange } from './exchange.js';

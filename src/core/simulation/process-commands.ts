@@ -4,7 +4,7 @@ import {
   wipeServer as wiped,
   withServerStatus,
   type RaftServer,
-} from '../server/server.js';
+} from '../server/raft-server.js';
 import type { SimulationCommand } from './command.js';
 import type { CommandWorldChanges, WorldDraft } from './world-draft.js';
 import { refuseCommand } from './refuse-command.js';

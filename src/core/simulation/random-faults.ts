@@ -1,4 +1,4 @@
-import type { RaftServer } from '../server/server.js';
+import type { RaftServer } from '../server/raft-server.js';
 import type { SimulationCommand } from './command.js';
 import { isInFlight } from './exchange.js';
 import { seededRandom, RandomPurpose } from './random.js';

@@ -1,8 +1,13 @@
 import type { StepClockAndTimeouts, OutgoingRequest } from '../raft/messages.js';
 import type { NodeId } from '../raft/node.js';
-import type { ForwardedCommand, RaftServer, ServerInput, ServerStepResult } from '../server/server.js';
+import type {
+  ForwardedCommand,
+  RaftServer,
+  ServerInput,
+  ServerStepResult,
+} from '../server/raft-server.js';
 import { stepServer } from '../server/step-server.js';
-import { crashServer, findDiskLosses, dropNewestEntries } from '../server/server.js';
+import { crashServer, findDiskLosses, dropNewestEntries } from '../server/raft-server.js';
 import type { CommandSource } from './command.js';
 import {
   CLIENT_SENDER_ID,

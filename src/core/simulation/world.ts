@@ -10,7 +10,12 @@ import { EMPTY_CONFIGURATION } from '../raft/configuration.js';
 import { nextDeadline, type NodeId } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 import { isSnapshotDue } from '../server/step-server.js';
-import { createRaftServer, startRaftServer, type DiskContents, type RaftServer } from '../server/server.js';
+import {
+  createRaftServer,
+  startRaftServer,
+  type DiskContents,
+  type RaftServer,
+} from '../server/raft-server.js';
 import type { CommandSource, SimulationCommand, TimedCommand } from './command.js';
 import { exchangeDueAt, type Exchange } from './exchange.js';
 import type { Fact } from './facts.js';

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { TraceRpcReply, TraceRpcRequest, TraceNodeState, TraceStep } from '../traces/trace.js';
 import type { Divergence } from './finding.js';
-import { isSuccessOrVoteGranted } from './known-server-state.js';
+import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 
 /** The votes and entries that servers have acknowledged to each other, which must survive a crash. */
 export class AcknowledgementTracker {

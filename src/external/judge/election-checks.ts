@@ -2,7 +2,7 @@ import { canLead } from '../../core/raft/quorum.js';
 import type { TraceFieldName } from '../traces/trace.js';
 import type { StepComparison, StepCheck } from './step-comparison.js';
 import type { Divergence } from './finding.js';
-import { latestLateVote } from './known-server-state.js';
+import { latestLateVote } from './known-trace-node-state.js';
 import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 
 /** Sources of a higher term. If one of them is never recorded, the term may have come from there. */

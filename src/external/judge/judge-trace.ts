@@ -1,5 +1,5 @@
 import type { BugName } from '../../core/edits/bugs.js';
-import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
 import type { Trace } from '../traces/trace.js';
 import { FINDING_SEVERITIES, type JudgeFinding, type FindingSeverity } from './finding.js';
 import { findCoverageGaps, isTraceJudgeable, type TraceCoverageGap } from './coverage-gaps.js';

@@ -1,4 +1,4 @@
-import { trimRequestToSnapshot } from '../../core/raft/append-entries.js';
+import { trimRequestToSnapshot } from '../../core/raft/receive-append-entries.js';
 import type { AppendEntries } from '../../core/raft/messages.js';
 import {
   lastLogIndex,
@@ -17,7 +17,7 @@ import {
 } from '../traces/trace.js';
 import type { StepComparison, StepCheck } from './step-comparison.js';
 import type { Divergence } from './finding.js';
-import { isSuccessOrVoteGranted } from './known-server-state.js';
+import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 import {
   entryAtOrNull,
   isSameEntryOrNull,
@@ -225,7 +225,9 @@ export const checkCommitIndex: StepCheck = (item) => {
   const [groups] = votersForCommit(item, leader);
   if (groups === undefined) return null;
   const voters = [...new Set(groups.flat())];
-  const holders = voters.filter((item) => countEntryReplicas(to, matchIndexesOf(leader, [item])) > 0);
+  const holders = voters.filter(
+    (item) => countEntryReplicas(to, matchIndexesOf(leader, [item])) > 0,
+  );
   const shortfall = findQuorumShortfall(groups, holders, rules);
   if (shortfall !== null) {
     return {

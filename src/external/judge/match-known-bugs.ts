@@ -2,10 +2,10 @@ import { FIGURE_2_BUG_NAMES as names, withBug, type BugName } from '../../core/e
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
 import type { TraceFieldName, TraceStep } from '../traces/trace.js';
 import type { JudgeFinding } from './finding.js';
-import { buildStepComparison, type TraceStepWithPriorState } from './compare-step.js';
+import { buildStepComparison, type TraceStepWithPriorState } from './build-step-comparison.js';
 import type { TraceStepChecker } from './step-checker.js';
-import { isSuccessOrVoteGranted } from './known-server-state.js';
-import { wouldReferenceNodeAccept } from './reference-step.js';
+import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
+import { wouldReferenceNodeAccept } from './step-reference-node.js';
 
 /** Limit for the compared steps of a kind, enough to tell bugs apart. */
 const MAX_COMPARED_STEPS = 500;

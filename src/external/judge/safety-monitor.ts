@@ -8,7 +8,7 @@ import {
 } from '../../core/safety/check-safety.js';
 import type { TraceStep } from '../traces/trace.js';
 import type { TraceViolation } from './violation.js';
-import { isSuccessOrVoteGranted } from './known-server-state.js';
+import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 import { entryAtOrNull, isSameEntryOrNull, commonPrefixLength } from './log-helpers.js';
 
 /** Finds the first violation of each safety property while a run is read. */

@@ -1,6 +1,6 @@
 import { createEmptyNode, type NodeId } from '../../core/raft/node.js';
 import type { TraceFieldName, SingleClusterTrace, TraceStep } from '../traces/trace.js';
-import { buildStepComparison, type TraceStepWithPriorState } from './compare-step.js';
+import { buildStepComparison, type TraceStepWithPriorState } from './build-step-comparison.js';
 import { findLostPersistentState, AcknowledgementTracker } from './durability-checks.js';
 import { createFinding, type Divergence, type JudgeFinding } from './finding.js';
 import type { TraceViolation } from './violation.js';
@@ -8,12 +8,12 @@ import {
   initialKnownState,
   isStateFullyKnown,
   type KnownTraceNodeState,
-} from './known-server-state.js';
-import { wouldReferenceNodeAccept } from './reference-step.js';
+} from './known-trace-node-state.js';
+import { wouldReferenceNodeAccept } from './step-reference-node.js';
 import { TraceSafetyMonitor } from './safety-monitor.js';
-import { StalledReplicationDetector } from './repeated-requests.js';
+import { StalledReplicationDetector } from './stalled-replication-detector.js';
 import { checkSentRequest } from './sent-request-checks.js';
-import { MissedTimerResetDetector } from './timer-reset-evidence.js';
+import { MissedTimerResetDetector } from './missed-timer-reset-detector.js';
 
 /** Properties shared by all recordings of a trace. */
 export interface TraceStepCheckerOptions {

@@ -2,7 +2,7 @@ import type { RaftNode } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
 import type { TraceFieldName, TraceNodeState, TraceStep } from '../traces/trace.js';
 import type { Divergence } from './finding.js';
-import type { KnownTraceNodeState } from './known-server-state.js';
+import type { KnownTraceNodeState } from './known-trace-node-state.js';
 
 /** A recorded step next to the step that correct Raft would have taken. */
 export interface StepComparison {

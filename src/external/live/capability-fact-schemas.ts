@@ -7,8 +7,12 @@ import {
   nodeIdsSchema,
   LAST_INCLUDED_FIELD_SCHEMAS,
   SESSION_FIELD_SCHEMAS,
-} from './log-schemas.js';
-import { JOINT_QUORUM_FIELD_SCHEMAS, factSchema, type RaftFactOfKind } from './fact-schema-helpers.js';
+} from './log-and-snapshot-schemas.js';
+import {
+  JOINT_QUORUM_FIELD_SCHEMAS,
+  factSchema,
+  type RaftFactOfKind,
+} from './fact-schema-helpers.js';
 
 type PreVoteRefused<Reason> = Extract<RaftFactOfKind<'pre-vote-refused'>, { reason: Reason }>;
 

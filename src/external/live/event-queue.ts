@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { NodeStepEvent } from '../../core/server/event-stream.js';
+import type { NodeStepEvent } from '../../core/server/node-step-event.js';
 import type { ClockAligner } from './clock-aligner.js';
 import type { ExchangeLookahead } from './rpc-matcher.js';
 

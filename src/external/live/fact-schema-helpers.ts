@@ -19,6 +19,12 @@ export function factSchema<Fact extends RaftFact>(
 
 /** The fields of facts that count a majority where members can change. */
 export const JOINT_QUORUM_FIELD_SCHEMAS: FieldSchemas<OldVotersTallyField> = {
-  old: v.optional(v.object({ count: naturalNumberSchema, needed: naturalNumberSchema, size: naturalNumberSchema })),
+  old: v.optional(
+    v.object({
+      count: naturalNumberSchema,
+      needed: naturalNumberSchema,
+      size: naturalNumberSchema,
+    }),
+  ),
   ofVoters: v.optional(v.literal(true)),
 };

@@ -1,9 +1,18 @@
 import * as v from 'valibot';
 import type { RaftFact } from '../../core/raft/facts.js';
 import type { SchemaOf } from '../observed/rpc-schemas.js';
-import { finiteNumberSchema, naturalNumberSchema, objectSchema, variantSchema } from './schema-helpers.js';
+import {
+  finiteNumberSchema,
+  naturalNumberSchema,
+  objectSchema,
+  variantSchema,
+} from './schema-helpers.js';
 import { CAPABILITY_FACT_SCHEMAS } from './capability-fact-schemas.js';
-import { JOINT_QUORUM_FIELD_SCHEMAS, factSchema, type RaftFactOfKind } from './fact-schema-helpers.js';
+import {
+  JOINT_QUORUM_FIELD_SCHEMAS,
+  factSchema,
+  type RaftFactOfKind,
+} from './fact-schema-helpers.js';
 
 type VoteRefused<Reason> = Extract<RaftFactOfKind<'vote-refused'>, { reason: Reason }>;
 type AppendRefused<Rule> = Extract<RaftFactOfKind<'append-refused'>, { rule: Rule }>;
@@ -204,7 +213,11 @@ const FACT_SCHEMAS: { readonly [Kind in RaftFact['kind']]: SchemaOf<RaftFactOfKi
     leaderCommit: naturalNumberSchema,
     despite: v.optional(vouchedSchema),
   }),
-  applied: factSchema({ rule: v.literal('all-servers-1'), from: naturalNumberSchema, to: naturalNumberSchema }),
+  applied: factSchema({
+    rule: v.literal('all-servers-1'),
+    from: naturalNumberSchema,
+    to: naturalNumberSchema,
+  }),
   'reply-ignored': v.union([
     factSchema<Extract<RaftFactOfKind<'reply-ignored'>, { rule: 'stale-reply' }>>({
       rule: v.literal('stale-reply'),

@@ -5,10 +5,14 @@ import { binarySearch } from '../../core/util/binary-search.js';
 import type { RulePresetName, SimulationSettings } from '../../core/simulation/settings.js';
 import type { World } from '../../core/simulation/world.js';
 import { ClockAligner } from './clock-aligner.js';
-import { DisplayDelayEstimator, MIN_DISPLAY_DELAY_MS, MAX_DISPLAY_DELAY_MS } from './display-delay.js';
+import {
+  DisplayDelayEstimator,
+  MIN_DISPLAY_DELAY_MS,
+  MAX_DISPLAY_DELAY_MS,
+} from './display-delay-estimator.js';
 import { nodeOfLiveEvent, LiveEventQueue, type LiveEvent } from './event-queue.js';
-import type { RunTimeConverter } from './reported-state.js';
-import type { LiveNodeInfo } from './parse-events.js';
+import type { RunTimeConverter } from './convert-reported-state.js';
+import type { LiveNodeInfo } from './parse-node-responses.js';
 import { LiveWorldBuilder, type LiveNodeSetup } from './world-builder.js';
 import type { ExchangeLookahead } from './rpc-matcher.js';
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { KvState } from '../../core/kv/machine.js';
 import type { LeaderCapabilityState, Timer } from '../../core/raft/node.js';
-import type { NodeStepEventState } from '../../core/server/event-stream.js';
+import type { NodeStepEventState } from '../../core/server/node-step-event.js';
 import { dictionarySchema, type SchemaOf } from '../observed/rpc-schemas.js';
 import { finiteNumberSchema, naturalNumberSchema, objectSchema } from './schema-helpers.js';
 import {
@@ -11,7 +11,7 @@ import {
   nodeIdsSchema,
   sessionsSchema,
   SNAPSHOT_FIELD_SCHEMAS,
-} from './log-schemas.js';
+} from './log-and-snapshot-schemas.js';
 
 const timerSchema: SchemaOf<Timer> = objectSchema({
   deadline: finiteNumberSchema,
@@ -37,7 +37,12 @@ const capabilityStateSchema: SchemaOf<LeaderCapabilityState> = objectSchema({
   since: finiteNumberSchema,
   heardAt: dictionarySchema(finiteNumberSchema),
   transfer: v.nullable(
-    v.object({ to: v.string(), since: finiteNumberSchema, until: finiteNumberSchema, isTold: v.boolean() }),
+    v.object({
+      to: v.string(),
+      since: finiteNumberSchema,
+      until: finiteNumberSchema,
+      isTold: v.boolean(),
+    }),
   ),
   catchUp: v.optional(
     v.object({

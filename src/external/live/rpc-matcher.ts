@@ -1,4 +1,8 @@
-import type { ObservedExchange, ObservedRequest, ObservedReply } from '../observed/open-exchanges.js';
+import type {
+  ObservedExchange,
+  ObservedRequest,
+  ObservedReply,
+} from '../observed/open-exchange-tracker.js';
 import type { ObservedEventTrigger, ObservedExchangeChanges } from '../observed/observed-event.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type {
@@ -6,8 +10,8 @@ import type {
   NodeStepEvent,
   NodeStepEventInput,
   NodeStepEventRequest,
-} from '../../core/server/event-stream.js';
-import type { ClientError, ClientReply, ClientRequest } from '../../core/server/server.js';
+} from '../../core/server/node-step-event.js';
+import type { ClientError, ClientReply, ClientRequest } from '../../core/server/raft-server.js';
 import {
   arrivalTimeOf,
   CLIENT_SENDER_ID,
@@ -18,7 +22,7 @@ import {
 } from '../../core/simulation/exchange.js';
 import type { Fact, WorldFact } from '../../core/simulation/facts.js';
 import { linkName, findServer, type World } from '../../core/simulation/world.js';
-import type { RunTimeConverter } from './reported-state.js';
+import type { RunTimeConverter } from './convert-reported-state.js';
 
 /** Looks ahead in the queue for the other end of an exchange. Times in ms of the run. */
 export interface ExchangeLookahead {

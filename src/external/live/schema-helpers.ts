@@ -7,7 +7,11 @@ import { isJsonObject, type SchemaOf } from '../observed/rpc-schemas.js';
 export type FieldSchemas<T> = { readonly [Key in keyof T]-?: SchemaOf<T[Key]> };
 
 export const finiteNumberSchema: SchemaOf<number> = v.pipe(v.number(), v.finite());
-export const naturalNumberSchema: SchemaOf<number> = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+export const naturalNumberSchema: SchemaOf<number> = v.pipe(
+  v.number(),
+  v.safeInteger(),
+  v.minValue(0),
+);
 
 /** Like `v.object`, but a field that is added to `T` and not listed here fails the type check. */
 export const objectSchema = <T extends object>(fields: NoInfer<FieldSchemas<T>>): SchemaOf<T> =>

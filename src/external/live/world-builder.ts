@@ -2,18 +2,18 @@ import {
   nodeSeenFact,
   neverReachedServer,
   asUnreachableServer,
-} from '../observed/server-reachability.js';
+} from '../observed/unreachable-servers.js';
 import { applyObservedEvent, type ObservedExchangeChanges } from '../observed/observed-event.js';
 import { CAPABILITY_NAMES } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { NodeStepEvent } from '../../core/server/event-stream.js';
-import { isServerRunning, type RaftServer } from '../../core/server/server.js';
+import type { NodeStepEvent } from '../../core/server/node-step-event.js';
+import { isServerRunning, type RaftServer } from '../../core/server/raft-server.js';
 import type { Fact, WorldFact } from '../../core/simulation/facts.js';
 import type { RulePresetName, SimulationSettings } from '../../core/simulation/settings.js';
 import { createWorld, linkName, type World } from '../../core/simulation/world.js';
 import { nodeOfLiveEvent, type LiveEvent } from './event-queue.js';
-import type { LiveNodeInfo } from './parse-events.js';
-import { serverFromReportedState, type RunTimeConverter } from './reported-state.js';
+import type { LiveNodeInfo } from './parse-node-responses.js';
+import { serverFromReportedState, type RunTimeConverter } from './convert-reported-state.js';
 import { RpcMatcher, type ExchangeLookahead } from './rpc-matcher.js';
 
 /** The capabilities and the disk that a process was started with. */

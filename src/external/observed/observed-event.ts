@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { RaftServer } from '../../core/server/server.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
 import { toMessageRef } from '../../core/simulation/world-draft.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
@@ -10,7 +10,7 @@ import {
   type ObservedExchange,
   type ObservedExchangeResult,
   type ObservedRequest,
-} from './open-exchanges.js';
+} from './open-exchange-tracker.js';
 
 /** The reason for an event. `start` stands for everything that needs neither a timer nor a message. */
 export type ObservedEventTrigger =

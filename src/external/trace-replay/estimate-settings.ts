@@ -6,7 +6,7 @@ import {
   type SimulationSettings,
 } from '../../core/simulation/settings.js';
 import type { SingleClusterTrace, TraceStep } from '../traces/trace.js';
-import { sampleLatencies, type RpcsByTraceStep } from './match-calls.js';
+import { sampleLatencies, type RpcsByTraceStep } from './match-trace-rpcs.js';
 
 /** Number of steps used to estimate the settings. */
 const MAX_SAMPLED_STEPS = 10_000;

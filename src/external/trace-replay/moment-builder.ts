@@ -4,10 +4,10 @@ import {
   type Moment,
 } from '../../core/history/moment.js';
 import type { TraceViolation } from '../judge/violation.js';
-import { initialKnownState } from '../judge/known-server-state.js';
-import { nodeSeenFact, neverReachedServer } from '../observed/server-reachability.js';
+import { initialKnownState } from '../judge/known-trace-node-state.js';
+import { nodeSeenFact, neverReachedServer } from '../observed/unreachable-servers.js';
 import { applyObservedEvent } from '../observed/observed-event.js';
-import { scaleProgress } from '../../core/util/run-to-end.js';
+import { scaleProgress } from '../../core/util/progress-generators.js';
 import { mutableCopyOfNode, type NodeId, type RaftNode, type Timer } from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
@@ -16,8 +16,8 @@ import {
   type SafetyCheckerState,
   type SafetyViolation,
 } from '../../core/safety/check-safety.js';
-import { stateMachineStateAt } from '../../core/server/checkpoints.js';
-import { crashServer, type RaftServer } from '../../core/server/server.js';
+import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
+import { crashServer, type RaftServer } from '../../core/server/raft-server.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { SimulationSettings } from '../../core/simulation/settings.js';
 import {
@@ -28,12 +28,12 @@ import {
 } from '../../core/simulation/world.js';
 import type { SingleClusterTrace, TraceStep } from '../traces/trace.js';
 import { replayRecordedStep } from './replay-step.js';
-import { matchTraceRpcs, assignTraceRpcIds } from './match-calls.js';
+import { matchTraceRpcs, assignTraceRpcIds } from './match-trace-rpcs.js';
 import { groupStepsWithSends, type StepWithSends } from './group-steps.js';
 import { orderReplayEvents, type ReplayEvent, type OrderedReplayEvents } from './ordered-events.js';
 import { mayBeEtcdHeartbeat, markLogCheckSkipped } from './etcd-heartbeats.js';
-import { TraceDeliveryResolver } from './message-delivery.js';
-import { snapshotSentFacts } from './unexplained-changes.js';
+import { TraceDeliveryResolver } from './trace-delivery-resolver.js';
+import { snapshotSentFacts } from './unexplained-change-facts.js';
 import { detectTraceCapabilities, estimateTraceSettings } from './estimate-settings.js';
 
 /** Prepares a recording for the page; yields the progress from 0 to 1. */
@@ -163,7 +163,12 @@ export class TraceMomentBuilder {
   }
 
   /** A server after one of its steps; adds the facts to report. */
-  #applyStep(server: RaftServer, step: TraceStep, last: TraceStep | undefined, facts: Fact[]): RaftServer {
+  #applyStep(
+    server: RaftServer,
+    step: TraceStep,
+    last: TraceStep | undefined,
+    facts: Fact[],
+  ): RaftServer {
     const { node: id, event } = step;
     if (event === 'send') facts.push(...snapshotSentFacts(server.node, step));
     // Usually, sending changes nothing.
@@ -245,7 +250,11 @@ function isHeartbeat(group: StepWithSends, { node }: RaftServer): boolean {
   );
 }
 
-function runningServer(source: RaftNode, electionTimer: Timer | null, before?: RaftServer): RaftServer {
+function runningServer(
+  source: RaftNode,
+  electionTimer: Timer | null,
+  before?: RaftServer,
+): RaftServer {
   const node = mutableCopyOfNode(source);
   const { id, log, lastApplied } = node;
   node.electionTimer = canLead(node) ? electionTimer : null;

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { TraceStep } from '../traces/trace.js';
-import type { ObservedExchange } from '../observed/open-exchanges.js';
+import type { ObservedExchange } from '../observed/open-exchange-tracker.js';
 import type { StepWithSends } from './group-steps.js';
-import type { TraceDeliveryResolver } from './message-delivery.js';
+import type { TraceDeliveryResolver } from './trace-delivery-resolver.js';
 
 /** An event of a recorded run: a server's step, or a lost message. `at` is in ms of the run. */
 export type ReplayEvent = StepEvent | LossEvent;

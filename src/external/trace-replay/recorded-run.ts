@@ -1,5 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
-import type { PossiblyUnknownField } from '../../core/history/recorded-past.js';
+import type { PossiblyUnknownField } from '../../core/history/imported-trace-branch.js';
 import { Run } from '../../core/history/run.js';
 import type { JudgeFinding } from '../judge/finding.js';
 import { mostSevereFinding, type TraceVerdict } from '../judge/judge-trace.js';
@@ -36,7 +36,11 @@ export class RecordedRun extends Run {
   readonly recording: SingleClusterTrace;
   readonly #builder: TraceMomentBuilder;
 
-  constructor(report: TraceFilesAndVerdict, recording: SingleClusterTrace, builder: TraceMomentBuilder) {
+  constructor(
+    report: TraceFilesAndVerdict,
+    recording: SingleClusterTrace,
+    builder: TraceMomentBuilder,
+  ) {
     const { trace, verdict } = report;
     const unknownFields = new Set<PossiblyUnknownField>(
       DISPLAYED_FIELDS.filter((field) => !trace.recordedFields.has(field)),

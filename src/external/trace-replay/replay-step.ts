@@ -1,9 +1,9 @@
-import { raftInputOfStep } from '../judge/step-input.js';
+import { raftInputOfStep } from '../judge/to-raft-input.js';
 import {
   withPeerIndexes,
   isSuccessOrVoteGranted,
   withTraceNodeState,
-} from '../judge/known-server-state.js';
+} from '../judge/known-trace-node-state.js';
 import { logHasTermAt, snapshotReceivedIn } from '../judge/log-helpers.js';
 import type { RaftFact } from '../../core/raft/facts.js';
 import { mutableCopyOfNode, type Log, type RaftNode } from '../../core/raft/node.js';
@@ -11,7 +11,7 @@ import { canLead } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
 import { step as take } from '../../core/raft/step.js';
 import { UNKNOWN_LOG_ENTRY, type TraceStep } from '../traces/trace.js';
-import { factsForUnexplainedChanges } from './unexplained-changes.js';
+import { factsForUnexplainedChanges } from './unexplained-change-facts.js';
 
 /** A server's state after a step, with the facts to report. */
 export interface ReplayedStep {

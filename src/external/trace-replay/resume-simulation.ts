@@ -2,8 +2,8 @@ import type { Moment } from '../../core/history/moment.js';
 import { mutableCopyOfNode, type Timer } from '../../core/raft/node.js';
 import { canLead, followersOf } from '../../core/raft/quorum.js';
 import { initialSafetyState } from '../../core/safety/check-safety.js';
-import { stateMachineStateAt } from '../../core/server/checkpoints.js';
-import type { RaftServer } from '../../core/server/server.js';
+import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
 import { exchangeDueAt, type Exchange } from '../../core/simulation/exchange.js';
 import { stepTimeFor, type World } from '../../core/simulation/world.js';
 
@@ -34,7 +34,11 @@ function unrecordedExchange({ exchanges }: World, after: Moment | null): readonl
   return exchanges.some(({ id }) => id === exchange.id) ? [] : [exchange];
 }
 
-function toSimulatedServer(server: RaftServer, index: number, { seed, settings, time }: World): RaftServer {
+function toSimulatedServer(
+  server: RaftServer,
+  index: number,
+  { seed, settings, time }: World,
+): RaftServer {
   if (server.status === 'unreachable') return { ...server, status: 'down' };
   if (server.status === 'down') return server;
   const { electionTimeout, heartbeatInterval } = stepTimeFor(seed, settings, index, time, 1);

@@ -3,8 +3,8 @@ import { parseKvCommand } from '../../core/kv/command.js';
 import { ETCD_CAPABILITIES } from '../../core/raft/capabilities.js';
 import { newestVoterSet } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../core/raft/node.js';
-import type { RaftServer } from '../../core/server/server.js';
-import { advanceWorldOneEvent, advanceWorldToTime } from '../../core/simulation/advance.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import { advanceWorldOneEvent, advanceWorldToTime } from '../../core/simulation/advance-world.js';
 import {
   CURRENT_LEADER_ALIAS,
   type SimulationCommand,
@@ -18,7 +18,7 @@ import {
   type Origin,
   type World,
 } from '../../core/simulation/world.js';
-import { adminCommandsForFact } from './extract-faults.js';
+import { adminCommandsForFact } from './extract-faults-and-requests.js';
 
 /** Number of seeds to try until the simulated cluster elects the same leader first. */
 const MAX_SEEDS = 40;

@@ -118,7 +118,8 @@ export function parseVotedFor(value: unknown): NodeId | null {
 /** A role by its first letter, after common prefixes: `Leader`, `StateFollower`, `CANDIDATE`. */
 export function parseRole(value: unknown): Role | undefined {
   // Some languages store a role's data with it: `{"Leader": {…}}`.
-  if (isJsonObjectFields(value)) return parseRole(Object.keys(value)[0]) ?? parseRole(onlyValueOf(value));
+  if (isJsonObjectFields(value))
+    return parseRole(Object.keys(value)[0]) ?? parseRole(onlyValueOf(value));
   const word = typeof value === 'string' ? value.toLowerCase().replace(/^state[_:]*/, '') : '';
   // A pre-candidate has not changed anything yet.
   if (isPreCandidateRole(word)) return 'follower';

@@ -1,4 +1,4 @@
-import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
 import { ccfTraceFormat } from './parsers/ccf.js';
 import { splitIntoOrderedStreams } from './align-clocks.js';
 import { splitIntoClusters } from './split-clusters.js';
@@ -8,12 +8,12 @@ import { etcdServerLogFormat } from './parsers/etcd-server.js';
 import { etcdRaftTraceFormat } from './parsers/etcd-raft.js';
 import { eventStreamTraceFormat } from './parsers/event-stream.js';
 import { hashicorpLogFormat } from './parsers/hashicorp.js';
-import { withoutMisindexedLogs } from './misindexed-logs.js';
+import { withoutMisindexedLogs } from './drop-misindexed-logs.js';
 import { mergeTraceFiles } from './merge-files.js';
 import { TraceBuilder } from './trace-builder.js';
 import { raftariumTraceFormat } from './parsers/raftarium.js';
 import { renameServersInStep, resolveRenameChains } from './rename-servers.js';
-import { splitOutputByProgram } from './split-output.js';
+import { splitOutputByProgram } from './split-output-by-program.js';
 import type { TraceParseOptions, TraceFormat } from './trace-format.js';
 import type { TraceFieldName, TraceRpcReply, TraceFormatName, TraceStep, Trace } from './trace.js';
 

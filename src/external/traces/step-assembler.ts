@@ -36,7 +36,11 @@ export class TraceStepAssembler {
   }
 
   /** Sets the current state of a server, as the result of its current step. Returns false without such a step. */
-  updateState(node: NodeId, changes: TraceNodeStateChanges, rewrites?: LogSuffixReplacement): boolean {
+  updateState(
+    node: NodeId,
+    changes: TraceNodeStateChanges,
+    rewrites?: LogSuffixReplacement,
+  ): boolean {
     const open = this.#open.get(node);
     if (open === undefined) return false;
     open.changes = { ...open.changes, ...changes };
@@ -62,7 +66,10 @@ export class TraceStepAssembler {
 }
 
 /** Combines two changes to a log within one step. */
-function combineRewrites(first: LogSuffixReplacement | undefined, second: LogSuffixReplacement): LogSuffixReplacement {
+function combineRewrites(
+  first: LogSuffixReplacement | undefined,
+  second: LogSuffixReplacement,
+): LogSuffixReplacement {
   if (first === undefined || second.from <= first.from) return second;
   const kept = first.entries.slice(0, second.from - first.from);
   return { ...first, entries: [...kept, ...second.entries] };

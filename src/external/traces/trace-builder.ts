@@ -5,7 +5,7 @@ import {
   SnapshotContentResolver,
   type LogSuffixReplacement,
   type RecordedSnapshot,
-} from './log-rewrites.js';
+} from './reconstruct-logs.js';
 import {
   UNKNOWN_TRACE_NODE_STATE,
   type TraceFieldName,

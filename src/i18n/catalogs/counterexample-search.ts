@@ -1,6 +1,9 @@
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
 import type { CounterexampleStep } from '../../teaching/model-check/counterexample-steps.js';
-import type { RunPerformance, EditPerformanceComparison } from '../../teaching/model-check/edit-cost.js';
+import type {
+  RunPerformance,
+  EditPerformanceComparison,
+} from '../../teaching/model-check/measure-edit-performance.js';
 import {
   enCounterexampleSearch,
   type CounterexampleSearchWords,
@@ -53,7 +56,10 @@ export function formatSearchStepResults(
 }
 
 /** In display order. */
-export const COST_FORMATTERS: readonly (readonly [keyof RunPerformance, (value: number) => string])[] = [
+export const COST_FORMATTERS: readonly (readonly [
+  keyof RunPerformance,
+  (value: number) => string,
+])[] = [
   ['committed', String],
   ['leaderless', (ms) => `${(ms / 1000).toFixed(1)} s`],
   ['elections', String],

@@ -2,7 +2,7 @@ import type { RunClaim, FactCounterName, CountClaim } from '../../teaching/scena
 import type { Expectation } from '../../teaching/scenarios/expectation.js';
 import { enExpectations, type ExpectationWords } from '../en/expectations.js';
 import type { Words } from '../en/words.js';
-import { shortCommand } from '../short-forms.js';
+import { shortCommand } from '../short-command-formats.js';
 import type { Language } from '../languages.js';
 import { zhExpectations } from '../zh/expectations.js';
 

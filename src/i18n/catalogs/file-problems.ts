@@ -1,5 +1,5 @@
-import type { IgnoredField, ValidationProblem } from '../../core/history/validators.js';
-import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replay.js';
+import type { IgnoredField, ValidationProblem } from '../../core/history/json-validators.js';
+import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replayer.js';
 import type { LessonStepProblem } from '../../teaching/scenarios/validate-lesson.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import { enFileProblems, type FileProblemWords } from '../en/file-problems.js';

@@ -1,6 +1,10 @@
 import { enGlossary } from '../en/glossary.js';
 import type { Language } from '../languages.js';
-import { GLOSSARY_PAPER_REFERENCES, type GlossaryId, type GlossaryWords } from '../glossary-sources.js';
+import {
+  GLOSSARY_PAPER_REFERENCES,
+  type GlossaryId,
+  type GlossaryWords,
+} from '../glossary-paper-references.js';
 import { zhGlossary } from '../zh/glossary.js';
 
 /** Loaded when the user first opens a glossary tooltip. */

@@ -1,4 +1,4 @@
-import { shortCommand } from '../short-forms.js';
+import { shortCommand } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
 import type { FactOf } from './phrase-parts.js';
 

@@ -1,5 +1,5 @@
-import type { LatestWriteStatus } from '../../teaching/explain/latest-write.js';
-import { withoutSetKeyword } from '../short-forms.js';
+import type { LatestWriteStatus } from '../../teaching/explain/latest-write-status.js';
+import { withoutSetKeyword } from '../short-command-formats.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 
 type WriteOf<Kind extends LatestWriteStatus['kind']> = Extract<LatestWriteStatus, { kind: Kind }>;

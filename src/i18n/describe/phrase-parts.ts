@@ -1,6 +1,6 @@
 import type { OldVotersTallyField } from '../../core/raft/quorum.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { commandInSentence } from '../short-forms.js';
+import { commandInSentence } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
 
 export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;

@@ -107,7 +107,8 @@ const chooseRefutation = (
 export type PredictionQuestionPhrase = PhrasesReturnedBy<{ ask: typeof chooseQuestion }>;
 export type WrongPredictionPhrase = PhrasesReturnedBy<{ against: typeof chooseRefutation }>;
 
-export const predictionQuestionPhrase: (question: PredictionQuestion) => PredictionQuestionPhrase = chooseQuestion;
+export const predictionQuestionPhrase: (question: PredictionQuestion) => PredictionQuestionPhrase =
+  chooseQuestion;
 export const wrongPredictionPhrase: (
   question: PredictionQuestion,
   refutation: PredictionRefutation,

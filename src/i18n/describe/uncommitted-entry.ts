@@ -2,7 +2,7 @@ import type {
   UncommittedEntryWithLeader,
   UncommittedReason,
 } from '../../teaching/explain/uncommitted-reason.js';
-import { commandInSentence } from '../short-forms.js';
+import { commandInSentence } from '../short-command-formats.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 import { replicaCountPhrases, awaitedVotersPhrase } from './capability-situations.js';
 

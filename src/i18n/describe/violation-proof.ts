@@ -3,10 +3,10 @@ import type { EvidenceStep } from '../../teaching/explain/evidence-steps.js';
 import type { Entry } from '../../core/raft/node.js';
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { factHeadlinePhrases } from '../headlines.js';
-import { shortCommand } from '../short-forms.js';
+import { factHeadlinePhrases } from '../format-headlines.js';
+import { shortCommand } from '../short-command-formats.js';
 import { phrase, type Phrase, type PhrasesReturnedBy } from '../phrases.js';
-import { diskLossPhrase } from './processes.js';
+import { diskLossPhrase } from './node-processes.js';
 
 type StepOf<Kind extends EvidenceStep['kind']> = Extract<EvidenceStep, { kind: Kind }>;
 

@@ -1,5 +1,5 @@
 import type { BugSymptom } from '../../teaching/bug-lab/repro-builders.js';
-import type { RunMetrics } from '../../teaching/bug-lab/metrics.js';
+import type { RunMetrics } from '../../teaching/bug-lab/measure-run.js';
 import type { BugGroupName } from '../../teaching/bug-lab/repros.js';
 import type { BugName } from '../../core/edits/bugs.js';
 

@@ -1,4 +1,4 @@
-import type { CapabilityComparisonWords } from '../scenario-descriptions.js';
+import type { CapabilityComparisonWords } from '../comparison-descriptions.js';
 
 /** `tests/teaching/scenarios/capability-comparisons.test.ts` checks these results against the runs. */
 export const enCapabilityComparisons: CapabilityComparisonWords = {

@@ -1,4 +1,4 @@
-import type { CausalStateKind } from '../../teaching/explain/cause-search.js';
+import type { CausalStateKind } from '../../teaching/explain/cause-searcher.js';
 import type { ChainEndReason } from '../../teaching/explain/causal-chain.js';
 
 /** The panel that traces an event back to its causes. */

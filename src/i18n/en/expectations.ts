@@ -1,5 +1,9 @@
-import type { CountOrRange, FactCounterName, NodeSelector } from '../../teaching/scenarios/claim.js';
-import type { RoleOrStatus } from '../../core/server/server.js';
+import type {
+  CountOrRange,
+  FactCounterName,
+  NodeSelector,
+} from '../../teaching/scenarios/claim.js';
+import type { RoleOrStatus } from '../../core/server/raft-server.js';
 
 /** An upper limit this high is worded as "or more". */
 export const UNBOUNDED_COUNT = 90;

@@ -1,4 +1,4 @@
-import type { JsonSyntaxErrorKind, ValidationProblem } from '../../core/history/validators.js';
+import type { JsonSyntaxErrorKind, ValidationProblem } from '../../core/history/json-validators.js';
 import type { LessonProblemKind } from '../../teaching/scenarios/validate-lesson.js';
 import { enExpressionErrors } from './expression-errors.js';
 

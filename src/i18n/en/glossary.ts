@@ -1,4 +1,4 @@
-import type { GlossaryWords } from '../glossary-sources.js';
+import type { GlossaryWords } from '../glossary-paper-references.js';
 
 /** The meanings of names on the page. */
 export const enGlossary: GlossaryWords = {

@@ -1,4 +1,4 @@
-import type { HeadlinePhrase } from '../headlines.js';
+import type { HeadlinePhrase } from '../format-headlines.js';
 import { enCapabilityNames } from './capability-names.js';
 import { enLeadershipHeadlines } from './headlines/leadership.js';
 import { enMembershipHeadlines } from './headlines/members.js';

@@ -1,11 +1,11 @@
-import type { RpcRuleCheck } from '../../teaching/explain/rpc-decision.js';
+import type { RpcRuleCheck } from '../../teaching/explain/rpc-rule-checks.js';
 import type { ExpectedReplyOutcome } from '../../teaching/explain/rpc-interpreters.js';
 import {
   rpcCheckPhrase,
   expectedReplyPhrase,
   type RpcCheckPhrase,
   type ExpectedReplyPhrase,
-} from '../describe/message-details.js';
+} from '../describe/rpc-checks-and-replies.js';
 import { formatPhrase } from '../phrases.js';
 import { defineEnglishTemplates } from './grammar.js';
 

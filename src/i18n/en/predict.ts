@@ -16,7 +16,7 @@ import {
   enCapabilityQuestions,
   enCapabilityReasons,
   enCapabilityRefutations,
-} from './predict-capabilities.js';
+} from './capability-predictions.js';
 import { defineEnglishTemplates } from './grammar.js';
 
 const votes = {

@@ -1,10 +1,10 @@
 import type { ChallengeName, ScenarioName } from '../../teaching/scenarios/scenario-names.js';
-import type { MissingJointQuorum } from '../../teaching/scenarios/missing-quorums.js';
+import type { MissingJointQuorum } from '../../teaching/scenarios/missing-joint-quorums.js';
 import type { Headline } from '../phrases.js';
 import {
   comparisonScenarioDescriptions,
   type ScenarioDescription,
-} from '../scenario-descriptions.js';
+} from '../comparison-descriptions.js';
 import { enCapabilityComparisons } from './capability-comparisons.js';
 import { enMembershipScenarios } from './membership-scenarios.js';
 

@@ -9,7 +9,7 @@ import {
   type SafetyArgumentPhrase,
   type ProofStepPhrase,
 } from '../describe/violation-proof.js';
-import { shortCommand } from '../short-forms.js';
+import { shortCommand } from '../short-command-formats.js';
 import { formatPhrases } from '../phrases.js';
 import { enHeadlines } from './headlines.js';
 import { defineEnglishTemplates } from './grammar.js';

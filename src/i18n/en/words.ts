@@ -1,4 +1,4 @@
-import { formatDurationRange } from '../short-forms.js';
+import { formatDurationRange } from '../short-command-formats.js';
 import { enHeadlines } from './headlines.js';
 import { enBugNames } from './bug-names.js';
 import { enGreeting } from './greeting.js';

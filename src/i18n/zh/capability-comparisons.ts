@@ -1,4 +1,4 @@
-import type { CapabilityComparisonWords } from '../scenario-descriptions.js';
+import type { CapabilityComparisonWords } from '../comparison-descriptions.js';
 
 export const zhCapabilityComparisons: CapabilityComparisonWords = {
   'no-op': {

@@ -1,4 +1,4 @@
-import type { GlossaryWords } from '../glossary-sources.js';
+import type { GlossaryWords } from '../glossary-paper-references.js';
 
 export const zhGlossary: GlossaryWords = {
   source: (cited) =>

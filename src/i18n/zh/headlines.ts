@@ -1,4 +1,4 @@
-import type { HeadlinePhrase } from '../headlines.js';
+import type { HeadlinePhrase } from '../format-headlines.js';
 import { zhCapabilityNames } from './capability-names.js';
 import { zhLeadershipHeadlines } from './headlines/leadership.js';
 import { zhMembershipHeadlines } from './headlines/members.js';

@@ -4,7 +4,7 @@ import {
   expectedReplyPhrase,
   type RpcCheckPhrase,
   type ExpectedReplyPhrase,
-} from '../describe/message-details.js';
+} from '../describe/rpc-checks-and-replies.js';
 import { formatPhrase } from '../phrases.js';
 import { defineChineseTemplates } from './grammar.js';
 

@@ -11,7 +11,7 @@ import {
   zhCapabilityQuestions,
   zhCapabilityReasons,
   zhCapabilityRefutations,
-} from './predict-capabilities.js';
+} from './capability-predictions.js';
 import { defineChineseTemplates } from './grammar.js';
 
 const logs = { empty: '为空', ending: '止于索引 {index}、任期 {term}' } as const;

@@ -1,5 +1,5 @@
 import type { ScenarioWords } from '../en/scenarios.js';
-import { comparisonScenarioDescriptions } from '../scenario-descriptions.js';
+import { comparisonScenarioDescriptions } from '../comparison-descriptions.js';
 import { zhCapabilityComparisons } from './capability-comparisons.js';
 import { zhMembershipScenarios } from './membership-scenarios.js';
 

@@ -8,7 +8,7 @@ import {
   type SafetyArgumentPhrase,
   type ProofStepPhrase,
 } from '../describe/violation-proof.js';
-import { shortCommand } from '../short-forms.js';
+import { shortCommand } from '../short-command-formats.js';
 import { formatPhrases } from '../phrases.js';
 import { zhHeadlines } from './headlines.js';
 import { defineChineseTemplates } from './grammar.js';

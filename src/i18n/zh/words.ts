@@ -1,5 +1,5 @@
 import type { Words } from '../en/words.js';
-import { formatDurationRange } from '../short-forms.js';
+import { formatDurationRange } from '../short-command-formats.js';
 import { zhHeadlines } from './headlines.js';
 import { zhBugNames } from './bug-names.js';
 import { zhGreeting } from './greeting.js';

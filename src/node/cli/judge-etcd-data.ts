@@ -1,6 +1,6 @@
 import { compareEtcdLogs, type EtcdLogComparison } from '../etcd/compare-logs.js';
 import type { Language } from '../../i18n/languages.js';
-import { diskLogComparisonWords } from '../../i18n/catalogs/saved-logs.js';
+import { diskLogComparisonWords } from '../../i18n/catalogs/disk-log-comparison.js';
 
 /** Compares the logs in the data directories of etcd members. Returns the report, and whether correct Raft can produce them. */
 export function judgeEtcdDataFolders(

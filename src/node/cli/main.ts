@@ -25,31 +25,31 @@ type Subcommand = (args: readonly string[]) => Promise<number>;
 /** Each is loaded on demand, so that a node starts without the simulator and its texts. */
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   async cluster(args) {
-    const { runClusterCommand } = await import('./cluster.js');
+    const { runClusterCommand } = await import('./cluster-command.js');
     return runClusterCommand(await servePageFor(args), CLI_FILE);
   },
   async etcd(args) {
-    const { runEtcdCommand } = await import('./etcd.js');
+    const { runEtcdCommand } = await import('./etcd-command.js');
     return runEtcdCommand(await servePageFor(args));
   },
   async node(args) {
-    const { runNodeCommand } = await import('./node.js');
+    const { runNodeCommand } = await import('./node-command.js');
     return runNodeCommand(args);
   },
   async demo(args) {
-    const { runDemoCommand } = await import('./demo.js');
+    const { runDemoCommand } = await import('./demo-command.js');
     return runDemoCommand(args, CLI_FILE);
   },
   async judge(args) {
-    const { runJudgeCommand } = await import('./judge.js');
+    const { runJudgeCommand } = await import('./judge-command.js');
     return runJudgeCommand(args, openOutput());
   },
   async scenario(args) {
-    const { runScenarioCommand } = await import('./scenario.js');
+    const { runScenarioCommand } = await import('./scenario-command.js');
     return runScenarioCommand(args, openOutput());
   },
   async survives(args) {
-    const { runModelCheckCommand } = await import('./survives.js');
+    const { runModelCheckCommand } = await import('./model-check-command.js');
     return runModelCheckCommand(args, openOutput());
   },
 };

@@ -5,9 +5,13 @@ import { serveStatic } from '@hono/node-server/serve-static';
 import { Hono } from 'hono';
 import { UsageError } from '../http/cli-options.js';
 import { enScenarios } from '../../i18n/en/scenarios.js';
-import { LESSON_LOADERS } from '../../teaching/scenarios/lessons.js';
+import { LESSON_LOADERS } from '../../teaching/scenarios/lesson-loaders.js';
 import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
-import { renderLessonPage, renderRecordedRunPage, renderScenarioPage } from './page-html.js';
+import {
+  renderLessonPage,
+  renderRecordedRunPage,
+  renderScenarioPage,
+} from './link-preview-pages.js';
 
 const MAX_PORT_ATTEMPTS = 20;
 

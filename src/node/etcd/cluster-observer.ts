@@ -1,4 +1,4 @@
-import { epochNowMs } from '../http/clock.js';
+import { epochNowMs } from '../http/clock-and-timer.js';
 import { logHasTermAt } from '../../external/judge/log-helpers.js';
 import { membersOf } from '../../core/raft/configuration.js';
 import type { RaftFact } from '../../core/raft/facts.js';
@@ -10,11 +10,11 @@ import {
   type NodeId,
 } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
-import { snapshotSentFacts } from '../../external/trace-replay/unexplained-changes.js';
+import { snapshotSentFacts } from '../../external/trace-replay/unexplained-change-facts.js';
 import type { EtcdMemberTracker } from './member-tracker.js';
 import { toRaftRequest } from './to-raft-rpcs.js';
-import { EtcdReplyMatcher, type PendingEtcdRpc } from './call-tracker.js';
-import { lastIndexOfEtcdMessage, type EtcdMessage } from './messages.js';
+import { EtcdReplyMatcher, type PendingEtcdRpc } from './reply-matcher.js';
+import { lastIndexOfEtcdMessage, type EtcdMessage } from './decode-messages.js';
 import { reportAppliedEntries, reportStepDown, reportStoredEntries } from './report-local-steps.js';
 import {
   reportHandledRequest,

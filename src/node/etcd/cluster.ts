@@ -7,7 +7,7 @@ import { UsageError } from '../http/cli-options.js';
 import { membersOf } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../core/raft/node.js';
 import { EtcdMemberTracker } from './member-tracker.js';
-import { EtcdMemberDiskReader } from './member-disk.js';
+import { EtcdMemberDiskReader } from './member-disk-reader.js';
 import { etcdCommandLineFlags, type EtcdMemberConfig } from './command-line-flags.js';
 import { EtcdPeerProxy } from './proxy.js';
 import { EtcdMember, type EtcdClusterContext } from './member.js';
@@ -16,7 +16,7 @@ import { EtcdProcess } from './process.js';
 import type { EtcdBinary } from './find-etcd.js';
 import { EtcdRoster } from './roster.js';
 import { EtcdClusterObserver } from './cluster-observer.js';
-import { etcdCliTexts } from './words.js';
+import { etcdCliTexts } from './cli-texts.js';
 
 /** How a cluster is started. */
 export interface EtcdClusterOptions extends Pick<EtcdMemberConfig, 'timing' | 'snapshotCount'> {
@@ -177,7 +177,9 @@ export class EtcdCluster implements EtcdClusterContext {
     );
     process.onUnexpectedExit = (reason) =>
       print(
-        this.#currentMembers.includes(id) ? etcdCliTexts.failed(id, reason) : etcdCliTexts.removed(id),
+        this.#currentMembers.includes(id)
+          ? etcdCliTexts.failed(id, reason)
+          : etcdCliTexts.removed(id),
       );
     const member = new EtcdMember(tracker, process, this, {
       version: program.version,

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { NodeId } from '../../core/raft/node.js';
-import type { EtcdTimerSettings } from './timer-estimates.js';
+import type { EtcdTimerSettings } from './timer-estimator.js';
 import type { EtcdRoster } from './roster.js';
 
 export interface EtcdMemberConfig {

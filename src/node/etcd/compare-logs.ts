@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { describeEtcdEntry } from './describe-entries.js';
-import { EtcdMemberNameResolver } from './member-names.js';
-import { EtcdDataDirectoryContents } from './saved-log.js';
-import { listWalFiles, type RawEtcdEntry } from './wal.js';
+import { EtcdMemberNameResolver } from './member-name-resolver.js';
+import { EtcdDataDirectoryContents } from './data-directory-contents.js';
+import { listWalFiles, type RawEtcdEntry } from './wal-reader.js';
 
 /** The log of a member, as its data directory has it. */
 interface SavedLog {

@@ -1,7 +1,7 @@
 import { newestVoterSet, type Configuration, type NodeId } from '../../core/raft/configuration.js';
 import { parseJsonLine } from '../../external/traces/parse-json-fields.js';
 import { ProtobufFields } from './protobuf.js';
-import type { RawEtcdEntry } from './wal.js';
+import type { RawEtcdEntry } from './wal-reader.js';
 
 /** Types of `raftpb.ConfChange`, in plain words. */
 const KINDS = ['joins', 'leaves', 'changes its address', 'joins as a learner'] as const;

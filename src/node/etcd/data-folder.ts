@@ -16,7 +16,7 @@ import { UsageError } from '../http/cli-options.js';
 import { deleteFolderOnExit } from './process.js';
 import { resolveUserPath } from './find-etcd.js';
 import type { RosterEntries } from './roster.js';
-import { etcdCliTexts } from './words.js';
+import { etcdCliTexts } from './cli-texts.js';
 
 /** The folder with the data of a cluster. */
 export interface EtcdDataFolder {

@@ -2,9 +2,9 @@ import { MAX_KV_COMMAND_LENGTH } from '../../core/kv/command.js';
 import { NO_OP_COMMAND } from '../../core/raft/leader.js';
 import { parseJsonLine } from '../../external/traces/parse-json-fields.js';
 import { parseConfChange } from './conf-changes.js';
-import type { EtcdMemberNameResolver } from './member-names.js';
+import type { EtcdMemberNameResolver } from './member-name-resolver.js';
 import { ProtobufError, ProtobufFields } from './protobuf.js';
-import type { RawEtcdEntry } from './wal.js';
+import type { RawEtcdEntry } from './wal-reader.js';
 
 /** The text for an entry: a client's command in the page's syntax, or a description of an internal entry. */
 export function describeEtcdEntry(entry: RawEtcdEntry, names: EtcdMemberNameResolver): string {

@@ -4,7 +4,7 @@ import { env, platform } from 'node:process';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { UsageError } from '../http/cli-options.js';
-import { etcdCliTexts, type OperatingSystem } from './words.js';
+import { etcdCliTexts, type OperatingSystem } from './cli-texts.js';
 
 /** An installed etcd. */
 export interface EtcdBinary {

@@ -1,7 +1,7 @@
 import type { KvCommand } from '../../core/kv/command.js';
 import { newestVoterSet } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
-import type { AdminInput } from '../../core/server/event-stream.js';
+import type { AdminInput } from '../../core/server/node-step-event.js';
 
 /** A call of etcd's JSON interface, in which keys and values are in base64 and numbers are strings. */
 export type EtcdGatewayRequest = readonly [path: string, body: object];

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { epochNowMs } from '../http/clock.js';
+import { epochNowMs } from '../http/clock-and-timer.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
 import { encodeNodeState, type ActiveFaults } from '../http/event-encoding.js';
 import { EMPTY_CONFIGURATION } from '../../core/raft/configuration.js';
@@ -13,18 +13,18 @@ import {
   type RaftNode,
 } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
-import { stateMachineStateAt } from '../../core/server/checkpoints.js';
+import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
 import type {
   NodeStepEvent,
   NodeStepEventInput,
   NodeStepEventRequest,
-} from '../../core/server/event-stream.js';
-import type { RaftServer } from '../../core/server/server.js';
+} from '../../core/server/node-step-event.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
 import type { TraceNodeState } from '../../external/traces/trace.js';
 import { MemberStepBuffer, lastSentEntryIndex, type UnpublishedMemberStep } from './step-buffer.js';
-import type { EtcdMemberDiskReader } from './member-disk.js';
-import { replayEtcdMemberStep, type ObservedMemberStep } from './explain-step.js';
-import { EtcdTimerEstimator, type EtcdTimerSettings } from './timer-estimates.js';
+import type { EtcdMemberDiskReader } from './member-disk-reader.js';
+import { replayEtcdMemberStep, type ObservedMemberStep } from './replay-member-step.js';
+import { EtcdTimerEstimator, type EtcdTimerSettings } from './timer-estimator.js';
 
 /** Number of heartbeat intervals after which a leader considers a silent follower unreachable. */
 const MAX_SILENT_HEARTBEATS = 3;
@@ -100,7 +100,10 @@ export class EtcdMemberTracker {
     );
   }
 
-  recordStep(observed: ObservedMemberStep, input: NodeStepEventInput = TIMER_INPUT): UnpublishedMemberStep {
+  recordStep(
+    observed: ObservedMemberStep,
+    input: NodeStepEventInput = TIMER_INPUT,
+  ): UnpublishedMemberStep {
     this.#steps.finish();
     const at = epochNowMs();
     const before = this.#node;
@@ -151,7 +154,10 @@ export class EtcdMemberTracker {
   }
 
   /** Records an input that does not change the Raft state, such as a fault or a client's command. */
-  recordInput(input: NodeStepEventInput, faults: Partial<ActiveFaults> = {}): UnpublishedMemberStep {
+  recordInput(
+    input: NodeStepEventInput,
+    faults: Partial<ActiveFaults> = {},
+  ): UnpublishedMemberStep {
     this.#steps.finish();
     this.#faults = { ...this.#faults, ...faults };
     if (faults.paused !== undefined) this.timers.pause(faults.paused);

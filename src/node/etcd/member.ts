@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { JsonResponse } from '../http/waiting-clients.js';
-import { epochNowMs } from '../http/clock.js';
+import type { JsonResponse } from '../http/client-response-queue.js';
+import { epochNowMs } from '../http/clock-and-timer.js';
 import type { NodeFaultKind } from '../http/node-driver.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
-import type { NodeRoutesBackend } from '../http/served-node.js';
+import type { NodeRoutesBackend } from '../http/node-routes-backend.js';
 import { formatKvCommand, parseKvCommand, type KvCommand } from '../../core/kv/command.js';
 import { ETCD_CAPABILITIES } from '../../core/raft/capabilities.js';
 import { termAt, type NodeId } from '../../core/raft/node.js';
@@ -12,8 +12,8 @@ import type {
   NodeStepEvent,
   AdminInput,
   ClientRequestOptions,
-} from '../../core/server/event-stream.js';
-import type { RaftServer } from '../../core/server/server.js';
+} from '../../core/server/node-step-event.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
 import type { EtcdMemberTracker } from './member-tracker.js';
 import {
   callEtcdGateway,
@@ -24,7 +24,7 @@ import {
 import type { EtcdPeerProxy } from './proxy.js';
 import type { EtcdProcess } from './process.js';
 import type { EtcdClusterObserver } from './cluster-observer.js';
-import { etcdCliTexts } from './words.js';
+import { etcdCliTexts } from './cli-texts.js';
 
 /** A member's version and the address for its clients, such as etcdctl. */
 interface MemberInfo {
@@ -180,7 +180,8 @@ export class EtcdMember implements NodeRoutesBackend {
     const { members, memberOf } = this.#cluster;
     const leader = members.find(({ tracker }) => tracker.id === this.tracker.node.leaderId) ?? this;
     const call = gatewayRequestForAdminInput(order, leader.tracker.node, memberOf);
-    if (call === null) return { status: 409, body: { error: etcdCliTexts.unsupportedAdminRequest } };
+    if (call === null)
+      return { status: 409, body: { error: etcdCliTexts.unsupportedAdminRequest } };
     const reply = await callEtcdGateway(leader.client, call, this.#timeoutMs);
     const { code, message: error = '' } = reply ?? {};
     if (reply === null || /timed out|stopped/.test(error)) return TIMED_OUT;

@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeId } from '../../core/raft/node.js';
-import type { EtcdMemberNameResolver } from './member-names.js';
+import type { EtcdMemberNameResolver } from './member-name-resolver.js';
 import { RaftHttpFrameReader, type RaftHttpStreamKind } from './rafthttp-frames.js';
 import { DelayedConnection, type DelayedConnectionHooks } from './delayed-connection.js';
-import { decodeEtcdMessage, type EtcdMessage } from './messages.js';
+import { decodeEtcdMessage, type EtcdMessage } from './decode-messages.js';
 
 /** The callbacks through which the proxy sees the members' state and reports their messages. */
 export interface EtcdProxyHooks {

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { EtcdMemberNameResolver } from './member-names.js';
-import { lastIndexOfEtcdMessage, decodeEtcdMessage, type EtcdMessage } from './messages.js';
+import type { EtcdMemberNameResolver } from './member-name-resolver.js';
+import { lastIndexOfEtcdMessage, decodeEtcdMessage, type EtcdMessage } from './decode-messages.js';
 
 /** A part of a stream that must be passed on as a whole. `message` is null if it only keeps the connection alive. */
 export interface RaftHttpFrame {

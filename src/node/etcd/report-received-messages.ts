@@ -1,4 +1,4 @@
-import { isSuccessOrVoteGranted } from '../../external/judge/known-server-state.js';
+import { isSuccessOrVoteGranted } from '../../external/judge/known-trace-node-state.js';
 import { logHasTermAt } from '../../external/judge/log-helpers.js';
 import { Log } from '../../core/raft/log.js';
 import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
@@ -7,9 +7,9 @@ import { followersOf } from '../../core/raft/quorum.js';
 import type { TraceNodeState } from '../../external/traces/trace.js';
 import type { EtcdMemberTracker } from './member-tracker.js';
 import { nextIndexAfterRejection, toRaftReply } from './to-raft-rpcs.js';
-import type { PendingEtcdRpc } from './call-tracker.js';
+import type { PendingEtcdRpc } from './reply-matcher.js';
 import type { UnpublishedMemberStep } from './step-buffer.js';
-import type { EtcdMessage } from './messages.js';
+import type { EtcdMessage } from './decode-messages.js';
 import { reportAppliedEntries, reportLostElection } from './report-local-steps.js';
 
 /** Several requests can share one reply, so `arrives` is given only for the last of them. */
@@ -23,7 +23,8 @@ export function reportHandledRequest(
   const reply = toRaftReply(request, message, tracker.node.currentTerm);
   // Replies travel in their own stream, so one can be seen after the member has entered a later term.
   if (reply.term < tracker.node.currentTerm) return;
-  const isConsistent = () => !isSuccessOrVoteGranted(reply) || matchesLog(tracker.node.log, request);
+  const isConsistent = () =>
+    !isSuccessOrVoteGranted(reply) || matchesLog(tracker.node.log, request);
   // Its rejection was replaced by the reply to a later request.
   if (arrives === null && !isConsistent()) return;
   const requestTerm = request.path === '/pre_vote' ? 0 : request.body.term;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { EtcdMemberNameResolver } from './member-names.js';
+import { EtcdMemberNameResolver } from './member-name-resolver.js';
 
 /** A server that is or was a member. */
 export interface RosterEntry {

@@ -3,8 +3,8 @@ import { encodeStepEvent, type UnflushedStep } from '../http/event-encoding.js';
 import { NO_OP_COMMAND } from '../../core/raft/leader.js';
 import type { RaftFact } from '../../core/raft/facts.js';
 import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
-import type { NodeStepEventRequest } from '../../core/server/event-stream.js';
-import type { RaftServer } from '../../core/server/server.js';
+import type { NodeStepEventRequest } from '../../core/server/node-step-event.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
 
 /** A step whose messages may still be leaving. `after` is missing for the latest one, which is not over yet. */
 export interface UnpublishedMemberStep extends Omit<UnflushedStep, 'after'> {

@@ -1,13 +1,16 @@
 import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
 import { termAt } from '../../core/raft/node.js';
-import type { EtcdMemberDiskReader } from './member-disk.js';
-import { lastIndexOfEtcdMessage, type EtcdMessage } from './messages.js';
+import type { EtcdMemberDiskReader } from './member-disk-reader.js';
+import { lastIndexOfEtcdMessage, type EtcdMessage } from './decode-messages.js';
 
 /**
  * Converts a message to the paper's request, with entries from its sender's disk; null if the paper has no such
  * request.
  */
-export function toRaftRequest(message: EtcdMessage, disk: EtcdMemberDiskReader): RaftRequest | null {
+export function toRaftRequest(
+  message: EtcdMessage,
+  disk: EtcdMemberDiskReader,
+): RaftRequest | null {
   const { type, from, term, index, logTerm, commit } = message;
   const leaderFields = { term, leaderId: from };
   const append = (prevLogIndex: number, prevLogTerm: number): RaftRequest => {

@@ -5,7 +5,7 @@ import { bodyLimit } from 'hono/body-limit';
 import { cors } from 'hono/cors';
 import { MAX_BODY_BYTES } from './post-json.js';
 import type { NodeFaultKind } from './node-driver.js';
-import { httpNodeTexts } from './words.js';
+import { httpNodeTexts } from './user-facing-texts.js';
 
 /** Gives handlers the request and response objects of Node.js. */
 export interface HonoEnv {

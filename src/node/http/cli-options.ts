@@ -11,7 +11,7 @@ import {
 import type { NodeId } from '../../core/raft/node.js';
 import { isHttpOrigin, isValidNodeId } from './field-schemas.js';
 import { isMembershipCapability, type HttpNodeSettings } from './node-settings.js';
-import { httpNodeTexts } from './words.js';
+import { httpNodeTexts } from './user-facing-texts.js';
 
 /** An error that the user can fix. Its message is one sentence. */
 export class UsageError extends Error {}
@@ -119,7 +119,9 @@ const NODE_FLAGS = {
 
 /** Returns null for `--help`. */
 export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOptions | null> {
-  const values = rethrowAsUsageError(() => parseArgs({ args: [...args], options: NODE_FLAGS }).values);
+  const values = rethrowAsUsageError(
+    () => parseArgs({ args: [...args], options: NODE_FLAGS }).values,
+  );
   if (values.help) return null;
   const id = parseNodeId(values.id ?? throwUsageError(httpNodeTexts.noId));
   const peers = parsePeers(values.peers, id);

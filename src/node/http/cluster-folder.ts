@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { array, is, string } from 'valibot';
 import { UsageError, rethrowFsAsUsageError } from './cli-options.js';
-import { httpNodeTexts } from './words.js';
+import { httpNodeTexts } from './user-facing-texts.js';
 
 /* The folder of `raftarium cluster` has a folder for each node, and the options with which the cluster last ran. */
 

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from './cli-options.js';
-import { httpNodeTexts } from './words.js';
+import { httpNodeTexts } from './user-facing-texts.js';
 
 /**
  * Claims a folder for the process that listens at `address`, and returns a function that releases it. A killed process

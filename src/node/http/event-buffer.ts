@@ -1,4 +1,4 @@
-import type { NodeStepEvent } from '../../core/server/event-stream.js';
+import type { NodeStepEvent } from '../../core/server/node-step-event.js';
 
 /** Events are kept for readers that reconnect. */
 const MAX_EVENTS = 1000;

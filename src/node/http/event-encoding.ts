@@ -7,9 +7,9 @@ import type {
   NodeStepEvent,
   NodeStepEventInput,
   NodeStepEventRequest,
-} from '../../core/server/event-stream.js';
-import type { RaftServer } from '../../core/server/server.js';
-import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/replicated-state.js';
+} from '../../core/server/node-step-event.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/state-machine-state.js';
 
 export interface ActiveFaults {
   readonly paused: boolean;

@@ -9,26 +9,26 @@ import type {
   NodeStepEventInput,
   AdminInput,
   ClientRequestOptions,
-} from '../../core/server/event-stream.js';
+} from '../../core/server/node-step-event.js';
 import { isSnapshotDue, stepServer } from '../../core/server/step-server.js';
-import { removeWaitingClient, startRaftServer } from '../../core/server/server.js';
-import type { ForwardedCommand, RaftServer, ServerInput } from '../../core/server/server.js';
+import { removeWaitingClient, startRaftServer } from '../../core/server/raft-server.js';
+import type { ForwardedCommand, RaftServer, ServerInput } from '../../core/server/raft-server.js';
 import {
   ClientResponseQueue,
   forwardingFailureResponse,
   CLIENT_TIMEOUT_MS,
   TIMED_OUT_RESPONSE,
   type JsonResponse,
-} from './waiting-clients.js';
-import { DeadlineTimer, epochNowMs } from './clock.js';
-import type { PersistentStateStore } from './data-folder.js';
-import { FaultInjector, type NodeFaultKind } from './fault-gate.js';
-import { rejectUnsupportedRead, planAdminRequest } from './admin-requests.js';
+} from './client-response-queue.js';
+import { DeadlineTimer, epochNowMs } from './clock-and-timer.js';
+import type { PersistentStateStore } from './persistent-state-store.js';
+import { FaultInjector, type NodeFaultKind } from './fault-injector.js';
+import { rejectUnsupportedRead, planAdminRequest } from './plan-admin-requests.js';
 import { PeerOutbox, type OutgoingRpc } from './peer-outbox.js';
 import { NodeEventBuffer } from './event-buffer.js';
 import { PeerClient } from './peer-client.js';
 import { parseClientReply, parseAdminReply } from './schemas.js';
-import type { NodeRoutesBackend } from './served-node.js';
+import type { NodeRoutesBackend } from './node-routes-backend.js';
 import { initialRaftServerState, type HttpNodeSettings } from './node-settings.js';
 import {
   encodeStepEvent,

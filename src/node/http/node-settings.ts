@@ -1,6 +1,10 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import { EMPTY_CONFIGURATION, type NodeId } from '../../core/raft/configuration.js';
-import { createRaftServer, type DiskContents, type RaftServer } from '../../core/server/server.js';
+import {
+  createRaftServer,
+  type DiskContents,
+  type RaftServer,
+} from '../../core/server/raft-server.js';
 
 /** Start-up settings of a process. Times in ms. */
 export interface HttpNodeSettings {

@@ -3,13 +3,13 @@ import type { ConfigurationWithIndex } from '../../core/raft/log.js';
 import type { OutgoingRequest } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { postJsonWithTimeout, type HttpResponseOrFailure } from './post-json.js';
-import { CLIENT_TIMEOUT_MS } from './waiting-clients.js';
-import { epochNowMs } from './clock.js';
-import type { FaultInjector } from './fault-gate.js';
+import { CLIENT_TIMEOUT_MS } from './client-response-queue.js';
+import { epochNowMs } from './clock-and-timer.js';
+import type { FaultInjector } from './fault-injector.js';
 import { splitSnapshotIntoChunks } from './snapshot-chunks.js';
 import { parseRpcReply } from './schemas.js';
 import type { HttpNodeSettings } from './node-settings.js';
-import { httpNodeTexts } from './words.js';
+import { httpNodeTexts } from './user-facing-texts.js';
 
 export interface PeerRequest {
   readonly to: NodeId;

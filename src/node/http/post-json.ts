@@ -1,5 +1,5 @@
 import { Agent, request } from 'node:http';
-import type { NodeStepEventInput } from '../../core/server/event-stream.js';
+import type { NodeStepEventInput } from '../../core/server/node-step-event.js';
 
 /** An HTTP response, or the reason why there is none. */
 export type HttpResponseOrFailure =

@@ -10,7 +10,7 @@ import {
   type HonoEnv,
 } from './access-control.js';
 import { CAPABILITIES_HEADER } from './post-json.js';
-import { badRequestResponse, type JsonResponse } from './waiting-clients.js';
+import { badRequestResponse, type JsonResponse } from './client-response-queue.js';
 import { streamNodeEvents } from './stream-events.js';
 import { anyNodeIdSchema, isValidNodeId, knownNodeIdSchema } from './field-schemas.js';
 import { SnapshotAssembler, type SnapshotChunk } from './snapshot-chunks.js';
@@ -24,9 +24,9 @@ import {
   parseJsonBody,
   rpcSchemas,
 } from './schemas.js';
-import type { NodeRoutesBackend } from './served-node.js';
+import type { NodeRoutesBackend } from './node-routes-backend.js';
 import { buildStateResponse } from './state-response.js';
-import { httpNodeTexts } from './words.js';
+import { httpNodeTexts } from './user-facing-texts.js';
 
 type Handler = (context: Context<HonoEnv>) => Response | Promise<Response>;
 

@@ -3,7 +3,7 @@ import type { ReplyInput, RpcPath, RpcBodies, OutgoingRequest } from '../../core
 import type { NodeId } from '../../core/raft/node.js';
 import { formatKvCommand, parseKvCommand } from '../../core/kv/command.js';
 import { READ_MODES } from '../../core/server/read-modes.js';
-import type { ClientReply } from '../../core/server/server.js';
+import type { ClientReply } from '../../core/server/raft-server.js';
 import {
   appendEntriesSchema,
   isJsonObject,
@@ -13,7 +13,7 @@ import {
   type RpcFieldSchemas,
 } from '../../external/observed/rpc-schemas.js';
 import type { HttpRequestFailure, HttpResponseOrFailure } from './post-json.js';
-import type { JsonResponse } from './waiting-clients.js';
+import type { JsonResponse } from './client-response-queue.js';
 import {
   addressesSchema,
   clientIdSchema,
@@ -27,7 +27,7 @@ import {
   integerSchema,
   type NodeIdSchema,
 } from './field-schemas.js';
-import { httpNodeTexts } from './words.js';
+import { httpNodeTexts } from './user-facing-texts.js';
 
 /* Schemas for all data from the network. The error message of each says what the field must be. */
 

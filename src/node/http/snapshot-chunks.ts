@@ -1,7 +1,7 @@
 import type { InstallSnapshot } from '../../core/raft/messages.js';
 import { snapshotDataSchema } from './field-schemas.js';
 import { parseJsonBody, type ParsedJsonBody } from './schemas.js';
-import { httpNodeTexts } from './words.js';
+import { httpNodeTexts } from './user-facing-texts.js';
 
 /** A chunk fits into a request body even if each character takes six bytes in JSON. */
 const CHUNK_CHARS = 128 * 1024;

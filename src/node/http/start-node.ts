@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { getRequestListener } from '@hono/node-server';
 import type { AllowedOriginsAndHosts } from './access-control.js';
 import { createNodeRoutes } from './routes.js';
-import { PersistentStateStore } from './data-folder.js';
+import { PersistentStateStore } from './persistent-state-store.js';
 import { NodeDriver, type NodeFaultKind } from './node-driver.js';
 import {
   UsageError,
@@ -14,8 +14,8 @@ import {
   type NodeCliOptions,
 } from './cli-options.js';
 import { printError } from './terminal-output.js';
-import type { NodeRoutesBackend } from './served-node.js';
-import { httpNodeTexts } from './words.js';
+import type { NodeRoutesBackend } from './node-routes-backend.js';
+import { httpNodeTexts } from './user-facing-texts.js';
 
 /** Responses that were just sent get this long to arrive. */
 const SHUTDOWN_GRACE_MS = 50;
@@ -43,7 +43,10 @@ export async function startHttpNode(
   try {
     const lockAddress = `${listen.host}:${port}`;
     if (data !== null)
-      disk = rethrowFsAsUsageError(data, () => new PersistentStateStore(data, settings, lockAddress, printError));
+      disk = rethrowFsAsUsageError(
+        data,
+        () => new PersistentStateStore(data, settings, lockAddress, printError),
+      );
   } catch (error) {
     server.close();
     throw error;

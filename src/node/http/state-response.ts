@@ -1,7 +1,7 @@
 import { membersOf } from '../../core/raft/configuration.js';
 import { configurationOf, hasFixedMembers, roleOf } from '../../core/raft/node.js';
-import { epochNowMs } from './clock.js';
-import type { NodeRoutesBackend } from './served-node.js';
+import { epochNowMs } from './clock-and-timer.js';
+import type { NodeRoutesBackend } from './node-routes-backend.js';
 
 /** Up to `limit` entries from the index `from` on. */
 interface LogRange {

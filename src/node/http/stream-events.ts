@@ -1,6 +1,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
-import type { NodeStepEvent } from '../../core/server/event-stream.js';
-import type { EventPublisher } from './served-node.js';
+import type { NodeStepEvent } from '../../core/server/node-step-event.js';
+import type { EventPublisher } from './node-routes-backend.js';
 
 const EVENTS_PER_WRITE = 50;
 
@@ -49,7 +49,10 @@ function formatServerSentEvent(event: NodeStepEvent): string {
  * Returns the event's `seq`. A long log takes several lines of data, which the reader joins; the node can
  * do other work between them.
  */
-async function writeFullState({ state, ...event }: NodeStepEvent, sink: EventSink): Promise<number> {
+async function writeFullState(
+  { state, ...event }: NodeStepEvent,
+  sink: EventSink,
+): Promise<number> {
   const { log, ...rest } = state;
   const { entries, ...logRange } = log;
   const { seq } = event;

@@ -1,11 +1,11 @@
 import type { BugName } from '../../core/edits/bugs.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { DiskContents } from '../../core/server/server.js';
+import type { DiskContents } from '../../core/server/raft-server.js';
 import type { SimulationCommand, TimedCommand } from '../../core/simulation/command.js';
 import type { SimulationSettings } from '../../core/simulation/settings.js';
 import type { Origin } from '../../core/simulation/world.js';
-import type { RunMetrics } from './metrics.js';
+import type { RunMetrics } from './measure-run.js';
 
 /**
  * The result of a bug: a safety property breaks, a node's code throws, or everything stays safe and a measured
@@ -37,7 +37,11 @@ export interface BugRepro {
 }
 
 /** S1 leads from 40 ms on, and has the replies to its first heartbeats at 60. */
-export const ELECT_S1_COMMAND = { at: 20, do: 'time-out', node: 'S1' } as const satisfies ReproCommand;
+export const ELECT_S1_COMMAND = {
+  at: 20,
+  do: 'time-out',
+  node: 'S1',
+} as const satisfies ReproCommand;
 
 export function diskWithTerms(...terms: readonly number[]): DiskContents {
   const log = terms.map((term, i) => ({ term, command: `SET x = ${term}${i + 1}` }));

@@ -1,9 +1,9 @@
 import type { CapabilityFact } from '../../core/raft/capability-facts.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
-import { findClientSession } from '../../core/server/replicated-state.js';
+import { findClientSession } from '../../core/server/state-machine-state.js';
 import { findServer } from '../../core/simulation/world.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
-import type { EventCause, CauseSearcher } from './cause-search.js';
+import type { EventCause, CauseSearcher } from './cause-searcher.js';
 import {
   findCommitInSameEvent,
   findCompactionCause,
@@ -17,7 +17,8 @@ import {
   type FactOfKind,
 } from './cause-finders.js';
 
-const clientRequestCause = (search: CauseSearcher) => search.causeInSameEvent('act', 'client-asked');
+const clientRequestCause = (search: CauseSearcher) =>
+  search.causeInSameEvent('act', 'client-asked');
 
 /** Causes of the facts that only capabilities emit, besides the message or timer behind the event. */
 export const CAPABILITY_CAUSE_FINDERS: {
@@ -166,7 +167,11 @@ function findReadConfirmationCauses(
   ];
 }
 
-function findCommitIndexCause(node: NodeId, index: number, search: CauseSearcher): EventCause | null {
+function findCommitIndexCause(
+  node: NodeId,
+  index: number,
+  search: CauseSearcher,
+): EventCause | null {
   return search.causeOfNodeState(
     'commit',
     node,

@@ -1,6 +1,6 @@
 import { newestVoterSet } from '../../core/raft/configuration.js';
 import { recentlyHeardNodes } from '../../core/raft/check-quorum.js';
-import { isChangingMembers } from '../../core/raft/members.js';
+import { isChangingMembers } from '../../core/raft/membership-change.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { nodesWithEntry, votersExcept } from '../../core/raft/quorum.js';
 import type { World } from '../../core/simulation/world.js';

@@ -2,13 +2,13 @@ import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
 import { findDirectCauses } from './direct-causes.js';
-import type { EventCause, CauseMechanism } from './cause-search.js';
+import type { EventCause, CauseMechanism } from './cause-searcher.js';
 import type { RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 import { mostImportantFact, isRoutineFact } from '../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { hasEntryOrSnapshotAt, entryOrNullAt } from './log-lookup.js';
-import { BranchWorldCache } from './branch-history.js';
+import { BranchWorldCache } from './branch-world-cache.js';
 
 /** The explained event, or one that led to it. */
 export interface CausalStep {

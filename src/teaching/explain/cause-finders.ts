@@ -2,7 +2,7 @@ import { formatConfiguration } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
-import type { EventCause, CauseSearcher } from './cause-search.js';
+import type { EventCause, CauseSearcher } from './cause-searcher.js';
 import { hasEntryOrSnapshotAt, termOrNullAt } from './log-lookup.js';
 
 /* Finds the events that set the values that rules compare. */
@@ -49,7 +49,11 @@ function findLeaderContactCause(id: NodeId, search: CauseSearcher): EventCause |
 }
 
 /** The event that brought a node into a term. */
-export function findTermCause(node: NodeId, term: number, search: CauseSearcher): EventCause | null {
+export function findTermCause(
+  node: NodeId,
+  term: number,
+  search: CauseSearcher,
+): EventCause | null {
   const holds = ({ currentTerm }: RaftNode) => currentTerm === term;
   return search.causeOfNodeState('term-in-the-way', node, holds, 'currentTerm');
 }

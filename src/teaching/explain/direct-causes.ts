@@ -8,7 +8,7 @@ import {
   findTransferCause,
   findMembershipStepCause,
 } from './capability-causes.js';
-import { CauseSearcher, type EventCause } from './cause-search.js';
+import { CauseSearcher, type EventCause } from './cause-searcher.js';
 import {
   findCommitInSameEvent,
   findConfigurationCause,
@@ -20,7 +20,7 @@ import {
   type CauseFinder,
   type FactOfKind,
 } from './cause-finders.js';
-import type { BranchWorldCache } from './branch-history.js';
+import type { BranchWorldCache } from './branch-world-cache.js';
 
 /**
  * The direct causes of a fact, according to the rules that decided it: the message or timer behind the event, and

@@ -1,7 +1,7 @@
 import type { BugName } from '../../core/edits/bugs.js';
 import type { Entry, NodeId, RaftNode } from '../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
-import { findDiskLosses, type DiskLoss } from '../../core/server/server.js';
+import { findDiskLosses, type DiskLoss } from '../../core/server/raft-server.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { entryOrNullAt } from './log-lookup.js';
@@ -140,7 +140,11 @@ export function restartEvidenceStep(node: NodeId, after: World): EvidenceStep {
 }
 
 /** The steps of an event at one index: storing, losing, committing and applying an entry. */
-export function entryEvidenceStepsAt(index: number, before: World, after: World): readonly EvidenceStep[] {
+export function entryEvidenceStepsAt(
+  index: number,
+  before: World,
+  after: World,
+): readonly EvidenceStep[] {
   return after.servers.flatMap((server, i) => {
     const previous = before.servers[i];
     if (previous === server || previous === undefined) return [];

@@ -1,7 +1,7 @@
 import { arrivalTimeOf, exchangeDueAt, type Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
-import { findExchangeOfEvent } from './event-exchange.js';
+import { findExchangeOfEvent } from './find-exchange-of-event.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { RunSource } from '../../core/history/run-source.js';
 

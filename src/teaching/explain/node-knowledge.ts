@@ -2,7 +2,7 @@ import type { RpcPath } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
 import { startsNewCluster, findServer, type World } from '../../core/simulation/world.js';
-import { findReceivedExchange } from './event-exchange.js';
+import { findReceivedExchange } from './find-exchange-of-event.js';
 import {
   emptyPeerKnowledge,
   type ReceiverLogAndTime,

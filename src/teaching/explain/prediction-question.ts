@@ -12,7 +12,7 @@ import {
   type CapabilityDecision,
 } from './capability-predictions.js';
 import { replayEventWithoutBugs } from './replay-without-bugs.js';
-import { findRpcDecision } from './rpc-decision.js';
+import { findRpcDecision } from './rpc-rule-checks.js';
 
 /** The possible outcomes of each decision that a message causes. */
 const MESSAGE_OUTCOMES = {

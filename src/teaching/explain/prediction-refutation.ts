@@ -1,5 +1,9 @@
-import { trimRequestToSnapshot } from '../../core/raft/append-entries.js';
-import { firstConflictIndex, FIGURE_2_RULES, type LastLogIndexAndTerm } from '../../core/raft/rules.js';
+import { trimRequestToSnapshot } from '../../core/raft/receive-append-entries.js';
+import {
+  firstConflictIndex,
+  FIGURE_2_RULES,
+  type LastLogIndexAndTerm,
+} from '../../core/raft/rules.js';
 import { lastLogTerm, type RaftNode } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { termOrNullAt } from './log-lookup.js';
@@ -17,7 +21,11 @@ export type PredictionRefutation =
   /** The node has not voted in that term yet, or it voted for this candidate. */
   | { readonly kind: 'free' | 'same'; readonly term: number }
   /** The candidate's log is at least as up to date. */
-  | { readonly kind: 'up-to-date'; readonly last: LastLogIndexAndTerm; readonly own: LastLogIndexAndTerm }
+  | {
+      readonly kind: 'up-to-date';
+      readonly last: LastLogIndexAndTerm;
+      readonly own: LastLogIndexAndTerm;
+    }
   /** The previous entry exists, or none is needed because its index is 0. */
   | { readonly kind: 'matches'; readonly index: number; readonly term: number }
   | { readonly kind: 'no-conflict' }

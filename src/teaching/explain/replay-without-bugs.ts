@@ -1,7 +1,7 @@
 import { NO_EDITS } from '../../core/edits/with-edits.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
-import type { RaftServer } from '../../core/server/server.js';
-import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import { applyUserCommand } from '../../core/simulation/apply-command.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 

@@ -3,7 +3,7 @@ import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { RPC_INTERPRETERS, type ExpectedReplyOutcome } from './rpc-interpreters.js';
-import { findRpcDecision } from './rpc-decision.js';
+import { findRpcDecision } from './rpc-rule-checks.js';
 
 /** The expected reaction of a request's sender, from the reply itself and from the facts of the request's arrival. */
 export function expectedReplyOutcome(

@@ -7,7 +7,7 @@ import {
 } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
 import { countEntryReplicas } from '../../core/raft/rules.js';
-import { isServerRunning } from '../../core/server/server.js';
+import { isServerRunning } from '../../core/server/raft-server.js';
 import { findLeader, rulesOf, findServer, type World } from '../../core/simulation/world.js';
 import { tallyPendingEntry, type PendingEntryTally } from './voter-tallies.js';
 

@@ -3,7 +3,7 @@ import type { SafetyViolation } from '../../core/safety/check-safety.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { startsNewCluster, type World } from '../../core/simulation/world.js';
 import type { RunSource } from '../../core/history/run-source.js';
-import { MAX_LOOK_BACK_EVENTS } from './branch-history.js';
+import { MAX_LOOK_BACK_EVENTS } from './branch-world-cache.js';
 import {
   isStateMachineViolation,
   buildViolationProof,

@@ -1,6 +1,6 @@
 import type { EditableLineName } from '../../core/edits/editable-lines.js';
 import { EMPTY_SAFETY_CHECKER_STATE, checkSafety } from '../../core/safety/check-safety.js';
-import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { createWorld, nextEventAt, type Origin } from '../../core/simulation/world.js';
 import { findDecisiveEdits } from './decisive-edits.js';

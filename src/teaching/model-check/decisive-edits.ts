@@ -1,5 +1,5 @@
 import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
-import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import { applyUserCommand } from '../../core/simulation/apply-command.js';
 import type { World } from '../../core/simulation/world.js';
 

@@ -1,10 +1,10 @@
 import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
-import { BreadthFirstSearcher } from './breadth-first.js';
+import { BreadthFirstSearcher } from './breadth-first-searcher.js';
 import { createModelCluster } from './model-cluster.js';
-import { createDelayFilter } from './delayed-messages.js';
+import { createDelayFilter } from './message-delay-filter.js';
 import { confirmInSimulation, type Counterexample } from './confirm-in-simulation.js';
-import { RandomSearcher } from './random-search.js';
+import { RandomSearcher } from './random-searcher.js';
 import { shrinkCounterexample } from './shrink-counterexample.js';
 
 export interface ModelCheckQuery {

@@ -1,7 +1,7 @@
 import type { TargetMembers } from '../../core/raft/configuration.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
-import type { ClientRequest } from '../../core/server/server.js';
+import type { ClientRequest } from '../../core/server/raft-server.js';
 
 /** Something that happens to a node. */
 export type ModelAction =

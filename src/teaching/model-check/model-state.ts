@@ -13,7 +13,7 @@ import {
   startRaftServer,
   type RaftServer,
   type ServerInput,
-} from '../../core/server/server.js';
+} from '../../core/server/raft-server.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
 import { modelClientRequest, type ModelMove } from './model-move.js';

@@ -1,10 +1,10 @@
 import { Log } from '../../core/raft/log.js';
-import { whyCannotChangeMembers } from '../../core/raft/members.js';
+import { whyCannotChangeMembers } from '../../core/raft/membership-change.js';
 import type { RaftNode } from '../../core/raft/node.js';
 import { otherVotersOf } from '../../core/raft/quorum.js';
 import type { Rules } from '../../core/raft/rules.js';
 import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './model-cluster.js';
-import type { DelayFilter } from './delayed-messages.js';
+import type { DelayFilter } from './message-delay-filter.js';
 import { isLocalAction, type ModelAction, type ModelMove } from './model-move.js';
 import { messagesOfMove, modelNodeAt, receiverIndexOf, type ModelState } from './model-state.js';
 

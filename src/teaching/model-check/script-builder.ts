@@ -4,7 +4,7 @@ import {
   checkSafety,
   type SafetyCheckerState,
 } from '../../core/safety/check-safety.js';
-import { advanceWorldOneEvent } from '../../core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import { applyCommand } from '../../core/simulation/apply-command.js';
 import type { SimulationCommand, TimedCommand } from '../../core/simulation/command.js';
 import { CLIENT_SENDER_ID, isInFlight, type Exchange } from '../../core/simulation/exchange.js';
@@ -63,7 +63,8 @@ export class SimulationScriptBuilder {
   /** Plays everything before a time. */
   advanceUntil(time: number): SimulationScriptBuilder {
     let script = new SimulationScriptBuilder(this.#state);
-    while (nextEventAt(script.world) < time) script = script.#withWorld(advanceWorldOneEvent(script.world));
+    while (nextEventAt(script.world) < time)
+      script = script.#withWorld(advanceWorldOneEvent(script.world));
     return script;
   }
 
@@ -120,7 +121,11 @@ export class SimulationScriptBuilder {
    * Plays until no message is in flight, except for one that the move delays. `first` is the id of the move's first
    * exchange.
    */
-  settle({ delay }: ModelMove, messages: readonly ModelMessage[], first: number): SimulationScriptBuilder {
+  settle(
+    { delay }: ModelMove,
+    messages: readonly ModelMessage[],
+    first: number,
+  ): SimulationScriptBuilder {
     const toDelay = delay === null ? undefined : messages[delay.message];
     const before = messages.slice(0, delay?.message ?? 0);
     const matchingIds = new Set<number>();

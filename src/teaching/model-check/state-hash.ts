@@ -1,5 +1,5 @@
 import { hasFixedMembers, type RaftNode } from '../../core/raft/node.js';
-import type { RaftServer } from '../../core/server/server.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
 import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './model-cluster.js';
 import type { ModelState } from './model-state.js';
 

@@ -1,7 +1,7 @@
 import { CAPABILITY_NAMES, type CapabilityName } from '../../core/raft/capabilities.js';
 import type { Origin } from '../../core/simulation/world.js';
 import { expectationDeadline } from './expectation.js';
-import { loadScenario } from './library.js';
+import { loadScenario } from './load-scenario.js';
 import type { ScenarioName } from './scenario-names.js';
 
 /** One seed, played without a capability and with it. The difference shows between `from` and `to`, in ms. */

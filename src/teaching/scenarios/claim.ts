@@ -1,10 +1,14 @@
 import type { Moment } from '../../core/history/moment.js';
 import { isSplitVote } from '../../core/history/split-vote.js';
-import type { VoteHistory } from '../../core/history/votes.js';
+import type { VoteHistory } from '../../core/history/vote-history.js';
 import type { VoterSets } from '../../core/raft/configuration.js';
 import { configurationOf, type Entry, type NodeId } from '../../core/raft/node.js';
 import type { SafetyProperty, SafetyCheckerState } from '../../core/safety/check-safety.js';
-import { roleOrStatusOf, type RaftServer, type RoleOrStatus } from '../../core/server/server.js';
+import {
+  roleOrStatusOf,
+  type RaftServer,
+  type RoleOrStatus,
+} from '../../core/server/raft-server.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';
 
@@ -91,7 +95,10 @@ export type CountClaim = {
 
 /** Null if the claim is only about the current moment. */
 export function counterNameOf(claim: RunClaim): FactCounterName | null {
-  return (Object.keys(FACT_COUNTER_PREDICATES) as FactCounterName[]).find((name) => name in claim) ?? null;
+  return (
+    (Object.keys(FACT_COUNTER_PREDICATES) as FactCounterName[]).find((name) => name in claim) ??
+    null
+  );
 }
 
 export function countFactsForClaim(claim: RunClaim, facts: readonly Fact[]): number {
@@ -191,7 +198,10 @@ function logMatches(log: readonly Entry[], expected: readonly (number | string)[
 }
 
 /** A node's entries from index 1 on, including those that its snapshot has replaced. */
-function entriesOf({ node: { log } }: RaftServer, { applied }: SafetyCheckerState): readonly Entry[] {
+function entriesOf(
+  { node: { log } }: RaftServer,
+  { applied }: SafetyCheckerState,
+): readonly Entry[] {
   return [...applied.slice(1, log.start).map(({ entry }) => entry), ...log];
 }
 

@@ -1,5 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
-import { SavedRunReplayer } from '../../core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../core/history/saved-run-replayer.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { countFactsForClaim, claimHolds } from './claim.js';
 import type { LessonPart } from './scenario-document.js';

@@ -12,11 +12,11 @@ import {
   validatorWithDefault,
   integerRangeValidator,
   type Validator,
-} from '../../core/history/validators.js';
+} from '../../core/history/json-validators.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
 import type { RunClaim } from './claim.js';
 import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.js';
-import { claimValidator, SCENARIO_LIMITS } from './expectation-readers.js';
+import { claimValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 
 /** A text, or one for each language: `{ "en": …, "zh": … }`. */
 export type LocalizedText = string | Readonly<Record<string, string>>;
@@ -80,7 +80,9 @@ export const localizedTextValidator =
     const languages = Object.keys(value);
     if (languages.length === 0) throwValidationProblems({ kind: 'wrong', path, expected: 'text' });
     return objectValidator(
-      Object.fromEntries(languages.map((language) => [language, boundedStringValidator(maxLength)])),
+      Object.fromEntries(
+        languages.map((language) => [language, boundedStringValidator(maxLength)]),
+      ),
     )(value, path, ctx);
   };
 

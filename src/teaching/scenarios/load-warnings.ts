@@ -1,5 +1,5 @@
-import type { IgnoredField, LineAndColumn } from '../../core/history/validators.js';
-import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replay.js';
+import type { IgnoredField, LineAndColumn } from '../../core/history/json-validators.js';
+import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replayer.js';
 import type { LessonStepProblem } from './validate-lesson.js';
 
 /** Warnings about a file or link that could be opened nevertheless. */

@@ -1,6 +1,9 @@
 import type { Moment } from '../../core/history/moment.js';
-import { runGeneratorToEnd } from '../../core/util/run-to-end.js';
-import { SavedRunReplayer, type ReplayEventCountMismatch } from '../../core/history/saved-run-replay.js';
+import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
+import {
+  SavedRunReplayer,
+  type ReplayEventCountMismatch,
+} from '../../core/history/saved-run-replayer.js';
 import type { ScenarioDocument } from './scenario-document.js';
 import {
   initialExpectationStatuses,

@@ -5,7 +5,7 @@ import {
   runDocumentSchema,
   toRunFileJson,
   type RunWithSavedView,
-} from '../../core/history/run-file.js';
+} from '../../core/history/run-file-json.js';
 import {
   tryValidate,
   booleanValidator,
@@ -22,11 +22,11 @@ import {
   throwUnexpectedValue,
   type ValidationResult,
   type Validator,
-} from '../../core/history/validators.js';
+} from '../../core/history/json-validators.js';
 import type { Expectation } from './expectation.js';
-import { expectationsValidator, SCENARIO_LIMITS } from './expectation-readers.js';
+import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.js';
-import type { BuiltInTraceName } from './recordings.js';
+import type { BuiltInTraceName } from './built-in-trace-loaders.js';
 import {
   lessonPartsValidator,
   lessonStepsValidator,
@@ -38,7 +38,7 @@ import {
   claimNeedsFileVersion2,
   lessonStepNeedsFileVersion2,
   VERSION_2_SCENARIO_NAMES,
-} from './format-versions.js';
+} from './needs-file-version-2.js';
 
 /** A run's title, description and expectations. A null field is taken from the library's scenario of this name. */
 export interface RunSubject {
@@ -180,18 +180,39 @@ const laterPartReader: Validator<LessonPart> = (value, path, ctx) => {
 
 const challengeReader = objectValidator<Omit<CustomChallenge, 'from'>>({
   goal: localizedTextValidator(SCENARIO_LIMITS.watch),
-  hint: validatorWithDefault(null, nullableValidator(localizedTextValidator(SCENARIO_LIMITS.watch))),
-  fewest: validatorWithDefault(null, nullableValidator(integerRangeValidator(0, SCENARIO_LIMITS.time))),
+  hint: validatorWithDefault(
+    null,
+    nullableValidator(localizedTextValidator(SCENARIO_LIMITS.watch)),
+  ),
+  fewest: validatorWithDefault(
+    null,
+    nullableValidator(integerRangeValidator(0, SCENARIO_LIMITS.time)),
+  ),
 });
 
 /** The descriptive fields of a scenario. */
 const descriptionReader = objectValidator({
-  scenario: validatorWithDefault(null, nullableValidator(enumValidator(SCENARIO_NAMES, 'scenario'))),
-  lesson: validatorWithDefault(null, nullableValidator(boundedStringValidator(SCENARIO_LIMITS.title))),
-  title: validatorWithDefault(null, nullableValidator(localizedTextValidator(SCENARIO_LIMITS.title))),
-  watch: validatorWithDefault(null, nullableValidator(localizedTextValidator(SCENARIO_LIMITS.watch))),
+  scenario: validatorWithDefault(
+    null,
+    nullableValidator(enumValidator(SCENARIO_NAMES, 'scenario')),
+  ),
+  lesson: validatorWithDefault(
+    null,
+    nullableValidator(boundedStringValidator(SCENARIO_LIMITS.title)),
+  ),
+  title: validatorWithDefault(
+    null,
+    nullableValidator(localizedTextValidator(SCENARIO_LIMITS.title)),
+  ),
+  watch: validatorWithDefault(
+    null,
+    nullableValidator(localizedTextValidator(SCENARIO_LIMITS.watch)),
+  ),
   says: validatorWithDefault(null, nullableValidator(boundedStringValidator(SCENARIO_LIMITS.says))),
-  version: validatorWithDefault(null, nullableValidator(boundedStringValidator(SCENARIO_LIMITS.version))),
+  version: validatorWithDefault(
+    null,
+    nullableValidator(boundedStringValidator(SCENARIO_LIMITS.version)),
+  ),
   challenge: validatorWithDefault(null, nullableValidator(challengeReader)),
   test: validatorWithDefault(false, booleanValidator),
   next: validatorWithDefault([], lessonPartsValidator(laterPartReader)),

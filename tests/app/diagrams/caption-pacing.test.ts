@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { en } from '../../../src/i18n/en/words.js';
 import { zh } from '../../../src/i18n/zh/words.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
 import { openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';

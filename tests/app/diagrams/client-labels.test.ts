@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { TrackedClientRequest, TrackedClientResult } from '../../../src/core/history/client-calls.js';
-import { enClientStatus as words } from '../../../src/i18n/en/clients.js';
+import type {
+  TrackedClientRequest,
+  TrackedClientResult,
+} from '../../../src/core/history/tracked-client-requests.js';
+import { enClientStatus as words } from '../../../src/i18n/en/client-status.js';
 import {
   clientLetter,
   clientDisplayStatus,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { classifySituation } from '../../../src/teaching/explain/cluster-situation.js';
+import { classifySituation } from '../../../src/teaching/explain/classify-cluster-situation.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { formatFactHeadline, formatSituationHeadline } from '../../../src/i18n/headlines.js';
+import { formatFactHeadline, formatSituationHeadline } from '../../../src/i18n/format-headlines.js';
 import { zh } from '../../../src/i18n/zh/words.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
@@ -74,6 +74,8 @@ describe('The headline', () => {
     const { title } = formatFactHeadline(words.facts, fact);
     const headline = headlineForMoment(tip, words);
     expect(headline.title).toBe(words.headline.several(title, ['S3', 'S4']));
-    expect(headline.why).toBe(formatSituationHeadline(words.facts, classifySituation(tip.world)).title);
+    expect(headline.why).toBe(
+      formatSituationHeadline(words.facts, classifySituation(tip.world)).title,
+    );
   });
 });

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { Log } from '../../../src/core/raft/log.js';
-import { createRaftServer, type RaftServer } from '../../../src/core/server/server.js';
+import { createRaftServer, type RaftServer } from '../../../src/core/server/raft-server.js';
 import { findServer } from '../../../src/core/simulation/world.js';
 import {
   indexRangeBounds,
@@ -10,8 +10,8 @@ import {
   layOutColumns,
   type LogColumns,
 } from '../../../src/app/diagrams/log/log-columns.js';
-import { findLogLandmarks } from '../../../src/app/diagrams/log/log-outline.js';
-import { isRepairingFollowerLog } from '../../../src/app/diagrams/log/log-repair.js';
+import { findLogLandmarks } from '../../../src/app/diagrams/log/log-landmarks.js';
+import { isRepairingFollowerLog } from '../../../src/app/diagrams/log/is-repairing-follower-log.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
 import { applyUserCommand, playFor } from '../../support/moments.js';
 
@@ -62,7 +62,8 @@ describe('The columns of the logs', () => {
         expect(ranges.at(-1)?.to).toBeGreaterThanOrEqual(outline.length);
         expect(x(0)).toBeCloseTo(0);
         expect(x(ranges.at(-1)?.to ?? 0)).toBeCloseTo(width);
-        for (const column of ranges) expect(indexRangeBounds(columns, column).width).toBeGreaterThan(0);
+        for (const column of ranges)
+          expect(indexRangeBounds(columns, column).width).toBeGreaterThan(0);
       }),
     );
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { en as enPage } from '../../../src/i18n/en/words.js';
-import { announcementWords } from '../../../src/i18n/catalogs/announcements.js';
+import { announcementWords } from '../../../src/i18n/catalogs/screen-reader-announcements.js';
 import { zh as zhPage } from '../../../src/i18n/zh/words.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../src/app/store/playback-speeds.js';
@@ -14,7 +14,7 @@ import {
   describeSelectionChange,
 } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 
 const en = { ...enPage, aloud: announcementWords.en };
 const zh = { ...zhPage, aloud: announcementWords.zh };

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Run } from '../../../src/core/history/run.js';
-import { collectSpaceTimeData } from '../../../src/teaching/explain/message-traffic.js';
+import { collectSpaceTimeData } from '../../../src/teaching/explain/space-time-data.js';
 import { loadLanguage, loadedWords, type Language } from '../../../src/i18n/languages.js';
 import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
 import {

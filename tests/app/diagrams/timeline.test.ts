@@ -1,6 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { layOutTermSegments, fittingTermLabel } from '../../../src/app/diagrams/timeline/band-segments.js';
+import {
+  layOutTermSegments,
+  fittingTermLabel,
+} from '../../../src/app/diagrams/timeline/term-segments.js';
 import {
   placeTimelineEvents,
   placeTimelineStops,
@@ -15,7 +18,7 @@ import {
   layOutTimeline,
 } from '../../../src/app/diagrams/timeline/timeline-layout.js';
 import { visiblePixelSpans } from '../../../src/app/diagrams/timeline/visible-spans.js';
-import { eventMarkLabel } from '../../../src/app/features/playback/mark-labels.js';
+import { eventMarkLabel } from '../../../src/app/features/playback/timeline-mark-labels.js';
 import { Run } from '../../../src/core/history/run.js';
 import type { RolePeriod } from '../../../src/core/history/timeline.js';
 import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
@@ -57,13 +60,18 @@ const runWithCrashes = (seed: number) =>
 
 /** One px for each ms. */
 const segmentsOf = (run: Run) =>
-  layOutTermSegments(run.branch(0).tip.timeline, createTimeScale([0, END_MS], [0, END_MS]), [0, END_MS]);
+  layOutTermSegments(run.branch(0).tip.timeline, createTimeScale([0, END_MS], [0, END_MS]), [
+    0,
+    END_MS,
+  ]);
 
 describe('The band of terms', () => {
   it('shows no leader, an election and then its winner', () => {
     const segments = segmentsOf(playedRun({ seed: 1 }));
     expect(
-      segments.map((segment) => fittingTermLabel({ ...segment, until: Infinity }, Infinity, 12, en)),
+      segments.map((segment) =>
+        fittingTermLabel({ ...segment, until: Infinity }, Infinity, 12, en),
+      ),
     ).toEqual(['no leader', 'term 1 · election', expect.stringMatching(/^term 1 · S\d leads$/)]);
   });
 

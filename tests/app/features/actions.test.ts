@@ -4,7 +4,7 @@ import {
   lastCrashedServer,
   partitionOrHealAction,
   suggestedAction,
-} from '../../../src/app/features/actions/fixed-actions.js';
+} from '../../../src/app/features/actions/action-bar-actions.js';
 import { placeMenuBeside } from '../../../src/app/features/actions/menu-placement.js';
 import {
   makeLeaderAction,
@@ -77,7 +77,9 @@ describe('The actions of a server', () => {
   });
 
   it('keep their positions in every state', () => {
-    const counts = start.world.servers.map((server) => serverFaultActions(start.world, server).length);
+    const counts = start.world.servers.map(
+      (server) => serverFaultActions(start.world, server).length,
+    );
     expect(new Set(counts).size).toBe(1);
   });
 });

@@ -12,8 +12,8 @@ import { comparisonForCapability } from '../../../src/teaching/scenarios/capabil
 import { initialMembersOf } from '../../../src/core/simulation/initial-members.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { restartClusterWith } from '../../../src/app/features/settings/restart-cluster.js';
-import { startRunWithNewSeed } from '../../../src/app/features/settings/new-run.js';
-import { layOutClientRequests } from '../../../src/app/features/capabilities/client-call-layout.js';
+import { startRunWithNewSeed } from '../../../src/app/features/settings/start-run-with-new-seed.js';
+import { layOutClientRequests } from '../../../src/app/features/capabilities/client-request-layout.js';
 import { layOutComparisonChart } from '../../../src/app/features/capabilities/comparison-chart-layout.js';
 import {
   withCapabilityToggled,

@@ -3,7 +3,7 @@ import { enScenarios } from '../../../src/i18n/en/scenarios.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { currentBookmark } from '../../../src/app/store/view-actions.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
-import { shouldStepStopAtFact } from '../../../src/app/store/stepping.js';
+import { shouldStepStopAtFact } from '../../../src/app/store/step-targets.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
   startManualMode,

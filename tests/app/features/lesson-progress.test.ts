@@ -4,7 +4,10 @@ import {
   parseScenario,
   type RunSubject,
 } from '../../../src/teaching/scenarios/scenario-document.js';
-import { LESSON_NAMES, COURSE_EXAM_LOADERS } from '../../../src/teaching/scenarios/lessons.js';
+import {
+  LESSON_NAMES,
+  COURSE_EXAM_LOADERS,
+} from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../src/teaching/scenarios/lesson-steps.js';
 import {
@@ -60,7 +63,7 @@ async function loadPageWith(storage: string) {
     setItem: (key: string, value: string) => void items.set(key, value),
   });
   const progress = await import('../../../src/app/features/lesson/progress-storage.js');
-  const checking = await import('../../../src/app/features/lesson/result-analysis.js');
+  const checking = await import('../../../src/app/features/lesson/analyze-student-results.js');
   return { ...progress, ...checking, stored: () => items.get('raftarium.lessons') ?? '' };
 }
 

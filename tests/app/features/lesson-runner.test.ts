@@ -6,7 +6,7 @@ import {
   type RunSubject,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { validateLessonStep } from '../../../src/teaching/scenarios/validate-lesson.js';
-import { LESSON_NAMES } from '../../../src/teaching/scenarios/lessons.js';
+import { LESSON_NAMES } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { isNarratedByLesson } from '../../../src/app/ui/app-context.js';
 import { toRunDocument } from '../../../src/app/store/run-document.js';
 import { parseRunFile, formatRunFile } from '../../../src/formats/run-file.js';

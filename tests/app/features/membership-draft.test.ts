@@ -10,7 +10,7 @@ import {
   memberSelectionOf,
   toggleSelectedMember,
 } from '../../../src/app/features/members/member-selection.js';
-import { describeVoterSetCount } from '../../../src/app/features/members/voter-set-bands.js';
+import { describeVoterSetCount } from '../../../src/app/features/members/voter-set-highlights.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
 import { displayedConfiguration } from '../../../src/teaching/explain/members/voter-change.js';
@@ -21,7 +21,13 @@ const { draft: text } = words.members;
 const worldOf = (raftarium: Raftarium) => raftarium.playhead().moment.world;
 const draftOf = (raftarium: Raftarium) => memberSelectionOf(raftarium) as MembershipDraft;
 const summaryOf = (raftarium: Raftarium) =>
-  summarizeMembershipDraft(worldOf(raftarium), draftOf(raftarium), false, words.members, words.page);
+  summarizeMembershipDraft(
+    worldOf(raftarium),
+    draftOf(raftarium),
+    false,
+    words.members,
+    words.page,
+  );
 const commandsOnS1 = (raftarium: Raftarium) =>
   [...(worldOf(raftarium).servers[0]?.node.log ?? [])].map(({ command }) => command);
 

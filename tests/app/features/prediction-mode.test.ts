@@ -3,7 +3,7 @@ import {
   OUTCOMES_BY_DECISION,
   type DecisionOutcome,
 } from '../../../src/teaching/explain/prediction-question.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { findLeader, nextEventAt } from '../../../src/core/simulation/world.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';

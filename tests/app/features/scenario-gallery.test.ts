@@ -6,7 +6,10 @@ import {
   type NonChallengeScenarioName,
 } from '../../../src/app/features/scenarios/gallery-search.js';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
-import { scenarioStopAndEndTimes, watchNextSuggestionFor } from '../../../src/app/features/scenarios/scenario-progress.js';
+import {
+  scenarioStopAndEndTimes,
+  watchNextSuggestionFor,
+} from '../../../src/app/features/scenarios/scenario-stops-and-sequels.js';
 import {
   COMPARISON_THUMBNAILS,
   SCENARIO_THUMBNAILS,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeSetupDraft } from '../../../src/app/features/settings/describe-draft.js';
+import { describeSetupDraft } from '../../../src/app/features/settings/describe-setup-draft.js';
 import {
   setupDraftOf,
   runOriginOfDraft,
@@ -12,7 +12,7 @@ import { createRaftarium } from '../../../src/app/store/store.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { createWorld, findLeader } from '../../../src/core/simulation/world.js';
 import { enCapabilities } from '../../../src/i18n/en/capabilities.js';
-import { enClusterSetup } from '../../../src/i18n/en/settings.js';
+import { enClusterSetup } from '../../../src/i18n/en/cluster-setup.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const before = setupDraftOf(createWorld({ seed: 1 }));
@@ -21,7 +21,8 @@ const withOutsiders = draft({ nodes: 5, capabilities: ETCD_CAPABILITIES, outside
 
 function electsLeader(setup: SetupDraft, crashes: number): boolean {
   const raftarium = createRaftarium(runOriginOfDraft(setup), returningVisitorPreferences);
-  for (const node of initialVotersOfDraft(setup).slice(0, crashes)) raftarium.dispatch({ do: 'kill', node });
+  for (const node of initialVotersOfDraft(setup).slice(0, crashes))
+    raftarium.dispatch({ do: 'kill', node });
   raftarium.seekBy(3000);
   return findLeader(raftarium.playhead().moment.world) != null;
 }
@@ -58,7 +59,9 @@ it('Servers only start outside a cluster that can add them, and that has a membe
   expect(runOriginOfDraft(withOutsiders).members).toEqual(['S1', 'S2', 'S3']);
   expect(setupDraftOf(createWorld(runOriginOfDraft(withOutsiders)))).toEqual(withOutsiders);
   expect(runOriginOfDraft({ ...withOutsiders, capabilities: [] })).not.toHaveProperty('members');
-  expect(runOriginOfDraft({ ...withOutsiders, nodes: 1, outsiders: ['S1'] })).not.toHaveProperty('members');
+  expect(runOriginOfDraft({ ...withOutsiders, nodes: 1, outsiders: ['S1'] })).not.toHaveProperty(
+    'members',
+  );
 });
 
 it('A running cluster takes the changed settings only if nothing else differs', () => {

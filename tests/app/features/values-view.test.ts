@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
-import { enVotesAndLogMarks } from '../../../src/i18n/en/log.js';
+import { enVotesAndLogMarks } from '../../../src/i18n/en/votes-and-log-marks.js';
 import {
   withRequiredCapabilities,
   type CapabilityName,
 } from '../../../src/core/raft/capabilities.js';
 import { lastOpaqueEntryIndex } from '../../../src/external/trace-replay/opaque-etcd-commands.js';
-import type { RaftServer } from '../../../src/core/server/server.js';
+import type { RaftServer } from '../../../src/core/server/raft-server.js';
 import { findServer, type Origin } from '../../../src/core/simulation/world.js';
 import {
   indexNeedingSnapshot,
@@ -30,7 +30,8 @@ const sendCommands = (moment: Moment, texts: readonly string[], numbered = {}) =
       playFor(applyUserCommand(now, { do: 'request', to: 'S1', command: text, ...numbered }), 250),
     moment,
   );
-const server = ({ world }: Pick<Moment, 'world'>, id: string) => findServer(world, id) as RaftServer;
+const server = ({ world }: Pick<Moment, 'world'>, id: string) =>
+  findServer(world, id) as RaftServer;
 const cellLooks = (moment: Moment, id: string) =>
   [...server(moment, id).node.log].map((_, i) =>
     entryAppearancesOf(server(moment, id), moment, enVotesAndLogMarks)(i + 1),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { enScenarios } from '../../../src/i18n/en/scenarios.js';
 import { zhScenarios } from '../../../src/i18n/zh/scenarios.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import type { ScenarioName } from '../../../src/teaching/scenarios/scenario-names.js';
 import { currentBookmark } from '../../../src/app/store/view-actions.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';

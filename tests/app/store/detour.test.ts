@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
 import { shortcutActionFor } from '../../../src/app/shell/shortcuts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
-import { currentPageMode } from '../../../src/app/store/modes.js';
+import { currentPageMode } from '../../../src/app/store/page-modes.js';
 import { openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import type { ScenarioName } from '../../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { attachToCluster } from '../../../src/app/store/attached/attach.js';
+import { attachToCluster } from '../../../src/app/store/live-cluster/attach-to-cluster.js';
 import {
   queryLocalNetworkPermission,
   addressSpaceOf,
-} from '../../../src/app/store/attached/local-network-permission.js';
+} from '../../../src/app/store/live-cluster/local-network-permission.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';

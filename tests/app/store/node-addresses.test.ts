@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { LiveNodeInfo } from '../../../src/external/live/parse-events.js';
+import type { LiveNodeInfo } from '../../../src/external/live/parse-node-responses.js';
 import {
   hasRemoteAddress,
   resolveClusterNodes,
   parseNodeAddresses,
-} from '../../../src/app/store/attached/node-addresses.js';
+} from '../../../src/app/store/live-cluster/node-addresses.js';
 
 describe('Parsing node addresses', () => {
   it.each([

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { NodeConnection } from '../../../src/app/store/attached/node-connection.js';
-import type { LiveNodeInfo } from '../../../src/external/live/parse-events.js';
+import { NodeConnection } from '../../../src/app/store/live-cluster/node-connection.js';
+import type { LiveNodeInfo } from '../../../src/external/live/parse-node-responses.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';
 
 /** A browser's event stream with messages from a test. */

@@ -7,11 +7,11 @@ import {
   goToTraceStep,
   openTraceFiles,
 } from '../../../src/app/store/open-traces.js';
-import { openCorrectedBranch } from '../../../src/app/features/trace-report/corrected-branch.js';
+import { openCorrectedBranch } from '../../../src/app/features/trace-report/open-corrected-branch.js';
 import { traceFilesToStore } from '../../../src/app/features/share/stored-trace-files.js';
 import { openUserFiles } from '../../../src/app/features/share/open-files.js';
-import { restoreSavedBrowserTab } from '../../../src/app/features/share/restore-tab.js';
-import type { SavedBrowserTab } from '../../../src/app/features/share/saved-tab.js';
+import { restoreSavedBrowserTab } from '../../../src/app/features/share/restore-browser-tab.js';
+import type { SavedBrowserTab } from '../../../src/app/features/share/saved-browser-tab.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const createStore = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);

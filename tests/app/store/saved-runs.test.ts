@@ -1,9 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { SavedRunReplayer } from '../../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import { rerunWithCorrectRaft } from '../../../src/core/history/corrected-rerun.js';
-import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
-import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
+import {
+  CURRENT_LEADER_ALIAS,
+  type SimulationCommand,
+} from '../../../src/core/simulation/command.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
 import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { latestWriteStatus } from '../../../src/teaching/explain/latest-write.js';
+import { latestWriteStatus } from '../../../src/teaching/explain/latest-write-status.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { GREETING_TIME_MS, DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';

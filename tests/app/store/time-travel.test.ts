@@ -1,6 +1,6 @@
 import { words } from '../../support/words.js';
 import { describe, expect, it } from 'vitest';
-import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
+import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { createConsoleApi } from '../../../src/app/store/console-api.js';
 import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';

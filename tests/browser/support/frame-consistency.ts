@@ -2,8 +2,8 @@ import type { Moment } from '../../../src/core/history/moment.js';
 import { mostImportantFact } from '../../../src/core/history/fact-priority.js';
 import type { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { formatFactHeadline } from '../../../src/i18n/headlines.js';
-import { roleOrStatusOf, type RaftServer } from '../../../src/core/server/server.js';
+import { formatFactHeadline } from '../../../src/i18n/format-headlines.js';
+import { roleOrStatusOf, type RaftServer } from '../../../src/core/server/raft-server.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import {
   differOnlyInAnimatedParts,

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { enClientStatus } from '../../../src/i18n/en/clients.js';
-import { enFaultControls } from '../../../src/i18n/en/faults.js';
-import { enVotesAndLogMarks } from '../../../src/i18n/en/log.js';
+import { enClientStatus } from '../../../src/i18n/en/client-status.js';
+import { enFaultControls } from '../../../src/i18n/en/fault-controls.js';
+import { enVotesAndLogMarks } from '../../../src/i18n/en/votes-and-log-marks.js';
 import { enShare } from '../../../src/i18n/en/share.js';
 import { ANY_VALUE, textPattern } from '../../support/text-pattern.js';
 import { factPattern, words } from '../../support/words.js';
@@ -398,7 +398,9 @@ export class RaftariumPage {
   /** Cuts these servers off from the others. */
   async partition(...ids: readonly string[]): Promise<void> {
     await this.action('partition').click();
-    const start = this.headlineRegion.getByRole('button', { name: enFaultControls.partition.start });
+    const start = this.headlineRegion.getByRole('button', {
+      name: enFaultControls.partition.start,
+    });
     await expect(start).toBeVisible();
     for (const id of ids) await this.node(id).click();
     await start.click();

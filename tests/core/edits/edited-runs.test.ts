@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { EDITABLE_LINES, type LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { momentAfterCommand, createFirstMoment } from '../../../src/core/history/moment.js';
-import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
+import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-schema.js';
 import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';

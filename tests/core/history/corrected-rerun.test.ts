@@ -13,7 +13,7 @@ import {
   rerunWithCorrectRaft as rerunSteps,
 } from '../../../src/core/history/corrected-rerun.js';
 import { Run } from '../../../src/core/history/run.js';
-import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import type { BugName } from '../../../src/core/edits/bugs.js';
@@ -24,7 +24,8 @@ import { playBugRepro } from '../../support/bug-repros.js';
 
 const allBugs = Object.keys(BUG_REPROS) as BugName[];
 
-const rerunToEnd = (...args: Parameters<typeof rerunSteps>) => runGeneratorToEnd(rerunSteps(...args));
+const rerunToEnd = (...args: Parameters<typeof rerunSteps>) =>
+  runGeneratorToEnd(rerunSteps(...args));
 
 /** The commands of a branch with their times, without those about bugs. */
 function commandsOf(run: Run, branch: Branch): readonly (readonly [number, SimulationCommand])[] {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
+import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
 
 const read = (rest: object) => parseRunDocument({ raftarium: 2, seed: 1, ...rest });
 const withCommand = (command: object) => ({ agenda: [{ at: 0, ...command }] });

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
 import type { UserCommandAtEvent, Branch } from '../../../src/core/history/run-source.js';
-import { SavedRunReplayer } from '../../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import { Run, type RunData } from '../../../src/core/history/run.js';
 import { Log } from '../../../src/core/raft/log.js';
 import { PersistentList } from '../../../src/core/util/persistent-list.js';
@@ -605,7 +605,11 @@ const commandsOf = (run: Run, id: number) => {
 
 describe('a script', () => {
   const mistake: SimulationCommand = { do: 'mistake', mistake: 'vote-forgotten', node: null };
-  const later: SimulationCommand = { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' };
+  const later: SimulationCommand = {
+    do: 'request',
+    to: CURRENT_LEADER_ALIAS,
+    command: 'SET x = 1',
+  };
   const kill: SimulationCommand = { do: 'kill', node: 'S1' };
   const origin: Origin = {
     seed: 1,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../../src/core/raft/log.js';
 import type { RaftNode } from '../../../src/core/raft/node.js';
-import { stateInSnapshot } from '../../../src/core/server/replicated-state.js';
+import { stateInSnapshot } from '../../../src/core/server/state-machine-state.js';
 import { commitAdds, ledByS1 } from '../../support/led-cluster.js';
 import {
   appendEntries,

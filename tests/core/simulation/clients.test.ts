@@ -160,7 +160,11 @@ describe('a failing client request', () => {
     run.pass(EXCHANGE_TIMEOUT_MS);
     expect(run.factsOfKind('client-forwarded')).toHaveLength(1);
     expect(run.factsOfKind('client-answered')).toMatchObject([
-      { node: follower, at: (asked?.at ?? 0) + EXCHANGE_TIMEOUT_MS, answer: { failure: 'timed-out' } },
+      {
+        node: follower,
+        at: (asked?.at ?? 0) + EXCHANGE_TIMEOUT_MS,
+        answer: { failure: 'timed-out' },
+      },
     ]);
   });
 
@@ -171,7 +175,11 @@ describe('a failing client request', () => {
     expect(run.answers).toEqual([]);
     run.pass(1);
     expect(run.factsOfKind('client-answered')).toMatchObject([
-      { node: leader, at: (asked?.at ?? 0) + EXCHANGE_TIMEOUT_MS, answer: { failure: 'timed-out' } },
+      {
+        node: leader,
+        at: (asked?.at ?? 0) + EXCHANGE_TIMEOUT_MS,
+        answer: { failure: 'timed-out' },
+      },
     ]);
   });
 

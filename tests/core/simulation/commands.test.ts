@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { applyUserCommand } from '../../../src/core/simulation/apply-command.js';
-import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import {
+  CURRENT_LEADER_ALIAS,
+  type SimulationCommand,
+} from '../../../src/core/simulation/command.js';
 import { CLIENT_SENDER_ID } from '../../../src/core/simulation/exchange.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
@@ -54,7 +57,12 @@ describe('a refused command', () => {
     ['node-down', withCrashedNode, { do: 'kill', node: 'S2' }, 'S2'],
     ['node-down', withCrashedNode, { do: 'time-out', node: 'S2' }, 'S2'],
     ['node-up', withLeader, { do: 'restart', node: 'S2' }, 'S2'],
-    ['no-leader', withCrashedNode, { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'GET x' }, null],
+    [
+      'no-leader',
+      withCrashedNode,
+      { do: 'request', to: CURRENT_LEADER_ALIAS, command: 'GET x' },
+      null,
+    ],
     [
       'leader-has-no-election-timer',
       withLeader,

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { applyUserCommand } from '../../../src/core/simulation/apply-command.js';
-import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import {
+  CURRENT_LEADER_ALIAS,
+  type SimulationCommand,
+} from '../../../src/core/simulation/command.js';
 import { EXCHANGE_TIMEOUT_MS, CLIENT_SENDER_ID } from '../../../src/core/simulation/exchange.js';
 import { TestRun } from '../../support/test-run.js';
 

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { advanceWorldOneEvent, advanceWorldToTime } from '../../../src/core/simulation/advance.js';
+import {
+  advanceWorldOneEvent,
+  advanceWorldToTime,
+} from '../../../src/core/simulation/advance-world.js';
 import { EXCHANGE_TIMEOUT_MS } from '../../../src/core/simulation/exchange.js';
 import { findLeader, findServer, type World } from '../../../src/core/simulation/world.js';
 import { TestRun } from '../../support/test-run.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
 import {
   CURRENT_LEADER_ALIAS,
   type SimulationCommand,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Run as History } from '../../../src/core/history/run.js';
-import { parseRunDocument } from '../../../src/core/history/run-file.js';
+import { parseRunDocument } from '../../../src/core/history/run-file-json.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { TestRun } from '../../support/test-run.js';
 

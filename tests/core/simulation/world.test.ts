@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { nextDeadline } from '../../../src/core/raft/node.js';
-import { advanceWorldOneEvent, advanceWorldToTime } from '../../../src/core/simulation/advance.js';
+import {
+  advanceWorldOneEvent,
+  advanceWorldToTime,
+} from '../../../src/core/simulation/advance-world.js';
 import type { TimedCommand } from '../../../src/core/simulation/command.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld, nextEventAt, type World } from '../../../src/core/simulation/world.js';

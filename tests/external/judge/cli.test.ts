@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { runJudgeCommand } from '../../../src/node/cli/judge.js';
+import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
 
 const page = readFileSync('docs/your-own-run.md', 'utf8');
 const blocks = (language: string) =>

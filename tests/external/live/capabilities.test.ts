@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { buildEventCausalChain } from '../../../src/teaching/explain/causal-chain.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
-import { epochNowMs } from '../../../src/node/http/clock.js';
+import { epochNowMs } from '../../../src/node/http/clock-and-timer.js';
 import { LiveRun } from '../../../src/external/live/live-run.js';
-import { parseStepEvent } from '../../../src/external/live/parse-events.js';
+import { parseStepEvent } from '../../../src/external/live/parse-node-responses.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';

@@ -5,7 +5,7 @@ import type {
   NodeStepEvent,
   NodeStepEventInput,
   NodeStepEventRequest,
-} from '../../../src/core/server/event-stream.js';
+} from '../../../src/core/server/node-step-event.js';
 import { appendEntries } from '../../support/nodes.js';
 
 const HEARTBEAT = appendEntries();
@@ -67,7 +67,10 @@ const reply = (exchange: string): NodeStepEventInput => ({
 });
 
 /** The order and times of events from a queue: `S1 10`. */
-function dequeueAll(steps: readonly NodeStepEvent[], clocks = new ClockAligner()): readonly string[] {
+function dequeueAll(
+  steps: readonly NodeStepEvent[],
+  clocks = new ClockAligner(),
+): readonly string[] {
   const queue = new LiveEventQueue(clocks);
   for (const one of steps) queue.enqueue({ kind: 'step', step: one });
   const taken = [];

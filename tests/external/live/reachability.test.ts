@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MIN_DISPLAY_DELAY_MS } from '../../../src/external/live/display-delay.js';
+import { MIN_DISPLAY_DELAY_MS } from '../../../src/external/live/display-delay-estimator.js';
 import { LiveRun } from '../../../src/external/live/live-run.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { findLeader, findServer, type World } from '../../../src/core/simulation/world.js';

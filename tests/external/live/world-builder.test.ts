@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { LiveWorldBuilder } from '../../../src/external/live/world-builder.js';
-import type { NodeStepEvent } from '../../../src/core/server/event-stream.js';
+import type { NodeStepEvent } from '../../../src/core/server/node-step-event.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { startsNewCluster, findLeader } from '../../../src/core/simulation/world.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildEventCausalChain } from '../../../src/teaching/explain/causal-chain.js';
 import { Run } from '../../../src/core/history/run.js';
-import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/traces.js';

@@ -7,7 +7,7 @@ import { judgeTrace } from '../../../src/external/judge/judge-trace.js';
 import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { FIGURE_2_BUG_NAMES, type BugName } from '../../../src/core/edits/bugs.js';
-import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import type { RaftFact } from '../../../src/core/raft/facts.js';
 import { roleOf } from '../../../src/core/raft/node.js';
 import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';

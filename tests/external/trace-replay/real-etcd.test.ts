@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { replicationPhrases } from '../../../src/i18n/describe/replication.js';
-import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
-import { BUILT_IN_TRACE_LOADERS } from '../../../src/teaching/scenarios/recordings.js';
+import { BUILT_IN_TRACE_LOADERS } from '../../../src/teaching/scenarios/built-in-trace-loaders.js';
 import { judgeTexts, parseTraceTexts, replayTraceWorlds } from '../../support/traces.js';
 
 it('The recorded etcd loses its leader and elects another, without findings', async () => {

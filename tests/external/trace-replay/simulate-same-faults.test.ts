@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RunSource } from '../../../src/core/history/run-source.js';
 import { firstMomentOfWorld, type Moment } from '../../../src/core/history/moment.js';
 import { simulatedCounterpartOf } from '../../../src/external/trace-replay/simulate-same-faults.js';
-import { advanceWorldToTime } from '../../../src/core/simulation/advance.js';
+import { advanceWorldToTime } from '../../../src/core/simulation/advance-world.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { createWorld, findLeader } from '../../../src/core/simulation/world.js';
 
@@ -47,7 +47,9 @@ describe('Simulating the faults of a live run', () => {
       );
       const world = createWorld(origin);
       const kills = origin.agenda?.filter(({ command }) => command.do === 'kill') ?? [];
-      expect(kills.map(({ at }) => findLeader(advanceWorldToTime(world, at - 1))?.id)).toEqual(leaders);
+      expect(kills.map(({ at }) => findLeader(advanceWorldToTime(world, at - 1))?.id)).toEqual(
+        leaders,
+      );
       expect(differs).toBeNull();
     },
   );

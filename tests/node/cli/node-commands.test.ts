@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { createNodeClient, reserveEndpoints, buildCli } from '../../support/real-processes.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
-import { httpNodeTexts } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 
 interface ExitResult {
   readonly code: number | null;

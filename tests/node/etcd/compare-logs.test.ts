@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { judgeEtcdDataFolders } from '../../../src/node/cli/judge-etcd-data.js';
-import { enDiskLogComparison as words } from '../../../src/i18n/en/saved-logs.js';
+import { enDiskLogComparison as words } from '../../../src/i18n/en/disk-log-comparison.js';
 import {
   identityRecord,
   putRecord,

@@ -7,10 +7,10 @@ import {
   type EtcdDataFolder,
 } from '../../../src/node/etcd/data-folder.js';
 import { findEtcd, type EtcdBinary } from '../../../src/node/etcd/find-etcd.js';
-import { epochNowMs as clock } from '../../../src/node/http/clock.js';
-import { MIN_DISPLAY_DELAY_MS } from '../../../src/external/live/display-delay.js';
+import { epochNowMs as clock } from '../../../src/node/http/clock-and-timer.js';
+import { MIN_DISPLAY_DELAY_MS } from '../../../src/external/live/display-delay-estimator.js';
 import { LiveRun } from '../../../src/external/live/live-run.js';
-import { parseStepEvent } from '../../../src/external/live/parse-events.js';
+import { parseStepEvent } from '../../../src/external/live/parse-node-responses.js';
 import { configurationOf, type NodeId } from '../../../src/core/raft/node.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { findServer } from '../../../src/core/simulation/world.js';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
-import { httpNodeTexts } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 import { electLeader, reserveEndpoints } from '../../support/real-processes.js';
 import { InProcessCluster } from './in-process-cluster.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { UsageError, parseNodeArgs } from '../../../src/node/http/cli-options.js';
-import { httpNodeTexts } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 
 /** Too long for a name server, so none is asked. */
 const UNRESOLVABLE_HOST = `${'x'.repeat(64)}.invalid`;

@@ -3,7 +3,7 @@ import { pollUntil, type LocalCluster } from '../../../src/node/http/local-clust
 import { NodeEventBuffer } from '../../../src/node/http/event-buffer.js';
 import { streamNodeEvents } from '../../../src/node/http/stream-events.js';
 import type { Entry } from '../../../src/core/raft/node.js';
-import type { NodeStepEvent } from '../../../src/core/server/event-stream.js';
+import type { NodeStepEvent } from '../../../src/core/server/node-step-event.js';
 import { readEvents, type EventStreamReader } from '../../support/event-stream-reader.js';
 import {
   createNodeClient,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { httpNodeTexts } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 import { electLeader } from '../../support/real-processes.js';
 import { InProcessCluster } from './in-process-cluster.js';
 

@@ -10,7 +10,7 @@ import {
   withNode,
   type NodeClient,
 } from '../../support/real-processes.js';
-import { httpNodeTexts } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 
 let cluster: LocalCluster;
 let node: NodeClient;

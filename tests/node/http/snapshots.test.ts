@@ -6,7 +6,7 @@ import {
   splitSnapshotIntoChunks,
   type SnapshotChunk,
 } from '../../../src/node/http/snapshot-chunks.js';
-import { httpNodeTexts } from '../../../src/node/http/words.js';
+import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 import { electLeader, reserveEndpoints, withNode } from '../../support/real-processes.js';
 import { InProcessCluster } from './in-process-cluster.js';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { measureRun, type RunMetrics } from '../../../src/teaching/bug-lab/metrics.js';
+import { measureRun, type RunMetrics } from '../../../src/teaching/bug-lab/measure-run.js';
 import type { BugName } from '../../../src/core/edits/bugs.js';
 import { EMPTY_SAFETY_CHECKER_STATE, checkSafety } from '../../../src/core/safety/check-safety.js';
-import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { createWorld, nextEventAt, type Origin } from '../../../src/core/simulation/world.js';
 import { SEED } from '../../support/seed.js';

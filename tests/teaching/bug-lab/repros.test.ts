@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { capabilitiesNeededByEdits } from '../../../src/core/edits/editable-lines.js';
-import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
+import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
-import { commandToAddCapabilities } from '../../../src/teaching/bug-lab/required-capabilities.js';
+import { commandToAddCapabilities } from '../../../src/teaching/bug-lab/add-required-capabilities.js';
 import {
   runSetupOfRepro,
   type BugRepro,
   type BugSymptom,
 } from '../../../src/teaching/bug-lab/repro-builders.js';
-import { measureRun, type RunMetrics } from '../../../src/teaching/bug-lab/metrics.js';
+import { measureRun, type RunMetrics } from '../../../src/teaching/bug-lab/measure-run.js';
 import { BUG_GROUPS, BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { BEGINNER_BUG_NAMES, BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
 import { CAPABILITY_NAMES } from '../../../src/core/raft/capabilities.js';

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RunSource } from '../../../src/core/history/run-source.js';
 import type { TimedFact } from '../../../src/core/history/moment.js';
-import { MAX_LOOK_BACK_EVENTS } from '../../../src/teaching/explain/branch-history.js';
+import { MAX_LOOK_BACK_EVENTS } from '../../../src/teaching/explain/branch-world-cache.js';
 import { Run } from '../../../src/core/history/run.js';
 import {
   buildEventCausalChain,
@@ -10,10 +10,13 @@ import {
   type CausalLink,
   type CausalChain,
 } from '../../../src/teaching/explain/causal-chain.js';
-import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import {
+  CURRENT_LEADER_ALIAS,
+  type SimulationCommand,
+} from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { findLeader, type Origin } from '../../../src/core/simulation/world.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../support/random-runs.js';
 import { CachedRun } from '../../support/cached-run.js';
 
@@ -73,7 +76,8 @@ function factOf<K extends Fact['kind']>(chain: CausalChain, kind: K): Of<K> | un
   return factsOf(chain).find((fact): fact is Of<K> => fact.kind === kind);
 }
 
-const request = (command: string, to = CURRENT_LEADER_ALIAS) => ({ do: 'request', to, command }) as const;
+const request = (command: string, to = CURRENT_LEADER_ALIAS) =>
+  ({ do: 'request', to, command }) as const;
 
 describe('the causes of an election', () => {
   it('are the counted votes, their RequestVote and the election timeout (§5.2)', () => {

@@ -28,7 +28,7 @@ import {
   withRequiredCapabilities,
   type CapabilityName,
 } from '../../../src/core/raft/capabilities.js';
-import { isChangingMembers } from '../../../src/core/raft/members.js';
+import { isChangingMembers } from '../../../src/core/raft/membership-change.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import { hasQuorum } from '../../../src/core/raft/quorum.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';

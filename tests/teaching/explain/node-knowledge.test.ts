@@ -6,13 +6,19 @@ import {
   MAX_KNOWLEDGE_REPLAY_EVENTS,
   createNodeKnowledgeCache,
 } from '../../../src/teaching/explain/node-knowledge.js';
-import { createNodePerspectiveCache, type NodePerspective } from '../../../src/teaching/explain/node-view.js';
+import {
+  createNodePerspectiveCache,
+  type NodePerspective,
+} from '../../../src/teaching/explain/node-perspective.js';
 import { Run } from '../../../src/core/history/run.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { roleOf, type NodeId } from '../../../src/core/raft/node.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
-import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../src/core/simulation/command.js';
-import { wasNeverReached, roleOrStatusOf } from '../../../src/core/server/server.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
+import {
+  CURRENT_LEADER_ALIAS,
+  type SimulationCommand,
+} from '../../../src/core/simulation/command.js';
+import { wasNeverReached, roleOrStatusOf } from '../../../src/core/server/raft-server.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import {
   findLeader,

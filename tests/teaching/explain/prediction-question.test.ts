@@ -23,11 +23,11 @@ import {
   termAt,
   type RaftNode,
 } from '../../../src/core/raft/node.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 import type { TimedCommand } from '../../../src/core/simulation/command.js';
-import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
 import {
   arrivalTimeOf,
   type AppendExchange,
@@ -307,7 +307,9 @@ describe('The prediction question for an event', () => {
       }
     }
     const offered = Object.entries(OUTCOMES_BY_DECISION).flatMap(([decision, outcomes]) =>
-      decision in CAPABILITY_PREDICTION_OPTIONS ? [] : outcomes.map((outcome) => `${decision},${outcome}`),
+      decision in CAPABILITY_PREDICTION_OPTIONS
+        ? []
+        : outcomes.map((outcome) => `${decision},${outcome}`),
     );
     expect(offered.filter((outcome) => !seen.has(outcome))).toEqual([]);
   });

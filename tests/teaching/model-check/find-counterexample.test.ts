@@ -2,28 +2,28 @@ import { describe, expect, it } from 'vitest';
 import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
-import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import {
   ETCD_CAPABILITIES,
   CAPABILITY_NAMES,
   withRequiredCapabilities,
 } from '../../../src/core/raft/capabilities.js';
 import { createModelCluster } from '../../../src/teaching/model-check/model-cluster.js';
-import { measureEditPerformance } from '../../../src/teaching/model-check/edit-cost.js';
-import { createDelayFilter } from '../../../src/teaching/model-check/delayed-messages.js';
+import { measureEditPerformance } from '../../../src/teaching/model-check/measure-edit-performance.js';
+import { createDelayFilter } from '../../../src/teaching/model-check/message-delay-filter.js';
 import { isLocalAction, type ModelMove } from '../../../src/teaching/model-check/model-move.js';
 import {
   confirmInSimulation,
   type Counterexample,
 } from '../../../src/teaching/model-check/confirm-in-simulation.js';
-import { RandomSearcher } from '../../../src/teaching/model-check/random-search.js';
+import { RandomSearcher } from '../../../src/teaching/model-check/random-searcher.js';
 import { shrinkCounterexample } from '../../../src/teaching/model-check/shrink-counterexample.js';
 import {
   searchForCounterexample,
   type ModelCheckQuery,
   type ModelCheckResult,
 } from '../../../src/teaching/model-check/find-counterexample.js';
-import { advanceWorldOneEvent } from '../../../src/core/simulation/advance.js';
+import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
 import {
   createWorld,
   linkName,

@@ -2,7 +2,7 @@ import { argv, cpuUsage } from 'node:process';
 import { printLine } from '../../../src/node/http/terminal-output.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { FIGURE_2_BUG_NAMES, BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
-import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import {
   ETCD_CAPABILITIES,
   CAPABILITY_NAMES,

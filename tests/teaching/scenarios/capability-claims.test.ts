@@ -4,7 +4,7 @@ import {
   parseScenario,
   scenarioToJson,
 } from '../../../src/teaching/scenarios/scenario-document.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import type { ScenarioName } from '../../../src/teaching/scenarios/scenario-names.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 

@@ -12,12 +12,12 @@ import {
   comparisonForCapability,
   comparedCapabilityOf,
 } from '../../../src/teaching/scenarios/capability-comparisons.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import type {
   WithOrWithout,
   ScenarioName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
-import { findMissingJointQuorums } from '../../../src/teaching/scenarios/missing-quorums.js';
+import { findMissingJointQuorums } from '../../../src/teaching/scenarios/missing-joint-quorums.js';
 import type { SimulationCommand, TimedCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import type { Origin } from '../../../src/core/simulation/world.js';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { rerunWithCorrectRaft } from '../../../src/core/history/corrected-rerun.js';
-import { runGeneratorToEnd } from '../../../src/core/util/run-to-end.js';
-import { findMissingJointQuorums } from '../../../src/teaching/scenarios/missing-quorums.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
+import { findMissingJointQuorums } from '../../../src/teaching/scenarios/missing-joint-quorums.js';
 import type { ExpectationStatuses } from '../../../src/teaching/scenarios/expectation.js';
 import { ExpectationTracker } from '../../../src/teaching/scenarios/expectation-tracker.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,

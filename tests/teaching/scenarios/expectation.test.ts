@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SavedRunReplayer } from '../../../src/core/history/saved-run-replay.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import type { RunClaim } from '../../../src/teaching/scenarios/claim.js';
 import type { ScenarioDocument } from '../../../src/teaching/scenarios/scenario-document.js';
 import type {
@@ -7,7 +7,7 @@ import type {
   ExpectationStatus,
 } from '../../../src/teaching/scenarios/expectation.js';
 import { ExpectationTracker } from '../../../src/teaching/scenarios/expectation-tracker.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import { validateLesson } from '../../../src/teaching/scenarios/validate-lesson.js';
-import { QUESTION_SET_LOADERS } from '../../../src/teaching/scenarios/lessons.js';
+import { QUESTION_SET_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 
 describe.each(Object.entries(QUESTION_SET_LOADERS))('the questions %s', (name, load) => {

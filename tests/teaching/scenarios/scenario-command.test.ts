@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
-import { runScenarioCommand } from '../../../src/node/cli/scenario.js';
+import { runScenarioCommand } from '../../../src/node/cli/scenario-command.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
 import { words } from '../../support/words.js';
 

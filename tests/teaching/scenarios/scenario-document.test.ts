@@ -6,7 +6,7 @@ import {
   scenarioToJson,
   type RunSubject,
 } from '../../../src/teaching/scenarios/scenario-document.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
 import { parseRunFile, formatRunFile } from '../../../src/formats/run-file.js';
 import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';

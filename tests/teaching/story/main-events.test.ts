@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { nextMoment, createFirstMoment, type Moment } from '../../../src/core/history/moment.js';
 import { findLeader, findServer } from '../../../src/core/simulation/world.js';
-import { enStory } from '../../../src/i18n/en/feed.js';
+import { enStory } from '../../../src/i18n/en/story.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { formatStoryEvent } from '../../../src/i18n/story-lines.js';
-import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { formatStoryEvent } from '../../../src/i18n/format-story-event.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { mainEventsOf, NO_MAIN_EVENTS } from '../../../src/teaching/story/main-events.js';
 import { effectiveStoryFilter, filterOfScope } from '../../../src/teaching/story/story-filter.js';
 import { storyPausePoints } from '../../../src/teaching/story/story-items.js';

@@ -1,4 +1,4 @@
-import type { DiskLoss } from '../../../src/core/server/server.js';
+import type { DiskLoss } from '../../../src/core/server/raft-server.js';
 import type { Claim } from '../claims.js';
 import { claim, claimsByUserOrNot } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';

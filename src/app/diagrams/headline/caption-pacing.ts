@@ -1,4 +1,4 @@
-import { classifySituation } from '../../../teaching/explain/cluster-situation.js';
+import { classifySituation } from '../../../teaching/explain/classify-cluster-situation.js';
 import type { UserCommandAtEvent } from '../../../core/history/run-source.js';
 import { mostImportantFact } from '../../../core/history/fact-priority.js';
 import type { Moment } from '../../../core/history/moment.js';

@@ -1,7 +1,7 @@
 import { Suspense } from 'react';
 import { currentBookmark, visibleSenderNote } from '../../store/view-actions.js';
 import { predictionStateOf, type AppState } from '../../store/app-state.js';
-import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/attached/lazy.js';
+import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/live-cluster/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
 import {
   isNarratedByLesson,
@@ -12,7 +12,7 @@ import {
 } from '../../ui/app-context.js';
 import { NewcomerGreeting } from './newcomer-greeting.js';
 import { CurrentEventHeadline } from './event-headline.js';
-import { HeadlineOfKind, type HeadlineKind } from './headline-overrides.js';
+import { HeadlineOfKind, type HeadlineKind } from './headline-of-kind.js';
 import { LessonControls } from '../../features/lesson/lazy.js';
 
 /**

@@ -1,9 +1,13 @@
 import type { ClusterSituation } from '../../../teaching/explain/situation-types.js';
-import { classifySituation } from '../../../teaching/explain/cluster-situation.js';
+import { classifySituation } from '../../../teaching/explain/classify-cluster-situation.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { mostImportantFact, factPriority } from '../../../core/history/fact-priority.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFactHeadline, formatSituationHeadline, formatViolationHeadline } from '../../../i18n/headlines.js';
+import {
+  formatFactHeadline,
+  formatSituationHeadline,
+  formatViolationHeadline,
+} from '../../../i18n/format-headlines.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { wasEverCommitted } from '../../../core/safety/check-safety.js';
@@ -68,11 +72,13 @@ export function headlineForMoment(
   const clientReply = facts.find((fact) => fact.kind === 'client-answered' && fact !== mainFact);
   const reasons = [forcedTimeout ? formatFactHeadline(words.facts, forcedTimeout).title : why];
   const noOp = facts.find((fact) => fact.kind === 'entry-stored' && fact.rule === 'no-op');
-  if (noOp && mainFact.kind === 'became-leader') reasons.push(formatFactHeadline(words.facts, noOp).title);
+  if (noOp && mainFact.kind === 'became-leader')
+    reasons.push(formatFactHeadline(words.facts, noOp).title);
   // The vote that makes an election fail also states that result.
   if (situation.kind === 'split' && mainFact.kind.startsWith('vote-'))
     reasons.unshift(formatSituationHeadline(words.facts, situation).title);
-  if (clientReply !== undefined) reasons.unshift(formatFactHeadline(words.facts, clientReply).title);
+  if (clientReply !== undefined)
+    reasons.unshift(formatFactHeadline(words.facts, clientReply).title);
   return {
     title,
     why: reasons.reduce((before, next) => `${withChineseFullStop(before)} ${next}`).trim(),

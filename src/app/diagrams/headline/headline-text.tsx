@@ -1,6 +1,6 @@
 import { useLayoutEffect, type ReactNode } from 'react';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { withNonBreakingPhrases } from '../../ui/keep-together.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { fitHeadline } from './fit-headline.js';
 
 /** A headline and its reason, in a space of fixed size. If they do not fit, whole sentences are left out. */

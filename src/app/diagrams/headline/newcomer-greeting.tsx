@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
-import type { LessonName } from '../../../teaching/scenarios/lessons.js';
-import { latestWriteStatus } from '../../../teaching/explain/latest-write.js';
+import type { LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
+import { latestWriteStatus } from '../../../teaching/explain/latest-write-status.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
 import { formatPhrases } from '../../../i18n/phrases.js';
 import { findLeader } from '../../../core/simulation/world.js';

@@ -1,18 +1,18 @@
-import { classifySituation } from '../../../teaching/explain/cluster-situation.js';
+import { classifySituation } from '../../../teaching/explain/classify-cluster-situation.js';
 import { mostImportantFact, factPriority } from '../../../core/history/fact-priority.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
-import type { AnnouncementWords } from '../../../i18n/en/announcements.js';
+import type { AnnouncementWords } from '../../../i18n/en/screen-reader-announcements.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFactHeadline, formatSituationHeadline } from '../../../i18n/headlines.js';
+import { formatFactHeadline, formatSituationHeadline } from '../../../i18n/format-headlines.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
-import { currentPageMode, countActivePageModes } from '../../store/modes.js';
+import { currentPageMode, countActivePageModes } from '../../store/page-modes.js';
 import { formatSpeed } from '../../store/playback-speeds.js';
 import { predictionStateOf, type AppState } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { isNarratedByLesson } from '../../ui/app-context.js';
-import { pageModeLabel } from '../../ui/mode-name.js';
+import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { describeMessageInFlight } from '../stage/message-descriptions.js';
 import { pausedHeadline } from './headline-content.js';
@@ -113,7 +113,9 @@ export function describeViewAndModeChanges(
   return [
     now.view !== before.view && `${view.names[now.view]}.`,
     depth > depthBefore && isAnnounced(now) && aloud.state(pageModeLabel(now, words) ?? '', true),
-    depth < depthBefore && isAnnounced(before) && aloud.state(pageModeLabel(before, words) ?? '', false),
+    depth < depthBefore &&
+      isAnnounced(before) &&
+      aloud.state(pageModeLabel(before, words) ?? '', false),
     depth === 0 && depthBefore > 0 && before.subject !== null && aloud.freePlay,
   ].filter((sentence) => typeof sentence === 'string');
 }

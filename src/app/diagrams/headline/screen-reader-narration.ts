@@ -1,12 +1,12 @@
 import { loadedWords } from '../../../i18n/languages.js';
-import { announcementWords } from '../../../i18n/catalogs/announcements.js';
+import { announcementWords } from '../../../i18n/catalogs/screen-reader-announcements.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { isOnDetour } from '../../store/detour.js';
 import { currentBookmark } from '../../store/view-actions.js';
 import type { Raftarium } from '../../store/store.js';
 import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
-import { isAwaitingQuizAnswer } from '../../ui/awaits-answer.js';
+import { isAwaitingQuizAnswer } from '../../ui/is-awaiting-quiz-answer.js';
 import {
   replyAnnouncementsBetween,
   describeShortcutEffects,

@@ -1,6 +1,6 @@
 import type { Moment } from '../../../core/history/moment.js';
-import type { VotesAndLogMarksWords } from '../../../i18n/en/log.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
+import type { VotesAndLogMarksWords } from '../../../i18n/en/votes-and-log-marks.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
 import {
   isJointConfiguration,
@@ -9,8 +9,8 @@ import {
   type Configuration,
 } from '../../../core/raft/configuration.js';
 import { configurationOf } from '../../../core/raft/node.js';
-import type { RaftServer } from '../../../core/server/server.js';
-import { createIsSkippedDuplicate } from './skipped-entries.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
+import { createIsSkippedDuplicate } from './skipped-duplicate-entries.js';
 
 /** An entry's CSS class, its text in the cell, and its description for screen readers. */
 export interface EntryAppearance {

@@ -1,6 +1,6 @@
 import type { Ref } from 'react';
 import { useWords } from '../../ui/app-context.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
 
 /** Width of a digit, in em. */

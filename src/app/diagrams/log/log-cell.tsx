@@ -1,9 +1,9 @@
 import type { Words } from '../../../i18n/en/words.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { Entry } from '../../../core/raft/node.js';
-import { isServerRunning, type RaftServer } from '../../../core/server/server.js';
+import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
-import { buttonPressProps } from '../space-time/press-props.js';
+import { buttonPressProps } from '../space-time/button-press-props.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import type { EntryAppearance } from './entry-appearance.js';

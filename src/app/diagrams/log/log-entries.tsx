@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
 import type { Log } from '../../../core/raft/log.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { entryAppearancesOf } from './entry-appearance.js';
 import { LogCell, logCellState, type CellState } from './log-cell.js';
 import { indexRangeBounds, type IndexRange, type LogColumns } from './log-columns.js';

@@ -1,5 +1,5 @@
 import { findLeader } from '../../../core/simulation/world.js';
-import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
 import { useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';

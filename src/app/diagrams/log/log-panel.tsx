@@ -2,7 +2,7 @@ import { max } from 'd3';
 import { Suspense, useCallback, useState } from 'react';
 import { mostImportantFact } from '../../../core/history/fact-priority.js';
 import { factTrait } from '../../../core/history/fact-traits.js';
-import { isServerRunning, type RaftServer } from '../../../core/server/server.js';
+import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, findServer } from '../../../core/simulation/world.js';
 import type { AppState } from '../../store/app-state.js';
 import {
@@ -14,15 +14,15 @@ import {
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { useNodeView } from '../../ui/use-node-view.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
-import { findViolationAt } from '../../ui/violation-at.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { findViolationAt } from '../../ui/find-violation-at.js';
 import { NodeViewLogRow } from '../../features/node-knowledge/lazy.js';
 import { focusAdjacentCell } from './arrow-key-navigation.js';
 import { LogAxis } from './log-axis.js';
 import { layOutColumns } from './log-columns.js';
 import { CellStateLegend } from './log-legend.js';
-import { findLogLandmarks } from './log-outline.js';
-import { isRepairingFollowerLog } from './log-repair.js';
+import { findLogLandmarks } from './log-landmarks.js';
+import { isRepairingFollowerLog } from './is-repairing-follower-log.js';
 import { LogRow } from './log-row.js';
 import { layOutRows, rowCssVariables } from './row-layout.js';
 import { SafetyMenu } from './safety-menu.js';

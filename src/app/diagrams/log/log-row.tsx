@@ -1,6 +1,10 @@
 import { memo, Suspense, type ReactNode } from 'react';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
-import { isServerRunning, roleOrStatusOf, type RaftServer } from '../../../core/server/server.js';
+import {
+  isServerRunning,
+  roleOrStatusOf,
+  type RaftServer,
+} from '../../../core/server/raft-server.js';
 import { useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { termColorClass } from '../../ui/formatting.js';
@@ -68,7 +72,9 @@ export const LogRow = memo(function LogRow(props: Props) {
           {...{ server, columns, isTall, onOpenFold }}
           renderMissing={({ from }) => from > log.length + behind && <i className="missing-dot" />}
         />
-        {behind > 0 && <MissingEntriesLabel length={log.length} behind={behind} columns={columns} />}
+        {behind > 0 && (
+          <MissingEntriesLabel length={log.length} behind={behind} columns={columns} />
+        )}
         {hasMarks && <MatchAndNextIndexMarks leader={leader} follower={id} columns={columns} />}
         {hasMarks && <ConflictRangeBracket follower={id} columns={columns} />}
         {transferTo !== undefined && <LeadershipTransferLabel to={transferTo} />}

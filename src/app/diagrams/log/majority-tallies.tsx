@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
 import { tallyVoterSet, type VoterSets } from '../../../core/raft/quorum.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import './majority-tallies.css';

@@ -1,8 +1,8 @@
-import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { World } from '../../../core/simulation/world.js';
 import { useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
 
 interface FollowerProps {

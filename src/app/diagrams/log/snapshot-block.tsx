@@ -1,10 +1,10 @@
 import { Archive } from 'lucide-react';
-import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
 import type { Log } from '../../../core/raft/log.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
-import { buttonPressProps } from '../space-time/press-props.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { buttonPressProps } from '../space-time/button-press-props.js';
 
 interface Props {
   readonly log: Log;

@@ -1,8 +1,8 @@
 import { Fragment, useEffect, useRef } from 'react';
 import { countBallotsByCandidate, isSplitVote } from '../../../core/history/split-vote.js';
-import type { Ballot, TermVotes } from '../../../core/history/votes.js';
+import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
 import type { StoryEvent } from '../../../teaching/story/story-items.js';
-import { votesAndLogMarksWords } from '../../../i18n/catalogs/log.js';
+import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
 import { useNodeIds, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { formatMs, termColorClass } from '../../ui/formatting.js';

@@ -1,8 +1,11 @@
 import { useMemo } from 'react';
-import type { MessageFlight, SpaceTimeNodeEvent } from '../../../teaching/explain/message-traffic.js';
+import type {
+  MessageFlight,
+  SpaceTimeNodeEvent,
+} from '../../../teaching/explain/space-time-data.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { spaceTimeWords } from '../../../i18n/catalogs/space-time.js';
 import { useWords, useCatalogWords } from '../../ui/app-context.js';
 import { messageVerbPhrase } from '../stage/message-descriptions.js';
@@ -28,7 +31,10 @@ export function describeMessageFlight(flight: MessageFlight, words: SpaceTimeDia
 }
 
 /** A short label for an event. */
-export function laneEventLabel(event: SpaceTimeNodeEvent, { spaceTime }: SpaceTimeDiagramWords): string {
+export function laneEventLabel(
+  event: SpaceTimeNodeEvent,
+  { spaceTime }: SpaceTimeDiagramWords,
+): string {
   const { events } = spaceTime;
   switch (event.kind) {
     case 'leader':

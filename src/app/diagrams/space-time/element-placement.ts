@@ -3,15 +3,15 @@ import type {
   SpaceTimeNodeEvent,
   ElectionTimerSpan,
   SpaceTimeData,
-} from '../../../teaching/explain/message-traffic.js';
-import { messageKeyOf } from '../../../teaching/explain/message-traffic.js';
+} from '../../../teaching/explain/space-time-data.js';
+import { messageKeyOf } from '../../../teaching/explain/space-time-data.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { Box, Point } from '../stage/geometry.js';
-import { isHeartbeat } from '../stage/message-glyphs.js';
+import { isHeartbeat } from '../stage/draw-message-shapes.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { hasPositiveReply } from '../stage/message-labels.js';
-import { lineFractionAtPartition, partitionBarrierBoxes } from './partition-bands.js';
-import { messageShapeHalfWidth, shortMessageLabel } from './rpc-labels.js';
+import { lineFractionAtPartition, partitionBarrierBoxes } from './partition-barriers.js';
+import { messageShapeHalfWidth, shortMessageLabel } from './short-message-labels.js';
 import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';
 import { timerWedgeShape, nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
 import { laneEventLabel, type SpaceTimeDiagramWords } from './diagram-words.js';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { SpaceTimeNodeEvent } from '../../../teaching/explain/message-traffic.js';
+import type { SpaceTimeNodeEvent } from '../../../teaching/explain/space-time-data.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 
 const SNAPSHOT_ICON = (

@@ -1,4 +1,8 @@
-import { wasNeverReached, roleOrStatusOf, type RaftServer } from '../../../core/server/server.js';
+import {
+  wasNeverReached,
+  roleOrStatusOf,
+  type RaftServer,
+} from '../../../core/server/raft-server.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { nodeAriaLabel } from '../../ui/formatting.js';

@@ -1,13 +1,13 @@
 import { select } from 'd3';
 import { memo, useLayoutEffect, useRef } from 'react';
-import type { MessageFlight } from '../../../teaching/explain/message-traffic.js';
+import type { MessageFlight } from '../../../teaching/explain/space-time-data.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { drawMessageShape, isHeartbeat, messageTerm } from '../stage/message-glyphs.js';
+import { drawMessageShape, isHeartbeat, messageTerm } from '../stage/draw-message-shapes.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { LineSegment } from './collision-map.js';
 import { SMALL_MESSAGE_SCALE } from './space-time-layout.js';
 import { isDrawnAsPlainLine, type PlacedMessage } from './element-placement.js';
-import { buttonPressProps } from './press-props.js';
+import { buttonPressProps } from './button-press-props.js';
 import { describeMessageFlight, type SpaceTimeDiagramWords } from './diagram-words.js';
 
 interface Props {

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import type { RolePeriod } from '../../../core/history/timeline.js';
-import type { ElectionTimerSpan } from '../../../teaching/explain/message-traffic.js';
+import type { ElectionTimerSpan } from '../../../teaching/explain/space-time-data.js';
 import type { PersistentList } from '../../../core/util/persistent-list.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { TimeWindow } from '../../store/app-state.js';

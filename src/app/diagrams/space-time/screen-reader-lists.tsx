@@ -1,4 +1,4 @@
-import type { SpaceTimeData } from '../../../teaching/explain/message-traffic.js';
+import type { SpaceTimeData } from '../../../teaching/explain/space-time-data.js';
 import { describeLaneEvent, describeMessageFlight, useSpaceTimeWords } from './diagram-words.js';
 
 /** Only this many items are listed, the newest ones. Nobody listens to hundreds. */

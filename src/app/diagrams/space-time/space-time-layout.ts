@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import type { ElectionTimerSpan } from '../../../teaching/explain/message-traffic.js';
+import type { ElectionTimerSpan } from '../../../teaching/explain/space-time-data.js';
 import type { TimeWindow } from '../../store/app-state.js';
 import type { Size } from '../../ui/use-element-size.js';
 

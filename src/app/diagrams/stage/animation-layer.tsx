@@ -1,5 +1,5 @@
 import { memo, useEffect, useRef } from 'react';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { TEXT_UPDATE_INTERVAL_MS } from '../../ui/frame-loop.js';
 import { createCountdownLayer } from './countdown-layer.js';

@@ -1,13 +1,17 @@
 import { isPreCandidate } from '../../../core/raft/node.js';
 import { tallyVoterSet, voterSetsOf } from '../../../core/raft/quorum.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf } from '../../../core/simulation/world.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { StageGeometry, NodePlacement } from './geometry.js';
-import { layOutNodeLabel, textPositionInBox, alignInCornerNearestNode } from './node-label-layout.js';
-import { useVisibleClients } from './use-clients.js';
+import {
+  layOutNodeLabel,
+  textPositionInBox,
+  alignInCornerNearestNode,
+} from './node-label-layout.js';
+import { useVisibleClients } from './use-visible-clients.js';
 
 /** In em: distance between ballots, ballot width, height of their row, and line height. */
 const [BALLOT_PITCH_EM, BALLOT_WIDTH_EM, ROW_HEIGHT_EM, LINE_HEIGHT_EM] = [1.8, 1.75, 1.65, 1.15];

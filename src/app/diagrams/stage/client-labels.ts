@@ -1,5 +1,5 @@
-import type { TrackedClientRequest } from '../../../core/history/client-calls.js';
-import type { ClientStatusWords } from '../../../i18n/en/clients.js';
+import type { TrackedClientRequest } from '../../../core/history/tracked-client-requests.js';
+import type { ClientStatusWords } from '../../../i18n/en/client-status.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
 
 /** A client's own name if it is short enough for its figure, or else a letter in order of arrival. */
@@ -19,7 +19,11 @@ export function clientResultValue({
   return verb === 'GET' || (verb === 'ADD' && end.result !== null) ? [key, end.result] : null;
 }
 
-export function describeClientStatus(client: TrackedClientRequest, time: number, words: ClientStatusWords): string {
+export function describeClientStatus(
+  client: TrackedClientRequest,
+  time: number,
+  words: ClientStatusWords,
+): string {
   const { end, askedAt, tries } = client;
   if (end === null) return words.waits(Math.max(0, Math.floor(time - askedAt)), tries);
   const value = clientResultValue(client);

@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
-import type { TrackedClientRequest } from '../../../core/history/client-calls.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
-import { clientStatusWords } from '../../../i18n/catalogs/clients.js';
+import type { TrackedClientRequest } from '../../../core/history/tracked-client-requests.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
+import { clientStatusWords } from '../../../i18n/catalogs/client-status.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { PlayheadSvgText } from '../../ui/playhead-text.js';
@@ -15,7 +15,7 @@ import {
 import type { Box, StageGeometry, Point, NodePlacement } from './geometry.js';
 import { unitVector } from './message-lanes.js';
 import { alignInCornerNearestNode, layOutNodeLabel } from './node-label-layout.js';
-import { useVisibleClients } from './use-clients.js';
+import { useVisibleClients } from './use-visible-clients.js';
 import './client-queues.css';
 
 /* All of these are in em. */

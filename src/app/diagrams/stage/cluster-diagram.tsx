@@ -1,6 +1,6 @@
 import { Suspense, useCallback, useMemo, useReducer, type ReactNode } from 'react';
-import type { NodePerspective } from '../../../teaching/explain/node-view.js';
-import { isServerRunning, type RaftServer } from '../../../core/server/server.js';
+import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
+import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import {
@@ -10,7 +10,7 @@ import {
   useAppState,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { RenderWhenIdle } from '../../ui/render-when-idle.js';
 import {
@@ -19,7 +19,7 @@ import {
   FrozenAndClockRateMarks,
 } from '../../features/faults/lazy.js';
 import { TwoLeadersVoterBrackets } from '../../features/bug-lab/lazy.js';
-import { findViolationAt } from '../../ui/violation-at.js';
+import { findViolationAt } from '../../ui/find-violation-at.js';
 import { useNodeView } from '../../ui/use-node-view.js';
 import { CandidateBallots } from './candidate-ballots.js';
 import { MAX_LABELLED_SERVERS, type Box, type StageGeometry } from './geometry.js';

@@ -1,12 +1,16 @@
 import { range, select } from 'd3';
 import type { Words } from '../../../i18n/en/words.js';
 import type { Timer } from '../../../core/raft/node.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Playhead } from '../../store/playhead.js';
 import { insertTextNode, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
 import { findNodePlacement, type StageGeometry, type NodePlacement } from './geometry.js';
-import { elementOfD3Selection, appendSvgMarker, type SvgGroupSelection } from './message-glyphs.js';
+import {
+  elementOfD3Selection,
+  appendSvgMarker,
+  type SvgGroupSelection,
+} from './draw-message-shapes.js';
 import { formatSvgPoints, pointOnCircle, roundToTenth } from './message-lanes.js';
 import { layOutNodeLabel, type NodeLabelLayout } from './node-label-layout.js';
 import {

@@ -1,6 +1,10 @@
 import type { Words } from '../../../i18n/en/words.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
-import type { ExchangePath, ExchangeBodiesByPath, Exchange } from '../../../core/simulation/exchange.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
+import type {
+  ExchangePath,
+  ExchangeBodiesByPath,
+  Exchange,
+} from '../../../core/simulation/exchange.js';
 
 /** The two lines beside a message: its HTTP form and its meaning. */
 export interface MessageLabel {
@@ -19,7 +23,10 @@ interface RpcWording<Request, Reply> {
 }
 
 const WORDING_BY_PATH: {
-  readonly [Path in ExchangePath]: RpcWording<ExchangeBodiesByPath[Path]['request'], ExchangeBodiesByPath[Path]['reply']>;
+  readonly [Path in ExchangePath]: RpcWording<
+    ExchangeBodiesByPath[Path]['request'],
+    ExchangeBodiesByPath[Path]['reply']
+  >;
 } = {
   '/request_vote': {
     request: (words, { term, lastLogIndex, lastLogTerm }) =>

@@ -5,7 +5,7 @@ import type { World } from '../../../core/simulation/world.js';
 import type { FrameCallback } from '../../ui/frame-loop.js';
 import { stageMessagesOf, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from './geometry.js';
-import { elementOfD3Selection, isHeartbeat, messageClassNames } from './message-glyphs.js';
+import { elementOfD3Selection, isHeartbeat, messageClassNames } from './draw-message-shapes.js';
 import { createMessageMover, type MessageMover } from './message-mover.js';
 import { messageLabelOf } from './message-labels.js';
 

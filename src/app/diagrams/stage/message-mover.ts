@@ -1,6 +1,10 @@
 import { range } from 'd3';
 import { skipUnchanged } from '../../ui/frame-loop.js';
-import { messageBoundingBox, unobstructedLaneRange, signedDistanceToShape } from './glyph-extent.js';
+import {
+  messageBoundingBox,
+  unobstructedLaneRange,
+  signedDistanceToShape,
+} from './message-shape-geometry.js';
 import type { StageMessage } from './messages-in-flight.js';
 import { boxesCollide, type Box, type StageGeometry, type Point } from './geometry.js';
 import {
@@ -10,7 +14,7 @@ import {
   type MessageDetailLevel,
   type SvgGroupSelection,
   type MessageShapeWithArrow,
-} from './message-glyphs.js';
+} from './draw-message-shapes.js';
 import { formatSvgPoints, pointOnLane, lanePolylinePoints, roundToTenth } from './message-lanes.js';
 
 /** A lost message stops at this fraction of its path at the latest. */

@@ -1,19 +1,23 @@
 import { memo, type KeyboardEvent, type ReactNode } from 'react';
 import type { Words } from '../../../i18n/en/words.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
 import {
   isServerRunning,
   wasNeverReached,
   roleOrStatusOf,
   type RaftServer,
-} from '../../../core/server/server.js';
+} from '../../../core/server/raft-server.js';
 import { partsHiddenByLesson, useAppState } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import type { StageGeometry, NodePlacement } from './geometry.js';
-import { layOutNodeLabel, splitStatusIntoTwoLines, type NodeLabelLayout } from './node-label-layout.js';
+import {
+  layOutNodeLabel,
+  splitStatusIntoTwoLines,
+  type NodeLabelLayout,
+} from './node-label-layout.js';
 
 /** The changes that a capability makes to a node's appearance. */
 export interface NodeDecoration {

@@ -35,7 +35,10 @@ export function layOutNodeLabel(
 }
 
 /** A line of text whose baseline is `offset` px below the top of a box. */
-export function textPositionInBox({ x, y, width, anchor }: NodeLabelBox, offset: number): TextPosition {
+export function textPositionInBox(
+  { x, y, width, anchor }: NodeLabelBox,
+  offset: number,
+): TextPosition {
   return {
     x: x + { start: 0, middle: width / 2, end: width }[anchor],
     y: y + offset,

@@ -1,8 +1,8 @@
-import { clientStatusWords } from '../../../i18n/catalogs/clients.js';
+import { clientStatusWords } from '../../../i18n/catalogs/client-status.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import { useWords, useScreenReaderState, useCatalogWords } from '../../ui/app-context.js';
 import { nodeAriaLabel } from '../../ui/formatting.js';
-import { visibleClients } from './use-clients.js';
+import { visibleClients } from './use-visible-clients.js';
 import { clientLetter, describeClientStatus, clientResultValue } from './client-labels.js';
 import { describeMessageInFlight } from './message-descriptions.js';
 import { isConnectionError } from './messages-in-flight.js';

@@ -2,7 +2,7 @@ import { group } from 'd3';
 import { memo, useCallback, useId } from 'react';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { SEGMENT_PADDING_EM, fittingTermLabel, type TermSegment } from './band-segments.js';
+import { SEGMENT_PADDING_EM, fittingTermLabel, type TermSegment } from './term-segments.js';
 import { revealedUntilMs } from './time-window.js';
 import {
   estimateTextWidth,
@@ -63,7 +63,8 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
   const { bandTop, bandHeight, fontSize } = layout;
   const end = usePlayheadValue(
     useCallback(
-      (state, time) => Math.floor(scale(revealedUntilMs(state, time)) / LABEL_STEP_PX) * LABEL_STEP_PX,
+      (state, time) =>
+        Math.floor(scale(revealedUntilMs(state, time)) / LABEL_STEP_PX) * LABEL_STEP_PX,
       [scale],
     ),
   );

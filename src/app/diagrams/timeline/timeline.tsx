@@ -2,8 +2,8 @@ import { useMemo, type ReactNode } from 'react';
 import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useElementSize } from '../../ui/use-element-size.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
-import { layOutTermSegments } from './band-segments.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { layOutTermSegments } from './term-segments.js';
 import {
   placeTimelineEvents,
   placeTimelineStops,

@@ -1,17 +1,17 @@
 import { ChevronUp } from 'lucide-react';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
-import { ClientRequestForm } from '../client/client-form.js';
-import { useClientRequestDraft } from '../client/use-request-draft.js';
+import { ClientRequestForm } from '../client/client-request-form.js';
+import { useClientRequestDraft } from '../client/use-client-request-draft.js';
 import { CommandButton } from './action-button.js';
 import { isSameAction, type ActionName } from './action.js';
-import { AddServerButton, PartitionOrHealButton } from './cluster-buttons.js';
+import { AddServerButton, PartitionOrHealButton } from './partition-and-add-buttons.js';
 import {
   crashLeaderAction,
   lastCrashedServer,
   restartAction,
   suggestedAction,
-} from './fixed-actions.js';
+} from './action-bar-actions.js';
 import { MoreActions } from './lazy.js';
 
 /** The fixed actions. They keep their places and widths, whatever happens in the run. */

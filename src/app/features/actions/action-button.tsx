@@ -54,7 +54,9 @@ interface CommandProps extends Pick<Props, 'className' | 'note'> {
 export function CommandButton({ action, onDone, children, ...props }: CommandProps) {
   const { names } = useWords().actions;
   const { raftarium } = useApp();
-  const impossible = useAppState(({ liveSource }) => withLiveClusterLimits(action, liveSource).impossible);
+  const impossible = useAppState(
+    ({ liveSource }) => withLiveClusterLimits(action, liveSource).impossible,
+  );
   return (
     <ActionButton
       {...props}

@@ -1,7 +1,7 @@
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { Words } from '../../../i18n/en/words.js';
-import type { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
-import type { LiveClusterSource } from '../../store/live-source.js';
+import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
+import type { LiveClusterSource } from '../../store/live-cluster-source.js';
 
 export type ActionName = keyof Words['actions']['names'];
 
@@ -15,7 +15,10 @@ export interface Action {
 }
 
 /** Adds the limits of real servers to an action. */
-export function withLiveClusterLimits(action: Action, liveSource: LiveClusterSource | null): Action {
+export function withLiveClusterLimits(
+  action: Action,
+  liveSource: LiveClusterSource | null,
+): Action {
   // Only its type is imported, so that a simulated run does not load it.
   const refusal = (liveSource as ClusterAttachment | null)?.refusalOf(action.command);
   const impossible = refusal === 'onlySimulated' ? refusal : (action.impossible ?? refusal);

@@ -1,11 +1,11 @@
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { useApp, useAppState, useIsLive, useNodeIds, useWords } from '../../ui/app-context.js';
-import { ClientRequestForm } from '../client/client-form.js';
-import type { ClientRequestDraft } from '../client/use-request-draft.js';
+import { ClientRequestForm } from '../client/client-request-form.js';
+import type { ClientRequestDraft } from '../client/use-client-request-draft.js';
 import { startManualMode } from '../faults/fault-tools.js';
 import { useFaultWords } from '../faults/words.js';
 import { CommandButton } from './action-button.js';
-import { AddServerButton, PartitionOrHealButton } from './cluster-buttons.js';
+import { AddServerButton, PartitionOrHealButton } from './partition-and-add-buttons.js';
 
 interface Props {
   readonly draft: ClientRequestDraft;
@@ -45,7 +45,10 @@ function TargetPicker({ draft }: Pick<Props, 'draft'>) {
     <MenuPicker
       label={words.to}
       value={draft.to}
-      options={[CURRENT_LEADER_ALIAS, ...ids].map((id) => [id, ids.includes(id) ? id : words.leader])}
+      options={[CURRENT_LEADER_ALIAS, ...ids].map((id) => [
+        id,
+        ids.includes(id) ? id : words.leader,
+      ])}
       onChange={(to) => {
         draft.setTarget(to);
         if (stream !== null) raftarium.dispatch({ do: 'stream', to, every: stream.every });

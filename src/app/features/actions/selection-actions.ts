@@ -1,7 +1,7 @@
 import { membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../../core/raft/node.js';
 import { otherVotersOf } from '../../../core/raft/quorum.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { findLeader, linkName, type World } from '../../../core/simulation/world.js';
 import type { Action, ImpossibleReason } from './action.js';

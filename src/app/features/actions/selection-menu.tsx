@@ -6,7 +6,7 @@ import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../ui/
 import { useFaultWords } from '../faults/words.js';
 import { CommandButton } from './action-button.js';
 import { toggleOneWayCutAction, toggleLinkCutAction, messageActions } from './selection-actions.js';
-import { ServerActionButtons } from './server-buttons.js';
+import { ServerActionButtons } from './server-action-buttons.js';
 import { useMenuAnchor } from './use-menu-anchor.js';
 import './selection-menu.css';
 
@@ -101,7 +101,11 @@ function LinkButtons({ from, to, onDone }: LinkProps) {
   };
   return (
     <>
-      <CommandButton className="wide" action={toggleLinkCutAction(world, from, to)} onDone={onDone} />
+      <CommandButton
+        className="wide"
+        action={toggleLinkCutAction(world, from, to)}
+        onDone={onDone}
+      />
       {!isLive && directionButton(from, to)}
       {!isLive && directionButton(to, from)}
     </>

@@ -1,8 +1,12 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { branchesWords } from '../../../i18n/catalogs/branches.js';
 import type { BranchesWords } from '../../../i18n/en/branches.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
-import { isServerRunning, roleOrStatusOf, type RaftServer } from '../../../core/server/server.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
+import {
+  isServerRunning,
+  roleOrStatusOf,
+  type RaftServer,
+} from '../../../core/server/raft-server.js';
 import { findAllLeaders, findServer } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';

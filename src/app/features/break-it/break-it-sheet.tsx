@@ -3,18 +3,18 @@ import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
 import { capabilitiesNeededByEdits, type LineEdits } from '../../../core/edits/editable-lines.js';
-import { mergeCompatibleCapabilities } from '../../../teaching/bug-lab/required-capabilities.js';
+import { mergeCompatibleCapabilities } from '../../../teaching/bug-lab/add-required-capabilities.js';
 import {
   DEFAULT_CLUSTER_SIZES,
   type ModelCheckQuery,
 } from '../../../teaching/model-check/find-counterexample.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import { KnownBugList } from './bug-index.js';
+import { KnownBugList } from './known-bug-list.js';
 import { ruleDraftOf, lineEditsOfDraft, findKnownBug, type RuleDraft } from './rule-draft.js';
 import { RuleEditor } from './rule-editor.js';
 import { ruleTopicOfLines } from './rule-topics.js';
-import { searchControllerFor, searchKeyOf } from './search-controller.js';
-import { RuleEditVerdict } from './verdict.js';
+import { searchControllerFor, searchKeyOf } from './counterexample-controller.js';
+import { RuleEditVerdict } from './rule-edit-verdict.js';
 import '../../ui/gallery.css';
 import './break-it-sheet.css';
 
@@ -71,7 +71,9 @@ export function BreakItSheet() {
       reveal('.rule-verdict');
       return;
     }
-    const invalid = Object.entries(draft).find(([name, text]) => !lineEditsOfDraft({ [name]: text }));
+    const invalid = Object.entries(draft).find(
+      ([name, text]) => !lineEditsOfDraft({ [name]: text }),
+    );
     if (invalid !== undefined) flushSync(() => setTopic(ruleTopicOfLines(invalid)));
     find('[aria-invalid="true"]')?.focus();
   }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { runSetupOfRepro } from '../../../teaching/bug-lab/repro-builders.js';
-import { measureRun, type RunMetrics } from '../../../teaching/bug-lab/metrics.js';
+import { measureRun, type RunMetrics } from '../../../teaching/bug-lab/measure-run.js';
 import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
 import type { BugName } from '../../../core/edits/bugs.js';
 import { formatMs } from '../../ui/formatting.js';

@@ -6,7 +6,7 @@ import { capitalizeName } from '../../ui/formatting.js';
 import { TabList } from '../../ui/tab-list.js';
 import { useBugLabWords } from '../bug-lab/words.js';
 import { matchesQuery } from './matches-query.js';
-import { RuleExpressionField } from './rule-box.js';
+import { RuleExpressionField } from './rule-expression-field.js';
 import type { RuleDraft } from './rule-draft.js';
 import {
   RULE_GROUPS,

@@ -1,5 +1,5 @@
 import type { ModelCheckQuery } from '../../../teaching/model-check/find-counterexample.js';
-import { runSearchJob } from './search-job.js';
+import { runSearchJob } from './counterexample-search-job.js';
 
 /** The worker that searches for a run that breaks an edited Raft. */
 addEventListener('message', ({ data }: MessageEvent<ModelCheckQuery>) => {

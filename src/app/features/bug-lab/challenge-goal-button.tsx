@@ -1,5 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
-import { expectationsFromMetadata } from '../../../teaching/scenarios/library.js';
+import { expectationsFromMetadata } from '../../../teaching/scenarios/load-scenario.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { useExpectationStatuses } from '../scenarios/goal-checklist.js';
 import { useScenarioWords } from '../scenarios/words.js';

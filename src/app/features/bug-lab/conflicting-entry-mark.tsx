@@ -1,10 +1,10 @@
 import { buildViolationProof } from '../../../teaching/explain/violation-proof.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useAppState } from '../../ui/app-context.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { indexRangeBounds, type LogColumns } from '../../diagrams/log/log-columns.js';
 import { useViolationProofWords } from './words.js';
 import './conflicting-entry-mark.css';

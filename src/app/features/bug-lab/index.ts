@@ -1,4 +1,4 @@
-export { TwoLeadersVoterBrackets } from './voter-brackets.js';
+export { TwoLeadersVoterBrackets } from './two-leaders-voter-brackets.js';
 export { ViolationHeadline } from './violation-headline.js';
 export { ConflictingEntryMark } from './conflicting-entry-mark.js';
 export { ViolationPanel } from './violation-panel.js';

@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import { Suspense, useMemo } from 'react';
 import { firstRerunDifference } from '../../../core/history/corrected-rerun.js';
-import { formatFactHeadline } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { useViolationProofWords } from './words.js';

@@ -15,8 +15,8 @@ export function usePrimaryViolation(
   const isAmbiguous = subject !== null && violations.length > 1;
   useEffect(() => {
     if (isAmbiguous)
-      void import('../../../teaching/scenarios/library.js').then(({ expectationsFromMetadata }) =>
-        setLibrary({ expectedOf: expectationsFromMetadata }),
+      void import('../../../teaching/scenarios/load-scenario.js').then(
+        ({ expectationsFromMetadata }) => setLibrary({ expectedOf: expectationsFromMetadata }),
       );
   }, [isAmbiguous]);
   const goal = (isAmbiguous ? (library?.expectedOf(subject) ?? []) : []).findLast(

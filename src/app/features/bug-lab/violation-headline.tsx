@@ -1,6 +1,6 @@
 import { Suspense, useEffect } from 'react';
 import { PAPER_SECTION_BY_PROPERTY } from '../../../teaching/explain/violation-proof.js';
-import { formatViolationHeadline } from '../../../i18n/headlines.js';
+import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../../core/safety/check-safety.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';

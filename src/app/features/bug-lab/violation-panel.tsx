@@ -1,5 +1,5 @@
 import { findOriginalOfRerun } from '../../../core/history/corrected-rerun.js';
-import { formatViolationHeadline } from '../../../i18n/headlines.js';
+import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';

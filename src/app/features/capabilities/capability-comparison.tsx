@@ -10,7 +10,7 @@ import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { ComparisonChartLegend } from './comparison-chart.js';
 import { ComparisonPlaybackControls } from './comparison-controls.js';
 import { createPairedRuns, COMPARISON_SIDES } from './paired-runs.js';
-import { ComparedRunPanel } from './comparison-side.js';
+import { ComparedRunPanel } from './compared-run-panel.js';
 import './capability-comparison.css';
 
 /** Compares a run without and with a capability. It covers the user's own run, which stays as it is. */

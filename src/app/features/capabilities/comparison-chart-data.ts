@@ -1,4 +1,7 @@
-import { collectSpaceTimeData, type SpaceTimeData } from '../../../teaching/explain/message-traffic.js';
+import {
+  collectSpaceTimeData,
+  type SpaceTimeData,
+} from '../../../teaching/explain/space-time-data.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
 import { parseKvCommand } from '../../../core/kv/command.js';

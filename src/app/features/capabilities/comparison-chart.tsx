@@ -10,7 +10,7 @@ import { nodeLaneY } from '../../diagrams/space-time/space-time-layout.js';
 import { LaneEventIcon } from '../../diagrams/space-time/event-icons.js';
 import { describeLaneEvent, useSpaceTimeWords } from '../../diagrams/space-time/diagram-words.js';
 import { hasPositiveReply } from '../../diagrams/stage/message-labels.js';
-import { ClientRequestLines } from './client-call-lines.js';
+import { ClientRequestLines } from './client-request-lines.js';
 import { CHART_CHAR_WIDTH_EM, type ComparisonChartLayout } from './comparison-chart-layout.js';
 import type { ComparisonChartData } from './comparison-chart-data.js';
 import '../../diagrams/space-time/space-time-diagram.css';

@@ -9,7 +9,7 @@ import { formatMs, termColorClass } from '../../ui/formatting.js';
 import { headlineForMoment } from '../../diagrams/headline/headline-content.js';
 import { roleRangesInWindow } from '../../diagrams/space-time/node-lanes.js';
 import { PlaybackButtons } from '../playback/playback-buttons.js';
-import { interceptComparisonKeys, isScreenBlack } from './comparison-keys.js';
+import { interceptComparisonKeys, isScreenBlack } from './comparison-shortcuts.js';
 import { createAnimationLoop } from '../../ui/animation-loop.js';
 import { COMPARISON_SIDES, type PairedRuns, type ComparisonSide } from './paired-runs.js';
 

@@ -2,7 +2,7 @@ import { useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { layOutColumns, type LogColumns } from '../../diagrams/log/log-columns.js';
 import { LogEntries } from '../../diagrams/log/log-entries.js';
-import { findLogLandmarks } from '../../diagrams/log/log-outline.js';
+import { findLogLandmarks } from '../../diagrams/log/log-landmarks.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
 
 interface Props {

@@ -7,7 +7,7 @@ import type {
 } from '../../../teaching/explain/causal-chain.js';
 import { causesWords } from '../../../i18n/catalogs/causes.js';
 import type { CausesWords } from '../../../i18n/en/causes.js';
-import { formatFactHeadline } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';

@@ -1,7 +1,7 @@
 import { select } from 'd3';
 import { useLayoutEffect, useRef } from 'react';
 import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
-import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/message-traffic.js';
+import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/space-time-data.js';
 import { useAppState } from '../../ui/app-context.js';
 import {
   findNodePlacement,
@@ -12,7 +12,7 @@ import {
   drawMessageWithArrow,
   messageClassNames,
   type MessageDetailLevel,
-} from '../../diagrams/stage/message-glyphs.js';
+} from '../../diagrams/stage/draw-message-shapes.js';
 import {
   unitVector,
   laneBetween,

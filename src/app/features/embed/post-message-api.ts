@@ -5,7 +5,7 @@ import type { AppState } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { headlineHeldForReading } from '../../diagrams/headline/caption-pacing.js';
 import type { HeadlineContent } from '../../diagrams/headline/headline-content.js';
-import { createRunEventCounter, type RunEventCounts } from './run-totals.js';
+import { createRunEventCounter, type RunEventCounts } from './run-event-counts.js';
 
 /** The functions that an embedding page can call, named as in the console. */
 const ALLOWED_CALLS = ['play', 'pause', 'advance', 'seek', 'dispatch'] as const;

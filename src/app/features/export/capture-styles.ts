@@ -18,7 +18,11 @@ export function parsePaint(value: string, opacity: number): PaintColor | null {
 }
 
 /** The visible area within a box that can hide overflow. */
-export function intersectClipRectWithBox(clip: ClipRect, style: CSSStyleDeclaration, box: DOMRect): ClipRect {
+export function intersectClipRectWithBox(
+  clip: ClipRect,
+  style: CSSStyleDeclaration,
+  box: DOMRect,
+): ClipRect {
   if (style.overflowX === 'visible' && !style.contain.includes('paint')) return clip;
   const [left, top, right, bottom] = clip ?? [-Infinity, -Infinity, Infinity, Infinity];
   return [

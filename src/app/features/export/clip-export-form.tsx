@@ -1,6 +1,6 @@
 import { Clapperboard, Square } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { pictureExportWords } from '../../../i18n/catalogs/export.js';
+import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
 import { PLAYBACK_SPEEDS } from '../../store/playback-speeds.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
@@ -9,7 +9,7 @@ import { SelectField } from './select-field.js';
 import { recordClip, CLIP_FORMATS, estimateClipBytes, type ClipFormat } from './record-clip.js';
 import { clipRangeAround, clipFrameTimes } from './clip-timing.js';
 import type { PictureOptions } from './offscreen-page.js';
-import { exportFileName, downloadFile } from './picture-file.js';
+import { exportFileName, downloadFile } from './render-picture-file.js';
 
 const FORMAT_NAMES = Object.keys(CLIP_FORMATS) as readonly ClipFormat[];
 

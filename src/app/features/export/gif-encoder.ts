@@ -1,5 +1,5 @@
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
-import type { ClipEncoderFactory } from './clip-encoder.js';
+import type { ClipEncoderFactory } from './video-clip-encoder-types.js';
 
 /** The palette index for a pixel that is the same as in the previous frame. */
 const UNCHANGED_INDEX = 255;

@@ -1,4 +1,4 @@
-import { formatViolationHeadline } from '../../../i18n/headlines.js';
+import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { HatchPattern } from '../../ui/icons.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';

@@ -1,7 +1,7 @@
 import { Copy, Download } from 'lucide-react';
 import { useState } from 'react';
 import { LANGUAGE_NAMES, type Language } from '../../../i18n/languages.js';
-import { pictureExportWords } from '../../../i18n/catalogs/export.js';
+import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
 import type { Theme } from '../../store/preferences.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { SelectField } from './select-field.js';
@@ -9,7 +9,7 @@ import { ClipExportForm } from './clip-export-form.js';
 import { PICTURE_VIEWS, type PictureView } from './picture-content.js';
 import type { PictureOptions } from './offscreen-page.js';
 import { PicturePreview } from './picture-preview.js';
-import { exportFileName, downloadFile, renderPictureFile } from './picture-file.js';
+import { exportFileName, downloadFile, renderPictureFile } from './render-picture-file.js';
 
 /** Exports a picture of the current moment with the user's note, or a clip. Both have the same options. */
 export function PictureExportForm({

@@ -1,5 +1,5 @@
 import type { Raftarium } from '../../store/store.js';
-import type { ClipEncoderFactory } from './clip-encoder.js';
+import type { ClipEncoderFactory } from './video-clip-encoder-types.js';
 import { openOffscreenPage, type PictureOptions } from './offscreen-page.js';
 
 /** For each format: frames per second, width in px, file extension, and its encoder, which is loaded on demand. */

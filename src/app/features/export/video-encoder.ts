@@ -6,7 +6,7 @@ import {
   Output,
   Quality,
 } from 'mediabunny';
-import type { ClipEncoderFactory } from './clip-encoder.js';
+import type { ClipEncoderFactory } from './video-clip-encoder-types.js';
 
 /** A clip for slides and players: H.264 if the browser can encode it, because everything plays that. */
 export const createVideoEncoder: ClipEncoderFactory = async (canvas, framesPerSecond) => {

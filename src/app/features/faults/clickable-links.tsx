@@ -1,5 +1,5 @@
 import { useState, type KeyboardEvent } from 'react';
-import { isServerRunning } from '../../../core/server/server.js';
+import { isServerRunning } from '../../../core/server/raft-server.js';
 import { findServer, linkName, type World } from '../../../core/simulation/world.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { StageGeometry } from '../../diagrams/stage/geometry.js';

@@ -1,4 +1,4 @@
-import type { FaultWords } from '../../../i18n/en/faults.js';
+import type { FaultWords } from '../../../i18n/en/fault-controls.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
 

@@ -1,5 +1,8 @@
 import { listNextEventChoices } from '../../../core/simulation/next-event-choices.js';
-import { findPartitionGroups, moveToNextPartitionGroup } from '../../../core/simulation/partition-groups.js';
+import {
+  findPartitionGroups,
+  moveToNextPartitionGroup,
+} from '../../../core/simulation/partition-groups.js';
 import type { Tool } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 

@@ -1,4 +1,4 @@
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
 import { heartbeatDotRadius, heartbeatDotPositions } from '../../diagrams/stage/timer-display.js';
 

@@ -1,4 +1,4 @@
-import type { FaultWords } from '../../../i18n/en/faults.js';
+import type { FaultWords } from '../../../i18n/en/fault-controls.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { distanceToBox, type Box, type StageGeometry } from '../../diagrams/stage/geometry.js';

@@ -1,5 +1,5 @@
-import type { FaultWords } from '../../../i18n/en/faults.js';
-import { faultWords } from '../../../i18n/catalogs/faults.js';
+import type { FaultWords } from '../../../i18n/en/fault-controls.js';
+import { faultWords } from '../../../i18n/catalogs/fault-controls.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 
 export function useFaultWords(): FaultWords {

@@ -3,7 +3,7 @@ import { helpWords } from '../../../i18n/catalogs/help.js';
 import { Log } from '../../../core/raft/log.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { CROWN_PATH } from '../../ui/icons.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { SnapshotBlock } from '../../diagrams/log/snapshot-block.js';
 import { VoterSetTallies } from '../members/voter-set-tallies.js';
 import { LegendMessageFigure, LegendNodeFigure } from './legend-figures.js';

@@ -1,7 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { glossaryWords, formatPaperReference } from '../../../i18n/catalogs/glossary.js';
-import type { GlossaryId } from '../../../i18n/glossary-sources.js';
+import type { GlossaryId } from '../../../i18n/glossary-paper-references.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { positionTooltip } from './tooltip-position.js';
 import './glossary-tooltip.css';

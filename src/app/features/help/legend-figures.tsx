@@ -1,13 +1,13 @@
 import { select } from 'd3';
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import { PersistentList } from '../../../core/util/persistent-list.js';
-import type { TrackedClientRequest } from '../../../core/history/client-calls.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { TrackedClientRequest } from '../../../core/history/tracked-client-requests.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords } from '../../ui/app-context.js';
-import { useRootFontSizePx } from '../../ui/use-text-size.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import type { RolePeriod } from '../../../core/history/timeline.js';
-import type { TermSegment } from '../../diagrams/timeline/band-segments.js';
+import type { TermSegment } from '../../diagrams/timeline/term-segments.js';
 import { TermBand } from '../../diagrams/timeline/term-band.js';
 import { NodeLanes } from '../../diagrams/space-time/node-lanes.js';
 
@@ -16,7 +16,10 @@ import { PartitionWallLines } from '../faults/partition-wall-lines.js';
 import { ClientQueue } from '../../diagrams/stage/client-queues.js';
 import { drawCountdown } from '../../diagrams/stage/countdown-layer.js';
 import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
-import { drawMessageWithArrow, messageClassNames } from '../../diagrams/stage/message-glyphs.js';
+import {
+  drawMessageWithArrow,
+  messageClassNames,
+} from '../../diagrams/stage/draw-message-shapes.js';
 import { nodeRadiiFor } from '../../diagrams/stage/stage-layout.js';
 import { ARROWHEAD_PATH, CUT_SLASHES_PATH } from '../../diagrams/stage/network-links.js';
 import { nodeClassNames, NodeShape } from '../../diagrams/stage/node-disc.js';

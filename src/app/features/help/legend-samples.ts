@@ -1,4 +1,4 @@
-import type { TrackedClientRequest } from '../../../core/history/client-calls.js';
+import type { TrackedClientRequest } from '../../../core/history/tracked-client-requests.js';
 import {
   createEmptyNode,
   type Entry,
@@ -6,8 +6,8 @@ import {
   type RaftNode,
 } from '../../../core/raft/node.js';
 import { Log } from '../../../core/raft/log.js';
-import { asUnreachableServer } from '../../../external/observed/server-reachability.js';
-import { createRaftServer, type RaftServer } from '../../../core/server/server.js';
+import { asUnreachableServer } from '../../../external/observed/unreachable-servers.js';
+import { createRaftServer, type RaftServer } from '../../../core/server/raft-server.js';
 import type {
   AppendExchange,
   ClientExchange,
@@ -58,7 +58,10 @@ export const SAMPLE_SERVERS_BY_ROLE = {
   leader: leaderWithTimer(60),
   frozen: { ...followerWithTimer(175), status: 'paused' },
   unreachable: asUnreachableServer(followerWithTimer(175)),
-  down: { ...createRaftServer('S2', []), node: { ...createEmptyNode('S2', []), currentTerm: TERM } },
+  down: {
+    ...createRaftServer('S2', []),
+    node: { ...createEmptyNode('S2', []), currentTerm: TERM },
+  },
 } as const;
 
 /** Both timers with much, some and little time left. */

@@ -1,7 +1,10 @@
-import { nodeInspectorWords } from '../../../i18n/catalogs/inspector.js';
+import { nodeInspectorWords } from '../../../i18n/catalogs/node-inspector.js';
 import { formatConfiguration } from '../../../core/raft/configuration.js';
-import type { RaftServer } from '../../../core/server/server.js';
-import { stateInSnapshot, type SessionsByClient } from '../../../core/server/replicated-state.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
+import {
+  stateInSnapshot,
+  type SessionsByClient,
+} from '../../../core/server/state-machine-state.js';
 import { rulesOf } from '../../../core/simulation/world.js';
 import { useWorldIgnoringTimers, useCatalogWords } from '../../ui/app-context.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
@@ -10,7 +13,7 @@ import {
   describeSnapshotStorage,
   describeCapabilityStatus,
   type CapabilityStatusTexts,
-} from './capability-status.js';
+} from './describe-capability-status.js';
 import { InspectorField, InspectorSection, KeyValueList } from './inspector-section.js';
 import { NodeConfigurationSection } from './configuration-section.js';
 

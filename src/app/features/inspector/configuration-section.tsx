@@ -1,9 +1,9 @@
 import { indexAwaitingCommit } from '../../../teaching/explain/members/quorum-progress.js';
-import { nodeInspectorWords } from '../../../i18n/catalogs/inspector.js';
+import { nodeInspectorWords } from '../../../i18n/catalogs/node-inspector.js';
 import { isVoter, membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf, hasFixedMembers } from '../../../core/raft/node.js';
 import { nodesWithEntry, tallyVoterSet } from '../../../core/raft/quorum.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 import { useUnrecordedFields, useCatalogWords } from '../../ui/app-context.js';
 import { useMembershipChangeWords } from '../members/hooks.js';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { formatCurlCommand } from './curl-command.js';
-import { useMessageInspectorWords } from './use-exchange-progress.js';
+import { useMessageInspectorWords } from './use-exchange-status.js';
 
 /** Copies the command and confirms it. */
 export function CopyAsCurlButton({ exchange }: { readonly exchange: Exchange }) {

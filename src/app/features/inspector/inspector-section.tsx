@@ -1,4 +1,4 @@
-import type { GlossaryId } from '../../../i18n/glossary-sources.js';
+import type { GlossaryId } from '../../../i18n/glossary-paper-references.js';
 import type { KvState } from '../../../core/kv/machine.js';
 import { useUnrecordedFields } from '../../ui/app-context.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';

@@ -4,17 +4,17 @@ import {
   listRpcRuleChecks,
   findRpcDecision,
   type RpcRuleCheck,
-} from '../../../teaching/explain/rpc-decision.js';
+} from '../../../teaching/explain/rpc-rule-checks.js';
 import type { MessageDetailsWords } from '../../../i18n/en/message-details.js';
-import { formatFactHeadline } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords } from '../../ui/app-context.js';
 import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
 import { CopyAsCurlButton } from './copy-as-curl-button.js';
 import { MessageBodyJson } from './message-json.js';
-import { useExchangeStatus, useMessageInspectorWords } from './use-exchange-progress.js';
-import { ReceiverRuleChecklist, SenderReaction } from './receiver-checks.js';
+import { useExchangeStatus, useMessageInspectorWords } from './use-exchange-status.js';
+import { ReceiverRuleChecklist, SenderReaction } from './receiver-rule-checklist.js';
 import './inspector.css';
 
 /** One HTTP exchange: its result and the reason, the request, the reply, and what happens next. */

@@ -1,4 +1,7 @@
-import { GLOSSARY_PAPER_REFERENCES, type GlossaryId } from '../../../i18n/glossary-sources.js';
+import {
+  GLOSSARY_PAPER_REFERENCES,
+  type GlossaryId,
+} from '../../../i18n/glossary-paper-references.js';
 import type { Entry } from '../../../core/raft/node.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
 import { termColorClass } from '../../ui/formatting.js';

@@ -1,10 +1,14 @@
 import { Suspense, useCallback } from 'react';
-import type { GlossaryId } from '../../../i18n/glossary-sources.js';
-import { nodeInspectorWords } from '../../../i18n/catalogs/inspector.js';
-import type { NodeInspectorWords } from '../../../i18n/en/inspector.js';
+import type { GlossaryId } from '../../../i18n/glossary-paper-references.js';
+import { nodeInspectorWords } from '../../../i18n/catalogs/node-inspector.js';
+import type { NodeInspectorWords } from '../../../i18n/en/node-inspector.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { canLead } from '../../../core/raft/quorum.js';
-import { isServerRunning, wasNeverReached, type RaftServer } from '../../../core/server/server.js';
+import {
+  isServerRunning,
+  wasNeverReached,
+  type RaftServer,
+} from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useApp, useWords, useAppState, useIsLive, useCatalogWords } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';

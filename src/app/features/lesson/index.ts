@@ -4,7 +4,7 @@ export { LessonHeadline } from './lesson-headline.js';
 export { LessonStepTrack } from './step-track.js';
 export { SubmitChallengeForm } from './submit-result.js';
 export { LessonListSheet } from './lesson-list.js';
-export { StudentResultsChecker } from './results-checker.js';
+export { StudentResultsChecker } from './student-results-checker.js';
 export { resumeLessonOnDetour } from './lesson-runner.js';
 export { LessonEditorSheet } from './lesson-editor.js';
 export { findCustomLessonProblems, resumeLesson, openLessonByName } from './open-lesson.js';

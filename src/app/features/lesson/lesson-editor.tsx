@@ -1,6 +1,6 @@
 import { BookmarkPlus, Plus, Trash2 } from 'lucide-react';
 import { commandLabel } from '../../../i18n/command-labels.js';
-import { lessonWords } from '../../../i18n/catalogs/lesson.js';
+import { lessonWords } from '../../../i18n/catalogs/lesson-ui.js';
 import { fileProblemWords } from '../../../i18n/catalogs/file-problems.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import { BOOKMARK_LETTERS } from '../../../teaching/scenarios/scenario-document.js';

@@ -8,7 +8,7 @@ import {
   LESSON_LOADERS,
   QUESTION_SET_LOADERS,
   COURSE_EXAM_LOADERS,
-} from '../../../teaching/scenarios/lessons.js';
+} from '../../../teaching/scenarios/lesson-loaders.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps, cachedStepRanges } from './step-lookup.js';
 import { loadLessonProgress } from './progress-storage.js';

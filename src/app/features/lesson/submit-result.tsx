@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
-import { LESSON_LOADERS, COURSE_EXAM_LOADERS } from '../../../teaching/scenarios/lessons.js';
+import { LESSON_LOADERS, COURSE_EXAM_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { encodeRunLink } from '../../../formats/run-link.js';

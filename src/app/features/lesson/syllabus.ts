@@ -3,7 +3,7 @@ import {
   CORE_LESSON_NAMES,
   LESSON_LOADERS,
   COURSE_EXAM_LOADERS,
-} from '../../../teaching/scenarios/lessons.js';
+} from '../../../teaching/scenarios/lesson-loaders.js';
 import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
 
 export async function loadLessonFile(

@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
-import { lessonWords } from '../../../i18n/catalogs/lesson.js';
-import type { LessonWords } from '../../../i18n/en/lesson.js';
+import { lessonWords } from '../../../i18n/catalogs/lesson-ui.js';
+import type { LessonWords } from '../../../i18n/en/lesson-ui.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';

@@ -1,4 +1,4 @@
-import { replayWithSpareServer } from '../../../teaching/explain/members/spare-server.js';
+import { replayWithSpareServer } from '../../../teaching/explain/members/replay-with-spare-server.js';
 import {
   displayedConfiguration,
   isSameNodeSet,

@@ -2,11 +2,11 @@ import {
   displayedConfiguration,
   withoutNodes,
 } from '../../../teaching/explain/members/voter-change.js';
-import type { MembershipChangeWords } from '../../../i18n/en/members.js';
+import type { MembershipChangeWords } from '../../../i18n/en/membership-change.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFactHeadline } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { membersOf, newestVoterSet } from '../../../core/raft/configuration.js';
-import { whyCannotChangeMembers } from '../../../core/raft/members.js';
+import { whyCannotChangeMembers } from '../../../core/raft/membership-change.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import { useApp, useIsLive, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
@@ -74,7 +74,13 @@ export function MembershipDraftHeadline({ draft }: { readonly draft: MembershipD
   const { raftarium } = useApp();
   const words = useMembershipChangeWords();
   const world = useWorldIgnoringTimers();
-  const { title, why, button } = summarizeMembershipDraft(world, draft, useIsLive(), words, useWords());
+  const { title, why, button } = summarizeMembershipDraft(
+    world,
+    draft,
+    useIsLive(),
+    words,
+    useWords(),
+  );
   return (
     <>
       <HeadlineText title={title} why={why} isAnnounced />

@@ -6,7 +6,11 @@ import { newestVoterSet } from '../../../core/raft/configuration.js';
 import { rulesOf } from '../../../core/simulation/world.js';
 import { useApp, useWorldIgnoringTimers, useIsLive } from '../../ui/app-context.js';
 import { nextServerToAdd, startAddServerDraft } from './draft-actions.js';
-import { placeholderServersForDraft, planMembershipDraft, type MembershipDraft } from './draft-plan.js';
+import {
+  placeholderServersForDraft,
+  planMembershipDraft,
+  type MembershipDraft,
+} from './draft-plan.js';
 import { setMemberSelection } from './member-selection.js';
 import { useMembershipChangeWords } from './hooks.js';
 import { ServerPicker } from './panel-elements.js';
@@ -21,7 +25,9 @@ export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraf
   const world = useWorldIgnoringTimers();
   const isLive = useIsLive();
   const { wanted, method, catchUp, size } = draft;
-  const ids = [...world.servers, ...placeholderServersForDraft(world.servers.length, size)].map(({ id }) => id);
+  const ids = [...world.servers, ...placeholderServersForDraft(world.servers.length, size)].map(
+    ({ id }) => id,
+  );
   const nonVoters = withoutNodes(ids, newestVoterSet(displayedConfiguration(world)));
   const rules = rulesOf(world, world.servers[0]?.id);
   const skipsJointStep = rules.changesVoters() === 'joint' && !rules.needsJoint(size);

@@ -10,7 +10,7 @@ import {
 import { withRequiredCapabilities, type CapabilityName } from '../../../core/raft/capabilities.js';
 import { newestVoterSet, type TargetMembers } from '../../../core/raft/configuration.js';
 import { createEmptyNode, type RaftNode } from '../../../core/raft/node.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, rulesOf, type World } from '../../../core/simulation/world.js';
 
 /** A membership change that has not touched the run yet. */
@@ -73,7 +73,10 @@ export function missingCapabilities(
 }
 
 /** The capabilities of a cluster that can make the change. One method of changing voters excludes the other. */
-export function capabilitiesForDraft(world: World, draft: MembershipDraft): readonly CapabilityName[] {
+export function capabilitiesForDraft(
+  world: World,
+  draft: MembershipDraft,
+): readonly CapabilityName[] {
   const missing = missingCapabilities(world, draft);
   const replaced = missing.includes(CAPABILITY_BY_METHOD[draft.method])
     ? CAPABILITY_BY_METHOD[draft.method === 'joint' ? 'single' : 'joint']
@@ -95,7 +98,10 @@ export function runningLeader(world: World): RaftNode | null {
 /** The steps of a draft, as if the run had its servers and capabilities already; null without a running leader. */
 export function planMembershipDraft(world: World, draft: MembershipDraft): MembershipPlan | null {
   const leader = runningLeader(world);
-  const servers = [...world.servers, ...placeholderServersForDraft(world.servers.length, draft.size)];
+  const servers = [
+    ...world.servers,
+    ...placeholderServersForDraft(world.servers.length, draft.size),
+  ];
   const prepared = { ...world, servers, capabilities: capabilitiesForDraft(world, draft) };
   return (
     leader && planMembershipChange(prepared, leader, draft.wanted, draft.method, draft.catchUp)

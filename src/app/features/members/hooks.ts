@@ -2,12 +2,13 @@ import {
   findVoterChange,
   type VoterChange,
 } from '../../../teaching/explain/members/voter-change.js';
-import type { MembershipChangeWords } from '../../../i18n/en/members.js';
-import { membershipChangeWords } from '../../../i18n/catalogs/members.js';
+import type { MembershipChangeWords } from '../../../i18n/en/membership-change.js';
+import { membershipChangeWords } from '../../../i18n/catalogs/membership-change.js';
 import type { AppState } from '../../store/app-state.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 
-export const useMembershipChangeWords = (): MembershipChangeWords => useCatalogWords(membershipChangeWords);
+export const useMembershipChangeWords = (): MembershipChangeWords =>
+  useCatalogWords(membershipChangeWords);
 
 /** Selects plain data, which keeps its identity while its content stays the same. */
 export function useDeepEqualSlice<Data>(selector: (state: AppState) => Data): Data {

@@ -14,7 +14,7 @@ import {
 } from '../../../teaching/explain/members/voter-change.js';
 import { withNodeToggled } from '../../../teaching/explain/members/membership-plan.js';
 import type { Moment } from '../../../core/history/moment.js';
-import { isChangingMembers } from '../../../core/raft/members.js';
+import { isChangingMembers } from '../../../core/raft/membership-change.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';

@@ -6,7 +6,7 @@ import {
   findQuorumQuiz,
 } from '../../../teaching/explain/members/quorum-quiz.js';
 import { isSameNodeSet, withoutNodes } from '../../../teaching/explain/members/voter-change.js';
-import type { MembershipChangeWords } from '../../../i18n/en/members.js';
+import type { MembershipChangeWords } from '../../../i18n/en/membership-change.js';
 import { hasQuorum, tallyVoterSet } from '../../../core/raft/quorum.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import {

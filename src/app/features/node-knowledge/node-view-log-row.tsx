@@ -1,7 +1,7 @@
 import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { NodePerspective } from '../../../teaching/explain/node-view.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
-import { roleOrStatusOf } from '../../../core/server/server.js';
+import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
+import { roleOrStatusOf } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useWords } from '../../ui/app-context.js';
 import { cellLayoutClassOf, type CellSpace } from '../../diagrams/log/log-cell.js';

@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { NodePerspective } from '../../../teaching/explain/node-view.js';
+import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { CandidateBallots } from '../../diagrams/stage/candidate-ballots.js';
 import {

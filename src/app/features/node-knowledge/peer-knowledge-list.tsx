@@ -1,6 +1,9 @@
 import { useCallback } from 'react';
 import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
-import { membershipInPerspective, type NodePerspective } from '../../../teaching/explain/node-view.js';
+import {
+  membershipInPerspective,
+  type NodePerspective,
+} from '../../../teaching/explain/node-perspective.js';
 import { useWords } from '../../ui/app-context.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
 import { useNodeView } from '../../ui/use-node-view.js';
@@ -25,7 +28,13 @@ export function PeerKnowledgeList() {
   );
 }
 
-function PeerItem({ peer, view }: { readonly peer: PeerKnowledge; readonly view: NodePerspective }) {
+function PeerItem({
+  peer,
+  view,
+}: {
+  readonly peer: PeerKnowledge;
+  readonly view: NodePerspective;
+}) {
   const { knowledge } = view;
   const membership = membershipInPerspective(view, peer.id);
   const pageWords = useWords();

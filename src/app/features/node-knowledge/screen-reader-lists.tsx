@@ -1,4 +1,4 @@
-import type { NodePerspective } from '../../../teaching/explain/node-view.js';
+import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { describeMessageInFlight as messageInWords } from '../../diagrams/stage/message-descriptions.js';
 import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './describe-peer.js';

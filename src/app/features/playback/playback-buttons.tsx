@@ -1,7 +1,7 @@
 import { ChevronFirst, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
 import type { MouseEvent, ReactNode } from 'react';
 import { useWords } from '../../ui/app-context.js';
-import type { PlaybackTarget } from './player.js';
+import type { PlaybackTarget } from './playback-keys.js';
 
 interface Props extends Pick<PlaybackTarget, 'toStart' | 'step'> {
   readonly toggle: (event: MouseEvent) => void;

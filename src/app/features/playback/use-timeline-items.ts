@@ -4,7 +4,7 @@ import type { TimelineItem } from '../../diagrams/timeline/mark-placement.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { goToStoryItem, useMainEvents, useScenarioStops } from '../../ui/use-story-items.js';
 import { loadCauses } from '../causes/lazy.js';
-import { eventMarkLabel, stopMarkLabel } from './mark-labels.js';
+import { eventMarkLabel, stopMarkLabel } from './timeline-mark-labels.js';
 
 const MARK_KINDS: Readonly<Record<StoryEventKind, TimelineItem['kind']>> = {
   crash: 'fault',

@@ -6,7 +6,7 @@ import {
   type PredictionQuestion,
 } from '../../../teaching/explain/prediction-question.js';
 import { refutePrediction } from '../../../teaching/explain/prediction-refutation.js';
-import { formatFactHeadline } from '../../../i18n/headlines.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { PredictWords } from '../../../i18n/en/predict.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import { predictionStateOf, type PendingQuestion } from '../../store/app-state.js';

@@ -1,10 +1,13 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
 import { expectationDeadline } from '../../../teaching/scenarios/expectation.js';
-import { LESSON_LOADERS } from '../../../teaching/scenarios/lessons.js';
-import { expectationsFromMetadata, loadScenario } from '../../../teaching/scenarios/library.js';
+import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
+import {
+  expectationsFromMetadata,
+  loadScenario,
+} from '../../../teaching/scenarios/load-scenario.js';
 import { isOnDetour } from '../../store/detour.js';
 import type { AppState } from '../../store/app-state.js';
-import { shouldStepStopAtFact } from '../../store/stepping.js';
+import { shouldStepStopAtFact } from '../../store/step-targets.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps } from '../lesson/step-lookup.js';
 import { loadLessonFile } from '../lesson/syllabus.js';

@@ -1,4 +1,4 @@
-import type { ScenarioDescription } from '../../../i18n/scenario-descriptions.js';
+import type { ScenarioDescription } from '../../../i18n/comparison-descriptions.js';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';

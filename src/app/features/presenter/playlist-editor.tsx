@@ -1,7 +1,7 @@
 import { ArrowDown, ArrowUp, Presentation, X } from 'lucide-react';
 import { Suspense, useId, useState } from 'react';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
-import { LESSON_NAMES } from '../../../teaching/scenarios/lessons.js';
+import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
 import {
   SCENARIOS_BY_TOPIC,
   type ScenarioTopic,

@@ -1,4 +1,4 @@
-import { LESSON_NAMES, type LessonName } from '../../../teaching/scenarios/lessons.js';
+import { LESSON_NAMES, type LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
 import {
   isBuiltInChallenge,
   SCENARIO_NAMES,

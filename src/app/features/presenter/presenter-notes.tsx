@@ -4,7 +4,7 @@ import { isOnDetour } from '../../store/detour.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { locateLessonStep } from '../lesson/step-lookup.js';
 import { useLocalizer } from '../lesson/words.js';
-import { RunDescriptionCard } from '../scenarios/description-card.js';
+import { RunDescriptionCard } from '../scenarios/run-description-card.js';
 import { LecturePlaylistView, NextPlaylistItemTitle } from './playlist-view.js';
 import { lessonProgressOf } from '../../store/app-state.js';
 

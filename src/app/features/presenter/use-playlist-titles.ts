@@ -1,6 +1,6 @@
 import { use } from 'react';
 import { scenarioTitle } from '../../../i18n/catalogs/scenarios.js';
-import { LESSON_NAMES } from '../../../teaching/scenarios/lessons.js';
+import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
 import { loadCourseLessons } from '../lesson/syllabus.js';
 import { useLocalizer } from '../lesson/words.js';
 import { useScenarioWords } from '../scenarios/words.js';

@@ -3,7 +3,10 @@ import {
   type EditableLineName,
   type LineEdits,
 } from '../../../core/edits/editable-lines.js';
-import type { LineExecution, PseudocodeProcedure } from '../../../teaching/explain/pseudocode.js';
+import type {
+  LineExecution,
+  PseudocodeProcedure,
+} from '../../../teaching/explain/pseudocode-line.js';
 import type { PseudocodeWords } from '../../../i18n/en/pseudocode.js';
 
 /** A procedure with a mark for each line; null for lines that did not run. */

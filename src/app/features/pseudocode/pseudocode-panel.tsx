@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { proceduresForCapabilities } from '../../../teaching/explain/figure-2.js';
-import { lineExecutionForFacts } from '../../../teaching/explain/pseudocode.js';
+import { proceduresForCapabilities } from '../../../teaching/explain/pseudocode-procedures.js';
+import { lineExecutionForFacts } from '../../../teaching/explain/pseudocode-line.js';
 import { pseudocodeWords } from '../../../i18n/catalogs/pseudocode.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useCatalogWords, useIsLive } from '../../ui/app-context.js';
@@ -17,10 +17,12 @@ export function PseudocodePanel() {
   const isLive = useIsLive();
   const event = useAppState((state) => state.moment.world.event);
   const capabilities = useAppState((state) => state.moment.world.capabilities);
-  const procedures = proceduresForCapabilities(capabilities).map((procedure): ProcedureWithLineMarks => {
-    const marks = procedure.lines.map((line) => lineExecutionForFacts(line, event.facts));
-    return { procedure, marks, ran: marks.some((mark) => mark !== null) };
-  });
+  const procedures = proceduresForCapabilities(capabilities).map(
+    (procedure): ProcedureWithLineMarks => {
+      const marks = procedure.lines.map((line) => lineExecutionForFacts(line, event.facts));
+      return { procedure, marks, ran: marks.some((mark) => mark !== null) };
+    },
+  );
   const executed = procedures.filter(({ ran }) => ran);
   const edits = useAppState((state) => state.moment.world.edits);
   const scrollTarget = executed[0]?.procedure.id;

@@ -5,7 +5,7 @@ import { localizeText } from '../../../i18n/localized-text.js';
 import type { CustomChallenge, RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import type { Expectation, ExpectationStatuses } from '../../../teaching/scenarios/expectation.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
-import { loadScenario } from '../../../teaching/scenarios/library.js';
+import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,

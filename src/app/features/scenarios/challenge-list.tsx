@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import { loadScenario } from '../../../teaching/scenarios/library.js';
+import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,

@@ -6,8 +6,12 @@ import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { capitalizeName, termColorClass } from '../../ui/formatting.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import { OpenFileButton } from '../share/open-file-button.js';
-import { TraceRecorderDownloads } from '../share/recorder-downloads.js';
-import type { StarterScenarioName, RealSystem, NonChallengeScenarioName } from './gallery-search.js';
+import { TraceRecorderDownloads } from '../share/trace-recorder-downloads.js';
+import type {
+  StarterScenarioName,
+  RealSystem,
+  NonChallengeScenarioName,
+} from './gallery-search.js';
 import { openBundledRecording } from './open-recording.js';
 import { openScenario } from './open-scenario.js';
 import { COMPARISON_THUMBNAILS, SCENARIO_THUMBNAILS, type Thumbnail } from './thumbnails.js';
@@ -68,7 +72,11 @@ function ScenarioCard({
   );
 }
 
-export function StarterScenarioCards({ names }: { readonly names: readonly StarterScenarioName[] }) {
+export function StarterScenarioCards({
+  names,
+}: {
+  readonly names: readonly StarterScenarioName[];
+}) {
   const { questions } = useScenarioWords().gallery;
   return (
     <ul className="cards first-scenarios">
@@ -82,7 +90,11 @@ export function StarterScenarioCards({ names }: { readonly names: readonly Start
   );
 }
 
-export function TopicScenarioCards({ names }: { readonly names: readonly NonChallengeScenarioName[] }) {
+export function TopicScenarioCards({
+  names,
+}: {
+  readonly names: readonly NonChallengeScenarioName[];
+}) {
   const { descriptions } = useScenarioWords();
   return (
     <ul className="cards">

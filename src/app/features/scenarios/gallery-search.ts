@@ -35,7 +35,9 @@ const REAL_SYSTEMS = ['real-etcd', 'own', 'connect'] as const;
 export type RealSystem = (typeof REAL_SYSTEMS)[number];
 
 /** The cards of each section of the gallery. */
-export interface GalleryCards extends Readonly<Record<ListedTopic, readonly NonChallengeScenarioName[]>> {
+export interface GalleryCards extends Readonly<
+  Record<ListedTopic, readonly NonChallengeScenarioName[]>
+> {
   readonly start: readonly StarterScenarioName[];
   readonly comparisons: readonly CapabilityName[];
   readonly real: readonly RealSystem[];

@@ -1,6 +1,6 @@
 import { Fragment, Suspense } from 'react';
 import { findOriginalOfRerun } from '../../../core/history/corrected-rerun.js';
-import { findMissingJointQuorums } from '../../../teaching/scenarios/missing-quorums.js';
+import { findMissingJointQuorums } from '../../../teaching/scenarios/missing-joint-quorums.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { loadBugLab } from '../bug-lab/lazy.js';
 import { useScenarioWords } from './words.js';

@@ -9,9 +9,7 @@ export const RunTitle = lazyComponent(async () => (await loadScenarios()).RunTit
 export const RunDescriptionCard = lazyComponent(
   async () => (await loadScenarios()).RunDescriptionCard,
 );
-export const RunIntroHeadline = lazyComponent(
-  async () => (await loadScenarios()).RunIntroHeadline,
-);
+export const RunIntroHeadline = lazyComponent(async () => (await loadScenarios()).RunIntroHeadline);
 export const ScenarioButtons = lazyComponent(
   async () => (await loadScenarios()).ScenarioButtons,
   null,

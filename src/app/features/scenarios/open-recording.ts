@@ -1,7 +1,10 @@
 import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
 import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import { inAllLanguages } from '../../../i18n/catalogs/in-all-languages.js';
-import { BUILT_IN_TRACE_LOADERS, type BuiltInTraceName } from '../../../teaching/scenarios/recordings.js';
+import {
+  BUILT_IN_TRACE_LOADERS,
+  type BuiltInTraceName,
+} from '../../../teaching/scenarios/built-in-trace-loaders.js';
 import type { Raftarium } from '../../store/store.js';
 import { precompressTraceFiles } from '../share/stored-trace-files.js';
 import { loadTraceReport } from '../trace-report/lazy.js';

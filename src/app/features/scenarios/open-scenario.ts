@@ -1,11 +1,11 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
-import { loadScenario } from '../../../teaching/scenarios/library.js';
+import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
 import {
   isBuiltInChallenge,
   SCENARIO_NAMES,
   type ScenarioName,
 } from '../../../teaching/scenarios/scenario-names.js';
-import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/recordings.js';
+import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/built-in-trace-loaders.js';
 
 import { openRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';

@@ -7,11 +7,20 @@ import { useApp, useAppState } from '../../ui/app-context.js';
 import type { NonChallengeScenarioName } from './gallery-search.js';
 import { openRelatedScenario } from './open-related-scenario.js';
 import { openScenario } from './open-scenario.js';
-import { scenarioStopAndEndTimes, watchNextSuggestionFor, type WatchNextSuggestion } from './scenario-progress.js';
+import {
+  scenarioStopAndEndTimes,
+  watchNextSuggestionFor,
+  type WatchNextSuggestion,
+} from './scenario-stops-and-sequels.js';
 import { useScenarioWords } from './words.js';
 
 /** The scenario that is following its script; null once the user has acted, or is using a tool. */
-function undisturbedScenario({ subject, liveSource, tool, branch }: AppState): NonChallengeScenarioName | null {
+function undisturbedScenario({
+  subject,
+  liveSource,
+  tool,
+  branch,
+}: AppState): NonChallengeScenarioName | null {
   const name = subject?.name ?? null;
   if (isBuiltInChallenge(name) || liveSource !== null || tool !== null) return null;
   return branch.actions.length === 0 ? name : null;

@@ -101,7 +101,11 @@ export function ScenarioGallery() {
         )}
         {section('real', gallery.notes.real, <RealSystemCards names={cards.real} />)}
         {LISTED_TOPICS.map((topic) =>
-          section(topic, gallery.count(cards[topic].length), <TopicScenarioCards names={cards[topic]} />),
+          section(
+            topic,
+            gallery.count(cards[topic].length),
+            <TopicScenarioCards names={cards[topic]} />,
+          ),
         )}
       </div>
     </div>

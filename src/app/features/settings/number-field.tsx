@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef } from 'react';
 import { isInRange, type NumberRange } from '../../../core/simulation/settings.js';
-import type { ClusterSetupWords } from '../../../i18n/en/settings.js';
-import { clusterSetupWords } from '../../../i18n/catalogs/settings.js';
+import type { ClusterSetupWords } from '../../../i18n/en/cluster-setup.js';
+import { clusterSetupWords } from '../../../i18n/catalogs/cluster-setup.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import './number-field.css';
 

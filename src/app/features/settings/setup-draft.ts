@@ -72,7 +72,9 @@ export function settingsToApply(
   draft: SetupDraft,
 ): Partial<SimulationSettings> | null {
   const clusterOf = (one: SetupDraft) =>
-    [one.seed, one.nodes, one.preset, one.capabilities.toSorted(), initialVotersOfDraft(one)].join(';');
+    [one.seed, one.nodes, one.preset, one.capabilities.toSorted(), initialVotersOfDraft(one)].join(
+      ';',
+    );
   if (clusterOf(before) !== clusterOf(draft)) return null;
   const old: Record<string, unknown> = {
     snapshotAfter: DEFAULT_ENTRIES_PER_SNAPSHOT,

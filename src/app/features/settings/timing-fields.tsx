@@ -6,7 +6,7 @@ import {
   type NumberRange,
   type SimulationSettings,
 } from '../../../core/simulation/settings.js';
-import { randomSeed } from './new-run.js';
+import { randomSeed } from './start-run-with-new-seed.js';
 import { NumberInput, useClusterSetupWords } from './number-field.js';
 import type { SetupDraftProps } from './setup-draft.js';
 

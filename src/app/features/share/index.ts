@@ -1,4 +1,4 @@
 export { openInitialRun } from './open-url.js';
-export { SenderNoteHeadline } from './sender-note.js';
-export { syncRunWithBrowser } from './run-persistence.js';
+export { SenderNoteHeadline } from './sender-note-headline.js';
+export { syncRunWithBrowser } from './run-url-and-storage-sync.js';
 export { ShareForm } from './share-form.js';

@@ -1,15 +1,15 @@
-import type { ValidationResult } from '../../../core/history/validators.js';
+import type { ValidationResult } from '../../../core/history/json-validators.js';
 import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
-import { decodeTextFile } from '../../../formats/text-encoding.js';
+import { decodeTextFile } from '../../../formats/decode-text-file.js';
 import { parseRunFile, looksLikeRunFile } from '../../../formats/run-file.js';
-import { findUndecodableCharacter } from '../../../formats/json-errors.js';
+import { findUndecodableCharacter } from '../../../formats/diagnose-json-errors.js';
 import { decodeRunLink } from '../../../formats/run-link.js';
 import { openRunDocumentWithProgress } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
 import type { TraceInputFile } from '../../../external/traces/parse-trace.js';
 import { precompressTraceFiles } from './stored-trace-files.js';
-import { rememberRemoteLessonUrl } from './remote-lesson.js';
+import { rememberRemoteLessonUrl } from './remote-lesson-link.js';
 import { loadLesson } from '../lesson/lazy.js';
 
 /**

@@ -1,5 +1,5 @@
-import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/recordings.js';
-import { ATTACH_HASH_PREFIX } from '../../store/attached/url-hash.js';
+import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/built-in-trace-loaders.js';
+import { ATTACH_HASH_PREFIX } from '../../store/live-cluster/attach-hash-prefix.js';
 import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import {
@@ -10,8 +10,8 @@ import {
   scenarioNameInUrl,
   TRACE_HASH_PREFIX,
 } from './page-urls.js';
-import { takeSavedBrowserTab, type SavedBrowserTab } from './saved-tab.js';
-import { restoreSavedBrowserTab } from './restore-tab.js';
+import { takeSavedBrowserTab, type SavedBrowserTab } from './saved-browser-tab.js';
+import { restoreSavedBrowserTab } from './restore-browser-tab.js';
 import { loadScenarios } from '../scenarios/lazy.js';
 import { loadPresenter } from '../presenter/lazy.js';
 import { openRemoteLesson, openFilesFromUrls, openRunLink } from './open-files.js';

@@ -5,8 +5,8 @@ import { useApp, useCatalogWords, useIsLive, useWords } from '../../ui/app-conte
 import { TabList } from '../../ui/tab-list.js';
 import { PictureExportForm } from '../export/lazy.js';
 import { WarnIfLessonHasProblems } from '../lesson/lazy.js';
-import { ShareFileTab } from './file-tab.js';
-import { EmbedTab, ShareLinkTab } from './link-tabs.js';
+import { ShareFileTab } from './share-file-tab.js';
+import { EmbedTab, ShareLinkTab } from './link-and-embed-tabs.js';
 import './share-form.css';
 
 const TABS = ['link', 'picture', 'clip', 'embed', 'file'] as const;
@@ -40,7 +40,11 @@ export function ShareForm() {
         <Suspense>
           {(tab === 'link' || tab === 'embed') && (
             <WarnIfLessonHasProblems>
-              {tab === 'link' ? <ShareLinkTab note={note} onNote={setNote} /> : <EmbedTab note={note} />}
+              {tab === 'link' ? (
+                <ShareLinkTab note={note} onNote={setNote} />
+              ) : (
+                <EmbedTab note={note} />
+              )}
             </WarnIfLessonHasProblems>
           )}
           {(tab === 'picture' || tab === 'clip') && (

@@ -1,6 +1,9 @@
 import type { BranchData, Run } from '../../../core/history/run.js';
-import type { RecordedRun, TraceFilesAndVerdict } from '../../../external/trace-replay/recorded-run.js';
-import { deflateToBase64Url } from '../../../formats/deflate.js';
+import type {
+  RecordedRun,
+  TraceFilesAndVerdict,
+} from '../../../external/trace-replay/recorded-run.js';
+import { deflateToBase64Url } from '../../../formats/deflate-base64url.js';
 import { yieldToBrowser } from '../../store/time-slicing.js';
 import type { Raftarium } from '../../store/store.js';
 import type { TraceInputFile } from '../../../external/traces/parse-trace.js';

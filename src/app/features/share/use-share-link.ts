@@ -3,9 +3,9 @@ import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-docu
 import { toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
-import { keepLatestResult } from '../../ui/latest-only.js';
+import { keepLatestResult } from '../../ui/keep-latest-result.js';
 import { scenarioUrl } from './page-urls.js';
-import { createRunLink } from './run-persistence.js';
+import { createRunLink } from './run-url-and-storage-sync.js';
 
 interface ShareLink {
   /** Undefined until the link is ready; null if the run has none. */

@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'react';
 import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, findServer, rulesOf, type World } from '../../../core/simulation/world.js';
-import type { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
+import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
 import { useApp, useCatalogWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { restartClusterWith } from '../settings/restart-cluster.js';
 import { indexNeedingSnapshot, worldAfterSnapshot } from './snapshot-preview.js';
-import { SnapshotContents } from './state-contents.js';
+import { SnapshotContents } from './state-machine-contents.js';
 
 interface Props {
   readonly world: World;

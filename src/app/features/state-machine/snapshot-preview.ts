@@ -1,6 +1,6 @@
 import { termAt } from '../../../core/raft/node.js';
 import { followersOf } from '../../../core/raft/quorum.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import { applyUserCommand } from '../../../core/simulation/apply-command.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
 import { lastOpaqueEntryIndex } from '../../../external/trace-replay/opaque-etcd-commands.js';
-import type { RaftServer } from '../../../core/server/server.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, findServer } from '../../../core/simulation/world.js';
 import {
   useAppState,
@@ -12,7 +12,11 @@ import {
 import { useNodeView } from '../../ui/use-node-view.js';
 import { ServerName } from '../../diagrams/log/log-row.js';
 import { SnapshotControls } from './snapshot-controls.js';
-import { isSnapshotContentUnknown, SnapshotContents, StateMachineContents } from './state-contents.js';
+import {
+  isSnapshotContentUnknown,
+  SnapshotContents,
+  StateMachineContents,
+} from './state-machine-contents.js';
 import './values-view.css';
 
 /** Each server's state machine. The selected server, or else the leader, also shows its snapshot. */

@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react';
 import { BUG_DIFFS } from '../../../teaching/bug-lab/bug-diffs.js';
-import { traceFindingWords } from '../../../i18n/catalogs/judge.js';
+import { traceFindingWords } from '../../../i18n/catalogs/trace-findings.js';
 import type { BugName } from '../../../core/edits/bugs.js';
 import { useApp, useWords, useCatalogWords } from '../../ui/app-context.js';
 import { PseudocodeDiff } from '../bug-lab/pseudocode-diff.js';

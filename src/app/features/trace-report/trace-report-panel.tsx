@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode } from 'react';
-import type { FormatTraceLocation } from '../../../i18n/en/judge.js';
-import { formatFindingWithRule, traceFindingWords } from '../../../i18n/catalogs/judge.js';
+import type { FormatTraceLocation } from '../../../i18n/en/trace-findings.js';
+import { formatFindingWithRule, traceFindingWords } from '../../../i18n/catalogs/trace-findings.js';
 import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import {
@@ -13,7 +13,7 @@ import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js
 import type { TraceFileLocation, TraceStep } from '../../../external/traces/trace.js';
 import { goToTraceCluster, goToTraceStep } from '../../store/open-traces.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
-import { openCorrectedBranch } from './corrected-branch.js';
+import { openCorrectedBranch } from './open-corrected-branch.js';
 import { useTraceLocationFormatter, useRecordedRun } from './use-recorded-run.js';
 import { MatchingKnownBugs } from './matching-bugs.js';
 import './trace-report.css';

@@ -1,5 +1,5 @@
 import { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
-import { traceFindingWords } from '../../../i18n/catalogs/judge.js';
+import { traceFindingWords } from '../../../i18n/catalogs/trace-findings.js';
 import type { TraceFileLocation } from '../../../external/traces/trace.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 

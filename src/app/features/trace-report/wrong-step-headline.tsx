@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { formatFindingRule, formatFinding } from '../../../i18n/catalogs/judge.js';
+import { formatFindingRule, formatFinding } from '../../../i18n/catalogs/trace-findings.js';
 import { useAppState } from '../../ui/app-context.js';
 import { HeadlineText, splitSentences } from '../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../diagrams/headline/why-button.js';

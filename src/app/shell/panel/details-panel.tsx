@@ -1,13 +1,13 @@
 import { Suspense, useId } from 'react';
 import { VoteTable } from '../../diagrams/log/vote-table.js';
-import { StoryFilterMenu } from '../../features/feed/story-filter-menu.js';
-import { PredictionModeSwitch } from '../../features/predict/predict-switch.js';
+import { StoryFilterMenu } from '../../features/story/story-filter-menu.js';
+import { PredictionModeSwitch } from '../../features/predict/prediction-mode-switch.js';
 import { PseudocodePanel } from '../../features/pseudocode/lazy.js';
 import type { AppState } from '../../store/app-state.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { TabList } from '../../ui/tab-list.js';
 import { InspectTab } from './inspect-tab.js';
-import { CollapsedPanelBar } from './panel-line.js';
+import { CollapsedPanelBar } from './collapsed-panel-bar.js';
 import { storyNeedsUserInput, StoryTab } from './story-tab.js';
 import { useStoryFilter } from './use-story-filter.js';
 

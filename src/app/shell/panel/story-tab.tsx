@@ -2,7 +2,7 @@ import { Suspense } from 'react';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import type { StoryFilter } from '../../../teaching/story/story-filter.js';
 import { ManualModePanel } from '../../features/faults/lazy.js';
-import { StoryList } from '../../features/feed/story-list.js';
+import { StoryList } from '../../features/story/story-list.js';
 import { LessonCard } from '../../features/lesson/lazy.js';
 import { MembershipPanel } from '../../features/members/lazy.js';
 import { PredictionPanel } from '../../features/predict/lazy.js';

@@ -109,7 +109,10 @@ export class EtcdLogReconstructor {
   }
 
   /** Records a reply. Unless the server rejected the message, its log now contains those entries. */
-  recordReply(event: EtcdTraceEvent, { type, reject }: EtcdTraceMessage): LogSuffixReplacement | undefined {
+  recordReply(
+    event: EtcdTraceEvent,
+    { type, reject }: EtcdTraceMessage,
+  ): LogSuffixReplacement | undefined {
     const { node, last } = event;
     const received = this.#received.get(node);
     this.#received.delete(node);

@@ -55,7 +55,8 @@ const ALWAYS_RECORDED = [
 function parseEvent(line: string): EtcdTraceEvent | null {
   const fields = parseJsonLine(line);
   const event = fields?.['event'];
-  if (fields === null || !isJsonObjectFields(event) || !isJsonObjectFields(event['state'])) return null;
+  if (fields === null || !isJsonObjectFields(event) || !isJsonObjectFields(event['state']))
+    return null;
   const { name, nid, state, role, log, conf, msg } = event as JsonObjectFields & {
     readonly state: JsonObjectFields;
   };

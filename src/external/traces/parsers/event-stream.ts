@@ -9,7 +9,7 @@ import {
 } from '../parse-json-fields.js';
 import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
-import { TraceStateAndRpcParser, type ParsedStateFields } from '../raft-struct-parser.js';
+import { TraceStateAndRpcParser, type ParsedStateFields } from '../state-and-rpc-parser.js';
 import type { TraceRpcRequest } from '../trace.js';
 
 /** Saved output of `GET /events` (docs/http.md). */

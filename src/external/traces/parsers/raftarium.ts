@@ -7,7 +7,7 @@ import {
 } from '../parse-json-fields.js';
 import type { ParsedTraceLine } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
-import { TraceStateAndRpcParser, type ParsedStateFields } from '../raft-struct-parser.js';
+import { TraceStateAndRpcParser, type ParsedStateFields } from '../state-and-rpc-parser.js';
 import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
 import { TRACE_EVENT_NAMES, type TraceRpcRequest, type TraceNodeState } from '../trace.js';
 
@@ -35,7 +35,10 @@ export const raftariumTraceFormat: TraceFormat = {
   },
 };
 
-function parseLine(fields: JsonObjectFields, structs: TraceStateAndRpcParser): ParsedTraceLine | null {
+function parseLine(
+  fields: JsonObjectFields,
+  structs: TraceStateAndRpcParser,
+): ParsedTraceLine | null {
   const { t, node: id, boot, ev, peer: peerName, path, req, res, state } = fields;
   const event = TRACE_EVENT_NAMES.find((name) => name === stringifyValue(ev).toLowerCase());
   const node = parseServerName(id);

@@ -6,8 +6,7 @@ export const enLeadershipHeadlines = {
     'It labels the entry with term {term}: correct Raft would use the leader’s own term.',
   'tells-conflict':
     'It tells {leader} that its entries from term {ownTerm} begin at index {conflictIndex}, so {leader} can skip them all at once.',
-  'extended-cluster':
-    'A new cluster starts: {nodes} {nodes|server|servers}, with capabilities.',
+  'extended-cluster': 'A new cluster starts: {nodes} {nodes|server|servers}, with capabilities.',
   'with-capabilities': 'It has {names}.',
 
   // Pre-vote

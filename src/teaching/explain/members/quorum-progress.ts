@@ -1,7 +1,7 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { nodesWithEntry } from '../../../core/raft/quorum.js';
-import { isServerRunning } from '../../../core/server/server.js';
+import { isServerRunning } from '../../../core/server/raft-server.js';
 import { isSameNodeSet, type NodeIds } from './voter-change.js';
 
 /** A leader's count of the copies of the entry at `index` or, if that is null, a node's count of its votes. */

@@ -64,7 +64,10 @@ export function quizStartEvent({ leader }: QuorumQuiz, { feed, world }: Moment):
 }
 
 /** The commands that let the leader reach exactly the selected servers. */
-export function commandsToTryQuizAnswer(selected: NodeIds, world: World): readonly SimulationCommand[] {
+export function commandsToTryQuizAnswer(
+  selected: NodeIds,
+  world: World,
+): readonly SimulationCommand[] {
   const restarts = selected.flatMap((node): readonly SimulationCommand[] => {
     const status = findServer(world, node)?.status;
     return status === 'up' ? [] : [{ do: status === 'paused' ? 'thaw' : 'restart', node }];

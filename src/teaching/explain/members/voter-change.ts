@@ -15,7 +15,7 @@ import {
 } from '../../../core/raft/node.js';
 import { hasQuorum } from '../../../core/raft/quorum.js';
 import { wasEverCommitted } from '../../../core/safety/safety-state.js';
-import { isServerRunning, wasNeverReached } from '../../../core/server/server.js';
+import { isServerRunning, wasNeverReached } from '../../../core/server/raft-server.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 
 export type NodeIds = readonly NodeId[];

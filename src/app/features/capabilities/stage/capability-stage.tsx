@@ -14,8 +14,12 @@ import {
   useMemberSelection,
   type MemberSelection,
 } from '../../members/member-selection.js';
-import { visibleMembershipChange, useDeepEqualSlice, useMembershipChangeWords } from '../../members/hooks.js';
-import { VoterSetHighlights } from '../../members/voter-set-bands.js';
+import {
+  visibleMembershipChange,
+  useDeepEqualSlice,
+  useMembershipChangeWords,
+} from '../../members/hooks.js';
+import { VoterSetHighlights } from '../../members/voter-set-highlights.js';
 import { ClusterDiagram } from '../../../diagrams/stage/cluster-diagram.js';
 import { membershipDecoration, capabilityDecoration } from './node-decoration.js';
 import './capability-stage.css';
@@ -33,7 +37,10 @@ function changeToDraw(state: AppState, choice: MemberSelection): VoterChange | n
 /** The cluster diagram with the decorations and the sets of voters that capabilities add. */
 export function CapabilityStage() {
   const { raftarium } = useApp();
-  const [capabilityWords, words] = [useCatalogWords(capabilityLabelWords), useMembershipChangeWords()];
+  const [capabilityWords, words] = [
+    useCatalogWords(capabilityLabelWords),
+    useMembershipChangeWords(),
+  ];
   const world = useWorldIgnoringTimers();
   const selection = useMemberSelection();
   const choice = selection?.isRunning ? null : selection;

@@ -3,12 +3,16 @@ import {
   membershipRoleOf,
   type VoterChange,
 } from '../../../../teaching/explain/members/voter-change.js';
-import type { MembershipChangeWords } from '../../../../i18n/en/members.js';
+import type { MembershipChangeWords } from '../../../../i18n/en/membership-change.js';
 import type { CapabilityLabelWords } from '../../../../i18n/en/capability-labels.js';
 import type { Configuration } from '../../../../core/raft/configuration.js';
 import { configurationOf, hasFixedMembers, isPreCandidate } from '../../../../core/raft/node.js';
 import { canLead } from '../../../../core/raft/quorum.js';
-import { isServerRunning, wasNeverReached, type RaftServer } from '../../../../core/server/server.js';
+import {
+  isServerRunning,
+  wasNeverReached,
+  type RaftServer,
+} from '../../../../core/server/raft-server.js';
 import { findLeader, type World } from '../../../../core/simulation/world.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import type { MembershipDraft } from '../../members/draft-plan.js';

@@ -1,0 +1,64 @@
+import { greatest, min } from 'd3';
+import { isSameEntry, Log } from '../../../core/raft/log.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
+import { binarySearch } from '../../../core/util/binary-search.js';
+import type { LogLandmarks } from './log-columns.js';
+
+/** More folds than this do not fit on any screen. */
+const MAX_TERM_BREAKS = 12;
+
+/** Finds the entries that must stay in view, besides those at the `mentioned` indexes. */
+export function findLogLandmarks(
+  servers: readonly RaftServer[],
+  mentioned: readonly number[],
+): LogLandmarks {
+  const logs = servers.map(({ node }) => node.log).filter(({ length }) => length > 0);
+  const longest = greatest(logs, ({ length }) => length) ?? Log.empty;
+  const conflicts = logs.flatMap((a, i) =>
+    logs.slice(i + 1).flatMap((b) => firstConflictOf(a, b) ?? []),
+  );
+  const { length } = longest;
+  return {
+    length,
+    compacted: min(logs, ({ start }) => start) ?? 0,
+    pinned: [
+      1,
+      length - 1,
+      length,
+      ...logs.filter((log) => log.length > log.start).map((log) => log.length),
+      min(conflicts) ?? 1,
+      ...mentioned,
+    ],
+    breaks: [
+      ...logs.map(({ start }) => start),
+      ...servers.map(({ node }) => node.commitIndex),
+      ...logs.flatMap(({ configured }) =>
+        configured ? [configured.index - 1, configured.index] : [],
+      ),
+      ...lastIndexesOfTerms(longest),
+    ],
+  };
+}
+
+/** The first index at which two logs have different entries, or null. */
+export function firstConflictOf(a: Log, b: Log): number | null {
+  const end = Math.min(a.length, b.length) + 1;
+  // By the Log Matching Property, everything after a difference differs, too.
+  const index = binarySearch(
+    Math.max(a.start, b.start) + 1,
+    end,
+    (i) => a.at(i).term >= 0 && b.at(i).term >= 0 && !isSameEntry(a.at(i), b.at(i)),
+  );
+  return index < end ? index : null;
+}
+
+/** The newest first. */
+function lastIndexesOfTerms(log: Log): readonly number[] {
+  const indexes: number[] = [];
+  for (let last = log.length; last > log.start && indexes.length < MAX_TERM_BREAKS;) {
+    const { term } = log.at(last);
+    last = binarySearch(log.start + 1, last, (i) => log.at(i).term === term) - 1;
+    indexes.push(last);
+  }
+  return indexes;
+}

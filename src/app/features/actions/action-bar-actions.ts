@@ -1,0 +1,55 @@
+import { factTrait } from '../../../core/history/fact-traits.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import { findLeader } from '../../../core/simulation/world.js';
+import type { AppState } from '../../store/app-state.js';
+import { currentPageMode } from '../../store/page-modes.js';
+import type { Action, ActionName } from './action.js';
+
+export function crashLeaderAction({ world }: Moment): Action {
+  const leader = findLeader(world);
+  return {
+    name: 'crashLeader',
+    command: { do: 'kill', node: leader?.id ?? '' },
+    impossible: leader === null || leader.status === 'unreachable' ? 'noLeader' : undefined,
+  };
+}
+
+export function restartAction(node: NodeId | null): Action {
+  return {
+    name: 'restart',
+    command: { do: 'restart', node: node ?? '' },
+    impossible: node === null ? 'nobodyDown' : undefined,
+  };
+}
+
+/** Heal replaces Partition while any link is cut. The user still has to choose the groups of a partition. */
+export function partitionOrHealAction({ world: { cuts, servers } }: Moment): Action {
+  if (cuts.length > 0) return { name: 'heal', command: { do: 'heal-all' } };
+  return {
+    name: 'partition',
+    command: { do: 'partition', groups: [] },
+    impossible: servers.length < 2 ? 'noLinks' : undefined,
+  };
+}
+
+/** Of the servers that are down, the one that crashed last; null if none is down. */
+export function lastCrashedServer({ world, feed }: Moment): NodeId | null {
+  const down = world.servers.filter(({ status }) => status === 'down').map(({ id }) => id);
+  for (let i = feed.length; down.length > 1 && i > 0; i--) {
+    const { fact } = feed.at(i);
+    const node = factTrait(fact, 'mark') === 'crash' && 'node' in fact ? fact.node : null;
+    if (node !== null && down.includes(node)) return node;
+  }
+  return down[0] ?? null;
+}
+
+/** The fixed action that is the next step in free play. Modes and violations have their own, beside the headline. */
+export function suggestedAction(state: AppState): ActionName | null {
+  const { world, safety } = state.moment;
+  const mode = currentPageMode(state);
+  if ((mode !== null && mode !== 'presenting') || safety.violations.length > 0) return null;
+  if (state.showsGreeting) return 'crashLeader';
+  if (world.servers.some(({ status }) => status === 'down')) return 'restart';
+  return world.cuts.length > 0 ? 'heal' : null;
+}

@@ -1,0 +1,59 @@
+import { membersOf } from '../../../core/raft/configuration.js';
+import { configurationOf } from '../../../core/raft/node.js';
+import { findLeader, isValidClusterSize } from '../../../core/simulation/world.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import { loadFaults } from '../faults/lazy.js';
+import { loadMembers } from '../members/lazy.js';
+import { ActionButton } from './action-button.js';
+import { isSameAction, withLiveClusterLimits } from './action.js';
+import { partitionOrHealAction } from './action-bar-actions.js';
+
+/** These buttons are in the bar if it has room for them, and otherwise under More. */
+interface Props {
+  readonly className: string;
+  readonly onDone?: () => void;
+}
+
+export function PartitionOrHealButton({ className, onDone }: Props) {
+  const { names } = useWords().actions;
+  const { raftarium } = useApp();
+  const { name, command, impossible } = useAppState(
+    ({ moment, liveSource }) => withLiveClusterLimits(partitionOrHealAction(moment), liveSource),
+    isSameAction,
+  );
+  function press(): void {
+    if (name === 'heal') raftarium.dispatch(command);
+    else void loadFaults().then(({ startPartitionTool }) => startPartitionTool(raftarium));
+    onDone?.();
+  }
+  return (
+    <ActionButton className={`partition ${className}`} impossible={impossible} onPress={press}>
+      {names[name]}
+    </ActionButton>
+  );
+}
+
+export function AddServerButton({ className, onDone }: Props) {
+  const { names } = useWords().actions;
+  const { raftarium } = useApp();
+  const isFull = useAppState(({ moment: { world } }) => {
+    const server = findLeader(world) ?? world.servers[0];
+    return (
+      server !== undefined &&
+      !isValidClusterSize(membersOf(configurationOf(server.node)).length + 1)
+    );
+  });
+  function press(): void {
+    void loadMembers().then(({ startAddServerDraft }) => startAddServerDraft(raftarium));
+    onDone?.();
+  }
+  return (
+    <ActionButton
+      className={`add-server ${className}`}
+      impossible={isFull ? 'full' : undefined}
+      onPress={press}
+    >
+      {names.addServer}
+    </ActionButton>
+  );
+}

@@ -1,0 +1,149 @@
+import { useState } from 'react';
+import { sessionRequestsSince } from '../../../core/history/tracked-client-requests.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import { findServer, rulesOf } from '../../../core/simulation/world.js';
+import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
+import { commandToAddCapabilities } from '../../../teaching/bug-lab/add-required-capabilities.js';
+import {
+  partsHiddenByLesson,
+  useApp,
+  useAppState,
+  useCatalogWords,
+  useIsLive,
+  useWords,
+  useWorldIgnoringTimers,
+} from '../../ui/app-context.js';
+import { useFaultWords } from '../faults/words.js';
+import { loadMembers } from '../members/lazy.js';
+import { ActionButton, CommandButton } from './action-button.js';
+import { withLiveClusterLimits, type ActionName } from './action.js';
+import { makeLeaderAction, obstacleToRemoval, serverFaultActions } from './selection-actions.js';
+
+/** A lesson that has not explained the actions yet offers only these. */
+const BEGINNER_ACTIONS: ReadonlySet<ActionName> = new Set(['crash', 'restart', 'cutOff', 'heal']);
+
+interface Props {
+  readonly id: NodeId;
+  readonly onDone?: (() => void) | undefined;
+}
+
+/** Everything that the user can do to one server. */
+export function ServerActionButtons({ id, onDone }: Props) {
+  const { names } = useWords().actions;
+  const notes: Partial<Record<ActionName, string>> = useFaultWords().notes;
+  const { raftarium } = useApp();
+  const world = useWorldIgnoringTimers();
+  const liveSource = useAppState((state) => state.liveSource);
+  const isBeginner = useAppState((state) => partsHiddenByLesson(state).includes('acts'));
+  const server = findServer(world, id);
+  if (server === undefined) return null;
+  const faults = serverFaultActions(world, server)
+    .filter((action) => withLiveClusterLimits(action, liveSource).impossible !== 'onlySimulated')
+    .filter(({ name }) => !isBeginner || BEGINNER_ACTIONS.has(name))
+    .map((action, position) => (
+      // oxlint-disable-next-line react/no-array-index-key -- a button keeps the focus when its opposite replaces it
+      <CommandButton key={position} action={action} note={notes[action.name]} onDone={onDone} />
+    ));
+  if (isBeginner) return faults;
+
+  function remove(): void {
+    void loadMembers().then(({ startRemoveServerDraft }) => startRemoveServerDraft(raftarium, id));
+    onDone?.();
+  }
+
+  return (
+    <>
+      {faults}
+      {liveSource === null && <ClockRatePicker id={id} />}
+      <MakeLeaderButton id={id} onDone={onDone} />
+      <ActionButton impossible={obstacleToRemoval(world, server)} onPress={remove}>
+        {names.remove}
+      </ActionButton>
+      {liveSource === null && server.status === 'up' && server.node.candidacy !== null && (
+        <CommandButton
+          className="wide"
+          action={{ name: 'askAgain', command: { do: 'beat', node: id } }}
+          note={notes.askAgain}
+          onDone={onDone}
+        />
+      )}
+      {server.status === 'up' && rulesOf(world).hasSessions() && (
+        <RetryButton id={id} onDone={onDone} />
+      )}
+    </>
+  );
+}
+
+const CLOCK_RATES = [0.25, 0.5, 1, 2, 4];
+
+function ClockRatePicker({ id: node }: Props) {
+  const words = useFaultWords().node;
+  const { raftarium } = useApp();
+  const rate = useAppState((state) => state.moment.world.oddities.clocks[node] ?? 1);
+  return (
+    <select
+      aria-label={words.clock}
+      title={words.clockNote}
+      value={rate}
+      onChange={({ target }) =>
+        raftarium.dispatch({ do: 'clock', node, rate: Number(target.value) })
+      }
+    >
+      {[...new Set([...CLOCK_RATES, rate])]
+        .toSorted((a, b) => a - b)
+        .map((option) => (
+          <option key={option} value={option}>
+            {words.clockAt(option)}
+          </option>
+        ))}
+    </select>
+  );
+}
+
+/** Without leadership transfer, the button offers a cluster that has it. */
+function MakeLeaderButton({ id, onDone }: Props) {
+  const { names } = useWords().actions;
+  const words = useFaultWords().node;
+  const world = useWorldIgnoringTimers();
+  const isLive = useIsLive();
+  const [isOffering, setOffering] = useState(false);
+  const action = makeLeaderAction(world, id);
+  const newCluster = commandToAddCapabilities(['transfer'], world);
+  if (newCluster === null || isLive) return <CommandButton action={action} onDone={onDone} />;
+  return (
+    <>
+      <ActionButton impossible={action.impossible} onPress={() => setOffering(true)}>
+        {names.makeLeader}
+      </ActionButton>
+      {isOffering && (
+        <div className="wide offer">
+          <p role="alert">{words.needsTransfer}</p>
+          <CommandButton action={{ name: 'newCluster', command: newCluster }} onDone={onDone} />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** A request can be retried for this long, in ms. */
+const RETRY_WINDOW_MS = 10_000;
+
+/** Sends the last numbered request to this server again. */
+function RetryButton({ id: to, onDone }: Props) {
+  const words = useCatalogWords(capabilityLabelWords);
+  const { raftarium } = useApp();
+  const moment = useAppState((state) => state.moment);
+  const request = sessionRequestsSince(moment, moment.world.time - RETRY_WINDOW_MS).at(-1);
+  if (request === undefined) return null;
+  return (
+    <ActionButton
+      className="wide"
+      onPress={() => {
+        raftarium.dispatch({ do: 'request', to, ...request });
+        onDone?.();
+      }}
+    >
+      {words.retry(request.client, request.sequence)}
+    </ActionButton>
+  );
+}

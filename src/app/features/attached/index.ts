@@ -1,4 +1,0 @@
-export { LiveClusterButtons } from './live-buttons.js';
-export { AttachDialog } from './attach-dialog.js';
-export { LiveActionErrorNotice } from './action-error-notice.js';
-export { SaveRecordingButton } from './save-recording-button.js';

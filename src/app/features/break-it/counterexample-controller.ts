@@ -1,0 +1,131 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { EditPerformanceComparison } from '../../../teaching/model-check/measure-edit-performance.js';
+import type {
+  ModelCheckQuery,
+  ModelCheckResult,
+} from '../../../teaching/model-check/find-counterexample.js';
+import type { Origin } from '../../../core/simulation/world.js';
+import type { Raftarium } from '../../store/store.js';
+import { yieldToBrowser, startTimeSlice } from '../../store/time-slicing.js';
+import { runSearchJob, type SearchProgressUpdate } from './counterexample-search-job.js';
+
+/** The query of a search, and its results so far. */
+export interface CounterexampleSearchState extends ModelCheckResult {
+  readonly question: ModelCheckQuery;
+  readonly costs: EditPerformanceComparison | null;
+  readonly state: 'searching' | 'stopped' | 'done';
+}
+
+/** Equal for queries that have the same search result. */
+export const searchKeyOf = ({ edits, capabilities }: ModelCheckQuery): string =>
+  JSON.stringify([edits, capabilities]);
+
+const controllers = new WeakMap<Raftarium, SearchController>();
+
+/** Each page has one controller, so the last verdict is still there when the sheet opens again. */
+export function searchControllerFor(raftarium: Raftarium): SearchController {
+  const controller = controllers.get(raftarium) ?? new SearchController(raftarium);
+  controllers.set(raftarium, controller);
+  return controller;
+}
+
+class SearchController {
+  readonly store: StoreApi<CounterexampleSearchState | null> =
+    createStore<CounterexampleSearchState | null>(() => null);
+  readonly #raftarium: Raftarium;
+  #cancel: () => void = () => {};
+  /** The origin of the last counterexample that was opened. */
+  #openedOrigin: Origin | null = null;
+
+  constructor(raftarium: Raftarium) {
+    this.#raftarium = raftarium;
+  }
+
+  start(question: ModelCheckQuery): void {
+    this.#cancel();
+    const searched = { nodes: question.nodes, steps: 0, randomRuns: 0 };
+    this.store.setState({ question, searched, broken: null, costs: null, state: 'searching' });
+    this.#cancel = searchInWorker(question, (update, isDone) =>
+      this.store.setState({ ...update, state: isDone ? 'done' : 'searching' }),
+    );
+  }
+
+  stop(): void {
+    this.#cancel();
+    if (this.store.getState()?.state === 'searching') this.store.setState({ state: 'stopped' });
+  }
+
+  /** An earlier counterexample only becomes the "previous run" if the user has acted in it. */
+  openCounterexample(): void {
+    const origin = this.store.getState()?.broken?.origin;
+    if (origin === undefined) return;
+    const raftarium = this.#raftarium;
+    const { previousRun } = raftarium.store.getState();
+    const run = raftarium.run();
+    const isUntouched =
+      run.origin === this.#openedOrigin &&
+      run.branches.every(({ actions }) => actions.length === 0);
+    this.#openedOrigin = origin;
+    raftarium.startNewRun(origin);
+    if (isUntouched) raftarium.store.setState({ previousRun });
+  }
+
+  /** Opens the counterexample, paused at one of its events. */
+  showEvent(event: number): void {
+    const raftarium = this.#raftarium;
+    this.openCounterexample();
+    raftarium.pause();
+    const { id, tip } = raftarium.branch();
+    let last = tip;
+    for (let i = tip.world.events; i < event; i++) last = raftarium.run().next(id, last);
+    raftarium.seekEvent(event);
+  }
+}
+
+type UpdateListener = (update: SearchProgressUpdate, isDone: boolean) => void;
+
+/**
+ * Searches in a worker, so that rendering is not blocked. A page opened from a file has no workers, so it searches in
+ * time slices. Returns a function that cancels the search.
+ */
+function searchInWorker(question: ModelCheckQuery, onUpdate: UpdateListener): () => void {
+  const abortController = new AbortController();
+  const { signal } = abortController;
+  try {
+    const worker = new Worker(new URL('./search-worker.js', import.meta.url), { type: 'module' });
+    signal.addEventListener('abort', () => worker.terminate());
+    worker.addEventListener('error', () => void searchInPage(question, onUpdate, signal), {
+      once: true,
+    });
+    worker.addEventListener(
+      'message',
+      ({ data }: MessageEvent<readonly [SearchProgressUpdate, boolean]>) => {
+        onUpdate(...data);
+        if (data[1]) worker.terminate();
+      },
+    );
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
+    worker.postMessage(question);
+  } catch {
+    void searchInPage(question, onUpdate, signal);
+  }
+  return () => abortController.abort();
+}
+
+/** Yields to the browser every few ms. */
+async function searchInPage(
+  question: ModelCheckQuery,
+  onUpdate: UpdateListener,
+  signal: AbortSignal,
+): Promise<void> {
+  const work = runSearchJob(question);
+  for (let isSliceOver = startTimeSlice(1); !signal.aborted;) {
+    const { done, value } = work.next();
+    if (value !== undefined) onUpdate(value, done === true);
+    if (done === true) return;
+    if (!isSliceOver()) continue;
+    // oxlint-disable-next-line no-await-in-loop
+    await yieldToBrowser();
+    isSliceOver = startTimeSlice(1);
+  }
+}

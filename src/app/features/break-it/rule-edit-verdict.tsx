@@ -1,0 +1,86 @@
+import { Play } from 'lucide-react';
+import type { BugName } from '../../../core/edits/bugs.js';
+import { counterexampleSearchWords } from '../../../i18n/catalogs/counterexample-search.js';
+import type { ModelCheckQuery } from '../../../teaching/model-check/find-counterexample.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { openBugRepro, playFromStart } from '../bug-lab/open-bug-repro.js';
+import { useBugLabWords } from '../bug-lab/words.js';
+import { loadLesson } from '../lesson/lazy.js';
+import { StudentQuestionLinkButton } from './student-question-link-button.js';
+import { EditPerformanceBars } from './edit-performance-bars.js';
+import { KnownBugDetails, KnownBugSummary } from './known-bug-details.js';
+import { ApplyRuleEditsControls, ActiveBugsAndEditsList } from './apply-rule-edits-controls.js';
+import {
+  searchControllerFor,
+  type CounterexampleSearchState,
+} from './counterexample-controller.js';
+import {
+  CounterexampleSearchAnswer,
+  CounterexampleSearchDetails,
+} from './counterexample-result.js';
+import './rule-edit-verdict.css';
+
+interface Props {
+  /** Null if no rule is changed, or if a box has an error. */
+  readonly question: ModelCheckQuery | null;
+  readonly bug: BugName | null;
+  readonly search: CounterexampleSearchState | null;
+}
+
+/** Says whether Raft survives the changed rules, and offers to show it. */
+export function RuleEditVerdict({ question, bug, search }: Props) {
+  const words = useCatalogWords(counterexampleSearchWords);
+  const { showIt } = useBugLabWords();
+  const { raftarium } = useApp();
+  const counterexample = search?.broken ?? null;
+
+  function show(): void {
+    raftarium.toggleSheet(null);
+    if (counterexample !== null) {
+      searchControllerFor(raftarium).openCounterexample();
+      playFromStart(raftarium);
+    } else if (bug !== null) openBugRepro(raftarium, bug);
+  }
+
+  const openQuestions = async () =>
+    (await loadLesson()).openLessonByName(raftarium, 'edit-figure-2');
+
+  return (
+    <section className="rule-verdict" aria-label={words.title}>
+      <div role="status">
+        {bug !== null && counterexample === null ? (
+          <KnownBugSummary bug={bug} />
+        ) : (
+          <CounterexampleSearchAnswer search={search} />
+        )}
+      </div>
+      {search !== null && (
+        <CounterexampleSearchDetails search={search} isAnswerShown={bug === null} />
+      )}
+      {question !== null && (
+        <ApplyRuleEditsControls key={bug} edits={question.edits} bug={bug}>
+          {(counterexample !== null || bug !== null) && (
+            <button type="button" className="primary" onClick={show}>
+              <Play size="1em" fill="currentColor" aria-hidden="true" /> {showIt}
+            </button>
+          )}
+        </ApplyRuleEditsControls>
+      )}
+      <ActiveBugsAndEditsList />
+      {bug !== null && <KnownBugDetails bug={bug} />}
+      {search?.costs != null && <EditPerformanceBars costs={search.costs} />}
+      {search !== null && (
+        <details>
+          <summary>{words.whatIsStep}</summary>
+          <p className="note">{words.step}</p>
+        </details>
+      )}
+      <footer>
+        {question !== null && <StudentQuestionLinkButton question={question} />}
+        <button type="button" onClick={() => void openQuestions()}>
+          {words.questions}
+        </button>
+      </footer>
+    </section>
+  );
+}

@@ -1,0 +1,89 @@
+import type { CapabilityWords } from '../../../i18n/en/capabilities.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
+import { textWidthInChars } from '../../ui/text-width.js';
+import { CollisionMap } from '../../diagrams/space-time/collision-map.js';
+import { CHART_CHAR_WIDTH_EM, type ComparisonChartLayout } from './comparison-chart-layout.js';
+import type { ChartClientRequest } from './comparison-chart-data.js';
+
+const [CALL_ROW, ROW_BELOW] = [0, 1];
+
+const durationOf = ({ from, to }: ChartClientRequest) => to - from;
+
+/** The line and the label of each call. Lengths are in px, and the `y` of a label is its row. */
+export function layOutClientRequests(
+  calls: readonly ChartClientRequest[],
+  layout: ComparisonChartLayout,
+  words: CapabilityWords,
+) {
+  const { x, em, window } = layout;
+  const onBaseline: ChartClientRequest[] = [];
+  for (const call of calls.toSorted((a, b) => durationOf(a) - durationOf(b))) {
+    if (!onBaseline.some(({ from, to }) => from < call.to && call.from < to)) onBaseline.push(call);
+  }
+  const lines = calls
+    .toSorted(
+      (a, b) =>
+        Number(b.isStale ?? false) - Number(a.isStale ?? false) || durationOf(b) - durationOf(a),
+    )
+    .map((call) => ({
+      left: x(call.from),
+      right: x(call.to),
+      // A call that overlaps a shorter one gets a line of its own.
+      isRaised: !onBaseline.includes(call),
+      ...describeCall(call, words),
+    }));
+
+  /** Labels without room are left out: those of the shortest calls first, and those of stale reads last. */
+  function placeLabels(form: 'long' | 'timed' | 'short') {
+    const board = new CollisionMap({ ...layout, x: 0, y: 0 });
+    board.addBox({ x: 0, y: CALL_ROW, width: x(window[0]), height: 1 });
+    for (const { left, right } of lines) {
+      board.addBox({ x: left - 1, y: CALL_ROW, width: right - left + 2, height: 1 });
+    }
+    return lines.map(({ left, right, state, [form]: text }) => {
+      const width = (textWidthInChars(text) * CHART_CHAR_WIDTH_EM + 0.7) * em;
+      const boxInRow = (y: number) => (start: number) => ({ x: start, y, width, height: 1, text });
+      // Calls that still wait all end at the same place.
+      const [end, edge] =
+        state === 'waits' ? [left, left - em / 2] : [right, right + em / 2 - width];
+      const below = [end - width / 2, edge, (left + right - width) / 2];
+      return board.claimFirstFree([
+        ...below.map(boxInRow(ROW_BELOW)),
+        ...[right + 2, left - 2 - width].map(boxInRow(CALL_ROW)),
+      ]);
+    });
+  }
+
+  const labels =
+    [placeLabels('long'), placeLabels('timed')].find((all) =>
+      all.every((label) => label?.y === ROW_BELOW),
+    ) ?? placeLabels('short');
+  return lines.map((call, i) => ({ ...call, label: labels[i] ?? null }));
+}
+
+/** A call's state, and its label in a long, a medium and a short form. */
+function describeCall(
+  { command, from, to, answer, isStale }: ChartClientRequest,
+  words: CapabilityWords,
+) {
+  const commandText = shortCommand(command);
+  if (answer === null || !('result' in answer)) {
+    const state = answer === null ? 'waits' : 'failed';
+    return {
+      state,
+      long: words[state](commandText),
+      timed: words[state](commandText),
+      short: commandText,
+    };
+  }
+  const result = command.startsWith('SET') || answer.result === null ? '' : ` → ${answer.result}`;
+  const short = result.trim() || commandText;
+  const withOutcome = (text: string) =>
+    isStale ? words.stale(text) : words.answered(text, to - from);
+  return {
+    state: isStale ? 'stale' : 'answered',
+    long: withOutcome(commandText + result),
+    timed: withOutcome(short),
+    short: isStale ? withOutcome(short) : short,
+  };
+}

@@ -1,0 +1,44 @@
+import type { Raftarium } from '../../store/store.js';
+import { playbackActionForKey, type PlaybackTarget } from '../playback/playback-keys.js';
+import type { PairedRuns } from './paired-runs.js';
+
+/** Keys that do not act on a run: Exit, Help, presenter mode and the black screen. */
+const PAGE_KEYS = /^(Tab|Escape|[?pb.])$/i;
+
+/** True while the presenter has blacked out the screen. The runs wait, and the next key only restores the screen. */
+export const isScreenBlack = (): boolean => document.querySelector('dialog.black') !== null;
+
+/** Handles keys before the page does, so that none acts on the hidden run. Returns a function that ends this. */
+export function interceptComparisonKeys(
+  runs: PairedRuns,
+  raftarium: Raftarium,
+  presenterWindow: Window | null,
+): () => void {
+  const player: PlaybackTarget = {
+    ...runs,
+    step(direction) {
+      const { presenting, lecture } = raftarium.store.getState();
+      const isPastEnd = direction === 1 && runs.clock.getState().time === runs.to;
+      // A clicker has no key for Exit.
+      if (isPastEnd && presenting && lecture !== null) raftarium.setComparison(null);
+      else runs.step(direction);
+    },
+  };
+  function onKeyDown(event: KeyboardEvent): void {
+    const { key, target, ctrlKey, metaKey, altKey } = event;
+    const isIn = (selector: string) => (target as Partial<Element>).closest?.(selector) != null;
+    if (ctrlKey || metaKey || altKey || PAGE_KEYS.test(key) || event.defaultPrevented) return;
+    if (isScreenBlack() || isIn('dialog, [popover], .sheet')) return;
+    event.stopPropagation();
+    if (key === ' ' && isIn('button')) return;
+    const action = playbackActionForKey(player, key, raftarium.store.getState().presenting);
+    if (action === null) return;
+    event.preventDefault();
+    action();
+  }
+  const listening = new AbortController();
+  for (const view of [window, presenterWindow]) {
+    view?.addEventListener('keydown', onKeyDown, { capture: true, signal: listening.signal });
+  }
+  return () => listening.abort();
+}

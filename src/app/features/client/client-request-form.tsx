@@ -1,0 +1,69 @@
+import { useId, type SyntheticEvent } from 'react';
+import { MAX_TYPED_COMMAND_LENGTH } from '../../../core/kv/command.js';
+import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
+import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
+import { useCatalogWords, useWords } from '../../ui/app-context.js';
+import type { ClientRequestDraft } from './use-client-request-draft.js';
+
+interface Props {
+  readonly draft: ClientRequestDraft;
+  readonly onSent?: () => void;
+}
+
+/** The field for a client's request, and Send. An error, or the choice of how to read, appears above it. */
+export function ClientRequestForm({ draft, onSent }: Props) {
+  const words = useWords().client;
+  const errorId = useId();
+  const { text, suggestion, to, obstacle, error } = draft;
+
+  function submit(event: SyntheticEvent): void {
+    event.preventDefault();
+    if (draft.send()) onSent?.();
+  }
+
+  return (
+    <form className="client-form" onSubmit={submit} noValidate>
+      <input
+        aria-label={words.command}
+        aria-invalid={error !== null}
+        aria-describedby={error === null ? undefined : errorId}
+        placeholder={suggestion}
+        value={text}
+        maxLength={MAX_TYPED_COMMAND_LENGTH}
+        spellCheck={false}
+        autoComplete="off"
+        autoCapitalize="off"
+        onChange={({ target }) => draft.setText(target.value)}
+      />
+      <button type="submit" aria-disabled={obstacle !== null} title={obstacle ?? undefined}>
+        {to === CURRENT_LEADER_ALIAS ? words.send : words.sendTo(to)}{' '}
+        <code>{(text.trim() || suggestion).replace(/^SET /i, '')}</code>
+      </button>
+      {error !== null && (
+        <p className="action-hint error" id={errorId} role="alert">
+          {error}
+        </p>
+      )}
+      {error === null && draft.readModes.length > 0 && <ReadModePicker draft={draft} />}
+    </form>
+  );
+}
+
+function ReadModePicker({ draft: { readModes, readMode, setReadMode } }: Pick<Props, 'draft'>) {
+  const words = useCatalogWords(capabilityLabelWords);
+  return (
+    <label className="action-hint">
+      {words.read}{' '}
+      <select
+        value={readMode}
+        onChange={({ target }) => setReadMode(target.value as ClientRequestDraft['readMode'])}
+      >
+        {readModes.map((mode) => (
+          <option key={mode} value={mode}>
+            {words.ways[mode]}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,107 @@
+import { useEffect, useState } from 'react';
+import { nextClientSequence } from '../../../core/history/tracked-client-requests.js';
+import { formatKvCommand, parseKvCommand, toHalfWidth } from '../../../core/kv/command.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import { chooseReadMode, READ_MODES, supportsReadMode } from '../../../core/server/read-modes.js';
+import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
+import { findLeader, findServer, rulesOf } from '../../../core/simulation/world.js';
+import { useApp, useAppState, useNodeIds, useWords } from '../../ui/app-context.js';
+
+/** An error covers a part of the cluster, so it goes after this time. */
+const ERROR_DISPLAY_MS = 8000;
+
+type ReadMode = (typeof READ_MODES)[number];
+
+/** The user's next request. The field in the bar and the one under More share it. */
+export interface ClientRequestDraft {
+  readonly text: string;
+  readonly setText: (text: string) => void;
+  /** Sent if nothing is typed. */
+  readonly suggestion: string;
+  readonly to: NodeId;
+  readonly setTarget: (to: NodeId) => void;
+  /** Empty unless the request is a read, and the cluster has several ways to answer it. */
+  readonly readModes: readonly ReadMode[];
+  readonly readMode: ReadMode;
+  readonly setReadMode: (mode: ReadMode) => void;
+  /** The reason why nobody can take a request now, or null. */
+  readonly obstacle: string | null;
+  /** The reason why the last attempt failed, for as long as it applies. */
+  readonly error: string | null;
+  /** Returns whether the request was sent. */
+  readonly send: () => boolean;
+}
+
+export function useClientRequestDraft(): ClientRequestDraft {
+  const { client: words, actions } = useWords();
+  const { raftarium } = useApp();
+  const ids = useNodeIds();
+  const rules = useAppState(({ moment }) => rulesOf(moment.world));
+  const [text, setText] = useState('');
+  const [lastSent, setLastSent] = useState<string | null>(null);
+  const [target, setTarget] = useState(CURRENT_LEADER_ALIAS);
+  const [chosenReadMode, setReadMode] = useState<ReadMode>();
+  const [hasFailed, setFailed] = useState(false);
+  // The chosen server may not exist in a smaller cluster.
+  const to = ids.includes(target) ? target : CURRENT_LEADER_ALIAS;
+  const obstacle = useAppState(({ moment: { world } }) => {
+    if (to === CURRENT_LEADER_ALIAS)
+      return findLeader(world) === null ? actions.reasons.noLeader : null;
+    return findServer(world, to)?.status === 'down' ? words.down(to) : null;
+  });
+  const firstSuggestion = rules.hasSessions() ? 'ADD x 1' : words.placeholder;
+  const suggestion = lastSent === null ? firstSuggestion : nextSuggestion(lastSent);
+  const request = toHalfWidth(text.trim() === '' ? suggestion : text);
+  const parsed = parseKvCommand(request);
+  const problem = parsed.ok ? obstacle : words.errors[parsed.error];
+  if (hasFailed && problem === null) setFailed(false);
+  const isRead = /^\s*GET\b/i.test(request);
+  const readModes =
+    isRead && rules.readsByIndex()
+      ? READ_MODES.filter((mode) => supportsReadMode(mode, rules))
+      : [];
+  const read = readModes.find((mode) => mode === chosenReadMode);
+  useEffect(() => {
+    if (!hasFailed) return undefined;
+    const timer = setTimeout(() => setFailed(false), ERROR_DISPLAY_MS);
+    return () => clearTimeout(timer);
+  }, [hasFailed]);
+
+  function send(): boolean {
+    setFailed(problem !== null);
+    if (!parsed.ok || problem !== null) return false;
+    // The canonical form, as in a log. Released versions of the page can only read that form in links.
+    const command = formatKvCommand(parsed.command);
+    const session =
+      !isRead && rules.hasSessions() && nextClientSequence(raftarium.playhead().moment);
+    raftarium.dispatch({ do: 'request', to, command, ...(read && { read }), ...session });
+    setText('');
+    setLastSent(command);
+    return true;
+  }
+
+  return {
+    text,
+    setText(typed) {
+      setText(typed);
+      setFailed(false);
+    },
+    suggestion,
+    to,
+    setTarget,
+    readModes,
+    readMode: chooseReadMode('GET x', read, rules),
+    setReadMode,
+    obstacle,
+    error: hasFailed ? problem : null,
+    send,
+  };
+}
+
+/** `SET x = 5` is followed by `SET x=6`. */
+function nextSuggestion(command: string): string {
+  return command.replace(
+    /^(SET \S+) = (\d{1,6})$/,
+    (_, head: string, value: string) => `${head}=${Number(value) + 1}`,
+  );
+}

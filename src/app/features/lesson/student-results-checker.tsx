@@ -1,0 +1,314 @@
+import { Check, Download, X } from 'lucide-react';
+import { use, useEffect, useState } from 'react';
+import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
+import { encodeRunLink } from '../../../formats/run-link.js';
+import { scoreLessonResult, replayChallengeSolution } from '../../../formats/lesson-result.js';
+import { toRunDocument } from '../../store/run-document.js';
+import type { Raftarium } from '../../store/store.js';
+import { findResultLines, type SubmittedResultLine } from '../../../formats/find-result-lines.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import {
+  groupByKey,
+  latestSubmissions,
+  findTaskMismatches,
+  findLessonOfResult,
+  describeAnswers,
+  findStudentWithSameRun,
+  type CheckedSubmission,
+  type LatestSubmission,
+  type OriginalChallenge,
+  type DescribedAnswer,
+} from './analyze-student-results.js';
+import { formatCsv, type CsvCell } from './csv.js';
+import { loadCourseLessons, loadCourseTests } from './syllabus.js';
+import { useLessonWords, useLocalizer } from './words.js';
+import './student-results-checker.css';
+
+/** The result lines found in the teacher's pasted text. */
+interface ParsedResults {
+  readonly submissions: readonly CheckedSubmission[];
+  readonly damaged: readonly SubmittedResultLine[];
+  readonly original: OriginalChallenge | null;
+}
+
+/** Reads the open challenge as if it had been submitted, so that it can be compared with those that were. */
+async function readOpenChallenge(raftarium: Raftarium): Promise<OriginalChallenge | null> {
+  const { challenge, title, version } = raftarium.store.getState().subject ?? {};
+  if (challenge === undefined) return null;
+  const about = textInFirstLanguage(title ?? '');
+  const { task } =
+    (await replayChallengeSolution({
+      about,
+      run: await encodeRunLink(toRunDocument(raftarium)),
+    })) ?? {};
+  return task == null ? null : { about, task, ...(version !== undefined && { version }) };
+}
+
+async function parseResults(text: string, raftarium: Raftarium): Promise<ParsedResults> {
+  const lines = findResultLines(text);
+  const readable = lines.flatMap((line) =>
+    line.result === null ? [] : [{ ...line, result: line.result }],
+  );
+  const submissions = await Promise.all(
+    readable.map(async (line) => ({
+      ...line,
+      solution: await replayChallengeSolution(line.result),
+    })),
+  );
+  const damaged = lines.filter(({ result }) => result === null);
+  return {
+    submissions,
+    damaged,
+    original: submissions.length === 0 ? null : await readOpenChallenge(raftarium),
+  };
+}
+
+/** For teachers: the most frequent wrong answers of a class, and all results as a table. No data leaves the page. */
+export function StudentResultsChecker() {
+  const words = useLessonWords().check;
+  const { raftarium } = useApp();
+  const [text, setText] = useState('');
+  const [parsed, setParsed] = useState<ParsedResults>({
+    submissions: [],
+    damaged: [],
+    original: null,
+  });
+  const { submissions, damaged } = parsed;
+  useEffect(() => {
+    let isCurrent = true;
+    void parseResults(text, raftarium).then((latest) => isCurrent && setParsed(latest));
+    return () => {
+      isCurrent = false;
+    };
+  }, [text, raftarium]);
+
+  return (
+    <div className="check-results">
+      <p>{words.intro}</p>
+      <textarea
+        rows={4}
+        value={text}
+        aria-label={words.lines}
+        placeholder={words.lines}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <div role="status">
+        {damaged.map(({ line, at, who }) => (
+          <p key={line}>{words.damaged(at, who, line.slice(0, 12))}</p>
+        ))}
+      </div>
+      {text.trim() !== '' && submissions.length + damaged.length === 0 && <p>{words.none}</p>}
+      {submissions.length > 0 && <ResultsTable parsed={parsed} />}
+    </div>
+  );
+}
+
+/** A student's latest result, ready to be shown. */
+interface ResultRow extends LatestSubmission {
+  readonly title: string;
+  readonly answers: readonly DescribedAnswer[];
+  readonly note: string | null;
+}
+
+function useResultRows({ submissions, original }: ParsedResults): readonly ResultRow[] {
+  const words = useLessonWords().check;
+  const localize = useLocalizer();
+  // Results in the first format contain no texts, so a custom lesson that is open on the page supplies them.
+  const openSubject = useAppState(({ subject }) => subject);
+  const subjects = [
+    ...use(loadCourseLessons()),
+    ...use(loadCourseTests()),
+    ...(openSubject === null ? [] : [openSubject]),
+  ];
+  const mismatches = findTaskMismatches(submissions, original);
+  return latestSubmissions(submissions).map((latest) => {
+    const { result, solution, line, attempts, earliest } = latest;
+    const { about, run, version, restarts } = result;
+    const subject = findLessonOfResult(result, subjects);
+    const title = localize(subject?.title ?? result.title ?? about);
+    const copiedFrom = findStudentWithSameRun(latest, submissions);
+    const mismatch = mismatches.get(line);
+    const firstScore = scoreLessonResult(earliest);
+    const notes = [
+      restarts !== undefined && words.restarted(restarts),
+      run === null && attempts > 1 && words.earliest(firstScore.right, firstScore.questions),
+      run !== null && solution?.steps == null && words.notDone,
+      copiedFrom !== null && words.copied(copiedFrom),
+      mismatch !== undefined && words[mismatch],
+    ].filter((note) => note !== false);
+    return {
+      ...latest,
+      title: version === undefined ? title : words.version(title, version),
+      answers: describeAnswers(result, subject, localize, words),
+      note: notes.length === 0 ? null : notes.join(', '),
+    };
+  });
+}
+
+function ResultsTable({ parsed }: { readonly parsed: ParsedResults }) {
+  const words = useLessonWords().check;
+  const rows = useResultRows(parsed);
+  // Most classes have no code word.
+  const hasCodeWord = rows.some(({ result }) => result.word !== '');
+  function save(): void {
+    const csv = formatCsv(toSpreadsheetRows(rows, words.saved));
+    const anchor = document.createElement('a');
+    anchor.href = URL.createObjectURL(new Blob([csv], { type: 'text/csv' }));
+    anchor.download = 'raftarium.csv';
+    anchor.click();
+    URL.revokeObjectURL(anchor.href);
+  }
+  return (
+    <>
+      <FrequentWrongAnswers rows={rows} />
+      <div className="wide">
+        <table>
+          <thead>
+            <tr>
+              {words.columns.map(
+                (column, i) =>
+                  (hasCodeWord || i !== 1) && (
+                    <th key={column} scope="col">
+                      {column}
+                    </th>
+                  ),
+              )}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <StudentRow key={row.line} row={row} hasCodeWord={hasCodeWord} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <button type="button" onClick={save}>
+        <Download size={16} /> {words.save}
+      </button>
+    </>
+  );
+}
+
+/** A student's result, with the answers below it. */
+function StudentRow({
+  row,
+  hasCodeWord,
+}: {
+  readonly row: ResultRow;
+  readonly hasCodeWord: boolean;
+}) {
+  const words = useLessonWords();
+  const language = useAppState((state) => state.preferences.language);
+  const { result, solution, title, answers, note, attempts } = row;
+  const { who, word, at, run, minutes } = result;
+  const { right, questions } = scoreLessonResult(result);
+  const steps = solution?.steps ?? null;
+  const scoreParts = [
+    run === null ? `${right}/${questions}` : steps === null ? null : words.check.steps(steps),
+    note,
+  ];
+  const date =
+    at !== undefined &&
+    new Date(at * 1000).toLocaleString(language, { dateStyle: 'short', timeStyle: 'short' });
+  return (
+    <>
+      <tr>
+        <td>{who}</td>
+        {hasCodeWord && <td>{word}</td>}
+        <td>{title}</td>
+        <td>
+          {date} {attempts > 1 && <small>{words.check.attempts(attempts)}</small>}
+        </td>
+        <td>{scoreParts.filter((one) => one !== null).join(', ')}</td>
+        <td>{run === null && minutes}</td>
+      </tr>
+      {answers.length > 0 && (
+        <tr>
+          <td colSpan={words.check.columns.length}>
+            <AnswerList who={who} answers={answers} />
+          </td>
+        </tr>
+      )}
+    </>
+  );
+}
+
+/** Each question with the chosen answer. */
+function AnswerList({
+  who,
+  answers,
+}: {
+  readonly who: string;
+  readonly answers: readonly DescribedAnswer[];
+}) {
+  const words = useLessonWords();
+  return (
+    <details>
+      <summary>{words.check.answers(who)}</summary>
+      <ol>
+        {answers.map(({ key, question, answer, isRight }) => (
+          <li key={key}>
+            {question} <b>{answer ?? words.unknown}</b>{' '}
+            {isRight === null ? null : isRight ? (
+              <Check size={14} role="img" aria-label={words.isRight} />
+            ) : (
+              <X size={14} role="img" aria-label={words.check.wrong} />
+            )}
+          </li>
+        ))}
+      </ol>
+    </details>
+  );
+}
+
+/** The table for a spreadsheet: a row for each student and lesson, and a column for each question. */
+function toSpreadsheetRows(
+  rows: readonly ResultRow[],
+  columns: readonly string[],
+): readonly (readonly CsvCell[])[] {
+  const questions = new Map(
+    rows.flatMap(({ title, answers }) =>
+      answers.map(({ key, question }) => [key, `${title}: ${question}`]),
+    ),
+  );
+  const lines = rows.map(
+    ({ result, solution, title, answers, note, attempts }): readonly CsvCell[] => {
+      const { who, word, minutes, run, at, restarts = 0 } = result;
+      const { right, questions: count } = scoreLessonResult(result);
+      const scoreCells =
+        run === null ? [right, count, null] : [null, null, solution?.steps ?? null];
+      const date = at === undefined ? null : new Date(at * 1000);
+      const answerByKey = new Map(answers.map(({ key, answer }) => [key, answer]));
+      const chosen = [...questions.keys()].map((key) => answerByKey.get(key) ?? null);
+      const tries = [attempts, run === null ? restarts : null];
+      return [who, word, title, ...scoreCells, minutes, note, date, ...tries, ...chosen];
+    },
+  );
+  return [[...columns, ...questions.values()], ...lines];
+}
+
+/** The wrong first answers, the most frequent first. */
+function FrequentWrongAnswers({ rows }: { readonly rows: readonly ResultRow[] }) {
+  const words = useLessonWords().check;
+  const wrong = rows.flatMap(({ answers }) =>
+    answers.flatMap(({ question, answer, isRight }) =>
+      isRight !== false || answer === null ? [] : [`${question} ${answer}`],
+    ),
+  );
+  const frequent = [...groupByKey(wrong, (text) => text)]
+    .toSorted(([, a], [, b]) => b.length - a.length)
+    .slice(0, 10);
+  if (frequent.length === 0) return null;
+  return (
+    <>
+      <h2>{words.wrongAnswers}</h2>
+      <ul>
+        {frequent.map(([text, { length }]) => (
+          <li key={text}>
+            <b>{length} ×</b> {text}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,72 @@
+import { Check, X } from 'lucide-react';
+import { use } from 'react';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
+import reasons from '../../../teaching/scenarios/reasons.json';
+import { useApp } from '../../ui/app-context.js';
+import { QuestionLogsFigure } from './question-logs-figure.js';
+import { continueOrRestartLesson } from './open-lesson.js';
+import { questionsWithSavedAnswers } from './progress-storage.js';
+import { loadCourseLessons } from './syllabus.js';
+import { useLessonWords, useLocalizer } from './words.js';
+
+/**
+ * Shown after a test: each question with a wrong answer, the correct answer and its reason, and the lesson that
+ * explains it.
+ */
+export function WrongAnswersReview({ subject }: { readonly subject: RunSubject }) {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const wrong = questionsWithSavedAnswers(subject).filter(
+    ({ said, answers }) => answers.find(({ right }) => right)?.id !== said,
+  );
+  return (
+    <ol className="mistaken">
+      {wrong.map(({ id, ask, figure, said, answers }) => {
+        const given = answers.find((one) => one.id === said);
+        const right = answers.find((one) => one.right);
+        return (
+          <li key={id}>
+            {figure.length > 0 && <QuestionLogsFigure rows={figure} />}
+            <p>{localize(ask)}</p>
+            <ul className="told">
+              <li className="wrong">
+                <X size={17} strokeWidth={3} role="img" aria-label={words.yours} />
+                <span>{given === undefined ? words.unknown : localize(given.say)}</span>
+              </li>
+              {right !== undefined && (
+                <li className="right">
+                  <Check size={17} strokeWidth={3} role="img" aria-label={words.isRight} />
+                  <b>{localize(right.say)}</b>
+                </li>
+              )}
+            </ul>
+            {isBuiltInTest(subject) && <Reason question={id} />}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** Both tests of the page ask about the same topics in the same order. Tests made by users have no reasons. */
+const isBuiltInTest = ({ lesson }: RunSubject) => lesson?.name?.startsWith('test-') === true;
+
+function Reason({ question }: { readonly question: number }) {
+  const { raftarium } = useApp();
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const course = use(loadCourseLessons());
+  const reason = reasons.find((one) => one.question === question);
+  const number = LESSON_NAMES.findIndex((name) => name === reason?.lesson);
+  const lesson = course[number];
+  if (reason === undefined || lesson === undefined) return null;
+  return (
+    <>
+      <p>{localize(reason.why)}</p>
+      <button type="button" onClick={() => continueOrRestartLesson(raftarium, lesson)}>
+        {words.helps(number + 1, localize(lesson.title ?? ''))}
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+import { useState } from 'react';
+import { findCapabilityMismatch } from '../../store/live-cluster/node-addresses.js';
+import type {
+  ClusterAttachment,
+  LiveActionError,
+} from '../../store/live-cluster/cluster-attachment.js';
+import { useClusterAttachment, useAttachmentState } from './use-cluster-attachment.js';
+import { useLiveClusterWords } from './words.js';
+
+/** The reason why an action on a real node failed. */
+export function LiveActionErrorNotice() {
+  const attachment = useClusterAttachment();
+  return attachment === null ? null : <NoticeBanner attachment={attachment} />;
+}
+
+function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }) {
+  const words = useLiveClusterWords().notices;
+  const notice = useAttachmentState(attachment, (state) => state.notice);
+  const mixed = findCapabilityMismatch(useAttachmentState(attachment, (state) => state.nodes));
+  const [isWarned, setWarned] = useState(false);
+  if (notice === null) {
+    return mixed === null || isWarned ? null : (
+      <div className="complaint" role="alert">
+        <p>{words.mixed(...mixed)}</p>
+        <button type="button" onClick={() => setWarned(true)}>
+          {words.dismiss}
+        </button>
+      </div>
+    );
+  }
+  return (
+    <div className="complaint" role="alert">
+      <p>
+        {notice.kind !== 'unfinished' && <b>{words.title}. </b>}
+        {formatNotice(notice, words)} {'reason' in notice && <q lang="en">{notice.reason}</q>}
+      </p>
+      <button type="button" onClick={() => attachment.showNotice(null)}>
+        {words.dismiss}
+      </button>
+    </div>
+  );
+}
+
+function formatNotice(
+  notice: LiveActionError,
+  words: ReturnType<typeof useLiveClusterWords>['notices'],
+): string {
+  return 'node' in notice ? words[notice.kind](notice.node) : words[notice.kind];
+}

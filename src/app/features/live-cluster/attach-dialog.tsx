@@ -1,0 +1,111 @@
+import { useCallback, useEffect, useRef, useState, type SyntheticEvent } from 'react';
+import type { LiveClusterWords } from '../../../i18n/en/live-cluster.js';
+import { hasRemoteAddress, type AttachProblem } from '../../store/live-cluster/node-addresses.js';
+import { attachToCluster } from '../../store/live-cluster/attach-to-cluster.js';
+import { useApp, useWords } from '../../ui/app-context.js';
+import { ModalDialog } from '../../ui/dialog.js';
+import { useLiveClusterWords } from './words.js';
+import './live-cluster.css';
+
+/**
+ * Asks for the addresses of real nodes and attaches the page. Initial addresses on this computer are tried at once; any
+ * others need a click.
+ */
+export function AttachDialog({ initialAddresses }: { readonly initialAddresses: string }) {
+  const words = useLiveClusterWords();
+  const { close } = useWords();
+  const { raftarium } = useApp();
+  const [text, setText] = useState(initialAddresses);
+  const [busy, setBusy] = useState<'looking' | 'permission' | null>(null);
+  const [problem, setProblem] = useState<AttachProblem | null>(null);
+  const needsConfirmation = hasRemoteAddress(initialAddresses);
+  const hasTried = useRef(false);
+  const input = useRef<HTMLInputElement>(null);
+
+  const tryAttach = useCallback(
+    async (addresses: string) => {
+      setBusy('looking');
+      setProblem(null);
+      const attachProblem = await attachToCluster(raftarium, addresses, () =>
+        setBusy('permission'),
+      );
+      setBusy(null);
+      setProblem(attachProblem);
+      if (attachProblem === null) raftarium.setAttachOffer(null);
+    },
+    [raftarium],
+  );
+
+  useEffect(() => input.current?.focus(), []);
+
+  useEffect(() => {
+    if (initialAddresses === '' || needsConfirmation || hasTried.current) return;
+    hasTried.current = true;
+    void tryAttach(initialAddresses);
+  }, [needsConfirmation, tryAttach, initialAddresses]);
+
+  function submit(event: SyntheticEvent): void {
+    event.preventDefault();
+    if (busy === null) void tryAttach(text);
+  }
+
+  return (
+    <ModalDialog
+      title={words.dialog.title}
+      closeLabel={close}
+      className="attach"
+      onClose={() => raftarium.setAttachOffer(null)}
+    >
+      <p>{words.dialog.intro}</p>
+      <form onSubmit={submit} noValidate>
+        <label htmlFor="attach-to">{words.dialog.label}</label>
+        <input
+          id="attach-to"
+          ref={input}
+          value={text}
+          placeholder="127.0.0.1:7001"
+          spellCheck={false}
+          autoComplete="off"
+          autoCapitalize="off"
+          aria-invalid={problem !== null}
+          aria-describedby="attach-note"
+          onChange={(event) => {
+            setText(event.target.value);
+            setProblem(null);
+          }}
+        />
+        <button type="submit" className="primary" disabled={busy !== null}>
+          {words.dialog.attach}
+        </button>
+      </form>
+      <p id="attach-note" className={problem === null ? 'note' : 'panic'} role="status">
+        {busy !== null
+          ? words.dialog[busy]
+          : problem === null
+            ? needsConfirmation && text === initialAddresses
+              ? words.dialog.asks
+              : words.dialog.note
+            : formatProblem(problem, words.problems)}
+      </p>
+    </ModalDialog>
+  );
+}
+
+function formatProblem(problem: AttachProblem, words: LiveClusterWords['problems']): string {
+  switch (problem.kind) {
+    case 'no-address':
+    case 'not-allowed':
+      return words[problem.kind];
+    case 'bad-address':
+      return words[problem.kind](problem.text);
+    case 'too-many':
+      return words[problem.kind](problem.most);
+    case 'nobody-answers':
+      return words[problem.kind](window.location.origin);
+    case 'no-node':
+    case 'stranger':
+      return words[problem.kind](problem.address);
+    case 'same-node':
+      return words[problem.kind](problem.id, ...problem.addresses);
+  }
+}

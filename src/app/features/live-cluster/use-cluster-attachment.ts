@@ -1,0 +1,16 @@
+import { useStore } from 'zustand';
+import { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
+import { useAppState } from '../../ui/app-context.js';
+
+/** The connection to real nodes, or null. */
+export function useClusterAttachment(): ClusterAttachment | null {
+  const liveSource = useAppState((state) => state.liveSource);
+  return liveSource instanceof ClusterAttachment ? liveSource : null;
+}
+
+export function useAttachmentState<Slice>(
+  attachment: ClusterAttachment,
+  selector: (state: ReturnType<ClusterAttachment['store']['getState']>) => Slice,
+): Slice {
+  return useStore(attachment.store, selector);
+}

@@ -1,0 +1,88 @@
+import type { ScenarioDescription } from '../../../i18n/comparison-descriptions.js';
+import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
+import { useApp, useActiveToolTab, useAppState } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
+import { BuiltInChallengeCard, CustomChallengeCard } from './challenge-card.js';
+import { openScenario } from './open-scenario.js';
+import { useScenarioWords, useRunTitle, useLocalizedText } from './words.js';
+
+/** The description of the run: what to watch for, or the goal. */
+export function RunDescriptionCard() {
+  const words = useScenarioWords();
+  const subject = useAppState((state) => state.subject);
+  const title = useRunTitle(subject);
+  const predicting = useActiveToolTab() === 'predict';
+  if (subject === null) return null;
+  const { name } = subject;
+  return (
+    <section className="subject" aria-label={title}>
+      {isBuiltInChallenge(name) ? (
+        <BuiltInChallengeCard name={name} />
+      ) : subject.challenge !== undefined ? (
+        <CustomChallengeCard subject={subject} challenge={subject.challenge} />
+      ) : predicting ? (
+        // While the user predicts, the scenario's text would reveal the answers.
+        <p className="note">{words.card.notesHidden}</p>
+      ) : (
+        <ScenarioCard subject={subject} />
+      )}
+    </section>
+  );
+}
+
+function ScenarioCard({ subject }: { readonly subject: RunSubject }) {
+  const { descriptions } = useScenarioWords();
+  const { name, watch } = subject;
+  const story: ScenarioDescription | null =
+    name === null || isBuiltInChallenge(name) ? null : descriptions[name];
+  const whatToWatch = useLocalizedText(watch) ?? story?.watch;
+  return (
+    <>
+      {whatToWatch !== undefined && <p>{whatToWatch}</p>}
+      {story?.products !== undefined && <p className="note">{story.products}</p>}
+      <CompareButton name={name} />
+      <ScriptInterruptedNote name={name} />
+    </>
+  );
+}
+
+/** Leads from one half of a comparison to both. */
+function CompareButton({ name }: Pick<RunSubject, 'name'>) {
+  const { raftarium } = useApp();
+  const { buttons } = useScenarioWords();
+  const capability = comparedCapabilityOf(name);
+  if (capability === null) return null;
+  return (
+    <div className="subject-actions">
+      <button type="button" onClick={() => raftarium.setComparison(capability)}>
+        {buttons.comparison}
+      </button>
+    </div>
+  );
+}
+
+/** Shown if the user acted before the script ended, since the description may no longer apply. */
+function ScriptInterruptedNote({ name }: Pick<RunSubject, 'name'>) {
+  const { raftarium } = useApp();
+  const { card } = useScenarioWords();
+  const firstActionTime = useAppState(({ branch }) => branch.actions[0]?.timed.at ?? Infinity);
+  const { agenda = [] } = raftarium.run().origin;
+  if (!agenda.some(({ at }) => at > firstActionTime)) return null;
+  return (
+    <>
+      <p className="note">{card.ended(formatMs(firstActionTime))}</p>
+      {name !== null && (
+        <div className="subject-actions">
+          <button
+            type="button"
+            onClick={() => openScenario(raftarium, name, raftarium.store.getState().playing)}
+          >
+            {card.again}
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,33 @@
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import { ExpectationTracker } from '../../../teaching/scenarios/expectation-tracker.js';
+import { expectationsFromMetadata } from '../../../teaching/scenarios/load-scenario.js';
+import type { Raftarium } from '../../store/store.js';
+
+/** While a challenge is open, brings its card to the front when its goal is reached. */
+export function showChallengeCardWhenSolved(raftarium: Raftarium, subject: RunSubject): void {
+  const { store } = raftarium;
+  if (store.getState().subject !== subject) return;
+  let attempt = trackAttempt(raftarium, subject);
+  let wasSolved = attempt.isSolved();
+  const unsubscribe = store.subscribe((state) => {
+    if (state.subject !== subject) return unsubscribe();
+    if (state.liveSource !== null) return;
+    // Starting again opens another run with the same subject.
+    const isSameRun = attempt.run === raftarium.run();
+    if (!isSameRun) attempt = trackAttempt(raftarium, subject);
+    const wasUnsolved = isSameRun && !wasSolved;
+    wasSolved = attempt.isSolved();
+    if (wasSolved && wasUnsolved) raftarium.selectTab('story');
+  });
+}
+
+function trackAttempt(raftarium: Raftarium, subject: RunSubject) {
+  const run = raftarium.run();
+  const tracker = new ExpectationTracker(run, expectationsFromMetadata(subject));
+  function isSolved(): boolean {
+    // While a run opens, the published branch still belongs to the previous one.
+    const { branch, playhead } = raftarium.simulatedPosition();
+    return tracker.at(branch, playhead.moment.world.events).every(({ is }) => is === 'met');
+  }
+  return { run, isSolved };
+}

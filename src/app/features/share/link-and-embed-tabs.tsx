@@ -1,0 +1,138 @@
+import { Send } from 'lucide-react';
+import { useState } from 'react';
+import { liveClusterWords } from '../../../i18n/catalogs/live-cluster.js';
+import { shareWords } from '../../../i18n/catalogs/share.js';
+import type { ShareWords } from '../../../i18n/en/share.js';
+import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
+import { lessonProgressOf } from '../../store/app-state.js';
+import {
+  useApp,
+  useAppState,
+  useCatalogWords,
+  useIsLive,
+  useIsRecorded,
+  useWords,
+} from '../../ui/app-context.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
+import '../../ui/check.css';
+import { formatIframeCode } from './iframe-code.js';
+import { useShareLink } from './use-share-link.js';
+
+export function ShareLinkTab({
+  note,
+  onNote,
+}: {
+  readonly note: string;
+  readonly onNote: (note: string) => void;
+}) {
+  const words = useCatalogWords(shareWords);
+  const liveWords = useCatalogWords(liveClusterWords).share;
+  const explanations = useExplanations();
+  const { title } = useWords();
+  const { raftarium } = useApp();
+  const isLive = useIsLive();
+  const isRecorded = useIsRecorded();
+  const { link, latestLink } = useShareLink(note);
+  const [copied, setCopied] = useState<string | null>(null);
+  if (link === undefined) return null;
+  if (link === null) return <NoLinkNote />;
+
+  async function send(): Promise<void> {
+    const url = await latestLink();
+    // Cancelling is not an error.
+    if (url !== null) await navigator.share({ title, text: note, url }).catch(() => {});
+  }
+
+  return (
+    <>
+      <p className="note" role="status">
+        {isLive ? liveWords.note : copied === link ? explanations.copied : explanations.note}
+      </p>
+      {!isLive && !isRecorded && (
+        <input
+          value={note}
+          maxLength={SCENARIO_LIMITS.says}
+          aria-label={words.yourNote}
+          placeholder={words.yourNote}
+          onChange={(event) => {
+            // The run pauses, so the note stays with its moment.
+            raftarium.pause();
+            onNote(event.target.value);
+          }}
+        />
+      )}
+      <CopyableTextField
+        label={isLive ? liveWords.link : words.link}
+        value={link}
+        getLatest={latestLink}
+        onCopied={setCopied}
+      >
+        {words.copy}
+      </CopyableTextField>
+      {'share' in navigator && (
+        <button type="button" onClick={() => void send()}>
+          <Send size={16} /> {words.send}
+        </button>
+      )}
+    </>
+  );
+}
+
+export function EmbedTab({ note }: { readonly note: string }) {
+  const words = useCatalogWords(shareWords);
+  const { frameNote } = useExplanations();
+  const { title } = useWords();
+  const preferences = useAppState((state) => state.preferences);
+  const [isForSlide, setForSlide] = useState(false);
+  const { link, latestLink } = useShareLink(note);
+  const [copied, setCopied] = useState<string | null>(null);
+  if (link === undefined) return null;
+  if (link === null) return <NoLinkNote />;
+  const codeFor = (url: string) => formatIframeCode(url, title, preferences, isForSlide);
+
+  async function latestCode(): Promise<string | null> {
+    const latest = await latestLink();
+    return latest === null ? null : codeFor(latest);
+  }
+
+  return (
+    <>
+      <p className="note" role="status">
+        {copied === codeFor(link) ? words.copiedFrame : frameNote}
+      </p>
+      <label className="check">
+        <input
+          type="checkbox"
+          checked={isForSlide}
+          onChange={({ target }) => setForSlide(target.checked)}
+        />
+        {words.forSlide}
+      </label>
+      <CopyableTextField
+        label={words.frame}
+        value={codeFor(link)}
+        getLatest={latestCode}
+        onCopied={setCopied}
+      >
+        {words.copyFrame}
+      </CopyableTextField>
+    </>
+  );
+}
+
+function NoLinkNote() {
+  const words = useCatalogWords(shareWords);
+  return <p className="note">{useIsRecorded() ? words.ofFile : words.noLink}</p>;
+}
+
+/** The texts that say what the link opens: a recording, a lesson, or this moment of a run. */
+function useExplanations(): ShareWords['lesson'] {
+  const words = useCatalogWords(shareWords);
+  // A lesson opens at its reader's own step. If the learner has left the lesson's run, only that run is shared.
+  const isLesson = useAppState(
+    ({ subject, tool, branch }) =>
+      subject?.lesson !== undefined && (lessonProgressOf(tool)?.path ?? branch.id) === branch.id,
+  );
+  if (useIsRecorded()) return words.recording;
+  return isLesson ? words.lesson : words;
+}

@@ -1,0 +1,141 @@
+import type { Run } from '../../../core/history/run.js';
+import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
+import { findReopenProblems, formatRunFile } from '../../../formats/run-file.js';
+import { previousRunDocument, toRunDocument } from '../../store/run-document.js';
+import { encodeRunLink } from '../../../formats/run-link.js';
+import type { Raftarium } from '../../store/store.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
+import {
+  LESSON_URL_PARAM,
+  RUN_HASH_PREFIX,
+  lessonNameInUrl,
+  pageBaseUrl,
+  scenarioUrl,
+  TRACE_HASH_PREFIX,
+} from './page-urls.js';
+import { offerAttachFromUrl, openRunFromUrl } from './open-url.js';
+import { detourToStore } from './stored-detour.js';
+import { traceFilesToStore, type StoredTraceFiles } from './stored-trace-files.js';
+import { writeSavedBrowserTab, type SavedBrowserTab } from './saved-browser-tab.js';
+import { remoteLessonLink } from './remote-lesson-link.js';
+import { listenForDropAndPaste } from './drop-and-paste.js';
+import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
+
+/** A link to this run; null if it would be too long. */
+export async function createRunLink(document: ScenarioDocument): Promise<string | null> {
+  // In a frame, a remote lesson is linked by its URL, so that later corrections still reach it.
+  const lessonLink =
+    isEmbedded() && document.says === undefined ? remoteLessonLink(document) : null;
+  if (lessonLink !== null) return lessonLink;
+  const text = await encodeRunLink(document);
+  return text === null ? null : `${pageBaseUrl()}${RUN_HASH_PREFIX}${text}`;
+}
+
+/**
+ * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and saves the
+ * run in the tab when the page is left.
+ */
+export function syncRunWithBrowser(raftarium: Raftarium): void {
+  listenForDropAndPaste(raftarium);
+  const updateAddress = () => {
+    const isLesson = raftarium.store.getState().subject?.lesson !== undefined;
+    if (!isLesson || lessonNameInUrl() === null) showScenarioInUrl(raftarium);
+  };
+  if (!isEmbedded()) syncWithBrowserHistory(raftarium, updateAddress);
+  window.addEventListener('hashchange', ({ newURL }) => {
+    // Back and Forward lead to runs that the page still has.
+    if (isOwnHistoryEntry(window.history.state)) return;
+    if (!isEmbedded()) offerAttachFromUrl(raftarium);
+    // Opening a run can change the address again in the meantime.
+    void openRunFromUrl(raftarium, new URL(newURL));
+  });
+  // Handles a link that was entered before this module loaded. An opened link has been removed from the URL.
+  const hasUnopenedLink = [RUN_HASH_PREFIX, TRACE_HASH_PREFIX].some((prefix) =>
+    window.location.hash.startsWith(prefix),
+  );
+  if (hasUnopenedLink) void openRunFromUrl(raftarium);
+  if (isEmbedded()) return;
+  if (lessonNameInUrl() === null) showScenarioInUrl(raftarium);
+  raftarium.store.subscribe(({ subject, liveSource }, before) => {
+    const subjectChanged = (['name', 'title'] as const).some(
+      (field) => subject?.[field] !== before.subject?.[field],
+    );
+    const hasDetached = liveSource === null && before.liveSource !== null;
+    if (subjectChanged || hasDetached) showScenarioInUrl(raftarium);
+  });
+  window.addEventListener('pagehide', () => saveTab(raftarium));
+  warnWhenStorageFull(raftarium);
+}
+
+/** Saves the last run in the tab. Returns what was saved, or null if there is no room for it. */
+function saveTab(raftarium: Raftarium): string | StoredTraceFiles | null {
+  const { playing } = raftarium.store.getState();
+  try {
+    // A recorded run can only be restored from its files.
+    const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
+    const savedTab = {
+      playing,
+      run,
+      url: window.location.href,
+      previousRun: null,
+      detour: detourToStore(raftarium),
+    };
+    writeSavedBrowserTab(savedTab);
+    savePreviousRun(raftarium, savedTab);
+    return run;
+  } catch {
+    return null;
+  }
+}
+
+/** Adds the previous run, if there is room for both. */
+function savePreviousRun(raftarium: Raftarium, savedTab: SavedBrowserTab): void {
+  const before = previousRunDocument(raftarium);
+  if (before === null) return;
+  try {
+    writeSavedBrowserTab({ ...savedTab, previousRun: formatRunFile(before) });
+  } catch {
+    // The current run is already saved.
+  }
+}
+
+/**
+ * Warns once if a reload would lose the run, because storage is full or the run is too long. A warning when the page is
+ * left would be too late.
+ */
+function warnWhenStorageFull(raftarium: Raftarium): void {
+  let warnedRun: Run | null = null;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let lastSize = 0;
+  raftarium.store.subscribe(({ branch: { actions, tip } }) => {
+    const size = actions.length + Math.floor(tip.world.events / EVENTS_PER_CHECK);
+    if (size === lastSize) return;
+    lastSize = size;
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      const run = raftarium.run();
+      if (run === warnedRun) return;
+      const saved = saveTab(raftarium);
+      // Files of a recorded run are as long as they were when they were opened.
+      const problems = typeof saved === 'string' ? findReopenProblems(saved) : [];
+      if (saved !== null && problems.length === 0) return;
+      warnedRun = run;
+      raftarium.showProblems(saved === null ? [{ kind: 'no-room' }] : problems);
+    }, CHECK_DELAY_MS);
+  });
+}
+
+const CHECK_DELAY_MS = 1000;
+const EVENTS_PER_CHECK = 100_000;
+
+/** Without a scenario, shows the page's base URL. */
+function showScenarioInUrl(raftarium: Raftarium): void {
+  const { subject, liveSource, lecture } = raftarium.store.getState();
+  if (liveSource !== null || lecture !== null) return;
+  const name = subject?.name ?? subject?.recording ?? null;
+  const url = new URL(name === null ? pageBaseUrl() : scenarioUrl(name));
+  url.search = window.location.search;
+  if (name !== null && url.searchParams.has(LESSON_URL_PARAM))
+    url.searchParams.delete(LESSON_URL_PARAM);
+  window.history.replaceState(window.history.state, '', url);
+}

@@ -1,0 +1,46 @@
+import { Download } from 'lucide-react';
+import { findReopenProblems, formatRunFile } from '../../../formats/run-file.js';
+import { shareWords } from '../../../i18n/catalogs/share.js';
+import {
+  useApp,
+  useAppState,
+  useCatalogWords,
+  useIsLive,
+  useIsRecorded,
+} from '../../ui/app-context.js';
+import { SaveRecordingButton } from '../live-cluster/lazy.js';
+import { runDocumentWithSenderNote } from './use-share-link.js';
+
+export function ShareFileTab({ note }: { readonly note: string }) {
+  const words = useCatalogWords(shareWords);
+  const { raftarium } = useApp();
+  const isLive = useIsLive();
+  const isRecorded = useIsRecorded();
+  const isBundled = useAppState(({ subject }) => subject?.recording !== undefined);
+  if (isLive) return <SaveRecordingButton />;
+  if (isRecorded) return <p className="note">{isBundled ? words.bundled : words.ofFile}</p>;
+
+  function save(): void {
+    const text = formatRunFile(runDocumentWithSenderNote(raftarium, note));
+    const problems = findReopenProblems(text);
+    if (problems.length > 0) {
+      raftarium.showProblems(problems);
+      return;
+    }
+    const file = new Blob([text], { type: 'application/json' });
+    const anchor = document.createElement('a');
+    anchor.href = URL.createObjectURL(file);
+    anchor.download = `raftarium-${raftarium.run().origin.seed}.json`;
+    anchor.click();
+    URL.revokeObjectURL(anchor.href);
+  }
+
+  return (
+    <>
+      <p className="note">{words.fileNote}</p>
+      <button type="button" onClick={save}>
+        <Download size={16} /> {words.save}
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,135 @@
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { storyWords } from '../../../i18n/catalogs/story.js';
+import { newestFeedLines, type FeedFilter } from '../../../teaching/explain/feed-filter.js';
+import type { StoryFilter } from '../../../teaching/story/story-filter.js';
+import type { StoryItem } from '../../../teaching/story/story-items.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import {
+  hidesFutureStoryItems,
+  useMainEvents,
+  useScenarioStops,
+} from '../../ui/use-story-items.js';
+import { FactRow, StoryItemRow, rowPlayheadPosition } from './story-row.js';
+import { useReachedItemCount } from './use-reached-item-count.js';
+import './story.css';
+
+const ROWS_PER_PAGE = 60;
+/** Per page of rows. A long run has too many facts to scan while it plays. */
+const MAX_FACTS_SCANNED = 5000;
+
+interface Props {
+  /** True if the panel scrolls to keep the current row in view. */
+  readonly follows: boolean;
+}
+
+/** The run in rows, oldest first. Clicking a row goes to its moment. */
+export function StoryList({ filter, follows }: Props & { readonly filter: StoryFilter }) {
+  const { scope, node, topic } = filter;
+  if (scope === 'all')
+    return <AllEvents key={`${node} ${topic}`} filter={filter} follows={follows} />;
+  return scope === 'stops' ? <Stops follows={follows} /> : <MainEvents follows={follows} />;
+}
+
+function Stops({ follows }: Props) {
+  return <Items items={useScenarioStops()} follows={follows} />;
+}
+
+function MainEvents({ follows }: Props) {
+  return <Items items={useMainEvents()} follows={follows} />;
+}
+
+function Items({ items, follows }: Props & { readonly items: readonly StoryItem[] }) {
+  const words = useCatalogWords(storyWords);
+  const [pages, setPages] = useState(1);
+  const reached = useReachedItemCount(items);
+  const start = Math.max(0, reached - pages * ROWS_PER_PAGE);
+  return (
+    <Rows
+      followedRow={follows ? items[reached - 1] : undefined}
+      emptyText={items.length === 0 ? words.empty : null}
+      onEarlier={start > 0 ? () => setPages(pages + 1) : null}
+    >
+      {items.slice(start, reached + ROWS_PER_PAGE).map((item, i) => (
+        // Rows are only added or merged at the end, so their positions last.
+        // oxlint-disable-next-line react/no-array-index-key
+        <StoryItemRow key={start + i} item={item} tense={rowPlayheadPosition(start + i, reached)} />
+      ))}
+    </Rows>
+  );
+}
+
+function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter }) {
+  const words = useCatalogWords(storyWords);
+  const [pages, setPages] = useState(1);
+  const feed = useAppState((state) => state.moment.feed);
+  const whole = useAppState((state) =>
+    hidesFutureStoryItems(state) ? feed : state.branch.tip.feed,
+  );
+  const past = newestFeedLines(feed, filter, pages * ROWS_PER_PAGE, pages * MAX_FACTS_SCANNED);
+  const ahead = whole.truncate(feed.length + ROWS_PER_PAGE);
+  const coming = newestFeedLines(ahead, filter, ROWS_PER_PAGE, ahead.length - feed.length);
+  const lines = [...coming.lines, ...past.lines].toReversed();
+  const emptyText = feed.length === 0 ? words.empty : words.none(feed.length - past.rest);
+  return (
+    <Rows
+      followedRow={follows ? past.lines[0]?.timedFact : undefined}
+      emptyText={lines.length === 0 ? emptyText : null}
+      onEarlier={past.rest > 0 ? () => setPages(pages + 1) : null}
+    >
+      {lines.map(({ position, ...line }, i) => (
+        <FactRow key={position} {...line} tense={rowPlayheadPosition(i, past.lines.length)} />
+      ))}
+    </Rows>
+  );
+}
+
+function Rows({
+  followedRow,
+  emptyText,
+  onEarlier,
+  children,
+}: {
+  /** The panel scrolls to the current row whenever this changes. */
+  readonly followedRow: object | undefined;
+  readonly emptyText: string | null;
+  readonly onEarlier: (() => void) | null;
+  readonly children: ReactNode;
+}) {
+  const words = useCatalogWords(storyWords);
+  const list = useRef<HTMLDivElement>(null);
+  const playing = useAppState((state) => state.playing);
+  useEffect(() => {
+    const panel = list.current?.closest('.panel');
+    if (followedRow === undefined || panel == null) return undefined;
+    // The observer reports after the next layout, and again when a collapsed panel opens.
+    const observer = new ResizeObserver(() => scrollToCurrentRow(panel, playing));
+    observer.observe(panel);
+    return () => observer.disconnect();
+  }, [followedRow, playing]);
+  return (
+    // Screen readers hear each event once, with the headline.
+    <div className="story" ref={list} role="log" aria-live="off" aria-label={words.title}>
+      {onEarlier !== null && (
+        <button type="button" className="earlier" onClick={onEarlier}>
+          {words.older}
+        </button>
+      )}
+      {emptyText !== null && <p className="empty">{emptyText}</p>}
+      <ol>{children}</ol>
+    </div>
+  );
+}
+
+/** Scrolls the panel, never the page. While the run plays, the rows stay still for a user who has scrolled up. */
+function scrollToCurrentRow(panel: Element, playing: boolean): void {
+  const item = panel.querySelector('.story li:has([aria-current])');
+  const row = item?.getBoundingClientRect();
+  if (row === undefined) return;
+  const { top, bottom } = panel.getBoundingClientRect();
+  const isReadingAbove = playing && row.top > bottom + row.height && panel.matches(':hover');
+  if (isReadingAbove) return;
+  // The next row shows what comes next.
+  const end = item?.nextElementSibling?.getBoundingClientRect().bottom ?? row.bottom;
+  if (row.top < top) panel.scrollTop += row.top - top;
+  else if (end > bottom) panel.scrollTop += Math.ceil(Math.min(end - bottom, row.top - top));
+}

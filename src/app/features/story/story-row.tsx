@@ -1,0 +1,119 @@
+import { X } from 'lucide-react';
+import { memo, Suspense, type ReactNode } from 'react';
+import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
+import type { TimedFact } from '../../../core/history/moment.js';
+import { storyWords } from '../../../i18n/catalogs/story.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
+import { formatStoryEvent, withoutFullStop } from '../../../i18n/format-story-event.js';
+import { storyEventOf, type StoryItem } from '../../../teaching/story/story-items.js';
+import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
+import { goToStoryItem } from '../../ui/use-story-items.js';
+
+/** Free play does not need the scenarios' texts. */
+const StopCaption = lazyComponent(
+  async () => (await import('./stop-caption.js')).StopCaption,
+  null,
+);
+
+/** Higher counts are shown as "> 99", because the scan may end before it has found all repetitions. */
+const MAX_REPEAT_COUNT = 99;
+
+/** A row's place relative to the playhead. The last row that was reached is the current one. */
+export type RowPlayheadPosition = 'past' | 'current' | 'coming';
+
+export function rowPlayheadPosition(index: number, reachedCount: number): RowPlayheadPosition {
+  if (index === reachedCount - 1) return 'current';
+  return index < reachedCount ? 'past' : 'coming';
+}
+
+/** A stop or a main event. */
+export const StoryItemRow = memo(function StoryItemRow({
+  item,
+  tense,
+}: {
+  readonly item: StoryItem;
+  readonly tense: RowPlayheadPosition;
+}) {
+  return (
+    <StoryRow item={item} tense={tense}>
+      <StoryItemText item={item} />
+    </StoryRow>
+  );
+});
+
+export function StoryItemText({ item }: { readonly item: StoryItem }) {
+  const words = useCatalogWords(storyWords);
+  const { facts } = useWords();
+  if (item.kind === 'stop') {
+    return (
+      <Suspense>
+        <StopCaption stop={item} />
+      </Suspense>
+    );
+  }
+  const { text, detail } = formatStoryEvent(item, words, facts);
+  return (
+    <>
+      {text} {detail !== undefined && <small>{detail}</small>}
+    </>
+  );
+}
+
+/** Any event, with its number of repetitions and the rule that decided it. */
+export const FactRow = memo(function FactRow({
+  timedFact,
+  times,
+  tense,
+}: {
+  readonly timedFact: TimedFact;
+  readonly times: number;
+  readonly tense: RowPlayheadPosition;
+}) {
+  const { facts, cited } = useWords();
+  const { rules } = useCatalogWords(storyWords);
+  const { fact } = timedFact;
+  return (
+    <StoryRow item={storyEventOf(timedFact)} tense={tense}>
+      {withoutFullStop(formatFactHeadline(facts, fact).title)}{' '}
+      {times > 1 && <small>{times > MAX_REPEAT_COUNT ? `> ${MAX_REPEAT_COUNT}` : times}× </small>}
+      {'rule' in fact && <small>{cited(rules[fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}</small>}
+    </StoryRow>
+  );
+});
+
+function StoryRow({
+  item,
+  tense,
+  children,
+}: {
+  readonly item: StoryItem;
+  readonly tense: RowPlayheadPosition;
+  readonly children: ReactNode;
+}) {
+  const { raftarium } = useApp();
+  const words = useCatalogWords(storyWords);
+  return (
+    <li>
+      <button
+        type="button"
+        className={`story-row is-${tense}`}
+        aria-current={tense === 'current' ? 'step' : undefined}
+        onClick={() => goToStoryItem(raftarium, item)}
+      >
+        <StoryMark item={item} />
+        <span className="story-text">{children}</span> <time>{words.time(formatMs(item.at))}</time>
+      </button>
+    </li>
+  );
+}
+
+function StoryMark({ item }: { readonly item: StoryItem }) {
+  if (item.kind === 'stop') return <b className="story-stop">{item.number}</b>;
+  return item.kind === 'crash' || item.kind === 'cut' ? (
+    <X className="story-fault" strokeWidth={3} aria-hidden="true" />
+  ) : (
+    <i className="story-dot" />
+  );
+}

@@ -1,0 +1,72 @@
+import { extractFaultsAndRequests } from '../../../external/trace-replay/extract-faults-and-requests.js';
+import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import type { World } from '../../../core/simulation/world.js';
+import { detourStartAt } from '../../store/detour.js';
+import type { Raftarium } from '../../store/store.js';
+import type { TraceStep } from '../../../external/traces/trace.js';
+
+const CLEAR_BUGS: SimulationCommand = { do: 'mistake', mistake: null, node: null };
+
+const BRANCH_LENGTH_MS = 1000;
+
+/**
+ * Shows what correct Raft would have done instead of a step. On a new branch, the page's own nodes continue from the
+ * moment before, with the same messages in flight. The branch is a detour, so Exit returns to the recording.
+ */
+export function openCorrectedBranch(
+  raftarium: Raftarium,
+  run: RecordedRun,
+  step: TraceStep,
+  name: string,
+): void {
+  const fork = forkEventBefore(run, step);
+  const existing = run.branches.find((branch) => branch.parent === 0 && branch.fork === fork);
+  const { id } = existing ?? createCorrectedBranch(run, fork + 1);
+  raftarium.renameBranch(id, name);
+  const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
+  raftarium.goToBranch(id);
+  raftarium.markAsDetour(detourStart);
+  // The branch starts with a command, followed by the event that replaces the step.
+  raftarium.seekEvent(fork + 2);
+  raftarium.selectTab('inspect');
+}
+
+/** The event after which the branch with the correct step begins. */
+export function forkEventBefore(run: RecordedRun, step: TraceStep): number {
+  return Math.max(1, run.eventNumberOf(step) ?? 1) - 1;
+}
+
+/** Starts a branch on which an event arrives as recorded, but correct Raft handles it. */
+function createCorrectedBranch(run: RecordedRun, event: number): { readonly id: number } {
+  const before = run.at(0, event - 1);
+  const { world } = run.at(0, event);
+  const { id, tip: start } = run.addAction(0, before, {
+    at: before.world.time,
+    command: CLEAR_BUGS,
+  });
+  const command = commandCausing(world);
+  if (command !== null) run.addAction(id, start, { at: world.time, command });
+  const end = world.time + BRANCH_LENGTH_MS;
+  for (const timed of extractFaultsAndRequests(run, event, end)) {
+    playTo(run, id, timed.at);
+    run.addAction(id, run.branch(id).tip, timed);
+  }
+  playTo(run, id, end);
+  return { id };
+}
+
+function playTo(run: RecordedRun, branch: number, time: number): void {
+  for (let { tip } = run.branch(branch); run.nextAt(branch, tip) <= time;) {
+    tip = run.next(branch, tip);
+  }
+}
+
+/** The command that causes the same event on a server; null for messages, which arrive anyway. */
+function commandCausing({ event: { facts } }: World): SimulationCommand | null {
+  for (const fact of facts) {
+    if (fact.kind === 'election-started') return { do: 'time-out', node: fact.node };
+    if (fact.kind === 'restarted') return { do: 'restart', node: fact.node };
+  }
+  return null;
+}

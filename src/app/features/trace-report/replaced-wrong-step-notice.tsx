@@ -1,0 +1,33 @@
+import { formatFindingWithRule } from '../../../i18n/catalogs/trace-findings.js';
+import { violationProofWords } from '../../../i18n/catalogs/violation-proof.js';
+import { mostSevereFinding } from '../../../external/judge/judge-trace.js';
+import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
+import { forkEventBefore } from './open-corrected-branch.js';
+import { useTraceLocationFormatter, useRecordedRun } from './use-recorded-run.js';
+
+/** Shown on a branch with the correct step: the wrong step that it replaces. */
+export function ReplacedWrongStepNotice() {
+  const run = useRecordedRun();
+  return run && <AvoidedStep run={run} />;
+}
+
+function AvoidedStep({ run }: { readonly run: RecordedRun }) {
+  const words = useCatalogWords(violationProofWords).rerun;
+  const language = useAppState((state) => state.preferences.language);
+  const fork = useAppState(({ branch }) => branch.fork);
+  const formatLocation = useTraceLocationFormatter(run);
+  const { findings } = run.report.verdict;
+  const finding = mostSevereFinding(
+    findings.filter(({ step }) => forkEventBefore(run, step) === fork),
+  );
+  if (finding === null) return null;
+  const { time } = run.at(0, fork + 1).world;
+  return (
+    <p>
+      {words.not(formatMs(time))}{' '}
+      <q>{formatFindingWithRule(finding, language, ({ place }) => formatLocation(place))}</q>
+    </p>
+  );
+}

@@ -1,0 +1,61 @@
+import { X } from 'lucide-react';
+import { Suspense } from 'react';
+import { LectureMenu } from '../features/presenter/lazy.js';
+import { RunTitle } from '../features/scenarios/lazy.js';
+import { currentPageMode } from '../store/page-modes.js';
+import { useApp, useAppState, useIsRecorded, useWords } from '../ui/app-context.js';
+import { branchDisplayName } from '../ui/branch-name.js';
+import { pageModeLabel } from '../ui/page-mode-label.js';
+import { ActiveBugBadge } from './active-bug-badge.js';
+import { canExitPageMode } from './can-exit-page-mode.js';
+
+/** The middle of the top bar: the name of the sheet or mode, an active bug, and Exit. */
+export function PageModeBar() {
+  const words = useWords();
+  const { raftarium } = useApp();
+  const mode = useAppState(currentPageMode);
+  const isInClass = useAppState(({ lecture }) => lecture !== null) && mode === 'presenting';
+  const hasExit = useAppState(canExitPageMode);
+  return (
+    <div className={mode === null ? 'mode-bar' : 'mode-bar in-mode'}>
+      <ModeName />
+      <Suspense>{isInClass && <LectureMenu />}</Suspense>
+      <ActiveBugBadge />
+      {hasExit && (
+        <button
+          type="button"
+          className="exit"
+          aria-describedby="mode-name"
+          onClick={() => raftarium.exit()}
+        >
+          <X size="1em" aria-hidden="true" /> {words.top.exit}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function ModeName() {
+  const words = useWords();
+  const mode = useAppState(currentPageMode);
+  const name = useAppState((state) => pageModeLabel(state, words));
+  const hasSubject = useAppState(({ subject }) => subject !== null);
+  const branchName = useAppState(({ branch }) => branchDisplayName(branch, words));
+  const isRecorded = useIsRecorded();
+  if (mode === null) return null;
+  const showsTitle = hasSubject && (mode === 'subject' || mode === 'presenting');
+  return (
+    <p className="mode-name" id="mode-name">
+      {showsTitle || mode === 'detour' ? (
+        <span>{isRecorded && mode === 'subject' ? words.modes.recording : name} </span>
+      ) : (
+        <b>{name}</b>
+      )}
+      {mode === 'detour' && <b>{branchName}</b>}
+      {/* The title stays mounted in other modes, because it also names the browser's tab. */}
+      <b hidden={!showsTitle}>
+        <Suspense>{hasSubject && <RunTitle />}</Suspense>
+      </b>
+    </p>
+  );
+}

@@ -1,0 +1,327 @@
+import { createStore } from 'zustand/vanilla';
+import { MIN_DISPLAY_DELAY_MS } from '../../../external/live/display-delay-estimator.js';
+import { LiveRun } from '../../../external/live/live-run.js';
+import { toClientReply } from '../../../external/live/rpc-matcher.js';
+import { membersOf } from '../../../core/raft/configuration.js';
+import { configurationOf, type NodeId } from '../../../core/raft/node.js';
+import {
+  parseClientReplyBody,
+  type LiveNodeInfo,
+} from '../../../external/live/parse-node-responses.js';
+import type { NodeStepEvent } from '../../../core/server/node-step-event.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../core/simulation/command.js';
+import type { SimulationSettings } from '../../../core/simulation/settings.js';
+import { findLeader } from '../../../core/simulation/world.js';
+import type { ClientRequestStatus } from '../app-state.js';
+import type { Raftarium } from '../store.js';
+import type { LiveClusterSource } from '../live-cluster-source.js';
+import type { LiveNode } from './node-addresses.js';
+import { fetchNodeInfo, postToLiveNode } from './http-requests.js';
+import { NodeConnection } from './node-connection.js';
+import { faultRequestsFor, type LiveFaultName } from './fault-requests.js';
+import { ATTACH_HASH_PREFIX } from './attach-hash-prefix.js';
+import { LiveEventRecorder } from './event-recorder.js';
+
+/** The reason why an action on real nodes is not possible, or failed. */
+export type LiveActionError =
+  | { readonly kind: 'in-the-past' | 'only-simulated' | 'no-leader' | 'capability-off' | 'no-tab' }
+  | {
+      readonly kind: 'no-restart' | 'no-faults' | 'no-answer' | 'refused' | 'unfinished';
+      readonly node: NodeId;
+      /** The node's error message, in English. */
+      readonly reason?: string;
+    };
+
+interface AttachmentState {
+  readonly nodes: readonly LiveNode[];
+  /** A message for the user, until it is closed. */
+  readonly notice: LiveActionError | null;
+}
+
+/** Interval between updates of the run in ms, even while it is paused. */
+const UPDATE_INTERVAL_MS = 100;
+
+/** Shortest interval between two searches for new members, in ms. */
+const DISCOVERY_INTERVAL_MS = 500;
+
+/** Limit for the nodes on the page, including those that have joined since it attached. */
+const MAX_NODES = 12;
+
+/** Actions are possible within this many ms of the present. */
+const MAX_ACTION_LAG_MS = 1000;
+
+/** Real nodes on the page. Their reports become a run, and the user's actions are sent to them. */
+export class ClusterAttachment implements LiveClusterSource {
+  readonly run: LiveRun;
+  readonly recording = new LiveEventRecorder();
+  readonly settings: SimulationSettings;
+  readonly store;
+  readonly #raftarium: Raftarium;
+  readonly #connections: NodeConnection[];
+  readonly #timer: ReturnType<typeof setInterval>;
+  #publishedTip;
+  #closed = false;
+  /** A `performance.now()` time. */
+  #lastDiscoveryAt = -Infinity;
+
+  constructor(raftarium: Raftarium, nodes: readonly LiveNode[], settings: SimulationSettings) {
+    this.#raftarium = raftarium;
+    this.settings = settings;
+    this.store = createStore<AttachmentState>()(() => ({ nodes, notice: null }));
+    const ids = nodes.map(({ id }) => id);
+    const preset = nodes.some(isEtcd) ? 'figure-2' : 'memory-only';
+    this.run = new LiveRun(ids, settings, undefined, preset);
+    this.#publishedTip = this.run.tip;
+    this.#connections = nodes.map((node) => this.#connect(node));
+    this.#timer = setInterval(() => this.#extendRun(), UPDATE_INTERVAL_MS);
+  }
+
+  #connect({ id, origin, info }: LiveNode): NodeConnection {
+    const run = this.run;
+    const listener = {
+      onConnected: (info: LiveNodeInfo) => {
+        run.recordConnection(id, info, performance.now());
+        const { nodes } = this.store.getState();
+        const changed = nodes.map((node) => (node.id === id ? { ...node, info: info } : node));
+        this.store.setState({ nodes: changed });
+      },
+      onStep: (step: NodeStepEvent) => {
+        this.recording.add(step);
+        const partners = peersInStep(step, this.store.getState().nodes.some(isEtcd));
+        if (partners.some((id) => !this.#findNode(id))) void this.#discoverMembers(origin);
+        run.enqueue({ kind: 'step', step }, performance.now());
+      },
+      onDisconnected: () => {
+        const now = performance.now();
+        run.enqueue({ kind: 'gone', node: id, at: now }, now);
+      },
+    };
+    return new NodeConnection(id, origin, listener, info);
+  }
+
+  /** Adds the members that a node knows and the page does not. */
+  async #discoverMembers(at: string): Promise<void> {
+    if (performance.now() < this.#lastDiscoveryAt + DISCOVERY_INTERVAL_MS) return;
+    this.#lastDiscoveryAt = performance.now();
+    for (const [id, origin] of Object.entries((await fetchNodeInfo(at))?.peers ?? {})) {
+      this.#addNode({ id, origin, info: null });
+    }
+  }
+
+  /** Keeps trying an address that no member knows: a node there may be waiting to be added. */
+  async pollAddress(origin: string): Promise<void> {
+    const info = await fetchNodeInfo(origin);
+    if (info) this.#addNode({ id: info.id, origin, info });
+    else if (!this.#closed) setTimeout(() => void this.pollAddress(origin), DISCOVERY_INTERVAL_MS);
+  }
+
+  #addNode(node: LiveNode): void {
+    const { nodes } = this.store.getState();
+    if (this.#closed || this.#findNode(node.id) || nodes.length >= MAX_NODES) return;
+    this.store.setState({ nodes: [...nodes, node] });
+    this.run.addNode(node.id);
+    this.#connections.push(this.#connect(node));
+  }
+
+  /** Resolves when there is something to show, or after this many ms. */
+  async waitForFirstData(timeoutMs: number): Promise<void> {
+    const deadline = performance.now() + timeoutMs;
+    while (this.latestTime() === 0 && performance.now() < deadline) {
+      // oxlint-disable-next-line no-await-in-loop
+      await new Promise((resolve) => {
+        setTimeout(resolve, UPDATE_INTERVAL_MS / 2);
+      });
+    }
+  }
+
+  latestTime(): number {
+    this.run.processEvents(performance.now());
+    return this.run.liveEdge;
+  }
+
+  close(): void {
+    this.#closed = true;
+    clearInterval(this.#timer);
+    for (const connection of this.#connections) connection.close();
+    // A reload must not connect again.
+    const { pathname, search, hash } = window.location;
+    if (hash.startsWith(ATTACH_HASH_PREFIX))
+      window.history.replaceState(window.history.state, '', pathname + search);
+  }
+
+  dispatch(command: SimulationCommand): void {
+    const { followsLive } = this.#raftarium.store.getState();
+    if (!followsLive && this.latestTime() - this.#raftarium.playhead().time > MAX_ACTION_LAG_MS) {
+      this.showNotice({ kind: 'in-the-past' });
+      return;
+    }
+    this.showNotice(null);
+    if (command.do === 'request') void this.#sendClientRequest(command);
+    else if (command.do === 'transfer')
+      void this.#postAdminRequest(CURRENT_LEADER_ALIAS, '/transfer', { to: command.to });
+    else if (command.do === 'compact')
+      void this.#postAdminRequest(command.node, '/compact', { index: command.index });
+    else if (command.do === 'reconfigure') this.#reconfigure(command);
+    else if (command.do === 'restart' && !this.store.getState().nodes.some(isEtcd))
+      this.showNotice({ kind: 'no-restart', node: command.node });
+    else {
+      const faults = faultRequestsFor(command, this.store.getState().nodes);
+      if (faults === null) this.showUnsupportedNotice();
+      else for (const { node, fault, peer } of faults) void this.#injectFault(node, fault, peer);
+    }
+    this.run.recordAction({ at: this.run.liveEdge, command });
+  }
+
+  /** False for a command that these nodes never take: etcd decides for itself when to take a snapshot. */
+  supportsCommand(command: SimulationCommand): boolean {
+    return command.do !== 'compact' || !this.store.getState().nodes.some(isEtcd);
+  }
+
+  /** The reason why these nodes will not take a fault, if that is known beforehand. */
+  refusalOf(command: SimulationCommand): 'onlySimulated' | 'noRestart' | 'noFaults' | undefined {
+    const { nodes } = this.store.getState();
+    switch (command.do) {
+      case 'request':
+      case 'transfer':
+      case 'compact':
+      case 'reconfigure':
+        return undefined;
+      case 'restart':
+        return nodes.some(isEtcd) ? undefined : 'noRestart';
+      default: {
+        const faults = faultRequestsFor(command, nodes);
+        if (faults === null) return 'onlySimulated';
+        const isAllowed = faults.some(({ node }) => this.#findNode(node)?.info?.allowsFaults);
+        return isAllowed ? undefined : 'noFaults';
+      }
+    }
+  }
+
+  showUnsupportedNotice(): void {
+    this.showNotice({ kind: 'only-simulated' });
+  }
+
+  /** Null closes the notice. */
+  showNotice(notice: LiveActionError | null): void {
+    this.store.setState({ notice });
+  }
+
+  #extendRun(): void {
+    this.run.processEvents(performance.now());
+    const { tip } = this.run;
+    if (tip === this.#publishedTip || this.#raftarium.store.getState().liveSource !== this) return;
+    this.#publishedTip = tip;
+    this.#raftarium.publishNewEvents();
+  }
+
+  /** The node with this name, or the leader. Shows a notice if there is none. */
+  #resolveTarget(to: NodeId): LiveNode | undefined {
+    const { world } = this.#raftarium.playhead().moment;
+    const target = this.#findNode(to === CURRENT_LEADER_ALIAS ? findLeader(world)?.id : to);
+    if (target === undefined) this.showNotice({ kind: 'no-leader' });
+    return target;
+  }
+
+  async #postAdminRequest(to: NodeId, path: string, body: object): Promise<void> {
+    const target = this.#resolveTarget(to);
+    if (target === undefined) return;
+    const response = await postToLiveNode(`${target.origin}${path}`, body);
+    if (!this.#closed && response?.status !== 200)
+      this.showNotice(noticeForFailure(response, target.id));
+  }
+
+  /** The leader knows its members' addresses, so only those of the other nodes are sent. */
+  #reconfigure({
+    to = CURRENT_LEADER_ALIAS,
+    voters,
+    learners,
+    catchUp,
+  }: Extract<SimulationCommand, { do: 'reconfigure' }>): void {
+    const leader = findLeader(this.run.tip.world);
+    const members = leader === null ? [] : membersOf(configurationOf(leader.node));
+    const others = this.store.getState().nodes.filter(({ id }) => !members.includes(id));
+    const addresses = Object.fromEntries(others.map(({ id, origin }) => [id, origin]));
+    void this.#postAdminRequest(to, '/members', { voters, learners, catchUp, addresses });
+  }
+
+  async #sendClientRequest(command: Extract<SimulationCommand, { do: 'request' }>): Promise<void> {
+    const { do: _do, to, ...request } = command;
+    const target = this.#resolveTarget(to);
+    if (target === undefined) return;
+    const pending: ClientRequestStatus = {
+      call: NO_EXCHANGE_ID,
+      command: request.command,
+      node: target.id,
+      answer: null,
+    };
+    this.#raftarium.setClientRequest(pending);
+    const response = await postToLiveNode(`${target.origin}/request`, request);
+    if (response?.status === 400 && !this.#closed) {
+      this.#raftarium.store.setState({ clientRequest: null });
+      this.showNotice(noticeForFailure(response, target.id));
+      return;
+    }
+    const outcome =
+      response === null
+        ? ({ failure: 'connection-reset' } as const)
+        : toClientReply(parseClientReplyBody(response.body));
+    // The live view lags by this delay, so the reply must not appear earlier.
+    await new Promise((resolve) => {
+      setTimeout(resolve, MIN_DISPLAY_DELAY_MS);
+    });
+    const { clientRequest: now } = this.#raftarium.store.getState();
+    if (!this.#closed && now === pending)
+      this.#raftarium.setClientRequest({ ...pending, answer: outcome });
+  }
+
+  async #injectFault(node: NodeId, fault: LiveFaultName, peer: NodeId | null): Promise<void> {
+    const target = this.#findNode(node);
+    if (target?.info?.allowsFaults !== true) {
+      this.showNotice({ kind: target?.info == null ? 'no-answer' : 'no-faults', node });
+      return;
+    }
+    const response = await postToLiveNode(
+      `${target.origin}/fault/${fault}`,
+      peer === null ? {} : { peer },
+    );
+    if (!this.#closed && response?.status !== 200) this.showNotice({ kind: 'no-answer', node });
+  }
+
+  #findNode(id: NodeId | undefined): LiveNode | undefined {
+    return this.store.getState().nodes.find((node) => node.id === id);
+  }
+}
+
+/** The page's own request has no exchange number in the run. */
+const NO_EXCHANGE_ID = -1;
+
+/** An etcd member's address outlives its process, so the page can also restart it. */
+const isEtcd = ({ info }: LiveNode) => info?.etcd !== undefined;
+
+function noticeForFailure(
+  response: Awaited<ReturnType<typeof postToLiveNode>>,
+  node: NodeId,
+): LiveActionError {
+  if (response === null) return { kind: 'no-answer', node };
+  if (response.status === 404) return { kind: 'only-simulated' };
+  const { error = '' } = { ...parseClientReplyBody(response.body) } as { readonly error?: string };
+  if (error.includes('--capabilities')) return { kind: 'capability-off' };
+  const isOutcomeUnknown = ['timed-out', 'given-up', 'outcome-unknown'].includes(error);
+  return isOutcomeUnknown
+    ? { kind: 'unfinished', node }
+    : { kind: 'refused', node, reason: error.slice(0, 200) };
+}
+
+/** The nodes that a step calls or is called by. etcd also reports its present members with each step. */
+function peersInStep(
+  { input, sends, state }: NodeStepEvent,
+  isEtcdCluster: boolean,
+): readonly NodeId[] {
+  const members =
+    isEtcdCluster && state.firstConfiguration ? membersOf(state.firstConfiguration) : [];
+  return [
+    ...members,
+    ...sends.map(({ to }) => to),
+    ...(input.kind === 'request' ? [input.from] : []),
+  ];
+}

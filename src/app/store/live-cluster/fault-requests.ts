@@ -1,0 +1,66 @@
+import type { NodeId } from '../../../core/raft/node.js';
+import type { AdminInput } from '../../../core/server/node-step-event.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import type { LiveNode } from './node-addresses.js';
+
+export type LiveFaultName = 'pause' | 'resume' | 'cut' | 'heal' | 'stop' | 'start';
+
+interface FaultRequest {
+  readonly node: NodeId;
+  readonly fault: LiveFaultName;
+  readonly peer: NodeId | null;
+}
+
+function faultRequest(
+  node: NodeId,
+  fault: LiveFaultName,
+  peer: NodeId | null = null,
+): FaultRequest {
+  return { node, fault, peer };
+}
+
+/** The faults that carry out a command on real nodes; null if it only works in the simulation. */
+export function faultRequestsFor(
+  command: Exclude<SimulationCommand, { do: 'request' | AdminInput['kind'] }>,
+  nodes: readonly LiveNode[],
+): readonly FaultRequest[] | null {
+  switch (command.do) {
+    case 'kill':
+      return [faultRequest(command.node, 'stop')];
+    case 'restart':
+      return [faultRequest(command.node, 'start')];
+    case 'freeze':
+      return [faultRequest(command.node, 'pause')];
+    case 'thaw':
+      return [faultRequest(command.node, 'resume')];
+    case 'cut':
+      return [faultRequest(command.from, 'cut', command.to)];
+    case 'heal':
+      // Either end can have cut the link.
+      return [
+        faultRequest(command.from, 'heal', command.to),
+        faultRequest(command.to, 'heal', command.from),
+      ];
+    case 'heal-all':
+      return nodes.map(({ id }) => faultRequest(id, 'heal'));
+    case 'stream':
+    case 'wipe':
+    case 'time-out':
+    case 'beat':
+    case 'clock':
+    case 'meet':
+    case 'spread':
+    case 'partition':
+    case 'link':
+    case 'drop':
+    case 'delay':
+    case 'duplicate':
+    case 'deliver':
+    case 'cluster':
+    case 'configure':
+    case 'weather':
+    case 'edit':
+    case 'mistake':
+      return null;
+  }
+}

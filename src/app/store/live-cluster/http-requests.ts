@@ -1,0 +1,47 @@
+import {
+  parseLiveNodeInfo,
+  type LiveNodeInfo,
+} from '../../../external/live/parse-node-responses.js';
+
+const REPLY_TIMEOUT_MS = 1500;
+
+/** Ends a call that takes too long. The time does not count while the browser asks the user for permission. */
+function timeoutSignal(permission: PermissionStatus | null): AbortSignal {
+  if (permission?.state !== 'prompt') return AbortSignal.timeout(REPLY_TIMEOUT_MS);
+  const controller = new AbortController();
+  const startTimer = () => setTimeout(() => controller.abort(), REPLY_TIMEOUT_MS);
+  permission.addEventListener('change', startTimer, { once: true });
+  return controller.signal;
+}
+
+/** Null if the address does not reply, undefined if it is not a node. */
+export async function fetchNodeInfo(
+  origin: string,
+  permission: PermissionStatus | null = null,
+): Promise<LiveNodeInfo | null | undefined> {
+  try {
+    // The log arrives with the events.
+    const url = `${origin}/state?limit=0`;
+    const response = await fetch(url, { signal: timeoutSignal(permission) });
+    return parseLiveNodeInfo(await response.json()) ?? undefined;
+  } catch (error) {
+    return error instanceof SyntaxError ? undefined : null;
+  }
+}
+
+/** Null if the request fails. */
+export async function postToLiveNode(
+  url: string,
+  body: object,
+): Promise<{ readonly status: number; readonly body: unknown } | null> {
+  try {
+    const response = await fetch(url, {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json' },
+      body: JSON.stringify(body),
+    });
+    return { status: response.status, body: await response.json() };
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,154 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { Branch, RunSource } from '../../core/history/run-source.js';
+import type { Moment } from '../../core/history/moment.js';
+import type { Run } from '../../core/history/run.js';
+import { updateSelectionAfterEvent, messageSelectionAt } from './update-selection.js';
+import type { MomentSource, Playhead } from './playhead.js';
+import type { AppState } from './app-state.js';
+
+/**
+ * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the
+ * store.
+ */
+export class PlayheadController {
+  readonly store: StoreApi<AppState>;
+  /** The page's own run with all its branches. */
+  run: Run;
+  /** The visible run, or the real processes shown instead of it. */
+  source: RunSource;
+  branch: Branch;
+  playhead: Playhead;
+  readonly moments: MomentSource = {
+    nextAt: (moment) => this.source.nextAt(this.branch.id, moment),
+    next: (moment) => this.source.next(this.branch.id, moment),
+  };
+  #unpublishedMoments: Moment[] = [];
+  /** The playhead of the visible frame while it waits for the panels; null if it does not. */
+  #heldPlayhead: Playhead | null = null;
+
+  constructor(store: StoreApi<AppState>, run: Run) {
+    const { moment, branch } = store.getState();
+    this.store = store;
+    this.run = run;
+    this.source = run;
+    this.branch = branch;
+    this.playhead = { moment, time: moment.world.time };
+  }
+
+  /**
+   * The playhead for drawing a frame. Its moment looks like the one that the panels show, so it waits for them while
+   * they are redrawn less often than the run changes.
+   */
+  get visiblePlayhead(): Playhead {
+    return this.#heldPlayhead ?? this.playhead;
+  }
+
+  /** Keeps drawing this playhead until the panels catch up; null releases it. */
+  holdPlayhead(playhead: Playhead | null): void {
+    this.#heldPlayhead = playhead;
+  }
+
+  /** The current branch, including events that are not published yet. */
+  get latestBranch(): Branch {
+    return this.source.branch(this.branch.id);
+  }
+
+  /** The latest possible time of the playhead: the present for real processes, or the end of a recorded run. */
+  get maxTime(): number {
+    return this.store.getState().liveSource?.latestTime() ?? this.run.endTimeOf(this.branch.id);
+  }
+
+  /** The moment that follows, without moving there. */
+  peek(moment: Moment): Moment {
+    return this.source === this.run
+      ? this.run.peek(this.branch.id, moment)
+      : this.moments.next(moment);
+  }
+
+  /** Queues an event for the next `publish`. Returns false if it violates a safety property. */
+  recordMoment(moment: Moment, before: Moment): boolean {
+    this.#unpublishedMoments.push(moment);
+    return moment.safety.violations.length <= before.safety.violations.length;
+  }
+
+  /** Shows the moment of the playhead in the panels. */
+  publish(): void {
+    this.#heldPlayhead = null;
+    const { selection, clientRequest, causalChain, moment, branch } = this.store.getState();
+    if (moment === this.playhead.moment && branch.id === this.branch.id) return;
+    this.branch = this.latestBranch;
+    const updated = this.#unpublishedMoments.reduce(updateSelectionAfterEvent, {
+      selection,
+      clientRequest,
+      causalChain,
+    });
+    this.#unpublishedMoments = [];
+    this.store.setState({ ...updated, moment: this.playhead.moment, branch: this.branch });
+  }
+
+  publishBranches(): void {
+    this.branch = this.latestBranch;
+    this.store.setState({ branch: this.branch, branches: this.source.branches });
+  }
+
+  /** Moves the playhead and pauses. The selection is updated for that moment. */
+  moveTo(playhead: Playhead): void {
+    this.playhead = playhead;
+    this.#unpublishedMoments = [];
+    const { selection } = this.store.getState();
+    this.store.setState({
+      playing: false,
+      showsGreeting: false,
+      followsLive: false,
+      pausedWhileHidden: false,
+      clientRequest: null,
+      selection:
+        selection?.kind === 'message' ? messageSelectionAt(playhead.moment, selection) : selection,
+    });
+    this.publish();
+  }
+
+  /** Pauses right after an event of this branch. Throws a RangeError if it does not exist. */
+  goToEvent(events: number): void {
+    const moment = this.source.at(this.branch.id, events);
+    this.moveTo({ moment, time: moment.world.time });
+  }
+
+  pause(): void {
+    this.store.setState({ playing: false, followsLive: false, pausedWhileHidden: false });
+    this.publish();
+  }
+
+  open(
+    source: RunSource,
+    branchId: number,
+    playhead: Playhead,
+    subject: AppState['subject'],
+  ): void {
+    this.source = source;
+    this.branch = source.branch(branchId);
+    this.playhead = playhead;
+    this.#unpublishedMoments = [];
+    this.#heldPlayhead = null;
+    const { tool } = this.store.getState();
+    this.store.setState({
+      moment: playhead.moment,
+      subject,
+      describedMoment: null,
+      comparison: null,
+      showsGreeting: false,
+      selection: null,
+      causalChain: null,
+      viewpoint: null,
+      // Predicting continues in the next simulated run, unless it belongs to a lesson.
+      tool: source === this.run && tool?.name === 'predict' && !tool.suspendedLesson ? tool : null,
+      clientRequest: null,
+      timeWindow: null,
+      loadProgress: null,
+      loadNotes: null,
+      senderNote: null,
+      detourStart: null,
+    });
+    this.publishBranches();
+  }
+}

@@ -1,0 +1,33 @@
+import type { Words } from '../../i18n/en/words.js';
+import { LESSON_NAMES } from '../../teaching/scenarios/lesson-loaders.js';
+import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
+import type { AppState } from '../store/app-state.js';
+import { currentPageMode } from '../store/page-modes.js';
+
+/** The name of the innermost mode; null in free play. For a run with a title, this is its kind, such as "Lesson". */
+export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): string | null {
+  const { sheet, tool, viewpoint, subject } = state;
+  const mode = currentPageMode(state);
+  switch (mode) {
+    case 'sheet':
+      return sheet && sheets[sheet];
+    case 'tool':
+    case 'predict':
+      return tool && modes[tool.name];
+    case 'viewpoint':
+      return viewpoint && modes.viewpoint(viewpoint.node);
+    case 'presenting':
+      return top.present;
+    case 'subject':
+      if (subject?.lesson !== undefined) return lessonKind(subject.lesson.name, modes);
+      if (subject !== null && hasChallengeGoal(subject)) return modes.challenge;
+      return subject?.recording === undefined ? modes.scenario : modes.recording;
+    default:
+      return mode && modes[mode];
+  }
+}
+
+function lessonKind(name: string | null | undefined, modes: Words['modes']): string {
+  const index = LESSON_NAMES.findIndex((one) => one === name);
+  return index < 0 ? modes.lesson : modes.numberedLesson(index + 1);
+}

@@ -1,0 +1,186 @@
+import { lineDefinerFor } from './define-editable-line.js';
+
+const noOpLine = lineDefinerFor('no-op');
+const fastBackupLine = lineDefinerFor('fast-backup');
+const preVoteLine = lineDefinerFor('pre-vote');
+const checkQuorumLine = lineDefinerFor('check-quorum');
+const transferLine = lineDefinerFor('transfer');
+const readIndexLine = lineDefinerFor('read-index');
+const leaseLine = lineDefinerFor('lease-reads');
+const snapshotLine = lineDefinerFor('snapshots');
+const sessionLine = lineDefinerFor('sessions');
+const learnerLine = lineDefinerFor('learners');
+const jointConsensusLine = lineDefinerFor('joint-consensus');
+const singleServerLine = lineDefinerFor('single-server');
+
+const timeoutScope = { electionTimeout: 'number' } as const;
+const commitTermScope = { committedTerm: 'number', currentTerm: 'number' } as const;
+
+/** The decisions that capabilities add to Figure 2. `compile-capability-rules.ts` turns them into rules. */
+export const CAPABILITY_EDITABLE_LINES = {
+  /** The term of the empty entry with which a leader begins. */
+  'first-entry': noOpLine('the first entry’s term ←', 'number', 'currentTerm', {
+    currentTerm: 'number',
+    lastLogTerm: 'number',
+  }),
+  'skips-no-op': noOpLine('the state machine skips the empty entry if', 'truth', 'true'),
+
+  'too-short': fastBackupLine(
+    'reply with the log’s length if',
+    'truth',
+    'prevLogIndex > lastLogIndex',
+    {
+      prevLogIndex: 'number',
+      lastLogIndex: 'number',
+    },
+  ),
+  'tells-conflict': fastBackupLine('tell the leader where its term begins if', 'truth', 'true'),
+  /** `hint` is the next index to try, judging by what the follower said about its log. */
+  'after-hint': fastBackupLine('after a hint: nextIndex ←', 'number', 'min(nextIndex - 1, hint)', {
+    nextIndex: 'number',
+    hint: 'number',
+  }),
+  /** `since` is the time at which the leader began to send from nextIndex. */
+  'late-rejection': fastBackupLine(
+    'ignore the rejection if',
+    'truth',
+    'sentAt < since or prevLogIndex ≠ nextIndex - 1',
+    {
+      prevLogIndex: 'number',
+      sentAt: 'number',
+      nextIndex: 'number',
+      since: 'number',
+    },
+  ),
+
+  'pre-vote-answer': preVoteLine('count the answer if', 'truth', 'isPreVote = isAsking', {
+    isPreVote: 'truth',
+    isAsking: 'truth',
+  }),
+  'pre-vote-resets-timer': preVoteLine('reset election timer if', 'truth', 'false'),
+  'newer-pre-vote': preVoteLine(
+    'on an answer to a pre-vote, adopt its term if',
+    'truth',
+    'term > currentTerm',
+    {
+      term: 'number',
+      currentTerm: 'number',
+    },
+  ),
+
+  /** Pre-vote uses this line too. */
+  'hears-leader': checkQuorumLine(
+    'a leader was heard lately if',
+    'truth',
+    'ago < electionTimeout',
+    {
+      ago: 'number',
+      ...timeoutScope,
+    },
+  ),
+  'adopts-ignored-term': checkQuorumLine(
+    'adopt the term of an ignored request if',
+    'truth',
+    'false',
+  ),
+  'checks-quorum': checkQuorumLine('step down without a majority if', 'truth', 'true'),
+  'leader-contact': checkQuorumLine('a reply shows contact at', 'number', 'sentAt', {
+    sentAt: 'number',
+    arrivedAt: 'number',
+  }),
+
+  'caught-up': transferLine('its log is complete if', 'truth', 'matchIndex = lastLogIndex', {
+    matchIndex: 'number',
+    lastLogIndex: 'number',
+  }),
+  'commands-in-transfer': transferLine('take commands during a transfer if', 'truth', 'false'),
+  'transfer-fails': transferLine('give up the transfer if', 'truth', 'waited ≥ electionTimeout', {
+    waited: 'number',
+    ...timeoutScope,
+  }),
+
+  'knows-committed': readIndexLine(
+    'everything committed is known if',
+    'truth',
+    'committedTerm = currentTerm',
+    commitTermScope,
+  ),
+  'confirms-read': readIndexLine('a follower confirms the read if', 'truth', 'heardAt ≥ askedAt', {
+    heardAt: 'number',
+    askedAt: 'number',
+  }),
+
+  lease: leaseLine('the lease lasts for', 'number', '0.8 * electionTimeout', timeoutScope),
+  'lease-after-restart': leaseLine('a restart counts as hearing a leader if', 'truth', 'true'),
+  'lease-in-transfer': lineDefinerFor('lease-reads', 'transfer')(
+    'keep the lease during a transfer if',
+    'truth',
+    'false',
+  ),
+
+  'snapshot-state': snapshotLine('save the state as of index', 'number', 'lastIncludedIndex', {
+    lastIncludedIndex: 'number',
+    lastApplied: 'number',
+  }),
+  'old-snapshot': snapshotLine(
+    'ignore the snapshot if',
+    'truth',
+    'lastIncludedIndex ≤ commitIndex',
+    {
+      lastIncludedIndex: 'number',
+      commitIndex: 'number',
+    },
+  ),
+  'keeps-entries': snapshotLine('keep the entries after the snapshot if', 'truth', 'hasLastEntry', {
+    hasLastEntry: 'truth',
+  }),
+  'loads-snapshot': snapshotLine('after a crash: load the snapshot’s state if', 'truth', 'true'),
+
+  duplicate: sessionLine('skip the command if', 'truth', 'sequence ≤ lastSequence', {
+    sequence: 'number',
+    lastSequence: 'number',
+  }),
+  'records-session': sessionLine('remember the number and the result if', 'truth', 'true', {
+    isLeader: 'truth',
+  }),
+  'snapshot-sessions': lineDefinerFor('sessions', 'snapshots')(
+    'put the sessions into snapshots if',
+    'truth',
+    'true',
+  ),
+
+  'counts-learners': learnerLine('count learners in majorities if', 'truth', 'false'),
+  'learner-election': learnerLine('a learner starts elections if', 'truth', 'false'),
+  'considers-vote': learnerLine('consider a RequestVote if', 'truth', 'true', {
+    isVoter: 'truth',
+    isCandidateVoter: 'truth',
+  }),
+
+  /** `changed` is the number of voters that are added or removed. */
+  'needs-joint': jointConsensusLine('go through a joint configuration if', 'truth', 'true', {
+    changed: 'number',
+  }),
+  'both-majorities': jointConsensusLine(
+    'old and new voters each need a majority if',
+    'truth',
+    'true',
+  ),
+  /** Both ways to change the voters use this line and the next. */
+  'outsider-counts': jointConsensusLine(
+    'a leader outside a set counts itself in it if',
+    'truth',
+    'false',
+  ),
+  'change-open': singleServerLine('refuse another change if', 'truth', 'isChanging', {
+    isChanging: 'truth',
+  }),
+  'small-change': singleServerLine('allow the change only if', 'truth', 'changed ≤ 1', {
+    changed: 'number',
+  }),
+  'ready-to-change': singleServerLine(
+    'start a change only if',
+    'truth',
+    'committedTerm = currentTerm',
+    commitTermScope,
+  ),
+} as const;

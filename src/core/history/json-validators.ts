@@ -1,0 +1,413 @@
+import type { ExpressionError } from '../edits/expression-error.js';
+import type { SimulationSettings } from '../simulation/settings.js';
+import { formatUntrustedName, findSimilarName } from './did-you-mean.js';
+
+/** Kinds of values that a path can require. */
+export type ExpectedValueKind =
+  | 'object'
+  | 'list'
+  | 'pair'
+  | 'text'
+  | 'command'
+  | 'number'
+  | 'whole-number'
+  | 'nothing'
+  | 'preset'
+  | 'capability'
+  | 'compatible'
+  | 'members'
+  | 'client'
+  | 'way-to-read'
+  | 'deed'
+  | 'branch'
+  | 'node'
+  | 'flag'
+  | 'mistake'
+  | 'agreement'
+  | 'node-or-leader'
+  // For expectations and lessons
+  | 'scenario'
+  | 'when'
+  | 'claim'
+  | 'leader'
+  | 'role'
+  | 'property'
+  | 'amount'
+  | 'nodes'
+  | 'page-part'
+  | 'goal';
+
+/** Line and column in a text, both counted from 1. */
+export interface LineAndColumn {
+  readonly line: number;
+  readonly column: number;
+}
+
+/** Common mistakes in JSON that was written by hand. */
+export type JsonSyntaxErrorKind =
+  | 'extra-comma'
+  | 'missing-comma'
+  /** Curly or single quotation marks. */
+  | 'quotes'
+  /** Punctuation from a Chinese or Japanese keyboard. */
+  | 'full-width'
+  /** A space that JSON does not know, as web pages and word processors write it. */
+  | 'space'
+  | 'comment'
+  /** The text ends before everything is closed. */
+  | 'unfinished';
+
+/**
+ * A problem with a file or link. Plain data, so that it can be translated. `path` names the place in the document, such
+ * as `branches[1].actions[3].command`. Sizes in bytes.
+ */
+export type ValidationProblem =
+  /** Not a run at all. */
+  | { readonly kind: 'not-a-run' }
+  | { readonly kind: 'no-version' }
+  /** Written by a later version in an unknown format. */
+  | { readonly kind: 'newer'; readonly version: number }
+  /** Not readable at all: a part is missing, or characters have changed. */
+  | { readonly kind: 'damaged' }
+  /** Not JSON from this place on. */
+  | ({ readonly kind: 'no-json'; readonly mistake?: JsonSyntaxErrorKind } & LineAndColumn)
+  | { readonly kind: 'too-large'; readonly most: number }
+  /** The browser's storage cannot keep the current run. Nothing was opened. */
+  | { readonly kind: 'no-room' }
+  /** The current run can no longer be opened from a file, for the reasons that follow. Nothing was opened. */
+  | { readonly kind: 'outgrown' }
+  | {
+      readonly kind: 'wrong';
+      readonly path: string;
+      readonly expected: ExpectedValueKind;
+      /** The known word that was probably meant. */
+      readonly nearest?: string;
+    }
+  /** A line of Figure 2 that was edited, and cannot be read. */
+  | {
+      readonly kind: 'line';
+      readonly path: string;
+      readonly slip: ExpressionError;
+      readonly nearest: string | null;
+    }
+  /** An unknown name; `nearest` is the one that was probably meant. */
+  | { readonly kind: 'unknown'; readonly path: string; readonly nearest: string | null }
+  | {
+      readonly kind: 'out-of-range';
+      readonly path: string;
+      readonly least: number;
+      readonly most: number;
+    }
+  | {
+      readonly kind: 'setting';
+      readonly path: string;
+      readonly setting: keyof SimulationSettings;
+      readonly least: number;
+      readonly most: number;
+    }
+  | {
+      readonly kind: 'too-many';
+      readonly path: string;
+      readonly of: 'items' | 'actions' | 'characters';
+      readonly count: number;
+      readonly most: number;
+    }
+  | { readonly kind: 'too-long'; readonly events: number; readonly most: number }
+  /** Too many events would have to be played before the opening time. */
+  | { readonly kind: 'too-far'; readonly most: number }
+  /** A file that should contain a recorded run, but does not. */
+  | {
+      readonly kind: 'no-trace';
+      readonly file: string;
+      readonly why: 'empty' | 'unknown' | 'packed' | 'damaged' | 'unanswered';
+    }
+  | {
+      readonly kind: 'too-many-servers';
+      readonly count: number;
+      readonly most: number;
+      /** The number of wrong steps, although they cannot be drawn, and the line of the worst one. */
+      readonly wrong: number;
+      readonly line: number | null;
+    }
+  /** Files that were open before a reload, but could not be kept in the tab. */
+  | { readonly kind: 'not-kept'; readonly files: string }
+  /** An address that returned nothing. */
+  | { readonly kind: 'not-fetched'; readonly address: string };
+
+/** The state that the validators of one document share. */
+export interface ValidationContext {
+  /** Collects the unknown fields. */
+  readonly ignored: IgnoredField[];
+  /** Set if several validators share an object. Each adds its fields, and the outermost one reports all others. */
+  readonly knownFields?: Set<string>;
+}
+
+/** Turns the value at a path into a `T`, or throws a `ValidationError`. */
+export type Validator<T> = (value: unknown, path: string, ctx: ValidationContext) => T;
+
+/** A field with an unknown name, which was ignored; `nearest` is the one that was probably meant. */
+export interface IgnoredField {
+  readonly path: string;
+  readonly nearest: string | null;
+}
+
+/** The value, with any ignored fields; or all problems, at least one. */
+export type ValidationResult<T> =
+  | { readonly ok: true; readonly value: T; readonly ignored?: readonly IgnoredField[] }
+  | { readonly ok: false; readonly problems: readonly ValidationProblem[] };
+
+/** Carries problems up to `tryValidate`. */
+class ValidationError extends Error {
+  readonly problems: readonly ValidationProblem[];
+
+  constructor(problems: readonly ValidationProblem[]) {
+    super(problems.map(({ kind }) => kind).join(', '));
+    this.problems = problems;
+  }
+}
+
+export function throwValidationProblems(...problems: readonly ValidationProblem[]): never {
+  throw new ValidationError(problems);
+}
+
+/** Reports an unexpected value, with the word that was probably meant. */
+export const throwUnexpectedValue = (
+  path: string,
+  expected: ExpectedValueKind,
+  nearest: string | null = null,
+): never =>
+  throwValidationProblems({ kind: 'wrong', path, expected, ...(nearest !== null && { nearest }) });
+
+/** The result of a validation with the fields that it ignored, or its problems. */
+export function tryValidate<T>(validate: (ctx: ValidationContext) => T): ValidationResult<T> {
+  const ignored: IgnoredField[] = [];
+  try {
+    const value = validate({ ignored });
+    return { ok: true, value, ...(ignored.length > 0 && { ignored }) };
+  } catch (error) {
+    if (error instanceof ValidationError) return { ok: false, problems: error.problems };
+    throw error;
+  }
+}
+
+const MAX_PROBLEMS = 20;
+
+/** Runs all validations, even after one fails, so that all problems are reported together. */
+function validateAll<T>(validations: readonly (() => T)[]): T[] {
+  const values: T[] = [];
+  const problems: ValidationProblem[] = [];
+  for (const validation of validations) {
+    if (problems.length >= MAX_PROBLEMS) break;
+    const result = tryValidate(validation);
+    if (result.ok) values.push(result.value);
+    else problems.push(...result.problems);
+  }
+  return problems.length === 0
+    ? values
+    : throwValidationProblems(...problems.slice(0, MAX_PROBLEMS));
+}
+
+export function childJsonPath(path: string, key: string | number): string {
+  if (typeof key === 'number') return `${path}[${key}]`;
+  return path === '' ? key : `${path}.${key}`;
+}
+
+/** An object's own value for a key. Inherited properties such as `constructor` don't count. */
+export function ownField(value: object, key: string): unknown {
+  return Object.hasOwn(value, key) ? (value as Record<string, unknown>)[key] : undefined;
+}
+
+export function isJsonObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** Rejects a number outside a range that includes both ends. */
+export function checkInRange(value: number, path: string, min: number, max: number): number {
+  return value >= min && value <= max
+    ? value
+    : throwValidationProblems({ kind: 'out-of-range', path, least: min, most: max });
+}
+
+export const numberRangeValidator =
+  (min: number, max: number): Validator<number> =>
+  (value, path, ctx) =>
+    checkInRange(numberValidator(value, path, ctx), path, min, max);
+
+export const integerRangeValidator =
+  (min: number, max: number): Validator<number> =>
+  (value, path) =>
+    Number.isSafeInteger(value)
+      ? checkInRange(value as number, path, min, max)
+      : throwUnexpectedValue(path, 'whole-number');
+
+export const numberValidator: Validator<number> = (value, path) =>
+  typeof value === 'number' ? value : throwUnexpectedValue(path, 'number');
+
+export const booleanValidator: Validator<boolean> = (value, path) =>
+  typeof value === 'boolean' ? value : throwUnexpectedValue(path, 'flag');
+
+export const numberPairValidator: Validator<readonly [number, number]> = (value, path, ctx) => {
+  if (!Array.isArray(value) || value.length !== 2) return throwUnexpectedValue(path, 'pair');
+  const [from, to] = validateAll(
+    value.map((one: unknown, i) => () => numberValidator(one, childJsonPath(path, i), ctx)),
+  );
+  return [from as number, to as number];
+};
+
+export const boundedStringValidator =
+  (max: number, expected: ExpectedValueKind = 'text'): Validator<string> =>
+  (value, path) => {
+    if (typeof value !== 'string') return throwUnexpectedValue(path, expected);
+    const count = value.length;
+    return count <= max
+      ? value
+      : throwValidationProblems({ kind: 'too-many', path, of: 'characters', count, most: max });
+  };
+
+export const enumValidator =
+  <T extends string>(words: readonly T[], expected: ExpectedValueKind): Validator<T> =>
+  (value, path) =>
+    words.find((word) => word === value) ??
+    throwUnexpectedValue(path, expected, nearestWord(value, words));
+
+/** The most similar of the longer words. Node names are too short to compare. */
+function nearestWord(value: unknown, words: readonly string[]): string | null {
+  return typeof value === 'string' && value.length > 3
+    ? findSimilarName(value, words, MIN_WORD_SIMILARITY)
+    : null;
+}
+
+/** Required similarity if only a few words are possible. */
+const MIN_WORD_SIMILARITY = 0.5;
+
+export const nullValidator: Validator<null> = (value, path) =>
+  value === null ? null : throwUnexpectedValue(path, 'nothing');
+
+export const nullableValidator =
+  <T>(validate: Validator<T>): Validator<T | null> =>
+  (value, path, ctx) =>
+    value === null ? null : validate(value, path, ctx);
+
+export const validatorWithDefault =
+  <T>(fallback: T, validate: Validator<T>): Validator<T> =>
+  (value, path, ctx) =>
+    value === undefined ? fallback : validate(value, path, ctx);
+
+export const listValidator =
+  <T>(max: number, validate: Validator<T>): Validator<readonly T[]> =>
+  (value, path, { ignored }) => {
+    if (!Array.isArray(value)) return throwUnexpectedValue(path, 'list');
+    const count = value.length;
+    if (count > max)
+      throwValidationProblems({ kind: 'too-many', path, of: 'items', count, most: max });
+    return validateAll(
+      value.map((item: unknown, i) => () => validate(item, childJsonPath(path, i), { ignored })),
+    );
+  };
+
+/** Validates an object in several parts. The outermost call then records the fields that no part knows. */
+function validateObjectParts<T>(
+  value: object,
+  path: string,
+  { ignored, knownFields }: ValidationContext,
+  parts: (ctx: Required<ValidationContext>) => readonly (() => T)[],
+): T[] {
+  if (knownFields !== undefined) return validateAll(parts({ ignored, knownFields }));
+  const known = new Set<string>();
+  const result = tryValidate(() => validateAll(parts({ ignored, knownFields: known })));
+  const unknownFields = findUnknownFields(value, path, known);
+  if (result.ok) {
+    for (const one of unknownFields) ignored.push(one);
+    return result.value;
+  }
+  // An unknown name may stand for the missing one.
+  const unknown = unknownFields
+    .slice(0, MAX_PROBLEMS)
+    .map((one) => ({ kind: 'unknown', ...one }) as const);
+  return throwValidationProblems(...result.problems, ...unknown);
+}
+
+function findUnknownFields(
+  value: object,
+  path: string,
+  known: ReadonlySet<string>,
+): readonly IgnoredField[] {
+  const names = Object.keys(value).filter((name) => !known.has(name));
+  const absent = [...known].filter((name) => !Object.hasOwn(value, name));
+  // One unknown and one missing name probably belong together.
+  const missing = names.length === 1 && absent.length === 1 ? absent[0] : undefined;
+  return names.map((name, i) => ({
+    path: childJsonPath(path, formatUntrustedName(name)),
+    // A file can have thousands, and nobody reads more of them.
+    nearest: missing ?? (i < MAX_PROBLEMS ? findSimilarName(name, absent) : null),
+  }));
+}
+
+/** An object with these required fields. */
+export const objectValidator =
+  <T extends object>(validators: { readonly [Key in keyof T]: Validator<T[Key]> }): Validator<T> =>
+  (value, path, ctx) => {
+    if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
+    const fields = validateObjectParts(value, path, ctx, ({ ignored, knownFields }) =>
+      Object.keys(validators).map((key) => {
+        knownFields.add(key);
+        return () =>
+          [
+            key,
+            validators[key as keyof T](ownField(value, key), childJsonPath(path, key), { ignored }),
+          ] as const;
+      }),
+    );
+    return Object.fromEntries(fields) as T;
+  };
+
+/** Combines two validators of one object. */
+export const mergeValidators =
+  <A extends object, B extends object>(
+    first: Validator<A>,
+    second: Validator<B>,
+  ): Validator<A & B> =>
+  (value, path, ctx) => {
+    if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
+    const parts = validateObjectParts<object>(value, path, ctx, (shared) => [
+      () => first(value, path, shared),
+      () => second(value, path, shared),
+    ]);
+    return Object.assign({}, ...parts) as A & B;
+  };
+
+/** An object with optional fields. */
+export const optionalFieldsValidator =
+  <T extends object>(validators: { readonly [Key in keyof T]: Validator<T[Key]> }): Validator<
+    Partial<T>
+  > =>
+  (value, path, ctx) => {
+    const optional = Object.entries<Validator<unknown>>(validators).map(
+      ([key, validate]) => [key, validatorWithDefault(undefined, validate)] as const,
+    );
+    const fields = Object.entries(objectValidator(Object.fromEntries(optional))(value, path, ctx));
+    return Object.fromEntries(fields.filter(([, one]) => one !== undefined)) as Partial<T>;
+  };
+
+/**
+ * Chooses a validator by the object's content. If `choose` rejects it, the possible fields are unknown, so those of all
+ * validators are accepted.
+ */
+export const unionValidator =
+  <T extends object>(
+    validators: Readonly<Record<string, Validator<T>>>,
+    choose: Validator<string>,
+  ): Validator<T> =>
+  (value, path, ctx) => {
+    if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
+    const [result] = validateObjectParts(value, path, ctx, (shared) => [
+      () => {
+        const chosen = tryValidate(({ ignored }) => choose(value, path, { ...shared, ignored }));
+        if (chosen.ok) return (validators[chosen.value] as Validator<T>)(value, path, shared);
+        for (const validator of Object.values(validators))
+          tryValidate(({ ignored }) => validator(value, path, { ...shared, ignored }));
+        return throwValidationProblems(...chosen.problems);
+      },
+    ]);
+    return result as T;
+  };

@@ -1,0 +1,248 @@
+import { parseKvCommand } from '../kv/command.js';
+import { isBugInFileVersion1 } from '../edits/bugs.js';
+import { withRequiredCapabilities } from '../raft/capabilities.js';
+import type { SimulationCommand, TimedCommand } from '../simulation/command.js';
+import { DEFAULT_SETTINGS, SETTING_LIMITS } from '../simulation/settings.js';
+import type { Origin } from '../simulation/world.js';
+import {
+  RUN_FILE_LIMITS,
+  commandsAndViewSchemaFor,
+  checkEventLimit,
+  originSchema,
+  RUN_FILE_DEFAULTS,
+  type SavedPlaybackPosition,
+} from './run-schema.js';
+import {
+  tryValidate,
+  ownField,
+  isJsonObject,
+  objectValidator,
+  throwValidationProblems,
+  mergeValidators,
+  childJsonPath,
+  integerRangeValidator,
+  checkInRange,
+  throwUnexpectedValue,
+  type ValidationResult,
+  type Validator,
+} from './json-validators.js';
+import type { BranchData, RunData } from './run.js';
+
+export type { SavedPlaybackPosition };
+
+/** A saved run with its view. */
+export interface RunWithSavedView {
+  readonly run: RunData;
+  readonly view: SavedPlaybackPosition;
+}
+
+/** The first release's file format. A file without anything newer is written in it, so that release can open it. */
+export const FIRST_RUN_FILE_VERSION = 1;
+
+/** The latest file format. */
+export const RUN_FILE_VERSION = 2;
+
+/** The fields that differ from the defaults. */
+function withoutDefaults<T extends object>(
+  defaults: { readonly [Key in keyof T]?: unknown },
+  fields: T,
+): Partial<T> {
+  const differs = ([key, value]: [string, unknown]) =>
+    JSON.stringify(value) !== JSON.stringify(defaults[key as keyof T]);
+  return Object.fromEntries(Object.entries(fields).filter(differs)) as Partial<T>;
+}
+
+/**
+ * A run as JSON that people can read and write (docs/run-file.md). Defaults are left out, and the time of the view has
+ * a precision of 0.001 ms.
+ */
+export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object {
+  const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(run.origin);
+  const branches = run.branches.map(({ actions, ...branch }) =>
+    withoutDefaults(RUN_FILE_DEFAULTS.branch, {
+      ...branch,
+      actions: actions.map(({ after, timed }) => ({ after, ...flattenTimedCommand(timed) })),
+    }),
+  );
+  // Rounded down, so that no event is skipped. The small addition keeps rounded values stable.
+  const time = Math.floor(view.time * 1000 + 1e-6) / 1000;
+  const rest = withoutDefaults(
+    { edits: {}, cluster: {}, agenda: [], branches: [{}], view: {} },
+    {
+      edits,
+      cluster,
+      agenda: agenda.map(flattenTimedCommand),
+      branches,
+      view: withoutDefaults(RUN_FILE_DEFAULTS.view, { ...view, time }),
+    },
+  );
+  return {
+    raftarium: needsVersion2(run) ? RUN_FILE_VERSION : FIRST_RUN_FILE_VERSION,
+    seed,
+    ...rest,
+  };
+}
+
+/** True if a run uses anything that the first release does not know, and would ignore or play differently. */
+function needsVersion2({ origin, branches }: RunData): boolean {
+  const { edits = {}, settings = {}, disks = [], agenda = [] } = origin;
+  const actions = branches.flatMap((branch) => branch.actions.map(({ timed }) => timed));
+  return (
+    clusterNeedsVersion2(origin) ||
+    Object.keys(edits).length > 0 ||
+    'snapshotAfter' in settings ||
+    disks.some(({ log }) => log.some(isAddCommand)) ||
+    [...agenda, ...actions].some(({ command }) => commandNeedsVersion2(command))
+  );
+}
+
+const clusterNeedsVersion2 = ({
+  capabilities = [],
+  members,
+}: Pick<Origin, 'capabilities' | 'members'>) => capabilities.length > 0 || members !== undefined;
+
+function isAddCommand({ command }: { readonly command: string }): boolean {
+  const parsed = parseKvCommand(command);
+  return parsed.ok && parsed.command.do === 'ADD';
+}
+
+function commandNeedsVersion2(command: SimulationCommand): boolean {
+  if (command.do === 'cluster') return clusterNeedsVersion2(command);
+  if (command.do === 'mistake')
+    return command.mistake !== null && !isBugInFileVersion1(command.mistake);
+  if (command.do === 'configure') return 'snapshotAfter' in command.settings;
+  if (command.do === 'request')
+    return (command.read ?? command.client) !== undefined || isAddCommand(command);
+  return ['edit', 'transfer', 'compact', 'reconfigure'].includes(command.do);
+}
+
+const flattenTimedCommand = ({ at, command }: TimedCommand) => ({ at, ...command });
+
+/** The starting point without default values. */
+function canonicalOrigin({
+  seed,
+  nodes = 3,
+  preset = 'figure-2',
+  capabilities = [],
+  members,
+  edits = {},
+  settings,
+  disks = [],
+  agenda = [],
+}: Origin): Origin {
+  const changed = withoutDefaults(DEFAULT_SETTINGS, { ...DEFAULT_SETTINGS, ...settings });
+  const rest: Omit<Origin, 'seed'> = {
+    nodes,
+    preset,
+    capabilities: withRequiredCapabilities(capabilities),
+    ...(members !== undefined && { members }),
+    edits,
+    settings: changed,
+    disks,
+    agenda,
+  };
+  return {
+    seed,
+    ...withoutDefaults({ ...RUN_FILE_DEFAULTS.cluster, edits: {}, agenda: [] }, rest),
+  };
+}
+
+/**
+ * Reads a run that `toRunFileJson` or a person wrote. Checks every field, and that the branches fit together. Never
+ * throws.
+ */
+export function parseRunDocument(value: unknown): ValidationResult<RunWithSavedView> {
+  return tryValidate((ctx) => runDocumentSchema(value, '', ctx));
+}
+
+const versionSchema = objectValidator({ raftarium: integerRangeValidator(1, RUN_FILE_VERSION) });
+
+/** The same as a `Validator`, for files that contain a run. */
+export const runDocumentSchema: Validator<RunWithSavedView> = (value, path, ctx) => {
+  checkRunFileVersion(value);
+  const validate = mergeValidators(
+    versionSchema,
+    mergeValidators(originSchema, commandsAndViewSchemaFor(maxClusterSizeIn(value))),
+  );
+  const { seed, edits, cluster, agenda, branches, view } = validate(value, path, ctx);
+  checkBranches(branches);
+  checkView(view, branches);
+  return { run: { origin: canonicalOrigin({ seed, edits, ...cluster, agenda }), branches }, view };
+};
+
+/** Rejects anything that is not a run, or has a newer version. */
+export function checkRunFileVersion(value: unknown): asserts value is object {
+  const version = isJsonObject(value) ? ownField(value, 'raftarium') : null;
+  if (!Number.isSafeInteger(version) || (version as number) < 1)
+    throwValidationProblems({ kind: 'not-a-run' });
+  if ((version as number) > RUN_FILE_VERSION)
+    throwValidationProblems({ kind: 'newer', version: version as number });
+}
+
+/** The largest cluster in a run, at its start or after a command. The maximum if that cannot be determined. */
+export function maxClusterSizeIn(value: object): number {
+  const cluster = ownField(value, 'cluster') ?? {};
+  const first = isJsonObject(cluster)
+    ? (ownField(cluster, 'nodes') ?? RUN_FILE_DEFAULTS.cluster.nodes)
+    : null;
+  const branches = asArray(ownField(value, 'branches'));
+  const commands = [value, ...branches].flatMap((item) =>
+    ['agenda', 'actions'].flatMap((key) =>
+      isJsonObject(item) ? asArray(ownField(item, key)) : [],
+    ),
+  );
+  const sizes = commands.map((item) =>
+    isJsonObject(item) && ownField(item, 'do') === 'cluster' ? Number(ownField(item, 'nodes')) : 0,
+  );
+  const [min, max] = SETTING_LIMITS.nodes;
+  const initial = typeof first === 'number' && first >= min ? first : max;
+  return Math.min(Math.max(initial, ...sizes.filter(Number.isFinite)), max);
+}
+
+const asArray = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+/** Rejects branches that cannot belong to one run. */
+function checkBranches(branches: readonly BranchData[]): void {
+  if (branches.length === 0)
+    throwValidationProblems({ kind: 'wrong', path: 'branches', expected: 'branch' });
+  branches.forEach((branch, i) => {
+    const path = childJsonPath('branches', i);
+    if (i > 0) checkInRange(branch.parent ?? -1, childJsonPath(path, 'parent'), 0, i - 1);
+    else if (branch.parent !== null) throwUnexpectedValue(childJsonPath(path, 'parent'), 'nothing');
+    const shared = branch.parent === null ? 0 : (branches[branch.parent]?.events ?? 0);
+    checkInRange(branch.fork, childJsonPath(path, 'fork'), 0, shared);
+    checkEventOrder(branch, path);
+  });
+  checkEventLimit(sum(branches.map(({ events, fork }) => events - fork)));
+  const count = sum(branches.map(({ actions }) => actions.length));
+  const max = RUN_FILE_LIMITS.actions;
+  if (count > max)
+    throwValidationProblems({
+      kind: 'too-many',
+      path: 'branches',
+      of: 'actions',
+      count,
+      most: max,
+    });
+}
+
+/** Rejects a branch whose events are out of order: shared events first, then its actions with one event each. */
+function checkEventOrder({ fork, actions, events }: BranchData, path: string): void {
+  let min = fork;
+  actions.forEach(({ after }, i) => {
+    const afterPath = childJsonPath(childJsonPath(childJsonPath(path, 'actions'), i), 'after');
+    min = 1 + checkInRange(after, afterPath, min, RUN_FILE_LIMITS.events);
+  });
+  checkInRange(events, childJsonPath(path, 'events'), min, RUN_FILE_LIMITS.events);
+}
+
+/** Rejects a view of something that is not in the run. */
+function checkView(
+  { branch, events }: SavedPlaybackPosition,
+  branches: readonly BranchData[],
+): void {
+  checkInRange(branch, 'view.branch', 0, branches.length - 1);
+  checkInRange(events, 'view.events', 0, branches[branch]?.events ?? 0);
+}
+
+const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);

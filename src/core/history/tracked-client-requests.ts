@@ -1,0 +1,170 @@
+import type { ClientIdAndSequence } from '../raft/log.js';
+import type { NodeId } from '../raft/node.js';
+import { chooseReadMode } from '../server/read-modes.js';
+import { findClientSession } from '../server/state-machine-state.js';
+import type { ClientReply, ClientRequest } from '../server/raft-server.js';
+import {
+  EXCHANGE_TIMEOUT_MS,
+  CLIENT_SENDER_ID,
+  type ExchangeFailure,
+} from '../simulation/exchange.js';
+import { rulesOf, type World } from '../simulation/world.js';
+import type { Moment, TimedFact } from './moment.js';
+import { TIMELINE_MARK_KINDS } from './fact-traits.js';
+
+/** A client of the cluster, with its request and the result so far. */
+export interface TrackedClientRequest {
+  /** Counted from 0, in order of arrival. */
+  readonly number: number;
+  readonly call: number;
+  readonly node: NodeId;
+  readonly command: string;
+  readonly askedAt: number;
+  /** Number of attempts at this request. */
+  readonly tries: number;
+  /** Its own name and number, in a cluster with sessions. */
+  readonly session?: ClientIdAndSequence;
+  /** Set for a read that needs no log entry. */
+  readonly skipsLog?: true;
+  /** Null while it waits. */
+  readonly end: TrackedClientResult | null;
+}
+
+/** The end of a call, with its time in ms. */
+export interface TrackedClientResult {
+  readonly at: number;
+  readonly answer: 'done' | ErrorReply | { readonly failure: ExchangeFailure };
+  /** The state machine's result, after a success. */
+  readonly result?: string | null;
+}
+
+type ErrorReply = Exclude<ClientReply, { index: number }>;
+
+/** In simulated time, which is shown slowed down. */
+const VISIBLE_AFTER_REPLY_MS = 150;
+/** Time in ms within which the same request after a failure counts as the same client. */
+const RETRY_WINDOW_MS = 1500;
+
+/**
+ * The clients at each node, in order of arrival: those that wait, and those that finished in the last `visibleMs`.
+ * Derived from open calls and recent events, so that a moment always shows the same clients.
+ */
+export function visibleClientRequests(
+  { world, feed, answers, timeline }: Moment,
+  visibleMs: number = VISIBLE_AFTER_REPLY_MS,
+): readonly TrackedClientRequest[] {
+  const calls = world.exchanges.filter(({ from }) => from === CLIENT_SENDER_ID);
+  const open = new Set(calls.map(({ id }) => id));
+  const since = calls.reduce(
+    (first, { sentAt }) => Math.min(first, sentAt),
+    world.time - EXCHANGE_TIMEOUT_MS - RETRY_WINDOW_MS,
+  );
+  const facts = factsSince(feed, since);
+  const recentRequests = facts.filter(({ fact }) => fact.kind === 'client-asked').length;
+  const earlierRequests =
+    (timeline.marks[TIMELINE_MARK_KINDS.indexOf('request')]?.length ?? recentRequests) -
+    recentRequests;
+  const all = [...facts, ...factsSince(answers, since)].toSorted((a, b) => a.event - b.event);
+  return buildClientCalls(all, earlierRequests, world)
+    .map((client) => ({ ...client, end: open.has(client.call) ? null : resultOf(client) }))
+    .filter(({ end }) => end === null || world.time - end.at < visibleMs);
+}
+
+/** Events of the current cluster since a time, oldest first. */
+function factsSince(feed: Moment['feed'], since: number): readonly TimedFact[] {
+  let first = feed.length + 1;
+  while (first > 1 && feed.at(first - 1).at >= since) {
+    if (feed.at(first - 1).fact.kind === 'cluster-begun') break;
+    first--;
+  }
+  return feed.slice(first);
+}
+
+/** The calls in these facts, numbered after the earlier ones. */
+function buildClientCalls(
+  facts: readonly TimedFact[],
+  earlierRequests: number,
+  world: World,
+): readonly TrackedClientRequest[] {
+  const rules = rulesOf(world);
+  const clients = new Map<number, TrackedClientRequest>();
+  /** The latest attempt with each name and number. */
+  const bySession = new Map<string, TrackedClientRequest>();
+  /** The client that failed last with each command. */
+  const lastFailedByCommand = new Map<string, TrackedClientRequest>();
+  let number = earlierRequests;
+  for (const { at, fact } of facts) {
+    if (fact.kind === 'client-asked') {
+      const { call, node, command, read } = fact;
+      const session = rules.hasSessions() ? sessionIn(fact) : null;
+      const key = session && `${session.sequence} ${session.client}`;
+      const lastFailed = lastFailedByCommand.get(command);
+      const isRetry = lastFailed?.end && at - lastFailed.end.at <= RETRY_WINDOW_MS;
+      const previous = key === null ? (isRetry ? lastFailed : undefined) : bySession.get(key);
+      if (previous !== undefined) clients.delete(previous.call);
+      lastFailedByCommand.delete(command);
+      const client: TrackedClientRequest = {
+        number: previous?.number ?? number,
+        call,
+        node,
+        command,
+        askedAt: at,
+        tries: 1 + (previous?.tries ?? 0),
+        end: null,
+        ...(session && { session }),
+        ...(chooseReadMode(command, read, rules) !== 'log' && { skipsLog: true }),
+      };
+      clients.set(call, client);
+      if (key !== null) bySession.set(key, client);
+      number++;
+    } else if (fact.kind === 'client-answered') {
+      const { call, answer } = fact;
+      const client = clients.get(call);
+      if (client?.end !== null) continue;
+      const end: TrackedClientResult =
+        'index' in answer ? { at, answer: 'done', result: answer.result } : { at, answer: answer };
+      clients.set(call, { ...client, end });
+      if (end.answer !== 'done') lastFailedByCommand.set(client.command, { ...client, end });
+    }
+  }
+  return [...clients.values()];
+}
+
+const sessionIn = ({ client, sequence }: ClientRequest): ClientIdAndSequence | null =>
+  client === undefined || sequence === undefined ? null : { client, sequence };
+
+/** The numbered requests to the current cluster since a time in ms, oldest first. */
+export function sessionRequestsSince(
+  { feed }: Moment,
+  since: number,
+): readonly (ClientIdAndSequence & { readonly command: string })[] {
+  return factsSince(feed, since).flatMap(({ fact }) => {
+    if (fact.kind !== 'client-asked') return [];
+    const session = sessionIn(fact);
+    return session === null ? [] : { ...session, command: fact.command };
+  });
+}
+
+/**
+ * The name and number for a user's next command. A client has one open command at a time (D§6.3), so this is the first
+ * that neither waits nor has scripted commands to come.
+ */
+export function nextClientSequence(moment: Moment): ClientIdAndSequence {
+  const { agenda, servers } = moment.world;
+  const busy = new Set([
+    ...visibleClientRequests(moment, 0).map(({ session }) => session?.client),
+    ...agenda.map(({ command }) => (command.do === 'request' ? command.client : undefined)),
+  ]);
+  let free = 1;
+  while (busy.has(`C${free}`)) free++;
+  const client = `C${free}`;
+  // Real servers also remember requests from before the page was attached.
+  const used = [
+    ...sessionRequestsSince(moment, 0).filter((request) => request.client === client),
+    ...servers.flatMap(({ sessions }) => findClientSession(sessions, client) ?? []),
+  ];
+  return { client, sequence: 1 + used.reduce((max, { sequence }) => Math.max(max, sequence), 0) };
+}
+
+const resultOf = ({ end, askedAt }: TrackedClientRequest): TrackedClientResult =>
+  end ?? { at: askedAt, answer: 'done' };

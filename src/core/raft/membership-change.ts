@@ -1,0 +1,216 @@
+import { stepDown } from './check-quorum.js';
+import { advanceCommitIndex } from './commit.js';
+import {
+  formatConfiguration,
+  isJointConfiguration,
+  membersOf,
+  newestVoterSet,
+  type Configuration,
+  type TargetMembers,
+} from './configuration.js';
+import { updateLeaderCapabilityState } from './follower-contact.js';
+import type { MembershipChangeRefusal } from './capability-facts.js';
+import { replicateNewEntry } from './leader.js';
+import type { RaftInput } from './messages.js';
+import {
+  configurationOf,
+  hasFixedMembers,
+  termAt,
+  type LogIndexByNode,
+  type NodeId,
+  type RaftNode,
+} from './node.js';
+import { canLead, followersOf } from './quorum.js';
+import type { Rules } from './rules.js';
+import type { StepContext } from './step-context.js';
+
+/** D§4.2.1: the number of rounds of replication after which a leader gives up on new servers. */
+const MAX_CATCH_UP_ROUNDS = 10;
+
+const without = (ids: readonly NodeId[], others: readonly NodeId[]) =>
+  ids.filter((id) => !others.includes(id));
+
+/** The number of servers that are in only one of two sets. */
+const countDifferences = (a: readonly NodeId[], b: readonly NodeId[]) =>
+  without(a, b).length + without(b, a).length;
+
+const isConfigurationCommitted = ({ log, commitIndex }: RaftNode) =>
+  (log.configured?.index ?? 0) <= commitIndex;
+
+/** True from the start of a change until the node knows that its last entry is committed. */
+export function isChangingMembers(node: RaftNode): boolean {
+  const isCatchingUp = node.leadership?.beyond?.catchUp !== undefined;
+  return (
+    isCatchingUp || !isConfigurationCommitted(node) || isJointConfiguration(configurationOf(node))
+  );
+}
+
+/** The reason why a node cannot start a change now; null if it can. */
+export function whyCannotChangeMembers(
+  node: RaftNode,
+  { voters, learners }: TargetMembers,
+  rules: Rules,
+): MembershipChangeRefusal | null {
+  const { leadership, log, commitIndex, currentTerm } = node;
+  const configuration = configurationOf(node);
+  const changed = countDifferences(newestVoterSet(configuration), voters);
+  const allMembers = [...voters, ...learners];
+  if (leadership === null) return 'not-leader';
+  if (voters.length === 0) return 'no-voters';
+  if (new Set(allMembers).size < allMembers.length) return 'named-twice';
+  if (learners.length > 0 && !rules.hasLearners()) return 'no-learners';
+  if (changed > 0 && rules.changesVoters() === null) return 'fixed-voters';
+  if (leadership.beyond?.transfer != null) return 'transferring';
+  if (rules.isChangeInProgress(isChangingMembers(node))) return 'under-way';
+  if (changed + countDifferences(configuration.learners, learners) === 0) return 'unchanged';
+  if (rules.changesVoters() !== 'single') return null;
+  if (!rules.isSmallChange(changed)) return 'too-many';
+  return rules.isReadyToChange(termAt(log, commitIndex), currentTerm) ? null : 'no-commit-in-term';
+}
+
+/** §6: starts a change of members. New voters first catch up as learners, if the cluster has those (D§4.2.1). */
+export function startMembershipChange(
+  ctx: StepContext,
+  input: Extract<RaftInput, { kind: 'reconfigure' }>,
+): void {
+  const { node, rules, time } = ctx;
+  const { members, catchUp = true } = input;
+  const reason = whyCannotChangeMembers(node, members, rules);
+  if (reason !== null) {
+    ctx.emit({ kind: 'configuration-refused', rule: 'members', node: node.id, reason });
+    return;
+  }
+  const configuration = configurationOf(node);
+  const learners = without(members.voters, newestVoterSet(configuration));
+  if (learners.length === 0 || !catchUp || !rules.hasLearners()) {
+    appendMembersChange(ctx, members);
+    return;
+  }
+  ctx.emit({ kind: 'catch-up-started', rule: 'learners', node: node.id, learners });
+  const newLearners = without(learners, configuration.learners);
+  if (newLearners.length > 0) {
+    const allLearners = [...configuration.learners, ...newLearners];
+    appendConfiguration(ctx, { ...members, voters: configuration.voters, learners: allLearners });
+  }
+  const upTo = ctx.node.log.length;
+  updateLeaderCapabilityState(ctx, {
+    catchUp: { members, learners, round: 1, since: time.now, upTo },
+  });
+}
+
+function appendMembersChange(ctx: StepContext, members: TargetMembers): void {
+  const { node, rules } = ctx;
+  const oldVoters = newestVoterSet(configurationOf(node));
+  const changed = countDifferences(oldVoters, members.voters);
+  const needsJoint = changed > 0 && rules.changesVoters() === 'joint' && rules.needsJoint(changed);
+  appendConfiguration(ctx, {
+    ...members,
+    voters: needsJoint ? [oldVoters, members.voters] : [members.voters],
+  });
+}
+
+/** D§4.1: the leader uses a configuration as soon as it is in its log. */
+function appendConfiguration(ctx: StepContext, target: Configuration): void {
+  const node = ctx.editNode();
+  const { leadership, currentTerm: term } = node;
+  if (leadership === null) return;
+  const before = configurationOf(node);
+  const addresses = Object.entries({ ...before.addresses, ...target.addresses }).filter(([id]) =>
+    membersOf(target).includes(id),
+  );
+  const configuration: Configuration = {
+    voters: target.voters.map((set) => set.toSorted()),
+    learners: target.learners.toSorted(),
+    ...(addresses.length > 0 && { addresses: Object.fromEntries(addresses) }),
+  };
+  node.log = node.log.append({ term, command: formatConfiguration(configuration), configuration });
+  // New servers usually have empty logs, so the leader starts at the beginning.
+  const forFollowers = (indexes: LogIndexByNode, initial: number): LogIndexByNode =>
+    Object.fromEntries(followersOf(node).map((id) => [id, indexes[id] ?? initial]));
+  node.leadership = {
+    ...leadership,
+    nextIndex: forFollowers(leadership.nextIndex, 1),
+    matchIndex: forFollowers(leadership.matchIndex, 0),
+  };
+  // New voters get a whole election timeout to reply before CheckQuorum misses them.
+  updateLeaderCapabilityState(ctx, { since: ctx.time.now });
+  replicateNewEntry(ctx, 'members');
+  emitConfigured(ctx, before, 'appended');
+  advanceCommitIndex(ctx);
+}
+
+function emitConfigured(
+  ctx: StepContext,
+  before: Configuration,
+  how: 'appended' | 'received' | 'fell-back',
+): void {
+  const { node } = ctx;
+  const [index, configuration] = [node.log.configured?.index ?? 0, configurationOf(node)];
+  const common = { rule: 'members', node: node.id } as const;
+  ctx.emit({ kind: 'configured', ...common, how, index, configuration, before });
+}
+
+/** A leader takes the next step of a change once the previous one is committed, even if another leader began it. */
+export function continueMembershipChange(ctx: StepContext): void {
+  continueCatchUp(ctx);
+  const configuration = configurationOf(ctx.node);
+  if (isJointConfiguration(configuration) && isConfigurationCommitted(ctx.node)) {
+    appendConfiguration(ctx, { ...configuration, voters: [newestVoterSet(configuration)] });
+  }
+  const { node, rules } = ctx;
+  if (canLead(node, rules)) return;
+  ctx.emit({ kind: 'stepped-down', rule: 'members', node: node.id, term: node.currentTerm });
+  stepDown(ctx);
+}
+
+/** D§4.2.1: a round replicates the entries that existed at its start. A short round shows that few are left. */
+function continueCatchUp(ctx: StepContext): void {
+  const { node, time } = ctx;
+  const { leadership } = node;
+  if (leadership?.beyond?.catchUp === undefined) return;
+  const { catchUp, ...beyond } = leadership.beyond;
+  const { members, learners, round, since, upTo } = catchUp;
+  const [, timeout] = ctx.electionTimeouts();
+  const behind = learners.filter((id) => (leadership.matchIndex[id] ?? 0) < upTo);
+  const silent = behind.filter(
+    (id) =>
+      time.now - Math.max(since, beyond.heardAt[id] ?? since) >= MAX_CATCH_UP_ROUNDS * timeout,
+  );
+  const isRoundOver =
+    behind.length === 0 && isConfigurationCommitted(node) && beyond.transfer === null;
+  if (!isRoundOver && silent.length === 0) return;
+  const isCaughtUp = isRoundOver && time.now - since < timeout;
+  if (isRoundOver && !isCaughtUp && round < MAX_CATCH_UP_ROUNDS) {
+    const nextRound = { round: round + 1, since: time.now, upTo: node.log.length };
+    updateLeaderCapabilityState(ctx, { catchUp: { ...catchUp, ...nextRound } });
+    return;
+  }
+  ctx.editNode().leadership = { ...leadership, beyond };
+  const common = { rule: 'learners', node: node.id, rounds: round } as const;
+  if (isCaughtUp) {
+    ctx.emit({ kind: 'caught-up', ...common, learners });
+    appendMembersChange(ctx, members);
+  } else if (isRoundOver)
+    ctx.emit({ kind: 'catch-up-failed', ...common, reason: 'too-slow', learners });
+  else ctx.emit({ kind: 'catch-up-failed', ...common, reason: 'silent', learners: silent });
+}
+
+/** D§4.1: a follower uses the latest configuration in its log, also after entries were deleted. */
+export function adoptLoggedConfiguration(ctx: StepContext, oldNode: RaftNode): void {
+  const { node, rules } = ctx;
+  if (hasFixedMembers(oldNode) && hasFixedMembers(node)) return;
+  const [before, configuration] = [configurationOf(oldNode), configurationOf(node)];
+  if (
+    node.log.configured !== oldNode.log.configured &&
+    formatConfiguration(configuration) !== formatConfiguration(before)
+  ) {
+    const isRollback =
+      formatConfiguration(configurationOf(oldNode, node.log.configured?.index ?? 0)) ===
+      formatConfiguration(configuration);
+    emitConfigured(ctx, before, isRollback ? 'fell-back' : 'received');
+  }
+  if (canLead(node, rules) === (node.electionTimer !== null)) return;
+  const follower = ctx.editNode();
+  follower.electionTimer = follower.electionTimer === null ? ctx.newElectionTimer() : null;
+  follower.candidacy = null;
+}

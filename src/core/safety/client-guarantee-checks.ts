@@ -1,0 +1,138 @@
+import { parseKvCommand } from '../kv/command.js';
+import { getKvValue } from '../kv/machine.js';
+import { findClientSession } from '../server/state-machine-state.js';
+import type { Fact } from '../simulation/facts.js';
+import {
+  withViolation,
+  COMPACTED_ENTRY_PLACEHOLDER,
+  type ClientGuaranteeState,
+  type SafetyCheckerState,
+  type SafetyCheckedCluster,
+  type SafetyCheckedServer,
+} from './safety-state.js';
+
+const withClientHistory = (
+  safety: SafetyCheckerState,
+  part: Partial<ClientGuaranteeState>,
+): SafetyCheckerState => ({
+  ...safety,
+  clients: { ...safety.clients, ...part },
+});
+
+/**
+ * With snapshots and sessions, the same entries no longer imply the same state, so the states are compared too.
+ * `before` is the safety state from before the server applied its latest entries.
+ */
+export function checkSameKvState(
+  safety: SafetyCheckerState,
+  before: SafetyCheckerState,
+  server: SafetyCheckedServer,
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
+  const {
+    node: { id, lastApplied: index },
+    machine,
+  } = server;
+  if (machine === undefined || index > safety.applied.length) return safety;
+  const first = safety.applied.at(index);
+  if (first === COMPACTED_ENTRY_PLACEHOLDER) return safety;
+  if (index > before.applied.length) {
+    const state = { ...safety, applied: safety.applied.with(index, { ...first, machine }) };
+    return checkExactlyOnce(state, before.applied.length + 1, server, world);
+  }
+  const firstMachine = first.machine ?? machine;
+  // After another violation, different states are to be expected.
+  if (firstMachine === machine || safety.violations.length > 0) return safety;
+  const key = [...Object.keys(firstMachine), ...Object.keys(machine)].find(
+    (key) => getKvValue(firstMachine, key) !== getKvValue(machine, key),
+  );
+  if (key === undefined) return safety;
+  const differs = {
+    key,
+    values: [getKvValue(firstMachine, key), getKvValue(machine, key)],
+  } as const;
+  return withViolation(
+    safety,
+    world,
+    'state-machine-safety',
+    [first.node, id],
+    first.entry.term,
+    index,
+    {
+      differs,
+    },
+  );
+}
+
+/** D§6.3: a retry is not executed again. If it is, the server's session names its index. */
+function checkExactlyOnce(
+  safety: SafetyCheckerState,
+  from: number,
+  { node, sessions = {} }: SafetyCheckedServer,
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
+  return safety.applied.slice(from).reduce((state, { entry: { term, session } }, i) => {
+    if (session === undefined) return state;
+    const [{ client, sequence }, index] = [session, from + i];
+    const last = state.clients.numbers.get(client);
+    if (last === undefined || sequence > last.sequence) {
+      return withClientHistory(state, {
+        numbers: new Map(state.clients.numbers).set(client, { sequence, index }),
+      });
+    }
+    if (sequence < last.sequence || findClientSession(sessions, client)?.index !== index)
+      return state;
+    const nodes = [state.applied.at(last.index).node, node.id];
+    return withViolation(state, world, 'exactly-once', nodes, term, index, { first: last.index });
+  }, safety);
+}
+
+/** D§6.4: a read is at least as new as every reply that was given before it began. */
+export function checkFreshReads(
+  safety: SafetyCheckerState,
+  fact: Fact,
+  world: SafetyCheckedCluster,
+): SafetyCheckerState {
+  const { newest, reads } = safety.clients;
+  if (fact.kind === 'client-asked') {
+    // A local read may be stale, and a retry gets its first reply.
+    const mustBeFresh =
+      accessedKey(fact.command, 'read') !== null &&
+      fact.read !== 'local' &&
+      fact.client === undefined;
+    return mustBeFresh
+      ? withClientHistory(safety, { reads: [...reads, { ...newest, call: fact.call }] })
+      : safety;
+  }
+  if (fact.kind !== 'client-answered') return safety;
+  const { call, node, command, answer } = fact;
+  const read = reads.find((candidate) => candidate.call === call);
+  const state = withClientHistory(safety, {
+    reads: reads.filter((candidate) => candidate !== read),
+    newest:
+      'index' in answer && answer.index > newest.index ? { index: answer.index, node } : newest,
+  });
+  const key = accessedKey(command, 'read');
+  if (read === undefined || key === null || !('index' in answer)) return state;
+  const missed = state.applied
+    .slice(answer.index + 1, read.index)
+    .findLastIndex(({ entry }) => accessedKey(entry.command, 'write') === key);
+  if (missed < 0) return state;
+  const index = answer.index + 1 + missed;
+  const machine = state.applied
+    .slice(index)
+    .find((candidate) => candidate.machine !== undefined)?.machine;
+  if (machine === undefined || getKvValue(machine, key) === answer.result) return state;
+  const differs = { key, values: [getKvValue(machine, key), answer.result] } as const;
+  return withViolation(state, world, 'fresh-reads', [read.node, node], answer.term, index, {
+    differs,
+  });
+}
+
+/** The key that a command reads or writes; null if it does not. */
+function accessedKey(text: string, access: 'read' | 'write'): string | null {
+  const parsed = parseKvCommand(text);
+  return parsed.ok && (parsed.command.do === 'GET') === (access === 'read')
+    ? parsed.command.key
+    : null;
+}

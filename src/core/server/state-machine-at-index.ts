@@ -1,0 +1,47 @@
+import type { Entry, Log } from '../raft/log.js';
+import { FIGURE_2_RULES } from '../raft/rules.js';
+import { executeEntry, stateInSnapshot, type ReplicatedState } from './state-machine-state.js';
+
+/** Number of entries between two checkpoints. */
+const ENTRIES_PER_CHECKPOINT = 16;
+
+/** The state after all entries of a log. */
+interface Checkpoint {
+  readonly log: Log;
+  readonly state: ReplicatedState;
+}
+
+/**
+ * Known checkpoints by their last entry. A cache: without it, a restarted server would have to apply its whole log
+ * again, which takes longer the longer a run lasts.
+ */
+const checkpoints = new WeakMap<Entry, Checkpoint>();
+
+/** The state that a log's snapshot and its entries up to an index produce. */
+export function stateMachineStateAt(log: Log, index: number): ReplicatedState {
+  const checkpoint = findLastCheckpoint(log, index);
+  let state = checkpoint?.state ?? stateInSnapshot(log.snapshot);
+  for (
+    let entryIndex = (checkpoint?.log.length ?? log.start) + 1;
+    entryIndex <= index;
+    entryIndex++
+  ) {
+    state = executeEntry(state, log.at(entryIndex), entryIndex, FIGURE_2_RULES);
+    if (entryIndex % ENTRIES_PER_CHECKPOINT === 0)
+      checkpoints.set(log.at(entryIndex), { log: log.truncate(entryIndex), state });
+  }
+  return { machine: state.machine, sessions: state.sessions };
+}
+
+function findLastCheckpoint(log: Log, index: number): Checkpoint | null {
+  for (
+    let entryIndex = index - (index % ENTRIES_PER_CHECKPOINT);
+    entryIndex > log.start;
+    entryIndex -= ENTRIES_PER_CHECKPOINT
+  ) {
+    const checkpoint = checkpoints.get(log.at(entryIndex));
+    if (checkpoint?.log.length !== entryIndex || checkpoint.log.snapshot !== log.snapshot) continue;
+    if (log.extends(checkpoint.log)) return checkpoint;
+  }
+  return null;
+}

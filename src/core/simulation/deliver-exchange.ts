@@ -1,0 +1,112 @@
+import type { RaftInput } from '../raft/messages.js';
+import { deliverClientRequest } from './deliver-client-request.js';
+import { failedExchangeOutcome, toMessageRef, type WorldDraft } from './world-draft.js';
+import {
+  arrivalTimeOf,
+  CLIENT_SENDER_ID,
+  type Exchange,
+  type MessageLossReason,
+} from './exchange.js';
+
+/** Handles an exchange that is due: its message arrives or is lost, or its caller times out. */
+export function deliverExchange(draft: WorldDraft, exchange: Exchange): void {
+  const { phase, from, to, lost } = exchange;
+  if (arrivalTimeOf(exchange) > draft.now) return timeOutCall(draft, exchange);
+  if (lost !== null) return loseMessage(draft, exchange, lost);
+  const receiver = draft.indexOf(phase === 'reply' ? from : to);
+  const status = draft.servers[receiver]?.status;
+  if (status === 'paused') holdMessage(draft, exchange);
+  else if (phase === 'reply') deliverReply(draft, exchange, receiver);
+  else if (status === 'up') deliverRequest(draft, exchange, receiver);
+  else refuseConnection(draft, exchange);
+}
+
+/** A frozen process reads nothing; its messages queue up. */
+function holdMessage(draft: WorldDraft, exchange: Exchange): void {
+  draft.emit({ kind: 'message-held', ...toMessageRef(exchange) });
+  draft.replaceExchange(exchange, { ...exchange, held: true });
+}
+
+/** A crashed process refuses connections. */
+function refuseConnection(draft: WorldDraft, exchange: Exchange): void {
+  draft.emit({ kind: 'call-refused', ...toMessageRef(exchange) });
+  draft.replyWith(exchange, failedExchangeOutcome('connection-refused'));
+}
+
+function deliverRequest(draft: WorldDraft, exchange: Exchange, callee: number): void {
+  if (exchange.path === '/request') {
+    draft.removeExchange(exchange);
+    deliverClientRequest(draft, { ...exchange, phase: 'served' }, callee);
+    return;
+  }
+  const { path, request } = exchange;
+  const result = draft.stepServer(callee, { kind: 'request', path, body: request } as RaftInput & {
+    kind: 'request';
+  });
+  draft.replyWith(
+    exchange,
+    result?.reply == null
+      ? failedExchangeOutcome('connection-reset')
+      : { status: 200, body: result.reply, failure: null },
+  );
+}
+
+function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): void {
+  draft.removeExchange(exchange);
+  const { reply } = exchange;
+  if (reply === null) return;
+  if (reply.failure !== null) {
+    draft.emit({ kind: 'call-failed', failure: reply.failure, ...toMessageRef(exchange) });
+    relayForwardedReply(draft, exchange, failedExchangeOutcome(reply.failure));
+    return;
+  }
+  if (exchange.path === '/request') {
+    relayForwardedReply(draft, exchange, reply);
+    return;
+  }
+  const { to, path, request, sentAt } = exchange;
+  draft.stepServer(caller, {
+    kind: 'reply',
+    from: to,
+    path,
+    request,
+    sentAt,
+    body: reply.body,
+  } as RaftInput & { kind: 'reply' });
+}
+
+/** Passes the result of a forwarded command to the call that it was made for. */
+function relayForwardedReply(
+  draft: WorldDraft,
+  exchange: Exchange,
+  outcome: ReturnType<typeof failedExchangeOutcome>,
+): void {
+  if (exchange.onBehalfOf === null) return;
+  draft.replyToCall(
+    exchange.onBehalfOf,
+    outcome.failure === null
+      ? outcome
+      : { status: 503, body: { error: 'unreachable', leader: exchange.to }, failure: null },
+  );
+}
+
+/** A lost message is noticed when it should have arrived; its caller keeps waiting. */
+function loseMessage(draft: WorldDraft, exchange: Exchange, loss: MessageLossReason): void {
+  draft.emit({ kind: 'message-lost', loss: loss, ...toMessageRef(exchange) });
+  if (exchange.abandoned) draft.removeExchange(exchange);
+  else draft.replaceExchange(exchange, { ...exchange, phase: 'silent' });
+}
+
+function timeOutCall(draft: WorldDraft, exchange: Exchange): void {
+  if (exchange.from === CLIENT_SENDER_ID) {
+    draft.replyWith(exchange, failedExchangeOutcome('timed-out'));
+    // A frozen process will still read the messages in its queue.
+    if (exchange.held) draft.addExchange({ ...exchange, abandoned: true });
+    return;
+  }
+  draft.emit({ kind: 'call-failed', failure: 'timed-out', ...toMessageRef(exchange) });
+  relayForwardedReply(draft, exchange, failedExchangeOutcome('timed-out'));
+  if (exchange.phase === 'request')
+    draft.replaceExchange(exchange, { ...exchange, abandoned: true });
+  else draft.removeExchange(exchange);
+}

@@ -1,0 +1,153 @@
+import type { RaftFact } from '../../core/raft/facts.js';
+import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
+import type { StepResult as Taken } from '../../core/raft/step-context.js';
+import type { TraceFieldName, TraceEventName, TraceStep } from '../traces/trace.js';
+import type { StepComparison } from './step-comparison.js';
+import { findDivergences } from './find-divergences.js';
+import type { Divergence } from './finding.js';
+import {
+  isSuccessOrVoteGranted,
+  latestLateVote,
+  withTraceNodeState,
+  type KnownTraceNodeState,
+} from './known-trace-node-state.js';
+import { maxCommittableIndex } from './log-checks.js';
+import {
+  referenceStateIfRejected,
+  wouldReferenceNodeAccept,
+  stepReferenceNode,
+} from './step-reference-node.js';
+import { hasUnrecordedSnapshotInstall } from './snapshot-checks.js';
+
+/** A step, with the state known before it. */
+export interface TraceStepWithPriorState {
+  readonly before: KnownTraceNodeState;
+  readonly step: TraceStep;
+}
+
+const EVENTS_WITHOUT_MESSAGE: readonly TraceEventName[] = ['command', 'snapshot', 'other', 'stop'];
+
+interface ComparisonResult {
+  /** True if enough was known for the comparison. */
+  readonly isJudged: boolean;
+  readonly divergences: readonly Divergence[];
+  /** The known state after the step. */
+  readonly after: KnownTraceNodeState;
+}
+
+/** Compares a step with a node that follows these rules. */
+export function buildStepComparison(
+  context: TraceStepWithPriorState,
+  recordedFields: ReadonlySet<TraceFieldName>,
+  rules: Rules = FIGURE_2_RULES,
+): ComparisonResult {
+  const { before, step } = context;
+  const { event, reply } = step;
+  const result = compareWith(
+    stepReferenceNode(before, step, rules),
+    context,
+    recordedFields,
+    rules,
+  );
+  const { divergences } = result;
+  if (divergences.length === 0 || event !== 'request' || reply !== null) return result;
+  // The reply, if there was one, is unknown. Some implementations don't reply when they reject a request.
+  const ifRejected = compareWith(
+    referenceStateIfRejected(before, step, rules),
+    context,
+    recordedFields,
+    rules,
+  );
+  return ifRejected.divergences.length <= divergences.length ? ifRejected : result;
+}
+
+function compareWith(
+  outcome: Taken | null,
+  { before, step }: TraceStepWithPriorState,
+  recordedFields: ReadonlySet<TraceFieldName>,
+  rules: Rules,
+): ComparisonResult {
+  const { state } = step;
+  const expected = outcome?.node ?? before.node;
+  const actual = withTraceNodeState(expected, state);
+  const comparison: StepComparison = {
+    before,
+    step,
+    recordedState: state,
+    previous: before.node,
+    expected,
+    actual,
+    recordedFields,
+    rules,
+  };
+  const wrongAcceptance = outcome === null ? null : findWrongAcceptance(comparison, outcome);
+  const isJudged = outcome !== null || EVENTS_WITHOUT_MESSAGE.includes(step.event);
+  const wrongReply = wrongAcceptance ?? findWithheldVote(comparison);
+  const divergences = hasUnrecordedSnapshotInstall(comparison)
+    ? []
+    : wrongReply !== null
+      ? [wrongReply]
+      : isJudged
+        ? findDivergences(comparison)
+        : [];
+  const maxCommitIndex = Math.max(maxCommittableIndex(comparison), actual.commitIndex);
+  const lateVote = latestLateVote(before, step, actual.currentTerm);
+  // A term that is reported for the first time may not be new.
+  const firstSeenTerm =
+    before.firstSeenTerm !== null && before.state.currentTerm === undefined
+      ? actual.currentTerm
+      : before.firstSeenTerm;
+  const after = { node: actual, state, step, firstSeenTerm, maxCommitIndex, lateVote };
+  return { isJudged, divergences, after };
+}
+
+/** Finds a request that the server accepted although correct Raft would reject it. */
+function findWrongAcceptance(
+  { step: { reply }, previous, recordedFields }: StepComparison,
+  outcome: Taken,
+): Divergence | null {
+  if (
+    reply === null ||
+    !isSuccessOrVoteGranted(reply) ||
+    outcome.reply === null ||
+    isSuccessOrVoteGranted(outcome.reply)
+  ) {
+    return null;
+  }
+  const refusal = outcome.facts.find(isRejection);
+  // Its own commands may have extended its log while it led.
+  const dependsOnLog = refusal?.reason !== 'stale-term' && refusal?.reason !== 'already-voted';
+  const isUnsure = dependsOnLog && previous.leadership !== null && !recordedFields.has('command');
+  if (refusal === undefined || isUnsure) return null;
+  return refusal.kind === 'vote-refused'
+    ? { kind: 'vote-given', refusal }
+    : { kind: 'entries-accepted', refusal };
+}
+
+/**
+ * RequestVote 2: a candidate that asks again for a vote it already has gets it again, as long as there is no leader.
+ */
+function findWithheldVote({ before, step, previous }: StepComparison): Divergence | null {
+  const { event, request, reply } = step;
+  if (event !== 'request' || request?.path !== '/request_vote' || reply === null) return null;
+  const { candidateId: candidate, term } = request.body;
+  const hasVote = before.state.votedFor === candidate && before.state.currentTerm === term;
+  const isElectionOpen =
+    previous.leaderId === null && before.firstSeenTerm !== term && before.state.log !== undefined;
+  return hasVote &&
+    isElectionOpen &&
+    !isSuccessOrVoteGranted(reply) &&
+    wouldReferenceNodeAccept(before, step)
+    ? { kind: 'vote-withheld', candidate, term }
+    : null;
+}
+
+/** A rejection by the rules of Figure 2. */
+type RejectionFact = Exclude<
+  Extract<RaftFact, { kind: 'vote-refused' | 'append-refused' }>,
+  { rule: 'check-quorum' | 'learners' }
+>;
+
+const isRejection = (fact: RaftFact): fact is RejectionFact =>
+  (fact.kind === 'vote-refused' && fact.rule.startsWith('request-vote')) ||
+  fact.kind === 'append-refused';

@@ -1,0 +1,177 @@
+import type { Configuration } from '../../core/raft/configuration.js';
+import {
+  mutableCopyOfNode,
+  createEmptyNode,
+  isPreCandidate,
+  roleOf,
+  type LogIndexByNode,
+  type LeaderVolatileState,
+  type NodeId,
+  type RaftNode,
+  type Timer,
+} from '../../core/raft/node.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
+import { Log } from '../../core/raft/log.js';
+import { step as take } from '../../core/raft/step.js';
+import type { TraceFieldName, TraceNodeState, TraceStep } from '../traces/trace.js';
+import type { RaftReply } from '../../core/raft/messages.js';
+
+/** The known state of a server after one of its lines. */
+export interface KnownTraceNodeState {
+  /** As recorded, with missing values as in correct Raft. */
+  readonly node: RaftNode;
+  /** The state in the line itself. */
+  readonly state: TraceNodeState;
+  readonly step: TraceStep;
+  /** The highest index that it may commit, whether or not it has done so. */
+  readonly maxCommitIndex: number;
+  /**
+   * The term in which an already running server was first seen, or seen again after a gap: the votes and copies it had
+   * counted before are unknown. Null if it has been seen from its start.
+   */
+  readonly firstSeenTerm: number | null;
+  /** The latest vote that arrived after its term had ended; null if there is none in this term. */
+  readonly lateVote: LateVote | null;
+}
+
+interface LateVote {
+  readonly voter: NodeId;
+  readonly term: number;
+}
+
+/** An expired timer. Its time does not matter, because only resets are compared. */
+export const EXPIRED_TIMER: Timer = { deadline: -Infinity, duration: 0 };
+
+const NO_INDEXES: LogIndexByNode = {};
+
+/** The initial state of a new leader. Created by a cluster of one node, which elects itself. */
+const INITIAL_LEADERSHIP = take(
+  { ...createEmptyNode('', []), electionTimer: EXPIRED_TIMER },
+  { kind: 'deadline' },
+  { now: 0, electionTimeout: 1, heartbeatInterval: 1 },
+  FIGURE_2_RULES,
+).node.leadership as LeaderVolatileState;
+
+/** The known state after a server's first line since it started. */
+export function initialKnownState(step: TraceStep, peers: readonly NodeId[]): KnownTraceNodeState {
+  const node = withTraceNodeState(createEmptyNode(step.node, peers), step.state);
+  const { event, state } = step;
+  // An election starts a new term.
+  const firstSeenTerm = event === 'start' ? null : node.currentTerm - (event === 'timeout' ? 1 : 0);
+  return { node, state, step, firstSeenTerm, maxCommitIndex: node.commitIndex, lateVote: null };
+}
+
+const CORE_FIELDS = ['role', 'currentTerm', 'votedFor', 'log', 'commitIndex'] as const;
+
+/**
+ * True if all core fields that the trace records are known for a server. If it was seen from its start, missing fields
+ * have the paper's initial values.
+ */
+export const isStateFullyKnown = (
+  { firstSeenTerm, state }: KnownTraceNodeState,
+  recordedFields: ReadonlySet<TraceFieldName>,
+): boolean =>
+  firstSeenTerm === null ||
+  CORE_FIELDS.every((field) => state[field] !== undefined || !recordedFields.has(field));
+
+export const isSuccessOrVoteGranted = (reply: RaftReply) =>
+  'success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted;
+
+/** The latest vote that arrived too late for a server with this term. */
+export function latestLateVote(
+  { node, lateVote }: KnownTraceNodeState,
+  step: TraceStep,
+  term: number,
+): LateVote | null {
+  const { event, peer, request, reply } = step;
+  if (event === 'reply' && request?.path === '/request_vote' && reply !== null && peer !== null) {
+    const requestTerm = request.body.term;
+    if (isSuccessOrVoteGranted(reply) && requestTerm < term)
+      return { voter: peer, term: requestTerm };
+  }
+  return node.currentTerm === term ? lateVote : null;
+}
+
+/** A node with the recorded values in place of the expected ones. `fallbackLog` is used if the trace has no log. */
+export function withTraceNodeState(
+  expected: RaftNode,
+  state: TraceNodeState,
+  fallbackLog = Log.empty,
+): RaftNode {
+  const node = mutableCopyOfNode(expected);
+  node.currentTerm = state.currentTerm ?? expected.currentTerm;
+  node.votedFor = state.votedFor === undefined ? expected.votedFor : state.votedFor;
+  node.log = state.log ?? fallbackLog;
+  node.firstConfiguration = recordedConfiguration(state, node);
+  // A snapshot contains only committed entries, even if commitIndex starts at 0 again.
+  node.commitIndex = Math.max(state.commitIndex ?? expected.commitIndex, node.log.start);
+  node.lastApplied = node.commitIndex;
+  const isSameTerm = node.currentTerm === expected.currentTerm;
+  const role = state.role ?? roleOf(expected);
+  const { id } = node;
+  const isPreVoting =
+    state.role === undefined ? isPreCandidate(expected) : state.isPreCandidate === true;
+  const term = node.currentTerm + (isPreVoting ? 1 : 0);
+  node.candidacy =
+    role === 'candidate' || isPreVoting
+      ? ((isSameTerm && expected.candidacy?.term === term ? expected.candidacy : null) ?? {
+          term,
+          granted: [id],
+          refused: [],
+          retryTimer: EXPIRED_TIMER,
+        })
+      : null;
+  node.leadership =
+    role === 'leader'
+      ? {
+          ...INITIAL_LEADERSHIP,
+          nextIndex: state.nextIndex ?? NO_INDEXES,
+          matchIndex: maxIndexes(
+            isSameTerm ? expected.leadership?.matchIndex : undefined,
+            state.matchIndex,
+          ),
+          heartbeatTimer: EXPIRED_TIMER,
+        }
+      : null;
+  node.electionTimer = role === 'leader' ? null : EXPIRED_TIMER;
+  return node;
+}
+
+const NO_LEARNERS: readonly NodeId[] = [];
+
+/**
+ * The recorded members apply unless the log has configuration entries. Returns the same object if they are unchanged.
+ */
+function recordedConfiguration(
+  { voters, learners = NO_LEARNERS }: TraceNodeState,
+  { log, firstConfiguration: known }: RaftNode,
+): Configuration | null {
+  if (voters === undefined || log.configured !== null) return known;
+  return known?.voters === voters && known.learners === learners ? known : { voters, learners };
+}
+
+/** A leader ignores replies from servers for which it has no indexes, but many files just don't record those. */
+export function withPeerIndexes(node: RaftNode, { event, peer }: TraceStep): RaftNode {
+  const { leadership } = node;
+  if (event !== 'reply' || peer === null || leadership === null) return node;
+  if (peer in leadership.nextIndex && peer in leadership.matchIndex) return node;
+  const leader = mutableCopyOfNode(node);
+  leader.leadership = {
+    ...leadership,
+    nextIndex: { [peer]: 1, ...leadership.nextIndex },
+    matchIndex: { [peer]: 0, ...leadership.matchIndex },
+  };
+  return leader;
+}
+
+/** The entries that a follower is known to have, from its replies or the leader's own state. */
+function maxIndexes(
+  proven: LogIndexByNode = NO_INDEXES,
+  recordedIndexes: LogIndexByNode = NO_INDEXES,
+): LogIndexByNode {
+  if (recordedIndexes === NO_INDEXES) return proven;
+  if (proven === NO_INDEXES) return recordedIndexes;
+  const merged: Record<NodeId, number> = { ...recordedIndexes };
+  for (const [id, index] of Object.entries(proven)) merged[id] = Math.max(index, merged[id] ?? 0);
+  return merged;
+}

@@ -1,0 +1,176 @@
+import type { AppendEntries } from '../../core/raft/messages.js';
+import type { NodeId } from '../../core/raft/node.js';
+import { followersOf } from '../../core/raft/quorum.js';
+import { lastUnsendableIndex, type TraceStep } from '../traces/trace.js';
+import { createFinding, type Divergence, type JudgeFinding } from './finding.js';
+import { isSuccessOrVoteGranted, type KnownTraceNodeState } from './known-trace-node-state.js';
+
+/** One or two repetitions can be harmless. Three in a row show that there is no progress. */
+const MIN_REPETITIONS = 3;
+
+/** A series of equal requests by one server, or between two. */
+interface Series {
+  /** Null if the request does not matter. */
+  readonly request: AppendEntries | null;
+  count: number;
+  /** The last index that the follower confirmed without a record by the leader. */
+  confirmed: number;
+  /** Steps that have not been reported yet. */
+  readonly unreported: TraceStep[];
+  /** The number of times the request was sent again after the first reply. */
+  resent: number;
+}
+
+/** Finds AppendEntries that are repeated without effect, and the server responsible. */
+export class StalledReplicationDetector {
+  readonly #series = new Map<string, Series>();
+  #recordsSends = false;
+
+  /**
+   * Leaders 3: the leader goes back after a rejection, and forward after a success. Uses its known state after the
+   * step.
+   */
+  checkLeader(step: TraceStep, { node }: KnownTraceNodeState): readonly JudgeFinding[] {
+    const { event, request, reply, peer } = step;
+    if (request?.path !== '/append_entries' || peer === null) return [];
+    const { body } = request;
+    const key = `${step.node} ${peer}`;
+    if (event === 'send') {
+      this.#recordsSends = true;
+      const series = this.#series.get(key);
+      if (series !== undefined && isSameRequest(series.request, body)) series.resent++;
+      return this.#checkSentRequest(step, peer, body);
+    }
+    const { leadership } = node;
+    if (event !== 'reply' || reply === null || body.term !== node.currentTerm) return [];
+    if (leadership === null) return [];
+    // A server can be removed while its reply is in flight.
+    if (!followersOf(node).includes(peer)) return [];
+    const { prevLogIndex } = body;
+    if (isSuccessOrVoteGranted(reply)) {
+      this.#endSeries(key);
+      return this.#checkSuccessReply(step, peer, prevLogIndex + body.entries.length);
+    }
+    const next = leadership.nextIndex[peer];
+    const goesBack = next !== undefined && next <= prevLogIndex;
+    const isAlreadyMatched = (leadership.matchIndex[peer] ?? 0) >= prevLogIndex;
+    // It cannot go back into its snapshot.
+    if (goesBack || isAlreadyMatched || prevLogIndex <= lastUnsendableIndex(step.state))
+      return this.#endSeries(key);
+    const series = this.#seriesFor(key, body);
+    // Requests sent before the first reply can all be rejected. Only later ones show that the leader does not step
+    // back.
+    const isCertain = this.#recordsSends
+      ? series.resent >= MIN_REPETITIONS - 1
+      : next !== undefined;
+    return this.#extendSeries(series, step, isCertain, {
+      kind: 'refused-again',
+      follower: peer,
+      prevLogIndex,
+    });
+  }
+
+  /** Leaders 3: requests start at nextIndex. Once or twice, it may have been lowered in the meantime. */
+  #checkSentRequest(
+    step: TraceStep,
+    follower: NodeId,
+    { prevLogIndex }: AppendEntries,
+  ): readonly JudgeFinding[] {
+    const key = `${step.node} ${follower} sent`;
+    const { role, nextIndex: nextIndexes } = step.state;
+    const nextIndex = nextIndexes?.[follower] ?? Infinity;
+    if (
+      role !== 'leader' ||
+      prevLogIndex < Math.max(nextIndex, lastUnsendableIndex(step.state) + 1)
+    )
+      return this.#endSeries(key);
+    const series = this.#series.get(key) ?? newSeries(null);
+    this.#series.set(key, series);
+    return this.#extendSeries(series, step, true, {
+      kind: 'entries-skipped',
+      follower,
+      prevLogIndex,
+      nextIndex,
+    });
+  }
+
+  /** Leaders 3: a leader must record a confirmation, at the latest with the next reply. */
+  #checkSuccessReply(
+    step: TraceStep,
+    follower: NodeId,
+    confirmed: number,
+  ): readonly JudgeFinding[] {
+    const key = `${step.node} ${follower} confirmed`;
+    const matchIndex = step.state.matchIndex?.[follower] ?? Infinity;
+    const series = this.#series.get(key) ?? newSeries(null);
+    if (matchIndex >= Math.max(confirmed, series.confirmed)) return this.#endSeries(key);
+    // A heartbeat may confirm less than is already known.
+    if (matchIndex >= confirmed) return [];
+    series.confirmed = confirmed;
+    this.#series.set(key, series);
+    return this.#extendSeries(series, step, true, {
+      kind: 'matched-short',
+      follower,
+      matchIndex,
+      confirmed,
+    });
+  }
+
+  /** AppendEntries 2: matching entries must be accepted. `wouldAccept` asks whether correct Raft would. */
+  checkFollower(step: TraceStep, wouldAccept: () => boolean): readonly JudgeFinding[] {
+    const { event, request, reply, node } = step;
+    if (event !== 'request' || request?.path !== '/append_entries' || reply === null) return [];
+    // Many programs reject a request that starts in their snapshot.
+    if (
+      isSuccessOrVoteGranted(reply) ||
+      request.body.prevLogIndex < lastUnsendableIndex(step.state) ||
+      !wouldAccept()
+    )
+      return this.#endSeries(node);
+    const { leaderId: leader, prevLogIndex } = request.body;
+    const series = this.#seriesFor(node, request.body);
+    return this.#extendSeries(series, step, true, {
+      kind: 'refused-needlessly',
+      leader,
+      prevLogIndex,
+    });
+  }
+
+  #endSeries(key: string): readonly JudgeFinding[] {
+    this.#series.delete(key);
+    return [];
+  }
+
+  /** The series of a request. A different request starts a new one. */
+  #seriesFor(key: string, request: AppendEntries): Series {
+    const current = this.#series.get(key);
+    if (current !== undefined && isSameRequest(current.request, request)) return current;
+    const series = newSeries(request);
+    this.#series.set(key, series);
+    return series;
+  }
+
+  /** Extends a series. If it becomes too long, all of its steps are reported. */
+  #extendSeries(
+    series: Series,
+    step: TraceStep,
+    isCertain: boolean,
+    divergence: Divergence,
+  ): readonly JudgeFinding[] {
+    series.count++;
+    series.unreported.push(step);
+    if (series.count < MIN_REPETITIONS || !isCertain) return [];
+    return series.unreported.splice(0).map((earlierStep) => createFinding(earlierStep, divergence));
+  }
+}
+
+const newSeries = (request: AppendEntries | null): Series => ({
+  request,
+  count: 0,
+  confirmed: 0,
+  unreported: [],
+  resent: 0,
+});
+
+const isSameRequest = (a: AppendEntries | null, b: AppendEntries) =>
+  a?.term === b.term && a.prevLogIndex === b.prevLogIndex;

@@ -1,0 +1,115 @@
+import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
+import { step as take } from '../../core/raft/step.js';
+import type { StepResult as Taken } from '../../core/raft/step-context.js';
+import { isEntryUnknown, type TraceStep } from '../traces/trace.js';
+import { raftInputOfStep } from './to-raft-input.js';
+import {
+  withPeerIndexes,
+  isSuccessOrVoteGranted,
+  EXPIRED_TIMER,
+  type KnownTraceNodeState,
+} from './known-trace-node-state.js';
+
+/** Variants of the rules that allow for the choices a correct server may make. */
+interface RuleVariants {
+  /** Counts votes and copies without acting on a majority, because servers may lead or commit later than that. */
+  readonly withoutMajority: Rules;
+  /** Rejects everything, which is always safe. */
+  readonly alwaysRejecting: Rules;
+  /** Accepts statements that only its log could verify. */
+  readonly withoutLogChecks: Rules;
+}
+
+const variantsCache = new Map<Rules, RuleVariants>();
+
+function variantsOf(rules: Rules): RuleVariants {
+  const cached = variantsCache.get(rules);
+  if (cached !== undefined) return cached;
+  const withoutMajority: Rules = { ...rules, majority: () => Infinity };
+  const variants = {
+    withoutMajority,
+    alwaysRejecting: {
+      ...withoutMajority,
+      mayVoteFor: () => false,
+      logMatches: () => false,
+      isChecked: () => true,
+    },
+    withoutLogChecks: { ...withoutMajority, isUpToDate: () => true, logMatches: () => true },
+  };
+  variantsCache.set(rules, variants);
+  return variants;
+}
+
+/**
+ * The state of a node with these rules after the message of a step. It rejects what the server rejected, and knows only
+ * what the file says. Null without a known message.
+ */
+export function stepReferenceNode(
+  known: KnownTraceNodeState,
+  step: TraceStep,
+  rules = FIGURE_2_RULES,
+): Taken | null {
+  if (step.reply !== null && !isSuccessOrVoteGranted(step.reply))
+    return referenceStateIfRejected(known, step, rules);
+  const { withoutMajority, withoutLogChecks } = variantsOf(rules);
+  return stepWithRules(
+    known,
+    step,
+    step.state.log === undefined ? withoutLogChecks : withoutMajority,
+  );
+}
+
+/** The state of a node with these rules if it had rejected the message. */
+export function referenceStateIfRejected(
+  known: KnownTraceNodeState,
+  step: TraceStep,
+  rules = FIGURE_2_RULES,
+): Taken | null {
+  const outcome = stepWithRules(known, step, variantsOf(rules).alwaysRejecting);
+  const { request, state } = step;
+  // Some implementations ignore candidates and their term while they hear from a leader (dissertation, §4.2.3).
+  const ignoresCandidate =
+    outcome !== null &&
+    request?.path === '/request_vote' &&
+    step.event === 'request' &&
+    (state.currentTerm ?? Infinity) < outcome.node.currentTerm;
+  return ignoresCandidate ? { ...outcome, node: known.node } : outcome;
+}
+
+/** True if a node with these rules would have accepted the message. */
+export function wouldReferenceNodeAccept(
+  known: KnownTraceNodeState,
+  step: TraceStep,
+  rules = FIGURE_2_RULES,
+): boolean {
+  const reply = stepWithRules(known, step, variantsOf(rules).withoutMajority)?.reply ?? null;
+  return reply !== null && isSuccessOrVoteGranted(reply);
+}
+
+/** True if a request continues after an entry whose content is unknown. */
+const followsUnknownEntry = ({ request, state }: TraceStep) =>
+  request?.path === '/append_entries' && isEntryUnknown(state, request.body.prevLogIndex);
+
+/** Pre-votes and transfers decide only when an election starts, which is always safe. */
+const isPreVoteOrTransfer = ({ event, request, state }: TraceStep) =>
+  request?.path === '/pre_vote' ||
+  request?.path === '/timeout_now' ||
+  (event === 'timeout' && state.isPreCandidate === true);
+
+function stepWithRules({ node }: KnownTraceNodeState, step: TraceStep, rules: Rules): Taken | null {
+  const input = raftInputOfStep(step);
+  if (input === null || followsUnknownEntry(step) || isPreVoteOrTransfer(step)) return null;
+  const timing = { now: step.at, electionTimeout: 1, heartbeatInterval: 1 };
+  // A candidate no longer leads.
+  const prepared =
+    input.kind === 'deadline'
+      ? { ...node, leadership: null, electionTimer: EXPIRED_TIMER }
+      : withPeerIndexes(node, step);
+  try {
+    return take(prepared, input, timing, rules);
+  } catch (error) {
+    // A foreign state can be impossible, with an index past the end of the log.
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,93 @@
+import { membersOf, EMPTY_CONFIGURATION } from '../../core/raft/configuration.js';
+import { Log, isSameEntry } from '../../core/raft/log.js';
+import { mutableCopyOfNode, type LeaderCapabilityState, type Timer } from '../../core/raft/node.js';
+import type { NodeStepEventState } from '../../core/server/node-step-event.js';
+import { isServerRunning, type RaftServer } from '../../core/server/raft-server.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/state-machine-state.js';
+
+/** Converts a process's time to the run's, in ms. */
+export type RunTimeConverter = (at: number) => number;
+
+/** An unknown timer. The page shows none whose duration is 0. */
+const UNKNOWN_TIMER: Timer = { deadline: Infinity, duration: 0 };
+
+/**
+ * A process after one of its steps, given its previous state since the same start. Null if the step continues an
+ * unknown log.
+ */
+export function serverFromReportedState(
+  before: RaftServer,
+  state: NodeStepEventState,
+  toRunTime: RunTimeConverter,
+): RaftServer | null {
+  const log = applyLogUpdate(before.node.log, state.log);
+  if (log === null) return null;
+  const { candidacy, leadership, electionTimer, firstConfiguration: first = null } = state;
+  const convertTimer = (timer: Timer | null) =>
+    timer === null ? UNKNOWN_TIMER : { ...timer, deadline: toRunTime(timer.deadline) };
+  const { id } = before;
+  const node = mutableCopyOfNode(before.node);
+  node.currentTerm = state.currentTerm;
+  node.votedFor = state.votedFor;
+  node.log = log;
+  node.firstConfiguration = first && membersOf(first).length === 0 ? EMPTY_CONFIGURATION : first;
+  node.commitIndex = state.commitIndex;
+  node.lastApplied = state.lastApplied;
+  node.leaderId = state.leaderId;
+  node.electionTimer = electionTimer && convertTimer(electionTimer);
+  node.candidacy = candidacy && {
+    term: state.currentTerm,
+    ...candidacy,
+    retryTimer: convertTimer(candidacy.retryTimer),
+  };
+  node.leadership = leadership && {
+    nextIndex: leadership.nextIndex,
+    matchIndex: leadership.matchIndex,
+    heartbeatTimer: convertTimer(leadership.heartbeatTimer),
+    sent: {},
+    beyond: leadership.beyond === undefined ? null : withRunTimes(leadership.beyond, toRunTime),
+  };
+  node.leaderHeardAt = state.leaderHeardAt === undefined ? null : toRunTime(state.leaderHeardAt);
+  // The applied entries determine the state machine. An equal one is shared.
+  const isMachineUnchanged =
+    isServerRunning(before) && before.node.lastApplied === state.lastApplied;
+  const { machine, sessions = EMPTY_STATE_MACHINE_STATE.sessions } = isMachineUnchanged
+    ? before
+    : state;
+  const status = state.down === true ? 'down' : state.paused ? 'paused' : 'up';
+  return { id, status, node, machine, sessions, waiting: [], panic: null };
+}
+
+function withRunTimes(
+  capabilityState: LeaderCapabilityState,
+  toRunTime: RunTimeConverter,
+): LeaderCapabilityState {
+  const { since, heardAt, transfer, reads, catchUp } = capabilityState;
+  return {
+    ...capabilityState,
+    since: toRunTime(since),
+    heardAt: Object.fromEntries(Object.entries(heardAt).map(([id, at]) => [id, toRunTime(at)])),
+    transfer: transfer && {
+      ...transfer,
+      since: toRunTime(transfer.since),
+      until: toRunTime(transfer.until),
+    },
+    ...(catchUp && { catchUp: { ...catchUp, since: toRunTime(catchUp.since) } }),
+    reads: reads.map((read) => ({ ...read, askedAt: toRunTime(read.askedAt) })),
+  };
+}
+
+/** Adds a reported snapshot, and entries from index `from` on. Entries that are already there stay. */
+export function applyLogUpdate(known: Log, update: NodeStepEventState['log']): Log | null {
+  const { length, from, entries, start = 0, snapshot = null } = update;
+  const entriesAfterSnapshot = () => (start < known.start ? [] : known.slice(start + 1));
+  const before = start === known.start ? known : Log.of(entriesAfterSnapshot(), snapshot);
+  if (before.start !== start || from <= start || from - 1 > before.length) return null;
+  const firstDifference = entries.findIndex(
+    (entry, i) => !before.has(from + i) || !isSameEntry(before.at(from + i), entry),
+  );
+  const kept = firstDifference === -1 ? entries.length : firstDifference;
+  let log = before.truncate(from - 1 + kept);
+  for (const entry of entries.slice(kept)) log = log.append(entry);
+  return log.length === length ? log : null;
+}

@@ -1,0 +1,92 @@
+import { Log, isSameEntry, type Entry, type Snapshot } from '../../core/raft/log.js';
+import { termAt } from '../../core/raft/node.js';
+import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/state-machine-state.js';
+import { UNKNOWN_LOG_ENTRY, type TraceNodeState } from './trace.js';
+
+/** From an index on, the log contains exactly these entries. */
+export interface LogSuffixReplacement {
+  readonly from: number;
+  readonly entries: readonly Entry[];
+  /** True if the file names no index, so that the entries follow the snapshot if there is one. */
+  readonly isWhole?: boolean;
+  /** True if a snapshot replaced earlier uncommitted entries. */
+  readonly bySnapshot?: boolean;
+  /** True if the file only contains the end of the log. */
+  readonly isEndOnly?: boolean;
+}
+
+/** The parts of a snapshot that a line names. */
+export type RecordedSnapshot = Pick<Snapshot, 'lastIncludedIndex'> & Partial<Snapshot>;
+
+type LogState = Pick<TraceNodeState, 'log' | 'unknownUpTo'>;
+
+/** Fills in the content of snapshots. Lines rarely contain it, but it is known from the server that had the entries. */
+export class SnapshotContentResolver {
+  readonly #known = new Map<number, Snapshot>();
+
+  /** A log that begins with this snapshot. */
+  applySnapshot({ log = Log.empty, unknownUpTo }: LogState, recorded: RecordedSnapshot): LogState {
+    const { lastIncludedIndex: index } = recorded;
+    if (index === log.start) return { log, unknownUpTo };
+    if (index === 0) return { log: Log.empty, unknownUpTo: 0 };
+    const ownTerm = log.has(index) && index > unknownUpTo ? termAt(log, index) : undefined;
+    const seen = this.#known.get(index);
+    const lastIncludedTerm = recorded.lastIncludedTerm ?? ownTerm ?? seen?.lastIncludedTerm;
+    if (lastIncludedTerm === undefined) return { log, unknownUpTo };
+    const content =
+      ownTerm === lastIncludedTerm
+        ? {
+            data: stateMachineStateAt(log, index),
+            lastConfig: log.truncate(index).configured?.configuration ?? null,
+          }
+        : seen;
+    const snapshot = {
+      data: EMPTY_STATE_MACHINE_STATE,
+      lastConfig: null,
+      ...content,
+      ...recorded,
+      lastIncludedTerm,
+    };
+    this.#known.set(index, snapshot);
+    return {
+      log: index < log.start ? Log.of([], snapshot) : log.withSnapshot(snapshot),
+      unknownUpTo: unknownUpTo > index ? unknownUpTo : 0,
+    };
+  }
+}
+
+/** A larger gap between the known entries and new ones is probably damage. */
+const MAX_UNKNOWN_ENTRIES = 1_000_000;
+
+/** A log with changed entries; the same object if nothing changed. */
+export function replaceLogSuffix(
+  { log: before = Log.empty, unknownUpTo, commitIndex = 0 }: TraceNodeState,
+  { from: recordedFrom, entries, isWhole = false, bySnapshot = false }: LogSuffixReplacement,
+): LogState {
+  const from = isWhole ? before.start + 1 : recordedFrom;
+  const known = bySnapshot ? before.truncate(commitIndex) : before;
+  const gap = Math.max(0, from - 1 - known.length);
+  if (gap > MAX_UNKNOWN_ENTRIES) return { log: undefined, unknownUpTo: 0 };
+  const lastUnknown = entries.findLastIndex(({ term }) => term < 0);
+  const newUnknownUpTo = lastUnknown >= 0 ? from + lastUnknown : gap > 0 ? from - 1 : 0;
+  // Appended one by one, the entries share memory with the previous log.
+  let filled = known;
+  for (let i = 0; i < gap; i++) filled = filled.append(UNKNOWN_LOG_ENTRY);
+  // Some programs keep entries that their snapshot covers.
+  const covered = Math.max(0, known.start + 1 - from);
+  return {
+    log: withEntries(filled, from + covered, entries.slice(covered)),
+    unknownUpTo: Math.max(Math.min(unknownUpTo, from - 1), newUnknownUpTo),
+  };
+}
+
+/** Replaces everything from an index on; the same object if nothing changed. */
+function withEntries(log: Log, from: number, entries: readonly Entry[]): Log {
+  const differs = entries.findIndex(
+    (entry, i) => !log.has(from + i) || !isSameEntry(log.at(from + i), entry),
+  );
+  const same = differs < 0 ? entries.length : differs;
+  const kept = log.truncate(from - 1 + same);
+  return entries.slice(same).reduce((all, entry) => all.append(entry), kept);
+}

@@ -1,0 +1,291 @@
+import type { Entry, LogIndexByNode, NodeId } from '../../core/raft/node.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/state-machine-state.js';
+import {
+  parseRecordedConfiguration,
+  parseSnapshotContent,
+  parseLogEntries,
+  parseServerNames,
+  parseVoters,
+} from './parse-entries-and-members.js';
+import {
+  unwrapTypeName,
+  fieldByNormalizedName,
+  isPreCandidateRole,
+  parseNonNegativeInteger,
+  isJsonObjectFields,
+  parseServerName,
+  normalizeFieldName,
+  parseRole,
+  parseVotedFor,
+  parseJsonInteger,
+  type JsonObjectFields,
+} from './parse-json-fields.js';
+import type { ParsedTraceLine } from './trace-builder.js';
+import type { RecordedSnapshot } from './reconstruct-logs.js';
+import { TIME_UNITS_PER_MS, parseTimestamp } from './parse-timestamps.js';
+import type {
+  TraceFieldName,
+  OptionalMessageField,
+  TraceRpcReply,
+  TraceRpcRequest,
+  TraceNodeState,
+} from './trace.js';
+
+/** The part of a line that is about its server's state. */
+export type ParsedStateFields = Pick<ParsedTraceLine, 'changes' | 'snapshot' | 'rewrites'>;
+
+/**
+ * Reads the structs of a program, whose fields have the names of Figure 2 in any spelling, and records which of them
+ * occur. An index of -1 shows that a program counts its log from 0; it is then converted.
+ */
+export class TraceStateAndRpcParser {
+  readonly #recordedFields: Set<TraceFieldName>;
+  /** The correction that turns an index into the paper's. */
+  #shift = 0;
+  /** True if the program's logs begin with a dummy entry; undefined until a log shows it. */
+  #hasDummy: boolean | undefined;
+
+  constructor(recordedFields: Set<TraceFieldName>) {
+    this.#recordedFields = recordedFields;
+  }
+
+  /** A log index, counted as in the paper. */
+  index(value: unknown): number | undefined {
+    const index = parseJsonInteger(value);
+    if (index === undefined) return undefined;
+    if (index === -1) this.#shift = 1;
+    return this.#toPaperIndex(index);
+  }
+
+  #toPaperIndex(index: number): number {
+    return Math.max(0, index + this.#shift);
+  }
+
+  /** A request; null if its kind is unknown. The kind follows from its fields, unless `recordedPath` gives it. */
+  request(raw: unknown, sender: NodeId | null, recordedPath?: unknown): TraceRpcRequest | null {
+    if (!isJsonObjectFields(raw)) return null;
+    const value = unwrapTypeName(raw);
+    let path: TraceRpcRequest['path'] | null = null;
+    let term: number | undefined;
+    let from = sender;
+    let lastIndex = 0;
+    let lastTerm = 0;
+    let commit = 0;
+    let isPreVote = recordedPath === '/pre_vote';
+    let snapshot: RecordedSnapshot | undefined;
+    let entries: readonly Entry[] = [];
+    for (const key in value) {
+      const name = normalizeFieldName(key);
+      const field = value[key];
+      switch (name) {
+        case 'term':
+          term = parseNonNegativeInteger(field);
+          break;
+        case 'candidateid':
+        case 'leaderid':
+          path = name === 'leaderid' ? '/append_entries' : '/request_vote';
+          from = parseServerName(field) ?? sender;
+          break;
+        case 'lastlogindex':
+        case 'prevlogindex':
+          path = name === 'prevlogindex' ? '/append_entries' : '/request_vote';
+          lastIndex = this.index(field) ?? 0;
+          this.#markRecorded(name === 'prevlogindex' ? 'prevLogIndex' : 'lastLogIndex');
+          break;
+        case 'lastlogterm':
+        case 'prevlogterm':
+          // There is no entry before the first, whatever a program writes there.
+          lastTerm = Math.max(0, parseNonNegativeInteger(field) ?? 0);
+          this.#markRecorded(name === 'prevlogterm' ? 'prevLogTerm' : 'lastLogTerm');
+          break;
+        case 'entries':
+          path = '/append_entries';
+          entries = parseLogEntries(field) ?? [];
+          break;
+        case 'prevote':
+          // A pre-vote, which only asks if a vote would be granted.
+          isPreVote = field === true;
+          break;
+        case 'lastincludedindex':
+          snapshot = this.snapshot(value);
+          break;
+        case 'leadercommit':
+          commit = this.index(field) ?? 0;
+          this.#markRecorded('leaderCommit');
+          break;
+      }
+    }
+    if (term === undefined || from === null) return null;
+    if (recordedPath === '/timeout_now')
+      return { path: recordedPath, body: { term, leaderId: from } };
+    if (snapshot !== undefined) {
+      const { lastIncludedTerm } = snapshot;
+      if (lastIncludedTerm === undefined) return null;
+      const content = {
+        lastConfig: null,
+        data: EMPTY_STATE_MACHINE_STATE,
+        ...snapshot,
+        lastIncludedTerm,
+      };
+      return { path: '/install_snapshot', body: { term, leaderId: from, ...content } };
+    }
+    if (path === null) return null;
+    return path === '/request_vote'
+      ? {
+          path: isPreVote ? '/pre_vote' : path,
+          body: { term, candidateId: from, lastLogIndex: lastIndex, lastLogTerm: lastTerm },
+        }
+      : {
+          path,
+          body: {
+            term,
+            leaderId: from,
+            prevLogIndex: lastIndex,
+            prevLogTerm: lastTerm,
+            entries,
+            leaderCommit: commit,
+          },
+        };
+  }
+
+  /** A struct with the names of Figure 13, or just an index. Many programs write -1 while they have no snapshot. */
+  snapshot(raw: unknown): RecordedSnapshot | undefined {
+    const value = isJsonObjectFields(raw) ? unwrapTypeName(raw) : { lastIncludedIndex: raw };
+    const index = parseJsonInteger(fieldByNormalizedName(value, 'lastincludedindex'));
+    if (index === undefined) return undefined;
+    return { ...parseSnapshotContent(value), lastIncludedIndex: this.#toPaperIndex(index) };
+  }
+
+  /** The known parts of a server's state. `takenSnapshot` comes from the rest of the line. */
+  state(raw: JsonObjectFields, takenSnapshot?: RecordedSnapshot): ParsedStateFields {
+    const changes: { -readonly [Field in keyof TraceNodeState]?: TraceNodeState[Field] } = {};
+    let from: number | undefined;
+    let log: unknown;
+    let snapshot = takenSnapshot;
+    for (const key in raw) {
+      const value = raw[key];
+      switch (normalizeFieldName(key)) {
+        case 'role':
+          changes.role = parseRole(value);
+          changes.isPreCandidate = isPreCandidateRole(value);
+          break;
+        case 'voters':
+        case 'members':
+        case 'configuration':
+          Object.assign(
+            changes,
+            parseRecordedConfiguration(value) ?? { voters: parseVoters(value) },
+          );
+          break;
+        case 'learners':
+          changes.learners = parseServerNames(value);
+          break;
+        case 'lastincludedindex':
+          snapshot = this.snapshot(raw);
+          break;
+        case 'snapshot':
+          if (isJsonObjectFields(value)) snapshot = this.snapshot(value) ?? snapshot;
+          break;
+        case 'currentterm':
+          changes.currentTerm = parseNonNegativeInteger(value);
+          break;
+        case 'votedfor':
+          changes.votedFor = parseVotedFor(value);
+          break;
+        case 'commitindex':
+          changes.commitIndex = this.index(value);
+          break;
+        case 'lastapplied':
+          changes.lastApplied = this.index(value);
+          break;
+        case 'nextindex':
+          changes.nextIndex = this.indexes(value);
+          break;
+        case 'matchindex':
+          changes.matchIndex = this.indexes(value);
+          break;
+        case 'deadline':
+          changes.deadline = parseTimestamp(value, TIME_UNITS_PER_MS.ms);
+          break;
+        case 'from':
+          from = this.index(value);
+          break;
+        case 'log':
+          log = value ?? [];
+          break;
+      }
+    }
+    return { changes, snapshot, ...this.#locateEntries(log, from, snapshot) };
+  }
+
+  /** Finds the index at which a list of entries begins. A dummy entry stands for index 0, later for the snapshot. */
+  #locateEntries(
+    log: unknown,
+    from: number | undefined,
+    snapshot: RecordedSnapshot | undefined,
+  ): ParsedStateFields {
+    const all = parseLogEntries(log);
+    if (all === undefined) return {};
+    const [first] = all;
+    const [head] = log as readonly unknown[];
+    if (from === 0 || first?.term === 0) this.#hasDummy = true;
+    else if (from === undefined && first === undefined) this.#hasDummy = false;
+    const firstEntryIndex = this.#toPaperIndex(
+      parseNonNegativeInteger(
+        fieldByNormalizedName(isJsonObjectFields(head) && unwrapTypeName(head), 'index'),
+      ) ?? -1,
+    );
+    const isBlank = first?.command === '' && fieldByNormalizedName(head, 'command') === null;
+    const isDummy =
+      from === undefined
+        ? (this.#hasDummy ??
+          (isBlank && (snapshot ? first.term === snapshot.lastIncludedTerm : firstEntryIndex > 0)))
+        : from === 0 || first?.term === 0;
+    const entries = isDummy ? all.slice(1) : all;
+    if (from !== undefined) return { rewrites: { from: Math.max(1, from), entries } };
+    const start =
+      firstEntryIndex > (isDummy && first?.term ? 0 : 1)
+        ? firstEntryIndex - (isDummy ? 0 : 1)
+        : snapshot?.lastIncludedIndex;
+    const rewrites = { from: (start ?? 0) + 1, entries, isWhole: start === undefined };
+    if (start === undefined || !isDummy || !first?.term) return { rewrites };
+    const dummy = { lastIncludedIndex: start, lastIncludedTerm: first.term };
+    return { rewrites, snapshot: { ...dummy, ...snapshot } };
+  }
+
+  /** The reply to a request; null if it does not say yes or no. */
+  reply(raw: unknown, { path, body }: TraceRpcRequest): TraceRpcReply | null {
+    if (!isJsonObjectFields(raw)) return null;
+    const value = unwrapTypeName(raw);
+    let term = 0;
+    let accepted: unknown;
+    for (const key in value) {
+      const name = normalizeFieldName(key);
+      if (name === 'term') term = parseNonNegativeInteger(value[key]) ?? 0;
+      else if (name === 'votegranted' || name === 'success') accepted = value[key];
+    }
+    if (path === '/install_snapshot' || path === '/timeout_now') return { term };
+    if (typeof accepted === 'boolean') this.#markRecorded('answer');
+    // Some programs omit false values.
+    else if (accepted !== undefined || !this.#recordedFields.has('answer')) return null;
+    if (path !== '/append_entries') return { term, voteGranted: accepted === true };
+    const matchIndex = accepted === true ? body.prevLogIndex + body.entries.length : 0;
+    return { term, success: accepted === true, matchIndex };
+  }
+
+  /** An index for each server: a list by number, or an object by name. Undefined if there is none. */
+  indexes(value: unknown): LogIndexByNode | undefined {
+    if (typeof value !== 'object' || value === null) return undefined;
+    const indexes: Record<NodeId, number> = {};
+    for (const [key, raw] of Object.entries(value)) {
+      const name = parseServerName(key);
+      const index = parseJsonInteger(raw);
+      if (name !== undefined && index !== undefined) indexes[name] = this.#toPaperIndex(index);
+    }
+    return Object.keys(indexes).length === 0 ? undefined : indexes;
+  }
+
+  #markRecorded(field: OptionalMessageField): void {
+    this.#recordedFields.add(field);
+  }
+}

@@ -1,0 +1,34 @@
+import { readStreamUpTo } from './deflate-base64url.js';
+
+/** `packed` means that the gzip data is damaged. */
+export type TextFileDecodeFailure = 'too-large' | 'packed';
+
+/**
+ * Decodes UTF-8, or UTF-16 as PowerShell writes it, with or without a byte order mark, and unpacks gzip. `maxBytes`
+ * limits the unpacked size.
+ */
+export async function decodeTextFile(
+  bytes: Uint8Array<ArrayBuffer>,
+  maxBytes: number,
+): Promise<{ readonly text: string } | { readonly why: TextFileDecodeFailure }> {
+  if (bytes.length > maxBytes) return { why: 'too-large' };
+  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return { text: decodeText(bytes) };
+  const decompressed = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
+  try {
+    const unpacked = await readStreamUpTo(maxBytes, decompressed);
+    return unpacked === null
+      ? { why: 'too-large' }
+      : { text: decodeText(new Uint8Array(unpacked)) };
+  } catch {
+    return { why: 'packed' };
+  }
+}
+
+const decodeText = (bytes: Uint8Array) => new TextDecoder(detectEncoding(bytes)).decode(bytes);
+
+/** Without a byte order mark, UTF-16 is recognised by the zero byte of its first letter. */
+function detectEncoding([first, second]: Uint8Array): string {
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
+  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
+  return 'utf-8';
+}

@@ -1,0 +1,103 @@
+import type {
+  JsonSyntaxErrorKind,
+  LineAndColumn,
+  ValidationResult,
+} from '../core/history/json-validators.js';
+
+/** On failure, reports the position of the first error and, if possible, its likely cause. */
+export function parseJsonWithDiagnosis(text: string): ValidationResult<unknown> {
+  try {
+    return { ok: true, value: JSON.parse(text) as unknown };
+  } catch {
+    const { at, mistake } = diagnoseError(text, findSyntaxError(text));
+    const diagnosis = mistake === null ? {} : { mistake };
+    return {
+      ok: false,
+      problems: [{ kind: 'no-json', ...lineAndColumnAt(text, at), ...diagnosis }],
+    };
+  }
+}
+
+/** Both are counted from 1. */
+function lineAndColumnAt(text: string, position: number): LineAndColumn {
+  const lines = text.slice(0, position).split('\n');
+  return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
+}
+
+/** The position of the first replacement character (U+FFFD); null if there is none. */
+export function findUndecodableCharacter(text: string): LineAndColumn | null {
+  const at = text.indexOf('\uFFFD');
+  return at < 0 ? null : lineAndColumnAt(text, at);
+}
+
+/** Characters that word processors and Chinese keyboards produce in place of JSON's. */
+const WRONG_CHARACTERS: readonly (readonly [JsonSyntaxErrorKind, RegExp])[] = [
+  ['quotes', /^[“”„‟‘’'«»「」『』＂`]/],
+  ['full-width', /^[，、：；。｛｝［］【】（）０-９－]/],
+  ['space', /^(?![ \t\n\r])[\s\u200b-\u200f\u2060\ufeff]/],
+  ['comment', /^(?:\/\/|\/\*|#)/],
+];
+
+/** Finds the likely cause of an error, which can be earlier in the line. */
+function diagnoseError(
+  text: string,
+  { at, wants }: { readonly at: number; readonly wants: string },
+): { readonly at: number; readonly mistake: JsonSyntaxErrorKind | null } {
+  const nextChars = text.slice(at, at + 2);
+  const [wrongCharacter] = WRONG_CHARACTERS.find(([, pattern]) => pattern.test(nextChars)) ?? [];
+  if (wrongCharacter !== undefined) return { at, mistake: wrongCharacter };
+  const before = text.slice(0, at).trimEnd();
+  if (before.endsWith(',') && /^[}\],]/.test(nextChars)) {
+    return { at: before.length - 1, mistake: 'extra-comma' };
+  }
+  if (wants.startsWith(',') && /^["{[]/.test(nextChars)) return { at, mistake: 'missing-comma' };
+  // A string that is closed with a curly quote continues up to the next straight one.
+  const lineStart = text.lastIndexOf('\n', at - 1) + 1;
+  const curlyQuoteAt = (text.slice(lineStart).split('\n', 1)[0] ?? '').search(
+    /[“”„＂](?=\s*(?:[,:}\]，：]|$))/,
+  );
+  if (curlyQuoteAt >= 0 && (nextChars.startsWith('"') || before.endsWith('"'))) {
+    return { at: lineStart + curlyQuoteAt, mistake: 'quotes' };
+  }
+  return { at, mistake: at === text.length ? 'unfinished' : null };
+}
+
+const TOKEN =
+  /(?<mark>[{}[\],:])|(?<text>"(?:[ !#-[\]-\uffff]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4}))*")|(?<word>-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.])|(?:true|false|null)\b)/y;
+const WHITESPACE = /[ \t\n\r]*/y;
+
+/** Token kinds that can start a value: `{`, `[`, `t` for a string, `w` for a number or keyword. */
+const VALUE_TOKENS = '{[tw';
+
+/**
+ * The position of the first invalid character, or the end of the text if something is missing, and what would be
+ * possible there. Browsers report it differently, or not at all.
+ */
+function findSyntaxError(text: string): { readonly at: number; readonly wants: string } {
+  const openBrackets: string[] = [];
+  const afterValue = () =>
+    openBrackets.length === 0 ? '' : `,${openBrackets.at(-1) === '{' ? '}' : ']'}`;
+  let expected = VALUE_TOKENS;
+  let at = 0;
+  for (;;) {
+    WHITESPACE.lastIndex = at;
+    WHITESPACE.test(text);
+    TOKEN.lastIndex = WHITESPACE.lastIndex;
+    at = TOKEN.lastIndex;
+    const groups = TOKEN.exec(text)?.groups;
+    if (groups === undefined) return { at, wants: expected };
+    // A string before a colon is a key.
+    const kind =
+      groups['mark'] ?? (groups['word'] === undefined ? (expected[0] === 'k' ? 'k' : 't') : 'w');
+    if (!expected.includes(kind)) return { at, wants: expected };
+    at = TOKEN.lastIndex;
+    if (kind === '{' || kind === '[') openBrackets.push(kind);
+    if (kind === '}' || kind === ']') openBrackets.pop();
+    if (kind === '{') expected = 'k}';
+    else if (kind === '[') expected = `${VALUE_TOKENS}]`;
+    else if (kind === ',') expected = openBrackets.at(-1) === '{' ? 'k' : VALUE_TOKENS;
+    else if (kind === ':') expected = VALUE_TOKENS;
+    else if (kind === 'k') expected = ':';
+    else expected = afterValue();
+  }
+}

@@ -1,0 +1,238 @@
+import { ownField, isJsonObject } from '../core/history/json-validators.js';
+import { CAPABILITY_NAMES, type CapabilityName } from '../core/raft/capabilities.js';
+import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../core/simulation/command.js';
+import type { SimulationSettings } from '../core/simulation/settings.js';
+
+/*
+ * A short form of a document: lists with fixed positions, without default values at their ends, and with times and
+ * event numbers as differences. Packing and unpacking only convert to and from the readable form, so only that form
+ * needs validation. Anything that cannot be unpacked is passed on unchanged.
+ */
+
+/** Converts between the readable and the packed form of a value. Neither direction throws for any JSON. */
+interface Codec {
+  readonly pack: (readable: unknown) => unknown;
+  readonly unpack: (packed: unknown) => unknown;
+}
+
+const asIs: Codec = { pack: (value) => value, unpack: (value) => value };
+
+/** Writes `S3` as 3. The leader is the default, so it is left out. */
+const nodeCodec: Codec = {
+  pack: (id) =>
+    id === CURRENT_LEADER_ALIAS
+      ? null
+      : typeof id === 'string' && /^S[1-9]$/.test(id)
+        ? Number(id[1])
+        : id,
+  unpack: (packed) => (typeof packed === 'number' ? `S${packed}` : packed),
+};
+
+/** Writes an object as a list of its values, with null for missing ones. */
+function objectCodec(codecs: Readonly<Record<string, Codec>>): Codec {
+  const entries = Object.entries(codecs);
+  return {
+    pack: (readable) => {
+      if (!isJsonObject(readable)) return readable;
+      const values = entries.map(([key, { pack }]) => pack(ownField(readable, key)) ?? null);
+      return values.slice(0, values.findLastIndex((value) => value !== null) + 1);
+    },
+    unpack: (packed) => {
+      if (!Array.isArray(packed)) return packed;
+      const values = entries.map(
+        ([key, { unpack }], i) => [key, unpack(packed[i] ?? null)] as const,
+      );
+      return Object.fromEntries(values.filter(([, value]) => value !== null));
+    },
+  };
+}
+
+const SETTINGS_CODECS: Readonly<Record<keyof SimulationSettings, Codec>> = {
+  heartbeatInterval: asIs,
+  electionTimeout: asIs,
+  latency: asIs,
+  loss: asIs,
+  snapshotAfter: asIs,
+};
+
+/** Writes true as 1, and leaves out anything else. */
+const flagCodec: Codec = {
+  pack: (value) => (value === true ? 1 : null),
+  unpack: (packed) => packed === 1,
+};
+
+const nodeListCodec: Codec = arrayCodec(nodeCodec);
+
+/** Writes a capability as its position in the list, which only grows. */
+const capabilityCodec: Codec = {
+  pack: (name) => {
+    const at = CAPABILITY_NAMES.indexOf(name as CapabilityName);
+    return at < 0 ? name : at;
+  },
+  unpack: (packed) => (typeof packed === 'number' ? (CAPABILITY_NAMES[packed] ?? packed) : packed),
+};
+
+function arrayCodec(item: Codec): Codec {
+  const mapItems = (change: Codec['pack']) => (value: unknown) =>
+    Array.isArray(value) ? value.map(change) : value;
+  return { pack: mapItems(item.pack), unpack: mapItems(item.unpack) };
+}
+
+/** A letter for each kind of command, and its fields; the rarely used ones come last. */
+const COMMAND_CODECS: Readonly<
+  Record<
+    SimulationCommand['do'],
+    readonly [letter: string, fields: Readonly<Record<string, Codec>>]
+  >
+> = {
+  request: ['r', { command: asIs, to: nodeCodec, read: asIs, client: asIs, sequence: asIs }],
+  stream: ['R', { every: asIs, to: nodeCodec }],
+  kill: ['k', { node: nodeCodec, loses: asIs }],
+  restart: ['u', { node: nodeCodec }],
+  wipe: ['w', { node: nodeCodec }],
+  freeze: ['f', { node: nodeCodec }],
+  thaw: ['F', { node: nodeCodec }],
+  'time-out': ['t', { node: nodeCodec }],
+  beat: ['T', { node: nodeCodec }],
+  transfer: ['o', { to: nodeCodec }],
+  compact: ['S', { node: nodeCodec, index: asIs }],
+  reconfigure: ['v', { voters: nodeListCodec, learners: nodeListCodec, catchUp: asIs, to: asIs }],
+  clock: ['C', { node: nodeCodec, rate: asIs }],
+  meet: ['m', {}],
+  spread: ['M', {}],
+  configure: ['s', { settings: objectCodec(SETTINGS_CODECS) }],
+  cut: ['c', { from: nodeCodec, to: nodeCodec, both: flagCodec }],
+  heal: ['h', { from: nodeCodec, to: nodeCodec, both: flagCodec }],
+  partition: ['p', { groups: arrayCodec(nodeListCodec) }],
+  'heal-all': ['H', {}],
+  link: ['q', { from: nodeCodec, to: nodeCodec, latency: asIs, loss: asIs }],
+  drop: ['d', { exchange: asIs }],
+  delay: ['l', { exchange: asIs, by: asIs }],
+  duplicate: ['b', { exchange: asIs }],
+  deliver: ['n', { exchange: asIs }],
+  cluster: [
+    'N',
+    {
+      nodes: asIs,
+      preset: asIs,
+      capabilities: arrayCodec(capabilityCodec),
+      members: nodeListCodec,
+    },
+  ],
+  weather: ['W', { strength: asIs }],
+  mistake: ['x', { mistake: asIs, node: nodeCodec }],
+  edit: ['e', { edits: asIs }],
+};
+
+/** Writes a command and its times as a list that starts with its letter. */
+function commandCodec(timeFields: readonly string[]): Codec {
+  const kinds = Object.entries(COMMAND_CODECS).map(([word, [letter, commandFields]]) => {
+    const times = Object.fromEntries(timeFields.map((timeField) => [timeField, asIs]));
+    return { word, letter, rest: objectCodec({ ...times, ...commandFields }) };
+  });
+  return {
+    pack: (readable) => {
+      const kind =
+        isJsonObject(readable) && kinds.find(({ word }) => word === ownField(readable, 'do'));
+      return kind ? [kind.letter].concat(kind.rest.pack(readable) as string[]) : readable;
+    },
+    unpack: (packed) => {
+      const [letter, ...rest] = Array.isArray(packed) ? (packed as unknown[]) : [];
+      const kind = kinds.find((kind) => kind.letter === letter);
+      return kind ? { do: kind.word, ...(kind.rest.unpack(rest) as object) } : packed;
+    },
+  };
+}
+
+/** Stores the fields in `deltaFields` as differences from the previous item. */
+function deltaListCodec(item: Codec, ...deltaFields: readonly string[]): Codec {
+  return {
+    pack: (readable) => {
+      if (!Array.isArray(readable)) return readable;
+      const previous = new Map<string, number>();
+      return readable.map((element) =>
+        item.pack(
+          mapNumberFields(element, deltaFields, (key, value) => {
+            const delta = value - (previous.get(key) ?? 0);
+            previous.set(key, value);
+            return delta;
+          }),
+        ),
+      );
+    },
+    unpack: (packed) => {
+      if (!Array.isArray(packed)) return packed;
+      const previous = new Map<string, number>();
+      return packed.map((element) =>
+        mapNumberFields(item.unpack(element), deltaFields, (key, delta) => {
+          const value = delta + (previous.get(key) ?? 0);
+          previous.set(key, value);
+          return value;
+        }),
+      );
+    },
+  };
+}
+
+function mapNumberFields(
+  object: unknown,
+  keys: readonly string[],
+  change: (key: string, value: number) => number,
+): unknown {
+  if (!isJsonObject(object)) return object;
+  const numbers = keys.flatMap((key) => {
+    const value = ownField(object, key);
+    return typeof value === 'number' ? [[key, change(key, value)] as const] : [];
+  });
+  return { ...object, ...Object.fromEntries(numbers) };
+}
+
+const entryCodec = objectCodec({ term: asIs, command: asIs });
+const diskCodec = objectCodec({
+  currentTerm: asIs,
+  votedFor: nodeCodec,
+  log: arrayCodec(entryCodec),
+  committed: asIs,
+});
+
+/** A whole document. The version comes first in every format. */
+export const runLinkCodec = objectCodec({
+  raftarium: asIs,
+  seed: asIs,
+  cluster: objectCodec({
+    nodes: asIs,
+    preset: asIs,
+    settings: objectCodec(SETTINGS_CODECS),
+    disks: arrayCodec(diskCodec),
+    capabilities: arrayCodec(capabilityCodec),
+    members: nodeListCodec,
+  }),
+  agenda: deltaListCodec(commandCodec(['at']), 'at'),
+  branches: deltaListCodec(
+    objectCodec({
+      events: asIs,
+      actions: deltaListCodec(commandCodec(['after', 'at']), 'after', 'at'),
+      fork: asIs,
+      parent: asIs,
+      name: asIs,
+    }),
+  ),
+  view: objectCodec({ events: asIs, time: asIs, branch: asIs, speed: asIs, selected: nodeCodec }),
+  scenario: asIs,
+  title: asIs,
+  watch: asIs,
+  expect: asIs,
+  from: asIs,
+  steps: asIs,
+  // No longer used. Its position is kept for existing links.
+  plain: asIs,
+  test: asIs,
+  next: asIs,
+  part: asIs,
+  marks: asIs,
+  says: asIs,
+  lesson: asIs,
+  version: asIs,
+  challenge: asIs,
+  edits: asIs,
+});

@@ -1,9 +1,0 @@
-import { enClientStatus, type ClientStatusWords } from '../en/clients.js';
-import type { Language } from '../languages.js';
-import { zhClientStatus } from '../zh/clients.js';
-
-/** Loaded with the clients on stage. */
-export const clientStatusWords: Readonly<Record<Language, ClientStatusWords>> = {
-  en: enClientStatus,
-  zh: zhClientStatus,
-};

@@ -1,9 +1,0 @@
-import { enNodeInspector, type NodeInspectorWords } from '../en/inspector.js';
-import type { Language } from '../languages.js';
-import { zhNodeInspector } from '../zh/inspector.js';
-
-/** Loaded with the details of a node. */
-export const nodeInspectorWords: Readonly<Record<Language, NodeInspectorWords>> = {
-  en: enNodeInspector,
-  zh: zhNodeInspector,
-};

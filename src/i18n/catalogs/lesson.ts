@@ -1,6 +1,0 @@
-import { enLessonUi, type LessonWords } from '../en/lesson.js';
-import type { Language } from '../languages.js';
-import { zhLessonUi } from '../zh/lesson.js';
-
-/** Loaded with the lessons. */
-export const lessonWords: Readonly<Record<Language, LessonWords>> = { en: enLessonUi, zh: zhLessonUi };

@@ -1,0 +1,9 @@
+import { enNodeInspector, type NodeInspectorWords } from '../en/node-inspector.js';
+import type { Language } from '../languages.js';
+import { zhNodeInspector } from '../zh/node-inspector.js';
+
+/** Loaded with the details of a node. */
+export const nodeInspectorWords: Readonly<Record<Language, NodeInspectorWords>> = {
+  en: enNodeInspector,
+  zh: zhNodeInspector,
+};

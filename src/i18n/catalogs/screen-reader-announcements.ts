@@ -1,0 +1,9 @@
+import { enAnnouncements, type AnnouncementWords } from '../en/screen-reader-announcements.js';
+import type { Language } from '../languages.js';
+import { zhAnnouncements } from '../zh/screen-reader-announcements.js';
+
+/** Loaded with the announcements. */
+export const announcementWords: Readonly<Record<Language, AnnouncementWords>> = {
+  en: enAnnouncements,
+  zh: zhAnnouncements,
+};

@@ -1,9 +1,0 @@
-import { enClusterSetup, type ClusterSetupWords } from '../en/settings.js';
-import type { Language } from '../languages.js';
-import { zhClusterSetup } from '../zh/settings.js';
-
-/** Loaded with the fields for settings. */
-export const clusterSetupWords: Readonly<Record<Language, ClusterSetupWords>> = {
-  en: enClusterSetup,
-  zh: zhClusterSetup,
-};

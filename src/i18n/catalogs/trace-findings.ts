@@ -1,0 +1,50 @@
+import type { Divergence, JudgeFinding } from '../../external/judge/finding.js';
+import {
+  enTraceFindings,
+  type TraceFindingWords,
+  type FormatTraceLocation,
+} from '../en/trace-findings.js';
+import type { Language } from '../languages.js';
+import { zhTraceFindings } from '../zh/trace-findings.js';
+import { storyWords } from './story.js';
+
+/** Loaded with the verdict on a recorded run. */
+export const traceFindingWords: Readonly<Record<Language, TraceFindingWords>> = {
+  en: enTraceFindings,
+  zh: zhTraceFindings,
+};
+
+export function formatFindingWithRule(
+  finding: JudgeFinding,
+  language: Language,
+  formatPlace: FormatTraceLocation,
+  prefix = '',
+): string {
+  const sentence = formatFinding(finding, language, formatPlace);
+  return traceFindingWords[language].cited(
+    `${prefix}${sentence}`,
+    formatFindingRule(finding, language),
+  );
+}
+
+/** The broken rule, with the sections that explain it. */
+export function formatFindingRule({ rule, sections }: JudgeFinding, language: Language): string {
+  const words = traceFindingWords[language];
+  const name =
+    rule === 'persistent-state' ? words.persistentState : storyWords[language].rules[rule];
+  return words.rule(name, sections);
+}
+
+/** A finding with the deciding values. */
+export function formatFinding(
+  { divergence, step }: JudgeFinding,
+  language: Language,
+  formatPlace: FormatTraceLocation,
+): string {
+  const sentence = traceFindingWords[language].findings[divergence.kind] as (
+    what: Divergence,
+    node: string,
+    formatPlace: FormatTraceLocation,
+  ) => string;
+  return sentence(divergence, step.node, formatPlace);
+}

@@ -1,0 +1,57 @@
+import type { ClusterSituation } from '../../teaching/explain/situation-types.js';
+import { commandInSentence } from '../short-command-formats.js';
+import { phrase } from '../phrases.js';
+
+type SituationOf<Kind extends ClusterSituation['kind']> = Extract<ClusterSituation, { kind: Kind }>;
+
+/** Phrases about situations: a title, then its reasons. */
+export const basicSituationPhrases = {
+  'not-begun': (situation: SituationOf<'not-begun'>) => {
+    const title = phrase(
+      situation.nodes === 1 ? 'one-node' : situation.nodes === 3 ? 'three-nodes' : 'nodes',
+      situation,
+    );
+    return situation.nodes === 1
+      ? [title, phrase('timer-starts-election')]
+      : [title, phrase('need-leader'), phrase('timer-starts-election')];
+  },
+  'no-majority': (situation: SituationOf<'no-majority'>) => [
+    phrase('no-majority', situation),
+    phrase('up-and-needed', situation),
+  ],
+  split: (situation: SituationOf<'split'>) => {
+    const [only = ''] = situation.candidates;
+    return situation.candidates.length === 1
+      ? [phrase('no-winner', situation), phrase('one-left', { ...situation, candidate: only })]
+      : [phrase('split', situation), phrase('votes-split', situation), phrase('next-timer')];
+  },
+  campaign: (situation: SituationOf<'campaign'>) => [
+    phrase('campaign', situation),
+    phrase('needs', situation),
+    phrase('one-vote-each'),
+  ],
+  'no-leader': () => [phrase('leaderless'), phrase('timer-starts-election')],
+  replicating: (situation: SituationOf<'replicating'>) => [
+    phrase('replicating', { ...situation, command: commandInSentence(situation.command) }),
+    phrase(situation.copies === 1 ? 'own-copy' : 'copies', situation),
+  ],
+  withheld: (situation: SituationOf<'withheld'>) => [
+    phrase('withheld', { ...situation, command: commandInSentence(situation.command) }),
+    phrase('entry-from-earlier-term', situation),
+    ...(situation.isCommitted ? [phrase('committed-before', situation)] : []),
+  ],
+  steady: (situation: SituationOf<'steady'>) => {
+    if (situation.nodes === 1) return [phrase('is-leading', situation), phrase('only-node')];
+    return situation.followers.length === 0
+      ? [phrase('is-leading', situation), phrase('no-followers', situation)]
+      : [
+          phrase('is-leading', situation),
+          phrase('followers', { ...situation, count: situation.followers.length }),
+          phrase('heartbeats', situation),
+        ];
+  },
+  unheard: (situation: SituationOf<'unheard'>) => [
+    phrase('unheard', situation),
+    phrase(situation.hearers === 0 ? 'leader-frozen' : 'hearers', situation),
+  ],
+};

@@ -1,0 +1,74 @@
+import type { DiskLoss } from '../../core/server/raft-server.js';
+import { phrase } from '../phrases.js';
+import type { FactOf } from './phrase-parts.js';
+
+const diskPartPhrase = (part: DiskLoss) => {
+  if (typeof part === 'string') {
+    return phrase(
+      ({ currentTerm: 'the-term', votedFor: 'the-vote', log: 'the-log' } as const)[part],
+    );
+  }
+  return phrase(part.newest === 1 ? 'newest-entry' : 'newest-entries', part);
+};
+
+export const diskLossPhrase = (loses: readonly DiskLoss[]) => {
+  const last = loses.at(-1);
+  const count = typeof last === 'object' ? loses.length - 1 + last.newest : loses.length;
+  return phrase('is-lost', { loses, parts: loses.map(diskPartPhrase), count });
+};
+
+/** Phrases about processes, their disks, clocks and timers. */
+export const nodeProcessPhrases = {
+  killed: (fact: FactOf<'killed'>) => {
+    const title = phrase(fact.by === 'you' ? 'you-crashed' : 'crashes', fact);
+    const { snapshot } = fact;
+    const disk =
+      snapshot === undefined
+        ? phrase(fact.entries === 0 ? 'disk-without-entries' : 'disk-with-entries', fact)
+        : phrase('disk-with-snapshot', { ...fact, snapshot, entries: fact.entries - snapshot });
+    return fact.loses.length === 0 ? [title, disk] : [title, diskLossPhrase(fact.loses), disk];
+  },
+  panicked: (fact: FactOf<'panicked'>) => [phrase('panicked', fact), phrase('own-error', fact)],
+  restarted: (fact: FactOf<'restarted'>) => [
+    phrase(fact.by === 'you' ? 'you-restarted' : 'is-restarted', fact),
+    fact.snapshot === undefined
+      ? phrase(fact.entries === 0 ? 'log-is-empty' : 'finds-entries', fact)
+      : phrase('finds-snapshot', {
+          ...fact,
+          snapshot: fact.snapshot,
+          entries: fact.entries - fact.snapshot,
+        }),
+  ],
+  wiped: (fact: FactOf<'wiped'>) => [
+    phrase(fact.by === 'you' ? 'you-wiped' : 'is-wiped', fact),
+    phrase('disk-gone', fact),
+    phrase('not-survived', fact),
+  ],
+  frozen: (fact: FactOf<'frozen'>) => [
+    phrase(fact.by === 'you' ? 'you-froze' : 'is-frozen', fact),
+    phrase('stands-still', fact),
+  ],
+  thawed: (fact: FactOf<'thawed'>) => [
+    phrase(fact.by === 'you' ? 'you-thawed' : 'is-thawed', fact),
+    phrase(fact.waiting === 0 ? 'nothing-queued' : 'queue-arrives', fact),
+  ],
+  'timed-out-by-hand': (fact: FactOf<'timed-out-by-hand'>) => [
+    phrase(fact.by === 'you' ? 'you-expired-timer' : 'timer-expired', fact),
+  ],
+
+  'beat-by-hand': (fact: FactOf<'beat-by-hand'>) => [
+    phrase(fact.by === 'you' ? 'you-made-beat' : 'made-to-beat', fact),
+  ],
+  'clock-set': (fact: FactOf<'clock-set'>) => [
+    phrase(fact.rate === 1 ? 'clock-is-usual' : 'clock-runs-at', fact),
+    phrase('new-timers-follow', fact),
+  ],
+  'timers-met': (fact: FactOf<'timers-met'>) =>
+    fact.nodes.length === 1
+      ? [phrase('one-timer-set', fact)]
+      : [phrase('timers-meet', fact), phrase('unless-reset', fact)],
+  'timers-spread': (fact: FactOf<'timers-spread'>) =>
+    fact.nodes.length === 1
+      ? [phrase('one-timer-drawn', fact)]
+      : [phrase('timers-spread', fact), phrase('first-may-win', fact)],
+};

@@ -1,0 +1,87 @@
+import type { ClusterSituation } from '../teaching/explain/situation-types.js';
+import type { SafetyViolation } from '../core/safety/check-safety.js';
+import type { Fact } from '../core/simulation/facts.js';
+import { leadershipPhrases } from './describe/leadership.js';
+import { membershipPhrases } from './describe/members.js';
+import { bugAndRealNodePhrases } from './describe/bugs-and-real-nodes.js';
+import { capabilitySituationPhrases } from './describe/capability-situations.js';
+import { snapshotPhrases } from './describe/snapshots.js';
+import { violationHeadlinePhrases } from './describe/violations.js';
+import { clientPhrases } from './describe/clients.js';
+import { runSettingPhrases } from './describe/run-settings.js';
+import { electionPhrases } from './describe/elections.js';
+import { networkPhrases } from './describe/network.js';
+import { nodeProcessPhrases } from './describe/node-processes.js';
+import { replicationPhrases } from './describe/replication.js';
+import { basicSituationPhrases } from './describe/basic-situations.js';
+import {
+  formatHeadline,
+  type Phrase,
+  type PhrasesReturnedBy,
+  type PhraseTemplates,
+  type Headline,
+} from './phrases.js';
+
+/** For each kind, a function that chooses a title and then its reasons. A missing kind fails the type check. */
+type PhrasesByKind<Subject extends { readonly kind: string }> = {
+  readonly [Kind in Subject['kind']]: (
+    subject: Extract<Subject, { kind: Kind }>,
+  ) => readonly Phrase[];
+};
+
+const byFactKind = {
+  ...electionPhrases,
+  ...replicationPhrases,
+  ...nodeProcessPhrases,
+  ...networkPhrases,
+  ...clientPhrases,
+  ...runSettingPhrases,
+  ...leadershipPhrases,
+  ...snapshotPhrases,
+  ...membershipPhrases,
+  ...bugAndRealNodePhrases,
+} satisfies PhrasesByKind<Fact>;
+
+const bySituationKind = {
+  ...basicSituationPhrases,
+  ...capabilitySituationPhrases,
+} satisfies PhrasesByKind<ClusterSituation>;
+
+export type FactPhrase = PhrasesReturnedBy<typeof byFactKind>;
+export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
+export type ViolationPhrase = PhrasesReturnedBy<{ violation: typeof violationHeadlinePhrases }>;
+
+/** Every phrase that a language's headline texts must define. */
+export type HeadlinePhrase = FactPhrase | SituationPhrase | ViolationPhrase;
+
+/** The title, then its reasons. */
+export function factHeadlinePhrases(fact: Fact): readonly Phrase[] {
+  const choose = byFactKind[fact.kind] as (fact: Fact) => readonly Phrase[];
+  return choose(fact);
+}
+
+/** The title, then its reasons. */
+export function situationHeadlinePhrases(situation: ClusterSituation): readonly Phrase[] {
+  const choose = bySituationKind[situation.kind] as (
+    situation: ClusterSituation,
+  ) => readonly Phrase[];
+  return choose(situation);
+}
+
+export function formatFactHeadline(texts: PhraseTemplates, fact: Fact): Headline {
+  return formatHeadline(texts, factHeadlinePhrases(fact));
+}
+
+export function formatSituationHeadline(
+  texts: PhraseTemplates,
+  situation: ClusterSituation,
+): Headline {
+  return formatHeadline(texts, situationHeadlinePhrases(situation));
+}
+
+export function formatViolationHeadline(
+  texts: PhraseTemplates,
+  violation: SafetyViolation,
+): Headline {
+  return formatHeadline(texts, violationHeadlinePhrases(violation));
+}

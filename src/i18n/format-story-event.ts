@@ -1,0 +1,70 @@
+import type { StoryEvent } from '../teaching/story/story-items.js';
+import { isAmongVoters } from './describe/phrase-parts.js';
+import type { StoryWords } from './en/story.js';
+import { formatFactHeadline } from './format-headlines.js';
+import type { PhraseTemplates } from './phrases.js';
+import { commandInSentence } from './short-command-formats.js';
+
+/** A short sentence without its full stop, and a detail that is shown in grey. */
+export interface StoryLine {
+  readonly text: string;
+  readonly detail?: string;
+}
+
+/** Most events reuse their headline. Frequent ones have a shorter sentence. */
+export function formatStoryEvent(
+  item: StoryEvent,
+  words: StoryWords,
+  facts: PhraseTemplates,
+): StoryLine {
+  return (
+    (item.count > 1 ? runLine(item, words) : shortLine(item, words)) ?? {
+      text: withoutFullStop(formatFactHeadline(facts, item.fact).title),
+    }
+  );
+}
+
+export const withoutFullStop = (sentence: string): string => sentence.replace(/[.。]$/, '');
+
+function runLine(
+  { fact, first, count, nodes }: StoryEvent,
+  { lines }: StoryWords,
+): StoryLine | null {
+  if (fact.kind === 'committed' && first.fact.kind === 'committed')
+    return { text: lines.entriesCommitted(first.fact.from + 1, fact.to), detail: lines.by(nodes) };
+  if (fact.kind === 'client-asked')
+    return { text: lines.requests(count), detail: lines.sentTo(nodes) };
+  if (fact.kind === 'snapshot-taken')
+    return { text: lines.snapshots(count), detail: lines.by(nodes) };
+  if (fact.kind === 'election-started')
+    return { text: lines.elections(count), detail: lines.lastElection(fact.node, fact.term) };
+  return null;
+}
+
+function shortLine({ fact, command }: StoryEvent, { lines }: StoryWords): StoryLine | null {
+  switch (fact.kind) {
+    case 'became-leader': {
+      const text = lines.elected(fact.node, fact.term);
+      return fact.votes === 0 || fact.old !== undefined
+        ? { text }
+        : { text, detail: lines.withVotes(fact.votes, fact.clusterSize) };
+    }
+    case 'client-asked':
+      return { text: lines.request(commandInSentence(fact.command), fact.node) };
+    case 'committed': {
+      const text =
+        command === undefined
+          ? lines.entriesCommitted(fact.from + 1, fact.to)
+          : lines.requestCommitted(commandInSentence(command));
+      // In a joint change, one count would leave out the other set.
+      return fact.old === undefined && fact.copies > 0
+        ? {
+            text,
+            detail: lines.copies(fact.node, fact.copies, fact.clusterSize, isAmongVoters(fact)),
+          }
+        : { text };
+    }
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,45 @@
+import type { ClusterSetupWords } from '../en/cluster-setup.js';
+
+export const zhClusterSetup: ClusterSetupWords = {
+  headline: {
+    cluster: (count, kind, failures) => `${count} 台服务器，${kind}，${failures}`,
+    'figure-2': '按图 2 运行',
+    etcd: '按 etcd 的做法运行',
+    with: (name) => `开启${/^\w/.test(name) ? ' ' : ''}${name}`,
+    capabilities: (count) => `${count} 项扩展`,
+    mayFail: (failures, count) => {
+      if (failures > 0) return `可容忍任意 ${failures} 台故障`;
+      return count === 1 ? '一旦故障就无法提交' : '两台都在才有多数派';
+    },
+    votersMayFail: (failures, voters) => {
+      if (failures > 0) return `${voters} 个投票成员中可有 ${failures} 个故障`;
+      return voters === 1 ? '只有一台参与投票' : '两个投票成员都在才有多数派';
+    },
+    minimal: (count) => `${count} 台没有磁盘的服务器，重启可能丢失已提交的条目`,
+  },
+  draftNote: '启动之前，这里的修改不会生效。',
+  applyNote: '这些修改无需重启。已在运行的计时器和在途消息不受影响。',
+  start: '启动新集群',
+  apply: '应用到本次运行',
+  previous: '回到上一次运行',
+  servers: '服务器',
+  members: '初始成员',
+  timing: '计时与网络',
+  electionTimeout: '选举超时',
+  heartbeat: '心跳间隔',
+  latency: '消息单程耗时',
+  seed: '随机种子',
+  otherSeed: '换一个种子',
+  to: '到',
+  lowest: (name) => `${name}，下限`,
+  highest: (name) => `${name}，上限`,
+  latencyMin: '延迟，从',
+  latencyMax: '到',
+  loss: '丢包',
+  ms: 'ms',
+  percent: '%',
+  heartbeatTooSlow:
+    '心跳间隔已达到或超过选举超时的下限，所以即使领导者正常，跟随者也可能发起选举。',
+  limits: (min, max) => `${min} 到 ${max}`,
+  reset: '恢复默认值',
+};

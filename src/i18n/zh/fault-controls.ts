@@ -1,0 +1,80 @@
+import type { FaultWords } from '../en/fault-controls.js';
+
+export const zhFaultControls: FaultWords = {
+  gone: '选择一台服务器或一条消息。',
+  more: {
+    snapshots: '快照',
+    to: '请求发给',
+    leader: '领导者',
+    stream: '自动发送请求',
+    streamNote: '客户端依次发送 SET x=1、SET x=2……',
+    every: (ms) => `每 ${ms} 毫秒`,
+    randomFaults: '随机故障',
+    strengths: { off: '关', light: '少量', rough: '较多', storm: '大量' },
+    randomFaultsNote: '故障由本次的随机种子决定。关闭随机故障后，链路全部恢复，宕机的服务器重启。',
+  },
+
+  menu: { of: (name) => `对 ${name} 的操作`, message: '对这条消息的操作' },
+
+  notes: {
+    meet: '所有选举计时器同时到期，选票可能分裂。',
+    spread: '选举计时器一个接一个地到期。',
+    wipe: '服务器宕机，并丢失磁盘上的数据。Raft 不能容忍这种故障。',
+    heartbeat: '不等计时器到期就发送心跳。',
+    askAgain: '向还没有应答的服务器再次请求投票。',
+  },
+
+  node: {
+    clock: '时钟速度',
+    rate: (rate) => `${RATES[rate] ?? rate}×`,
+    clockAt: (rate) => `时钟 ${RATES[rate] ?? rate}×`,
+    clockNote: '此后启动的计时器按这个速度计时。',
+    needsTransfer: '这需要启用领导权转移。启用后会启动新集群，日志从头开始。',
+  },
+
+  link: {
+    title: (a, b) => `链路 ${a} – ${b}`,
+    open: '两个方向都能传递消息。',
+    cut: '双向切断：这条链路上的消息全部丢失。',
+    oneWay: (from, to) => `单向切断：${from} 发给 ${to} 的消息全部丢失。`,
+    label: (a, b, state) => `链路 ${a} – ${b}：${state}`,
+    states: {
+      open: '畅通',
+      cut: '已切断',
+      oneWay: (from, to) => `从 ${from} 到 ${to} 已切断`,
+    },
+    links: '链路',
+    latency: '延迟',
+    loss: '丢包',
+    like: (range, percent) => `与网络的设置相同：${range}，丢包 ${percent}%。`,
+    own: '单独设置',
+    useDefaults: '使用网络的设置',
+    quality: (range, percent) => (percent === 0 ? range : `${range}，丢包 ${percent}%`),
+  },
+
+  partition: {
+    title: '点击服务器，把它移到另一组。',
+    start: '开始分区',
+    oneGroup: '所有服务器还在同一组。',
+    groups: (all) => `分区后，这几组之间无法通信：${all.map((ids) => ids.join('、')).join('；')}。`,
+  },
+
+  hand: {
+    title: '手动',
+    note: '时间已停止。在这里或在图上选择接下来发生什么。',
+    messages: '在途消息',
+    noMessages: '没有在途消息。',
+    deliver: '送达',
+    drop: '丢弃',
+    deliverThis: (message) => `送达：${message}`,
+    dropThis: (message) => `丢弃：${message}`,
+    timers: '计时器',
+    noTimers: '没有正在运行的计时器，请重启或解冻一台服务器。',
+    runOut: '超时',
+    kinds: { election: '选举计时器', heartbeat: '心跳计时器', retry: '再次请求投票' },
+    runOutThis: (node, kind) => `超时：${node}，${kind}`,
+    left: (ms) => `还剩 ${ms} 毫秒`,
+  },
+};
+
+const RATES: Readonly<Record<number, string>> = { 0.25: '¼', 0.5: '½' };

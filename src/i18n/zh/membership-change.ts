@@ -1,0 +1,102 @@
+import type { CapabilityName } from '../../core/raft/capabilities.js';
+import type { MembershipChangeWords } from '../en/membership-change.js';
+import { zhCapabilityNames } from './capability-names.js';
+
+const and = (ids: readonly string[]) => ids.join('、');
+const or = (ids: readonly string[]) => ids.join(' 或 ');
+
+const namesOf = (names: readonly CapabilityName[]) =>
+  and(names.map((name) => zhCapabilityNames[name]));
+
+export const zhMembershipChange: MembershipChangeWords = {
+  sets: { old: '旧成员', new: '新成员', only: '投票成员' },
+  count: (count, size) => `${count}/${size}`,
+  counts: {
+    servers: (ids) => `：${ids.join(' ')}`,
+    enough: '已过半数',
+    needs: (needed) => `需要 ${needed} 台`,
+    votesFor: (id) => `支持 ${id}`,
+    majority: (needed, size) => `需要 ${needed}/${size}`,
+    inWords: (set, count, needed) => `${and(set)}：已有 ${count} 台，过半数需要 ${needed} 台。`,
+  },
+  usesInWords: (sets) => `采用的配置是 ${sets.map(and).join(' 加 ')}`,
+  parts: { learner: '学习者', outsider: '集群外', removed: '已移除' },
+  noTimer: '不计时',
+  entries: (has, of) => `${has}/${of} 个条目`,
+  draft: {
+    label: '成员变更',
+    choose: '请点击要加入或离开的服务器',
+    title: ({ joining, learning, leaving }) =>
+      [
+        joining.length > 0 && `${and(joining)} 将加入`,
+        learning.length > 0 && `${and(learning)} 将成为学习者`,
+        leaving.length > 0 && `${and(leaving)} 将离开`,
+      ]
+        .filter(Boolean)
+        .join('，'),
+    hint: '点击服务器即可添加或移除。开始变更之前，集群不会改变。',
+    needs: (names) => `当前集群没有开启${namesOf(names)}，因此变更会在一个日志为空的新集群中进行。`,
+    liveLacks: (names) => `这些服务器启动时没有开启${namesOf(names)}。`,
+    changesHistory: '多一台服务器会改变这次运行的历史，因此会启动一个日志为空的新集群。',
+    noVoters: '集群至少要有一个投票成员。',
+    noLeader: '只有正在运行的领导者才能变更成员。',
+    stuck: (leader, ids) => `变更会卡住，因为 ${leader} 收不到 ${and(ids)} 的应答。`,
+    vital: (ids) => `变更可以完成，但 ${and(ids)} 必须始终能应答。`,
+    start: '开始变更',
+    switchOn: '开启并开始',
+    restart: '启动新集群',
+    anyway: '仍然试一试',
+    effects: { voter: '将加入', learner: '当学习者', outsider: '将离开', none: '不加入' },
+    newServer: '新服务器',
+    voters: '投票成员',
+    learners: '学习者',
+    addAnother: '再加一台',
+    method: '变更方式',
+    methods: { joint: '联合共识', direct: '直接切换（不安全）', single: '单服务器变更' },
+    catchUp: '先以学习者身份追赶日志',
+    phases: {
+      copy: (ids) => [`${and(ids)} 接收日志`, '学习者不计入多数派'],
+      learners: () => ['变更学习者', '投票成员不变'],
+      joint: () => ['旧 + 新', '两组都要同意'],
+      new: () => ['新配置', '不再需要旧配置同意'],
+      add: (ids) => [`添加 ${and(ids)}`, '立即计入多数派'],
+      remove: (ids) => [`移除 ${and(ids)}`, '从此不计入多数派'],
+    },
+    products:
+      '模拟始终遵循论文：配置一写入日志就生效，服务器也可以投票给配置之外的候选人。etcd 本身则要等条目应用之后才切换配置；hashicorp/raft 不给它不认识的服务器投票。',
+  },
+  bet: {
+    title: '哪些服务器就够了？',
+    ask: (index) => `条目 ${index} 存到哪些服务器上就能提交？请点选`,
+    about: (old, next) => `成员正从 ${and(old)} 变更为 ${and(next)}。`,
+    servers: '存有该条目的服务器',
+    leads: (id) => `${id} 是领导者，已经存有该条目。`,
+    has: '存有',
+    check: '够了，提交',
+    right: '对，两组都已过半数',
+    wrong: {
+      old: '不够，旧成员未过半数',
+      new: '不够，新成员未过半数',
+      both: '不够，两组都未过半数',
+    },
+    lacks: (more, ids) =>
+      `还需要 ${more === 1 ? or(ids) : more === ids.length ? and(ids) : `${and(ids)} 中的 ${more} 个`}。`,
+    spare: (ids) => `即使去掉 ${or(ids)} 也够。`,
+    doubt: (count, all) => `共 ${all} 台服务器，任意 ${count} 个确认就能提交吗？`,
+    apart: '新旧成员合起来算已过半数，但两组必须分别计数。试试这几种组合。',
+    example: (ids, answer) => `${ids.join(' ')}：${answer}`,
+    examples: { enough: '够', few: '不够', open: '？' },
+    all: '显示全部答案',
+    show: '在运行中验证',
+    goOn: '继续',
+    again: '再猜一次',
+    tried: (ids) => `已退回刚追加该条目的时刻，并划分网络：领导者这边只有 ${and(ids)}。`,
+    outcomes: {
+      open: (id, index) => `${id} 还没有提交条目 ${index}。`,
+      committed: (id, index) => `${id} 已提交条目 ${index}。`,
+      helped: (id, index) => `${id} 已提交条目 ${index}，不过有些你没选的服务器也收到了它。`,
+      stuck: (id, index) => `你选的服务器都存有条目 ${index}，${id} 仍然不能提交。`,
+      deposed: (id) => `${id} 在此期间失去了领导权。`,
+    },
+  },
+};

@@ -1,0 +1,36 @@
+import type { VotesAndLogMarksWords } from '../en/votes-and-log-marks.js';
+
+export const zhVotesAndLogMarks: VotesAndLogMarksWords = {
+  snapshot: '快照',
+  opens: (node, index, term) => `${node}，快照，到索引 ${index}，任期 ${term}：查看其中的值`,
+  numbered: (command, client, sequence) => `${command}（${client}，序列号 ${sequence}）`,
+  skipped: (command) => `${command}，因重复而跳过`,
+  joint: '旧+新',
+  sets: { old: '旧', new: '新' },
+  parts: { learner: '学习者', outsider: '非成员' },
+  handsOver: (to) => `正在转移给 ${to}`,
+  conflict: (term) => `都属于任期 ${term}`,
+  skips: (count) => `一次回退 ${count} 个条目`,
+  votes: {
+    title: '各任期投票',
+    outcome: '结果',
+    none: '还没有选举。',
+    won: (id) => `${id} 当选`,
+    count: (votes, of) => `${votes} / ${of}`,
+    wonWith: (votes, of, late) =>
+      `得票 ${votes} / ${of}${late > 0 ? `，另有 ${late} 票随后到达` : ''}`,
+    rivals: '2 个领导者',
+    given: (votes) => `共 ${votes} 票`,
+    open: '尚未决出',
+    tally: (counts) =>
+      Array.from(counts, ([candidate, votes]) => `${candidate} ${votes} 票`).join('，'),
+    split: '选票分裂',
+    over: '没有服务器当选',
+    cell: (voter, candidate, state) => `${voter} ${state} ${candidate}`,
+    states: { granted: '投票给（尚未计入）', counted: '投票给', refused: '拒绝' },
+    notVoted: (voter) => `${voter} 未投票`,
+    inSet: (candidate, set, count, needed) =>
+      `${candidate} 在 ${set.join('、')} 中已得 ${count} 票，需要 ${needed} 票`,
+    votesFor: (candidate) => `${candidate} 的得票：`,
+  },
+};

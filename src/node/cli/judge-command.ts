@@ -1,0 +1,195 @@
+import { parseArgs } from 'node:util';
+import { findEtcdDataDirectories } from '../etcd/compare-logs.js';
+import { formatCliInvocation } from '../http/format-cli-invocation.js';
+import { LANGUAGE_NAMES, loadLanguage, loadedWords, type Language } from '../../i18n/languages.js';
+import type { FormatTraceLocation } from '../../i18n/en/trace-findings.js';
+import { formatFindingWithRule, traceFindingWords } from '../../i18n/catalogs/trace-findings.js';
+import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
+import { FINDING_SEVERITIES } from '../../external/judge/finding.js';
+import {
+  mostSevereFinding,
+  judgeTrace,
+  groupFindingsByKind,
+  type TraceVerdict,
+} from '../../external/judge/judge-trace.js';
+import { parseTrace, type TraceInputFile } from '../../external/traces/parse-trace.js';
+import type { TraceFileLocation, Trace } from '../../external/traces/trace.js';
+import { readInputFile, resolveInputPath } from './read-input-file.js';
+import { judgeEtcdDataFolders } from './judge-etcd-data.js';
+import type { CliOutput } from './output.js';
+
+/* `raftarium judge FILE…`: compares a recorded run with the paper, and reports where it goes wrong. */
+
+/** Exit codes: nothing is wrong, something is wrong, or there was nothing to judge. */
+const EXIT_CORRECT = 0;
+const EXIT_INCORRECT = 1;
+const EXIT_UNREADABLE = 2;
+
+const options = {
+  help: { type: 'boolean', short: 'h' },
+  json: { type: 'boolean' },
+  values: { type: 'boolean' },
+  language: { type: 'string' },
+} as const;
+
+/** Returns the exit code. */
+export async function runJudgeCommand(args: readonly string[], output: CliOutput): Promise<number> {
+  try {
+    return await judgeArguments(args, output);
+  } catch (error) {
+    // Uncaught, it would exit with 1, which means that the run is wrong.
+    output.err(error instanceof Error ? (error.stack ?? error.message) : String(error));
+    return EXIT_UNREADABLE;
+  }
+}
+
+async function judgeArguments(args: readonly string[], { out, err }: CliOutput): Promise<number> {
+  let parsed;
+  try {
+    parsed = parseArgs({ args: [...args], options, allowPositionals: true });
+  } catch (error) {
+    err(`${error instanceof Error ? error.message : String(error)}\n${usage.seeHelp}`);
+    return EXIT_UNREADABLE;
+  }
+  const { values, positionals: names } = parsed;
+  const language = parseLanguage(values.language);
+  if (values.help === true) out(usage.help);
+  else if (language === null) err(usage.language);
+  else if (names.length === 0) err(usage.noFile);
+  else {
+    await loadLanguage(language);
+    const folders = names.flatMap((name) => findEtcdDataDirectories(resolveInputPath(name)));
+    if (
+      folders.length > 0 &&
+      names.every((name) => findEtcdDataDirectories(resolveInputPath(name)).length > 0)
+    ) {
+      const { lines, isConsistent } = judgeEtcdDataFolders(folders, language, values);
+      for (const line of lines) out(line.replaceAll('\n', '\\n'));
+      return isConsistent ? EXIT_CORRECT : EXIT_INCORRECT;
+    }
+    return judgeFiles(names, values.json === true, language, { out, err });
+  }
+  return values.help === true ? EXIT_CORRECT : EXIT_UNREADABLE;
+}
+
+const parseLanguage = (name = 'en'): Language | null =>
+  Object.hasOwn(LANGUAGE_NAMES, name) ? (name as Language) : null;
+
+async function judgeFiles(
+  names: readonly string[],
+  asJson: boolean,
+  language: Language,
+  { out, err }: CliOutput,
+): Promise<number> {
+  const files: TraceInputFile[] = [];
+  for (const name of names) {
+    // oxlint-disable-next-line no-await-in-loop
+    const file = await readInputFile(name);
+    if ('error' in file) {
+      err(`${name}: ${file.error}`);
+      return EXIT_UNREADABLE;
+    }
+    files.push({ name, text: file.text });
+  }
+  const parsedTrace = parseTrace(files);
+  if (!parsedTrace.ok) {
+    const { file, why } = parsedTrace.problem;
+    err(`${file}: ${fileProblemWords[language].unreadable[why]}`);
+    return EXIT_UNREADABLE;
+  }
+  const { trace } = parsedTrace;
+  const verdict = judgeTrace(trace);
+  if (asJson) out(JSON.stringify(toJsonReport(trace, verdict, names)));
+  // A name in the file must not look like a line of the report.
+  else
+    for (const line of formatReport(trace, verdict, names, language))
+      out(line.replaceAll('\n', '\\n'));
+  return verdict.findings.some(({ weight }) => weight !== 'remark') ? EXIT_INCORRECT : EXIT_CORRECT;
+}
+
+/**
+ * Lists every wrong step by its line, and the number of unreadable lines. With several files, each
+ * is named.
+ */
+function toJsonReport(
+  { lines: steps, unread }: Trace,
+  { findings }: TraceVerdict,
+  names: readonly string[],
+) {
+  const wrong = findings.map(({ step: { place: location, node }, rule, weight }) => ({
+    ...(names.length > 1 && { file: names[location.file - 1] }),
+    line: location.line,
+    ...(location.item !== undefined && { item: location.item }),
+    node,
+    rule,
+    weight,
+  }));
+  return { steps, unread: unread.length, wrong };
+}
+
+/** The report lists this many further lines with the same problem. */
+const MAX_REPEATS_LISTED = 5;
+
+/** Lists the first problem of each kind, starting with those that can break a safety property. */
+function formatReport(
+  { lines: steps, sources, unread }: Trace,
+  { findings, violations, matchingBugs, gaps }: TraceVerdict,
+  names: readonly string[],
+  language: Language,
+): readonly string[] {
+  const words = traceFindingWords[language];
+  const { bugNames: bugTitles } = loadedWords(language);
+  const formatLocation = (location: TraceFileLocation) =>
+    words.place(location, names.length > 1 ? (names[location.file - 1] ?? null) : null);
+  const locateStep: FormatTraceLocation = ({ place: location }) => formatLocation(location);
+  const lines: string[] = [];
+
+  for (const weight of FINDING_SEVERITIES) {
+    const kinds = groupFindingsByKind(findings, weight);
+    if (kinds.length > 0) lines.push(words.heading[weight]);
+    for (const [first, ...rest] of kinds) {
+      lines.push(
+        `  ${formatFindingWithRule(first, language, locateStep, words.at(locateStep(first.step)))}`,
+      );
+      const repeats = rest.slice(0, MAX_REPEATS_LISTED).map(({ step }) => locateStep(step));
+      if (repeats.length > 0)
+        lines.push(`    ${words.again(repeats, rest.length - repeats.length)}`);
+      if (first === mostSevereFinding(findings) && matchingBugs.length > 0) {
+        lines.push(`    ${words.matchingBugs(matchingBugs.map((name) => bugTitles[name]))}`);
+      }
+    }
+  }
+  if (violations.length > 0) lines.push(words.consequences);
+  for (const violation of violations)
+    lines.push(
+      `  ${words.at(locateStep(violation.step))}${words.violation(violation, locateStep)}`,
+    );
+
+  const wasNotChecked = gaps.some(({ aspect }) => aspect === 'everything');
+  if (findings.length === 0)
+    lines.push(wasNotChecked ? words.tooLittleDetail(steps) : words.nothing(steps));
+  const [first] = unread;
+  if (first !== undefined) lines.push(words.unread(unread.length, formatLocation(first)));
+  for (const { aspect, record } of gaps) lines.push(words.gap(aspect, record, sources));
+  return lines;
+}
+
+const usage = {
+  help: `Checks a run of your own Raft against the paper, and shows where it goes wrong.
+
+  ${formatCliInvocation('judge')} FILE…  [--json] [--language zh]
+  ${formatCliInvocation('judge')} DIR…   [--json] [--language zh] [--values]
+
+FILE is a trace of the run (docs/your-own-run.md), or - for standard input. If each machine wrote its own, name them all.
+--json prints one object: the number of steps, the number of lines that could not be read, and the line, node, rule and
+weight of each wrong step. The weight is "promise" if the step can break a safety property, "time" if it only costs time,
+and "remark" if it is allowed but odd.
+--language zh prints the report in Chinese.
+DIR is the data directory of an etcd member, running or stopped, or a copy. The report says whether the logs of all named
+members agree, where they first differ, and what each member lacks. Values can be secret: they appear only with --values.
+
+The exit code is 0 if nothing is wrong, 1 if something is, and 2 if a file cannot be read.`,
+  seeHelp: 'See --help.',
+  noFile: 'Which run? Name one or more trace files. See --help.',
+  language: `--language must be one of ${Object.keys(LANGUAGE_NAMES).join(', ')}.`,
+};

@@ -1,0 +1,199 @@
+import { parseArgs } from 'node:util';
+import { EDITABLE_LINES, capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
+import { isEditableLineName, validateEditedLine } from '../../core/edits/validate-line.js';
+import { toRunFileJson } from '../../core/history/run-file-json.js';
+import { RUN_FILE_DEFAULTS } from '../../core/history/run-schema.js';
+import {
+  formatUntrustedName,
+  suggestNameForError,
+  findSimilarName,
+} from '../../core/history/did-you-mean.js';
+import { Run } from '../../core/history/run.js';
+import { formatCliInvocation } from '../http/format-cli-invocation.js';
+import { enExpressionErrors } from '../../i18n/en/expression-errors.js';
+import { enCounterexampleSearch } from '../../i18n/en/counterexample-search.js';
+import {
+  COST_FORMATTERS,
+  formatSearchStepResults,
+  formatSearchStep,
+  formatPerformanceVerdict,
+} from '../../i18n/catalogs/counterexample-search.js';
+import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
+import {
+  areCapabilitiesCompatible,
+  CAPABILITY_NAMES,
+  withRequiredCapabilities,
+  type CapabilityName,
+} from '../../core/raft/capabilities.js';
+import {
+  measureEditPerformance,
+  type EditPerformanceComparison,
+} from '../../teaching/model-check/measure-edit-performance.js';
+import type { Counterexample } from '../../teaching/model-check/confirm-in-simulation.js';
+import {
+  searchForCounterexample,
+  DEFAULT_CLUSTER_SIZES,
+  type ModelCheckQuery,
+  type ModelCheckResult,
+} from '../../teaching/model-check/find-counterexample.js';
+import type { CliOutput } from './output.js';
+
+/*
+ * `raftarium survives LINE='…'`: edits lines of Figure 2, and looks for a run that breaks a safety property.
+ */
+
+/** Exit codes: nothing was found, something breaks, or the arguments cannot be read. */
+const EXIT_SURVIVES = 0;
+const EXIT_BROKEN = 1;
+const EXIT_BAD_ARGUMENTS = 2;
+
+/** More nodes would take minutes for two steps. */
+const MAX_NODES = 7;
+
+/** Returns the exit code. */
+export function runModelCheckCommand(args: readonly string[], { out, err }: CliOutput): number {
+  let parsed;
+  try {
+    parsed = parseArgs({ args: [...args], options, allowPositionals: true });
+  } catch (error) {
+    err(`${error instanceof Error ? error.message : String(error)}\n${words.seeHelp}`);
+    return EXIT_BAD_ARGUMENTS;
+  }
+  const { values, positionals } = parsed;
+  if (values.help === true) {
+    out(words.help);
+    return EXIT_SURVIVES;
+  }
+  if (values.list === true) {
+    for (const [name, { text }] of Object.entries(EDITABLE_LINES))
+      out(`${name.padEnd(24)} ${text}`);
+    return EXIT_SURVIVES;
+  }
+  const query = parseQuery(positionals, values.nodes, values.capabilities);
+  if ('errors' in query) {
+    for (const error of query.errors) err(error);
+    return EXIT_BAD_ARGUMENTS;
+  }
+  const { broken, searched } = runGeneratorToEnd(searchForCounterexample(query));
+  const cost = runGeneratorToEnd(measureEditPerformance(query));
+  if (values.json === true) out(JSON.stringify(toJsonReport({ broken, searched }, cost)));
+  else for (const line of formatReport({ broken, searched }, cost)) out(line);
+  return broken === null ? EXIT_SURVIVES : EXIT_BROKEN;
+}
+
+const options = {
+  help: { type: 'boolean', short: 'h' },
+  list: { type: 'boolean' },
+  json: { type: 'boolean' },
+  nodes: { type: 'string' },
+  capabilities: { type: 'string' },
+} as const;
+
+function parseQuery(
+  editArgs: readonly string[],
+  sizes = DEFAULT_CLUSTER_SIZES.join(),
+  capabilityList?: string,
+): ModelCheckQuery | { readonly errors: readonly string[] } {
+  const edits: Record<string, string> = {};
+  const errors = editArgs.flatMap((item) => {
+    const equalsAt = item.indexOf('=');
+    const name = equalsAt < 0 ? item : item.slice(0, equalsAt).trim();
+    if (!isEditableLineName(name))
+      return words.noLine(name, findSimilarName(name, Object.keys(EDITABLE_LINES)));
+    const expression = equalsAt < 0 ? '' : item.slice(equalsAt + 1);
+    const parsed = validateEditedLine(name, expression);
+    if (!parsed.ok)
+      return words.expressionError(
+        name,
+        expression,
+        parsed.error.from,
+        enExpressionErrors(parsed.error.reason, suggestNameForError(parsed.error)),
+      );
+    edits[name] = parsed.text;
+    return [];
+  });
+  const nodes = sizes.split(',').map(Number);
+  if (!nodes.every((size) => Number.isInteger(size) && size >= 1 && size <= MAX_NODES)) {
+    errors.push(words.nodes);
+  }
+  const names =
+    capabilityList?.split(',').filter((name) => name !== '') ?? capabilitiesNeededByEdits(edits);
+  const capabilities = names.filter((name): name is CapabilityName =>
+    CAPABILITY_NAMES.some((item) => item === name),
+  );
+  if (capabilities.length < names.length) errors.push(words.capabilities);
+  if (!areCapabilitiesCompatible(capabilities)) errors.push(words.excluded);
+  if (editArgs.length === 0) errors.push(words.noEdit);
+  return errors.length > 0
+    ? { errors }
+    : {
+        edits,
+        capabilities: withRequiredCapabilities(capabilities),
+        nodes: [...new Set(nodes)].toSorted((a, b) => a - b),
+      };
+}
+
+const toRunFile = ({ origin }: Counterexample) =>
+  toRunFileJson(new Run(origin).toData(), RUN_FILE_DEFAULTS.view);
+
+const toJsonReport = ({ broken, searched }: ModelCheckResult, cost: EditPerformanceComparison) =>
+  broken === null
+    ? { survives: true, searched, cost }
+    : {
+        survives: false,
+        property: broken.violation,
+        steps: broken.steps.length,
+        run: toRunFile(broken),
+        cost,
+      };
+
+function formatReport(
+  { broken, searched }: ModelCheckResult,
+  cost: EditPerformanceComparison,
+): readonly string[] {
+  const { steps, nodes, randomRuns } = searched;
+  const found =
+    broken === null
+      ? [enCounterexampleSearch.noneFound(steps, nodes[0] ?? 0, randomRuns.toLocaleString('en'))]
+      : [
+          enCounterexampleSearch.broken(broken.violation, broken.steps.length),
+          ...broken.steps.map(
+            (step, i) =>
+              `  ${i + 1}. ${[...formatSearchStep(step, enCounterexampleSearch), ...formatSearchStepResults(step, enCounterexampleSearch)].join(' ')}`,
+          ),
+        ];
+  const { figure2, edited } = cost;
+  return [
+    ...found,
+    `${formatPerformanceVerdict(cost, enCounterexampleSearch)} ${enCounterexampleSearch.cost}:`,
+    ...COST_FORMATTERS.map(([key, format]) =>
+      words.cost(enCounterexampleSearch.costs[key], format(figure2[key]), format(edited[key])),
+    ),
+  ];
+}
+
+const words = {
+  help: `Changes lines of Figure 2 of the Raft paper, and looks for a run that breaks a safety property.
+
+  ${formatCliInvocation('survives')} LINE='EXPRESSION' … [--json] [--nodes 3,4,5] [--capabilities NAME,…]
+  ${formatCliInvocation('survives')} --list
+
+For example, majority='floor(n / 2)'. --list shows the lines with their names; docs/edit-figure-2.md explains the language.
+--nodes sets the sizes of the clusters, 1 to ${MAX_NODES}. --capabilities adds what real systems have: ${CAPABILITY_NAMES.join(', ')}.
+Without it, the cluster has the capabilities that the edited lines belong to.
+--json prints the result as JSON; its "run" is a file that the page can open.
+
+The exit code is 0 if nothing was found, 1 if a run breaks something, and 2 if the arguments cannot be read.`,
+  seeHelp: 'See --help.',
+  noEdit: `Which line do you want to change? For example: majority='floor(n / 2)'. --list shows all lines.`,
+  noLine: (name: string, nearest: string | null) =>
+    `${formatUntrustedName(name)}: there is no such line. ${nearest === null ? '--list shows all lines.' : `Did you mean ${nearest}?`}`,
+  /** Puts a caret below the error. */
+  expressionError: (name: string, expression: string, column: number, message: string) =>
+    `${name}=${expression.replaceAll(/\s/g, ' ')}\n${' '.repeat(name.length + 1 + column)}^ ${message}`,
+  nodes: `--nodes must be numbers from 1 to ${MAX_NODES}, such as 3,4,5.`,
+  capabilities: `--capabilities must be among ${CAPABILITY_NAMES.join(', ')}.`,
+  excluded: '--capabilities can have joint-consensus or single-server, but not both.',
+  cost: (what: string, figure2: string, edited: string) =>
+    `  ${`${what}:`.padEnd(23)} ${figure2} → ${edited}`,
+};

@@ -1,0 +1,23 @@
+import { startHttpNode } from '../http/start-node.js';
+import { parseNodeArgs } from '../http/cli-options.js';
+import { LISTENING_IPC_MESSAGE } from '../http/local-cluster.js';
+import { printLine } from '../http/terminal-output.js';
+import { httpNodeTexts } from '../http/user-facing-texts.js';
+
+/** `raftarium node`: starts one process. */
+export async function runNodeCommand(args: readonly string[]): Promise<number> {
+  const options = await parseNodeArgs(args);
+  if (options === null) {
+    printLine(httpNodeTexts.nodeHelp);
+    return 0;
+  }
+  const { urls, stop } = await startHttpNode(options, (code) => process.exit(code));
+  // 'disconnect' means that the parent process is gone.
+  for (const signal of ['SIGINT', 'SIGTERM', 'disconnect'] as const) process.on(signal, stop);
+  if (process.send) process.send(LISTENING_IPC_MESSAGE);
+  else
+    printLine(
+      httpNodeTexts.listening(options.settings.id, urls, [...options.settings.peers.keys()]),
+    );
+  return 0;
+}

@@ -1,0 +1,47 @@
+import { constants } from 'node:buffer';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { env, stdin } from 'node:process';
+import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
+import { decodeTextFile } from '../../formats/decode-text-file.js';
+
+/** A file's text and its size in bytes, or a sentence that explains why it cannot be read. */
+export type InputFileResult =
+  | { readonly text: string; readonly size: number }
+  | { readonly error: string };
+
+export const STDIN_FILE_NAME = '-';
+
+/** npm starts programs in the folder of package.json, but file names are relative to the user's folder. */
+export const resolveInputPath = (name: string): string => resolve(env['INIT_CWD'] ?? '', name);
+
+/** Reads a file given by the user, or standard input. */
+export async function readInputFile(name: string): Promise<InputFileResult> {
+  try {
+    const bytes =
+      name === STDIN_FILE_NAME ? await readStdin() : readFileSync(resolveInputPath(name));
+    const decoded = await decodeTextFile(new Uint8Array(bytes), constants.MAX_STRING_LENGTH);
+    if ('text' in decoded) return { text: decoded.text, size: bytes.length };
+    return { error: decoded.why === 'packed' ? fileProblemWords.en.unreadable.packed : TOO_LARGE };
+  } catch (error) {
+    const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+    return { error: OPEN_ERRORS[code] ?? 'this file cannot be opened.' };
+  }
+}
+
+async function readStdin(): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  for await (const chunk of stdin) chunks.push(Buffer.from(chunk as Buffer));
+  return Buffer.concat(chunks);
+}
+
+const TOO_LARGE =
+  'this file is too large: at most half a gigabyte can be read. Record a shorter run, or cut it where it went wrong.';
+
+const OPEN_ERRORS: Readonly<Record<string, string>> = {
+  ENOENT: 'there is no such file.',
+  EISDIR: 'this is a folder. Name the files in it.',
+  EACCES: 'this file may not be read.',
+  ERR_STRING_TOO_LONG: TOO_LARGE,
+  ERR_FS_FILE_TOO_LARGE: TOO_LARGE,
+};

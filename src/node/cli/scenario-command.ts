@@ -1,0 +1,239 @@
+import { statSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
+import type { Moment } from '../../core/history/moment.js';
+import type { ValidationProblem, ValidationResult } from '../../core/history/json-validators.js';
+import { formatCliInvocation } from '../http/format-cli-invocation.js';
+import {
+  formatFileWarnings,
+  formatFileProblem,
+  fileProblemWords,
+} from '../../i18n/catalogs/file-problems.js';
+import { counterNameOf } from '../../teaching/scenarios/claim.js';
+import {
+  parseScenario,
+  type Lesson,
+  type ScenarioDocument,
+} from '../../teaching/scenarios/scenario-document.js';
+import type { Expectation, ExpectationStatus } from '../../teaching/scenarios/expectation.js';
+import { validateLesson } from '../../teaching/scenarios/validate-lesson.js';
+import { expectationsFromMetadata, loadScenario } from '../../teaching/scenarios/load-scenario.js';
+import {
+  LESSON_LOADERS,
+  QUESTION_SET_LOADERS,
+  COURSE_EXAM_LOADERS,
+} from '../../teaching/scenarios/lesson-loaders.js';
+import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
+import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
+import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play-scenario.js';
+import { computeStepRanges } from '../../teaching/scenarios/lesson-step-ranges.js';
+import { toMessageRef } from '../../core/simulation/world-draft.js';
+import { parseRunFile, looksLikeRunFile } from '../../formats/run-file.js';
+import { findUndecodableCharacter } from '../../formats/diagnose-json-errors.js';
+import { SimulationTraceWriter } from '../../external/traces/trace-writer.js';
+import { readInputFile, resolveInputPath, STDIN_FILE_NAME } from './read-input-file.js';
+import type { CliOutput } from './output.js';
+
+/*
+ * `raftarium scenario FILE`: plays a scenario without a page. Prints its events as lines of JSON, and the results of
+ * its expectations.
+ */
+
+/** Exit codes: all expectations were met, some were not, or there was nothing to play. */
+const EXIT_MET = 0;
+const EXIT_MISSED = 1;
+const EXIT_UNUSABLE = 2;
+
+/** Returns the exit code. */
+export async function runScenarioCommand(
+  args: readonly string[],
+  { out, err }: CliOutput,
+): Promise<number> {
+  let parsed;
+  try {
+    parsed = parseArgs({ args: [...args], options, allowPositionals: true });
+  } catch (error) {
+    err(`${error instanceof Error ? error.message : String(error)}\n${words.seeHelp}`);
+    return EXIT_UNUSABLE;
+  }
+  const { values, positionals } = parsed;
+  const until = Number(values.until ?? 0);
+  if (values.help === true) out(words.help);
+  else if (values.list === true) out(SCENARIO_NAMES.join('\n'));
+  else if (positionals.length !== 1) err(words.oneFile);
+  else if (!(Number.isInteger(until) && until >= 0 && until <= MAX_UNTIL_MS)) err(words.until);
+  else return playOne(positionals[0] ?? '', until, values.trace === true, { out, err });
+  return values.help === true || values.list === true ? EXIT_MET : EXIT_UNUSABLE;
+}
+
+const options = {
+  help: { type: 'boolean', short: 'h' },
+  list: { type: 'boolean' },
+  until: { type: 'string' },
+  trace: { type: 'boolean' },
+} as const;
+
+const MAX_UNTIL_MS = 600_000;
+
+async function playOne(
+  name: string,
+  until: number,
+  asTrace: boolean,
+  { out, err }: CliOutput,
+): Promise<number> {
+  const found = await findScenario(name);
+  if ('errors' in found) {
+    for (const error of found.errors) err(`${name}: ${error}`);
+    return EXIT_UNUSABLE;
+  }
+  const { document, ignored = [], garbled = null } = found;
+  printNotes(name, { ignored, difference: null, garbled }, err);
+  const { subject } = document;
+  if (subject?.lesson === undefined) {
+    const expectations = subject === undefined ? [] : expectationsFromMetadata(subject);
+    return playRun(name, document, expectations, until, asTrace, { out, err });
+  }
+  const { lesson } = subject;
+  const codes = lesson.parts.map((part, i) => {
+    const runName = lesson.parts.length === 1 ? name : `${name}, run ${i + 1}`;
+    const code = playRun(runName, part, part.expect, until, asTrace, { out, err });
+    if (code !== EXIT_UNUSABLE && !asTrace) {
+      computeStepRanges(part).forEach((range, j) => out(JSON.stringify({ step: j + 1, ...range })));
+    }
+    return code;
+  });
+  const code = Math.max(...codes);
+  return code === EXIT_UNUSABLE || asTrace
+    ? code
+    : Math.max(code, checkLessonSteps(name, lesson, garbled !== null, err));
+}
+
+/** Reports problems with the steps of a lesson. Garbled letters count as one, since students would see them. */
+function checkLessonSteps(
+  name: string,
+  lesson: Lesson,
+  isGarbled: boolean,
+  err: CliOutput['err'],
+): number {
+  const problemsInSteps = validateLesson(lesson);
+  printNotes(name, { ignored: [], difference: null, faults: problemsInSteps }, err);
+  const steps = lesson.parts.reduce((sum, part) => sum + part.steps.length, 0);
+  const problems = problemsInSteps.length + Number(isGarbled);
+  err(words.stepSummary(name, steps, problems));
+  return problems === 0 ? EXIT_MET : EXIT_MISSED;
+}
+
+function playRun(
+  name: string,
+  document: ScenarioDocument,
+  expectations: readonly Expectation[],
+  until: number,
+  asTrace: boolean,
+  { out, err }: CliOutput,
+): number {
+  const writer = new SimulationTraceWriter();
+  const linesOf = (moment: Moment) =>
+    asTrace ? writer.linesOf(moment.world) : [JSON.stringify(toEventJson(moment))];
+  let ending: ScenarioOutcome;
+  try {
+    ending = playScenario(document, expectations, (moment) => linesOf(moment).forEach(out), until);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    err(`${name}: ${formatProblem({ kind: 'too-far', most: RUN_FILE_LIMITS.events })}`);
+    return EXIT_UNUSABLE;
+  }
+  const { statuses, last, time, difference } = ending;
+  printNotes(name, { ignored: [], difference }, err);
+  if (!asTrace) {
+    statuses.forEach((status, i) =>
+      out(JSON.stringify(toExpectationJson(expectations[i]!, status))),
+    );
+  }
+  const met = statuses.filter(({ is }) => is === 'met').length;
+  err(words.summary(name, met, statuses.length, last.world.events, time));
+  return met === statuses.length ? EXIT_MET : EXIT_MISSED;
+}
+
+function printNotes(name: string, notes: LoadWarnings, err: CliOutput['err']): void {
+  for (const sentence of formatFileWarnings(notes, fileProblemWords.en))
+    err(`${name}: ${sentence}`);
+}
+
+/** A run, or the reasons why there is none. */
+type ScenarioLookup =
+  | ({ readonly document: ScenarioDocument } & Partial<LoadWarnings>)
+  | { readonly errors: readonly string[] };
+
+/** Finds a file, or a lesson or scenario by its name. */
+async function findScenario(name: string): Promise<ScenarioLookup> {
+  const isFile = statSync(resolveInputPath(name), { throwIfNoEntry: false })?.isFile() === true;
+  if (!isFile && name !== STDIN_FILE_NAME) {
+    const builtIn = SCENARIO_NAMES.find((candidate) => candidate === name);
+    if (builtIn !== undefined) return { document: loadScenario(builtIn) };
+    const lesson = Object.entries({
+      ...LESSON_LOADERS,
+      ...COURSE_EXAM_LOADERS,
+      ...QUESTION_SET_LOADERS,
+    }).find(([candidate]) => candidate === name);
+    return lesson === undefined
+      ? { errors: [words.noFile] }
+      : toLookup(parseScenario((await lesson[1]()).default));
+  }
+  const file = await readInputFile(name);
+  if ('error' in file) return { errors: [file.error] };
+  const { text, size } = file;
+  if (!looksLikeRunFile(text)) {
+    const why = text.trim() === '' ? 'empty' : 'unknown';
+    return { errors: [fileProblemWords.en.unreadable[why]] };
+  }
+  return { ...toLookup(parseRunFile(text, size)), garbled: findUndecodableCharacter(text) };
+}
+
+const toLookup = (parsed: ValidationResult<ScenarioDocument>): ScenarioLookup =>
+  parsed.ok
+    ? { document: parsed.value, ...(parsed.ignored && { ignored: parsed.ignored }) }
+    : { errors: parsed.problems.map(formatProblem) };
+
+const formatProblem = (problem: ValidationProblem) =>
+  formatFileProblem(problem, fileProblemWords.en);
+
+function toEventJson({ world: { time, events, event } }: Moment) {
+  const { facts, ...rest } = event;
+  const { exchange, ...kind } = { exchange: null, ...rest };
+  return {
+    event: events,
+    at: time,
+    ...kind,
+    ...(exchange !== null && { message: toMessageRef(exchange) }),
+    facts,
+  };
+}
+
+function toExpectationJson(expect: Expectation, { is, event, at, count }: ExpectationStatus) {
+  return { expect, outcome: is, event, at, ...(counterNameOf(expect) !== null && { count }) };
+}
+
+const pluralize = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+const words = {
+  help: `Plays a scenario without the page.
+
+  ${formatCliInvocation('scenario')} FILE [--until MS] [--trace]
+  ${formatCliInvocation('scenario')} --list
+
+FILE is a scenario file (docs/scenarios.md), - for standard input, or the name of a scenario or lesson that comes with
+Raftarium; --list lists the scenarios.
+Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson (docs/lessons.md), each
+run is played and each step is checked. The run ends after its last action or expectation, or at MS, whichever is later.
+--trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/your-own-run.md).
+
+The exit code is 0 if everything is as expected, 1 if not, and 2 if there was nothing to play.`,
+  seeHelp: 'See --help.',
+  oneFile: 'Which scenario? Name one file, or one scenario from --list. See --help.',
+  until: `--until must be a whole number of ms, at most ${MAX_UNTIL_MS}.`,
+  noFile: 'there is no file or scenario with this name. --list lists the scenarios.',
+  summary: (name: string, met: number, of: number, events: number, ms: number) =>
+    `${name}: ${of === 0 ? '' : `${met} of ${pluralize(of, 'expectation')} met, in `}${pluralize(events, 'event')} up to ${ms} ms.`,
+  stepSummary: (name: string, steps: number, problemsInSteps: number) =>
+    `${name}: ${pluralize(steps, 'step')}, ${problemsInSteps === 0 ? 'no problems' : pluralize(problemsInSteps, 'problem')}.`,
+};

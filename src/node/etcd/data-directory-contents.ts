@@ -1,0 +1,53 @@
+import { WalReader, type RawEtcdEntry } from './wal-reader.js';
+
+/** The content of a member's data directory, read once. */
+export class EtcdDataDirectoryContents {
+  readonly folder: string;
+  member = '';
+  cluster = '';
+  term = 0;
+  /** The highest index that this member knows to be committed. */
+  commit = 0;
+  /** The index of the first of `entries`. Earlier ones exist only in a snapshot. */
+  first = 1;
+  readonly entries: RawEtcdEntry[] = [];
+  /** The term of its last entry, which may be in a snapshot. */
+  lastTerm = 0;
+  /** True if a damaged or incomplete record hides the rest. */
+  readonly isDamaged: boolean;
+
+  constructor(folder: string) {
+    this.folder = folder;
+    const reader = new WalReader(folder);
+    for (const record of reader.read()) {
+      if (record.kind === 'identity') ({ member: this.member, cluster: this.cluster } = record);
+      else if (record.kind === 'state') ({ term: this.term, commit: this.commit } = record);
+      else if (record.kind === 'entry') {
+        this.#continueAt(record.index);
+        this.entries.push(record);
+        this.lastTerm = record.term;
+      } else if (record.index >= this.first && this.at(record.index)?.term !== record.term) {
+        // A leader's snapshot replaces the whole log. The member's own leaves the entries on disk.
+        this.entries.length = 0;
+        this.first = record.index + 1;
+        this.lastTerm = record.term;
+      }
+    }
+    this.isDamaged = reader.isStuck;
+    reader.close();
+  }
+
+  get last(): number {
+    return this.first + this.entries.length - 1;
+  }
+
+  at(index: number): RawEtcdEntry | undefined {
+    return this.entries[index - this.first];
+  }
+
+  /** etcd deletes old files, so the oldest one can begin at any index. */
+  #continueAt(index: number): void {
+    if (index < this.first || index > this.last + 1) this.first = index;
+    this.entries.length = index - this.first;
+  }
+}

@@ -1,0 +1,114 @@
+import { logHasTermAt } from '../../external/judge/log-helpers.js';
+import { EMPTY_CONFIGURATION, type NodeId } from '../../core/raft/configuration.js';
+import { Log, type Entry, type Snapshot } from '../../core/raft/log.js';
+import { lastOpaqueEntryIndex } from '../../external/trace-replay/opaque-etcd-commands.js';
+import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
+import { applyConfChange, parseConfChange, isConfChangeRejected } from './conf-changes.js';
+import { describeEtcdEntry } from './describe-entries.js';
+import type { EtcdRoster } from './roster.js';
+import { WalReader, type RawEtcdEntry, type WalRecord } from './wal-reader.js';
+
+const NO_VOTE = '0';
+
+/** Everything that a member has saved, read while it runs. */
+export class EtcdMemberDiskReader {
+  /** Its ID; empty until it has started for the first time. */
+  member = '';
+  term = 0;
+  vote: NodeId | null = null;
+  /** Saved with the next entry only, so often behind. */
+  commit = 0;
+  /** All entries, also those in its snapshot. */
+  log = Log.empty;
+  /** The last index of its snapshot. */
+  start = 0;
+  readonly #reader: WalReader;
+  readonly #roster: EtcdRoster;
+  readonly #others: () => readonly EtcdMemberDiskReader[];
+  #unread: readonly WalRecord[] = [];
+  /** etcd only uses a snapshot once a later record depends on it. */
+  #snapshot = { index: 0, term: 0 };
+
+  /** `folder` is the member's data directory. */
+  constructor(folder: string, roster: EtcdRoster, others: () => readonly EtcdMemberDiskReader[]) {
+    this.#reader = new WalReader(folder);
+    this.#roster = roster;
+    this.#others = others;
+  }
+
+  /** Reads what the member has written since the last call. Returns false if another disk must be read first. */
+  update(): boolean {
+    const records = [...this.#unread, ...this.#reader.read()];
+    const firstBlocked = records.findIndex((record) => !this.#applyRecord(record));
+    this.#unread = firstBlocked === -1 ? [] : records.slice(firstBlocked);
+    return firstBlocked === -1;
+  }
+
+  close(): void {
+    this.#reader.close();
+  }
+
+  /** Entries without their configurations, because etcd uses those only once they are applied. */
+  entries(from: number, to?: number): readonly Entry[] {
+    return this.log.slice(from, to).map(({ term, command }) => ({ term, command }));
+  }
+
+  snapshotAt(index: number): Snapshot {
+    const { term: lastIncludedTerm } = this.log.at(index);
+    const opaqueIndex = lastOpaqueEntryIndex(this.log, index);
+    const data = {
+      ...stateMachineStateAt(this.log, index),
+      ...(opaqueIndex > 0 && { unfollowed: opaqueIndex }),
+    };
+    return { lastIncludedIndex: index, lastIncludedTerm, lastConfig: null, data };
+  }
+
+  #applyRecord(record: WalRecord): boolean {
+    switch (record.kind) {
+      case 'identity':
+        this.member = record.member;
+        return true;
+      case 'snapshot':
+        this.#snapshot = record;
+        return !logHasTermAt(this.log, record.index, record.term) || this.#restoreSnapshot();
+      case 'state':
+        if (record.commit >= this.#snapshot.index && !this.#restoreSnapshot()) return false;
+        ({ term: this.term, commit: this.commit } = record);
+        this.vote = record.vote === NO_VOTE ? null : this.#roster.names.nameOf(record.vote);
+        return true;
+      case 'entry':
+        if (record.index > this.#snapshot.index && !this.#restoreSnapshot()) return false;
+        this.log = this.log.truncate(record.index - 1);
+        this.log = this.log.append(this.#entryOf(record));
+        return true;
+    }
+  }
+
+  /** By Log Matching (§5.3), a snapshot stands for the entries of any log that has its last one. */
+  #restoreSnapshot(): boolean {
+    const { index, term } = this.#snapshot;
+    if (index <= this.start) return true;
+    const source = [this, ...this.#others()].find(({ log }) => logHasTermAt(log, index, term));
+    if (source === undefined) return false;
+    if (source !== this) this.log = source.log.truncate(index);
+    this.start = index;
+    return true;
+  }
+
+  #entryOf(raw: RawEtcdEntry): Entry {
+    const roster = this.#roster;
+    const { names } = roster;
+    const { term } = raw;
+    const change = parseConfChange(raw);
+    if (change === null) return { term, command: describeEtcdEntry(raw, names) };
+    const before = this.log.configured?.configuration ?? EMPTY_CONFIGURATION;
+    if (
+      isConfChangeRejected(change, names.nameOf(change.member), before, (id) => roster.urlOf(id))
+    ) {
+      return { term, command: 'refused change' };
+    }
+    names.learn(change.member, change.name);
+    const configuration = applyConfChange(change, roster.admit(change.member, change.url), before);
+    return { term, command: describeEtcdEntry(raw, names), configuration };
+  }
+}

@@ -1,0 +1,47 @@
+import { MAX_TERM } from '../../core/raft/term-and-role-changes.js';
+
+/**
+ * The highest term that a cluster can have reached: elections take longer than a ms, so no term exceeds the ms since
+ * 1970. The limit must keep growing: if it were fixed, a message with that term would leave no term for the next
+ * election.
+ */
+export function maxPlausibleTerm(): number {
+  return Math.min(Date.now(), MAX_TERM);
+}
+
+/** The process's clock: ms since the Unix epoch, with a fraction. It never goes back. */
+export function epochNowMs(): number {
+  return performance.timeOrigin + performance.now();
+}
+
+/** Fires once, at the deadline that was set last. It is set after every step, usually to the same time or a later one. */
+export class DeadlineTimer {
+  readonly #onDeadline: () => void;
+  #deadline = Infinity;
+  #timer: NodeJS.Timeout | undefined;
+  #timerDeadline = Infinity;
+
+  constructor(onDeadline: () => void) {
+    this.#onDeadline = onDeadline;
+  }
+
+  set(deadline: number): void {
+    this.#deadline = deadline;
+    // An early timer starts another one when it expires, which costs less than a new timer after every step.
+    if (deadline < this.#timerDeadline) this.#restartTimer();
+  }
+
+  #restartTimer(): void {
+    clearTimeout(this.#timer);
+    this.#timerDeadline = this.#deadline;
+    if (this.#deadline === Infinity) return;
+    this.#timer = setTimeout(
+      () => {
+        this.#timerDeadline = Infinity;
+        if (this.#deadline > epochNowMs()) this.#restartTimer();
+        else this.#onDeadline();
+      },
+      Math.ceil(this.#deadline - epochNowMs()),
+    );
+  }
+}

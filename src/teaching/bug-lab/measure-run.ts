@@ -1,0 +1,139 @@
+import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
+import type { Exchange } from '../../core/simulation/exchange.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import {
+  createWorld,
+  findLeader,
+  findAllLeaders,
+  nextEventAt,
+  type Origin,
+  type World,
+} from '../../core/simulation/world.js';
+
+/** Measurements of a cluster over a period of time. */
+export interface RunMetrics {
+  /** Elections after the first leader. */
+  readonly elections: number;
+  /** Elections won after the first. */
+  readonly successors: number;
+  /** Entries that reached a follower that already had them. */
+  readonly repeated: number;
+  /** Time without a leader, in ms. */
+  readonly leaderless: number;
+  /** Time during which a node kept leading after a reply from a later term, in ms. */
+  readonly stale: number;
+  /** The highest commitIndex of all nodes. */
+  readonly committed: number;
+  /** The most votes from one node in one term. */
+  readonly votes: number;
+}
+
+const MEASURED_PERIOD_MS = 10_000;
+
+/** Plays the first ten seconds of a run, which takes a few ms. */
+export function measureRun(origin: Origin): RunMetrics {
+  return runGeneratorToEnd(measureRunInSlices(origin));
+}
+
+const EVENTS_PER_SLICE = 128;
+
+/** Like `measureRun`, but yields regularly so that the page stays responsive. */
+export function* measureRunInSlices(origin: Origin): Generator<undefined, RunMetrics> {
+  const collector = new MetricsCollector();
+  let world = createWorld(origin);
+  while (nextEventAt(world) <= MEASURED_PERIOD_MS) {
+    const before = world;
+    world = advanceWorldOneEvent(world);
+    collector.recordEvent(before, world);
+    if (world.events % EVENTS_PER_SLICE === 0) yield;
+  }
+  collector.recordTimeUntil(world, MEASURED_PERIOD_MS);
+  return collector.metrics();
+}
+
+class MetricsCollector {
+  #hasHadLeader = false;
+  #elections = 0;
+  #successors = 0;
+  #repeatedEntries = 0;
+  #leaderlessMs = 0;
+  #staleLeaderMs = 0;
+  #maxCommitIndex = 0;
+  /** By the node that received the reply. */
+  readonly #highestReplyTerm = new Map<string, number>();
+  /** The candidates that each voter voted for, by voter and term. */
+  readonly #votes = new Map<string, Set<string>>();
+
+  recordEvent(before: World, after: World): void {
+    this.recordTimeUntil(before, after.time);
+    const { event } = after;
+    for (const fact of event.facts) this.#recordFact(fact);
+    if (event.kind === 'message' && !event.facts.some(isUndelivered))
+      this.#recordReply(event.exchange);
+    if (findLeader(after) !== null) this.#hasHadLeader = true;
+  }
+
+  /** Accounts for the time during which the world stayed the same. */
+  recordTimeUntil(world: World, until: number): void {
+    const ms = until - world.time;
+    const leaders = findAllLeaders(world);
+    const isStale = ({ id, node }: RaftServer) =>
+      (this.#highestReplyTerm.get(id) ?? 0) > node.currentTerm;
+    if (leaders.length === 0) this.#leaderlessMs += ms;
+    if (leaders.some(isStale)) this.#staleLeaderMs += ms;
+  }
+
+  /** Records the term of a reply once it reaches the node that asked. */
+  #recordReply({ from, path, reply }: Exchange): void {
+    if (path === '/request' || reply === null || reply.body === null) return;
+    const { body } = reply;
+    this.#highestReplyTerm.set(from, Math.max(body.term, this.#highestReplyTerm.get(from) ?? 0));
+  }
+
+  #recordFact(fact: Fact): void {
+    switch (fact.kind) {
+      case 'election-started':
+        if (this.#hasHadLeader) this.#elections++;
+        this.#recordVote(fact.node, fact.term, fact.node);
+        break;
+      case 'became-leader':
+        if (this.#hasHadLeader) this.#successors++;
+        break;
+      case 'append-accepted':
+        this.#repeatedEntries += fact.entries - fact.stored;
+        break;
+      case 'vote-granted':
+        this.#recordVote(fact.node, fact.term, fact.candidate);
+        break;
+      case 'committed':
+      case 'commit-learned':
+        this.#maxCommitIndex = Math.max(this.#maxCommitIndex, fact.to);
+        break;
+      default:
+    }
+  }
+
+  #recordVote(voter: string, term: number, candidate: string): void {
+    const ballot = `${voter} in ${term}`;
+    this.#votes.set(ballot, (this.#votes.get(ballot) ?? new Set()).add(candidate));
+  }
+
+  metrics(): RunMetrics {
+    return {
+      elections: this.#elections,
+      successors: this.#successors,
+      repeated: this.#repeatedEntries,
+      leaderless: this.#leaderlessMs,
+      stale: this.#staleLeaderMs,
+      committed: this.#maxCommitIndex,
+      votes: Math.max(0, ...[...this.#votes.values()].map(({ size }) => size)),
+    };
+  }
+}
+
+/** True if a message was lost, came too late, or waits at a frozen process. */
+function isUndelivered({ kind }: Fact): boolean {
+  return kind === 'message-lost' || kind === 'call-failed' || kind === 'message-held';
+}

@@ -1,0 +1,82 @@
+import { numberOfVoters, termAt, type Entry, type NodeId } from '../../core/raft/node.js';
+import { countEntryReplicas } from '../../core/raft/rules.js';
+import { isServerRunning } from '../../core/server/raft-server.js';
+import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';
+import { findCapabilitySituation } from './capability-situations.js';
+import { nodesReachableFrom } from './reachable-nodes.js';
+import type { ClusterSituation } from './situation-types.js';
+
+/**
+ * Describes a world in which nothing new has happened. `wasCommitted` tells whether any leader has committed an entry,
+ * which a later leader may not know.
+ */
+export function classifySituation(
+  world: World,
+  wasCommitted: (index: number, entry: Entry) => boolean = () => false,
+): ClusterSituation {
+  const capabilitySituation = findCapabilitySituation(world);
+  if (capabilitySituation !== null) return capabilitySituation;
+  const nodes = world.servers.length;
+  const needed = rulesOf(world).majority(nodes);
+  const up = world.servers.filter(({ status }) => status === 'up').length;
+  if (up < needed) return { kind: 'no-majority', up, needed };
+  const leader = findLeader(world)?.node;
+  if (leader?.leadership == null) return electionSituation(world, needed);
+  const { id, log, commitIndex, currentTerm: term } = leader;
+  const index = commitIndex + 1;
+  if (index > log.length) {
+    const { length: hearers } = nodesReachableFrom(world, id);
+    return hearers < needed
+      ? { kind: 'unheard', leader: id, term, hearers, nodes }
+      : { kind: 'steady', leader: id, term, followers: activeFollowersOf(world, id, term), nodes };
+  }
+  const matches = [log.length, ...Object.values(leader.leadership.matchIndex)];
+  const isWithheld = (at: number) =>
+    at <= log.length && countEntryReplicas(at, matches) >= needed && termAt(log, at) < term;
+  if (!isWithheld(index)) {
+    const [{ command }, copies] = [log.at(index), countEntryReplicas(index, matches)];
+    return { kind: 'replicating', command, copies, needed, nodes: numberOfVoters(leader) };
+  }
+  let last = index;
+  while (isWithheld(last + 1)) last++;
+  const entry = log.at(last);
+  return {
+    kind: 'withheld',
+    command: entry.command,
+    entryTerm: entry.term,
+    leader: id,
+    term,
+    isCommitted: wasCommitted(last, entry),
+  };
+}
+
+function activeFollowersOf({ servers }: World, leader: NodeId, term: number): readonly NodeId[] {
+  return servers
+    .filter((server) => isServerRunning(server) && server.id !== leader)
+    .filter(({ node }) => node.leaderId === leader && node.currentTerm === term)
+    .map(({ id }) => id);
+}
+
+function electionSituation(world: World, needed: number): ClusterSituation {
+  const nodes = world.servers.length;
+  const term = Math.max(...world.servers.map(({ node }) => node.currentTerm));
+  if (term === 0) return { kind: 'not-begun', nodes };
+  const candidates = world.servers
+    .map(({ node }) => node)
+    .filter(({ candidacy, currentTerm }) => candidacy?.term === term && currentTerm === term);
+  const [first] = candidates;
+  if (first === undefined) return { kind: 'no-leader' };
+  const votes = world.servers.flatMap(({ node }) =>
+    node.currentTerm === term && node.votedFor !== null ? [node.votedFor] : [],
+  );
+  const votesFor = (candidate: NodeId) => votes.filter((id) => id === candidate).length;
+  const canWin = candidates.some(({ id, candidacy }) => {
+    const knownVotes = Math.max(votesFor(id), candidacy?.granted.length ?? 0);
+    return knownVotes + nodes - votes.length >= needed;
+  });
+  if (canWin) return { kind: 'campaign', candidate: first.id, term, needed, nodes };
+  // A candidate won this term but has crashed since.
+  return votes.some((id) => votesFor(id) >= needed)
+    ? { kind: 'no-leader' }
+    : { kind: 'split', candidates: candidates.map(({ id }) => id), term, needed, nodes };
+}

@@ -1,0 +1,83 @@
+import type { ModelCluster } from './model-cluster.js';
+import { hashModelState } from './state-hash.js';
+import type { DelayFilter } from './message-delay-filter.js';
+import type { ModelMove } from './model-move.js';
+import { listPossibleMoves } from './possible-moves.js';
+import { applyMove, initialModelState, type ModelState } from './model-state.js';
+
+/** A state with the moves that lead to it, as a linked list from the last move to the first. */
+interface SearchPath {
+  readonly state: ModelState;
+  readonly last: ModelMove | null;
+  readonly before: SearchPath | null;
+}
+
+interface SearchScope {
+  readonly cluster: ModelCluster;
+  /** Runs with more steps are not searched. */
+  readonly steps: number;
+  readonly canBeLate: DelayFilter | null;
+}
+
+/** About 1 ms of work. */
+const MOVES_PER_SLICE = 64;
+
+/** With capabilities, each move takes longer. */
+const MAX_MOVES_PER_LEVEL = { figure2: 500_000, beyond: 100_000 };
+
+/**
+ * Explores all runs of a cluster, the shortest first. States that differ only in the names of nodes count as one,
+ * which keeps their number manageable.
+ */
+export class BreadthFirstSearcher {
+  readonly scope: SearchScope;
+  readonly #visited = new Set<number>();
+  #frontier: readonly SearchPath[];
+  #depth = 0;
+
+  constructor(scope: SearchScope) {
+    this.scope = scope;
+    this.#frontier = [{ state: initialModelState(scope.cluster), last: null, before: null }];
+  }
+
+  /** False once the runs are as long as they can get. */
+  get canGrow(): boolean {
+    return this.#frontier.length > 0;
+  }
+
+  /** Extends all runs by one move. Yields each run that ends in a violation, and null for a pause. */
+  *searchNextLevel(): Generator<readonly ModelMove[] | null, void> {
+    const { cluster, steps, canBeLate } = this.scope;
+    const maxMoves =
+      MAX_MOVES_PER_LEVEL[cluster.world.capabilities.length === 0 ? 'figure2' : 'beyond'];
+    let isLastLevel = ++this.#depth === steps;
+    let [tried, nextLevelMoves] = [0, 0];
+    const next: SearchPath[] = [];
+    for (const before of this.#frontier) {
+      // A delayed message arrives in a later move, so the last move delays none.
+      for (const last of listPossibleMoves(before.state, isLastLevel ? null : canBeLate)) {
+        if (++tried % MOVES_PER_SLICE === 0) yield null;
+        const state = applyMove(before.state, last);
+        const path = { state, last, before };
+        if (state.violation !== null) yield movesTo(path);
+        else if (!isLastLevel && this.#markVisited(state)) {
+          next.push(path);
+          nextLevelMoves += listPossibleMoves(state, null).length;
+          isLastLevel = nextLevelMoves > maxMoves;
+        }
+      }
+    }
+    this.#frontier = isLastLevel ? [] : next;
+  }
+
+  #markVisited(state: ModelState): boolean {
+    const hash = hashModelState(state);
+    if (this.#visited.has(hash)) return false;
+    this.#visited.add(hash);
+    return true;
+  }
+}
+
+function movesTo({ last, before }: SearchPath): readonly ModelMove[] {
+  return last === null || before === null ? [] : [...movesTo(before), last];
+}

@@ -1,0 +1,69 @@
+import { measureRunInSlices, type RunMetrics } from '../bug-lab/measure-run.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
+import type { TimedCommand } from '../../core/simulation/command.js';
+import { createWorld, findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
+import type { ModelCheckQuery } from './find-counterexample.js';
+
+/** Metrics for ten seconds of an ordinary workload. Each value is the median of several runs. */
+export type RunPerformance = Pick<RunMetrics, 'committed' | 'leaderless' | 'elections'>;
+
+/** An edit can be safe because nothing ever happens, so its cost is always compared with that of Figure 2. */
+export interface EditPerformanceComparison {
+  readonly figure2: RunPerformance;
+  readonly edited: RunPerformance;
+}
+
+const RUN_COUNT = 9;
+
+/** Must equal the period that `measureRunInSlices` covers. */
+const MEASURED_PERIOD_MS = 10_000;
+
+/** A request every 100 ms, a crash, a link that fails and, if the cluster has transfers, one that fails too. */
+const WORKLOAD: readonly TimedCommand[] = [
+  { at: 0, command: { do: 'stream', to: 'leader', every: 100 } },
+  { at: 3000, command: { do: 'kill', node: 'S1' } },
+  { at: 3500, command: { do: 'transfer', to: 'S1' } },
+  { at: 4500, command: { do: 'restart', node: 'S1' } },
+  { at: 6000, command: { do: 'partition', groups: [['S2']] } },
+  { at: 7500, command: { do: 'heal-all' } },
+];
+
+/** Plays ordinary runs of the smallest cluster, with the edits and without. Pauses every few ms. */
+export function* measureEditPerformance(
+  query: ModelCheckQuery,
+): Generator<undefined, EditPerformanceComparison> {
+  const cluster = { ...query, nodes: Math.min(...query.nodes) };
+  const samples: { readonly [Kind in keyof EditPerformanceComparison]: RunPerformance[] } = {
+    figure2: [],
+    edited: [],
+  };
+  for (let seed = 1; seed <= RUN_COUNT; seed++) {
+    const origin = { ...cluster, seed, settings: { loss: 0.1 }, agenda: WORKLOAD };
+    samples.figure2.push(yield* measureCost({ ...origin, edits: {} }));
+    samples.edited.push(yield* measureCost(origin));
+  }
+  return { figure2: medians(samples.figure2), edited: medians(samples.edited) };
+}
+
+/** The lab counts elections from the first leader on. With edits there may never be one, so the earlier ones count too. */
+function* measureCost(origin: Origin): Generator<undefined, RunPerformance> {
+  const metrics = yield* measureRunInSlices(origin);
+  let { elections } = metrics;
+  let world = createWorld(origin);
+  while (findLeader(world) === null && nextEventAt(world) <= MEASURED_PERIOD_MS) {
+    world = advanceWorldOneEvent(world);
+    elections += world.event.facts.filter(({ kind }) => kind === 'election-started').length;
+    if (world.events % 128 === 0) yield;
+  }
+  return { ...metrics, elections };
+}
+
+function medians(costs: readonly RunPerformance[]): RunPerformance {
+  const median = (key: keyof RunPerformance) =>
+    costs.map((cost) => cost[key]).toSorted((a, b) => a - b)[Math.floor(costs.length / 2)] ?? 0;
+  return {
+    committed: median('committed'),
+    leaderless: median('leaderless'),
+    elections: median('elections'),
+  };
+}

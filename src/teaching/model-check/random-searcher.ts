@@ -1,0 +1,152 @@
+import type { ModelCluster } from './model-cluster.js';
+import { riskScoreOf } from './risk-score.js';
+import { hashModelState } from './state-hash.js';
+import type { DelayFilter } from './message-delay-filter.js';
+import { isLocalAction, type ModelAction, type ModelMove } from './model-move.js';
+import { listPossibleActions, listFaultyVariants } from './possible-moves.js';
+import { applyMove, initialModelState, receiverIndexOf, type ModelState } from './model-state.js';
+
+/** A state and the moves that lead to it. */
+interface SearchPath {
+  readonly state: ModelState;
+  readonly moves: readonly ModelMove[];
+}
+
+/** Probabilities that are drawn once for each run, so that runs differ in character. */
+interface RunBias {
+  /** Actions that are not listed have a default weight. */
+  readonly actionWeights: Partial<Record<ModelAction['what'], number>>;
+  readonly reachProbability: number;
+  readonly faultProbability: number;
+}
+
+/** Longer than the runs that the exhaustive search covers. */
+const MIN_STEPS = 7;
+
+const MAX_STEPS = 14;
+
+/** Plays seeded random runs. Many of them continue from the riskiest states found so far. */
+export class RandomSearcher {
+  readonly cluster: ModelCluster;
+  readonly #canBeLate: DelayFilter | null;
+  readonly #visited = new Set<number>();
+  /** Indexed by risk score. */
+  readonly #pathsByRisk: readonly SearchPath[][] = [[], [], [], []];
+  #rngState: number;
+
+  constructor(cluster: ModelCluster, canBeLate: DelayFilter | null, seed: number) {
+    this.cluster = cluster;
+    this.#canBeLate = canBeLate;
+    this.#rngState = seed;
+  }
+
+  /** Plays the next run. Returns its moves if it ends in a violation. */
+  next(): readonly ModelMove[] | null {
+    let risk = 3;
+    while (risk > 0 && (this.#pathsByRisk[risk]?.length === 0 || this.#random() < 0.35)) risk--;
+    const candidates = this.#pathsByRisk[risk] ?? [];
+    let path = this.#pick(candidates) ?? { state: initialModelState(this.cluster), moves: [] };
+    const bias = {
+      actionWeights: {
+        request: 0.2 + this.#random(),
+        beat: 0.4,
+        restart: this.#random() < 0.3 ? 0.2 : 0.02,
+        late: 0,
+      },
+      reachProbability: 0.4 + 0.35 * this.#random(),
+      faultProbability: 0.5 * this.#random(),
+    };
+    const steps = Math.max(MIN_STEPS, path.moves.length + 2) + this.#randomInt(5);
+    while (path.moves.length < Math.min(steps, MAX_STEPS)) {
+      const { state, moves } = path;
+      const move = this.#pickMove(state, bias);
+      path = { state: applyMove(state, move), moves: [...moves, move] };
+      if (path.state.violation !== null) return path.moves;
+      this.#rememberIfRisky(path, state, move);
+    }
+    return null;
+  }
+
+  /** The risks of capabilities are too varied to list, so with them any effect of an edit counts as one. */
+  #rememberIfRisky(path: SearchPath, before: ModelState, move: ModelMove): void {
+    if (path.moves.length >= MAX_STEPS - 1) return;
+    const hasCapabilities = this.cluster.world.capabilities.length > 0;
+    const risk =
+      riskScoreOf(path.state) ||
+      (hasCapabilities && path.moves.length < MIN_STEPS && editAffectsMove(before, move, path.state)
+        ? 1
+        : 0);
+    if (risk === 0) return;
+    const hash = hashModelState(path.state);
+    if (this.#visited.has(hash)) return;
+    this.#visited.add(hash);
+    this.#pathsByRisk[risk]?.push(path);
+  }
+
+  #pickMove(state: ModelState, bias: RunBias): ModelMove {
+    const late = this.#pickLateArrival(state, bias);
+    if (late !== null) return late;
+    const move = this.#pickAction(state, bias);
+    if (this.#canBeLate === null || this.#random() >= bias.faultProbability) return move;
+    return this.#pick(listFaultyVariants(state, move, this.#canBeLate)) ?? move;
+  }
+
+  /** Lets a late message arrive, mostly when the edited line makes a difference. */
+  #pickLateArrival(state: ModelState, bias: RunBias): ModelMove | null {
+    const { late } = state;
+    if (late === null) return null;
+    const node = receiverIndexOf(late);
+    const alone: ModelMove = { action: { what: 'late' }, node, group: 1 << node, delay: null };
+    const prefersWaiting = this.cluster.world.capabilities.length === 0;
+    return this.#random() <
+      (editAffectsMove(state, alone, applyMove(state, alone)) ? 0.7 : prefersWaiting ? 0.03 : 0.2)
+      ? { ...alone, group: this.#pickGroup(node, bias) }
+      : null;
+  }
+
+  #pickAction(state: ModelState, bias: RunBias): ModelMove {
+    const leaders = state.servers.flatMap(({ node }, i) => (node.leadership === null ? [] : [i]));
+    const node =
+      (this.#random() < 0.5 ? this.#pick(leaders) : undefined) ??
+      this.#randomInt(state.servers.length);
+    const actions = listPossibleActions(state, node);
+    const kinds = [...new Set(actions.map(({ what }) => what))];
+    const weights = kinds.map((what) => bias.actionWeights[what] ?? 0.6);
+    let drawn = this.#random() * weights.reduce((sum, weight) => sum + weight);
+    const kind = kinds[weights.findIndex((weight) => (drawn -= weight) <= 0)];
+    const action = this.#pick(actions.filter(({ what }) => what === kind)) ?? { what: 'restart' };
+    return {
+      action,
+      node,
+      group: isLocalAction(action) ? 1 << node : this.#pickGroup(node, bias),
+      delay: null,
+    };
+  }
+
+  #pickGroup(node: number, { reachProbability }: RunBias): number {
+    let group = 1 << node;
+    for (let i = 0; i < this.cluster.world.servers.length; i++)
+      if (this.#random() < reachProbability) group |= 1 << i;
+    return group;
+  }
+
+  #pick<T>(items: readonly T[]): T | undefined {
+    return items[this.#randomInt(items.length)];
+  }
+
+  #randomInt(count: number): number {
+    return Math.floor(this.#random() * count);
+  }
+
+  /** The next random number, from 0 (included) to 1 (excluded): Mulberry32. */
+  #random(): number {
+    this.#rngState = (this.#rngState + 0x6d2b79f5) | 0;
+    let mixed = Math.imul(this.#rngState ^ (this.#rngState >>> 15), 1 | this.#rngState);
+    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
+    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
+  }
+}
+
+/** True if correct Raft would have reached another state with this move. */
+const editAffectsMove = (before: ModelState, move: ModelMove, reached: ModelState) =>
+  hashModelState(reached) !== hashModelState(applyMove(before, move, before.cluster.correct));

@@ -1,0 +1,125 @@
+import { expect, it } from 'vitest';
+import { encodeRunLink } from '../../../src/formats/run-link.js';
+import { replayChallengeSolution, type LessonResult } from '../../../src/formats/lesson-result.js';
+import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import {
+  latestSubmissions,
+  findTaskMismatches,
+  describeAnswers,
+  findStudentWithSameRun,
+  type CheckedSubmission,
+} from '../../../src/app/features/lesson/analyze-student-results.js';
+import { customChallenge } from '../../support/custom-challenge.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+
+const result: LessonResult = {
+  about: 'Who is next?',
+  who: 'Ann Lee',
+  word: 'cs101',
+  first: [1, null],
+  right: [1, 0],
+  minutes: 3,
+  run: null,
+};
+const submissionWith = (
+  changes: Partial<LessonResult>,
+  task: string | null = null,
+): CheckedSubmission => ({
+  line: JSON.stringify(changes),
+  at: 1,
+  who: null,
+  result: { ...result, ...changes },
+  solution: task === null ? null : { steps: 1, task },
+});
+
+it('Only the latest attempt of each student counts, ignoring case and spacing in names', () => {
+  const all = [{ at: 20 }, { who: 'ann  lee ', at: 10 }, {}, { who: 'Bo' }, { word: 'cs102' }];
+  const latest = latestSubmissions(all.map((one) => submissionWith(one)));
+  expect(
+    latest.map(({ result: { who, word, at }, attempts }) => [who, word, at, attempts]),
+  ).toEqual([
+    ['Ann Lee', 'cs101', 20, 3],
+    ['Bo', 'cs101', undefined, 1],
+    ['Ann Lee', 'cs102', undefined, 1],
+  ]);
+  expect(latest[0]?.earliest.at ?? 0).toBeLessThan(20);
+});
+
+it('Results for different versions of a lesson are kept apart', () => {
+  expect(
+    latestSubmissions([submissionWith({ version: '1' }), submissionWith({ version: '2' })]),
+  ).toHaveLength(2);
+});
+
+it('Answers use the texts in the result line, and fall back to numbers when it has none', () => {
+  const words = { question: (n: number) => `Question ${n}`, answer: (n: number) => `Answer ${n}` };
+  const answersOf = (changes: Partial<LessonResult>) =>
+    describeAnswers({ ...result, ...changes }, undefined, String, words).map(
+      ({ question, answer, isRight }) => [question, answer, isRight],
+    );
+  const told = [
+    ['Who leads?', 'S1'],
+    ['And now?', ''],
+  ] as const;
+  expect(answersOf({ told })).toEqual([
+    ['Who leads?', 'S1', true],
+    ['And now?', null, false],
+  ]);
+  expect(answersOf({})).toEqual([
+    ['Question 1', 'Answer 2', true],
+    ['Question 2', null, false],
+  ]);
+});
+
+it('A run is flagged when its task differs from the original or from the most common one', () => {
+  const all = [
+    submissionWith({ at: 1 }, 'a'),
+    submissionWith({ at: 2 }, 'b'),
+    submissionWith({ at: 3 }, 'a'),
+  ];
+  const [a, b, c] = all.map(({ line }) => line);
+  expect([...findTaskMismatches(all, null)]).toEqual([[b, 'otherTask']]);
+  // In a tie, the order of the lines decides nothing.
+  expect([...findTaskMismatches(all.slice(0, 2), null).keys()]).toEqual([a, b]);
+  expect([...findTaskMismatches(all, { about: result.about, task: 'b' })]).toEqual([
+    [a, 'notYours'],
+    [c, 'notYours'],
+  ]);
+});
+
+/** A student who waits before acting, and then lets the run play on. Both times are in ms. */
+async function solvedBy(who: string, waitMs: number, playMs: number): Promise<CheckedSubmission> {
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  openRunDocument(raftarium, customChallenge());
+  raftarium.seekBy(waitMs);
+  raftarium.dispatch({ do: 'time-out', node: 'S2' });
+  raftarium.seekBy(playMs);
+  const line = submissionWith({
+    who,
+    about: 'A new leader',
+    run: await encodeRunLink(toRunDocument(raftarium)),
+  });
+  return { ...line, solution: await replayChallengeSolution(line.result) };
+}
+
+it('Students with the same actions are flagged wherever they paused, unless they acted at the opening moment', async () => {
+  const all = await Promise.all([
+    solvedBy('Ann', 7, 100),
+    solvedBy('Bo', 7, 300),
+    solvedBy('Cy', 8, 100),
+    solvedBy('cy', 8, 100),
+    solvedBy('Di', 0, 100),
+    solvedBy('Ed', 0, 300),
+    solvedBy('Flo', 0, 300),
+  ]);
+  expect(all.map((one) => findStudentWithSameRun(one, all))).toEqual([
+    'Bo',
+    'Ann',
+    null,
+    null,
+    null,
+    'Flo',
+    'Ed',
+  ]);
+});

@@ -1,0 +1,26 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, expect, it, vi } from 'vitest';
+import { toRunDocument } from '../../../src/app/store/run-document.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { openLessonByName } from '../../../src/app/features/lesson/open-lesson.js';
+import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
+import { openRemoteLesson } from '../../../src/app/features/share/open-files.js';
+import { createRunLink } from '../../../src/app/features/share/run-url-and-storage-sync.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+
+afterEach(() => void vi.unstubAllGlobals());
+
+it('An embedded page links to a remote lesson’s URL only while that lesson is open', async () => {
+  const file = readFileSync('src/teaching/scenarios/lessons/majority.json', 'utf8');
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response(file)));
+  vi.stubGlobal('window', { parent: {} });
+  vi.stubGlobal('document', { baseURI: 'https://raftarium.example/' });
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  await openRemoteLesson(raftarium, 'https://course.example/a+b.json');
+  openLessonStep(raftarium, raftarium.store.getState().subject!, 1);
+  expect(await createRunLink(toRunDocument(raftarium))).toBe(
+    'https://raftarium.example/?lesson=https://course.example/a%2Bb.json',
+  );
+  await openLessonByName(raftarium, 'one-two');
+  expect((await createRunLink(toRunDocument(raftarium))) ?? '').not.toContain('course.example');
+});

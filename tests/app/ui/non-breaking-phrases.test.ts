@@ -1,0 +1,14 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it } from 'vitest';
+import { withNonBreakingPhrases } from '../../../src/app/ui/non-breaking-phrases.js';
+
+const marked = (text: string) =>
+  renderToStaticMarkup(withNonBreakingPhrases(text)).replaceAll(/<\/?span[^>]*>/g, '|');
+
+it.each([
+  ['S1 leads term 12.', 'S1 leads |term 12|.'],
+  ['All have x = 2 after 1,103 ms', 'All have |x = 2| after |1,103 ms|'],
+  ['S1 赢得任期 3 的选举', 'S1 赢得|任期 3| 的选举'],
+])('keeps a number on the line of its word: %s', (text, expected) => {
+  expect(marked(text)).toBe(expected);
+});

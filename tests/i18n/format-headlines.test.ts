@@ -1,0 +1,47 @@
+import { describe, expect, it } from 'vitest';
+import { violationProofWords } from '../../src/i18n/catalogs/violation-proof.js';
+import { enLeadershipHeadlines } from '../../src/i18n/en/headlines/leadership.js';
+import { enMembershipHeadlines } from '../../src/i18n/en/headlines/members.js';
+import { enBugAndRealNodeHeadlines } from '../../src/i18n/en/headlines/bugs-and-real-nodes.js';
+import { enSnapshotHeadlines } from '../../src/i18n/en/headlines/snapshots.js';
+import { enViolationHeadlines } from '../../src/i18n/en/headlines/violations.js';
+import { enCapabilityNames } from '../../src/i18n/en/capability-names.js';
+import { enHeadlines } from '../../src/i18n/en/headlines.js';
+import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
+import { enBugNames } from '../../src/i18n/en/bug-names.js';
+import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
+import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
+import { languages } from '../support/languages.js';
+
+describe('The headline texts', () => {
+  it('define each key in only one file, so that no text replaces another', () => {
+    const keys = [
+      enFactHeadlines,
+      enSituationHeadlines,
+      enLeadershipHeadlines,
+      enMembershipHeadlines,
+      enBugAndRealNodeHeadlines,
+      enSnapshotHeadlines,
+      enViolationHeadlines,
+      enCapabilityNames,
+      enBugNames,
+    ].flatMap(Object.keys);
+    expect(keys.toSorted()).toEqual(Object.keys(enHeadlines.texts).toSorted());
+  });
+
+  it.each(['en', 'zh'] as const)('describe a proof step that carries a fact, in %s', (language) => {
+    const fact = {
+      kind: 'committed',
+      rule: 'leaders-4',
+      node: 'S1',
+      from: 4,
+      to: 5,
+      copies: 2,
+      clusterSize: 3,
+      ofVoters: true,
+    } as const;
+    expect(violationProofWords[language].step({ kind: 'beyond', node: 'S1', fact })).toContain(
+      formatFactHeadline(languages[language].facts, fact).title,
+    );
+  });
+});

@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import { runModelCheckCommand } from '../../../src/node/cli/model-check-command.js';
+import { parseRunDocument } from '../../../src/core/history/run-file-json.js';
+
+function run(...args: readonly string[]) {
+  const out: string[] = [];
+  const err: string[] = [];
+  const code = runModelCheckCommand(args, {
+    out: (line) => out.push(line),
+    err: (line) => err.push(line),
+  });
+  return { code, out: out.join('\n'), err: err.join('\n') };
+}
+
+it('exits with 1 and prints a valid run when an edit breaks Raft', () => {
+  const { code, out } = run('majority=floor(n / 2)', '--json');
+  const output = JSON.parse(out) as { readonly run: unknown };
+  expect(code).toBe(1);
+  expect(output).toMatchObject({ survives: false, property: 'election-safety', steps: 2 });
+  expect(parseRunDocument(output.run)).toMatchObject({ ok: true });
+});
+
+it('exits with 0 and prints the coverage and the cost when an edit is safe', () => {
+  const { code, out } = run('up-to-date=false', '--json', '--nodes', '2');
+  expect(code).toBe(0);
+  expect(JSON.parse(out)).toMatchObject({
+    survives: true,
+    searched: { nodes: [2], steps: 6, randomRuns: 10_000 },
+    cost: { edited: { committed: 0 } },
+  });
+});
+
+it.each([
+  [['vote=votedfor = null'], 'Did you mean “votedFor”?'],
+  [['majorty=n'], 'Did you mean majority?'],
+  [['majority'], ''],
+  [[], 'Which line'],
+  [['vote=true', '--nodes', '3,x'], '--nodes'],
+  [['vote=true', '--capabilities', 'no'], '--capabilities'],
+  [['vote=true', '--no-such'], '--help'],
+])('exits with 2 and explains the invalid arguments %j', (args, output) => {
+  const { code, out, err } = run(...args);
+  expect([code, out]).toEqual([2, '']);
+  expect(err).toContain(output);
+});
+
+it('lists the editable lines with --list', () => {
+  expect(run('--list')).toMatchObject({ code: 0, err: '' });
+  expect(run('--list').out).toContain('⌊n / 2⌋ + 1');
+});
