@@ -134,3 +134,18 @@ test('Lesson steps about logs, snapshots and members show their subject and a bu
   await page.getByRole('button', { name: words.members.bet.check }).tap();
   await expect(page.getByRole('button', { name: words.lesson.next })).toBeInViewport({ ratio: 1 });
 });
+
+test('A link among five servers can be cut from a server’s menu', async ({ app, page }) => {
+  await app.open('/scenario/figure-8/?play=no');
+  await app.node('S4').tap();
+  await app
+    .selectionMenu()
+    .getByRole('combobox', { name: words.faults.menu.linkTo })
+    .selectOption('S2');
+  await app
+    .selectionMenu()
+    .getByRole('button', { name: words.page.actions.names.cut, exact: true })
+    .tap();
+  const cuts = await page.evaluate<string[]>('raftarium.world().cuts');
+  expect(cuts.filter((link) => link.includes('S2') && link.includes('S4'))).toHaveLength(2);
+});

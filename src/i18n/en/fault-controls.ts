@@ -18,6 +18,7 @@ export const enFaultControls = {
   menu: {
     of: (name: string) => `Actions for ${name}`,
     message: 'Actions for this message',
+    linkTo: 'Link to …',
   },
 
   /** The effects of the less obvious actions. */

@@ -6,7 +6,8 @@ const MIN_TARGET_PX = 24;
 /**
  * The targets in which no square of the minimum size fits, with their class and name. The criterion exempts
  * words within a sentence, and shapes in the space-time diagram, whose position carries meaning. Targets that are hidden
- * from screen readers are skipped, because they duplicate other controls.
+ * from screen readers are skipped, because they duplicate other controls. So are links between servers where the
+ * servers' menus offer them (`phone.spec.ts`).
  */
 export function findSmallTargets(page: Page, within = 'body'): Promise<readonly string[]> {
   return page.evaluate(
@@ -14,8 +15,8 @@ export function findSmallTargets(page: Page, within = 'body'): Promise<readonly 
       const targets = document.querySelectorAll<HTMLElement>(
         `${root} :is(button, a[href], input, select, textarea, summary, [role="button"], [role="slider"])`,
       );
-      const exceptions =
-        ':disabled, .skip, [inert] *, [aria-hidden="true"] *, .space-time svg *, p .explained';
+      const hasLinkPicker = !matchMedia('(pointer: fine) and (width >= 44rem)').matches;
+      const exceptions = `:disabled, .skip, [inert] *, [aria-hidden="true"] *, .space-time svg *, p .explained${hasLinkPicker ? ', .pressable-link' : ''}`;
       const [stride, maxReach] = [4, 80];
       const isSmall = (target: HTMLElement): boolean => {
         // In the middle, nothing that stays in place while scrolling covers it.

@@ -2,7 +2,13 @@ import { useCallback, useEffect, useState } from 'react';
 import type { NodeId } from '../../../core/raft/node.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { AppState, DiagramSelection } from '../../store/app-state.js';
-import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
+import {
+  useApp,
+  useAppState,
+  useNodeIds,
+  useWords,
+  useWorldIgnoringTimers,
+} from '../../ui/app-context.js';
 import { useFaultWords } from '../faults/words.js';
 import { CommandButton } from './action-button.js';
 import { toggleOneWayCutAction, toggleLinkCutAction, messageActions } from './selection-actions.js';
@@ -72,12 +78,43 @@ function Menu({ selection, dismiss }: MenuProps) {
       aria-label={kind === 'message' ? words.message : words.of(nameOf(selection))}
     >
       {kind === 'node' && <ServerActionButtons id={selection.id} onDone={dismiss} />}
+      {kind === 'node' && <LinkPicker id={selection.id} />}
       {kind === 'link' && <LinkButtons from={selection.from} to={selection.to} onDone={dismiss} />}
       {kind === 'message' &&
         messageActions(selection.exchange).map((action) => (
           <CommandButton key={action.name} action={action} onDone={dismiss} />
         ))}
     </div>
+  );
+}
+
+/** Selects one of a server's links. In a small drawing, they lie too close together for a finger. */
+function LinkPicker({ id }: { readonly id: NodeId }) {
+  const { linkTo } = useFaultWords().menu;
+  const { raftarium } = useApp();
+  const ids = useNodeIds();
+  const ignoresLinks = useAppState(({ tool }) => tool?.ignoresLinks === true);
+  if (ignoresLinks || ids.length < 2) return null;
+
+  function selectLinkTo(other: NodeId): void {
+    const [from = id, to = other] = ids.filter((end) => end === id || end === other);
+    raftarium.inspect({ kind: 'link', from, to });
+  }
+
+  return (
+    <select
+      className="wide link-picker"
+      aria-label={linkTo}
+      value=""
+      onChange={({ target }) => selectLinkTo(target.value)}
+    >
+      <option value="">{linkTo}</option>
+      {ids
+        .filter((other) => other !== id)
+        .map((other) => (
+          <option key={other}>{other}</option>
+        ))}
+    </select>
   );
 }
 
