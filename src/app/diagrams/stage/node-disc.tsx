@@ -110,10 +110,11 @@ function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' |
   const hasCrown = hasRole && role === 'leader' && disc > 1.65 * em;
   const idSize = clamp(0.56 * disc, 0.95 * em, 1.85 * em);
   const termSize = clamp(0.32 * disc, 0.88 * em, 1.1 * em);
-  const idBaseline = Math.min(
-    0.12 * idSize + (hasCrown ? 0.09 : -0.02) * disc,
-    0.7 * disc - 1.12 * termSize,
-  );
+  // A tiny disc has room only for the name. The term is in the server's row.
+  const hasTwoLines = disc > 1.2 * em;
+  const idBaseline = !hasTwoLines
+    ? 0.36 * idSize
+    : Math.min(0.12 * idSize + (hasCrown ? 0.09 : -0.02) * disc, 0.7 * disc - 1.12 * termSize);
   const termBaseline = idBaseline + 1.12 * termSize;
   return (
     <g transform={`translate(${spot.x},${spot.y})`}>
@@ -133,18 +134,20 @@ function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' |
       <text className="id" y={idBaseline} fontSize={idSize}>
         {server.id}
       </text>
-      <text className="term" y={termBaseline} fontSize={termSize}>
-        {!hasTerm
-          ? lastCommand(server)
-          : wasNeverReached(server)
-            ? '?'
-            : termTextThatFits(
-                server.node.currentTerm,
-                2 * halfChord(disc, termBaseline),
-                termSize,
-                words,
-              )}
-      </text>
+      {hasTwoLines && (
+        <text className="term" y={termBaseline} fontSize={termSize}>
+          {!hasTerm
+            ? lastCommand(server)
+            : wasNeverReached(server)
+              ? '?'
+              : termTextThatFits(
+                  server.node.currentTerm,
+                  2 * halfChord(disc, termBaseline),
+                  termSize,
+                  words,
+                )}
+        </text>
+      )}
     </g>
   );
 }
