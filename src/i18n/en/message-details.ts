@@ -87,10 +87,8 @@ export const enMessageDetails = {
   differs: (changes: readonly string[]) =>
     `Same as the previous one, except ${changes.join(', ')}.`,
   deliver: 'Deliver',
-  deliverNote: 'Deliver it now',
   drop: 'Drop',
   delay: 'Delay',
-  delayNote: 'Delay by 50 ms',
   duplicate: 'Duplicate',
   curl: 'Copy as curl',
   copied: 'Copied.',

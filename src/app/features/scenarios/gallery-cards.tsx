@@ -154,7 +154,9 @@ function ComparisonSummary({ name }: { readonly name: CapabilityName }) {
   );
 }
 
-const reveal = (element: HTMLElement | null) => void element?.scrollIntoView({ block: 'nearest' });
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
 
 export function RealSystemCards({ names }: { readonly names: readonly RealSystem[] }) {
   const { raftarium } = useApp();

@@ -71,7 +71,7 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
   const { raftarium } = useApp();
   const [id, setId] = useState(initialId);
   const [chosenIndex, setChosenIndex] = useState(Infinity);
-  const server = findServer(world, id) ?? (world.servers[0] as RaftServer);
+  const server = (findServer(world, id) ?? world.servers[0]) as RaftServer;
   const { log, lastApplied } = server.node;
   const [first, last] = [log.start + 1, Math.min(lastApplied, log.length)];
   const isPossible = server.status === 'up' && first <= last;
