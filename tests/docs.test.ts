@@ -19,7 +19,7 @@ const sources = [
   'recorder.ts',
 ].map((path) => `/${path.replaceAll(sep, '/')}`);
 
-/** True if a source file's path ends with this name or partial path, such as `zh/lesson.ts`. */
+/** True if a source file's path ends with this name or partial path, such as `zh/lesson-ui.ts`. */
 const isSourceFile = (ending: string): boolean =>
   sources.some((path) => path.endsWith(`/${ending}`));
 

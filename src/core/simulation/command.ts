@@ -10,7 +10,7 @@ export const CURRENT_LEADER_ALIAS = 'leader';
 
 /**
  * Everything that a user can do to a run, as data. Times in ms. A request goes to a node by name, or to
- * `CURRENT_LEADER`.
+ * `CURRENT_LEADER_ALIAS`.
  */
 export type SimulationCommand =
   // Clients

@@ -108,7 +108,6 @@ function CounterexampleSteps({ counterexample }: { readonly counterexample: Coun
             {[...formatSearchStep(step, words), ...formatSearchStepResults(step, words)].join(
               words.space,
             )}
-            {step.lines.length > 0 && <small>{words.decides}</small>}
           </button>
         </li>
       ))}
