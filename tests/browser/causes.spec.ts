@@ -209,6 +209,9 @@ test.describe('Causes', () => {
         if (await page.locator('.panel-line').isVisible())
           await page.locator('.panel-line').click();
         await page.locator('.inspector-head > button').click();
+        // On a phone, the panel closes to uncover the cluster.
+        if (await page.locator('.panel-line').isVisible())
+          await page.locator('.panel-line').click();
         await expect(page.locator('.known-others')).toBeVisible();
         await expectNoAxeViolations(page, 'stage and log', 'main');
         await expectNoAxeViolations(page, 'panel', '.panel');
