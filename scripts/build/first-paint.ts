@@ -54,7 +54,7 @@ const preloadWordsPlugin: Plugin = {
   },
 };
 
-/** A chunk and its imports, without those that the page loads anyway. */
+/** A chunk and its direct and indirect imports, without those that the page loads anyway. */
 function filesToPreload(
   chunk: Rolldown.OutputChunk,
   chunks: readonly Rolldown.OutputChunk[],
@@ -62,7 +62,7 @@ function filesToPreload(
   const imported = chunks.filter(
     ({ fileName, isEntry }) => !isEntry && chunk.imports.includes(fileName),
   );
-  return [chunk, ...imported].map(({ fileName }) => fileName);
+  return [...new Set([chunk.fileName, ...imported.flatMap((one) => filesToPreload(one, chunks))])];
 }
 
 export const firstPaintPlugins = [prerenderPlugin, preloadWordsPlugin];

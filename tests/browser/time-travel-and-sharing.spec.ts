@@ -102,7 +102,7 @@ test.describe('Time travel', () => {
     for (const ms of [40, 640, 300]) {
       await app.seek(ms);
       await app.waitForFrame();
-      await expect(playhead).toHaveAttribute('d', /\d/);
+      await expect(playhead).toHaveAttribute('points', /\d/);
     }
     // It also follows if its layout changes before the next frame.
     for (const [ms, factor] of [
@@ -113,7 +113,7 @@ test.describe('Time travel', () => {
         `raftarium.seek(${ms}); document.documentElement.style.setProperty('--text', ${factor})`,
       );
       await app.waitForFrame();
-      await expect(playhead).toHaveAttribute('d', /\d/);
+      await expect(playhead).toHaveAttribute('points', /\d/);
     }
     const showAllButton = page.getByRole('button', { name: words.page.playback.wholeRun });
     await showAllButton.click();

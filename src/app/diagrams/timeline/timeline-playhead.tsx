@@ -21,20 +21,22 @@ export function TimelinePlayhead({
 }) {
   const { frames, raftarium } = useApp();
   const keepInView = useKeepPlayheadInView();
-  const playhead = useRef<SVGPathElement>(null);
-  const veil = useRef<SVGPathElement>(null);
-  const cover = useRef<SVGPathElement>(null);
+  const playhead = useRef<SVGPolygonElement>(null);
+  const veil = useRef<SVGPolygonElement>(null);
+  const cover = useRef<SVGPolygonElement>(null);
   useLayoutEffect(() => {
     const [left, right] = edges;
-    const writer = (path: RefObject<SVGPathElement | null>, shape: (x: number) => string) =>
-      skipUnchanged((x: number) => path.current?.setAttribute('d', shape(x)));
-    const restOfBand = (x: number) =>
-      x >= right
+    const writer = (polygon: RefObject<SVGPolygonElement | null>, shape: (x: number) => string) =>
+      skipUnchanged((x: number) => polygon.current?.setAttribute('points', shape(x)));
+    const restOfBand = (x: number) => {
+      const [from, bottom] = [Math.max(left, x), bandTop + bandHeight];
+      return x >= right
         ? ''
-        : `M${Math.max(left, x)},${bandTop}H${right}v${bandHeight}H${Math.max(left, x)}Z`;
+        : `${from},${bandTop} ${right},${bandTop} ${right},${bottom} ${from},${bottom}`;
+    };
     const [writeVeil, writeCover] = [writer(veil, restOfBand), writer(cover, restOfBand)];
     const writePlayhead = writer(playhead, (x) =>
-      x < left - 1 || x > right + 1 ? '' : playheadPath(x, bandTop, bandHeight, fontSize / 2),
+      x < left - 1 || x > right + 1 ? '' : playheadPoints(x, bandTop, bandHeight, fontSize / 2),
     );
     return frames.add(({ time }) => {
       keepInView(time);
@@ -47,15 +49,22 @@ export function TimelinePlayhead({
   }, [bandHeight, bandTop, edges, fontSize, frames, keepInView, raftarium, scale]);
   return (
     <>
-      <path className="veil" ref={veil} />
-      <path className="cover" ref={cover} />
+      <polygon className="veil" ref={veil} />
+      <polygon className="cover" ref={cover} />
       {children}
-      <path className="playhead" ref={playhead} />
+      <polygon className="playhead" ref={playhead} />
     </>
   );
 }
 
 /** A line through the band, with a handle of radius `r` on top. */
-function playheadPath(x: number, top: number, height: number, r: number): string {
-  return `M${x - r},${top - r}h${2 * r}v${0.8 * r}L${x + 1},${top + 0.7 * r}V${top + height + 2}h-2V${top + 0.7 * r}L${x - r},${top - 0.2 * r}Z`;
+function playheadPoints(x: number, top: number, height: number, r: number): string {
+  const rightHalf = [
+    [r, top - r],
+    [r, top - 0.2 * r],
+    [1, top + 0.7 * r],
+    [1, top + height + 2],
+  ] as const;
+  const leftHalf = rightHalf.map(([dx, y]) => [-dx, y] as const).toReversed();
+  return [...rightHalf, ...leftHalf].map(([dx, y]) => `${x + dx},${y}`).join(' ');
 }
