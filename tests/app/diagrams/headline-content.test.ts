@@ -28,6 +28,21 @@ describe('The headline', () => {
     });
   });
 
+  it('gives the reason for a commit before the reply to the client', () => {
+    const request = { do: 'request', to: 'leader', command: 'SET x = 1' } as const;
+    const run = new Run({ seed: 1, nodes: 3, agenda: [{ at: 500, command: request }] });
+    let moment = run.at(0, 0);
+    while (!moment.world.event.facts.some(({ kind }) => kind === 'client-answered'))
+      moment = run.next(0, moment);
+    const [commit, reply] = ['committed', 'client-answered'].map((kind) =>
+      formatFactHeadline(
+        en.facts,
+        moment.world.event.facts.find((fact) => fact.kind === kind) as Fact,
+      ),
+    );
+    expect(everyEventAt(moment).why).toBe(`${commit?.why} ${reply?.title}`);
+  });
+
   it.each([
     ['pre-vote', 'pre-vote-started', 'timed-out-by-hand'],
     ['no-op', 'became-leader', 'entry-stored'],

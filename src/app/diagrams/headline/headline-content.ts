@@ -77,8 +77,7 @@ export function headlineForMoment(
   // The vote that makes an election fail also states that result.
   if (situation.kind === 'split' && mainFact.kind.startsWith('vote-'))
     reasons.unshift(formatSituationHeadline(words.facts, situation).title);
-  if (clientReply !== undefined)
-    reasons.unshift(formatFactHeadline(words.facts, clientReply).title);
+  if (clientReply !== undefined) reasons.push(formatFactHeadline(words.facts, clientReply).title);
   return {
     title,
     why: reasons.reduce((before, next) => `${withChineseFullStop(before)} ${next}`).trim(),
