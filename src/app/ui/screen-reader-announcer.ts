@@ -1,3 +1,5 @@
+import { countWords } from './count-words.js';
+
 /** Texts within this time, such as all effects of one action, are joined into one announcement. */
 const BATCH_WINDOW_MS = 150;
 
@@ -76,9 +78,4 @@ export function joinSentences(texts: readonly string[]): string {
   return texts
     .map((text, i) => (i < texts.length - 1 && /[\p{L}\p{N}]$/u.test(text) ? `${text}.` : text))
     .join(' ');
-}
-
-/** Two Chinese characters take about as long as a word. */
-function countWords(text: string): number {
-  return text.match(/\p{Script=Han}{1,2}|[^\s\p{Script=Han}]+/gu)?.length ?? 0;
 }

@@ -14,6 +14,7 @@ import {
   headlineForMoment,
   type HeadlineContent,
 } from './headline-content.js';
+import { countWords } from '../../ui/count-words.js';
 
 /** Real time for noticing a caption, for reading a word, and at least for a caption, in ms. */
 const [NOTICE_MS, MS_PER_WORD, MIN_CAPTION_MS] = [200, 250, 1500];
@@ -169,9 +170,4 @@ function trimToReadingTime(
     until:
       next?.simulatedTimeAfter(readingMs) ?? raftarium.visiblePlayhead().time + readingMs * speed,
   };
-}
-
-/** Counts a word between spaces, or two Chinese characters. */
-function countWords(text: string): number {
-  return text.match(/\p{Script=Han}{1,2}|[^\s\p{Script=Han}]+/gu)?.length ?? 0;
 }

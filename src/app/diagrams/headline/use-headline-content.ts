@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { headlineHeldForReading } from './caption-pacing.js';
-import { pausedHeadline, type HeadlineContent } from './headline-content.js';
+import type { HeadlineContent } from './headline-content.js';
 
 /** Minimum real time between two checks for the next caption. */
 const POLL_INTERVAL_MS = 150;
@@ -11,9 +11,10 @@ export function useHeadlineContent(): HeadlineContent {
   const words = useWords();
   const { raftarium, frames } = useApp();
   const playing = useAppState((state) => state.playing);
-  const preferences = useAppState((state) => state.preferences);
+  // The headline is read from the store, so a change of these two must render it again.
+  useAppState((state) => state.preferences);
   // Until the first caption, the text of the pause stays.
-  const moment = useAppState(
+  useAppState(
     (state) => state.moment,
     (before, now) => before === now || raftarium.store.getState().playing,
   );
@@ -24,5 +25,5 @@ export function useHeadlineContent(): HeadlineContent {
       ? frames.add(() => setContent(headlineHeldForReading(raftarium, words)), POLL_INTERVAL_MS)
       : undefined;
   }, [playing, frames, raftarium, words]);
-  return headlineHeldForReading(raftarium, words) ?? pausedHeadline({ moment, preferences }, words);
+  return headlineHeldForReading(raftarium, words);
 }
