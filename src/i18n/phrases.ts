@@ -1,3 +1,5 @@
+import { formatMs } from './format-ms.js';
+
 /** A sentence without a language: the key of a template, and values for its placeholders. */
 export interface Phrase<Key extends string = string, Values = unknown> {
   readonly text: Key;
@@ -34,9 +36,9 @@ export interface PhraseTemplates<Key extends string = string> {
 
 /**
  * A placeholder: `{term}`, `{Message}` with a capital letter, or `{copies|copy|copies}` with the words for one and for
- * any other number.
+ * any other number. The last group looks ahead for the unit of a time.
  */
-const PLACEHOLDER = /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g;
+const PLACEHOLDER = /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}(?=( ms\b| 毫秒)|)/g;
 
 export function formatPhrase(
   table: PhraseTemplates,
@@ -46,9 +48,10 @@ export function formatPhrase(
   const template = table.texts[key];
   const text = (template ?? key).replace(
     PLACEHOLDER,
-    (_, name: string, singular?: string, plural?: string) => {
+    (_, name: string, singular?: string, plural?: string, timeUnit?: string) => {
       const value = values[name];
       if (singular !== undefined) return (value === 1 ? singular : plural) ?? '';
+      if (timeUnit !== undefined && typeof value === 'number') return formatMs(value);
       if (value !== undefined) return formatValue(table, value);
       const lowerCase = formatValue(
         table,

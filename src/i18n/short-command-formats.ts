@@ -1,4 +1,6 @@
-/** The short form of a command in a log cell: `SET x = 5` becomes `x=5`. A new leader's empty entry is a no-op (§8). */
+import { formatMsRange } from './format-ms.js';
+
+/** The short form of a command in a log cell or a drawn message: `SET x = 5` becomes `x=5`. A new leader's empty entry is a no-op (§8). */
 export function shortCommand(command: string): string {
   if (command === '') return 'no-op';
   if (command.startsWith('MEMBERS ')) return command.includes(' + ') ? 'old+new' : 'config';
@@ -9,17 +11,21 @@ export function shortCommand(command: string): string {
     .replace(/^DEL (\S+)$/, 'del $1');
 }
 
-/** The same inside a sentence. A command in plain words, such as etcd's “S2 leaves”, needs quotation marks. */
+/** Among words, `=` has spaces: `x = 5`. A command in plain words, such as etcd's “S2 leaves”, needs quotation marks. */
 export function commandInSentence(command: string): string {
-  const short = shortCommand(command);
-  return short === command && /^[^=]+ /.test(command) ? `“${command}”` : short;
+  if (isInPlainWords(command)) return `“${command}”`;
+  const spaced = command.replace(/^SET (\S+ = \S+)$/, '$1').replace(/^ADD (\S+) (\S+)$/, '$1 += $2');
+  return spaced === command ? shortCommand(command) : spaced;
 }
+
+export const isInPlainWords = (command: string): boolean =>
+  shortCommand(command) === command && /^[^=]+ /.test(command);
 
 /** A compact range of ms for the top bar. Long times are in seconds with one decimal. */
 export function formatDurationRange(min: number, max: number): string {
-  const inSeconds = min >= 1000 && max >= 10_000;
-  const [from, to] = [min, max].map((ms) => (inSeconds ? Math.round(ms / 100) / 10 : ms));
-  return `${from === to ? from : `${from}–${to}`} ${inSeconds ? 's' : 'ms'}`;
+  if (min < 1000 || max < 10_000) return `${formatMsRange([min, max])} ms`;
+  const [from, to] = [min, max].map((ms) => Math.round(ms / 100) / 10);
+  return `${from === to ? from : `${from}–${to}`} s`;
 }
 
 /** `SET x = 5` becomes `x = 5`. */

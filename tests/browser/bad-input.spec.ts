@@ -42,7 +42,7 @@ test('An invalid command is not sent, and the error beside the field says what t
   // The error disappears with the text, and an empty field sends the example it shows.
   await app.commandField.fill('');
   await expect(alert).toHaveCount(0);
-  await expect(app.commandField).toHaveAttribute('placeholder', 'SET x=5');
+  await expect(app.commandField).toHaveAttribute('placeholder', 'SET x = 5');
   await app.sendButton.click();
   await expect(app.headline).toBeVisible();
   await expect(app.clients).toHaveText(

@@ -53,7 +53,7 @@ test.describe('Causes', () => {
     await expect(causeSteps(app)).toHaveText([
       factPattern('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
       factPattern('stores'),
-      factPattern('stores-command', { node: leader, command: 'x=5', index: 1 }),
+      factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
     ]);
     await expect(
       app.panel.getByText(textPattern(words.causes.summary(2, ANY_VALUE))),
@@ -67,7 +67,7 @@ test.describe('Causes', () => {
     await expect(app.headline).toHaveText(factPattern('stores'));
     await backButton(app).click();
     await expect(app.headline).toHaveText(
-      factPattern('stores-command', { node: leader, command: 'x=5', index: 1 }),
+      factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
     );
     await expect(backButton(app)).toBeDisabled();
     await causeSteps(app).first().getByRole('button').click();

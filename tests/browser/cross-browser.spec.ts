@@ -32,7 +32,7 @@ test('A leader is elected, commits a request, crashes and is replaced', async ({
   for (const key of ['x', '=', '7', 'Enter']) await visitor.press(key);
   await visitor.expectText(
     'h1',
-    factPattern('stores-command', { node: 'S3', command: 'x=7', index: 1 }),
+    factPattern('stores-command', { node: 'S3', command: 'x = 7', index: 1 }),
   );
   await visitor.stepUntilHeadline(
     factPattern('commits', { node: 'S3', to: 1, copies: 2, clusterSize: 3 }),
@@ -64,7 +64,7 @@ test('Presenter mode enlarges the text, and nothing overlaps', async ({ visit })
 test('Nothing overlaps or is cut off on a phone', async ({ visit }) => {
   const visitor = await visit(PHONE);
   await visitor.stepUntilHeadline(
-    factPattern('stores-command', { node: 'S3', command: 'x=1', index: 1 }),
+    factPattern('stores-command', { node: 'S3', command: 'x = 1', index: 1 }),
   );
   await expectReadableLayout(visitor);
 });

@@ -87,7 +87,7 @@ test.describe('Keyboard', () => {
     await app.stepUntil('headline', factPattern('wins', { node: 'S2', term: 1 }));
     await page.keyboard.press('r');
     await expect(app.headline).toHaveText(
-      factPattern('stores-command', { node: 'S2', command: 'x=5', index: 1 }),
+      factPattern('stores-command', { node: 'S2', command: 'x = 5', index: 1 }),
     );
     await page.keyboard.press('K');
     await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'down', 1));

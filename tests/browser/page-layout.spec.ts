@@ -168,7 +168,7 @@ test.describe('On a touch screen', () => {
     await page.keyboard.press('Escape');
     await app.exitButton.tap();
     await app.actions.getByRole('button', { name: words.page.client.send }).tap();
-    await expect(app.headline).toHaveText(factPattern('stores-command', { command: 'x=5' }));
+    await expect(app.headline).toHaveText(factPattern('stores-command', { command: 'x = 5' }));
     await app.node('S1').locator('.disc').tap();
     await page.getByRole('button', { name: words.page.actions.names.crash, exact: true }).tap();
     await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 1));

@@ -129,7 +129,7 @@ test('A clicker leads from one item of a class to the next, and the class’s me
 
 /** The headline about an entry of x = 1. */
 const uncommittedHeadline = (text: string) =>
-  formatPhrase(enUncommittedEntry, phrase(text, { command: 'x=1' }));
+  formatPhrase(enUncommittedEntry, phrase(text, { command: 'x = 1' }));
 
 test('Clicking an uncommitted entry says why it is not committed yet', async ({ app }) => {
   await app.open('/scenario/unanswered/?present=yes&play=no');

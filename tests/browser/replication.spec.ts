@@ -15,11 +15,11 @@ test('The leader stores a request, replicates it and commits it, and the followe
   await expect(app.clients).toHaveText(
     textPattern(words.clients.inWords('A', leader, 'SET x = 5', words.clients.waits(ANY_VALUE, 1))),
   );
-  await expect(app.commandField).toHaveAttribute('placeholder', 'SET x=6');
+  await expect(app.commandField).toHaveAttribute('placeholder', 'SET x = 6');
 
   // At first, only the leader has the entry.
   await expect(app.headline).toHaveText(
-    factPattern('stores-command', { node: leader, command: 'x=5', index: 1 }),
+    factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
   );
   await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
   for (const id of followers) await expect(app.entries(id)).toHaveCount(0);
@@ -70,7 +70,7 @@ test('A follower forwards a request to the leader, and the client still gets its
   await app.page.keyboard.press('Escape');
   await app.sendCommand('SET x 5');
   await expect(app.headline).toHaveText(
-    factPattern('passes-on', { node: follower, command: 'x=5', leader }),
+    factPattern('passes-on', { node: follower, command: 'x = 5', leader }),
   );
   await expect(app.clients).toHaveText(
     textPattern(
@@ -87,7 +87,7 @@ test('A follower forwards a request to the leader, and the client still gets its
 
   await app.stepUntil(
     'headline',
-    factPattern('stores-command', { node: leader, command: 'x=5', index: 1 }),
+    factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
   );
   await app.stepUntil('clients', textPattern(`SET x = 5: ${words.clients.done}`));
 });

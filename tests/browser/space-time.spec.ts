@@ -32,7 +32,7 @@ test.describe('The space-time diagram', () => {
     await expect(app.cluster).toHaveCount(0);
     await expect(messages(diagram).filter({ hasText: '?' })).toHaveCount(2);
     const { events } = words.spaceTime;
-    for (const what of [events.election, events.request('x=5'), events.commit(1)]) {
+    for (const what of [events.election, events.request('x = 5'), events.commit(1)]) {
       await expect(diagram.getByRole('button', { name: what })).toBeVisible();
     }
     await page.keyboard.press('v');

@@ -69,7 +69,7 @@ describe.each(Object.entries(SEQUENCES))('The headlines of %s', (_, facts) => {
 
   it('use no English in Chinese except Raft’s own names', () => {
     const allowed =
-      /S\d|x=\d|SET|GET|DEL|AppendEntries|RequestVote|POST|(commit|next|prevLog)Index|x|y|\/\w+/g;
+      /S\d|x = \d|SET|GET|DEL|AppendEntries|RequestVote|POST|(commit|next|prevLog)Index|x|y|\/\w+/g;
     for (const line of feedLines(facts, 'zh')) {
       expect(line.replace(allowed, '')).not.toMatch(/[a-z]{3}/i);
     }
@@ -87,12 +87,13 @@ describe('Figure 7’s follower f', () => {
 
 describe('A command in a log cell', () => {
   it.each([
-    ['SET x = 5', 'x=5'],
-    ['GET x', 'get x'],
-    ['DEL x', 'del x'],
-  ])('%s is drawn as %s', (command, cell) => {
+    ['SET x = 5', 'x=5', 'x = 5'],
+['ADD x 1', 'x+=1', 'x += 1'],
+    ['GET x', 'get x', 'get x'],
+    ['DEL x', 'del x', 'del x'],
+  ])('%s is drawn as %s, and is %s in a sentence', (command, cell, inSentence) => {
     expect(shortCommand(command)).toBe(cell);
-    expect(commandInSentence(command)).toBe(cell);
+    expect(commandInSentence(command)).toBe(inSentence);
   });
 
   it.each(['S2 leaves', 'DEL p/ and more'])('%s is quoted in a sentence', (command) => {

@@ -18,10 +18,7 @@ export function nodeAriaLabel(
   return words.stage.nodeLabel(server.id, role, term, suffix);
 }
 
-/** Formats a time in ms, for example `1,486`. */
-export function formatMs(ms: number): string {
-  return `${Math.floor(ms)}`.replace(/\B(?=(?:\d{3})+$)/g, ',');
-}
+export { formatMs } from '../../i18n/format-ms.js';
 
 /** Capitalises a name for the start of a line. Names from the paper, such as `votedFor`, stay as they are. */
 export function capitalizeName(name: string): string {

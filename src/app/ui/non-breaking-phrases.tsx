@@ -2,9 +2,12 @@ import type { ReactNode } from 'react';
 
 /** A word with its number, a key with its value, or a number with its unit. */
 const UNBREAKABLE =
-  /((?:\b(?:[Tt]erm|[Ee]ntry|[Ii]ndex|Figure)|任期|条目|索引) \d+|\b\w{1,8} = \w{1,8}|\d[\d,]* ms)/u;
+  /((?:\b(?:[Tt]erm|[Ee]ntry|[Ii]ndex|Figure)|任期|条目|索引) \d+|\b\w{1,8} \+?= \w{1,8}|\d[\d,]* (?:ms\b|毫秒))/u;
 
-/** The same text, but a line cannot break inside "term 1", "x = 2" or "150 ms". */
+/**
+ * The same text, but a line cannot break inside "term 1", "x = 2" or "150 ms". It uses spans rather than no-break
+ * spaces, so that a copied request is plain text.
+ */
 export function withNonBreakingPhrases(text: string): ReactNode {
   return text.split(UNBREAKABLE).map((piece, i) =>
     i % 2 === 0 ? (

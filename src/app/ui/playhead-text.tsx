@@ -22,7 +22,7 @@ export function PlayheadSvgText({
 
 /** The same inside an SVG text. */
 export function PlayheadSvgSpan({ text }: Props) {
-  return <tspan ref={usePlayheadTextRef<SVGTSpanElement>(text)} />;
+  return <tspan className="playhead-text" ref={usePlayheadTextRef<SVGTSpanElement>(text)} />;
 }
 
 function usePlayheadTextRef<Element extends HTMLElement | SVGElement>(

@@ -2,7 +2,7 @@ import type { RunClaim, FactCounterName, CountClaim } from '../../teaching/scena
 import type { Expectation } from '../../teaching/scenarios/expectation.js';
 import { enExpectations, type ExpectationWords } from '../en/expectations.js';
 import type { Words } from '../en/words.js';
-import { shortCommand } from '../short-command-formats.js';
+import { commandInSentence, shortCommand } from '../short-command-formats.js';
 import type { Language } from '../languages.js';
 import { zhExpectations } from '../zh/expectations.js';
 
@@ -42,9 +42,9 @@ function formatClaim(claim: RunClaim, words: ExpectationWords, properties: Prope
     );
     return words.log(claim.on ?? 1, entries.join(' '));
   }
-  if ('stored' in claim) return words.stored(claim.on ?? 1, shortCommand(claim.stored));
-  if ('lacks' in claim) return words.lacks(claim.on ?? 1, shortCommand(claim.lacks));
-  if ('committed' in claim) return words.committed(claim.on ?? 1, shortCommand(claim.committed));
+  if ('stored' in claim) return words.stored(claim.on ?? 1, commandInSentence(claim.stored));
+  if ('lacks' in claim) return words.lacks(claim.on ?? 1, commandInSentence(claim.lacks));
+  if ('committed' in claim) return words.committed(claim.on ?? 1, commandInSentence(claim.committed));
   if ('answered' in claim) {
     const { answered, value, on } = claim;
     const text = value === undefined ? words.answered(answered) : words.returns(answered, value);

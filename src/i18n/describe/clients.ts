@@ -1,4 +1,4 @@
-import { shortCommand } from '../short-command-formats.js';
+import { commandInSentence } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
 import type { FactOf } from './phrase-parts.js';
 
@@ -16,7 +16,7 @@ export const clientPhrases = {
       ? [phrase('client-asks', fact)]
       : [phrase('sends-numbered', { ...fact, client, sequence })],
   'client-forwarded': (fact: FactOf<'client-forwarded'>) => [
-    phrase('passes-on', { ...fact, command: shortCommand(fact.command) }),
+    phrase('passes-on', { ...fact, command: commandInSentence(fact.command) }),
     phrase('only-leader-takes', fact),
   ],
   'client-answered': (fact: FactOf<'client-answered'>) => {

@@ -3,6 +3,7 @@ import type { MessageRef } from '../../core/simulation/facts.js';
 import { RPC_NAMES } from '../rpc-names.js';
 import { phrase } from '../phrases.js';
 import type { FactOf } from './phrase-parts.js';
+import { formatMsRange } from '../format-ms.js';
 
 const callNamePhrase = (path: ExchangePath) =>
   path === '/request' ? phrase('client-request') : phrase('rpc', { rpc: RPC_NAMES[path] });
@@ -28,10 +29,6 @@ const withCallNames = <F extends MessageRef>(fact: F) => ({
 
 const formatLink = ({ from, to, both }: { from: string; to: string; both: boolean }) =>
   `${from} ${both ? '↔' : '→'} ${to}`;
-
-/** A range of ms, or a single value if both ends are equal. */
-export const formatRange = ([from, to]: readonly [number, number]): string =>
-  from === to ? `${from}` : `${from}–${to}`;
 
 const percent = (fraction: number) => Math.round(fraction * 100);
 
@@ -69,7 +66,7 @@ export const networkPhrases = {
         ? [phrase('link-is-usual', fact)]
         : [phrase('link-loses', { ...fact, percent: percent(loss) })];
     }
-    const values = { ...fact, span: formatRange(latency), latency };
+    const values = { ...fact, span: formatMsRange(latency), latency };
     return loss === null
       ? [phrase('link-takes', values)]
       : [phrase('link-takes-and-loses', { ...values, percent: percent(loss) })];

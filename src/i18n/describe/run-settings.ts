@@ -1,6 +1,6 @@
 import { phrase } from '../phrases.js';
 import type { FactOf } from './phrase-parts.js';
-import { formatRange } from './network.js';
+import { formatMsRange } from '../format-ms.js';
 
 /** Phrases about the whole run, and about rejected commands. */
 export const runSettingPhrases = {
@@ -20,8 +20,7 @@ export const runSettingPhrases = {
     }
     const names = fact.capabilities.map((name) => phrase(name));
     return [
-      phrase('extended-cluster', fact),
-      phrase('with-capabilities', { names }),
+      phrase('extended-cluster', { ...fact, names }),
       ...consequences,
     ];
   },
@@ -31,8 +30,8 @@ export const runSettingPhrases = {
       phrase(fact.by === 'you' ? 'you-set' : 'is-set', {
         ...fact,
         heartbeat: heartbeatInterval,
-        timeout: formatRange(electionTimeout),
-        latency: formatRange(latency),
+        timeout: formatMsRange(electionTimeout),
+        latency: formatMsRange(latency),
         percent: Math.round(loss * 100),
       }),
     ];

@@ -186,9 +186,9 @@ export const enBugLab: BugLabWords = {
     'transfer-to-laggard':
       'The leader sends TimeoutNow before the target has all the entries. The target deposes the leader by starting a new term, but may be too far behind to win.',
     'commands-during-transfer':
-      'The leader keeps accepting commands during a leadership transfer. By the time the target asks for votes, it may be too far behind to win. The cluster then has to wait for an election timeout.',
+      'The leader keeps accepting requests during a leadership transfer. By the time the target asks for votes, it may be too far behind to win. The cluster then has to wait for an election timeout.',
     'transfer-never-ends':
-      'A transfer has no time limit. If the target is down, the leader rejects commands forever, while its heartbeats prevent an election.',
+      'A transfer has no time limit. If the target is down, the leader rejects requests forever, while its heartbeats prevent an election.',
     'reads-unconfirmed':
       'The leader answers reads from its own state without waiting for a majority. If it has been replaced and doesn’t know it yet, it can return stale data.',
     'reads-before-first-commit':
@@ -206,9 +206,9 @@ export const enBugLab: BugLabWords = {
     'snapshot-of-now':
       'The snapshot holds the current state, but is labelled with an earlier index. A server that loads it applies some entries a second time.',
     'sessions-of-the-leader':
-      'Only the leader remembers which commands each client has sent. The other servers cannot recognise a retry, so they execute it again.',
+      'Only the leader remembers which requests each client has sent. The other servers cannot recognise a retry, so they execute it again.',
     'sessions-not-in-snapshot':
-      'The snapshot holds the data but not the sessions. A server that loads the snapshot executes a retried command that the others skip.',
+      'The snapshot holds the data but not the sessions. A server that loads the snapshot executes a retried request that the others skip.',
     'learner-counted':
       'Learners count towards the majority as if they were voters. So adding a learner with an empty log can raise the number of copies needed to commit.',
     'learner-refuses-vote':

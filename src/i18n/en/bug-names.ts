@@ -45,7 +45,7 @@ export const enBugNames: Readonly<Record<BugName, string>> = {
   'sticky-adopts-term': 'ignored candidate’s term adopted',
   'leader-counts-late-answers': 'late replies counted as contact',
   'transfer-to-laggard': 'TimeoutNow sent too early',
-  'commands-during-transfer': 'commands taken during a transfer',
+  'commands-during-transfer': 'requests taken during a transfer',
   'transfer-never-ends': 'transfer never ends',
   'reads-unconfirmed': 'reads without a majority',
   'reads-before-first-commit': 'reads before the first commit',

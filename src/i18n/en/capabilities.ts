@@ -1,4 +1,5 @@
 import { enCapabilityNames } from './capability-names.js';
+import { formatMs } from '../format-ms.js';
 
 /** The choice of capabilities, and the comparison of a run with and without one. */
 export const enCapabilities = {
@@ -63,7 +64,7 @@ export const enCapabilities = {
   cutOff: (ids: readonly string[]) =>
     `${ids.join(', ')} ${ids.length === 1 ? 'is' : 'are'} cut off`,
   cut: 'links are cut',
-  answered: (what: string, ms: number) => `${what}, ${ms} ms`,
+  answered: (what: string, ms: number) => `${what}, ${formatMs(ms)} ms`,
   stale: (what: string) => `${what} (stale)`,
   failed: (what: string) => `${what}: no result`,
   waits: (what: string) => `${what} waits`,

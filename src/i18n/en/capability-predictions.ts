@@ -69,7 +69,7 @@ export const enCapabilityOutcomes = {
     ignores: 'It ignores the snapshot: there is nothing new.',
     'stale-term': 'It rejects the snapshot: that term is over.',
   },
-  session: { executes: 'It executes the command.', skips: 'It skips the command.' },
+  session: { executes: 'It executes the request.', skips: 'It skips the request.' },
   change: {
     accepts: 'It starts the change.',
     'under-way': 'It refuses: another change is in progress.',
@@ -99,12 +99,12 @@ const needsBothMajorities =
 export const enCapabilityReasons = {
   'commits-nothing':
     'Earlier entries are committed once a majority has an entry from the leader’s own term (§5.4.2).',
-  'keeps-leading': 'A leader needs contact with a majority, not with everyone (dissertation §6.2).',
+  'keeps-leading': 'A leader needs contact with a majority, not with everyone (thesis §6.2).',
   'read-waits':
-    'The leader must have committed an entry from its own term. A majority must also reply to requests sent since the read arrived (dissertation §6.4).',
+    'The leader must have committed an entry from its own term. A majority must also reply to requests sent since the read arrived (thesis §6.4).',
   executes:
-    'A command is executed unless its sequence number, or a higher one, is already in the client’s session (dissertation §6.3).',
-  'not-a-voter': 'A learner’s copy never counts towards a majority (dissertation §4.2.1).',
+    'A request is executed unless its sequence number, or a higher one, is already in the client’s session (thesis §6.3).',
+  'not-a-voter': 'A learner’s copy never counts towards a majority (thesis §4.2.1).',
   'too-few-voters':
     'It needs a majority of the voters in its latest configuration, committed or not (§6).',
   'lacks-old': needsBothMajorities,

@@ -1,5 +1,6 @@
 import type { CausalStateKind } from '../../teaching/explain/cause-searcher.js';
 import type { ChainEndReason } from '../../teaching/explain/causal-chain.js';
+import { formatMs } from '../format-ms.js';
 
 /** The panel that traces an event back to its causes. */
 export const enCauses = {
@@ -18,10 +19,10 @@ export const enCauses = {
   /** Separates the headlines of one event. */
   between: ' ',
   start: 'The run starts.',
-  rpc: (name: string, ms: number) => `via ${name}, ${ms} ms`,
-  forwarded: (ms: number) => `forwarded, ${ms} ms`,
-  reply: (ms: number) => `via the reply, ${ms} ms`,
-  timer: (ms: number) => `its timer ran out, ${ms} ms`,
+  rpc: (name: string, ms: number) => `via ${name}, ${formatMs(ms)} ms`,
+  forwarded: (ms: number) => `forwarded, ${formatMs(ms)} ms`,
+  reply: (ms: number) => `via the reply, ${formatMs(ms)} ms`,
+  timer: (ms: number) => `its timer ran out, ${formatMs(ms)} ms`,
   causeKinds: {
     act: 'the action that caused it',
     candidacy: 'it started asking for votes',

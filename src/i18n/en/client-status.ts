@@ -1,7 +1,9 @@
+import { formatMs } from '../format-ms.js';
+
 /** A client's state in a few letters; `tries` counts from 1. */
 export const enClientStatus = {
   waits: (ms: number, tries: number) =>
-    tries === 1 ? `waited ${ms} ms` : `try ${tries}, ${ms} ms`,
+    tries === 1 ? `waited ${formatMs(ms)} ms` : `try ${tries}, ${formatMs(ms)} ms`,
   done: 'answered',
   'not-leader': (leader: string | undefined) =>
     leader === undefined ? 'rejected' : `ask ${leader}`,

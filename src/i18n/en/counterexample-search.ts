@@ -15,7 +15,7 @@ const violations: Readonly<Record<ModelViolation, string>> = {
   'leader-completeness': 'A new leader lacks a committed entry',
   'state-machine-safety': 'State machines disagree at one index',
   'fresh-reads': 'A read returns old data',
-  'exactly-once': 'A command is executed twice',
+  'exactly-once': 'A request is executed twice',
   panic: 'A server crashes because of its own bug',
 };
 

@@ -1,3 +1,5 @@
+import { formatMs } from '../format-ms.js';
+
 /** Controls that break nodes, links and timers. */
 export const enFaultControls = {
   gone: 'Select a server or a message.',
@@ -7,8 +9,8 @@ export const enFaultControls = {
     to: 'Send requests to',
     leader: 'the leader',
     stream: 'Automatic requests',
-    streamNote: 'A client sends SET x=1, SET x=2 and so on.',
-    every: (ms: number) => `every ${ms} ms`,
+    streamNote: 'A client sends SET x = 1, SET x = 2 and so on.',
+    every: (ms: number) => `every ${formatMs(ms)} ms`,
     randomFaults: 'Random faults',
     strengths: { off: 'off', light: 'light', rough: 'rough', storm: 'storm' },
     randomFaultsNote:
@@ -86,7 +88,7 @@ export const enFaultControls = {
       retry: 'next request for votes',
     },
     runOutThis: (node: string, kind: string) => `Time out: ${node}, ${kind}`,
-    left: (ms: number) => `${ms} ms left`,
+    left: (ms: number) => `${formatMs(ms)} ms left`,
   },
 };
 

@@ -44,9 +44,9 @@ export const enGlossary: GlossaryWords = {
     vouched:
       'The last index this request confirmed: prevLogIndex + the number of entries. The leader could work this out itself; the reply includes it only for readability.',
     command: 'The command for the state machine.',
-    index: 'The position of the command’s entry in the log.',
+    index: 'The position of the request’s entry in the log.',
     result: 'The state machine’s result when the entry was applied.',
-    error: 'Why the command was not carried out here.',
+    error: 'Why the request was not carried out here.',
     leader: 'The server to ask instead.',
     conflictTerm:
       'The term of the receiver’s entry at prevLogIndex. It lets the leader skip that term’s entries all at once.',
@@ -56,7 +56,7 @@ export const enGlossary: GlossaryWords = {
       'The term of the entry at lastIncludedIndex. It is needed for the next entry’s consistency check.',
     lastConfig: 'The members as of lastIncludedIndex; null if they have never changed.',
     data: 'The state that the replaced entries produced: keys, values and client sessions.',
-    sequence: 'The client’s number for this command. A retry reuses that number.',
+    sequence: 'The client’s number for this request. A retry reuses that number.',
 
     committed:
       'This server knows that the entry is committed. Correct Raft never loses such an entry. Servers learn of a commit at different times.',
@@ -75,7 +75,7 @@ export const enGlossary: GlossaryWords = {
       'If a server has applied an entry at an index, no other server will ever apply a different one there.',
     'fresh-reads': 'A read sees every write that was acknowledged before the read began.',
     'exactly-once':
-      'A numbered command is executed at most once, no matter how often its client retries.',
+      'A numbered request is executed at most once, no matter how often its client retries.',
 
     'figure-2':
       'Raft as in Figure 2 of the paper. currentTerm, votedFor and log survive a restart.',

@@ -72,7 +72,7 @@ export const enHelp = {
       snapshot:
         'Snapshot: replaces the first entries of a log with the values that they produced. §7',
       install: 'InstallSnapshot: for a follower that needs entries the leader no longer has. §7',
-      numbered: 'A command with its sequence number. A retry has the same number. §8',
+      numbered: 'A request with its sequence number. A retry has the same number. §8',
       skipped: 'Crossed out: a duplicate. It is in the log, but is not executed again. §8',
       learner:
         'Learner, with a thin rim and no timer: it gets entries, but doesn’t count towards a majority.',

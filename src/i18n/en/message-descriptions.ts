@@ -15,7 +15,7 @@ export const enMessageDescriptions = {
     no: 'rejects',
   },
   client: {
-    request: 'forwards a client’s command',
+    request: 'forwards a client’s request',
     yes: 'replies',
     no: 'replies with an error',
   },

@@ -8,6 +8,7 @@ import {
 } from '../describe/rpc-checks-and-replies.js';
 import { formatPhrase } from '../phrases.js';
 import { defineEnglishTemplates } from './grammar.js';
+import { formatMs } from '../format-ms.js';
 
 /** The rules that decide a request. */
 const checkTexts = defineEnglishTemplates<RpcCheckPhrase>()({
@@ -34,7 +35,7 @@ const checkTexts = defineEnglishTemplates<RpcCheckPhrase>()({
   commits: 'leaderCommit > commitIndex: {leaderCommit} > {from}, so commitIndex = {to}',
   'in-snapshot': 'prevLogIndex {prevLogIndex} is covered by its snapshot, which ends at {snapshot}',
   'new-snapshot': 'lastIncludedIndex {lastIncludedIndex} is above its commitIndex',
-  'is-leader': 'it is the leader: the command goes to the end of its log',
+  'is-leader': 'it is the leader: the request goes to the end of its log',
   'knows-no-leader': 'it is the leader: no, and it knows of no leader',
   follows: 'it is the leader: no, it follows {leader}',
 });
@@ -59,9 +60,9 @@ const expectedReplyTexts = defineEnglishTemplates<ExpectedReplyPhrase>()({
 /** The details of a selected request and its reply. */
 export const enMessageDetails = {
   sent: (sent: number, arrives: number, done: boolean) =>
-    `sent ${sent}, ${done ? 'arrived' : 'arrives'} ${arrives}`,
-  sentLost: (sent: number) => `sent ${sent}, lost`,
-  inFlight: (arrives: number) => `in flight, arrives ${arrives}`,
+    `sent ${formatMs(sent)}, ${done ? 'arrived' : 'arrives'} ${formatMs(arrives)}`,
+  sentLost: (sent: number) => `sent ${formatMs(sent)}, lost`,
+  inFlight: (arrives: number) => `in flight, arrives ${formatMs(arrives)}`,
   waiting: 'no reply yet',
   processing: 'waiting until the entry is committed',
   failures: {

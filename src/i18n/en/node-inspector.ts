@@ -1,3 +1,5 @@
+import { formatMs } from '../format-ms.js';
+
 export const enNodeInspector = {
   titles: {
     leads: (id: string, term: number) => `${id} leads term ${term}`,
@@ -7,7 +9,7 @@ export const enNodeInspector = {
     down: (id: string) => `${id} is down`,
     frozen: (id: string) => `${id} is frozen`,
   },
-  heardAgo: (ms: number) => `It last heard from its leader ${ms} ms ago.`,
+  heardAgo: (ms: number) => `It last heard from its leader ${formatMs(ms)} ms ago.`,
   asKnown: (id: string) => `What ${id} knows`,
   asKnownNote: 'Its own state; for the others, only what their messages said',
   persistent: 'On disk',
@@ -18,7 +20,7 @@ export const enNodeInspector = {
   entries: (count: number) => (count === 1 ? '1 entry' : `${count} entries`),
   election: 'timer',
   heartbeat: 'heartbeat',
-  timeLeft: (left: string, ms: number) => `${left} of ${ms} ms`,
+  timeLeft: (left: string, ms: number) => `${left} of ${formatMs(ms)} ms`,
   machine: 'Its values',
   machineEmpty: 'nothing applied yet',
   none: 'none',
@@ -40,13 +42,13 @@ export const enNodeInspector = {
   },
   contact: {
     title: 'Contact with a majority',
-    heard: (ids: readonly string[], ms: number) => `${ids.join(', ')}, within the last ${ms} ms.`,
+    heard: (ids: readonly string[], ms: number) => `${ids.join(', ')}, within the last ${formatMs(ms)} ms.`,
     never: 'It has not heard from a majority yet.',
-    lease: (ms: number) => (ms > 0 ? `Its lease lasts another ${ms} ms.` : 'It has no lease now.'),
+    lease: (ms: number) => (ms > 0 ? `Its lease lasts another ${formatMs(ms)} ms.` : 'It has no lease now.'),
   },
   transfer: {
     title: 'Leadership transfer',
-    to: (id: string, ms: number) => `Handing leadership to ${id}. Time left: ${ms} ms.`,
+    to: (id: string, ms: number) => `Handing leadership to ${id}. Time left: ${formatMs(ms)} ms.`,
   },
   reads: { title: 'Open reads', none: 'none', unknown: 'awaits a commit in this term' },
   snapshot: { title: 'Snapshot', none: 'none yet', note: 'on disk' },

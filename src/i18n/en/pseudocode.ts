@@ -45,8 +45,8 @@ export const enPseudocode: PseudocodeWords = {
       why: 'A new leader assumes that every follower’s log matches its own, and the replies correct that guess. Heartbeats keep the election timers from running out.',
     },
     client: {
-      name: 'Client’s command',
-      why: 'All commands go into one log in one order, and only the leader adds them. The client gets its answer once the command can no longer be lost.',
+      name: 'Client’s request',
+      why: 'All requests go into one log in one order, and only the leader adds them. The client gets its answer once the request can no longer be lost.',
     },
     'append-entries': {
       name: 'AppendEntries, receiver',
@@ -94,7 +94,7 @@ export const enPseudocode: PseudocodeWords = {
     },
     sessions: {
       name: 'Client sessions',
-      why: 'A client that gets no reply must retry, so its command can be in the log twice. Every server recognises the sequence number and executes the command only once.',
+      why: 'A client that gets no reply must retry, so its request can be in the log twice. Every server recognises the sequence number and executes the request only once.',
     },
     members: {
       name: 'Membership changes',

@@ -246,13 +246,13 @@ export const enScenarios = {
       title: 'Two against two',
       about: 'Four servers in two halves: neither has a majority.',
       watch:
-        'While the network is split, S3 leads but cannot commit, and S1 and S2 cannot elect a leader. Once the network heals, S4 is elected. With four servers, a majority is three, so the cluster tolerates no more failures than with three servers.',
+        'During the partition, S3 leads but cannot commit, and S1 and S2 cannot elect a leader. Once the network heals, S4 is elected. With four servers, a majority is three, so the cluster tolerates no more failures than with three servers.',
     },
     'term-inflation': {
       title: 'Term inflation',
       about: 'An isolated server raises its term, then rejoins the others.',
       watch:
-        'S1 hears from nobody and keeps starting elections, while the others are fine. When it is back, its higher term makes a healthy leader step down. Pre-vote would prevent that (dissertation, §9.6).',
+        'S1 hears from nobody and keeps starting elections, while the others are fine. When it is back, its higher term makes a healthy leader step down. Pre-vote would prevent that (thesis, §9.6).',
     },
     'deaf-follower': {
       title: 'A follower that cannot hear',

@@ -132,7 +132,7 @@ const findings: DivergenceWords = {
   'entry-misdated': ({ index, entryTerm, term }, node) =>
     `${node} leads term ${term} and appends entry ${index} with term ${entryTerm}. A new entry must have the leader’s term.`,
   'command-taken': ({ index }, node) =>
-    `${node} is not the leader, but stores a client’s command at index ${index}.`,
+    `${node} is not the leader, but stores a client’s request at index ${index}.`,
   'snapshot-deletes': ({ index, from, to }, node) =>
     `${node} installs a snapshot up to index ${index} and loses ${formatEntryRange(from, to)}. It already had everything in that snapshot, so it must keep the later entries.`,
   'snapshot-keeps': ({ index }, node) =>

@@ -123,7 +123,7 @@ const argumentTexts = defineEnglishTemplates<SafetyArgumentPhrase>()({
   'reads-are-confirmed':
     'A leader that has committed an entry from its own term knows of every write committed earlier. If a majority still follows it after a read arrives, no newer leader can have completed a write before that read.',
   'sessions-are-state':
-    'Each client’s last sequence number is part of the replicated state, on every server and in every snapshot. So every server recognises a retried command.',
+    'Each client’s last sequence number is part of the replicated state, on every server and in every snapshot. So every server recognises a retried request.',
   'majorities-overlap':
     'Raft changes the membership in steps, so any two majorities that could make decisions at the same time share a server.',
   miscounted:

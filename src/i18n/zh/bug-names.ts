@@ -44,7 +44,7 @@ export const zhBugNames: Readonly<Record<BugName, string>> = {
   'sticky-adopts-term': '忽略候选人却采用其任期',
   'leader-counts-late-answers': '凭迟到的应答认定仍能通信',
   'transfer-to-laggard': '过早发送 TimeoutNow',
-  'commands-during-transfer': '转移期间仍接受命令',
+  'commands-during-transfer': '转移期间仍接受请求',
   'transfer-never-ends': '领导权转移永不结束',
   'reads-unconfirmed': '读取不经多数派确认',
   'reads-before-first-commit': '首次提交前应答读请求',

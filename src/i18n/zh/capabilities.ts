@@ -1,5 +1,6 @@
 import type { CapabilityWords } from '../en/capabilities.js';
 import { zhCapabilityNames } from './capability-names.js';
+import { formatMs } from '../format-ms.js';
 
 /** Names are Chinese or Latin, and only Latin ones need spaces. */
 const spaced = (text: string) =>
@@ -56,13 +57,13 @@ export const zhCapabilities: CapabilityWords = {
     read: '读取',
     snapshot: '生成快照',
     install: '安装快照',
-    duplicate: '跳过重复命令',
+    duplicate: '跳过重复请求',
     members: '切换配置',
   },
   client: '客户端',
   cutOff: (ids) => `${ids.join('、')} 被隔离`,
   cut: '链路断开',
-  answered: (what, ms) => `${what}，${ms} ms`,
+  answered: (what, ms) => `${what}，${formatMs(ms)} ms`,
   stale: (what) => `${what}（旧值）`,
   failed: (what) => `${what} 没有结果`,
   waits: (what) => `${what} 等待中`,

@@ -16,7 +16,7 @@ export const zhCapabilityQuestions = {
   snapshot:
     '任期 {term} 的领导者 {leader} 发来快照（到索引 {lastIncludedIndex} 为止）。{node} 的 commitIndex 是 {commitIndex}。{node} 会怎么做？',
   session:
-    '{node} 即将提交索引 {index} 的条目：{client} 的 {command}，序列号 {sequence}。状态机会怎么做？',
+    '{node} 即将提交条目 {index}：{client} 的 {command}，序列号 {sequence}。状态机会怎么做？',
   change: '{node} 收到成员变更请求，变更后的投票成员是 {voters}。{node} 会怎么做？',
   configuration:
     '{node} 收到索引 {index} 的集群配置，还不知道它是否已提交。{node} 什么时候开始采用它？',
@@ -66,7 +66,7 @@ export const zhCapabilityOutcomes = {
     ignores: '忽略：快照里没有新的内容。',
     'stale-term': '拒绝：发送方的任期已过时。',
   },
-  session: { executes: '执行这条命令。', skips: '跳过这条命令。' },
+  session: { executes: '执行这个请求。', skips: '跳过这个请求。' },
   change: {
     accepts: '开始变更。',
     'under-way': '拒绝：另一次变更还没有完成。',
@@ -92,7 +92,7 @@ export const zhCapabilityReasons = {
   'keeps-leading': '领导者只需与多数派保持联系，不必联系上每台服务器（博士论文 §6.2）。',
   'read-waits':
     '应答读请求有两个条件：领导者提交过本任期的条目；它在读请求到达后发出的消息得到了多数派的应答（博士论文 §6.4）。',
-  executes: '只要客户端会话里没有相同或更大的序列号，命令就会执行（博士论文 §6.3）。',
+  executes: '只要客户端会话里没有相同或更大的序列号，请求就会执行（博士论文 §6.3）。',
   'not-a-voter': '学习者的副本不计入任何多数派（博士论文 §4.2.1）。',
   'too-few-voters': '领导者需要最新配置中过半数的投票成员确认，无论该配置是否已提交（§6）。',
   'lacks-old': needsBothMajorities,

@@ -1,4 +1,5 @@
 import type { CausesWords } from '../en/causes.js';
+import { formatMs } from '../format-ms.js';
 
 export const zhCauses: CausesWords = {
   summary: (steps, ms) =>
@@ -15,10 +16,10 @@ export const zhCauses: CausesWords = {
   list: '原因，最新在上',
   between: '；',
   start: '运行开始。',
-  rpc: (name, ms) => `通过 ${name}，用时 ${ms} 毫秒`,
-  forwarded: (ms) => `通过转发，用时 ${ms} 毫秒`,
-  reply: (ms) => `由应答触发，历时 ${ms} 毫秒`,
-  timer: (ms) => `${ms} 毫秒后计时器到期`,
+  rpc: (name, ms) => `通过 ${name}，用时 ${formatMs(ms)} 毫秒`,
+  forwarded: (ms) => `通过转发，用时 ${formatMs(ms)} 毫秒`,
+  reply: (ms) => `由应答触发，历时 ${formatMs(ms)} 毫秒`,
+  timer: (ms) => `${formatMs(ms)} 毫秒后计时器到期`,
   causeKinds: {
     act: '由这个操作引起',
     candidacy: '候选人开始争取选票',
@@ -39,7 +40,7 @@ export const zhCauses: CausesWords = {
     read: '所涉及的读请求',
     snapshot: '取代了该条目的快照',
     session: '客户端的序列号在这时记入会话',
-    'first-try': '这条命令首次写入的条目（已执行）',
+    'first-try': '这个请求首次写入的条目（已执行）',
     configuration: '计算多数派所依据的配置',
     'catch-up': '学习者开始补齐日志',
     transfer: '领导者开始转移领导权',

@@ -8,7 +8,7 @@ const violations: Readonly<Record<ModelViolation, string>> = {
   'leader-completeness': '新领导者缺少一个已提交的条目',
   'state-machine-safety': '各状态机在同一索引处出现分歧',
   'fresh-reads': '一次读取返回了旧数据',
-  'exactly-once': '一条命令被执行了两次',
+  'exactly-once': '一个请求被执行了两次',
   panic: '一台服务器因自身的错误崩溃',
 };
 
@@ -52,7 +52,7 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   delayed: '有一条消息被延迟。',
   doubled: '有一条消息重复了，多出的那条被延迟。',
   wins: (node, term) => `${node} 在任期 ${term} 当选。`,
-  commits: (node, index) => `${node} 提交到索引 ${index}。`,
+  commits: (node, index) => `${node} 提交条目 ${index}。`,
   decides: '在这一步，你的改动导致了不同的结果。',
   questions: '六道同类题',
   ask: '考考你的学生',

@@ -1,4 +1,5 @@
 import type { FaultWords } from '../en/fault-controls.js';
+import { formatMs } from '../format-ms.js';
 
 export const zhFaultControls: FaultWords = {
   gone: '选择一台服务器或一条消息。',
@@ -7,8 +8,8 @@ export const zhFaultControls: FaultWords = {
     to: '请求发给',
     leader: '领导者',
     stream: '自动发送请求',
-    streamNote: '客户端依次发送 SET x=1、SET x=2……',
-    every: (ms) => `每 ${ms} 毫秒`,
+    streamNote: '客户端依次发送 SET x = 1、SET x = 2……',
+    every: (ms) => `每 ${formatMs(ms)} 毫秒`,
     randomFaults: '随机故障',
     strengths: { off: '关', light: '少量', rough: '较多', storm: '大量' },
     randomFaultsNote: '故障由本次的随机种子决定。关闭随机故障后，链路全部恢复，宕机的服务器重启。',
@@ -73,7 +74,7 @@ export const zhFaultControls: FaultWords = {
     runOut: '超时',
     kinds: { election: '选举计时器', heartbeat: '心跳计时器', retry: '再次请求投票' },
     runOutThis: (node, kind) => `超时：${node}，${kind}`,
-    left: (ms) => `还剩 ${ms} 毫秒`,
+    left: (ms) => `还剩 ${formatMs(ms)} 毫秒`,
   },
 };
 

@@ -39,9 +39,9 @@ export const zhGlossary: GlossaryWords = {
     vouched:
       '这次请求所确认的最高索引，即 prevLogIndex 加上条目数。领导者自己就能算出，这里列出只为方便查看。',
     command: '客户端希望状态机执行的命令。',
-    index: '这条命令在日志中的索引。',
+    index: '这个请求在日志中的索引。',
     result: '应用该条目时状态机给出的结果。',
-    error: '该服务器为什么没有执行这条命令。',
+    error: '该服务器为什么没有执行这个请求。',
     leader: '请求应该改发给哪台服务器。',
     conflictTerm: '接收方在 prevLogIndex 处的条目的任期。领导者据此可以一次跳过该任期的条目。',
     conflictIndex: '接收方日志中，第一个任期为 conflictTerm 的条目的索引。',
@@ -49,7 +49,7 @@ export const zhGlossary: GlossaryWords = {
     lastIncludedTerm: 'lastIncludedIndex 处条目的任期，用于下一个条目的一致性检查。',
     lastConfig: '截至 lastIncludedIndex 的最新集群配置；成员从未变更时为空。',
     data: '应用完快照涵盖的条目后得到的状态：键值和客户端会话。',
-    sequence: '客户端为这条命令分配的序列号，重试时保持不变。',
+    sequence: '客户端为这个请求分配的序列号，重试时保持不变。',
 
     committed:
       '该服务器知道这个条目已提交。正确的 Raft 不会丢失这样的条目。条目提交后，有的服务器知道得早，有的知道得晚。',
@@ -63,7 +63,7 @@ export const zhGlossary: GlossaryWords = {
     'state-machine-safety':
       '一旦有服务器应用了某个索引处的条目，其他服务器就不会在该索引处应用不同的条目。',
     'fresh-reads': '写入一经确认，之后发起的读取都能看到这次写入。',
-    'exactly-once': '带序列号的命令最多执行一次，无论客户端重试多少次。',
+    'exactly-once': '带序列号的请求最多执行一次，无论客户端重试多少次。',
 
     'figure-2': '按论文的图 2 实现。重启后保留 currentTerm、votedFor 和 log。',
     'memory-only':

@@ -11,7 +11,7 @@ export const zhMessageDescriptions: MessageDescriptionWords = {
     yes: '接受',
     no: '拒绝',
   },
-  client: { request: '转发客户端命令', yes: '应答', no: '返回错误' },
+  client: { request: '转发客户端请求', yes: '应答', no: '返回错误' },
   failure: '没有应答',
   inWords: (from, to, word, term, ms) =>
     `${from} 到 ${to}：${word}${term === '' ? '' : `，${term}`}，${ms} 毫秒后到达`,

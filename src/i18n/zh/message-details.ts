@@ -7,6 +7,7 @@ import {
 } from '../describe/rpc-checks-and-replies.js';
 import { formatPhrase } from '../phrases.js';
 import { defineChineseTemplates } from './grammar.js';
+import { formatMs } from '../format-ms.js';
 
 /** The rules that decide a request. */
 const checkTexts = defineChineseTemplates<RpcCheckPhrase>()({
@@ -31,7 +32,7 @@ const checkTexts = defineChineseTemplates<RpcCheckPhrase>()({
   commits: 'leaderCommit > commitIndex：{leaderCommit} > {from}，于是 commitIndex = {to}',
   'in-snapshot': 'prevLogIndex {prevLogIndex} 已包含在快照中，快照止于索引 {snapshot}',
   'new-snapshot': 'lastIncludedIndex {lastIncludedIndex} 大于它的 commitIndex',
-  'is-leader': '是否为领导者：是，命令追加到日志末尾',
+  'is-leader': '是否为领导者：是，请求追加到日志末尾',
   'knows-no-leader': '是否为领导者：不是，也不知道谁是领导者',
   follows: '是否为领导者：不是，领导者是 {leader}',
 });
@@ -54,9 +55,9 @@ const expectedReplyTexts = defineChineseTemplates<ExpectedReplyPhrase>()({
 });
 
 export const zhMessageDetails: MessageDetailsWords = {
-  sent: (sent, arrives, done) => `${sent} 发出，${arrives} ${done ? '到达' : '将到达'}`,
-  sentLost: (sent) => `${sent} 发出，已丢失`,
-  inFlight: (arrives) => `在途，${arrives} 到达`,
+  sent: (sent, arrives, done) => `${formatMs(sent)} 发出，${formatMs(arrives)} ${done ? '到达' : '将到达'}`,
+  sentLost: (sent) => `${formatMs(sent)} 发出，已丢失`,
+  inFlight: (arrives) => `在途，${formatMs(arrives)} 到达`,
   waiting: '尚无应答',
   processing: '等待条目提交',
   failures: {

@@ -1,4 +1,5 @@
 import type { NodeInspectorWords } from '../en/node-inspector.js';
+import { formatMs } from '../format-ms.js';
 
 export const zhNodeInspector: NodeInspectorWords = {
   titles: {
@@ -9,7 +10,7 @@ export const zhNodeInspector: NodeInspectorWords = {
     down: (id) => `${id} 已宕机`,
     frozen: (id) => `${id} 已冻结`,
   },
-  heardAgo: (ms) => `上次收到领导者的消息是在 ${ms} 毫秒前。`,
+  heardAgo: (ms) => `上次收到领导者的消息是在 ${formatMs(ms)} 毫秒前。`,
   asKnown: (id) => `${id} 知道什么`,
   asKnownNote: '自己的状态，以及从消息中得知的其他服务器的状态',
   persistent: '磁盘上',
@@ -20,7 +21,7 @@ export const zhNodeInspector: NodeInspectorWords = {
   entries: (count) => `${count} 个条目`,
   election: '计时器',
   heartbeat: '心跳',
-  timeLeft: (left, ms) => `${left} / ${ms} 毫秒`,
+  timeLeft: (left, ms) => `${left} / ${formatMs(ms)} 毫秒`,
   machine: '它的键值',
   machineEmpty: '尚未应用任何条目',
   none: '无',
@@ -40,11 +41,11 @@ export const zhNodeInspector: NodeInspectorWords = {
   },
   contact: {
     title: '与多数派的通信',
-    heard: (ids, ms) => `最近 ${ms} 毫秒内有联系：${ids.join('、')}。`,
+    heard: (ids, ms) => `最近 ${formatMs(ms)} 毫秒内有联系：${ids.join('、')}。`,
     never: '还没有得到多数派的应答。',
-    lease: (ms) => (ms > 0 ? `租约还剩 ${ms} 毫秒。` : '目前没有租约。'),
+    lease: (ms) => (ms > 0 ? `租约还剩 ${formatMs(ms)} 毫秒。` : '目前没有租约。'),
   },
-  transfer: { title: '领导权转移', to: (id, ms) => `正在把领导权转移给 ${id}，${ms} 毫秒后超时。` },
+  transfer: { title: '领导权转移', to: (id, ms) => `正在把领导权转移给 ${id}，${formatMs(ms)} 毫秒后超时。` },
   reads: { title: '未应答的读请求', none: '无', unknown: '等待本任期的条目提交' },
   snapshot: { title: '快照', none: '还没有', note: '在磁盘上' },
   sessions: {

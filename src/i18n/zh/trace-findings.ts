@@ -83,7 +83,7 @@ const findings: DivergenceWords = {
     `${node} 是任期 ${term} 的领导者，却改动了自己日志中索引 ${index} 处的条目。领导者只能追加条目。`,
   'entry-misdated': ({ index, entryTerm, term }, node) =>
     `${node} 是任期 ${term} 的领导者，追加的条目 ${index} 却写着任期 ${entryTerm}。新条目的任期应是领导者当前的任期。`,
-  'command-taken': ({ index }, node) => `${node} 不是领导者，却把客户端的命令存到了索引 ${index}。`,
+  'command-taken': ({ index }, node) => `${node} 不是领导者，却把客户端的请求存到了索引 ${index}。`,
   'snapshot-deletes': ({ index, from, to }, node) =>
     `${node} 安装了到索引 ${index} 为止的快照，却丢失了${formatEntryRange(from, to)}。它本来就存有快照中的全部内容，所以必须保留之后的条目。`,
   'snapshot-keeps': ({ index }, node) =>

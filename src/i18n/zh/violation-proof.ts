@@ -50,7 +50,7 @@ const TITLES: Readonly<Record<SafetyProperty, string>> = {
   'log-matching': '为什么两份日志只要有一个条目的索引和任期都相同，之前的部分就一致',
   'state-machine-safety': '为什么两台服务器不会在同一索引应用不同的条目',
   'fresh-reads': '为什么不会读到旧数据',
-  'exactly-once': '为什么重试的命令不会重复执行',
+  'exactly-once': '为什么重试的请求不会重复执行',
   'leader-append-only': '为什么领导者只追加条目',
 };
 
@@ -75,7 +75,7 @@ const argumentTexts = defineChineseTemplates<SafetyArgumentPhrase>()({
   'reads-are-confirmed':
     '领导者只要提交过自己任期的条目，就知道此前已提交的全部写入。如果收到读请求后，多数派仍承认它是领导者，就说明收到该请求时，还没有更高任期的领导者完成过写入。',
   'sessions-are-state':
-    '各客户端最新的序列号是状态机的一部分，每台服务器、每份快照里都有。所以任何服务器在应用命令时，都能识别出重试。',
+    '各客户端最新的序列号是状态机的一部分，每台服务器、每份快照里都有。所以任何服务器在应用请求时，都能识别出重试。',
   'majorities-overlap': 'Raft 分步变更成员，保证任意两个能同时做决定的多数派都有共同的服务器。',
   miscounted: '这里 {node} 当选或提交条目时，按它自己的配置算还没凑齐多数派。',
   'other-voters':

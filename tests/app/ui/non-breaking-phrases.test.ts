@@ -8,6 +8,7 @@ const marked = (text: string) =>
 it.each([
   ['S1 leads term 12.', 'S1 leads |term 12|.'],
   ['All have x = 2 after 1,103 ms', 'All have |x = 2| after |1,103 ms|'],
+  ['150 毫秒后 x += 1', '|150 毫秒|后 |x += 1|'],
   ['S1 赢得任期 3 的选举', 'S1 赢得|任期 3| 的选举'],
 ])('keeps a number on the line of its word: %s', (text, expected) => {
   expect(marked(text)).toBe(expected);

@@ -30,8 +30,8 @@ describe('The main events', () => {
   it('name the request that a commit covers', () => {
     expect(sentences(afterWrites(elected, 1)).slice(1)).toEqual([
       enStory.lines.elected(leader, 1),
-      enStory.lines.request('x=1', leader),
-      enStory.lines.requestCommitted('x=1'),
+      enStory.lines.request('x = 1', leader),
+      enStory.lines.requestCommitted('x = 1'),
     ]);
   });
 

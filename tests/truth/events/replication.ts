@@ -12,14 +12,14 @@ import {
 import { claim } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
 
-/** True if this is the short form of a command in a log cell. */
+/** True if this is the short form of a command in a sentence. */
 export const isShortFormOf = (command: string, short: string) =>
   (command === '' && short === 'no-op') ||
   command === short ||
   `“${command}”` === short ||
   (command.startsWith('MEMBERS') && short === (command.includes('+') ? 'old+new' : 'config')) ||
-  command.replace(/^ADD (\S+) /, '$1+=') === short ||
-  command.replace(/^SET (\S+) = /, '$1=') === short ||
+  command.replace(/^ADD (\S+) /, '$1 += ') === short ||
+  command.replace(/^SET /, '') === short ||
   command.replace(/^GET /, 'get ') === short ||
   command.replace(/^DEL /, 'del ') === short;
 

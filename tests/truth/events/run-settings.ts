@@ -40,12 +40,9 @@ export const runSettingClaims: readonly Claim[] = [
       ({ after }, { nodes }) => after.servers.length === nodes && after.preset === preset,
     ),
   ),
-  claim('with-capabilities', ({ after }, { names }) =>
-    names.every(({ text }) => after.capabilities.includes(text)),
-  ),
   claim(
     'extended-cluster',
-    ({ after }, { nodes }) => after.servers.length === nodes && after.capabilities.length > 0,
+    ({ after }, { nodes, names }) => after.servers.length === nodes && names.length > 0 && names.every(({ text }) => after.capabilities.includes(text)),
   ),
   claim('new-nodes', ({ after }) =>
     after.servers.every(({ node }) => node.currentTerm === 0 && node.log.length === 0),

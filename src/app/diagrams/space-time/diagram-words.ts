@@ -5,7 +5,7 @@ import type {
 } from '../../../teaching/explain/space-time-data.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
-import { shortCommand } from '../../../i18n/short-command-formats.js';
+import { commandInSentence } from '../../../i18n/short-command-formats.js';
 import { spaceTimeWords } from '../../../i18n/catalogs/space-time.js';
 import { useWords, useCatalogWords } from '../../ui/app-context.js';
 import { messageVerbPhrase } from '../stage/message-descriptions.js';
@@ -41,7 +41,7 @@ export function laneEventLabel(
     case 'pre-vote':
       return events[event.kind](event.term);
     case 'request':
-      return events.request(shortCommand(event.command));
+      return events.request(commandInSentence(event.command));
     case 'commit':
     case 'snapshot':
     case 'install':

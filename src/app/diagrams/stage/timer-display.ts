@@ -3,6 +3,7 @@ import type { RaftNode, Timer } from '../../../core/raft/node.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Point } from './geometry.js';
 import { pointOnCircle } from './message-lanes.js';
+import { formatMs } from '../../../i18n/format-ms.js';
 
 /** Number of beads in a heartbeat interval. */
 const HEARTBEAT_BEAD_COUNT = 10;
@@ -39,8 +40,8 @@ export function remainingTimerMs({ deadline }: Pick<Timer, 'deadline'>, time: nu
 /** The same as text: a range if it is not known exactly. */
 export function formatTimeLeft(timer: Timer, time: number): string {
   const { deadline, unsure } = timer;
-  const min = !unsure ? '' : `${remainingTimerMs({ deadline: deadline - unsure }, time)}–`;
-  return `${min}${remainingTimerMs(timer, time)}`;
+  const min = !unsure ? '' : `${formatMs(remainingTimerMs({ deadline: deadline - unsure }, time))}–`;
+  return `${min}${formatMs(remainingTimerMs(timer, time))}`;
 }
 
 /** The same beside a node, where a range only fits in seconds. It is rounded outwards, so it contains the exact one. */

@@ -49,7 +49,7 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
         <input
           type="range"
           aria-label={words.twice}
-          aria-valuetext={`${time} ms`}
+          aria-valuetext={`${formatMs(time)} ms`}
           min={runs.from}
           max={runs.to}
           value={time}

@@ -98,10 +98,10 @@ export function useClientRequestDraft(): ClientRequestDraft {
   };
 }
 
-/** `SET x = 5` is followed by `SET x=6`. */
+/** `SET x = 5` is followed by `SET x = 6`. */
 function nextSuggestion(command: string): string {
   return command.replace(
     /^(SET \S+) = (\d{1,6})$/,
-    (_, head: string, value: string) => `${head}=${Number(value) + 1}`,
+    (_, head: string, value: string) => `${head} = ${Number(value) + 1}`,
   );
 }

@@ -1,6 +1,7 @@
 import type { FaultWords } from '../../../i18n/en/fault-controls.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
+import { formatMsRange } from '../../../i18n/format-ms.js';
 
 export function describeLinkState(
   isCutForward: boolean,
@@ -36,7 +37,7 @@ function describeDirection(
   if (override === undefined) return '';
   const [min, max] = override.latency ?? settings.latency;
   return link.quality(
-    min === max ? `${min} ms` : `${min}–${max} ms`,
+    `${formatMsRange([min, max])} ms`,
     Math.round(100 * (override.loss ?? settings.loss)),
   );
 }

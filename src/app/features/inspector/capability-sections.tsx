@@ -16,6 +16,7 @@ import {
 } from './describe-capability-status.js';
 import { InspectorField, InspectorSection, KeyValueList } from './inspector-section.js';
 import { NodeConfigurationSection } from './configuration-section.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
 interface Props {
   readonly server: RaftServer;
@@ -35,7 +36,7 @@ export function CapabilityStatusSections({ server }: Props) {
     <>
       {status.preVote !== null && (
         <InspectorSection title={words.preVote.title}>
-          <p>{status.preVote}</p>
+          <p>{withNonBreakingPhrases(status.preVote)}</p>
         </InspectorSection>
       )}
       <NodeConfigurationSection server={server} world={world} />
@@ -66,14 +67,14 @@ export function CapabilityStatusSections({ server }: Props) {
           {reads.map((read) => (
             <p key={read.call} className="field">
               <code>{read.command}</code>
-              <span>{describePendingRead(words, read)}</span>
+              <span>{withNonBreakingPhrases(describePendingRead(words, read))}</span>
             </p>
           ))}
         </InspectorSection>
       )}
       {status.noOp !== null && (
         <InspectorSection title={words.noOp.title}>
-          <p>{status.noOp}</p>
+          <p>{withNonBreakingPhrases(status.noOp)}</p>
         </InspectorSection>
       )}
     </>

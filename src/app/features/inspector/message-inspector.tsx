@@ -15,6 +15,7 @@ import { CopyAsCurlButton } from './copy-as-curl-button.js';
 import { MessageBodyJson } from './message-json.js';
 import { useExchangeStatus, useMessageInspectorWords } from './use-exchange-status.js';
 import { ReceiverRuleChecklist, SenderReaction } from './receiver-rule-checklist.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import './inspector.css';
 
 /** One HTTP exchange: its result and the reason, the request, the reply, and what happens next. */
@@ -59,7 +60,7 @@ function Decision({
     const { title, why } = formatFactHeadline(words.facts, decision);
     return (
       <p className="why">
-        {title} <small>{why}</small>
+        {withNonBreakingPhrases(title)} <small>{withNonBreakingPhrases(why ?? '')}</small>
       </p>
     );
   }

@@ -7,6 +7,7 @@ import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import { useWords } from '../../ui/app-context.js';
 import { useMessageInspectorWords } from './use-exchange-status.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
 /** The receiver's rules, up to the one that decided. */
 export function ReceiverRuleChecklist({
@@ -36,7 +37,7 @@ export function ReceiverRuleChecklist({
               <X size={16} role="img" aria-label={words.fails} />
             )}
             <b>{ruleNumberOf(check)}</b>
-            <span>{words.check(check)}</span>
+            <span>{withNonBreakingPhrases(words.check(check))}</span>
           </li>
         ))}
       </ol>
@@ -79,7 +80,7 @@ export function SenderReaction({ progress }: { readonly progress: ExchangeStatus
 function LabelledLine({ label, children }: { readonly label: string; readonly children: string }) {
   return (
     <p className="sequel">
-      <b>{label}</b> {children}
+      <b>{label}</b> {withNonBreakingPhrases(children)}
     </p>
   );
 }

@@ -11,6 +11,7 @@ import {
 import { answerLessonQuestion, type ActiveLessonStep } from './lesson-runner.js';
 import { useLessonWords, useLocalizer } from './words.js';
 import { lessonProgressOf } from '../../store/app-state.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
 /** A question. Once it is answered, the feedback follows and, when the run shows it, the correct answer. */
 export function LessonQuestion({
@@ -26,7 +27,7 @@ export function LessonQuestion({
     <>
       {step.ask !== undefined && (
         <p className="ask" id={questionId}>
-          {localize(step.ask)}
+          {withNonBreakingPhrases(localize(step.ask))}
         </p>
       )}
       {step.answers !== undefined &&
@@ -77,7 +78,7 @@ function AnswerButtons({
       {answers.map((option, i) => (
         <li key={localize(option.say)}>
           <button type="button" {...buttonProps(i)}>
-            <i aria-hidden="true">{i + 1}</i> <span>{localize(option.say)}</span>
+            <i aria-hidden="true">{i + 1}</i> <span>{withNonBreakingPhrases(localize(option.say))}</span>
           </button>
         </li>
       ))}
@@ -115,7 +116,7 @@ function AnswerFeedback({
         <ul className="told">
           {answers.map((option, i) => (
             <li key={localize(option.say)}>
-              <i>{i + 1}</i> {localize(option.say)}
+              <i>{i + 1}</i> {withNonBreakingPhrases(localize(option.say))}
             </li>
           ))}
         </ul>
@@ -141,9 +142,9 @@ function AnswerFeedback({
                     {words.correction}
                   </span>
                 )}
-                {localize(option.say)}
+                {withNonBreakingPhrases(localize(option.say))}
               </b>
-              <p>{localize(option.reply)}</p>
+              <p>{withNonBreakingPhrases(localize(option.reply))}</p>
             </div>
           </li>
         );
@@ -188,7 +189,7 @@ function FreeTextAnswer({
             {points.map((point) => (
               <li key={localize(point)}>
                 <label>
-                  <input type="checkbox" /> <span>{localize(point)}</span>
+                  <input type="checkbox" /> <span>{withNonBreakingPhrases(localize(point))}</span>
                 </label>
               </li>
             ))}

@@ -13,6 +13,7 @@ import { LessonQuestion } from './lesson-question.js';
 import { openLessonStep, type ActiveLessonStep } from './lesson-runner.js';
 import { useLessonWords, useLocalizer } from './words.js';
 import { InlineQuorumQuiz } from '../members/lazy.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
 /** A step's text, question and outcome. */
 export function LessonStepContent({
@@ -39,16 +40,16 @@ export function LessonStepContent({
     <>
       <div ref={text}>
         <div key={taking.step} className="step">
-          {step.say !== undefined && <p>{localize(step.say)}</p>}
+          {step.say !== undefined && <p>{withNonBreakingPhrases(localize(step.say))}</p>}
           {step.figure !== undefined && <QuestionLogsFigure rows={step.figure} />}
           <LessonQuestion current={current} />
           <Suspense>{step.bet === true && <InlineQuorumQuiz />}</Suspense>
           {step.do !== undefined && (phase === 'runs' || phase === 'over') && (
-            <small className="in-words">{words.did(localize(step.do))}</small>
+            <small className="in-words">{withNonBreakingPhrases(words.did(localize(step.do)))}</small>
           )}
           {phase === 'over' && range.lacks !== null && <p className="seen">{words.lost}</p>}
           {phase === 'over' && range.lacks === null && step.seen !== undefined && (
-            <p className="seen">{localize(step.seen)}</p>
+            <p className="seen">{withNonBreakingPhrases(localize(step.seen))}</p>
           )}
         </div>
       </div>

@@ -1,5 +1,5 @@
 import type { Words } from '../../../i18n/en/words.js';
-import { commandInSentence, shortCommand } from '../../../i18n/short-command-formats.js';
+import { commandInSentence, isInPlainWords } from '../../../i18n/short-command-formats.js';
 import type { StoryEvent, StoryPausePoint } from '../../../teaching/story/story-items.js';
 
 /** A single letter is written as in the paper's figures: (a). */
@@ -13,12 +13,12 @@ export function eventMarkLabel(event: StoryEvent, words: Words['playback']['mark
   const [node] = nodes;
   if (fact.kind === 'committed' && first.fact.kind === 'committed') {
     // A command in plain words, such as etcd's “S1 is ready”, would read as part of the label.
-    if (command !== undefined && !commandInSentence(command).includes(' '))
-      return words.committed(shortCommand(command));
+    if (command !== undefined && !isInPlainWords(command))
+      return words.committed(commandInSentence(command));
     return words.entriesCommitted(first.fact.from + 1, fact.to);
   }
   if (fact.kind === 'client-asked') {
-    return count === 1 ? words.sent(shortCommand(fact.command)) : words.requests(count);
+    return count === 1 ? words.sent(commandInSentence(fact.command)) : words.requests(count);
   }
   if (fact.kind === 'node-out-of-reach') return words.unreachable(fact.node);
   if (kind === 'cut') return fact.kind === 'partitioned' ? words.partition : words.cut;

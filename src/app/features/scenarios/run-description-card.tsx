@@ -7,6 +7,7 @@ import { formatMs } from '../../ui/formatting.js';
 import { BuiltInChallengeCard, CustomChallengeCard } from './challenge-card.js';
 import { openScenario } from './open-scenario.js';
 import { useScenarioWords, useRunTitle, useLocalizedText } from './words.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
 /** The description of the run: what to watch for, or the goal. */
 export function RunDescriptionCard() {
@@ -40,7 +41,7 @@ function ScenarioCard({ subject }: { readonly subject: RunSubject }) {
   const whatToWatch = useLocalizedText(watch) ?? story?.watch;
   return (
     <>
-      {whatToWatch !== undefined && <p>{whatToWatch}</p>}
+      {whatToWatch !== undefined && <p>{withNonBreakingPhrases(whatToWatch)}</p>}
       {story?.products !== undefined && <p className="note">{story.products}</p>}
       <CompareButton name={name} />
       <ScriptInterruptedNote name={name} />

@@ -10,6 +10,7 @@ import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { lazyComponent } from '../../ui/lazy-component.js';
 import { goToStoryItem } from '../../ui/use-story-items.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
 /** Free play does not need the scenarios' texts. */
 const StopCaption = lazyComponent(
@@ -56,7 +57,7 @@ export function StoryItemText({ item }: { readonly item: StoryItem }) {
   const { text, detail } = formatStoryEvent(item, words, facts);
   return (
     <>
-      {text} {detail !== undefined && <small>{detail}</small>}
+      {withNonBreakingPhrases(text)} {detail !== undefined && <small>{withNonBreakingPhrases(detail)}</small>}
     </>
   );
 }
@@ -76,7 +77,7 @@ export const FactRow = memo(function FactRow({
   const { fact } = timedFact;
   return (
     <StoryRow item={storyEventOf(timedFact)} tense={tense}>
-      {withoutFullStop(formatFactHeadline(facts, fact).title)}{' '}
+      {withNonBreakingPhrases(withoutFullStop(formatFactHeadline(facts, fact).title))}{' '}
       {times > 1 && <small>{times > MAX_REPEAT_COUNT ? `> ${MAX_REPEAT_COUNT}` : times}× </small>}
       {'rule' in fact && <small>{cited(rules[fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}</small>}
     </StoryRow>

@@ -85,10 +85,10 @@ export const enFactHeadlines = {
   // The leader and its log
   'sends-heartbeats': '{node} sends its heartbeats in term {term}.',
   'stores-command': '{node} stores {command} at index {index}.',
-  'appends-alone': 'The leader appends the client’s command to its log.',
+  'appends-alone': 'The leader appends the client’s request to its log.',
   'appends-and-sends':
-    'The leader appends the client’s command to its own log first, then sends it to the others.',
-  appends: 'The leader appends the client’s command to its own log.',
+    'The leader appends the client’s request to its own log first, then sends it to the others.',
+  appends: 'The leader appends the client’s request to its own log.',
   'waits-for-all':
     'It delays sending the entry: the others have not yet acknowledged earlier entries.',
   'waits-for-some':
@@ -210,14 +210,14 @@ export const enFactHeadlines = {
   'client-asks': 'A client sends {command} to {node}.',
   'passes-on': '{node} forwards {command} to {leader}.',
   'only-leader-takes':
-    'Only a leader accepts commands, so a follower forwards them to its last known leader.',
+    'Only a leader accepts requests, so a follower forwards them to its last known leader.',
   'answers-value': '{node} replies to the client: 200, index {index}, value {result}.',
   'answers-no-value': '{node} replies to the client: 200, index {index}, no value.',
   'client-finds-nothing': 'The client cannot reach {node}.',
   'nobody-took': 'The server is down, so {command} was not received.',
   'client-gives-up': 'The client gives up on {command}.',
   'no-answer-in-time': 'No reply came in time.',
-  'may-still-happen': 'The command may still be carried out.',
+  'may-still-happen': 'The request may still be carried out.',
   'client-connection-broke': 'The client’s connection to {node} broke.',
   'client-cannot-know': 'The client cannot know whether {command} will be carried out.',
   'answers-no-leader': '{node} replies to the client: 503, no leader was found.',
@@ -250,7 +250,7 @@ export const enFactHeadlines = {
   'no-leader': 'There is no leader to take the client’s request.',
   'wait-or-choose': 'Wait for the election, or choose a server.',
   'leader-has-no-election-timer': '{node} is the leader: it has no election timer.',
-  'not-a-command': 'That is not a command.',
+  'not-a-command': 'That is not a request.',
   'no-such-message': 'That message is not in flight.',
   'wrong-setting': 'That setting is out of range.',
   'node-paused': '{node} is frozen.',

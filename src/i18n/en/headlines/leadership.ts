@@ -6,8 +6,7 @@ export const enLeadershipHeadlines = {
     'It labels the entry with term {term}: correct Raft would use the leader’s own term.',
   'tells-conflict':
     'It tells {leader} that its entries from term {ownTerm} begin at index {conflictIndex}, so {leader} can skip them all at once.',
-  'extended-cluster': 'A new cluster starts: {nodes} {nodes|server|servers}, with capabilities.',
-  'with-capabilities': 'It has {names}.',
+  'extended-cluster': 'A new cluster starts: {nodes} {nodes|server|servers}, with {names}.',
 
   // Pre-vote
   'asks-first': '{node} asks whether it would win an election in term {term}.',
@@ -44,7 +43,7 @@ export const enLeadershipHeadlines = {
   'could-not-commit':
     'Without a majority it cannot commit anything, so staying leader would only keep clients waiting.',
   'adopts-term-wrong': 'It adopts term {term} anyway. Correct Raft would not.',
-  'may-have-happened': 'The command may or may not take effect.',
+  'may-have-happened': 'The request may or may not take effect.',
   'answers-unknown': '{node} replies to the client: 503, outcome unknown.',
 
   // Leadership transfer
@@ -53,7 +52,7 @@ export const enLeadershipHeadlines = {
   'hands-over': '{node} hands over to {to}.',
   'successor-is-ready': '{to} has already confirmed every entry.',
   'successor-lacks': '{to} still has to confirm {missing} {missing|entry|entries}.',
-  'takes-no-commands': 'Meanwhile, {node} must not accept commands.',
+  'takes-no-commands': 'Meanwhile, {node} must not accept requests.',
   'tells-to-start': '{node} tells {to} to start an election now.',
   'need-not-wait': 'That way, {to} need not wait for its election timer.',
   'was-asked-to-lead': 'The leader asked it to take over.',
@@ -62,8 +61,8 @@ export const enLeadershipHeadlines = {
   'has-no-timer': 'It cannot start an election in its current role.',
   'successor-behind-wrong': '{to} has not confirmed every entry: correct Raft would wait.',
   'stores-in-transfer-wrong':
-    'It is handing over leadership: correct Raft would not accept commands now.',
-  'gives-up-transfer': '{node} aborts the handover to {to} and accepts commands again.',
+    'It is handing over leadership: correct Raft would not accept requests now.',
+  'gives-up-transfer': '{node} aborts the handover to {to} and accepts requests again.',
   'has-not-taken-over': 'After {ms} ms, it has seen no sign that {to} took over.',
   'takes-none-now': '{node} rejects commands: it is handing over to {successor}.',
   'answers-transferring': '{node} replies to the client: 503, a handover is in progress.',

@@ -17,7 +17,7 @@ export const enMembershipHeadlines = {
   'one-majority-wrong': 'That is not a majority of each set: correct Raft would wait.',
   'denies-non-voter': '{node} checks its own list of voters and denies {candidate} its vote.',
   'non-voter-wrong':
-    'Ongaro’s dissertation says not to check that list, because it may be out of date. But hashicorp/raft does reject non-members.',
+    'Ongaro’s thesis says not to check that list, because it may be out of date. But hashicorp/raft does reject non-members.',
   'not-a-voter': '{node} is not a voter.',
 
   // Configurations

@@ -43,14 +43,14 @@ export const enSnapshotHeadlines = {
   'not-applied': '{node} has not applied that entry, so a snapshot cannot include it.',
 
   // Client sessions
-  'sends-numbered': '{client} sends {command} to {node} as its command number {sequence}.',
+  'sends-numbered': '{client} sends {command} to {node} as its request number {sequence}.',
   'opens-session': '{node} opens a session for {client}.',
   'remembers-number':
     'It remembers the sequence number, {sequence}, and the reply, in case the client retries.',
   'skips-command': '{node} skips {command} at index {index}.',
   'executed-before':
-    'It is a retry: {client}’s command number {sequence} was already executed at index {first}.',
+    'It is a retry: {client}’s request number {sequence} was already executed at index {first}.',
   'has-other-number':
-    'The command’s sequence number is {sequence}, but {client}’s session already has a higher one.',
+    'The request’s sequence number is {sequence}, but {client}’s session already has a higher one.',
   'answers-old-sequence': '{node} replies to the client: 503, the sequence number is out of date.',
 } as const;

@@ -22,9 +22,9 @@ export const enViolationHeadlines = {
   'stale-read': 'Stale read: {b} returned {wrong} instead of {right}.',
   'rule-fresh-reads':
     'Broken rule: a read must see every write that finished before the read began.',
-  'executed-twice': 'One command was executed twice, at indexes {first} and {index}.',
+  'executed-twice': 'One request was executed twice, at indexes {first} and {index}.',
   'rule-exactly-once':
-    'Broken rule: a numbered command must be executed at most once, however often the client retries.',
+    'Broken rule: a numbered request must be executed at most once, however often the client retries.',
   'states-differ':
     'With the log applied up to index {index}, {a} had {right}, but {b} has {wrong}.',
   'rule-same-state': 'Broken rule: the same entries must lead to the same state on every server.',

@@ -5,8 +5,7 @@ export const zhLeadershipHeadlines = {
   'no-op-term-wrong': '它把条目的任期写成 {term}；正确的 Raft 会用领导者自己的任期。',
   'tells-conflict':
     '{node} 告诉 {leader}：自己的日志中，任期 {ownTerm} 的条目从索引 {conflictIndex} 开始。{leader} 因此可以一次跳过这些条目。',
-  'extended-cluster': '另一个集群开始运行：{nodes} 台服务器，启用了图 2 之外的扩展',
-  'with-capabilities': '它启用了 {names}。',
+  'extended-cluster': '另一个集群开始运行：{nodes} 台服务器，启用了 {names}',
 
   // Pre-vote
   'asks-first': '{node} 询问其他服务器：自己能否在任期 {term} 当选',
@@ -37,7 +36,7 @@ export const zhLeadershipHeadlines = {
   'steps-down-alone': '{node} 退位：{within} 毫秒内只联系上 {share}',
   'could-not-commit': '联系不上多数派就无法提交，继续当领导者只会让客户端空等。',
   'adopts-term-wrong': '但它仍进入了任期 {term}，正确的 Raft 不会这样做。',
-  'may-have-happened': '这条命令可能生效，也可能不生效。',
+  'may-have-happened': '这个请求可能生效，也可能不生效。',
   'answers-unknown': '{node} 应答客户端：503，结果未知',
 
   // Leadership transfer
@@ -46,7 +45,7 @@ export const zhLeadershipHeadlines = {
   'hands-over': '{node} 开始把领导权转移给 {to}',
   'successor-is-ready': '{to} 已确认全部条目。',
   'successor-lacks': '{to} 还有 {missing} 个条目没有确认。',
-  'takes-no-commands': '在此期间，{node} 不应接受命令。',
+  'takes-no-commands': '在此期间，{node} 不应接受请求。',
   'tells-to-start': '{node} 让 {to} 立即发起选举',
   'need-not-wait': '这样，{to} 不必等选举计时器到期。',
   'was-asked-to-lead': '领导者让它接任。',
@@ -54,10 +53,10 @@ export const zhLeadershipHeadlines = {
   'is-in-other-term': '{node} 处于任期 {currentTerm}。',
   'has-no-timer': '以它当前的角色，不能发起选举。',
   'successor-behind-wrong': '{to} 还没有确认全部条目；正确的 Raft 会继续等待。',
-  'stores-in-transfer-wrong': '它正在转移领导权；正确的 Raft 这时不接受命令。',
-  'gives-up-transfer': '{node} 放弃把领导权转移给 {to}，重新接受命令',
+  'stores-in-transfer-wrong': '它正在转移领导权；正确的 Raft 这时不接受请求。',
+  'gives-up-transfer': '{node} 放弃把领导权转移给 {to}，重新接受请求',
   'has-not-taken-over': '过了 {ms} 毫秒，它仍没有看到 {to} 接任的迹象。',
-  'takes-none-now': '{node} 暂不接受命令：它正在把领导权转移给 {successor}',
+  'takes-none-now': '{node} 暂不接受请求：它正在把领导权转移给 {successor}',
   'answers-transferring': '{node} 应答客户端：503，正在转移领导权',
 
   // Reads

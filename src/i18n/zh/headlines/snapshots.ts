@@ -3,7 +3,7 @@ export const zhSnapshotHeadlines = {
   // Snapshots
   'you-compact': '你让 {node} 生成快照，到索引 {index} 为止',
   'is-to-compact': '{node} 收到指令：生成快照，到索引 {index} 为止',
-  'takes-snapshot': '{node} 用快照取代{range} 的条目',
+  'takes-snapshot': '{node} 用快照取代{range}',
   'snapshot-holds':
     '快照存有状态，以及 lastIncludedIndex {lastIncludedIndex} 和 lastIncludedTerm {lastIncludedTerm}。',
   'compacts-alone': '每台服务器各自生成快照。',
@@ -38,7 +38,7 @@ export const zhSnapshotHeadlines = {
   'opens-session': '{node} 为 {client} 建立会话',
   'remembers-number': '它记下序列号 {sequence} 和应答，以备客户端重试。',
   'skips-command': '{node} 跳过索引 {index} 的 {command}',
-  'executed-before': '这是一次重试：{client} 的 {sequence} 号命令已在索引 {first} 执行过。',
-  'has-other-number': '这条命令的序列号是 {sequence}，而 {client} 的会话已经记下了更大的序列号。',
+  'executed-before': '这是一次重试：{client} 的 {sequence} 号请求已在索引 {first} 执行过。',
+  'has-other-number': '这个请求的序列号是 {sequence}，而 {client} 的会话已经记下了更大的序列号。',
   'answers-old-sequence': '{node} 应答客户端：503，序列号已过期',
 } as const;

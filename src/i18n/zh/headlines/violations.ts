@@ -20,8 +20,8 @@ export const zhViolationHeadlines = {
   'key-unset': '“{key} 无值”',
   'stale-read': '读到了旧数据：{b} 返回 {wrong}，而不是 {right}',
   'rule-fresh-reads': '违反的规则：写入一旦完成，之后发起的读取都必须能看到这次写入。',
-  'executed-twice': '同一条命令执行了两次：索引 {first} 和索引 {index}',
-  'rule-exactly-once': '违反的规则：带序列号的命令最多执行一次，无论客户端重试多少次。',
+  'executed-twice': '同一个请求执行了两次：索引 {first} 和索引 {index}',
+  'rule-exactly-once': '违反的规则：带序列号的请求最多执行一次，无论客户端重试多少次。',
   'states-differ': '应用到索引 {index} 时，{a} 上是 {right}，而 {b} 上现在是 {wrong}',
   'rule-same-state': '违反的规则：各服务器应用相同的条目后，状态必须相同。',
 } as const;
