@@ -14,7 +14,9 @@ export function shortCommand(command: string): string {
 /** Among words, `=` has spaces: `x = 5`. A command in plain words, such as etcd's “S2 leaves”, needs quotation marks. */
 export function commandInSentence(command: string): string {
   if (isInPlainWords(command)) return `“${command}”`;
-  const spaced = command.replace(/^SET (\S+ = \S+)$/, '$1').replace(/^ADD (\S+) (\S+)$/, '$1 += $2');
+  const spaced = command
+    .replace(/^SET (\S+ = \S+)$/, '$1')
+    .replace(/^ADD (\S+) (\S+)$/, '$1 += $2');
   return spaced === command ? shortCommand(command) : spaced;
 }
 

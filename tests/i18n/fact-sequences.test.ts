@@ -88,7 +88,7 @@ describe('Figure 7’s follower f', () => {
 describe('A command in a log cell', () => {
   it.each([
     ['SET x = 5', 'x=5', 'x = 5'],
-['ADD x 1', 'x+=1', 'x += 1'],
+    ['ADD x 1', 'x+=1', 'x += 1'],
     ['GET x', 'get x', 'get x'],
     ['DEL x', 'del x', 'del x'],
   ])('%s is drawn as %s, and is %s in a sentence', (command, cell, inSentence) => {

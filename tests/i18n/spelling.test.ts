@@ -28,7 +28,11 @@ const RULES: readonly (readonly [string, string, RegExp])[] = [
   ['150 ms', 'after 150ms', /\d(?:ms\b|毫秒)/],
   ['server', 'all 3 nodes have it', /\b(?:\d+|[Aa]|[Tt]he|[Ee]ach|[Ee]very|other) nodes?[ .,’]/],
   ['服务器', '3 个节点', /节点/],
-  ['commits entry 3', 'S1 commits index 3', /commit(?:s|ted) (?:up to )?index [\d{$]|提交索引 [\d{$]/],
+  [
+    'commits entry 3',
+    'S1 commits index 3',
+    /commit(?:s|ted) (?:up to )?index [\d{$]|提交索引 [\d{$]/,
+  ],
   ['client’s request', 'the client’s command', /[Cc]lient’s command|客户端的?命令/],
   ['Partition and Heal', 'Heal all', /network is split|Heal (?:all|the network)/],
   ['Space-time', 'Space and time', /Space and time/],
@@ -43,7 +47,10 @@ it.each(RULES)('All text says “%s”, not “%s”', (_, example, pattern) => 
   expect(lines.filter(({ text }) => pattern.test(text)).map(({ place }) => place)).toEqual([]);
 });
 
-it.each([en, zh])('A template groups the digits of a time, but of no other number, in $language', ({ facts }) => {
-  expect(formatPhrase(facts, phrase('timer-ran-out', { ms: 3611 }))).toContain('3,611 ');
-  expect(formatPhrase(facts, phrase('one-index', { last: 3611 }))).toContain('3611');
-});
+it.each([en, zh])(
+  'A template groups the digits of a time, but of no other number, in $language',
+  ({ facts }) => {
+    expect(formatPhrase(facts, phrase('timer-ran-out', { ms: 3611 }))).toContain('3,611 ');
+    expect(formatPhrase(facts, phrase('one-index', { last: 3611 }))).toContain('3611');
+  },
+);

@@ -44,7 +44,8 @@ function formatClaim(claim: RunClaim, words: ExpectationWords, properties: Prope
   }
   if ('stored' in claim) return words.stored(claim.on ?? 1, commandInSentence(claim.stored));
   if ('lacks' in claim) return words.lacks(claim.on ?? 1, commandInSentence(claim.lacks));
-  if ('committed' in claim) return words.committed(claim.on ?? 1, commandInSentence(claim.committed));
+  if ('committed' in claim)
+    return words.committed(claim.on ?? 1, commandInSentence(claim.committed));
   if ('answered' in claim) {
     const { answered, value, on } = claim;
     const text = value === undefined ? words.answered(answered) : words.returns(answered, value);

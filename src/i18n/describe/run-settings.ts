@@ -19,10 +19,7 @@ export const runSettingPhrases = {
       return [title, ...consequences];
     }
     const names = fact.capabilities.map((name) => phrase(name));
-    return [
-      phrase('extended-cluster', { ...fact, names }),
-      ...consequences,
-    ];
+    return [phrase('extended-cluster', { ...fact, names }), ...consequences];
   },
   'settings-changed': (fact: FactOf<'settings-changed'>) => {
     const { heartbeatInterval, electionTimeout, latency, loss } = fact.settings;

@@ -42,9 +42,11 @@ export const enNodeInspector = {
   },
   contact: {
     title: 'Contact with a majority',
-    heard: (ids: readonly string[], ms: number) => `${ids.join(', ')}, within the last ${formatMs(ms)} ms.`,
+    heard: (ids: readonly string[], ms: number) =>
+      `${ids.join(', ')}, within the last ${formatMs(ms)} ms.`,
     never: 'It has not heard from a majority yet.',
-    lease: (ms: number) => (ms > 0 ? `Its lease lasts another ${formatMs(ms)} ms.` : 'It has no lease now.'),
+    lease: (ms: number) =>
+      ms > 0 ? `Its lease lasts another ${formatMs(ms)} ms.` : 'It has no lease now.',
   },
   transfer: {
     title: 'Leadership transfer',

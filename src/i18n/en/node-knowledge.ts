@@ -26,11 +26,11 @@ export const enNodeKnowledge = {
   asWhat: (role: string, term: number) => `${role}, term ${term}`,
   inTerm: (term: number) => `term ${term}`,
   votedFor: (id: string) => `voted for ${id}`,
-  holds: (index: number) => `has the same log up to index ${index}`,
+  holds: (index: number) => `has the same log up to entry ${index}`,
   ends: (index: number) => (index === 0 ? 'its log is empty' : `its log ends at index ${index}`),
   reaches: (index: number) => `its log reaches index ${index}`,
   committed: (index: number) =>
-    index === 0 ? 'has committed nothing' : `has committed up to index ${index}`,
+    index === 0 ? 'has committed nothing' : `has committed up to entry ${index}`,
   list: (parts: readonly string[]) => parts.join(', '),
   cell: (index: number) => `index ${index}: an entry it has not seen`,
   /** Its membership in the viewing node's configuration. */

@@ -2,7 +2,8 @@ import type { ClientStatusWords } from '../en/client-status.js';
 import { formatMs } from '../format-ms.js';
 
 export const zhClientStatus: ClientStatusWords = {
-  waits: (ms, tries) => (tries === 1 ? `已等 ${formatMs(ms)} ms` : `第 ${tries} 次，${formatMs(ms)} ms`),
+  waits: (ms, tries) =>
+    tries === 1 ? `已等 ${formatMs(ms)} ms` : `第 ${tries} 次，${formatMs(ms)} ms`,
   done: '已得到应答',
   'not-leader': (leader) => (leader === undefined ? '被拒绝' : `请改发给 ${leader}`),
   'no-leader': '没有领导者',

@@ -55,7 +55,8 @@ const expectedReplyTexts = defineChineseTemplates<ExpectedReplyPhrase>()({
 });
 
 export const zhMessageDetails: MessageDetailsWords = {
-  sent: (sent, arrives, done) => `${formatMs(sent)} 发出，${formatMs(arrives)} ${done ? '到达' : '将到达'}`,
+  sent: (sent, arrives, done) =>
+    `${formatMs(sent)} 发出，${formatMs(arrives)} ${done ? '到达' : '将到达'}`,
   sentLost: (sent) => `${formatMs(sent)} 发出，已丢失`,
   inFlight: (arrives) => `在途，${formatMs(arrives)} 到达`,
   waiting: '尚无应答',

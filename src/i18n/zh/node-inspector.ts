@@ -45,7 +45,10 @@ export const zhNodeInspector: NodeInspectorWords = {
     never: '还没有得到多数派的应答。',
     lease: (ms) => (ms > 0 ? `租约还剩 ${formatMs(ms)} 毫秒。` : '目前没有租约。'),
   },
-  transfer: { title: '领导权转移', to: (id, ms) => `正在把领导权转移给 ${id}，${formatMs(ms)} 毫秒后超时。` },
+  transfer: {
+    title: '领导权转移',
+    to: (id, ms) => `正在把领导权转移给 ${id}，${formatMs(ms)} 毫秒后超时。`,
+  },
   reads: { title: '未应答的读请求', none: '无', unknown: '等待本任期的条目提交' },
   snapshot: { title: '快照', none: '还没有', note: '在磁盘上' },
   sessions: {

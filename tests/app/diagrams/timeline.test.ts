@@ -272,8 +272,8 @@ describe('The marks under the band', () => {
     expect(labels.slice(0, 6)).toEqual([
       `${leader} asks for votes`,
       `${leader} elected`,
-      'x=500 sent',
-      'x=500 committed',
+      'x = 500 sent',
+      'x = 500 committed',
       'S1 crashes',
       'S1 restarts',
     ]);

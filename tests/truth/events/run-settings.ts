@@ -42,7 +42,10 @@ export const runSettingClaims: readonly Claim[] = [
   ),
   claim(
     'extended-cluster',
-    ({ after }, { nodes, names }) => after.servers.length === nodes && names.length > 0 && names.every(({ text }) => after.capabilities.includes(text)),
+    ({ after }, { nodes, names }) =>
+      after.servers.length === nodes &&
+      names.length > 0 &&
+      names.every(({ text }) => after.capabilities.includes(text)),
   ),
   claim('new-nodes', ({ after }) =>
     after.servers.every(({ node }) => node.currentTerm === 0 && node.log.length === 0),

@@ -40,7 +40,9 @@ export function remainingTimerMs({ deadline }: Pick<Timer, 'deadline'>, time: nu
 /** The same as text: a range if it is not known exactly. */
 export function formatTimeLeft(timer: Timer, time: number): string {
   const { deadline, unsure } = timer;
-  const min = !unsure ? '' : `${formatMs(remainingTimerMs({ deadline: deadline - unsure }, time))}–`;
+  const min = !unsure
+    ? ''
+    : `${formatMs(remainingTimerMs({ deadline: deadline - unsure }, time))}–`;
   return `${min}${formatMs(remainingTimerMs(timer, time))}`;
 }
 

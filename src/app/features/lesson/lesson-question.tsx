@@ -78,7 +78,8 @@ function AnswerButtons({
       {answers.map((option, i) => (
         <li key={localize(option.say)}>
           <button type="button" {...buttonProps(i)}>
-            <i aria-hidden="true">{i + 1}</i> <span>{withNonBreakingPhrases(localize(option.say))}</span>
+            <i aria-hidden="true">{i + 1}</i>{' '}
+            <span>{withNonBreakingPhrases(localize(option.say))}</span>
           </button>
         </li>
       ))}

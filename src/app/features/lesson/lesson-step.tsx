@@ -45,7 +45,9 @@ export function LessonStepContent({
           <LessonQuestion current={current} />
           <Suspense>{step.bet === true && <InlineQuorumQuiz />}</Suspense>
           {step.do !== undefined && (phase === 'runs' || phase === 'over') && (
-            <small className="in-words">{withNonBreakingPhrases(words.did(localize(step.do)))}</small>
+            <small className="in-words">
+              {withNonBreakingPhrases(words.did(localize(step.do)))}
+            </small>
           )}
           {phase === 'over' && range.lacks !== null && <p className="seen">{words.lost}</p>}
           {phase === 'over' && range.lacks === null && step.seen !== undefined && (

@@ -57,7 +57,8 @@ export function StoryItemText({ item }: { readonly item: StoryItem }) {
   const { text, detail } = formatStoryEvent(item, words, facts);
   return (
     <>
-      {withNonBreakingPhrases(text)} {detail !== undefined && <small>{withNonBreakingPhrases(detail)}</small>}
+      {withNonBreakingPhrases(text)}{' '}
+      {detail !== undefined && <small>{withNonBreakingPhrases(detail)}</small>}
     </>
   );
 }
