@@ -1,7 +1,7 @@
 /** Runs all checks and tests, even after one of them has failed, and then prints the totals. */
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { formatTotals } from './total.mjs';
+import { formatFailedUnitTests, formatTotals } from './total.mjs';
 
 const SCRIPTS = ['typecheck', 'lint', 'test:unit', 'test:browser'];
 
@@ -14,6 +14,7 @@ for (const script of SCRIPTS) {
 }
 
 console.log();
+for (const failure of formatFailedUnitTests()) console.log(failure);
 for (const script of failedScripts) console.log(`Failed: npm run ${script}`);
 console.log(formatTotals(failedScripts));
 process.exitCode = failedScripts.length === 0 ? 0 : 1;

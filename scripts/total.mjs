@@ -1,9 +1,28 @@
-/** Adds up the reports of Vitest and Playwright. */
+/** Sums up the reports of Vitest and Playwright. */
 import { existsSync, readFileSync } from 'node:fs';
+import { relative } from 'node:path';
+
+const MAX_MESSAGE_LINES = 6;
+
+/** @typedef {{ fullName: string, status: string, failureMessages: string[] }} UnitTest */
 
 /** A runner that could not start leaves no report. */
 function readReport(/** @type {string} */ path) {
   return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {};
+}
+
+/** Each failed unit test with the start of its error. Vitest's own list has scrolled away by the end of a run. */
+export function formatFailedUnitTests() {
+  /** @type {{ name: string, assertionResults: UnitTest[] }[]} */
+  const files = readReport('test-results/unit.json').testResults ?? [];
+  return files.flatMap(({ name, assertionResults }) =>
+    assertionResults
+      .filter(({ status }) => status === 'failed')
+      .map(({ fullName, failureMessages }) => {
+        const lines = failureMessages.join('\n').split('\n').slice(0, MAX_MESSAGE_LINES);
+        return [`Failed: ${relative('.', name)} › ${fullName}`, ...lines].join('\n  ');
+      }),
+  );
 }
 
 /**
