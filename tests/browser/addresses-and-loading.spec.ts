@@ -64,11 +64,11 @@ test('A link to remote nodes connects only after the user agrees', async ({ page
     return route.abort();
   });
   await page.goto('/?play=no#attach=http://node.example:7001');
-  const dialog = page.getByRole('dialog', { name: words.attached.dialog.title });
-  await expect(dialog.getByRole('status')).toContainText(words.attached.dialog.asks);
+  const sheet = page.getByRole('region', { name: words.page.sheets.connect });
+  await expect(sheet.getByRole('status')).toContainText(words.attached.sheet.asks);
   expect(requestedUrls).toEqual([]);
-  await dialog.getByRole('button', { name: words.attached.dialog.attach, exact: true }).click();
-  await expect(dialog.getByRole('status')).toContainText(
+  await sheet.getByRole('button', { name: words.attached.sheet.attach, exact: true }).click();
+  await expect(sheet.getByRole('status')).toContainText(
     textPattern(words.attached.problems['nobody-answers'](ANY_VALUE)),
   );
   // A node that does not answer is asked once more.

@@ -119,6 +119,11 @@ test('A node whose code throws goes down with its error, and the others keep run
   await expect(app.panel).toContainText(words.inspector.panic);
   await expect(app.panel).toContainText('no position 1 in a sequence of 0');
   await expect(app.node('S1')).toHaveAccessibleName(textPattern(nodeName('S1', 'leader')));
+
+  await expect(app.modeName).toContainText(words.page.modes.counterexample);
+  await page.getByRole('button', { name: words.page.top.exit }).click();
+  await expect(bugCard).toContainText(bugTitle('no-bounds-check'));
+  await expect(bugBadge(page)).toHaveCount(0);
 });
 
 test('A violation shows its proof, and does not recur when the run is repeated without the bug', async ({

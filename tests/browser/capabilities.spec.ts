@@ -78,3 +78,22 @@ test('In the table of votes, each set of voters has its own tally', async ({ app
     app.votes.getByRole('img', { name: log.votes.inSet('S2', next, 1, 2) }),
   ).toBeVisible();
 });
+
+test('A comparison has an address, survives a reload, and can be an item of a class', async ({ page }) => {
+  const halves = page.locator('.half');
+  await page.goto('/#comparison=pre-vote');
+  await expect(halves).toHaveCount(2);
+  await page.reload();
+  await expect(halves).toHaveCount(2);
+  await page.locator('.bar .exit').click();
+  await expect(page).not.toHaveURL(/#/);
+
+  await page.goto('/#class=comparison/pre-vote,scenario/replication');
+  await expect(halves).toHaveCount(2);
+  await page.keyboard.press('End');
+  await page.keyboard.press('PageDown');
+  await expect(page).toHaveURL(/&at=2$/);
+  await expect(halves).toHaveCount(0);
+  await page.keyboard.press('PageUp');
+  await expect(halves).toHaveCount(2);
+});

@@ -254,15 +254,15 @@ test.describe('Without --allow-faults', () => {
     const sentence = await app.headline.innerText();
     const time = await app.time();
 
-    await test.step('The dialog explains each bad address, and attaches to a good one', async () => {
+    await test.step('The sheet explains each bad address, and attaches to a good one', async () => {
       await (
         await app.openScenarioList()
       )
-        .getByRole('button', { name: words.attached.dialog.title })
+        .getByRole('button', { name: words.page.sheets.connect })
         .click();
-      const dialog = page.getByRole('dialog', { name: words.attached.dialog.title });
-      const addresses = dialog.getByRole('textbox', { name: words.attached.dialog.label });
-      const button = dialog.getByRole('button', { name: words.attached.dialog.attach });
+      const sheet = page.getByRole('region', { name: words.page.sheets.connect });
+      const addresses = sheet.getByRole('textbox', { name: words.attached.sheet.label });
+      const button = sheet.getByRole('button', { name: words.attached.sheet.attach });
       const silentServer = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
       await once(silentServer, 'listening');
       for (const [text, error] of [
@@ -279,14 +279,13 @@ test.describe('Without --allow-faults', () => {
       ] as const) {
         await addresses.fill(text);
         await button.click();
-        await expect(dialog.getByRole('status')).toContainText(error);
+        await expect(sheet.getByRole('status')).toContainText(error);
       }
       silentServer.close();
-      await expectNoAxeViolations(page, 'attached');
-      await expect(app.headline).toHaveText(sentence);
+      await expectNoAxeViolations(page, 'the Connect sheet, with an error');
       await addresses.fill(new URL(real.endpoints[0]?.url ?? '').host);
-      await button.click();
-      await expect(dialog).toHaveCount(0);
+      await addresses.press('Enter');
+      await expect(sheet).toHaveCount(0);
       await waitForLeader(page);
       expect(page.url()).toContain('#attach=');
     });

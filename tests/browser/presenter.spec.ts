@@ -3,6 +3,7 @@ import { formatPhrase, phrase } from '../../src/i18n/phrases.js';
 import { factPattern, lessonTitle, words } from '../support/words.js';
 import { countTextSizeReads } from './support/text-size-reads.js';
 import { logCellName } from './support/accessible-names.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 
 test('A clicker’s keys step forward, step back and blank the screen, whichever control was clicked last', async ({
@@ -57,6 +58,7 @@ test('The presenter’s window has the controls, and the projector shows only th
   const before = await app.headline.innerText();
   await presenterWindow.keyboard.press('PageDown');
   await expect(app.headline).not.toHaveText(before);
+  await expectNoAxeViolations(presenterWindow, 'the lecturer’s window');
 
   // The text size in this window follows the window's own size.
   const countReads = await countTextSizeReads(page);

@@ -16,9 +16,9 @@ import { TopBar } from './top-bar.js';
 import { LogView } from './log-view.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
 import { MainView } from './main-view.js';
-import { ActiveDialog } from './active-dialog.js';
+import { PresenterWindowLoader } from './presenter-window-loader.js';
 
-/** The page for windows of any size: its regions, and the dialogs above them. `layout.css` positions them. */
+/** The page for windows of any size. `layout.css` positions its regions. */
 export function Page() {
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const sheet = useAppState((state) => (isRunCoveredBySheet(state) ? state.sheet : null));
@@ -57,7 +57,7 @@ export function Page() {
         </main>
         {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}
       </div>
-      <ActiveDialog />
+      <PresenterWindowLoader />
     </>
   );
 }

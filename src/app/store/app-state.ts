@@ -1,4 +1,5 @@
 import type { Branch } from '../../core/history/run-source.js';
+import type { LineEdits } from '../../core/edits/editable-lines.js';
 import type { Moment } from '../../core/history/moment.js';
 import type {
   DecisionOutcome,
@@ -45,7 +46,8 @@ export interface LessonTool extends ToolHandlers {
 }
 
 type ToolData =
-  | { readonly name: 'by-hand' | 'members' }
+  | { readonly name: 'by-hand' }
+  | { readonly name: 'members'; readonly isQuiz?: boolean }
   | { readonly name: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly name: 'predict'; readonly prediction: PredictionState };
 
@@ -119,6 +121,7 @@ export type SheetName =
   | 'scenarios'
   | 'break-it'
   | 'challenges'
+  | 'connect'
   | 'setup'
   | 'help';
 
@@ -198,6 +201,10 @@ export interface AppState {
   readonly describedMoment: Moment | null;
   /** The capability whose comparison covers the run; null if there is none. */
   readonly comparison: CapabilityName | null;
+  /** The changed rules whose effect the run shows; null if the run is not a counterexample. */
+  readonly counterexample: LineEdits | null;
+  /** The rules with which Break it opens after a counterexample; null for the run's own. */
+  readonly breakItDraft: LineEdits | null;
   /** The real processes on the page, or null for a simulated run. */
   readonly liveSource: LiveClusterSource | null;
   /** True if the playhead stays at the latest event of the real nodes. */
@@ -230,8 +237,8 @@ export interface AppState {
   readonly loadNotes: LoadWarnings | null;
   /** The progress of a run that takes a while to open. */
   readonly loadProgress: LoadProgress | null;
-  /** Addresses of real nodes offered for attaching; null if there is no offer. */
-  readonly attachOffer: string | null;
+  /** The addresses with which the Connect sheet opens. */
+  readonly attachOffer: string;
   readonly senderNote: SenderNote | null;
   /** Null if there is no detour to return from. */
   readonly detourStart: DetourStart | null;

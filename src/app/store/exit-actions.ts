@@ -20,6 +20,7 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
     viewpoint: () => actions.setViewpoint(null),
     detour: () => actions.endDetour(),
     predict: () => actions.setTool(null),
+    counterexample: () => actions.returnToBreakIt(),
     presenting: () => actions.setPresenting(false),
     live: () => actions.detachLiveSource(),
     subject: () => actions.returnToFreePlay(),
@@ -36,7 +37,11 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
 
     /** Leaves every mode, back to free play. */
     exitAll(): void {
-      for (let left = countActivePageModes(get()); left > 0; left--) exit();
+      for (let left = countActivePageModes(get()); left > 0; left--) {
+ exit();
+ // A counterexample leads back to a sheet.
+ actions.toggleSheet(null);
+}
     },
   };
 }

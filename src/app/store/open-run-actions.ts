@@ -1,3 +1,4 @@
+import type { LineEdits } from '../../core/edits/editable-lines.js';
 import { Run } from '../../core/history/run.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { Origin } from '../../core/simulation/world.js';
@@ -28,15 +29,16 @@ export function createOpenRunActions(cursor: PlayheadController) {
   }
 
   /**
-   * Lets the user return to the current run. Scenarios can be reopened from their list, so they are kept only if the
-   * user changed them.
+   * Lets the user return to the current run. Scenarios and counterexamples can be reopened, so they are kept only if
+   * the user changed them.
    */
   function rememberCurrentRun(): void {
     const position = simulatedPosition();
     const playing = get().playing && suspendedPosition === null;
-    if (position.subject === null) freePlay = { position, playing };
+    const isFreePlay = position.subject === null && get().counterexample === null;
+    if (isFreePlay) freePlay = { position, playing };
     const hasUserActions = position.run.branches.some(({ actions }) => actions.length > 0);
-    const isUsersRun = position.subject === null && position.playhead.moment.world.events > 0;
+    const isUsersRun = isFreePlay && position.playhead.moment.world.events > 0;
     const isLesson = position.subject?.lesson !== undefined;
     if (position.run.isRecorded || isUsersRun || (hasUserActions && !isLesson))
       set({ previousRun: position });
@@ -45,7 +47,8 @@ export function createOpenRunActions(cursor: PlayheadController) {
   return {
     simulatedPosition,
 
-    startNewRun(origin: Origin): void {
+    /** `counterexample` has the changed rules, if the run is meant to show their effect. */
+    startNewRun(origin: Origin, counterexample: LineEdits | null = null): void {
       const { liveSource } = get();
       if (liveSource !== null) {
         liveSource.showUnsupportedNotice();
@@ -55,12 +58,13 @@ export function createOpenRunActions(cursor: PlayheadController) {
       const run = new Run(origin);
       cursor.run = run;
       cursor.open(run, 0, { moment: run.at(0, 0), time: 0 }, null);
+      set({ counterexample });
     },
 
     openRun(run: Run, branchId: number, playhead: Playhead, subject: RunSubject | null): void {
       rememberCurrentRun();
       closeLiveSource();
-      set({ playing: false });
+      set({ playing: false, counterexample: null });
       cursor.run = run;
       cursor.open(run, branchId, playhead, subject);
     },
@@ -80,10 +84,22 @@ export function createOpenRunActions(cursor: PlayheadController) {
 
     /** Leaves a scenario, lesson or recording for the run that was open before. It plays on if it was playing. */
     returnToFreePlay(): void {
+      set({ lecture: null });
+      this.restoreFreePlay();
+    },
+
+    /** Leaves a counterexample for the sheet that it came from. A class stays open. */
+    returnToBreakIt(): void {
+      const { counterexample } = get();
+      this.restoreFreePlay();
+      set({ sheet: 'break-it', breakItDraft: counterexample });
+    },
+
+    restoreFreePlay(): void {
       const left = freePlay;
-      set({ lecture: null, tab: 'story', baseTab: 'story', isPanelExpanded: false });
+      set({ tab: 'story', baseTab: 'story', isPanelExpanded: false });
       if (left === null) {
-        set({ subject: null });
+        set({ subject: null, counterexample: null });
         return;
       }
       this.restorePosition(left.position);
@@ -98,7 +114,7 @@ export function createOpenRunActions(cursor: PlayheadController) {
       suspendedPosition = position;
       const { tip } = liveSource.run.branch(0);
       cursor.open(liveSource.run, 0, { moment: tip, time: tip.world.time }, get().subject);
-      set({ liveSource });
+      set({ liveSource, sheet: null });
       this.followLive();
     },
 

@@ -9,6 +9,7 @@ const IS_ACTIVE = {
   viewpoint: ({ viewpoint }) => viewpoint !== null,
   detour: isOnDetour,
   predict: ({ tool }) => isPredicting(tool),
+  counterexample: ({ counterexample, liveSource }) => counterexample !== null && liveSource === null,
   presenting: ({ presenting }) => presenting,
   live: ({ liveSource }) => liveSource !== null,
   subject: ({ subject }) => subject !== null,

@@ -99,9 +99,9 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       if (get().loadProgress !== loadProgress) set({ loadProgress });
     },
 
-    /** Offers to attach the page to real nodes at some addresses; null closes the offer. */
-    setAttachOffer(attachOffer: string | null): void {
-      set({ attachOffer });
+    /** Opens the Connect sheet with some addresses of real nodes. */
+    offerToAttach(attachOffer: string): void {
+      set({ attachOffer, sheet: 'connect' });
     },
 
     /** Adds a note to the visible moment; null removes it. */
@@ -142,7 +142,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
 
     /** Opens a sheet, or closes it if it is open already. Null closes any sheet. */
     toggleSheet(sheet: SheetName | null): void {
-      set({ sheet: get().sheet === sheet ? null : sheet, isPanelExpanded: false });
+      set({ sheet: get().sheet === sheet ? null : sheet, isPanelExpanded: false, breakItDraft: null });
     },
 
     setPanelExpanded(isPanelExpanded: boolean): void {

@@ -13,6 +13,7 @@ export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): s
       return sheet && sheets[sheet];
     case 'tool':
     case 'predict':
+      if (tool?.name === 'members' && tool.isQuiz === true) return modes.quiz;
       return tool && modes[tool.name];
     case 'viewpoint':
       return viewpoint && modes.viewpoint(viewpoint.node);

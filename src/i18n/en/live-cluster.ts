@@ -1,7 +1,6 @@
 /** The dialog, bar and notices for real nodes. */
 export const enLiveCluster = {
-  dialog: {
-    title: 'Connect to running servers',
+  sheet: {
     intro:
       'The servers can also run as real processes, using the same code and talking over HTTP. Run “npm run cluster” to start three of them, then open the link it prints to watch them here.',
     label: 'Addresses',

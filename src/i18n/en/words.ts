@@ -60,6 +60,8 @@ export const en = {
     partition: 'Partition',
     'by-hand': 'By hand',
     members: 'Change the members',
+    quiz: 'Quiz',
+    counterexample: 'Counterexample',
     predict: 'Predict',
     viewpoint: (id: string) => `What ${id} knows`,
     comparison: 'With and without',
@@ -336,6 +338,7 @@ export const en = {
   sheets: {
     'break-it': 'Break it',
     challenges: 'Challenges',
+    connect: 'Connect to running servers',
     setup: 'Setup',
     help: 'Help',
     scenarios: 'Scenarios',

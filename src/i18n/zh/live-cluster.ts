@@ -1,8 +1,7 @@
 import type { LiveClusterWords } from '../en/live-cluster.js';
 
 export const zhLiveCluster: LiveClusterWords = {
-  dialog: {
-    title: '连接运行中的服务器',
+  sheet: {
     intro:
       '服务器也可以作为独立进程运行，代码不变，进程间通过 HTTP 通信。npm run cluster 会启动三个进程，并输出一个链接。打开链接，就能在本页看到它们的运行情况。',
     label: '地址',

@@ -58,6 +58,8 @@ export const zh: Words = {
     partition: '网络分区',
     'by-hand': '手动模式',
     members: '变更成员',
+    quiz: '小测验',
+    counterexample: '反例',
     predict: '预测',
     viewpoint: (id) => `${id} 知道什么`,
     comparison: '开关对比',
@@ -321,6 +323,7 @@ export const zh: Words = {
   sheets: {
     'break-it': '改坏它',
     challenges: '挑战',
+    connect: '连接运行中的服务器',
     setup: '设置',
     help: '帮助',
     scenarios: '场景',

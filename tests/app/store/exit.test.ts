@@ -71,6 +71,34 @@ describe('Exit', () => {
   });
 });
 
+describe('A counterexample', () => {
+  const edits = { vote: 'true' };
+
+  it('is left for Break it, with its rules and the user’s own run', () => {
+    const raftarium = openFreePlay();
+    const run = raftarium.run();
+    for (const seed of [1, 2]) {
+      raftarium.startNewRun({ ...DEFAULT_RUN_ORIGIN, seed }, edits);
+      raftarium.seekBy(500);
+    }
+    expect(modeOf(raftarium)).toBe('counterexample');
+    raftarium.exit();
+    expect(raftarium.run()).toBe(run);
+    expect(raftarium.store.getState()).toMatchObject({ sheet: 'break-it', breakItDraft: edits });
+    raftarium.exit();
+    expect(modeOf(raftarium)).toBeNull();
+    expect(raftarium.store.getState().breakItDraft).toBeNull();
+  });
+
+  it('is left by the page’s name without opening Break it', () => {
+    const raftarium = openFreePlay();
+    raftarium.setPresenting(true);
+    raftarium.startNewRun(DEFAULT_RUN_ORIGIN, edits);
+    raftarium.exitAll();
+    expect(modeOf(raftarium)).toBeNull();
+  });
+});
+
 describe('Escape', () => {
   it('first clears the selection', () => {
     const raftarium = openFreePlay();

@@ -135,6 +135,7 @@ const tourSheets: Tour = async (app, check) => {
   for (const [door, inner] of [
     ['setup'],
     ['scenarios'],
+    ['scenarios', 'connect'],
     ['help'],
     ['break-it'],
     ['break-it', 'challenges'],
@@ -147,7 +148,7 @@ const tourSheets: Tour = async (app, check) => {
     if (!(await app.page.getByRole('region', { name: sheets[door], exact: true }).isVisible()))
       await app.openDoor(door);
     if (inner !== undefined)
-      await sheet.getByRole('button', { name: sheets[inner], exact: true }).click();
+      await sheet.getByRole('button', { name: sheets[inner], exact: inner !== 'connect' }).click();
     await expect(sheet).toHaveAccessibleName(sheets[name]);
     await sheet.locator('button, input, textarea').first().waitFor({ state: 'attached' });
     // A known bug fills the verdict.

@@ -4,7 +4,6 @@ import type {
   ModelCheckQuery,
   ModelCheckResult,
 } from '../../../teaching/model-check/find-counterexample.js';
-import type { Origin } from '../../../core/simulation/world.js';
 import type { Raftarium } from '../../store/store.js';
 import { yieldToBrowser, startTimeSlice } from '../../store/time-slicing.js';
 import { runSearchJob, type SearchProgressUpdate } from './counterexample-search-job.js';
@@ -34,8 +33,6 @@ class SearchController {
     createStore<CounterexampleSearchState | null>(() => null);
   readonly #raftarium: Raftarium;
   #cancel: () => void = () => {};
-  /** The origin of the last counterexample that was opened. */
-  #openedOrigin: Origin | null = null;
 
   constructor(raftarium: Raftarium) {
     this.#raftarium = raftarium;
@@ -55,19 +52,10 @@ class SearchController {
     if (this.store.getState()?.state === 'searching') this.store.setState({ state: 'stopped' });
   }
 
-  /** An earlier counterexample only becomes the "previous run" if the user has acted in it. */
   openCounterexample(): void {
-    const origin = this.store.getState()?.broken?.origin;
-    if (origin === undefined) return;
-    const raftarium = this.#raftarium;
-    const { previousRun } = raftarium.store.getState();
-    const run = raftarium.run();
-    const isUntouched =
-      run.origin === this.#openedOrigin &&
-      run.branches.every(({ actions }) => actions.length === 0);
-    this.#openedOrigin = origin;
-    raftarium.startNewRun(origin);
-    if (isUntouched) raftarium.store.setState({ previousRun });
+    const search = this.store.getState();
+    if (search?.broken == null) return;
+    this.#raftarium.startNewRun(search.broken.origin, search.question.edits);
   }
 
   /** Opens the counterexample, paused at one of its events. */

@@ -1,11 +1,11 @@
 import { runSetupOfRepro } from '../../../teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
-import type { BugName } from '../../../core/edits/bugs.js';
+import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** Opens the shortest run that shows a bug. */
 export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
-  raftarium.startNewRun(runSetupOfRepro(bug, BUG_REPROS[bug]));
+  raftarium.startNewRun(runSetupOfRepro(bug, BUG_REPROS[bug]), BUG_EDITS[bug]);
   playFromStart(raftarium);
 }
 

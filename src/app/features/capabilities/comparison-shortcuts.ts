@@ -17,11 +17,12 @@ export function interceptComparisonKeys(
   const player: PlaybackTarget = {
     ...runs,
     step(direction) {
-      const { presenting, lecture } = raftarium.store.getState();
-      const isPastEnd = direction === 1 && runs.clock.getState().time === runs.to;
+      const { presenting, lecture, comparison } = raftarium.store.getState();
+      const leavesRuns = runs.clock.getState().time === (direction === 1 ? runs.to : runs.from);
+      if (!leavesRuns || !presenting || lecture === null) runs.step(direction);
+      else if (lecture.items[lecture.at] === `comparison/${comparison}`) lecture.stepToItem(direction);
       // A clicker has no key for Exit.
-      if (isPastEnd && presenting && lecture !== null) raftarium.setComparison(null);
-      else runs.step(direction);
+      else if (direction === 1) raftarium.setComparison(null);
     },
   };
   function onKeyDown(event: KeyboardEvent): void {

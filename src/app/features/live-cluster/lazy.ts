@@ -2,7 +2,7 @@ import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadAttached = () => import('./index.js');
 
-export const AttachDialog = lazyComponent(async () => (await loadAttached()).AttachDialog);
+export const ConnectSheet = lazyComponent(async () => (await loadAttached()).ConnectSheet);
 export const LiveClusterButtons = lazyComponent(
   async () => (await loadAttached()).LiveClusterButtons,
 );

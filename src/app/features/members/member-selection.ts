@@ -125,6 +125,7 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
   raftarium.setViewpoint(null);
   raftarium.setTool({
     name: 'members',
+    isQuiz: initial?.kind === 'guess',
     actionForDigit(digit) {
       const selection = current();
       const isDrafted = selection?.kind === 'draft' && digit > 0 && digit <= selection.size;

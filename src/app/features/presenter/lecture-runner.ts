@@ -42,7 +42,11 @@ export async function openLectureFromHash(raftarium: Raftarium, hash: string): P
 /** Continues a lecture whose current item is already open, as after a reload. */
 export function resumeLectureFromHash(raftarium: Raftarium, hash: string): void {
   const { items, at } = parsePlaylistHash(hash);
-  if (items.length > 0) setLecturePosition(raftarium, items, at);
+  const item = items[at];
+  if (item === undefined) return;
+  // A comparison is not saved with the run that it covers.
+  if ('comparison' in item) raftarium.setComparison(item.comparison);
+  setLecturePosition(raftarium, items, at);
 }
 
 /** A summary ('point') or closing slide, which stays until the run or the lesson moves. */
@@ -67,7 +71,8 @@ function setLecturePosition(
       const state = raftarium.store.getState();
       const slide = pinnedSlideAt(state);
       const to = at + direction;
-      if (direction === -1 && slide === 'end') showSummary(raftarium, items, at);
+      if (isComparison(items[at])) leaveComparison(raftarium, items, at, slide === 'end' && direction === -1 ? at : to);
+      else if (direction === -1 && slide === 'end') showSummary(raftarium, items, at);
       else if (!isAtScenarioBoundary(raftarium, direction)) return false;
       else if (direction === 1 && slide === null && state.subject?.name != null)
         showSummary(raftarium, items, at);
@@ -83,6 +88,19 @@ function setLecturePosition(
       return pinnedSlideAt(state) ?? (isStart ? 'title' : null);
     },
   });
+}
+
+const isComparison = (item: PlaylistItem | undefined): boolean =>
+  item !== undefined && 'comparison' in item;
+
+/** Opens another item, or the closing slide after the last one. */
+function leaveComparison(raftarium: Raftarium, items: readonly PlaylistItem[], at: number, to: number): void {
+  if (to < items.length) {
+    void openItem(raftarium, items, to, to < at ? -1 : 1);
+    return;
+  }
+  raftarium.setComparison(null);
+  setLecturePosition(raftarium, items, at, { sign: 'end', state: raftarium.store.getState() });
 }
 
 /** Goes to the end of a scenario and shows its summary. A lesson has its own conclusion. */
@@ -104,15 +122,16 @@ async function openItem(
 ): Promise<void> {
   const item = items[at];
   if (item === undefined) return;
+  raftarium.setComparison('comparison' in item ? item.comparison : null);
   if ('lesson' in item) {
     const subject = await loadLessonFile(LESSON_LOADERS[item.lesson]);
     const last = subject.lesson === undefined ? 0 : countLessonSteps(subject.lesson) - 1;
     openLessonStep(raftarium, subject, direction === 1 ? 0 : last);
-  } else {
+  } else if ('scenario' in item) {
     openScenario(raftarium, item.scenario, false);
     raftarium.selectTab('story');
   }
-  (direction === 1 ? setLecturePosition : showSummary)(raftarium, items, at);
+  (direction === 1 || isComparison(item) ? setLecturePosition : showSummary)(raftarium, items, at);
   // A hash alone would lose the options before it, because the page has a base address.
   const { pathname, search } = window.location;
   window.history.replaceState(

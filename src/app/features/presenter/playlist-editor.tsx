@@ -1,5 +1,6 @@
 import { ArrowDown, ArrowUp, Presentation, X } from 'lucide-react';
 import { Suspense, useId, useState } from 'react';
+import { CAPABILITY_NAMES } from '../../../core/raft/capabilities.js';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
 import { LESSON_NAMES } from '../../../teaching/scenarios/lesson-loaders.js';
 import {
@@ -21,7 +22,7 @@ import { openLectureFromHash } from './lecture-runner.js';
 import { usePlaylistTitleLookup } from './use-playlist-titles.js';
 import './playlist-editor.css';
 
-/** Puts lessons and scenarios into an order, for a link that opens them one after the other. */
+/** Puts lessons, scenarios and comparisons into an order, for a link that opens them one after the other. */
 export function LecturePlaylistEditor() {
   return (
     <Suspense>
@@ -147,6 +148,7 @@ function AddItemField({
             {SCENARIOS_BY_TOPIC[topic].map((scenario) => option({ scenario }))}
           </optgroup>
         ))}
+<optgroup label={words.gallery.sections.comparisons}>{CAPABILITY_NAMES.map((comparison) => option({ comparison }))}</optgroup>
       </select>
       <button type="button" onClick={() => onAdd(selected)}>
         {plan.add}

@@ -1,3 +1,4 @@
+import { CAPABILITY_NAMES, type CapabilityName } from '../../../core/raft/capabilities.js';
 import { LESSON_NAMES, type LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
 import {
   isBuiltInChallenge,
@@ -6,7 +7,7 @@ import {
 } from '../../../teaching/scenarios/scenario-names.js';
 import { PLAYLIST_HASH_PREFIX } from '../share/page-urls.js';
 
-export type PlaylistItem = { readonly lesson: LessonName } | { readonly scenario: ScenarioName };
+export type PlaylistItem = { readonly lesson: LessonName } | { readonly scenario: ScenarioName } | { readonly comparison: CapabilityName };
 
 /** The items of a lecture, the index of the current one, and any unknown names in its link. */
 export interface LecturePlaylist {
@@ -20,12 +21,15 @@ export function formatPlaylistHash({ items, at }: Pick<LecturePlaylist, 'items' 
 }
 
 /** The name of an item, as in its own URL. */
-export const playlistItemName = (item: PlaylistItem): string =>
-  'lesson' in item ? `lesson/${item.lesson}` : `scenario/${item.scenario}`;
+export function playlistItemName(item: PlaylistItem): string {
+  if ('comparison' in item) return `comparison/${item.comparison}`;
+  return 'lesson' in item ? `lesson/${item.lesson}` : `scenario/${item.scenario}`;
+}
 
 export const ALL_PLAYLIST_ITEMS: readonly PlaylistItem[] = [
   ...LESSON_NAMES.map((lesson) => ({ lesson })),
   ...SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name)).map((scenario) => ({ scenario })),
+  ...CAPABILITY_NAMES.map((comparison) => ({ comparison })),
 ];
 
 export function parsePlaylistHash(hash: string): LecturePlaylist {

@@ -166,7 +166,7 @@ export function RealSystemCards({ names }: { readonly names: readonly RealSystem
   function open(name: RealSystem): void {
     if (name === 'own') return setShowsGuide(!showsGuide);
     raftarium.toggleSheet(null);
-    if (name === 'connect') raftarium.setAttachOffer('');
+    if (name === 'connect') raftarium.offerToAttach('');
     else void openBundledRecording(raftarium, name, false);
   }
   return (

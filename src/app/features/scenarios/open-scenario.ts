@@ -1,4 +1,5 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
+import { CAPABILITY_NAMES } from '../../../core/raft/capabilities.js';
 import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
 import {
   isBuiltInChallenge,
@@ -25,11 +26,23 @@ export function openScenario(raftarium: Raftarium, name: ScenarioName, autoplay:
 export function openScenarioByName(raftarium: Raftarium, name: string, autoplay: boolean): boolean {
   const match = SCENARIO_NAMES.find((one) => one === name);
   if (match === undefined) {
-    const nearest = findSimilarName(name, [...SCENARIO_NAMES, ...BUILT_IN_TRACE_NAMES]);
-    raftarium.showProblems([{ kind: 'unknown', path: formatUntrustedName(name), nearest }]);
-    raftarium.toggleSheet('scenarios');
+    showUnknownName(raftarium, name, [...SCENARIO_NAMES, ...BUILT_IN_TRACE_NAMES]);
     return false;
   }
   openScenario(raftarium, match, autoplay);
   return true;
+}
+
+/** Opens the comparison for a capability's name. An unknown name is treated like that of a scenario. */
+export function openComparisonByName(raftarium: Raftarium, name: string): boolean {
+  const match = CAPABILITY_NAMES.find((one) => one === name);
+  if (match === undefined) showUnknownName(raftarium, name, CAPABILITY_NAMES);
+  else raftarium.setComparison(match);
+  return match !== undefined;
+}
+
+function showUnknownName(raftarium: Raftarium, name: string, known: readonly string[]): void {
+  const nearest = findSimilarName(name, known);
+  raftarium.showProblems([{ kind: 'unknown', path: formatUntrustedName(name), nearest }]);
+  if (raftarium.store.getState().sheet !== 'scenarios') raftarium.toggleSheet('scenarios');
 }

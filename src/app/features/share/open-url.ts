@@ -3,6 +3,7 @@ import { ATTACH_HASH_PREFIX } from '../../store/live-cluster/attach-hash-prefix.
 import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import {
+  COMPARISON_HASH_PREFIX,
   PLAYLIST_HASH_PREFIX,
   remoteLessonUrl,
   RUN_HASH_PREFIX,
@@ -23,7 +24,14 @@ import { loadLesson } from '../lesson/lazy.js';
  */
 export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
   if (isEmbedded()) return openRunFromUrl(raftarium);
-  offerAttachFromUrl(raftarium);
+  // Opening a run closes any sheet, and can change the address.
+  const { hash } = window.location;
+  const isOpen = await openRunFromUrlOrTab(raftarium);
+  offerAttachFromHash(raftarium, hash);
+  return isOpen;
+}
+
+async function openRunFromUrlOrTab(raftarium: Raftarium): Promise<boolean> {
   const [navigation] = performance.getEntriesByType('navigation');
   const isReload =
     navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
@@ -44,14 +52,14 @@ export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
   const { hash } = window.location;
   if (isOpen && hash.startsWith(PLAYLIST_HASH_PREFIX))
     (await loadPresenter()).resumeLectureFromHash(raftarium, hash);
+  if (shouldRestore && hash.startsWith(COMPARISON_HASH_PREFIX)) await openRunFromUrl(raftarium);
   return isOpen;
 }
 
 /** Offers to attach the page to the real nodes in an address. */
-export function offerAttachFromUrl(raftarium: Raftarium): void {
-  const { hash } = window.location;
+export function offerAttachFromHash(raftarium: Raftarium, hash: string): void {
   if (hash.startsWith(ATTACH_HASH_PREFIX))
-    raftarium.setAttachOffer(hash.slice(ATTACH_HASH_PREFIX.length).replaceAll(/%2C/gi, ','));
+    raftarium.offerToAttach(hash.slice(ATTACH_HASH_PREFIX.length).replaceAll(/%2C/gi, ','));
 }
 
 /** A run is removed from the address once it is open, since it will soon differ from the link. */
@@ -73,6 +81,10 @@ export async function openRunFromUrl(
   }
   if (hash.startsWith(PLAYLIST_HASH_PREFIX))
     return (await loadPresenter()).openLectureFromHash(raftarium, hash);
+  if (hash.startsWith(COMPARISON_HASH_PREFIX)) {
+    const { openComparisonByName } = await loadScenarios();
+    return openComparisonByName(raftarium, hash.slice(COMPARISON_HASH_PREFIX.length));
+  }
   const lesson = lessonNameInUrl(url);
   if (lesson !== null) return (await loadLesson()).openLessonByName(raftarium, lesson);
   const name = scenarioNameInUrl(url);

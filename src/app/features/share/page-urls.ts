@@ -5,6 +5,8 @@ import { isEmbedded } from '../../ui/is-embedded.js';
 export const RUN_HASH_PREFIX = '#run=';
 const SCENARIO_HASH_PREFIX = '#scenario=';
 const LESSON_HASH_PREFIX = '#lesson=';
+/** Followed by the name of a capability. */
+export const COMPARISON_HASH_PREFIX = '#comparison=';
 /** The query parameter for the URL of a lesson's file. */
 export const LESSON_URL_PARAM = 'lesson';
 /** Followed by the URLs of recorded runs, separated by commas. */
@@ -31,6 +33,9 @@ export function scenarioUrl(name: ScenarioName | BuiltInTraceName): string {
     ? `${pageBaseUrl()}scenario/${name}/`
     : `${pageBaseUrl()}${SCENARIO_HASH_PREFIX}${name}`;
 }
+
+export const comparisonUrl = (capability: string): string =>
+ `${pageBaseUrl()}${COMPARISON_HASH_PREFIX}${capability}`;
 
 /** The name as the user wrote it, which may be unknown; null if there is none. */
 export function scenarioNameInUrl(url: UrlParts = window.location): string | null {
@@ -64,7 +69,7 @@ function nameInUrl(
 export function hasRunToOpen(): boolean {
   try {
     const isInUrl =
-      /^#(run|attach|trace|class)=/.test(window.location.hash) ||
+      /^#(run|attach|trace|class|comparison)=/.test(window.location.hash) ||
       [scenarioNameInUrl(), lessonNameInUrl(), remoteLessonUrl()].some((name) => name !== null);
     return isInUrl || (!isEmbedded() && sessionStorage.getItem(LAST_RUN_STORAGE_KEY) !== null);
   } catch {

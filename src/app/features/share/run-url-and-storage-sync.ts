@@ -6,6 +6,7 @@ import { encodeRunLink } from '../../../formats/run-link.js';
 import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import {
+  COMPARISON_HASH_PREFIX,
   LESSON_URL_PARAM,
   RUN_HASH_PREFIX,
   lessonNameInUrl,
@@ -13,7 +14,7 @@ import {
   scenarioUrl,
   TRACE_HASH_PREFIX,
 } from './page-urls.js';
-import { offerAttachFromUrl, openRunFromUrl } from './open-url.js';
+import { offerAttachFromHash, openRunFromUrl } from './open-url.js';
 import { detourToStore } from './stored-detour.js';
 import { traceFilesToStore, type StoredTraceFiles } from './stored-trace-files.js';
 import { writeSavedBrowserTab, type SavedBrowserTab } from './saved-browser-tab.js';
@@ -45,9 +46,11 @@ export function syncRunWithBrowser(raftarium: Raftarium): void {
   window.addEventListener('hashchange', ({ newURL }) => {
     // Back and Forward lead to runs that the page still has.
     if (isOwnHistoryEntry(window.history.state)) return;
-    if (!isEmbedded()) offerAttachFromUrl(raftarium);
     // Opening a run can change the address again in the meantime.
-    void openRunFromUrl(raftarium, new URL(newURL));
+    const url = new URL(newURL);
+    void openRunFromUrl(raftarium, url).finally(() => {
+ if (!isEmbedded()) offerAttachFromHash(raftarium, url.hash);
+});
   });
   // Handles a link that was entered before this module loaded. An opened link has been removed from the URL.
   const hasUnopenedLink = [RUN_HASH_PREFIX, TRACE_HASH_PREFIX].some((prefix) =>
@@ -56,12 +59,12 @@ export function syncRunWithBrowser(raftarium: Raftarium): void {
   if (hasUnopenedLink) void openRunFromUrl(raftarium);
   if (isEmbedded()) return;
   if (lessonNameInUrl() === null) showScenarioInUrl(raftarium);
-  raftarium.store.subscribe(({ subject, liveSource }, before) => {
+  raftarium.store.subscribe(({ subject, liveSource, comparison }, before) => {
     const subjectChanged = (['name', 'title'] as const).some(
       (field) => subject?.[field] !== before.subject?.[field],
     );
     const hasDetached = liveSource === null && before.liveSource !== null;
-    if (subjectChanged || hasDetached) showScenarioInUrl(raftarium);
+    if (subjectChanged || hasDetached || comparison !== before.comparison) showScenarioInUrl(raftarium);
   });
   window.addEventListener('pagehide', () => saveTab(raftarium));
   warnWhenStorageFull(raftarium);
@@ -128,12 +131,13 @@ function warnWhenStorageFull(raftarium: Raftarium): void {
 const CHECK_DELAY_MS = 1000;
 const EVENTS_PER_CHECK = 100_000;
 
-/** Without a scenario, shows the page's base URL. */
+/** Without a scenario or a comparison, shows the page's base URL. */
 function showScenarioInUrl(raftarium: Raftarium): void {
-  const { subject, liveSource, lecture } = raftarium.store.getState();
+  const { subject, liveSource, lecture, comparison } = raftarium.store.getState();
   if (liveSource !== null || lecture !== null) return;
-  const name = subject?.name ?? subject?.recording ?? null;
+  const name = comparison === null ? (subject?.name ?? subject?.recording ?? null) : null;
   const url = new URL(name === null ? pageBaseUrl() : scenarioUrl(name));
+  if (comparison !== null) url.hash = `${COMPARISON_HASH_PREFIX}${comparison}`;
   url.search = window.location.search;
   if (name !== null && url.searchParams.has(LESSON_URL_PARAM))
     url.searchParams.delete(LESSON_URL_PARAM);

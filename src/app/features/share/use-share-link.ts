@@ -4,7 +4,7 @@ import { toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
 import { keepLatestResult } from '../../ui/keep-latest-result.js';
-import { scenarioUrl } from './page-urls.js';
+import { comparisonUrl, scenarioUrl } from './page-urls.js';
 import { createRunLink } from './run-url-and-storage-sync.js';
 
 interface ShareLink {
@@ -33,7 +33,8 @@ export function useShareLink(note: string): ShareLink {
 
 /** Null for a run that is too long, and for a recording from the user's own files. */
 export async function createShareLink(raftarium: Raftarium, note = ''): Promise<string | null> {
-  const { liveSource, subject } = raftarium.store.getState();
+  const { liveSource, subject, comparison } = raftarium.store.getState();
+  if (comparison !== null) return comparisonUrl(comparison);
   // While the page is attached to real nodes, its address names them.
   if (liveSource !== null) return window.location.href;
   if (!raftarium.run().isRecorded) return createRunLink(runDocumentWithSenderNote(raftarium, note));

@@ -8,6 +8,7 @@ import {
   LessonListSheet,
   StudentResultsChecker,
 } from '../../features/lesson/lazy.js';
+import { ConnectSheet } from '../../features/live-cluster/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
@@ -24,6 +25,7 @@ const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
   scenarios: ScenarioGallery,
   'break-it': BreakItSheet,
   challenges: ChallengeList,
+  connect: ConnectSheet,
   setup: ClusterSetupForm,
   help: HelpSheet,
 };

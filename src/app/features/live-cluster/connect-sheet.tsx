@@ -2,25 +2,28 @@ import { useCallback, useEffect, useRef, useState, type SyntheticEvent } from 'r
 import type { LiveClusterWords } from '../../../i18n/en/live-cluster.js';
 import { hasRemoteAddress, type AttachProblem } from '../../store/live-cluster/node-addresses.js';
 import { attachToCluster } from '../../store/live-cluster/attach-to-cluster.js';
-import { useApp, useWords } from '../../ui/app-context.js';
-import { ModalDialog } from '../../ui/dialog.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useLiveClusterWords } from './words.js';
 import './live-cluster.css';
+
+export function ConnectSheet() {
+  const addresses = useAppState((state) => state.attachOffer);
+  return <ConnectForm key={addresses} initialAddresses={addresses} />;
+}
 
 /**
  * Asks for the addresses of real nodes and attaches the page. Initial addresses on this computer are tried at once; any
  * others need a click.
  */
-export function AttachDialog({ initialAddresses }: { readonly initialAddresses: string }) {
+function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }) {
   const words = useLiveClusterWords();
-  const { close } = useWords();
+  const { sheets } = useWords();
   const { raftarium } = useApp();
   const [text, setText] = useState(initialAddresses);
   const [busy, setBusy] = useState<'looking' | 'permission' | null>(null);
   const [problem, setProblem] = useState<AttachProblem | null>(null);
   const needsConfirmation = hasRemoteAddress(initialAddresses);
   const hasTried = useRef(false);
-  const input = useRef<HTMLInputElement>(null);
 
   const tryAttach = useCallback(
     async (addresses: string) => {
@@ -31,12 +34,9 @@ export function AttachDialog({ initialAddresses }: { readonly initialAddresses: 
       );
       setBusy(null);
       setProblem(attachProblem);
-      if (attachProblem === null) raftarium.setAttachOffer(null);
     },
     [raftarium],
   );
-
-  useEffect(() => input.current?.focus(), []);
 
   useEffect(() => {
     if (initialAddresses === '' || needsConfirmation || hasTried.current) return;
@@ -50,18 +50,13 @@ export function AttachDialog({ initialAddresses }: { readonly initialAddresses: 
   }
 
   return (
-    <ModalDialog
-      title={words.dialog.title}
-      closeLabel={close}
-      className="attach"
-      onClose={() => raftarium.setAttachOffer(null)}
-    >
-      <p>{words.dialog.intro}</p>
+    <div className="connect">
+      <h1>{sheets.connect}</h1>
+      <p>{words.sheet.intro}</p>
       <form onSubmit={submit} noValidate>
-        <label htmlFor="attach-to">{words.dialog.label}</label>
+        <label htmlFor="attach-to">{words.sheet.label}</label>
         <input
           id="attach-to"
-          ref={input}
           value={text}
           placeholder="127.0.0.1:7001"
           spellCheck={false}
@@ -75,19 +70,19 @@ export function AttachDialog({ initialAddresses }: { readonly initialAddresses: 
           }}
         />
         <button type="submit" className="primary" disabled={busy !== null}>
-          {words.dialog.attach}
+          {words.sheet.attach}
         </button>
       </form>
       <p id="attach-note" className={problem === null ? 'note' : 'panic'} role="status">
         {busy !== null
-          ? words.dialog[busy]
+          ? words.sheet[busy]
           : problem === null
             ? needsConfirmation && text === initialAddresses
-              ? words.dialog.asks
-              : words.dialog.note
+              ? words.sheet.asks
+              : words.sheet.note
             : formatProblem(problem, words.problems)}
       </p>
-    </ModalDialog>
+    </div>
   );
 }
 
