@@ -79,7 +79,9 @@ test('In the table of votes, each set of voters has its own tally', async ({ app
   ).toBeVisible();
 });
 
-test('A comparison has an address, survives a reload, and can be an item of a class', async ({ page }) => {
+test('A comparison has an address, survives a reload, and can be an item of a class', async ({
+  page,
+}) => {
   const halves = page.locator('.half');
   await page.goto('/#comparison=pre-vote');
   await expect(halves).toHaveCount(2);

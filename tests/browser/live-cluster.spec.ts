@@ -282,7 +282,7 @@ test.describe('Without --allow-faults', () => {
         await expect(sheet.getByRole('status')).toContainText(error);
       }
       silentServer.close();
-      await expectNoAxeViolations(page, 'the Connect sheet, with an error');
+      await expectNoAxeViolations(page, 'the Connect sheet, with an error', '.sheet');
       await addresses.fill(new URL(real.endpoints[0]?.url ?? '').host);
       await addresses.press('Enter');
       await expect(sheet).toHaveCount(0);

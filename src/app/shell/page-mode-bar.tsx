@@ -14,7 +14,9 @@ export function PageModeBar() {
   const words = useWords();
   const { raftarium } = useApp();
   const mode = useAppState(currentPageMode);
-  const isInClass = useAppState(({ lecture }) => lecture !== null) && (mode === 'presenting' || mode === 'comparison');
+  const isInClass =
+    useAppState(({ lecture }) => lecture !== null) &&
+    (mode === 'presenting' || mode === 'comparison');
   const hasExit = useAppState(canExitPageMode);
   return (
     <div className={mode === null ? 'mode-bar' : 'mode-bar in-mode'}>

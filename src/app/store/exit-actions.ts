@@ -38,10 +38,10 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
     /** Leaves every mode, back to free play. */
     exitAll(): void {
       for (let left = countActivePageModes(get()); left > 0; left--) {
- exit();
- // A counterexample leads back to a sheet.
- actions.toggleSheet(null);
-}
+        exit();
+        // A counterexample leads back to a sheet.
+        actions.toggleSheet(null);
+      }
     },
   };
 }

@@ -9,7 +9,8 @@ const IS_ACTIVE = {
   viewpoint: ({ viewpoint }) => viewpoint !== null,
   detour: isOnDetour,
   predict: ({ tool }) => isPredicting(tool),
-  counterexample: ({ counterexample, liveSource }) => counterexample !== null && liveSource === null,
+  counterexample: ({ counterexample, liveSource }) =>
+    counterexample !== null && liveSource === null,
   presenting: ({ presenting }) => presenting,
   live: ({ liveSource }) => liveSource !== null,
   subject: ({ subject }) => subject !== null,

@@ -142,7 +142,11 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
 
     /** Opens a sheet, or closes it if it is open already. Null closes any sheet. */
     toggleSheet(sheet: SheetName | null): void {
-      set({ sheet: get().sheet === sheet ? null : sheet, isPanelExpanded: false, breakItDraft: null });
+      set({
+        sheet: get().sheet === sheet ? null : sheet,
+        isPanelExpanded: false,
+        breakItDraft: null,
+      });
     },
 
     setPanelExpanded(isPanelExpanded: boolean): void {

@@ -23,7 +23,9 @@ export function BreakItSheet() {
   const { raftarium } = useApp();
   const controller = searchControllerFor(raftarium);
   const sheet = useRef<HTMLDivElement>(null);
-  const [draft, setDraft] = useState<RuleDraft>(() => raftarium.store.getState().breakItDraft ?? ruleDraftOf(raftarium.playhead().moment));
+  const [draft, setDraft] = useState<RuleDraft>(
+    () => raftarium.store.getState().breakItDraft ?? ruleDraftOf(raftarium.playhead().moment),
+  );
   const [topic, setTopic] = useState(() => ruleTopicOfLines(Object.keys(draft)));
   const [query, setQuery] = useState('');
   const capabilities = useAppState((state) => state.moment.world.capabilities);

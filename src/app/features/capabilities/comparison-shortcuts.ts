@@ -20,7 +20,8 @@ export function interceptComparisonKeys(
       const { presenting, lecture, comparison } = raftarium.store.getState();
       const leavesRuns = runs.clock.getState().time === (direction === 1 ? runs.to : runs.from);
       if (!leavesRuns || !presenting || lecture === null) runs.step(direction);
-      else if (lecture.items[lecture.at] === `comparison/${comparison}`) lecture.stepToItem(direction);
+      else if (lecture.items[lecture.at] === `comparison/${comparison}`)
+        lecture.stepToItem(direction);
       // A clicker has no key for Exit.
       else if (direction === 1) raftarium.setComparison(null);
     },

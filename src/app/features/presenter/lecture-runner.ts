@@ -71,7 +71,8 @@ function setLecturePosition(
       const state = raftarium.store.getState();
       const slide = pinnedSlideAt(state);
       const to = at + direction;
-      if (isComparison(items[at])) leaveComparison(raftarium, items, at, slide === 'end' && direction === -1 ? at : to);
+      if (isComparison(items[at]))
+        leaveComparison(raftarium, items, at, slide === 'end' && direction === -1 ? at : to);
       else if (direction === -1 && slide === 'end') showSummary(raftarium, items, at);
       else if (!isAtScenarioBoundary(raftarium, direction)) return false;
       else if (direction === 1 && slide === null && state.subject?.name != null)
@@ -94,7 +95,12 @@ const isComparison = (item: PlaylistItem | undefined): boolean =>
   item !== undefined && 'comparison' in item;
 
 /** Opens another item, or the closing slide after the last one. */
-function leaveComparison(raftarium: Raftarium, items: readonly PlaylistItem[], at: number, to: number): void {
+function leaveComparison(
+  raftarium: Raftarium,
+  items: readonly PlaylistItem[],
+  at: number,
+  to: number,
+): void {
   if (to < items.length) {
     void openItem(raftarium, items, to, to < at ? -1 : 1);
     return;

@@ -148,7 +148,9 @@ function AddItemField({
             {SCENARIOS_BY_TOPIC[topic].map((scenario) => option({ scenario }))}
           </optgroup>
         ))}
-<optgroup label={words.gallery.sections.comparisons}>{CAPABILITY_NAMES.map((comparison) => option({ comparison }))}</optgroup>
+        <optgroup label={words.gallery.sections.comparisons}>
+          {CAPABILITY_NAMES.map((comparison) => option({ comparison }))}
+        </optgroup>
       </select>
       <button type="button" onClick={() => onAdd(selected)}>
         {plan.add}

@@ -7,7 +7,10 @@ import {
 } from '../../../teaching/scenarios/scenario-names.js';
 import { PLAYLIST_HASH_PREFIX } from '../share/page-urls.js';
 
-export type PlaylistItem = { readonly lesson: LessonName } | { readonly scenario: ScenarioName } | { readonly comparison: CapabilityName };
+export type PlaylistItem =
+  | { readonly lesson: LessonName }
+  | { readonly scenario: ScenarioName }
+  | { readonly comparison: CapabilityName };
 
 /** The items of a lecture, the index of the current one, and any unknown names in its link. */
 export interface LecturePlaylist {

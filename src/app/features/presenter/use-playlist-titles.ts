@@ -16,9 +16,9 @@ export function usePlaylistTitleLookup(): (item: PlaylistItem) => string {
   const localize = useLocalizer();
   const course = use(loadCourseLessons());
   return (item) => {
- if ('comparison' in item) return capitalizeName(capabilities.names[item.comparison]);
- return 'lesson' in item
+    if ('comparison' in item) return capitalizeName(capabilities.names[item.comparison]);
+    return 'lesson' in item
       ? localize(course[LESSON_NAMES.indexOf(item.lesson)]?.title ?? '')
       : scenarioTitle(item.scenario, words);
-};
+  };
 }

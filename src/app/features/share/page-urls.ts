@@ -35,7 +35,7 @@ export function scenarioUrl(name: ScenarioName | BuiltInTraceName): string {
 }
 
 export const comparisonUrl = (capability: string): string =>
- `${pageBaseUrl()}${COMPARISON_HASH_PREFIX}${capability}`;
+  `${pageBaseUrl()}${COMPARISON_HASH_PREFIX}${capability}`;
 
 /** The name as the user wrote it, which may be unknown; null if there is none. */
 export function scenarioNameInUrl(url: UrlParts = window.location): string | null {

@@ -49,8 +49,8 @@ export function syncRunWithBrowser(raftarium: Raftarium): void {
     // Opening a run can change the address again in the meantime.
     const url = new URL(newURL);
     void openRunFromUrl(raftarium, url).finally(() => {
- if (!isEmbedded()) offerAttachFromHash(raftarium, url.hash);
-});
+      if (!isEmbedded()) offerAttachFromHash(raftarium, url.hash);
+    });
   });
   // Handles a link that was entered before this module loaded. An opened link has been removed from the URL.
   const hasUnopenedLink = [RUN_HASH_PREFIX, TRACE_HASH_PREFIX].some((prefix) =>
@@ -64,7 +64,8 @@ export function syncRunWithBrowser(raftarium: Raftarium): void {
       (field) => subject?.[field] !== before.subject?.[field],
     );
     const hasDetached = liveSource === null && before.liveSource !== null;
-    if (subjectChanged || hasDetached || comparison !== before.comparison) showScenarioInUrl(raftarium);
+    if (subjectChanged || hasDetached || comparison !== before.comparison)
+      showScenarioInUrl(raftarium);
   });
   window.addEventListener('pagehide', () => saveTab(raftarium));
   warnWhenStorageFull(raftarium);
