@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
+import { LANGUAGE_NAMES } from './src/i18n/languages.js';
 import { scenarioPagesPlugin } from './scripts/build/scenario-pages.js';
 import { compileHintPlugin } from './scripts/build/compile-hint.js';
 import { firstPaintPlugins } from './scripts/build/first-paint.js';
@@ -37,6 +38,11 @@ export default defineConfig(({ mode }) => ({
         codeSplitting: {
           groups: [
             { name: 'page', tags: ['$initial'] },
+            // A group includes its imports, so the first text of a language is one request.
+            ...Object.keys(LANGUAGE_NAMES).map((language) => ({
+              name: `words-${language}`,
+              test: new RegExp(`i18n[\\\\/]${language}[\\\\/]words`),
+            })),
             { name: 'icons', test: /lucide-react/ },
           ],
         },

@@ -141,6 +141,23 @@ describe('the imports in src', () => {
   });
 });
 
+it('the first download has only these catalogs, each of which brings both languages', () => {
+  // A set also visits what is added during the loop.
+  const loaded = new Set(['src/main.tsx']);
+  const staticImports = imports.filter(({ isDynamic, typesOnly }) => !isDynamic && !typesOnly);
+  for (const file of loaded) {
+    for (const { target } of staticImports.filter((one) => one.file === file)) loaded.add(target);
+  }
+  expect([...loaded].filter((file) => file.startsWith('src/i18n/zh/')).toSorted()).toEqual([
+    'src/i18n/zh/capability-labels.ts',
+    'src/i18n/zh/client-status.ts',
+    'src/i18n/zh/message-descriptions.ts',
+    'src/i18n/zh/screen-reader-announcements.ts',
+    'src/i18n/zh/story.ts',
+    'src/i18n/zh/votes-and-log-marks.ts',
+  ]);
+});
+
 it('every style sheet is imported', () => {
   const sheets = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.css'))

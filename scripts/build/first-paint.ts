@@ -46,8 +46,8 @@ const preloadWordsPlugin: Plugin = {
     handler: (html, { bundle = {} }) =>
       html.replaceAll(/data-words="(\w+)"/g, (_, language: string) => {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
-        const wordsChunk = chunks.find(({ facadeModuleId }) =>
-          facadeModuleId?.endsWith(`/src/i18n/${language}/words.ts`),
+        const wordsChunk = chunks.find(({ moduleIds }) =>
+          moduleIds.some((id) => id.endsWith(`/src/i18n/${language}/words.ts`)),
         );
         return `data-words="${wordsChunk === undefined ? '' : filesToPreload(wordsChunk, chunks).join(' ')}"`;
       }),

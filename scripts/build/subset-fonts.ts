@@ -13,16 +13,24 @@ const USED_CHARACTERS = `${characterRange(0x20, 0x7e)}${characterRange(0xa0, 0xf
 /** Lightest and boldest weight in the style sheets. */
 const USED_WEIGHTS = { min: 400, max: 700 };
 
+/**
+ * OpenType features: kerning, standard ligatures, the glyphs of each weight, and digits of equal width. Half of the code
+ * font is ligatures for operators, which the page does not show.
+ */
+const USED_FEATURES = ['kern', 'liga', 'rvrn', 'tnum'];
+
+const SUBSET_OPTIONS = { variationAxes: { wght: USED_WEIGHTS }, keepFeatures: USED_FEATURES };
+
 const CACHE_FOLDER = 'node_modules/.cache/fonts';
 
 /** Cached, because it takes a third of a build's time. */
 async function subsetFontCached(font: Buffer): Promise<Buffer> {
   const hash = createHash('sha256')
     .update(font)
-    .update(JSON.stringify([USED_CHARACTERS, USED_WEIGHTS]));
+    .update(JSON.stringify([USED_CHARACTERS, SUBSET_OPTIONS]));
   const path = `${CACHE_FOLDER}/${hash.digest('hex')}`;
   if (existsSync(path)) return readFileSync(path);
-  const small = await subsetFont(font, USED_CHARACTERS, { variationAxes: { wght: USED_WEIGHTS } });
+  const small = await subsetFont(font, USED_CHARACTERS, SUBSET_OPTIONS);
   mkdirSync(CACHE_FOLDER, { recursive: true });
   // Another build may read it at any moment.
   writeFileSync(`${path}.${pid}`, small);
@@ -30,7 +38,7 @@ async function subsetFontCached(font: Buffer): Promise<Buffer> {
   return small;
 }
 
-/** Removes unused characters and weights from the fonts, which halves them. */
+/** Removes unused characters, weights and features from the fonts, which more than halves them. */
 export const subsetFontsPlugin: Plugin = {
   name: 'small-fonts',
   apply: 'build',

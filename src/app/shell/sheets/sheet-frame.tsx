@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useRef, type ReactNode } from 'react';
-import { LoadProblemsBanner } from '../../diagrams/headline/load-banners.js';
+import { LoadProblemsBanner } from '../../features/share/lazy.js';
 import { BreakItSheet } from '../../features/break-it/lazy.js';
 import { ClusterSetupForm } from '../../features/settings/lazy.js';
 import { HelpSheet } from '../../features/help/lazy.js';
@@ -40,7 +40,7 @@ export function SheetFrame({ sheet }: { readonly sheet: SheetName }) {
   return (
     <section className="sheet" aria-label={words[sheet]} ref={section} tabIndex={-1}>
       {/* The sheet covers the headline, where these are shown otherwise. */}
-      {hasProblems && <LoadProblemsBanner />}
+      <Suspense>{hasProblems && <LoadProblemsBanner />}</Suspense>
       <Suspense>
         <Content />
       </Suspense>
