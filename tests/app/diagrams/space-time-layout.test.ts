@@ -21,6 +21,7 @@ import {
   type SpaceTimePlacement,
 } from '../../../src/app/diagrams/space-time/element-placement.js';
 import {
+  earliestTimeKeptInView,
   quantizeRenderTime,
   windowAroundPlayhead,
 } from '../../../src/app/diagrams/space-time/visible-window.js';
@@ -123,6 +124,25 @@ describe('Labels in the space-time diagram', () => {
       expect({ what, wrong: misplaced }).toEqual({ what, wrong: [] });
     }
     expect(labelCount).toBeGreaterThan(1000);
+  });
+
+  it('stay whole while the picture slides to the left', () => {
+    const layout = layOutSpaceTime(['S1', 'S2', 'S3'], { width: 700, height: 370 }, 14);
+    const run = runOf(3);
+    const words = { ...loadedWords('en'), spaceTime: spaceTimeWords.en };
+    const gaps = [];
+    for (let time = 200; time < 900; time += 19) {
+      const renderTime = quantizeRenderTime(time, true);
+      const window = windowAroundPlayhead(renderTime, layout);
+      const x = (at: number) => (at - window[0]) * pixelsPerMs(layout, window);
+      const traffic = collectSpaceTimeData(run, run.branch(0), ...window);
+      const left = x(earliestTimeKeptInView(renderTime, true, layout));
+      const edge = x(windowAroundPlayhead(time, layout)[0]);
+      const labels = labelsOf(placeSpaceTimeElements(traffic, layout, x, words, left));
+      gaps.push(...labels.map((label) => label.x - edge));
+    }
+    expect(gaps.length).toBeGreaterThan(20);
+    expect(Math.min(...gaps)).toBeGreaterThanOrEqual(0);
   });
 
   it('of a new leader stand above its time as leader, not as candidate', () => {

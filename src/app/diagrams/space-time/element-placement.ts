@@ -74,21 +74,22 @@ export function hasTooManyMessages({ flights }: SpaceTimeData): boolean {
   return flights.length > MAX_MESSAGES;
 }
 
-/** Finds a place for everything. The places of marks are fixed, then come glyphs, then labels. */
+/** Finds a place for everything. The places of marks are fixed, then come glyphs, then labels. Glyphs and labels stay to the right of `labelsLeft`, in px. */
 export function placeSpaceTimeElements(
   traffic: SpaceTimeData,
   layout: SpaceTimeLayout,
   x: (time: number) => number,
   words: SpaceTimeDiagramWords,
+  labelsLeft = 0,
 ): SpaceTimePlacement {
   const shown = hasTooManyMessages(traffic) ? [] : traffic.flights;
   const { width } = layout;
-  const collisions = new CollisionMap({ x: 0, y: 0, width, height: layout.axisTop });
+  const collisions = new CollisionMap({ x: labelsLeft, y: 0, width: width - labelsLeft, height: layout.axisTop });
   for (const y of layout.middles) {
     collisions.addBox(boxCenteredAt({ x: width / 2, y }, 3 * width, layout.thin + 2));
   }
   const bands = partitionBarrierBoxes(traffic.partitions, layout, x);
-  const bandLabel = placeBandLabel(bands, words.spaceTime.partition, layout);
+  const bandLabel = placeBandLabel(bands, words.spaceTime.partition, layout, labelsLeft);
   for (const box of bandLabel === null ? bands : [...bands, bandLabel]) collisions.addBox(box);
   const lines = shown.flatMap((flight) => {
     const drawn = lineOf(flight, bands, layout, x);
@@ -129,11 +130,12 @@ function placeBandLabel(
   bands: readonly Box[],
   text: string,
   { em, width: pictureWidth }: SpaceTimeLayout,
+  labelsLeft: number,
 ): PlacedLabel | null {
   const [height, padding] = [LINE_HEIGHT_EM * em, 2 * LABEL_PADDING_EM * em];
   const width = textWidthInChars(text) * CHAR_WIDTH_EM * em;
   for (const band of bands) {
-    const x = Math.max(0, band.x) + padding;
+    const x = Math.max(labelsLeft, band.x) + padding;
     if (x + width > Math.min(pictureWidth, band.x + band.width)) continue;
     return { x, y: band.y + (band.height - height) / 2, width, height, text };
   }

@@ -28,7 +28,7 @@ import {
   hasTooManyMessages,
   withoutConnectionErrors,
 } from './element-placement.js';
-import { windowWithOverdraw, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
+import { earliestTimeKeptInView, windowWithOverdraw, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
 import {
   loadCauses,
@@ -136,9 +136,12 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
   const gestures = usePanZoomHandlers(raftarium, layout);
 
   const x = useMemo(() => scaleLinear(shown, [0, width]), [shown, width]);
+  const playing = useAppState((state) => state.playing);
+  const labelsLeft =
+    renderTime === null ? 0 : x(earliestTimeKeptInView(renderTime, playing, layout));
   const placement = useMemo(
-    () => placeSpaceTimeElements(traffic, layout, x, words),
-    [layout, traffic, words, x],
+    () => placeSpaceTimeElements(traffic, layout, x, words, labelsLeft),
+    [labelsLeft, layout, traffic, words, x],
   );
   const { bandLabel } = placement;
   const unknown = useMemo(() => messageKeysUnknownTo(nodeView, traffic), [nodeView, traffic]);
@@ -167,7 +170,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
       <div className="window" style={{ left: layout.namesWidth }}>
         <div className="drawing" ref={sheet}>
           <svg width={width} height={layout.height} aria-hidden="true">
-            <TimeAxis layout={layout} window={drawn} x={x} />
+            <TimeAxis layout={layout} window={drawn} x={x} labelsLeft={labelsLeft} />
             {selection?.kind === 'node' && (
               <SelectedLaneHighlight layout={layout} id={selection.id} />
             )}

@@ -12,10 +12,13 @@ export const TimeAxis = memo(function TimeAxis({
   layout,
   window: [from, to],
   x,
+  labelsLeft,
 }: {
   readonly layout: SpaceTimeLayout;
   readonly window: TimeWindow;
   readonly x: ScaleLinear<number, number>;
+  /** The left limit for numbers, in px. */
+  readonly labelsLeft: number;
 }) {
   const count = Math.max(2, Math.floor((x(to) - x(from)) / (MIN_TICK_GAP_EM * layout.em)));
   const ticks = x.copy().domain([from, to]).ticks(count).filter(Number.isInteger);
@@ -24,7 +27,7 @@ export const TimeAxis = memo(function TimeAxis({
       {ticks.map((tick) => (
         <g key={tick} transform={`translate(${x(tick)},0)`}>
           <path d={`M0,10V${layout.axisTop}`} />
-          {labelFits(x(tick), layout) && (
+          {labelFits(x(tick), labelsLeft, layout) && (
             <text y={layout.axisTop} dy="1.35em">
               {formatMs(tick)}
             </text>
@@ -39,6 +42,6 @@ export const TimeAxis = memo(function TimeAxis({
 const LABEL_HALF_WIDTH_EM = 1.6;
 
 /** True if a number fits within the edges of the picture. */
-function labelFits(x: number, { width, em }: SpaceTimeLayout): boolean {
-  return x >= LABEL_HALF_WIDTH_EM * em && Math.abs(x - width) >= LABEL_HALF_WIDTH_EM * em;
+function labelFits(x: number, left: number, { width, em }: SpaceTimeLayout): boolean {
+  return Math.min(x - left, width - x) >= LABEL_HALF_WIDTH_EM * em;
 }

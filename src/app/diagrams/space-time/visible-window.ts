@@ -28,6 +28,15 @@ export function quantizeRenderTime(time: number, playing: boolean): number {
   return playing ? Math.floor(time / RENDER_STEP_MS) * RENDER_STEP_MS : Math.floor(time);
 }
 
+/** The earliest time that stays in view until the next picture is drawn, in ms. A label before it would be clipped. */
+export function earliestTimeKeptInView(
+  renderTime: number,
+  playing: boolean,
+  layout: Pick<SpaceTimeLayout, 'width' | 'em'>,
+): number {
+  return windowAroundPlayhead(renderTime + (playing ? RENDER_STEP_MS : 1), layout)[0];
+}
+
 /** The visible part with its margins, in whole ms. */
 export function windowWithOverdraw([from, to]: TimeWindow): TimeWindow {
   return [Math.max(0, Math.floor(from) - OVERDRAW_MS), Math.ceil(to) + OVERDRAW_MS];
