@@ -11,7 +11,7 @@ import {
   planMembershipDraft,
   type MembershipDraft,
 } from './draft-plan.js';
-import { setMemberSelection } from './member-selection.js';
+import { setMemberSelection, toggleSelectedMember } from './member-selection.js';
 import { useMembershipChangeWords } from './hooks.js';
 import { ServerPicker } from './panel-elements.js';
 import '../../ui/check.css';
@@ -28,7 +28,8 @@ export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraf
   const ids = [...world.servers, ...placeholderServersForDraft(world.servers.length, size)].map(
     ({ id }) => id,
   );
-  const nonVoters = withoutNodes(ids, newestVoterSet(displayedConfiguration(world)));
+  const members = displayedConfiguration(world);
+  const nonVoters = withoutNodes(ids, newestVoterSet(members));
   const rules = rulesOf(world, world.servers[0]?.id);
   const skipsJointStep = rules.changesVoters() === 'joint' && !rules.needsJoint(size);
   const update = (changes: Partial<MembershipDraft>) =>
@@ -37,9 +38,6 @@ export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraf
     <section className="members-panel" aria-label={words.label}>
       <div className="member-rows">
         <ServerPicker label={words.voters} ids={ids} chosen={wanted.voters} />
-        {nonVoters.length > 0 && (
-          <ServerPicker label={words.learners} ids={nonVoters} chosen={wanted.learners} asLearner />
-        )}
         {nextServerToAdd(world, draft, isLive) !== null && (
           <button type="button" onClick={() => startAddServerDraft(raftarium)}>
             {words.addAnother}
@@ -59,6 +57,19 @@ export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraf
             </button>
           ))}
         </div>
+        {nonVoters.map((id) => (
+          <label key={id} className="check">
+            <input
+              type="checkbox"
+              checked={wanted.learners.includes(id)}
+              // Unchecked, a new server is a voter again, and a learner leaves.
+              onChange={({ target }) =>
+                toggleSelectedMember(raftarium, id, target.checked || members.learners.includes(id))
+              }
+            />
+            {words.asLearner(id)}
+          </label>
+        ))}
         {rules.hasLearners() && nonVoters.some((id) => wanted.voters.includes(id)) && (
           <label className="check">
             <input

@@ -30,11 +30,10 @@ interface ServerPickerProps {
   readonly ids: NodeIds;
   readonly chosen: NodeIds;
   readonly fixed?: string;
-  readonly asLearner?: boolean;
 }
 
 /** A button for each server, which does the same as pressing it on stage. */
-export function ServerPicker({ label, ids, chosen, fixed, asLearner }: ServerPickerProps) {
+export function ServerPicker({ label, ids, chosen, fixed }: ServerPickerProps) {
   const { raftarium } = useApp();
   return (
     <div className="member-picks" role="group" aria-label={label}>
@@ -47,7 +46,7 @@ export function ServerPicker({ label, ids, chosen, fixed, asLearner }: ServerPic
           type="button"
           aria-pressed={chosen.includes(id)}
           aria-disabled={id === fixed}
-          onClick={() => toggleSelectedMember(raftarium, id, asLearner)}
+          onClick={() => toggleSelectedMember(raftarium, id)}
         >
           {id}
         </button>

@@ -22,7 +22,7 @@ interface Props {
 const SET_NAMES = ['old', 'new'] as const;
 
 /** How far the lower and the upper band reach beyond a server's ring, in em. Both show where they overlap. */
-const BAND_MARGINS_EM = [0.85, 0.2];
+const BAND_MARGINS_EM = [0.5, 0.1];
 
 /** The old and the new set of voters, each as a tinted band under the ring, with one count. */
 export function VoterSetHighlights({ geometry, change, choice }: Props) {
