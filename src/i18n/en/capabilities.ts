@@ -47,6 +47,8 @@ export const enCapabilities = {
   marks: {
     election: 'hatched: candidate',
     leader: 'thick bar: leader',
+    rejection: 'rejection',
+    failed: 'failed request',
     request: 'request',
     commit: 'commit',
     crash: 'crash',

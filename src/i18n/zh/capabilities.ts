@@ -47,6 +47,8 @@ export const zhCapabilities: CapabilityWords = {
   marks: {
     election: '斜纹：候选人',
     leader: '粗条：领导者',
+    rejection: '拒绝',
+    failed: '失败的请求',
     request: '请求',
     commit: '提交',
     crash: '宕机',

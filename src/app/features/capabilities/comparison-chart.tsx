@@ -72,7 +72,7 @@ function markedEvents({ traffic }: ComparisonChartData) {
   );
 }
 
-/** Explains the marks that occur in the given charts. */
+/** Explains the marks that occur in the given charts. The style sheet hides the items for lines that are not drawn. */
 export function ComparisonChartLegend({
   charts,
 }: {
@@ -84,6 +84,19 @@ export function ComparisonChartLegend({
     <ul className="chart-key" aria-hidden="true">
       <li>{marks.leader}</li>
       <li>{marks.election}</li>
+      <li className="for-rejection">
+        <svg viewBox="-8 -8 16 16">
+          <path d="M-4,7L4,-7" strokeDasharray="4 2" />
+        </svg>
+        {marks.rejection}
+      </li>
+      <li className="for-failure">
+        <svg viewBox="-8 -8 16 16">
+          <path d="M-8,0H2" strokeDasharray="4 2" />
+          <path d="M1,-3l6,6m0,-6l-6,6" />
+        </svg>
+        {marks.failed}
+      </li>
       {[...kinds].map((kind) => (
         <li key={kind}>
           <svg viewBox="-13 -13 26 26">
