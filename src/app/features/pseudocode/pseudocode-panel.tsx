@@ -25,7 +25,6 @@ export function PseudocodePanel() {
   );
   const executed = procedures.filter(({ ran }) => ran);
   const edits = useAppState((state) => state.moment.world.edits);
-  const scrollTarget = executed[0]?.procedure.id;
   const panel = useRef<HTMLDivElement>(null);
   const hasScrolled = useRef(false);
   const playing = useAppState((state) => state.playing);
@@ -36,9 +35,9 @@ export function PseudocodePanel() {
   useEffect(() => {
     if (playing && hasScrolled.current) return;
     hasScrolled.current = true;
-    const section = scrollTarget === undefined ? null : panel.current?.querySelector('section.ran');
+    const section = event.facts.length === 0 ? null : panel.current?.querySelector('section.ran');
     if (section instanceof HTMLElement) scrollToProcedure(section);
-  }, [playing, scrollTarget]);
+  }, [playing, event]);
 
   const node = event.facts.find((fact) => 'rule' in fact)?.node;
   return (
@@ -68,15 +67,16 @@ export function PseudocodePanel() {
 /** Scrolls the panel, never the page, to the procedure and, if needed, on to its first marked line. */
 function scrollToProcedure(section: HTMLElement): void {
   const scroller = section.closest('.panel');
-  const mark = section.querySelector('mark');
-  if (scroller === null || mark === null) return;
+  const line = section.querySelector('li:has(mark)');
+  if (scroller === null || line === null) return;
   const outer = scroller.getBoundingClientRect();
   // The status line stays at the top.
   const start = outer.top + (scroller.querySelector('.code-now')?.clientHeight ?? 0);
   const height = outer.bottom - start;
   const { top, bottom } = section.getBoundingClientRect();
   if (top >= start && bottom <= outer.bottom) return;
-  const line = mark.getBoundingClientRect();
-  const fits = line.bottom - top < height * (2 / 3);
-  scroller.scrollTop += (fits ? top : line.top - height / 4) - start;
+  const fits = line.getBoundingClientRect().bottom - top < height * (2 / 3);
+  // A whole line comes first, so that the status line cuts none in half.
+  const first = fits ? section : (line.previousElementSibling ?? line);
+  scroller.scrollTop += first.getBoundingClientRect().top - start;
 }
