@@ -36,6 +36,9 @@ const AMPLE_DISC_EM = 2.4;
 /** Room for a client's figure beside a server without a label. */
 const CLIENT_ROOM_EM = 1.2;
 
+/** Extra space at the sides, by the stage's width, so that a client does not stand at the window's edge. */
+const sidePaddingEm = scaleLinear([40, 48], [0, 0.8]).clamp(true);
+
 /** The room that a ring leaves for its labels. */
 interface Arrangement {
   readonly label: Size;
@@ -63,7 +66,7 @@ export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLa
       const points = pointsOnRing(count, room, {
         side:
           place === 'beside'
-            ? rim + RING_LABEL_GAP_EM + label.width
+            ? rim + RING_LABEL_GAP_EM + label.width + sidePaddingEm(room.width)
             : Math.max(rim, STAGE_MARGIN_EM + label.width / 2) + RING_LABEL_GAP_EM,
         top: top + rim,
         bottom: place === 'beside' ? rim : reach + RING_LABEL_GAP_EM + label.height,
