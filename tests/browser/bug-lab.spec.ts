@@ -179,7 +179,7 @@ test('A violation shows its proof, and does not recur when the run is repeated w
         `${words.violationProof.majority('S1')}.*${words.violationProof.inBoth(['S3'])}`,
       ),
     });
-    await expect(majorities).toHaveCount(1);
+    await expect(majorities).toContainText(words.violationProof.majority('S1'));
     await app.openTab('votes');
     await expect(app.votes).toContainText(words.log.votes.rivals);
     await app.openTab('inspect');

@@ -56,6 +56,12 @@ test('Add server offers the capability that it needs, and Exit leaves no trace',
   await app.action('addServer').click();
   await expect(app.headlineRegion).toContainText(draft.needs(['joint-consensus']));
   await expect(app.nodes()).toHaveCount(4);
+  const asVoter = app.panel.getByRole('button', { name: 'S4', exact: true });
+  const asLearner = app.panel.getByRole('checkbox', { name: draft.asLearner('S4') });
+  await asLearner.check();
+  await expect(asVoter).toHaveAttribute('aria-pressed', 'false');
+  await asLearner.uncheck();
+  await expect(asVoter).toHaveAttribute('aria-pressed', 'true');
   await app.exitButton.click();
   await expect(app.nodes()).toHaveCount(3);
   expect(await page.evaluate('JSON.stringify(raftarium.world())')).toBe(before);

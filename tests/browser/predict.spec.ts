@@ -147,6 +147,15 @@ test.describe('Prediction mode', () => {
     await expect(panel(page)).toHaveCount(0);
   });
 
+  test('keeps Continue in view on a low phone', async ({ app, page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await openFastRun(app);
+    const questionPanel = await startPredicting(app);
+    await page.keyboard.press('2');
+    const goOn = questionPanel.getByRole('button', { name: words.predict.goOn });
+    await expect(goOn).toBeInViewport({ ratio: 0.99 });
+  });
+
   test('hides the coming stops', async ({ app, page }) => {
     await app.open('/scenario/figure-8/?play=no');
     const stops = app.feed.getByRole('listitem');

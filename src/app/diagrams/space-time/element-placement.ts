@@ -84,7 +84,12 @@ export function placeSpaceTimeElements(
 ): SpaceTimePlacement {
   const shown = hasTooManyMessages(traffic) ? [] : traffic.flights;
   const { width } = layout;
-  const collisions = new CollisionMap({ x: labelsLeft, y: 0, width: width - labelsLeft, height: layout.axisTop });
+  const collisions = new CollisionMap({
+    x: labelsLeft,
+    y: 0,
+    width: width - labelsLeft,
+    height: layout.axisTop,
+  });
   for (const y of layout.middles) {
     collisions.addBox(boxCenteredAt({ x: width / 2, y }, 3 * width, layout.thin + 2));
   }

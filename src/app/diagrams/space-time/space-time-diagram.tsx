@@ -28,7 +28,12 @@ import {
   hasTooManyMessages,
   withoutConnectionErrors,
 } from './element-placement.js';
-import { earliestTimeKeptInView, windowWithOverdraw, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
+import {
+  earliestTimeKeptInView,
+  windowWithOverdraw,
+  quantizeRenderTime,
+  windowAroundPlayhead,
+} from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
 import {
   loadCauses,

@@ -3,7 +3,12 @@ import type { Moment } from '../../../core/history/moment.js';
 import { buildViolationProof } from '../../../teaching/explain/violation-proof.js';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { useAppState } from '../../ui/app-context.js';
-import { boxesCollide, distanceToBox, type Box, type StageGeometry } from '../../diagrams/stage/geometry.js';
+import {
+  boxesCollide,
+  distanceToBox,
+  type Box,
+  type StageGeometry,
+} from '../../diagrams/stage/geometry.js';
 import { formatSvgPoints, pointOnCircle } from '../../diagrams/stage/message-lanes.js';
 import { useViolationProofWords } from './words.js';
 import './two-leaders-voter-brackets.css';
@@ -56,7 +61,10 @@ export function TwoLeadersVoterBrackets({
           key={leader}
           transform={`translate(${key.x + em / 2},${key.y + (i + 0.5) * KEY_EM.line * em})`}
         >
-          <polyline transform={`translate(${(i === 0 ? 0.35 : -0.35) * em})`} points={bracketPoints(em / 2, i === 0 ? 'left' : 'right')} />
+          <polyline
+            transform={`translate(${(i === 0 ? 0.35 : -0.35) * em})`}
+            points={bracketPoints(em / 2, i === 0 ? 'left' : 'right')}
+          />
           <text x={0.6 * em}>{words.majority(leader)}</text>
         </g>
       ))}
