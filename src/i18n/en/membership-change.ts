@@ -71,6 +71,7 @@ export const enMembershipChange = {
     },
     newServer: 'New server',
     voters: 'Voters',
+    learners: 'Learners',
     asLearner: (id: string) => `${id} as a learner (no vote)`,
     addAnother: 'Add one more',
     method: 'How to change',

@@ -49,6 +49,7 @@ export const zhMembershipChange: MembershipChangeWords = {
     effects: { voter: '将加入', learner: '当学习者', outsider: '将离开', none: '不加入' },
     newServer: '新服务器',
     voters: '投票成员',
+    learners: '学习者',
     asLearner: (id) => `${id} 作为学习者（不投票）`,
     addAnother: '再加一台',
     method: '变更方式',
