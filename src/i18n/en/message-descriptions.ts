@@ -1,3 +1,5 @@
+import { formatMs } from '../format-ms.js';
+
 /** Short descriptions of messages in flight. */
 export const enMessageDescriptions = {
   preVote: {
@@ -21,7 +23,7 @@ export const enMessageDescriptions = {
   },
   failure: 'no reply',
   inWords: (from: string, to: string, word: string, term: string, ms: number) =>
-    `${from} to ${to}: ${word}${term === '' ? '' : `, ${term}`}, arrives in ${ms} ms`,
+    `${from} to ${to}: ${word}${term === '' ? '' : `, ${term}`}, arrives in ${formatMs(ms)} ms`,
   inWordsLost: (from: string, to: string, word: string) => `${from} to ${to}: ${word}, lost`,
 };
 

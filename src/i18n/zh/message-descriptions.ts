@@ -1,3 +1,4 @@
+import { formatMs } from '../format-ms.js';
 import type { MessageDescriptionWords } from '../en/message-descriptions.js';
 
 export const zhMessageDescriptions: MessageDescriptionWords = {
@@ -14,6 +15,6 @@ export const zhMessageDescriptions: MessageDescriptionWords = {
   client: { request: '转发客户端请求', yes: '应答', no: '返回错误' },
   failure: '没有应答',
   inWords: (from, to, word, term, ms) =>
-    `${from} 到 ${to}：${word}${term === '' ? '' : `，${term}`}，${ms} 毫秒后到达`,
+    `${from} 到 ${to}：${word}${term === '' ? '' : `，${term}`}，${formatMs(ms)} 毫秒后到达`,
   inWordsLost: (from, to, word) => `${from} 到 ${to}：${word}，已丢失`,
 };

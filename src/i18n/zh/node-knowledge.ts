@@ -26,7 +26,7 @@ export const zhNodeKnowledge: NodeKnowledgeWords = {
   asWhat: (role, term) => `${role}，任期 ${term}`,
   inTerm: (term) => `任期 ${term}`,
   votedFor: (id) => `投票给 ${id}`,
-  holds: (index) => `索引 ${index} 及之前，两者日志相同`,
+  holds: (index) => `条目 ${index} 及之前，两者日志相同`,
   ends: (index) => (index === 0 ? '日志为空' : `日志到索引 ${index} 为止`),
   reaches: (index) => `日志至少到索引 ${index}`,
   committed: (index) => (index === 0 ? '尚未提交任何条目' : `已提交到条目 ${index}`),

@@ -163,7 +163,10 @@ function possibleCountdowns({ world }: Moment, i: number, from: number, to: numb
   if (timer === null) return ['none'];
   const [maxMs, minMs] = [remainingTimerMs(timer, from), remainingTimerMs(timer, to)];
   const kind = node.leadership === null ? 'arc' : 'beads';
-  return Array.from({ length: maxMs - minMs + 1 }, (_, less) => `${kind} ${maxMs - less}`);
+  return Array.from(
+    { length: maxMs - minMs + 1 },
+    (_, less) => `${kind} ${formatMs(maxMs - less)}`,
+  );
 }
 
 /** The moments after one, up to a time, that differ from it only in motion. */
