@@ -22,9 +22,9 @@ export interface LessonResult {
   readonly run: string | null;
   /** When the line was made, in seconds since 1970. Lines of the first version lack this and the following. */
   readonly at?: number;
-  /** The version of a lesson or challenge that is not part of the page. */
+  /** The version of a teacher's lesson or challenge, or of a built-in lesson that was rewritten. */
   readonly version?: string;
-  /** The texts of such a lesson's questions and chosen answers; null for unused ids. */
+  /** The texts of a teacher's questions and chosen answers; null for unused ids. */
   readonly told?: readonly (QuestionAndAnswer | null)[];
   /** Its title, and the questions that the student answered in their own words. */
   readonly title?: string;

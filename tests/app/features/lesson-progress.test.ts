@@ -14,6 +14,7 @@ import {
   parseResultLine,
   scoreLessonResult,
   formatResultLine,
+  type LessonResult,
 } from '../../../src/formats/lesson-result.js';
 import { findResultLines } from '../../../src/formats/find-result-lines.js';
 
@@ -153,6 +154,52 @@ describe('Progress saved by the first release', () => {
     expect(
       page.findLessonOfResult(parseResultLine(formatResultLine(challenge))!, revised),
     ).toBeUndefined();
+  });
+});
+
+describe('A built-in lesson that was rewritten', () => {
+  const rewritten = (name: string) => ({ ...readLesson(`lessons/${name}`), version: 'new' });
+  /** In the form of release bf63ec66. */
+  const storage = JSON.stringify({
+    'fourth-server': { step: 12, began: 1, done: true, answers: { 0: 1, 1: 0 }, reached: 12 },
+    'only-once': { step: 7, began: 1, done: false, answers: { 0: 1, 1: 0 }, reached: 7 },
+  });
+
+  it('stays finished, also after the learner opens it again', async () => {
+    const page = await loadPageWith(storage);
+    page.saveCurrentStep(rewritten('fourth-server'), 1);
+    const again = await loadPageWith(page.stored());
+    expect(again.loadLessonProgress(rewritten('fourth-server')).done).toBe(true);
+  });
+
+  it('begins anew if it was unfinished, while a link to the old version resumes', async () => {
+    const page = await loadPageWith(storage);
+    const subject = rewritten('only-once');
+    const { step, done, answers } = page.loadLessonProgress(subject);
+    expect([step, done, answers]).toEqual([0, false, {}]);
+    page.saveCurrentStep(subject, 1);
+    const { version: _, ...fromOldLink } = subject;
+    expect(page.loadLessonProgress(fromOldLink).step).toBe(7);
+  });
+
+  it('shows the teacher the questions of the version that the student took', async () => {
+    const page = await loadPageWith('{}');
+    const subject = rewritten('only-once');
+    const describeResult = (result: LessonResult) =>
+      page.describeAnswers(result, subject, english, { question: String, answer: String });
+    const old = parseResultLine(
+      'R1.WyJvbmx5LW9uY2UiLCJBZGEiLCJjczEwMSIsWzEsMCwwLDAsMSwxXSxbMSwxLDAsMCwxLDBdLDcsbnVsbCwxNzk4MDczODMzXQ.yr09ut',
+    )!;
+    expect(scoreLessonResult(old)).toEqual({ right: 4, questions: 6 });
+    expect(describeResult(old)[3]).toMatchObject({ answer: 'Yes, from its log', isRight: true });
+
+    const question = listLessonQuestions(subject.lesson!)[0]!;
+    page.saveLessonAnswer(subject, question.step, 0);
+    const { buildLessonResult } = await import('../../../src/app/features/lesson/submit-result.js');
+    const result = { ...buildLessonResult(subject, english), who: 'Ada', word: '', run: null };
+    const latest = parseResultLine(formatResultLine(result))!;
+    expect(latest.version).toBe('new');
+    expect(describeResult(latest)[0]?.answer).toBe(english(question.answers[0]!.say));
   });
 });
 

@@ -1,6 +1,8 @@
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import type { LogFigureRow, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
+import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
+import earlierQuestions from '../../../teaching/scenarios/earlier-questions.json';
 import type { LessonResult, ReplayedChallengeSolution } from '../../../formats/lesson-result.js';
 import type { SubmittedResultLine } from '../../../formats/find-result-lines.js';
 import { stableLessonName } from './legacy-progress.js';
@@ -83,14 +85,28 @@ interface FallbackWords {
   readonly answer: (number: number) => string;
 }
 
+interface QuestionTexts {
+  readonly id: number;
+  readonly ask: LocalizedText;
+  readonly figure?: readonly LogFigureRow[];
+  readonly answers: readonly { readonly id: number; readonly say: LocalizedText }[];
+}
+
+/** The questions of built-in lessons before they were rewritten, by `lessonVersionKey`. */
+const EARLIER_QUESTIONS = new Map<string, readonly QuestionTexts[]>(
+  Object.entries(earlierQuestions),
+);
+
 /** All questions of a result with their answers. For custom lessons, the texts come from the result line. */
 export function describeAnswers(
-  { about, first, right, version = '', told, wrote = [] }: LessonResult,
+  { about, first, right, version, told, wrote = [] }: LessonResult,
   subject: RunSubject | undefined,
   localize: (wording: LocalizedText) => string,
   words: FallbackWords,
 ): readonly DescribedAnswer[] {
-  const questions = subject?.lesson === undefined ? [] : listLessonQuestions(subject.lesson);
+  const questions: readonly QuestionTexts[] =
+    EARLIER_QUESTIONS.get(lessonVersionKey(about, version)) ??
+    (subject?.lesson === undefined ? [] : listLessonQuestions(subject.lesson));
   const choices = right.flatMap((correct, id) => {
     const given = first[id] ?? null;
     if (correct === null && given === null) return [];
@@ -123,7 +139,7 @@ export function describeAnswers(
 }
 
 /** The logs drawn for a question, which distinguish it from similar ones: `[S1 1 1 2 4] [S2 1 – 2] `. */
-const formatFigure = (figure: readonly LogFigureRow[]) =>
+const formatFigure = (figure: readonly LogFigureRow[] = []) =>
   figure
     .map(
       ({ name, log }) =>

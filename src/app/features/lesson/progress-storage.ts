@@ -4,6 +4,7 @@ import {
   listLessonQuestions,
   type MultipleChoiceQuestion,
 } from '../../../teaching/scenarios/lesson-questions.js';
+import { coversLesson, lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
 import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
 import { countLessonSteps } from './step-lookup.js';
 
@@ -71,11 +72,21 @@ export function lessonIdOf({ title, lesson }: RunSubject): string {
   return lesson?.name ?? stableLessonName(textInFirstLanguage(title ?? ''));
 }
 
+const storageKeyOf = (subject: RunSubject) =>
+  lessonVersionKey(lessonIdOf(subject), subject.version);
+
+/** A lesson that was rewritten begins at its first step, but stays finished. */
 export function loadLessonProgress(subject: RunSubject): StoredProgress {
   const name = lessonIdOf(subject);
   const legacy = findLegacyLesson(name);
-  const stored = loadAllProgress()[name] ?? (legacy && loadAllProgress()[legacy.title]);
-  if (stored === undefined) return { step: 0, began: Date.now(), done: false, answers: {} };
+  const all = loadAllProgress();
+  const stored = all[storageKeyOf(subject)] ?? (legacy && all[legacy.title]);
+  if (stored === undefined) {
+    const done = Object.entries(all).some(
+      ([key, other]) => coversLesson(key, name) && 'done' in other && other.done,
+    );
+    return { step: 0, began: Date.now(), done, answers: {} };
+  }
   return 'answers' in stored ? stored : migrateProgress(stored, legacy ?? currentLayout(subject));
 }
 
@@ -156,7 +167,7 @@ export function resetLessonProgress(subject: RunSubject): void {
 }
 
 function saveProgress(subject: RunSubject, progress: StoredProgress): void {
-  cache = { ...loadAllProgress(), [lessonIdOf(subject)]: progress };
+  cache = { ...loadAllProgress(), [storageKeyOf(subject)]: progress };
   try {
     localStorage.setItem(STORAGE_KEY, JSON.stringify(cache));
     didLastSaveSucceed = true;

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
-import { LESSON_LOADERS, COURSE_EXAM_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
+import { isBuiltInLesson } from '../../../teaching/scenarios/lesson-versions.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
@@ -46,7 +46,6 @@ export function buildLessonResult(
     told[id] = [truncated(ask), truncated(answers.find((one) => one.id === said)?.say ?? '')];
   }
   const about = lessonIdOf(subject);
-  const isBuiltIn = Object.hasOwn({ ...LESSON_LOADERS, ...COURSE_EXAM_LOADERS }, about);
   return {
     about,
     // Questions that no longer exist leave a gap.
@@ -54,7 +53,8 @@ export function buildLessonResult(
     right: Array.from(right, (one) => one ?? null),
     minutes: Math.ceil((Date.now() - began) / 60_000),
     ...(restarts !== undefined && { restarts }),
-    ...(!isBuiltIn && {
+    ...(subject.version !== undefined && { version: subject.version }),
+    ...(!isBuiltInLesson(about) && {
       version: versionOf(subject),
       told: Array.from(told, (one) => one ?? null),
       title: truncated(subject.title ?? about),
@@ -95,8 +95,11 @@ export function SubmitResultForm({
   return (
     <>
       {result.restarts !== undefined && <p>{words.restarted(result.restarts)}</p>}
-      {/* Only a teacher's own lesson or challenge has a version. Its results are meant to be submitted. */}
-      <details className="hand-in" open={result.version !== undefined}>
+      {/* The results of a teacher's own lesson or challenge are meant to be submitted. */}
+      <details
+        className="hand-in"
+        open={result.version !== undefined && !isBuiltInLesson(result.about)}
+      >
         <summary>{words.title}</summary>
         <label>
           {words.who}{' '}
