@@ -235,4 +235,6 @@ export const runLinkCodec = objectCodec({
   version: asIs,
   challenge: asIs,
   edits: asIs,
+  stops: asIs,
+  end: asIs,
 });

@@ -7,7 +7,16 @@ import type { LessonStep, StepEndCondition } from './lesson-steps.js';
 
 export const VERSION_2_SCENARIO_NAMES: ReadonlySet<ScenarioName | null> = new Set([
   ...SCENARIOS_BY_TOPIC.beyond,
-  ...SCENARIOS_BY_TOPIC.members,
+  'dead-newcomer',
+  'remove-the-dead',
+  'change-undone',
+  'two-majorities',
+  'learner-votes',
+  'stranger-vote',
+  'two-changes',
+  'add-first',
+  'remove-first',
+  'removed-server',
   'change-the-members',
 ] as const);
 const VERSION_2_CLAIMS = ['answered', 'snapshot', 'members', 'changes', 'changesRefused'];

@@ -25,6 +25,7 @@ import {
 } from '../../core/history/json-validators.js';
 import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
+import { checkStopTimes, writtenStopsValidator, type WrittenStops } from './scenario-stops.js';
 import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.js';
 import type { BuiltInTraceName } from './built-in-trace-loaders.js';
 import {
@@ -40,8 +41,8 @@ import {
   VERSION_2_SCENARIO_NAMES,
 } from './needs-file-version-2.js';
 
-/** A run's title, description and expectations. A null field is taken from the library's scenario of this name. */
-export interface RunSubject {
+/** A run's title, description, expectations and stops. A null or missing field is taken from the library's scenario of this name. */
+export interface RunSubject extends WrittenStops {
   readonly name: ScenarioName | null;
   /** The name of a recording that comes with the page. */
   readonly recording?: BuiltInTraceName;
@@ -104,13 +105,14 @@ export interface ScenarioDocument extends RunWithSavedView {
 export function parseScenario(value: unknown): ValidationResult<ScenarioDocument> {
   return tryValidate((ctx) => {
     checkRunFileVersion(value);
+    const nodes = maxClusterSizeIn(value);
     const readers = mergeValidators(
-      runDocumentSchema,
-      mergeValidators(runFieldsReader(maxClusterSizeIn(value)), descriptionReader),
+      mergeValidators(runDocumentSchema, runFieldsReader(nodes)),
+      mergeValidators(descriptionReader, writtenStopsValidator(nodes)),
     );
     const fields = readers(value, '', ctx);
     const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = fields;
-    const { challenge: challengeFields, version, ...first } = rest;
+    const { challenge: challengeFields, version, stops, end, ...first } = rest;
     const versionField = version === null ? {} : { version };
     const { run, view, from, steps, expect, marks } = first;
     if (steps.length > 0 || next.length > 0) {
@@ -119,7 +121,8 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       const about = { name, title, watch, expect: null, ...versionField };
       return documentForLesson(about, { name: lesson, parts: all, part, test });
     }
-    const hasSubject = [name, title, watch, expect, marks ?? null].some((one) => one !== null);
+    checkStopTimes(fields, from);
+    const hasSubject = (name ?? title ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
     const challenge = challengeFields && { ...challengeFields, from };
     if (challenge !== null) {
       if ((expect ?? []).length === 0) throwUnexpectedValue('expect', 'goal');
@@ -127,6 +130,8 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     }
     const optionalFields = {
       ...(marks && { marks }),
+      ...(stops && { stops }),
+      ...(end && { end }),
       ...(challenge && { challenge }),
       ...versionField,
     };

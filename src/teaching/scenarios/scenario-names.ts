@@ -76,6 +76,9 @@ export const SCENARIOS_BY_TOPIC = {
   ],
 } as const;
 
+/** Scenarios that the gallery leaves out. Their addresses and links keep working. */
+export const UNLISTED_SCENARIOS = [] as const;
+
 /** These are the shortest known solutions, not proven minimums. */
 export const FEWEST_STEPS_BY_CHALLENGE = {
   'two-leaders': 1,
@@ -93,10 +96,14 @@ export const FEWEST_STEPS_BY_CHALLENGE = {
 
 export type ScenarioTopic = keyof typeof SCENARIOS_BY_TOPIC;
 export type ChallengeName = keyof typeof FEWEST_STEPS_BY_CHALLENGE;
-export type ScenarioName = (typeof SCENARIOS_BY_TOPIC)[ScenarioTopic][number] | ChallengeName;
+export type ScenarioName =
+  | (typeof SCENARIOS_BY_TOPIC)[ScenarioTopic][number]
+  | (typeof UNLISTED_SCENARIOS)[number]
+  | ChallengeName;
 
 export const SCENARIO_NAMES: readonly ScenarioName[] = [
   ...Object.values(SCENARIOS_BY_TOPIC).flat(),
+  ...UNLISTED_SCENARIOS,
   ...(Object.keys(FEWEST_STEPS_BY_CHALLENGE) as ChallengeName[]),
 ];
 

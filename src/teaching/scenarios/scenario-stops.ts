@@ -1,0 +1,71 @@
+import {
+  checkInRange,
+  childJsonPath,
+  integerRangeValidator,
+  listValidator,
+  mergeValidators,
+  objectValidator,
+  optionalFieldsValidator,
+  type Validator,
+} from '../../core/history/json-validators.js';
+import type { RunClaim } from './claim.js';
+import type { Expectation } from './expectation.js';
+import { claimValidator, SCENARIO_LIMITS } from './expectation-validators.js';
+import { localizedTextValidator, type LocalizedText } from './lesson-steps.js';
+
+/** A moment at which a scenario pauses, and what its author says about it. */
+export interface ScenarioEnd {
+  /** In ms. The state is that after all events of this millisecond. */
+  readonly at: number;
+  readonly title: LocalizedText;
+  readonly why?: LocalizedText;
+  /** Claims that hold at this time. They are tests of the text. */
+  readonly expect?: readonly RunClaim[];
+}
+
+export interface ScenarioStop extends ScenarioEnd {
+  /** A few words, for the Story and the timeline. */
+  readonly name: LocalizedText;
+}
+
+/** The fields `stops` and `end` of a scenario file (docs/scenarios.md). */
+export interface WrittenStops {
+  readonly stops?: readonly ScenarioStop[];
+  readonly end?: ScenarioEnd;
+}
+
+/** The number of stops, and characters of each text. */
+const LIMITS = { stops: 20, name: 40, title: 150, why: 300 } as const;
+
+/** `nodes` is the size of the run's largest cluster. */
+export function writtenStopsValidator(nodes: number): Validator<WrittenStops> {
+  const end: Validator<ScenarioEnd> = mergeValidators(
+    objectValidator({
+      at: integerRangeValidator(0, SCENARIO_LIMITS.time),
+      title: localizedTextValidator(LIMITS.title),
+    }),
+    optionalFieldsValidator({
+      why: localizedTextValidator(LIMITS.why),
+      expect: listValidator(SCENARIO_LIMITS.expectations, claimValidator(nodes)),
+    }),
+  );
+  const stop = mergeValidators(objectValidator({ name: localizedTextValidator(LIMITS.name) }), end);
+  return optionalFieldsValidator({ stops: listValidator(LIMITS.stops, stop), end });
+}
+
+/** Rejects times that do not rise, or that are before the opening time `from`. */
+export function checkStopTimes({ stops = [], end }: WrittenStops, from: number): void {
+  let earliest = from;
+  const check = (at: number, path: string) => {
+    earliest = 1 + checkInRange(at, childJsonPath(path, 'at'), earliest, SCENARIO_LIMITS.time);
+  };
+  stops.forEach(({ at }, i) => check(at, childJsonPath('stops', i)));
+  if (end !== undefined) check(end.at, 'end');
+}
+
+/** The claims of the stops and the end, each with its time. */
+export function expectationsOfStops({ stops = [], end }: WrittenStops): readonly Expectation[] {
+  return [...stops, ...(end ? [end] : [])].flatMap(({ at, expect = [] }) =>
+    expect.map((claim) => ({ at, ...claim })),
+  );
+}

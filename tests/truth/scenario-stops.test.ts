@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import type { LocalizedText } from '../../src/teaching/scenarios/lesson-steps.js';
+import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
+import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { expectationsOfStops } from '../../src/teaching/scenarios/scenario-stops.js';
+
+/** Characters of English that fit a phone. */
+const LONGEST = { name: 28, title: 70, why: 130 } as const;
+
+const textIn = (text: LocalizedText | undefined, language: string): string =>
+  typeof text === 'object' ? (text[language] ?? '') : '';
+
+const scenarios = SCENARIO_NAMES.flatMap((name) => {
+  const document = loadScenario(name);
+  const { stops = [], end } = document.subject ?? {};
+  const all = [...stops, ...(end ? [end] : [])];
+  return all.length > 0 ? [{ name, document, all }] : [];
+});
+
+describe.each(scenarios)('The stops of $name', ({ document, all }) => {
+  it('make claims that hold in the run', () => {
+    const expectations = expectationsOfStops(document.subject ?? {});
+    const { statuses } = playScenario(document, expectations);
+    expect(expectations.filter((_, i) => statuses[i]?.is !== 'met')).toEqual([]);
+    expect(all.filter((stop) => (stop.expect ?? []).length === 0)).toEqual([]);
+  });
+
+  it('have short texts in both languages', () => {
+    const texts = all.flatMap((stop) => [
+      ...('name' in stop ? [{ text: stop.name as LocalizedText, most: LONGEST.name }] : []),
+      { text: stop.title, most: LONGEST.title },
+      { text: stop.why, most: LONGEST.why },
+    ]);
+    const faulty = texts.filter(({ text, most }) => {
+      const english = textIn(text, 'en');
+      return english === '' || english.length > most || !/\p{Script=Han}/u.test(textIn(text, 'zh'));
+    });
+    expect(faulty).toEqual([]);
+  });
+});
