@@ -6,6 +6,8 @@ export const enHelp = {
       'The servers S1, S2, … run the Raft algorithm in your browser and talk over a simulated HTTP network.',
     covers:
       'By default, they follow Figure 2 of the Raft paper: elections, log replication and safety (§5). In Setup, you can add fast log repair (§5.3), membership changes (§6) and snapshots (§7). You can also add no-op entries, client sessions and reads that skip the log (all §8). Pre-vote, CheckQuorum, leadership transfer and learners come from Ongaro’s thesis.',
+    realSystems:
+      'Real systems differ in places. Here, a server uses a configuration as soon as it stores the entry, and can vote for a candidate outside its configuration. etcd waits until the entry is applied, and hashicorp/raft denies its vote to non-members.',
     principles: [
       ['Colour', 'shows the term. Only red and yellow mean something else.'],
       ['Shape', 'shows a server’s role or a message’s type.'],

@@ -95,8 +95,6 @@ export const enMembershipChange = {
       ],
       remove: (ids: Ids) => [`Remove ${and(ids)}`, 'it no longer counts once the entry is stored'],
     },
-    products:
-      'The simulation always follows the paper: a server uses a configuration as soon as it stores the entry, and can vote for a candidate outside its configuration. A real etcd server waits until the entry is applied, and hashicorp/raft denies its vote to servers that it does not know.',
   },
   bet: {
     title: 'Which servers are enough?',

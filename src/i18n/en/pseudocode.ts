@@ -98,7 +98,7 @@ export const enPseudocode: PseudocodeWords = {
     },
     members: {
       name: 'Membership changes',
-      why: 'Servers learn of a change at different times, so the majorities of consecutive configurations must overlap. Implementations differ: etcd uses a configuration only once it is applied, and hashicorp/raft servers do not vote for non-members.',
+      why: 'Servers learn of a change at different times, so the majorities of consecutive configurations must overlap.',
     },
     learners: {
       name: 'Learners',

@@ -63,8 +63,6 @@ export const zhMembershipChange: MembershipChangeWords = {
       add: (ids) => [`添加 ${and(ids)}`, '立即计入多数派'],
       remove: (ids) => [`移除 ${and(ids)}`, '从此不计入多数派'],
     },
-    products:
-      '模拟始终遵循论文：配置一写入日志就生效，服务器也可以投票给配置之外的候选人。etcd 本身则要等条目应用之后才切换配置；hashicorp/raft 不给它不认识的服务器投票。',
   },
   bet: {
     title: '哪些服务器就够了？',

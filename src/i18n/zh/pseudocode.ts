@@ -78,7 +78,7 @@ export const zhPseudocode: PseudocodeWords = {
     },
     members: {
       name: '成员变更',
-      why: '各服务器得知变更的时间不同，所以相邻两份配置的多数派必须有共同的服务器。有些实现与论文不同：etcd 应用条目时才切换配置，hashicorp/raft 不给配置之外的服务器投票。',
+      why: '各服务器得知变更的时间不同，所以相邻两份配置的多数派必须有共同的服务器。',
     },
     learners: {
       name: '学习者（Learner）',

@@ -27,6 +27,7 @@ export function HelpSheet() {
       <SymbolLegend words={words.legend} />
       <KeyboardShortcuts words={words.help} />
       <p className="note">{words.help.paper}</p>
+      <p className="note">{words.help.realSystems}</p>
     </div>
   );
 }

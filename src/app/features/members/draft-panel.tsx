@@ -91,7 +91,6 @@ export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraf
           );
         })}
       </ol>
-      <p className="note">{words.products}</p>
     </section>
   );
 }

@@ -17,7 +17,7 @@ export const enMembershipHeadlines = {
   'one-majority-wrong': 'That is not a majority of each set: correct Raft would wait.',
   'denies-non-voter': '{node} checks its own list of voters and denies {candidate} its vote.',
   'non-voter-wrong':
-    'Ongaro’s thesis says not to check that list, because it may be out of date. But hashicorp/raft does reject non-members.',
+    'Ongaro’s thesis says not to check that list, because it may be out of date.',
   'not-a-voter': '{node} is not a voter.',
 
   // Configurations
@@ -31,7 +31,7 @@ export const enMembershipHeadlines = {
   'has-no-learners': '{node}’s configuration no longer has any learners.',
   'belongs-nowhere': '{node} no longer knows of any members.',
   'counts-at-once':
-    'In the paper, a server uses a configuration as soon as it stores the entry. etcd itself waits until the entry is applied.',
+    'A server uses a configuration as soon as it stores the entry.',
   'counts-once-applied':
     'It has applied entry {index}, and etcd switches configurations at that point. In the paper, a server switches as soon as it stores the entry.',
   'configuration-deleted':

@@ -17,7 +17,7 @@ export const zhMembershipHeadlines = {
   'one-majority-wrong': '新旧两组中至少有一组没过半数；正确的 Raft 会继续等待。',
   'denies-non-voter': '{node} 根据自己的投票成员名单拒绝 {candidate}',
   'non-voter-wrong':
-    '名单可能已过时，所以 Ongaro 的博士论文要求投票时不查名单。但 hashicorp/raft 会拒绝非成员。',
+    '名单可能已过时，所以 Ongaro 的博士论文要求投票时不查名单。',
   'not-a-voter': '{node} 不是投票成员',
 
   // Configurations
@@ -30,7 +30,7 @@ export const zhMembershipHeadlines = {
   'has-learners': '在 {node} 看来，学习者现在是 {learners}',
   'has-no-learners': '在 {node} 看来，集群里不再有学习者',
   'belongs-nowhere': '{node} 已不知道集群有哪些成员',
-  'counts-at-once': '在论文中，配置一写入日志就生效；etcd 则要等条目应用后才生效。',
+  'counts-at-once': '配置一写入日志就生效。',
   'counts-once-applied':
     '它应用了条目 {index}，而 etcd 正是在应用时切换配置。在论文中，服务器一存储该条目就切换。',
   'configuration-deleted': '较新的配置已从日志中删除，所以之前的配置重新生效。',
