@@ -15,7 +15,7 @@ export type SearchProgressUpdate = Partial<
 
 /**
  * Searches, and measures the cost of the edits as soon as there is a first result, so that a stopped search has costs
- * too. Yields an update if something changed, otherwise undefined.
+ * too. The costs of an unsafe edit do not matter. Yields an update if something changed, otherwise undefined.
  */
 export function* runSearchJob(
   question: ModelCheckQuery,
@@ -31,7 +31,7 @@ export function* runSearchJob(
     lastReported = value;
     if (
       costs === null &&
-      (done === true || broken !== null || searched.steps >= STEPS_BEFORE_COSTS)
+      broken === null && (done === true || searched.steps >= STEPS_BEFORE_COSTS)
     ) {
       costs = yield* measureEditPerformance(question);
       yield { costs };
