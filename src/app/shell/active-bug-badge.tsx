@@ -1,7 +1,8 @@
+import { Bug } from 'lucide-react';
 import { useApp, useWords, useAppState } from '../ui/app-context.js';
 import { capitalizeName } from '../ui/formatting.js';
 
-/** Shows the active bug or edit in red as a reminder. Clicking it opens Break it. */
+/** Shows the active bug or edit in red as a reminder. Clicking it opens Break it. Beside a mode's name, only its icon is visible. */
 export function ActiveBugBadge() {
   const words = useWords();
   const { raftarium } = useApp();
@@ -22,7 +23,8 @@ export function ActiveBugBadge() {
       title={fullText}
       onClick={() => raftarium.toggleSheet('break-it')}
     >
-      {names.length < 2 ? fullText : words.top.bugCount(names.length)}
+      <Bug size="1.2em" aria-hidden="true" />
+      <span>{names.length < 2 ? fullText : words.top.bugCount(names.length)}</span>
     </button>
   );
 }

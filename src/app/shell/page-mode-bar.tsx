@@ -2,7 +2,7 @@ import { X } from 'lucide-react';
 import { Suspense } from 'react';
 import { LectureMenu } from '../features/presenter/lazy.js';
 import { RunTitle } from '../features/scenarios/lazy.js';
-import { currentPageMode } from '../store/page-modes.js';
+import { currentPageMode, isRunCoveredBySheet } from '../store/page-modes.js';
 import { useApp, useAppState, useIsRecorded, useWords } from '../ui/app-context.js';
 import { branchDisplayName } from '../ui/branch-name.js';
 import { pageModeLabel } from '../ui/page-mode-label.js';
@@ -17,12 +17,13 @@ export function PageModeBar() {
   const isInClass =
     useAppState(({ lecture }) => lecture !== null) &&
     (mode === 'presenting' || mode === 'comparison');
+  const isRunVisible = useAppState((state) => !isRunCoveredBySheet(state) && state.comparison === null);
   const hasExit = useAppState(canExitPageMode);
   return (
     <div className={mode === null ? 'mode-bar' : 'mode-bar in-mode'}>
       <ModeName />
       <Suspense>{isInClass && <LectureMenu />}</Suspense>
-      <ActiveBugBadge />
+      {isRunVisible && <ActiveBugBadge />}
       {hasExit && (
         <button
           type="button"
