@@ -1,6 +1,6 @@
 import { isOnDetour } from './detour.js';
 import type { PlayheadController } from './playhead-controller.js';
-import { lessonToolOf, type Tool } from './app-state.js';
+import { lessonToolOf, predictionStateOf, type Tool } from './app-state.js';
 
 /** Null clears the tool. A lesson is suspended while another tool is active, and resumes afterwards. */
 export function setActiveTool(
@@ -8,6 +8,8 @@ export function setActiveTool(
   tool: Tool | null,
 ): void {
   const { tool: current } = getState();
+  // A question selects what it asks about. Left selected, that would open its menu of actions.
+  if (predictionStateOf(current)?.pending?.answer === null) set({ selection: null });
   const baseTool = lessonToolOf(current);
   if (baseTool === undefined || tool?.name === 'lesson') set({ tool });
   else if (tool !== null) {

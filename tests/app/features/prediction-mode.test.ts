@@ -238,3 +238,17 @@ describe('Prediction mode', () => {
     expect(state(raftarium).playing).toBe(true);
   });
 });
+
+describe('The selection of a question', () => {
+  it.each<[string, (raftarium: Raftarium) => void]>([
+    ['answered', (raftarium) => submitPrediction(raftarium, wrongAnswer(raftarium))],
+    ['skipped', (raftarium) => raftarium.stepEvent()],
+    ['left', togglePredictionMode],
+  ])('is cleared when the question is %s, so that no menu opens', (_, endQuestion) => {
+    const raftarium = startPredicting();
+    playUntilStopped(raftarium);
+    raftarium.select({ kind: 'node', id: pending(raftarium)!.question.node });
+    endQuestion(raftarium);
+    expect(state(raftarium).selection).toBeNull();
+  });
+});
