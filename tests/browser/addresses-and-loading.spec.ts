@@ -168,6 +168,14 @@ test('A recording that comes with the page is shared by its address, or as a pic
   await expect(menu).toContainText(words.share.bundled);
 });
 
+test('A comparison is shared only by its address, not as the run behind it', async ({ app }) => {
+  await app.open('/#comparison=pre-vote');
+  const menu = await app.openShare();
+  await expect(menu.getByRole('textbox')).toHaveValue(/#comparison=pre-vote$/);
+  await expect(menu).toContainText(words.share.comparison.note);
+  await expect(menu.getByRole('tab')).toHaveCount(1);
+});
+
 test('A misspelled scenario address opens the list, and suggests the nearest name', async ({
   app,
   page,

@@ -24,6 +24,11 @@ export const enShare = {
     copied: 'Copied. The link opens this recording at its start.',
     frameNote: 'Use this code to embed the recording in a course page or in slides.',
   },
+  comparison: {
+    link: 'Link to this comparison',
+    note: 'The link opens this comparison at its start.',
+    copied: 'Copied. The link opens this comparison at its start.',
+  },
   forSlide: 'Large text, for a slide',
   /** The user's note, which is sent with the link. */
   yourNote: 'Add a note on this moment',

@@ -23,6 +23,11 @@ export const zhShare: ShareWords = {
     copied: '已复制。链接会从头打开这份记录。',
     frameNote: '可把这份记录嵌入课程网页或幻灯片。',
   },
+  comparison: {
+    link: '这个对比的链接',
+    note: '链接会从头打开这个对比。',
+    copied: '已复制。链接会从头打开这个对比。',
+  },
   forSlide: '使用适合幻灯片的大字号',
   yourNote: '给这一刻加一句说明',
   sendersNote: '分享者的留言：',

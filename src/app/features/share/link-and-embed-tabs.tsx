@@ -27,13 +27,15 @@ export function ShareLinkTab({
 }) {
   const words = useCatalogWords(shareWords);
   const liveWords = useCatalogWords(liveClusterWords).share;
-  const explanations = useExplanations();
+  const ofRun = useExplanations();
   const { title } = useWords();
   const { raftarium } = useApp();
-  const isLive = useIsLive();
+  const isComparing = useAppState(({ comparison }) => comparison !== null);
+  const isLive = useIsLive() && !isComparing;
   const isRecorded = useIsRecorded();
   const { link, latestLink } = useShareLink(note);
   const [copied, setCopied] = useState<string | null>(null);
+  const explanations = isComparing ? words.comparison : ofRun;
   if (link === undefined) return null;
   if (link === null) return <NoLinkNote />;
 
@@ -48,7 +50,7 @@ export function ShareLinkTab({
       <p className="note" role="status">
         {isLive ? liveWords.note : copied === link ? explanations.copied : explanations.note}
       </p>
-      {!isLive && !isRecorded && (
+      {!isLive && !isRecorded && !isComparing && (
         <input
           value={note}
           maxLength={SCENARIO_LIMITS.says}
@@ -62,7 +64,7 @@ export function ShareLinkTab({
         />
       )}
       <CopyableTextField
-        label={isLive ? liveWords.link : words.link}
+        label={isLive ? liveWords.link : (isComparing ? words.comparison : words).link}
         value={link}
         getLatest={latestLink}
         onCopied={setCopied}

@@ -1,7 +1,7 @@
 import { Suspense, useId, useState } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { visibleSenderNote } from '../../store/view-actions.js';
-import { useApp, useCatalogWords, useIsLive, useWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useCatalogWords, useIsLive, useWords } from '../../ui/app-context.js';
 import { TabList } from '../../ui/tab-list.js';
 import { PictureExportForm } from '../export/lazy.js';
 import { WarnIfLessonHasProblems } from '../lesson/lazy.js';
@@ -18,10 +18,12 @@ export function ShareForm() {
   const { raftarium } = useApp();
   const id = useId();
   const isLive = useIsLive();
-  const [tab, setTab] = useState<(typeof TABS)[number]>('link');
+  const isComparing = useAppState(({ comparison }) => comparison !== null);
+  const [chosenTab, setTab] = useState<(typeof TABS)[number]>('link');
   const [note, setNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
-  // Other people's browsers cannot reach the user's real servers from a frame.
-  const tabs = TABS.filter((name) => !isLive || name !== 'embed');
+  // A comparison only has a link. Other people's browsers cannot reach the user's real servers from a frame.
+  const tabs = TABS.filter((name) => (isComparing ? name === 'link' : !isLive || name !== 'embed'));
+  const tab = tabs.includes(chosenTab) ? chosenTab : 'link';
   return (
     <div className="share">
       <TabList
