@@ -17,7 +17,9 @@ export function PageModeBar() {
   const isInClass =
     useAppState(({ lecture }) => lecture !== null) &&
     (mode === 'presenting' || mode === 'comparison');
-  const isRunVisible = useAppState((state) => !isRunCoveredBySheet(state) && state.comparison === null);
+  const isRunVisible = useAppState(
+    (state) => !isRunCoveredBySheet(state) && state.comparison === null,
+  );
   const hasExit = useAppState(canExitPageMode);
   return (
     <div className={mode === null ? 'mode-bar' : 'mode-bar in-mode'}>

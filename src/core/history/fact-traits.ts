@@ -251,8 +251,12 @@ const TRAITS = {
   'client-forwarded': { ...client, priority: 6, does: ['sends /request'] },
   'client-answered': {
     ...client,
-    // A success only repeats what the commit said.
-    priority: ({ answer }) => ('index' in answer ? 0 : 10),
+    priority: ({ answer }) => {
+      // A success only repeats what the commit said.
+      if ('index' in answer) return 0;
+      // This follows from stepping down or installing a snapshot.
+      return 'error' in answer && answer.error === 'outcome-unknown' ? 8 : 10;
+    },
     does: ['reacts'],
   },
   'read-taken': { ...client, priority: 7, does: ['decides', 'sends /append_entries'] },

@@ -69,7 +69,9 @@ export function headlineForMoment(
   const forcedTimeout =
     mainFact.kind.endsWith('-started') && facts.find(({ kind }) => kind === 'timed-out-by-hand');
   // The client's reply is less important than the commit, but belongs to it.
-  const clientReply = facts.find((fact) => fact.kind === 'client-answered' && fact !== mainFact);
+  const clientReply = facts.find(
+    (fact) => fact.kind === 'client-answered' && fact.kind !== mainFact.kind,
+  );
   const reasons = [forcedTimeout ? formatFactHeadline(words.facts, forcedTimeout).title : why];
   const noOp = facts.find((fact) => fact.kind === 'entry-stored' && fact.rule === 'no-op');
   if (noOp && mainFact.kind === 'became-leader')

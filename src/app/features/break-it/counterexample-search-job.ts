@@ -31,7 +31,8 @@ export function* runSearchJob(
     lastReported = value;
     if (
       costs === null &&
-      broken === null && (done === true || searched.steps >= STEPS_BEFORE_COSTS)
+      broken === null &&
+      (done === true || searched.steps >= STEPS_BEFORE_COSTS)
     ) {
       costs = yield* measureEditPerformance(question);
       yield { costs };

@@ -68,7 +68,9 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
       )}
       <ActiveBugsAndEditsList />
       {bug !== null && <KnownBugDetails bug={bug} />}
-      {bug === null && counterexample === null && search?.costs != null && <EditPerformanceBars costs={search.costs} />}
+      {bug === null && counterexample === null && search?.costs != null && (
+        <EditPerformanceBars costs={search.costs} />
+      )}
       {search !== null && (
         <details>
           <summary>{words.whatIsStep}</summary>

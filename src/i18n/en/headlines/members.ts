@@ -16,8 +16,7 @@ export const enMembershipHeadlines = {
   'both-majorities': 'That is a majority of each set.',
   'one-majority-wrong': 'That is not a majority of each set: correct Raft would wait.',
   'denies-non-voter': '{node} checks its own list of voters and denies {candidate} its vote.',
-  'non-voter-wrong':
-    'Ongaro’s thesis says not to check that list, because it may be out of date.',
+  'non-voter-wrong': 'Ongaro’s thesis says not to check that list, because it may be out of date.',
   'not-a-voter': '{node} is not a voter.',
 
   // Configurations
@@ -30,8 +29,7 @@ export const enMembershipHeadlines = {
   'has-learners': 'For {node}, {learners} {count|is now a learner|are now learners}.',
   'has-no-learners': '{node}’s configuration no longer has any learners.',
   'belongs-nowhere': '{node} no longer knows of any members.',
-  'counts-at-once':
-    'A server uses a configuration as soon as it stores the entry.',
+  'counts-at-once': 'A server uses a configuration as soon as it stores the entry.',
   'counts-once-applied':
     'It has applied entry {index}, and etcd switches configurations at that point. In the paper, a server switches as soon as it stores the entry.',
   'configuration-deleted':

@@ -16,8 +16,7 @@ export const zhMembershipHeadlines = {
   'both-majorities': '新旧两组都已过半数。',
   'one-majority-wrong': '新旧两组中至少有一组没过半数；正确的 Raft 会继续等待。',
   'denies-non-voter': '{node} 根据自己的投票成员名单拒绝 {candidate}',
-  'non-voter-wrong':
-    '名单可能已过时，所以 Ongaro 的博士论文要求投票时不查名单。',
+  'non-voter-wrong': '名单可能已过时，所以 Ongaro 的博士论文要求投票时不查名单。',
   'not-a-voter': '{node} 不是投票成员',
 
   // Configurations
