@@ -65,7 +65,7 @@ export const enScenarios = {
       'first-election': 'Who becomes leader, and why?',
       replication: 'From the client to all three logs and back.',
       'leader-crash': 'Who takes over? Is anything lost?',
-      'follower-lags': 'S2 misses three entries and comes back.',
+      'catch-up': 'S2 misses four entries and comes back.',
       'split-vote': 'Two votes each, and no leader.',
       'figure-8': 'A majority is not always enough.',
     },
@@ -109,113 +109,114 @@ export const enScenarios = {
   descriptions: {
     'first-election': {
       title: 'First election',
-      about: 'Three servers, no leader. The first server to time out wins.',
+      about: 'Three servers need a leader.',
       watch:
-        'S3’s timer runs out first. S3 votes for itself, asks the others, and becomes leader as soon as it has two votes. From then on, its heartbeats keep resetting the others’ timers.',
+        'They must all hold the same data, so one has to be in charge. Each waits for a random time. Who will lead?',
     },
     'split-vote': {
       title: 'Split vote',
-      about: 'Four servers, two candidates, two votes each.',
+      about: 'Four servers, and two want to lead.',
       watch:
-        'S1 and S2 start elections in the same term, and each gets two of four votes, so nobody can win term 1. The next timeouts are random, so the timers are unlikely to run out together again. S4 times out first and wins term 2.',
+        'Two timers are about to run out at the same moment. What happens if the vote is a tie?',
     },
     'two-candidates': {
       title: 'Two candidates',
-      about: 'One candidate starts 4 ms before the other, and wins.',
+      about: 'Two elections start 4 ms apart.',
       watch:
-        'S1 and S4 ask for votes in the same term, and each voter votes for the first one that asks. What does S4 do when it hears from the leader of its own term?',
+        'S1 and S4 are about to ask for votes in the same term. Who wins, and how does the loser find out?',
     },
     'stale-candidate': {
       title: 'Stale candidate',
       about: 'A server that missed two entries asks for votes.',
-      watch:
-        'S3 asks first. S1 and S2 deny it their votes, because their logs are more up to date (§5.4.1), but they adopt its higher term. The next candidate does have the entries.',
+      watch: 'S3’s log is empty, but it will be the first to ask. Is being first enough to win?',
     },
     'leader-crash': {
       title: 'Leader crash',
-      about: 'The leader is gone. Who takes over, and what happens to the log?',
-      watch:
-        'The heartbeats stop, and S2’s timer runs out. S2 wins term 2 and has the entry that S3, the old leader, committed. When S3 is back, it becomes a follower and gets everything it missed.',
+      about: 'The leader is about to crash.',
+      watch: 'x = 1 is committed, and S3 is about to fail. Who takes over, and does x = 1 survive?',
     },
     'fast-clock': {
       title: 'Fast clock',
-      about: 'One server’s timers run three times as fast.',
+      about: 'One server’s clock runs three times too fast.',
       watch:
-        'S2’s election timeout is now shorter than the heartbeat interval, so it starts an election even though the leader is healthy. Once S2 is the leader, its heartbeats reach the others in time.',
+        'S3 is a healthy leader, but S2’s clock is about to go wrong. How much harm can that do?',
     },
     'single-node': {
       title: 'A cluster of one',
-      about: 'One server is its own majority.',
-      watch:
-        'It needs only its own vote and its own copy, so it is elected and commits at once, without a single message. But what happens when it crashes?',
+      about: 'A single server, with nobody to ask.',
+      watch: 'S1 is the whole cluster. How many votes and copies does it need?',
     },
     'nine-nodes': {
       title: 'Nine servers',
-      about: 'Five of nine are enough, until one of the five crashes.',
+      about: 'Nine servers, and more and more of them crash.',
       watch:
-        'Four servers crash, including the leader, and requests are still committed. Then a fifth crashes: SET z = 3 is stored on four servers but not committed.',
+        'First four servers crash, including the leader, and then a fifth. When do writes stop?',
     },
 
     replication: {
       title: 'One request',
-      about: 'SET x = 5 reaches all three logs, and the client gets a reply.',
+      about: 'A client wants to set x to 5.',
       watch:
-        'The leader stores the entry and sends it to the others. Once one follower confirms it, a majority has it. The entry is committed, and the client gets its answer. The followers learn of the commit with the next heartbeat.',
+        'S3 leads, and a request is about to arrive. When is it safe to tell the client “done”?',
+    },
+    'catch-up': {
+      title: 'A follower catches up',
+      about: 'A follower is down while requests keep coming.',
+      watch:
+        'S2 has just crashed, with two entries in its log. When it comes back, how will it get what it missed?',
     },
     'follower-lags': {
-      title: 'A follower catches up',
+      title: 'A follower misses three entries',
       about: 'S2 is down while three requests arrive.',
-      watch:
-        'The other two carry on without S2. The leader’s nextIndex for S2 stays at 1, so a single AppendEntries delivers all three entries once S2 is back.',
+      watch: 'The other two carry on without S2. How does it get the entries that it missed?',
     },
     'slow-follower': {
       title: 'A slow follower',
       about: 'The link to S1 takes 90 ms each way.',
       watch:
-        'A request is committed as soon as S2 has it: the leader does not wait for the slowest server. S1 gets each entry a little later, but its election timer never runs out.',
+        'Two requests are coming, and one follower is far away. Will the clients have to wait for it?',
     },
     'conflicting-tail': {
       title: 'A conflicting tail is overwritten',
-      about: 'S1 has two entries that never reached a majority.',
-      watch:
-        'S2 wins term 4. Its first message matches S3’s log, but not S1’s. S1 rejects it, so S2 goes back one index. S1 then deletes its two uncommitted entries from term 2.',
+      about: 'S1 has two entries that nobody else has.',
+      watch: 'The logs disagree from entry 2 on, and S1’s is the longest. Whose version survives?',
     },
     'late-and-short': {
       title: 'An overtaken message',
-      about: 'An AppendEntries is overtaken by a longer one.',
+      about: 'Two AppendEntries arrive in the wrong order.',
       watch:
-        'The first message to S1 takes 140 ms. After 100 ms the leader resends the entry along with a new one, and this second message arrives first. The late message conflicts with nothing, so S1 must not delete anything.',
+        'An old, short message will reach S1 after a newer, longer one. What should S1 do with it?',
     },
     unanswered: {
       title: 'Crash before the reply',
-      about: 'The client gets no answer, yet its entry survives.',
+      about: 'The leader crashes in the middle of a write.',
       watch:
-        'Both followers have SET x = 1 when the leader crashes, 1 ms before committing it. The client sees only a broken connection. S2 is elected and commits the entry along with the next request.',
+        'A client asks for x = 1, and will get an error instead of an answer. Has its write failed?',
     },
     'figure-7': {
       title: 'Figure 7',
-      about: 'The paper’s leader of term 8 and its six followers.',
+      about: 'Seven servers with seven different logs.',
       watch:
-        'S2 to S7 are (a) to (f) in the figure. They reject 1, 6, 0, 0, 5 and 7 requests respectively before the leader finds where the logs match. The extra entries of (c) and (d) stay until a new entry conflicts with them.',
+        'Some logs are too short, some too long, and some conflict. How does a new leader make them all match?',
     },
 
     'figure-8': {
       title: 'Figure 8',
-      about: 'An entry stored on a majority is overwritten, yet no safety property is violated.',
+      about: 'Five servers, and leaders that keep crashing.',
       watch:
-        'SET x = 2 is from term 2. In term 4, S1 gets it onto three of five servers, but cannot commit it without an entry from term 4 (§5.4.2). Then S1 crashes. S5 is elected and overwrites SET x = 2.',
+        'This is the trickiest case in the Raft paper. Is an entry always safe once a majority has it?',
     },
     'figure-8-saved': {
       title: 'Figure 8, safe ending',
-      about: 'Before it crashes, the leader commits an entry from its own term.',
+      about: 'Figure 8 again, with one more request.',
       watch:
-        'As in Figure 8, but S1 also replicates SET x = 4, from its own term. That commits SET x = 2 as well, and S5 can no longer win: S2 and S3 deny it their votes.',
+        'This time, S1 gets a new request before its second crash. Can S5 still overwrite x = 2?',
     },
     'figure-8-mistake': {
       title: 'Figure 8, without the rule',
-      about: 'A buggy leader commits an entry from an old term by counting copies.',
+      about: 'Figure 8 again, with a bug.',
       watch:
-        'With this bug, S1 treats SET x = 2 as committed once three servers have it. Then S5 wins without that entry: Leader Completeness is violated, and the run stops.',
+        'These leaders commit any entry that a majority has, whatever its term. What could go wrong?',
     },
 
     'lost-heartbeats': {
@@ -287,46 +288,43 @@ export const enScenarios = {
 
     'no-majority': {
       title: 'No majority',
-      about: 'Three of five are down: nothing is committed until one is back.',
+      about: 'Three of five servers are about to crash.',
       watch:
-        'The leader keeps leading and stores SET y = 2, but only two of five servers have it. The entry is committed once S4 is back and has it too.',
+        'The leader will survive, along with one follower. Can the two of them still accept a write?',
     },
     'restart-of-all': {
       title: 'All servers restart',
-      about: 'All three servers crash at once. What do they remember?',
-      watch:
-        'Terms, votes and logs are on disk, but commitIndex is not. The new leader has the entries, but does not know that they are committed until it commits one from its own term (§5.4.2).',
+      about: 'The whole cluster is about to lose power.',
+      watch: 'x = 1 and y = 2 are committed. What will the servers remember when they come back?',
     },
     'wiped-follower': {
       title: 'A wiped follower',
       about: 'A server loses entries that it has confirmed.',
       watch:
-        'S1 is back with an empty disk. Each time it rejects a request, the leader goes back one index, even past entries that S1 once confirmed. Until S1 has the whole log again, there is one fewer copy than the leader believes.',
+        'S1 will come back with an empty disk, while the leader believes it has everything. Can it recover?',
     },
     'wiped-voter': {
       title: 'A wiped voter',
-      about: 'A server loses its disk, and a committed entry is lost.',
-      watch:
-        'SET x = 5 is committed: S3 and S2 have it. Then S2 loses its disk, and S3 crashes. S2 has forgotten everything and votes for S1, which never had the entry. Raft assumes that a server never loses what it has saved.',
+      about: 'A server loses its disk, and then votes.',
+      watch: 'S1 is cut off, so only two servers will store x = 5. What if one of them forgets it?',
     },
     'two-votes': {
       title: 'Two votes in one term',
-      about: 'With nothing saved to disk, a restarted server votes again.',
-      watch:
-        'S3 votes for S1, crashes and forgets its vote. It restarts and votes for S2 in the same term. Now there are two leaders in one term. That is why votedFor must be on disk.',
+      about: 'These servers save nothing to disk.',
+      watch: 'S3 is about to vote, crash and restart. Does it matter if it forgets its vote?',
     },
 
     'ask-anyone': {
       title: 'Ask anyone',
-      about: 'What if a client asks a server that is not the leader?',
+      about: 'A client doesn’t know who the leader is.',
       watch:
-        'At 100 ms there is no leader, so the client’s request is rejected with an error. Later, S1 and S2 forward requests to the leader. GET x goes through the log too, so it reads a committed value.',
+        'It sends its requests to whichever server it likes. What does a follower do with them?',
     },
     retry: {
       title: 'A client retries',
-      about: 'A write succeeds, but the reply is lost, so the client resends the write.',
+      about: 'A reply gets lost, so the client asks again.',
       watch:
-        'SET x = 1 is committed, but the reply never arrives. Another client sets x to 2. After a second without a reply, the first client tries again, and x is 1 once more. To prevent this, requests need sequence numbers (§8).',
+        'A client sets x to 1 and hears nothing back. Is it safe to send the same request again?',
     },
 
     ...enMembershipScenarios,

@@ -14,6 +14,7 @@ import twoAnswers from './challenges/two-answers.json';
 import twoInOneTerm from './challenges/two-in-one-term.json';
 import twoLeaders from './challenges/two-leaders.json';
 import askAnyone from './library/ask-anyone.json';
+import catchUp from './library/catch-up.json';
 import conflictingTail from './library/conflicting-tail.json';
 import deafFollower from './library/deaf-follower.json';
 import deafLeader from './library/deaf-leader.json';
@@ -61,6 +62,7 @@ const SCENARIO_FILES: Readonly<Record<ScenarioName, unknown>> = {
   'single-node': singleNode,
   'nine-nodes': nineNodes,
   replication: replication,
+  'catch-up': catchUp,
   'follower-lags': followerLags,
   'slow-follower': slowFollower,
   'conflicting-tail': conflictingTail,

@@ -31,12 +31,10 @@ export const SCENARIOS_BY_TOPIC = {
     'stale-candidate',
     'leader-crash',
     'fast-clock',
-    'single-node',
-    'nine-nodes',
   ],
   log: [
     'replication',
-    'follower-lags',
+    'catch-up',
     'slow-follower',
     'conflicting-tail',
     'late-and-short',
@@ -57,7 +55,7 @@ export const SCENARIOS_BY_TOPIC = {
     'frozen-leader',
     'storm',
   ],
-  disks: ['no-majority', 'restart-of-all', 'wiped-follower', 'wiped-voter', 'two-votes'],
+  disks: ['no-majority', 'restart-of-all', 'wiped-voter', 'two-votes'],
   clients: ['ask-anyone', 'retry'],
   beyond: COMPARED_CAPABILITIES.flatMap((name) =>
     COMPARISON_SIDES.map((side): ComparisonScenarioName => `${side}-${name}`),
@@ -77,7 +75,12 @@ export const SCENARIOS_BY_TOPIC = {
 } as const;
 
 /** Scenarios that the gallery leaves out. Their addresses and links keep working. */
-export const UNLISTED_SCENARIOS = [] as const;
+export const UNLISTED_SCENARIOS = [
+  'single-node',
+  'nine-nodes',
+  'follower-lags',
+  'wiped-follower',
+] as const;
 
 /** These are the shortest known solutions, not proven minimums. */
 export const FEWEST_STEPS_BY_CHALLENGE = {

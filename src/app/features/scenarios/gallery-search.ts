@@ -23,7 +23,7 @@ export const STARTER_SCENARIOS = [
   'first-election',
   'replication',
   'leader-crash',
-  'follower-lags',
+  'catch-up',
   'split-vote',
   'figure-8',
 ] as const;

@@ -33,7 +33,7 @@ export const SCENARIO_THUMBNAILS: Readonly<Record<StarterScenarioName, Thumbnail
   'first-election': [gap(3), election(1), leader('S3', 1, 5)],
   replication: [entry('x = 5', 1, 2), gap(3)],
   'leader-crash': [leader('S3', 1), gap(1), leader('S2', 2)],
-  'follower-lags': [...entries(3), gap(5)],
+  'catch-up': [...entries(2), gap(4)],
   'split-vote': [gap(2), election(1, 4), leader('S4', 2)],
   'figure-8': [leader('S1', 2), leader('S5', 3), leader('S1', 4), leader('S5', 5)],
 };
