@@ -8,6 +8,7 @@ import {
   lastLogTerm,
   type Log,
   type NodeId,
+  type RaftNode,
 } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { snapshotSentFacts } from '../../external/trace-replay/unexplained-change-facts.js';
@@ -48,7 +49,7 @@ export class EtcdClusterObserver {
   #exchangeCount = 0;
   /** For each member whose disk has changes that no message explains: since when, and its log at that time. */
   readonly #unexplained = new Map<NodeId, { readonly since: number; readonly log: Log }>();
-  /** Messages that should start an election. They are reported once the disk shows that they did. */
+  /** Messages that should start an election, and later pre-vote replies. They are reported once it has started. */
   readonly #electionTriggers = new Map<NodeId, readonly PendingEtcdRpc[]>();
   /** The latest term whose leadership each member has lost without a later term. */
   readonly #lostTerms = new Map<NodeId, number>();
@@ -72,6 +73,7 @@ export class EtcdClusterObserver {
       if (!this.#catchUpWithLeader(sender, message)) return true;
     }
     if (message.type === 'PreVote') this.#reportPreVote(sender, message);
+    if (message.type === 'Vote') this.#reportElection(sender, message.term);
     // A leader never grants a pre-vote, so it has stepped down, even if its log line has not been read yet.
     if (message.type === 'PreVoteResp' && !message.reject && message.term > sender.node.currentTerm)
       this.onStepDown(sender);
@@ -88,9 +90,13 @@ export class EtcdClusterObserver {
     const tracker = this.trackers.get(message.to);
     if (call === undefined || tracker?.isActive !== true) return;
     const { id, node } = tracker;
-    const grantsPreVote = message.type === 'PreVoteResp' && !message.reject && isPreCandidate(node);
     const granted = [...(node.candidacy?.granted ?? []), message.from];
-    if (message.type === 'TimeoutNow' || (grantsPreVote && hasQuorum(voterSetsOf(node), granted))) {
+    const hasWonPreVote =
+      message.type === 'PreVoteResp' &&
+      isPreCandidate(node) &&
+      (this.#electionTriggers.has(id) ||
+        (!message.reject && hasQuorum(voterSetsOf(node), granted)));
+    if (message.type === 'TimeoutNow' || hasWonPreVote) {
       this.#electionTriggers.set(id, [...(this.#electionTriggers.get(id) ?? []), call]);
     } else reportReceivedReply(tracker, call, indexesAfterRejection(tracker, message));
   }
@@ -105,7 +111,7 @@ export class EtcdClusterObserver {
     tracker.pollDisk(this.#founders.includes(tracker.id));
     if (!tracker.isActive) return;
     this.#reportUnrepliedRequests(tracker);
-    this.#reportElection(tracker);
+    if (tracker.disk.vote === tracker.id) this.#reportElection(tracker, tracker.disk.term);
     // With other voters, its messages show what it has stored.
     if (hasQuorum(voterSetsOf(tracker.node), [tracker.id]))
       reportStoredEntries(tracker, tracker.disk.log.length);
@@ -184,16 +190,22 @@ export class EtcdClusterObserver {
     tracker.recordStep({ event: 'timeout', state: { role: 'follower', isPreCandidate: true } });
   }
 
-  #reportElection(tracker: EtcdMemberTracker): void {
-    const { disk, node, id } = tracker;
-    if (disk.term <= node.currentTerm || disk.vote !== id) return;
+  /**
+   * A member has voted for itself in this term. It may be shown as a follower in it, because a reply is reported when it
+   * arrives, and etcd can read the replies of two members in the other order.
+   */
+  #reportElection(tracker: EtcdMemberTracker, term: number): void {
+    const { node, id } = tracker;
+    const isReported = ({ currentTerm, votedFor }: RaftNode) =>
+      currentTerm > term || (currentTerm === term && votedFor === id);
+    if (isReported(node)) return;
     for (const call of this.#electionTriggers.get(id) ?? []) {
       if (call.from === id) reportReceivedReply(tracker, call, {});
       else reportReceivedRequest(tracker, call, null, {});
     }
     this.#electionTriggers.delete(id);
-    const state = { currentTerm: disk.term, votedFor: id };
-    if (tracker.node.currentTerm >= disk.term) return;
+    const state = { currentTerm: term, votedFor: id };
+    if (isReported(tracker.node)) return;
     if (hasQuorum(voterSetsOf(node), [id])) tracker.recordStep({ event: 'timeout', state });
     else tracker.resync({ ...state, role: 'candidate' });
   }

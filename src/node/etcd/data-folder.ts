@@ -88,7 +88,8 @@ const assignedUrls = new Set<string>();
 
 /** Addresses on this machine with random ports where nobody listens now, below those of our own nodes. */
 export async function findFreeAddresses(count: number): Promise<readonly string[]> {
-  const places = consecutiveEndpoints(randomInt(10_000, 14_990), count);
+  // `fetch` refuses port 10080.
+  const places = consecutiveEndpoints(randomInt(10_100, 14_990), count);
   const urls = places.map(({ url }) => url);
   if (!(await areEndpointsFree(places)) || urls.some((url) => assignedUrls.has(url)))
     return findFreeAddresses(count);

@@ -39,9 +39,9 @@ export const confChangeRecord = (
     message({ 1: 1, 2: term, 3: index, 4: message({ 2: isIn ? 0 : 1, 3: member, 4: about }) }),
   ];
 };
-export const stateRecord = (term: number, commit: number): EncodedWalRecord => [
+export const stateRecord = (term: number, commit: number, vote = 0): EncodedWalRecord => [
   3,
-  message({ 1: term, 3: commit }),
+  message({ 1: term, ...(vote > 0 && { 2: vote }), 3: commit }),
 ];
 export const snapshotRecord = (index: number, term: number): EncodedWalRecord => [
   5,
