@@ -118,7 +118,7 @@ test('Lesson steps about logs, snapshots and members show their subject and a bu
     const progress = {
       'five-logs': { ...at, step: 6 },
       'log-grows': { ...at, step: 8 },
-      'fourth-server': { ...at, step: 9 },
+      'joint-consensus': { ...at, step: 3 },
     };
     localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
   });
@@ -130,7 +130,7 @@ test('Lesson steps about logs, snapshots and members show their subject and a bu
   // Even the smallest snapshot is drawn as a book, with a spine and pages.
   await switchLesson(page, 'log-grows');
   await expect(page.locator('.message.request .filled + .outlined')).toHaveCount(1);
-  await switchLesson(page, 'fourth-server');
+  await switchLesson(page, 'joint-consensus');
   await page.getByRole('button', { name: words.members.bet.check }).tap();
   await expect(page.getByRole('button', { name: words.lesson.next })).toBeInViewport({ ratio: 1 });
 });

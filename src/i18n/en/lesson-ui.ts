@@ -28,6 +28,7 @@ export const enLessonUi = {
   stoppedAt: (at: number, of: number) => `You stopped at step ${at} of ${of}.`,
   done: 'done',
   unknown: 'I don’t know',
+  clientTable: { title: 'Table of clients', empty: 'empty on every server' },
   startOver: 'Start over',
   clear: 'Clear my answers and start over',
   tooEasy:

@@ -24,6 +24,7 @@ export const zhLessonUi: LessonWords = {
   stoppedAt: (at, of) => `已学到第 ${at} 步，共 ${of} 步。`,
   done: '已学完',
   unknown: '我不知道',
+  clientTable: { title: '客户端表', empty: '每台服务器上都是空的' },
   startOver: '重新开始',
   clear: '清除我的答案，重新开始',
   tooEasy: '还没操作就达成了目标。如果这个挑战是你写的，请检查目标的设置。',

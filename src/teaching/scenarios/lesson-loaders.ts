@@ -20,6 +20,7 @@ export const LESSON_LOADERS = {
   'log-grows': () => import('./lessons/log-grows.json'),
   'only-once': () => import('./lessons/only-once.json'),
   'fourth-server': () => import('./lessons/fourth-server.json'),
+  'joint-consensus': () => import('./lessons/joint-consensus.json'),
 } as const;
 
 /** The test for before and after the course, in two forms. */

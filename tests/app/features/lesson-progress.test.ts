@@ -172,6 +172,14 @@ describe('A built-in lesson that was rewritten', () => {
     expect(again.loadLessonProgress(rewritten('fourth-server')).done).toBe(true);
   });
 
+  it('counts as finished in both halves if it was split, unless only the new first half was finished', async () => {
+    const second = readLesson('lessons/joint-consensus');
+    expect((await loadPageWith(storage)).loadLessonProgress(second).done).toBe(true);
+    const page = await loadPageWith('{}');
+    page.saveCurrentStep(readLesson('lessons/fourth-server'), 99);
+    expect(page.loadLessonProgress(second).done).toBe(false);
+  });
+
   it('begins anew if it was unfinished, while a link to the old version resumes', async () => {
     const page = await loadPageWith(storage);
     const subject = rewritten('only-once');

@@ -54,9 +54,10 @@ export function entryAppearancesOf(
     const description = session
       ? words.numbered(command, session.client, session.sequence)
       : command;
+    const numbered = session ? `${session.client}#${session.sequence} ${text}` : text;
     return isSkipped(index)
-      ? { className: 'skipped', text, description: words.skipped(description) }
-      : { className: '', text, description };
+      ? { className: 'skipped', text: numbered, description: words.skipped(description) }
+      : { className: '', text: numbered, description };
   };
 }
 

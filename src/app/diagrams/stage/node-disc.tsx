@@ -1,6 +1,5 @@
 import { memo, type KeyboardEvent, type ReactNode } from 'react';
 import type { Words } from '../../../i18n/en/words.js';
-import { shortCommand } from '../../../i18n/short-command-formats.js';
 import {
   isServerRunning,
   wasNeverReached,
@@ -13,6 +12,7 @@ import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import type { StageGeometry, NodePlacement } from './geometry.js';
+import { latestWriteLabel } from './latest-write.js';
 import {
   layOutNodeLabel,
   splitStatusIntoTwoLines,
@@ -102,7 +102,11 @@ export function NodeShape(props: Omit<Props, 'onSelect' | 'selected'>) {
 }
 
 function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' | 'selected'>) {
-  const hasTerm = useAppState((state) => !partsHiddenByLesson(state).includes('terms'));
+  const write = useAppState((state) =>
+    partsHiddenByLesson(state).includes('terms')
+      ? latestWriteLabel(server.node, state.moment)
+      : null,
+  );
   const hasRole = useAppState((state) => !partsHiddenByLesson(state).includes('elections'));
   const role = roleOrStatusOf(server);
   const { disc, em, outerRadius } = geometry;
@@ -136,8 +140,8 @@ function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' |
       </text>
       {hasTwoLines && (
         <text className="term" y={termBaseline} fontSize={termSize}>
-          {!hasTerm
-            ? lastCommand(server)
+          {write !== null
+            ? write
             : wasNeverReached(server)
               ? '?'
               : termTextThatFits(
@@ -150,12 +154,6 @@ function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' |
       )}
     </g>
   );
-}
-
-/** The last command in a node's log. */
-function lastCommand({ node: { log } }: RaftServer): string {
-  const last = [...log].findLast(({ command }) => command !== '' && !command.startsWith('GET'));
-  return last === undefined ? '' : shortCommand(last.command);
 }
 
 const clamp = (length: number, min: number, max: number) => Math.max(min, Math.min(length, max));

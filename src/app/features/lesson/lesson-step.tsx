@@ -4,6 +4,7 @@ import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
+import { ClientTable } from './client-table.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
 import { SubmitResultForm, buildLessonResult, UnsavedProgressWarning } from './submit-result.js';
 import { WrongAnswersReview } from './wrong-answers-review.js';
@@ -55,6 +56,7 @@ export function LessonStepContent({
           )}
         </div>
       </div>
+      {step.points === undefined && <ClientTable />}
       {taking.step === 0 && <UnsavedProgressWarning />}
       {isDone && <LessonSummary subject={subject} />}
       <div className="step-end" ref={end} />

@@ -1,0 +1,77 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { latestWriteLabel } from '../../../src/app/diagrams/stage/latest-write.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
+import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
+import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
+import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+
+/** The moment at the end of each step. Tests count the steps from 0. */
+function stepEndsOf(name: string) {
+  const read = parseScenario(
+    JSON.parse(readFileSync(`src/teaching/scenarios/lessons/${name}.json`, 'utf8')),
+  );
+  if (!read.ok) throw new Error(name);
+  return read.value.subject!.lesson!.parts.flatMap((part) => {
+    const { run } = SavedRunReplayer.of(part.run);
+    let moment = run.at(0, 0);
+    return computeStepRanges(part).map(({ ends }) => {
+      while (moment.world.events < ends) moment = run.next(0, moment);
+      return moment;
+    });
+  });
+}
+
+describe('The lesson on retries', () => {
+  const ends = stepEndsOf('only-once');
+
+  it('keeps a client on the screen at the end of every step', () => {
+    expect(ends.map((moment) => visibleClientRequests(moment).length)).not.toContain(0);
+  });
+
+  it('has the table of clients and the value of x that its steps describe', () => {
+    const atS3 = ends.slice(4, 8).map(({ world }) => {
+      const { sessions, machine } = world.servers[2]!;
+      const rows = Object.entries(sessions).map(([id, { result }]) => `${id} ${result}`);
+      return [rows.join(), machine.x];
+    });
+    expect(atS3).toEqual([
+      ['', undefined],
+      ['C1 1', '1'],
+      ['C1 1,C2 2', '2'],
+      ['C1 1,C2 2', '2'],
+    ]);
+  });
+});
+
+// The leader is S1. Entry 1 is its no-op.
+it.each([
+  ['fourth-server', 0, 1, [2, 0]],
+  ['fourth-server', 2, 1, [3, 0]],
+  ['fourth-server', 3, 3, [3, 3, 1, 0]],
+  ['fourth-server', 4, 4, [4, 4, 1, 4]],
+  ['fourth-server', 6, 1, [1, 1, 1, 1]],
+  ['fourth-server', 7, 2, [2, 2, 2, 1]],
+  ['joint-consensus', 2, 1, [2, 1, 1, 0, 0]],
+  ['joint-consensus', 4, 2, [3, 2, 2, 2, 2]],
+  ['joint-consensus', 5, 3, [3, 2, 2, 3, 3]],
+  ['joint-consensus', 6, 1, [2, 1, 1, 2, 2]],
+])(
+  'In %s, step %i ends with commit index %i and logs of lengths %j',
+  (name, step, commitIndex, lengths) => {
+    const nodes = stepEndsOf(name)[step]!.world.servers.map(({ node }) => node);
+    expect([nodes[0]!.commitIndex, nodes.map(({ log }) => log.length)]).toEqual([
+      commitIndex,
+      lengths,
+    ]);
+  },
+);
+
+it.each([
+  ['one-two', 7, ['x=3', 'x=2']],
+  ['one-two', 10, ['x=2?', 'x=1']],
+  ['majority', 6, ['x=2?', 'x=2?', 'x=3', 'x=3', 'x=3']],
+])('Only unconfirmed writes have a question mark in %s, step %i', (name, step, labels) => {
+  const moment = stepEndsOf(name)[step]!;
+  expect(moment.world.servers.map(({ node }) => latestWriteLabel(node, moment))).toEqual(labels);
+});
