@@ -10,6 +10,10 @@ export const enCauses = {
       : steps === 1
         ? `It had 1 cause, ${ms} ms earlier.`
         : `It had ${steps} causes, going back ${ms} ms.`,
+  initialEntry: (node: string, index: number) =>
+    `${node} already had entry ${index} when the run started.`,
+  untracedEntry: (node: string, index: number) =>
+    `How ${node} got entry ${index} is too far back, or was not recorded.`,
   stored: 'How it got there',
   previous: 'Previous cause',
   next: 'Next effect',

@@ -8,6 +8,8 @@ export const zhCauses: CausesWords = {
       : steps === 1
         ? `有 1 个原因，发生在该事件前 ${ms} 毫秒。`
         : `共有 ${steps} 个原因，最早的在该事件前 ${ms} 毫秒。`,
+  initialEntry: (node, index) => `运行开始时，${node} 就已存有条目 ${index}。`,
+  untracedEntry: (node, index) => `${node} 得到条目 ${index} 的过程太久远，或者没有记录。`,
   stored: '它是怎么来的',
   previous: '上一个原因',
   next: '下一个结果',

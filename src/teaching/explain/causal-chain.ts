@@ -39,9 +39,10 @@ export type ChainEndReason = 'outside' | 'start' | 'timer' | 'routine' | 'far';
 /** An event and its causes, the earliest first. It is computed from the run and never stored. */
 export interface CausalChain {
   readonly branch: number;
-  /** The explained event, and its relevant fact. */
+  /** The explained event. */
   readonly effect: number;
-  readonly fact: Fact;
+  /** Its relevant fact. Null, with no steps, for an entry that was there at the start or cannot be traced. */
+  readonly fact: Fact | null;
   readonly steps: readonly CausalStep[];
   /** The log entry that the user asked about, and the number of events at that moment. */
   readonly entry?: {
@@ -91,7 +92,10 @@ export function buildEntryCausalChain(
     return server !== undefined && holds(server.node);
   });
   const chain = event === null ? null : buildEventCausalChain(run, branch, event);
-  return chain && { ...chain, entry: { node, index, events: world.events } };
+  return {
+    ...(chain ?? { branch, effect: event ?? world.events, fact: null, steps: [] }),
+    entry: { node, index, events: world.events },
+  };
 }
 
 /** A step whose effects may not all be known yet. */

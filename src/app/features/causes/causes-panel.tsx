@@ -5,6 +5,7 @@ import type {
   CausalStep,
   CausalChain,
 } from '../../../teaching/explain/causal-chain.js';
+import type { Fact } from '../../../core/simulation/facts.js';
 import { causesWords } from '../../../i18n/catalogs/causes.js';
 import type { CausesWords } from '../../../i18n/en/causes.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
@@ -21,7 +22,12 @@ import './causes.css';
 export function CausesPanel() {
   const words = useCatalogWords(causesWords);
   const chain = useCausalChain();
-  return chain !== null && <CauseList key={chain.effect} chain={chain} words={words} />;
+  if (chain === null) return null;
+  return chain.fact === null ? (
+    <UntracedEntry chain={chain} words={words} />
+  ) : (
+    <CauseList key={chain.effect} chain={chain} fact={chain.fact} words={words} />
+  );
 }
 
 interface Props {
@@ -29,7 +35,17 @@ interface Props {
   readonly words: CausesWords;
 }
 
-function CauseList({ chain, words }: Props) {
+function UntracedEntry({ chain: { entry, effect }, words }: Props) {
+  const text = useAnnouncedRef<HTMLParagraphElement>();
+  if (entry === undefined) return null;
+  return (
+    <p className="empty" ref={text}>
+      {(effect === 0 ? words.initialEntry : words.untracedEntry)(entry.node, entry.index)}
+    </p>
+  );
+}
+
+function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
   const { raftarium } = useApp();
   const { facts } = useWords();
   const currentEvent = useAppState((state) => state.moment.world.events);
@@ -42,7 +58,7 @@ function CauseList({ chain, words }: Props) {
     <div className="causes-panel">
       <header>
         <p className="why" ref={text}>
-          <span>{formatFactHeadline(facts, chain.fact).title}</span>
+          <span>{formatFactHeadline(facts, fact).title}</span>
           <small>
             {chain.steps.length === 1 && chain.steps[0]?.ends === 'far'
               ? words.ends.far

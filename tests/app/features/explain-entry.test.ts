@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import {
+  explainEntry,
+  uncommittedReasonAt,
+} from '../../../src/app/features/causes/explain-actions.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+
+it.each([0, 5])('Every entry from a given disk is explained after %i events', (events) => {
+  const raftarium = createRaftarium(
+    loadScenario('figure-7').run.origin,
+    returningVisitorPreferences,
+  );
+  for (let i = 0; i < events; i++) raftarium.stepEvent();
+  const given = raftarium.run().at(0, 0).world.servers;
+  expect(given.some(({ node }) => node.log.length > 0)).toBe(true);
+  for (const { id, node } of given) {
+    for (let index = 1; index <= node.log.length; index++) {
+      explainEntry(raftarium, id, index);
+      const state = raftarium.store.getState();
+      expect(state.causalChain).toMatchObject({ effect: 0, entry: { node: id, index } });
+      expect(uncommittedReasonAt(state)).toMatchObject({ index });
+    }
+  }
+});
