@@ -96,6 +96,10 @@ export const inspectorClaims: readonly Claim[] = [
   claimSentence(pattern('{number}', contact.lease(7)), (scene, ms) => leaseOf(scene) === ms),
   claimSentence(contact.lease(0), (scene) => leaseOf(scene) === 0),
   claimSentence(
+    contact.leaseGivenUp,
+    (scene) => leaseOf(scene) === 0 && actorNode(scene).leadership?.beyond?.hasYielded === true,
+  ),
+  claimSentence(
     pattern('{number}', noOp.open(7)),
     (scene, index) => actorNode(scene).commitIndex === index,
   ),

@@ -266,6 +266,17 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     { at: 70, do: 'transfer', to: 'S2' },
     { at: 71, do: 'time-out', node: 'S2' },
   ),
+  'read after a failed transfer': ledByS1(
+    { capabilities: ['lease-reads', 'transfer'] },
+    { at: 120, do: 'kill', node: 'S2' },
+    { at: 121, do: 'transfer', to: 'S2' },
+    { at: 600, do: 'request', to: 'S1', command: 'GET x', read: 'lease' },
+  ),
+  'read after the lease': ledByS1(
+    { capabilities: ['lease-reads'] },
+    { at: 100, do: 'partition', groups: [['S1'], ['S2', 'S3']] },
+    { at: 230, do: 'request', to: 'S1', command: 'GET x', read: 'lease' },
+  ),
   'transfer to a learner': ledByS1(
     { capabilities: ['transfer', 'learners', 'single-server'] },
     slow(69, 'S2', 500),

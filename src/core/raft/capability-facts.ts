@@ -120,6 +120,8 @@ export type CapabilityFact =
       readonly command: string;
       readonly readIndex: number;
       readonly asked: number;
+      /** For a read that was to use the lease: the reason why the leader has none. */
+      readonly noLease?: 'has-yielded' | 'expired';
     })
   | (RuleFactFields<'read-index'> & {
       /** The leader has not committed an entry of its own term, so it cannot know everything that is committed. */

@@ -1,10 +1,10 @@
 import { recentlyHeardNodes } from './check-quorum.js';
 import { updateLeaderCapabilityState } from './follower-contact.js';
 import type { RaftInput } from './messages.js';
-import { termAt, type PendingRead } from './node.js';
+import { termAt, type PendingRead, type RaftNode } from './node.js';
 import { sendHeartbeats } from './send-entries.js';
 import { followersOf, hasQuorum, tallyQuorum, voterSetsOf } from './quorum.js';
-import { FIGURE_2_RULES } from './rules.js';
+import { FIGURE_2_RULES, type Rules } from './rules.js';
 import type { StepContext } from './step-context.js';
 
 type ReadInput = Extract<RaftInput, { kind: 'read' }>;
@@ -53,7 +53,9 @@ export function receiveRead(ctx: StepContext, { call, command, by }: ReadInput):
     ctx.emit({ kind: 'read-waits', rule: 'read-index', ...common, term });
   } else {
     const asked = followersOf(node).length;
-    ctx.emit({ kind: 'read-taken', rule: 'read-index', ...common, readIndex, asked });
+    const fact = { kind: 'read-taken', rule: 'read-index', ...common, readIndex, asked } as const;
+    const noLease = hasGivenUpLease(ctx.node, ctx.rules) ? 'has-yielded' : 'expired';
+    ctx.emit(by === 'lease' ? { ...fact, noLease } : fact);
   }
   sendHeartbeats(ctx);
 }
@@ -68,12 +70,15 @@ function readIndexOf({ node, rules }: StepContext): number | null {
 const isBeforeFirstCommit = ({ node: { log, currentTerm } }: StepContext, readIndex: number) =>
   termAt(log, Math.max(readIndex, log.start)) !== currentTerm;
 
+/** A TimeoutNow can arrive at any time in the term, and the election that it starts does not wait for a lease to end. */
+export const hasGivenUpLease = ({ leadership }: RaftNode, rules: Rules): boolean =>
+  leadership?.beyond?.hasYielded === true && !rules.keepsLeaseInTransfer();
+
 /** D§6.4.1: the time for which no other node can be elected, because a majority has heard from this leader. */
 function remainingLeaseMs(ctx: StepContext, rules = ctx.rules): number {
   const { node, time } = ctx;
   const capabilityState = node.leadership?.beyond;
-  if (capabilityState == null || (capabilityState.hasYielded && !rules.keepsLeaseInTransfer()))
-    return 0;
+  if (capabilityState == null || hasGivenUpLease(node, rules)) return 0;
   const [minTimeout] = ctx.electionTimeouts();
   const lease = rules.leaseDuration(minTimeout);
   const contactTimes = [time.now, ...Object.values(capabilityState.heardAt)].toSorted(

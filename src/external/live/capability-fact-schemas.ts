@@ -118,6 +118,7 @@ export const CAPABILITY_FACT_SCHEMAS: {
     command: v.string(),
     readIndex: naturalNumberSchema,
     asked: naturalNumberSchema,
+    noLease: v.optional(v.picklist(['has-yielded', 'expired'])),
   }),
   'read-waits': factSchema({
     rule: v.literal('read-index'),

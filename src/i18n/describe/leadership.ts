@@ -92,6 +92,7 @@ export const leadershipPhrases = {
 
   'read-taken': (fact: FactOf<'read-taken'>) => [
     phrase('notes-read-index', withShortCommand(fact)),
+    ...(fact.noLease === undefined ? [] : [phrase(`no-lease-${fact.noLease}`, fact)]),
     phrase('confirms-first', fact),
   ],
   'read-waits': (fact: FactOf<'read-waits'>) => [

@@ -82,7 +82,7 @@ export const enPseudocode: PseudocodeWords = {
     },
     reads: {
       name: 'Reads',
-      why: 'A leader may already have been replaced without knowing it. Before it answers from its own state, it checks that it is still the leader.',
+      why: 'A leader may already have been replaced without knowing it. Before it answers from its own state, it checks that it is still the leader. Once it has sent TimeoutNow, it trusts no lease for the rest of its term.',
     },
     snapshots: {
       name: 'Snapshots',

@@ -44,6 +44,7 @@ export const zhNodeInspector: NodeInspectorWords = {
     heard: (ids, ms) => `最近 ${formatMs(ms)} 毫秒内有联系：${ids.join('、')}。`,
     never: '还没有得到多数派的应答。',
     lease: (ms) => (ms > 0 ? `租约还剩 ${formatMs(ms)} 毫秒。` : '目前没有租约。'),
+    leaseGivenUp: '它发出的 TimeoutNow 仍可能引发选举，所以在这个任期内不再有租约。',
   },
   transfer: {
     title: '领导权转移',

@@ -62,7 +62,7 @@ export const zhPseudocode: PseudocodeWords = {
     },
     reads: {
       name: '读取',
-      why: '领导者可能已经被取代，自己却不知道。所以它先确认自己仍是领导者，再根据本地状态应答。',
+      why: '领导者可能已经被取代，自己却不知道。所以它先确认自己仍是领导者，再根据本地状态应答。一旦发出 TimeoutNow，它在这个任期内就不再依靠租约。',
     },
     snapshots: {
       name: '快照',

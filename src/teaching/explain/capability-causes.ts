@@ -57,7 +57,10 @@ export const CAPABILITY_CAUSE_FINDERS: {
   ],
   'transfer-given-up': (f, search) => [findTransferCause(f.node, search)],
 
-  'read-taken': (_, search) => [clientRequestCause(search)],
+  'read-taken': (f, search) => [
+    clientRequestCause(search),
+    f.noLease === 'has-yielded' ? findTimeoutNowCause(f.node, search) : null,
+  ],
   'read-waits': (f, search) => [clientRequestCause(search), findLeadershipCause(f.node, search)],
   'read-confirmed': findReadConfirmationCauses,
   'read-by-lease': (f, search) => [
@@ -112,6 +115,11 @@ const capabilityStateOf = (node: RaftNode | undefined) => node?.leadership?.beyo
 export function findTransferCause(id: NodeId, search: CauseSearcher): EventCause | null {
   const since = capabilityStateOf(findServer(search.before, id)?.node)?.transfer?.since ?? NaN;
   const holds = (node: RaftNode) => capabilityStateOf(node)?.transfer?.since === since;
+  return search.causeOfNodeState('transfer', id, holds, 'beyond', search.before.events);
+}
+
+function findTimeoutNowCause(id: NodeId, search: CauseSearcher): EventCause | null {
+  const holds = (node: RaftNode) => capabilityStateOf(node)?.hasYielded === true;
   return search.causeOfNodeState('transfer', id, holds, 'beyond', search.before.events);
 }
 

@@ -264,6 +264,11 @@ export const leadershipClaims: readonly Claim[] = [
     (scene, { node, readIndex, command }) =>
       scene.was(node).commitIndex === readIndex && isReadAt(scene, node, command),
   ),
+  claim(
+    'no-lease-has-yielded',
+    ({ was }, { node }) => was(node).leadership?.beyond?.hasYielded === true,
+  ),
+  claim('no-lease-expired', (scene, { node }) => isBuggy(scene) || !hasLease(scene, node)),
   claim('confirms-first', ({ was }, { node }) => was(node).leadership !== null),
   claim(
     'cannot-read-yet',

@@ -4,6 +4,7 @@ import {
 } from '../../../teaching/explain/members/leader-quorum-contact.js';
 import type { NodeInspectorWords } from '../../../i18n/en/node-inspector.js';
 import { isPreCandidate, type PendingRead, type RaftNode } from '../../../core/raft/node.js';
+import { hasGivenUpLease } from '../../../core/raft/reads.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
 
@@ -30,7 +31,7 @@ export function describeCapabilityStatus(
     heard:
       contact &&
       (majority ? words.contact.heard(majority.ids, Math.ceil(majority.ago)) : words.contact.never),
-    lease: lease && words.contact.lease(Math.ceil(lease.left)),
+    lease: lease && (hasGivenUpLease(node, rulesOf(world, node.id)) ? words.contact.leaseGivenUp : words.contact.lease(Math.ceil(lease.left))),
     noOp:
       leadership && world.capabilities.includes('no-op')
         ? words.noOp[commitIndex > 0 && termAtCommitIndex(node) === currentTerm ? 'done' : 'open'](

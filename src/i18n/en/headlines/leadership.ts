@@ -69,6 +69,9 @@ export const enLeadershipHeadlines = {
 
   // Reads
   'notes-read-index': '{node} notes its commitIndex, {readIndex}, for the read “{command}”.',
+  'no-lease-has-yielded':
+    'It cannot trust a lease for the rest of this term, because it sent a TimeoutNow that may still start an election.',
+  'no-lease-expired': 'It has no lease, because no majority has confirmed it recently enough.',
   'confirms-first': 'Before it replies, a majority must confirm that it still leads.',
   'cannot-read-yet': '{node} cannot answer {command} yet.',
   'knows-no-commit':

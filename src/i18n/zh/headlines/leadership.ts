@@ -61,6 +61,8 @@ export const zhLeadershipHeadlines = {
 
   // Reads
   'notes-read-index': '{node} 为读请求 {command} 记下当前的 commitIndex（{readIndex}）',
+  'no-lease-has-yielded': '它发出的 TimeoutNow 仍可能引发选举，所以在这个任期内不能再依靠租约。',
+  'no-lease-expired': '它最近没有得到多数派的确认，所以没有租约。',
   'confirms-first': '它要先向多数派确认自己仍是领导者，才能应答。',
   'cannot-read-yet': '{node} 还不能应答 {command}',
   'knows-no-commit': '它还没有提交过本任期的条目，所以无法确定哪些条目已提交。',

@@ -1,6 +1,7 @@
 import { recentlyHeardNodes } from '../../../core/raft/check-quorum.js';
 import { termAt, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
+import { hasGivenUpLease } from '../../../core/raft/reads.js';
 import { rulesOf, stepTimeFor, type World } from '../../../core/simulation/world.js';
 
 /** A period in ms, and how much of it remains. */
@@ -38,7 +39,7 @@ export function leaderQuorumContact(
     settings.electionTimeout;
   const countdown = (of: number, from = -Infinity) => ({ of, left: Math.max(0, from + of - time) });
   const hasLease =
-    (!beyond.hasYielded || rules.keepsLeaseInTransfer()) &&
+    !hasGivenUpLease(node, rules) &&
     rules.knowsCommitted(termAtCommitIndex(node), node.currentTerm);
   return {
     majority:
