@@ -104,6 +104,22 @@ export function useIsRecorded(): boolean {
   return useAppState(({ liveSource }) => liveSource === null && raftarium.run().isRecorded);
 }
 
+/** True if the servers are live or recorded, and not simulated. */
+export function useShowsRealServers(): boolean {
+  const isRecorded = useIsRecorded();
+  return useAppState(({ liveSource, branch }) => liveSource !== null || (isRecorded && branch.parent === null));
+}
+
+/** The time in ms from which a branch of a recorded run is simulated; null on the recording itself, and in other runs. */
+export function useSimulatedSince(): number | null {
+  const { raftarium } = useApp();
+  return useAppState(({ liveSource, branch }) => {
+    const run = raftarium.run();
+    const isSimulated = liveSource === null && run.isRecorded && branch.parent !== null;
+    return isSimulated ? run.lastSharedMoment(0, branch.id).world.time : null;
+  });
+}
+
 /** The fields that a recorded run does not contain. The page marks them as unknown. */
 export function useUnrecordedFields(): ReadonlySet<string> {
   const { raftarium } = useApp();

@@ -63,12 +63,16 @@ export type WorldFact =
       readonly entries: number;
       /** The lastIncludedIndex on its disk, if any. `entries` counts those that the snapshot covers too. */
       readonly snapshot?: number;
+      /** Set in a recorded run, which does not show what another implementation keeps on its disk. */
+      readonly recorded?: true;
     })
   | (CommandFactFields & {
       readonly kind: 'restarted';
       readonly node: NodeId;
       readonly entries: number;
       readonly snapshot?: number;
+      /** Set in a recorded run. `commitIndex` is null unless the state right after the start was recorded. */
+      readonly recorded?: { readonly commitIndex: number | null };
     })
   | (CommandFactFields & { readonly kind: 'wiped'; readonly node: NodeId })
   | (CommandFactFields & { readonly kind: 'frozen'; readonly node: NodeId })

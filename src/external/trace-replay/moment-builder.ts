@@ -178,19 +178,18 @@ export class TraceMomentBuilder {
       const { currentTerm: term, log } = stopped.node;
       const entries = log.length;
       if (server.status === 'up')
-        facts.push({ kind: 'killed', by: 'script', node: id, loses: [], term, entries });
+        facts.push({ kind: 'killed', by: 'script', node: id, loses: [], term, entries, recorded: true });
       return stopped;
     }
     if (step.incarnation !== last?.incarnation) {
       const { node } = initialKnownState(step, this.#peersOf(id));
       const started = runningServer(node, this.#timerAfter(null, step));
-      const entries = node.log.length;
       // A saved event stream can repeat the whole state while the process keeps running.
       if (server.status === 'up' && event === 'other') return started;
       facts.push(
         last === undefined
           ? nodeSeenFact(started, 'first')
-          : { kind: 'restarted', by: 'script', node: id, entries },
+          : restartFact(node, step),
       );
       return started;
     }
@@ -235,6 +234,18 @@ export class TraceMomentBuilder {
   #peersOf(id: NodeId): readonly NodeId[] {
     return this.#servers.filter((other) => other !== id);
   }
+}
+
+function restartFact({ id, log }: RaftNode, { event, state }: TraceStep): Fact {
+  const showsDisk = event === 'start' && state.log !== undefined;
+  return {
+    kind: 'restarted',
+    by: 'script',
+    node: id,
+    entries: log.length,
+    ...(log.start > 0 && { snapshot: log.start }),
+    recorded: { commitIndex: showsDisk ? (state.commitIndex ?? null) : null },
+  };
 }
 
 /** True if a leader did nothing but send empty requests. */

@@ -17,10 +17,27 @@ export const diskLossPhrase = (loses: readonly DiskLoss[]) => {
   return phrase('is-lost', { loses, parts: loses.map(diskPartPhrase), count });
 };
 
+function restoredStatePhrases(fact: FactOf<'restarted'>) {
+  const { entries, snapshot, recorded } = fact;
+  if (recorded === undefined) {
+    return snapshot === undefined
+      ? [phrase(entries === 0 ? 'log-is-empty' : 'finds-entries', fact)]
+      : [phrase('finds-snapshot', { ...fact, snapshot, entries: entries - snapshot })];
+  }
+  const { commitIndex } = recorded;
+  if (commitIndex === null) return [];
+  if (entries === 0) return [phrase('log-is-empty', fact)];
+  return [
+    phrase('starts-with', { ...fact, commitIndex }),
+    ...(commitIndex > (snapshot ?? 0) ? [phrase('saves-commit-index', fact)] : []),
+  ];
+}
+
 /** Phrases about processes, their disks, clocks and timers. */
 export const nodeProcessPhrases = {
   killed: (fact: FactOf<'killed'>) => {
     const title = phrase(fact.by === 'you' ? 'you-crashed' : 'crashes', fact);
+    if (fact.recorded) return [title];
     const { snapshot } = fact;
     const disk =
       snapshot === undefined
@@ -31,13 +48,7 @@ export const nodeProcessPhrases = {
   panicked: (fact: FactOf<'panicked'>) => [phrase('panicked', fact), phrase('own-error', fact)],
   restarted: (fact: FactOf<'restarted'>) => [
     phrase(fact.by === 'you' ? 'you-restarted' : 'is-restarted', fact),
-    fact.snapshot === undefined
-      ? phrase(fact.entries === 0 ? 'log-is-empty' : 'finds-entries', fact)
-      : phrase('finds-snapshot', {
-          ...fact,
-          snapshot: fact.snapshot,
-          entries: fact.entries - fact.snapshot,
-        }),
+    ...restoredStatePhrases(fact),
   ],
   wiped: (fact: FactOf<'wiped'>) => [
     phrase(fact.by === 'you' ? 'you-wiped' : 'is-wiped', fact),

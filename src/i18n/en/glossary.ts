@@ -9,9 +9,9 @@ export const enGlossary: GlossaryWords = {
       'The candidate this server voted for in the current term. A server has one vote per term. It saves its term and vote before it replies or asks for votes.',
     log: 'The entries, starting at index 1. Each holds a command and the term in which a leader received it.',
     commitIndex:
-      'The highest index that this server knows to be committed. It starts at 0, or at the snapshot’s last index, and never goes down while the server is running.',
+      'The highest index that this server knows to be committed. In the paper, it starts at 0, or at the snapshot’s last index. It never goes down while the server is running.',
     lastApplied:
-      'The index of the last entry applied to this server’s state machine. After a restart, the server loads its snapshot, if any, then reapplies committed entries.',
+      'The index of the last entry applied to this server’s state machine. In the paper, a restarted server loads its snapshot, if any, then reapplies committed entries.',
     nextIndex:
       'For each follower, the index of the next entry the leader will send. It starts just after the leader’s last entry, and each rejection lowers it.',
     matchIndex:
@@ -62,7 +62,7 @@ export const enGlossary: GlossaryWords = {
       'This server knows that the entry is committed. Correct Raft never loses such an entry. Servers learn of a commit at different times.',
     stored:
       'This server has the entry, but does not know whether it is committed. A later leader may still replace it.',
-    kept: 'The log is on disk, so it survives the crash. commitIndex and lastApplied are lost.',
+    kept: 'The log is on disk, so it survives the crash. In the paper, commitIndex and lastApplied are lost.',
 
     'election-safety': 'At most one leader can be elected in a given term.',
     'leader-append-only':

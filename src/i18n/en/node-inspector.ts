@@ -15,6 +15,8 @@ export const enNodeInspector = {
   persistent: 'On disk',
   persistentMemory: 'Belongs on disk, but only in memory',
   volatile: 'In memory',
+  /** Real servers can differ: etcd saves commitIndex, and a buggy server may not save its vote. */
+  inFigure2: (place: string) => `${place} (Figure 2)`,
   leaders: 'As leader',
   leadersNote: 'reset after each election',
   entries: (count: number) => (count === 1 ? '1 entry' : `${count} entries`),

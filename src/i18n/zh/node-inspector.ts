@@ -16,6 +16,7 @@ export const zhNodeInspector: NodeInspectorWords = {
   persistent: '磁盘上',
   persistentMemory: '本应写入磁盘，这里只在内存中',
   volatile: '内存中',
+  inFigure2: (place) => `${place}（按图 2）`,
   leaders: '作为领导者',
   leadersNote: '每次当选后重新初始化',
   entries: (count) => `${count} 个条目`,

@@ -7,6 +7,7 @@ export const zhStateMachine: StateMachineWords = {
   row: (node) => `${node} 的数据`,
   noValues: '没有任何值',
   down: '已宕机：数据只保存在内存中',
+  realServerDown: '已宕机',
   unknownValues: '这次运行没有记录数据。',
   unknown: '这次运行没有记录快照的内容。',
   unfollowed: (index) =>

@@ -4,6 +4,9 @@ import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js
 import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { BUILT_IN_TRACE_LOADERS } from '../../../src/teaching/scenarios/built-in-trace-loaders.js';
+import type { World } from '../../../src/core/simulation/world.js';
+import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
+import { findUntrueSentencesIn } from '../../node/etcd/untrue-sentences.js';
 import { judgeTexts, parseTraceTexts, replayTraceWorlds } from '../../support/traces.js';
 
 it('The recorded etcd loses its leader and elects another, without findings', async () => {
@@ -22,6 +25,28 @@ it('The recorded etcd loses its leader and elects another, without findings', as
 });
 
 it('The caption for a recorded etcd heartbeat does not claim that logs were compared', async () => {
+  const beats = (await recordedWorlds()).flatMap(({ event }) => event.facts)
+    .flatMap((fact) => (fact.kind === 'append-accepted' && fact.entries === 0 ? fact : []));
+  expect(replicationPhrases['append-accepted'](beats.at(-1)!)).toHaveLength(1);
+});
+
+it('Every sentence about the recorded etcd is true of it', async () => {
+  const context = { heartbeats: new WeakSet(), stalls: [] };
+  const { said, untrue } = findUntrueSentencesIn(await recordedWorlds(), context);
+  expect(untrue).toEqual([]);
+  expect(said).toBeGreaterThan(1000);
+});
+
+it('The headlines of a recorded crash and restart claim only what the recording shows', async () => {
+  const keys = (await recordedWorlds())
+    .flatMap(({ event }) => event.facts)
+    .filter(({ kind }) => kind === 'killed' || kind === 'restarted')
+    .map((fact) => factHeadlinePhrases(fact).map(({ key }) => key));
+  expect(keys).toEqual([['crashes'], ['is-restarted', 'starts-with', 'saves-commit-index']]);
+});
+
+/** The worlds that the page shows for the recording. */
+async function recordedWorlds(): Promise<readonly World[]> {
   const { text } = (await BUILT_IN_TRACE_LOADERS['real-etcd']()).default;
   const trace = parseTraceTexts(text);
   const recording = trace.recordings[0]!;
@@ -32,8 +57,5 @@ it('The caption for a recorded etcd heartbeat does not claim that logs were comp
     const next = run.next(0, moment);
     if (next !== moment) moments.push(next);
   }
-  const beats = moments
-    .flatMap(({ world }) => world.event.facts)
-    .flatMap((fact) => (fact.kind === 'append-accepted' && fact.entries === 0 ? fact : []));
-  expect(replicationPhrases['append-accepted'](beats.at(-1)!)).toHaveLength(1);
-});
+  return moments.map(({ world }) => world);
+}

@@ -195,6 +195,12 @@ export function realClusterClaims(
 
     // Sentences that the simulation never says
     claim('seen', ({ is }, { node, term }) => is(node).currentTerm === term),
+    claim(
+      'starts-with',
+      ({ is }, { node, entries, commitIndex }) =>
+        is(node).log.length === entries && is(node).commitIndex === commitIndex,
+    ),
+    claim('saves-commit-index', ({ is }, { node }) => is(node).commitIndex > is(node).log.start),
     claim('told-to', ({ processIs }, { node, fault }) => {
       const wanted = { stop: 'down', start: 'up', pause: 'paused', resume: 'up' };
       return fault === 'cut' || fault === 'heal' || processIs(node).status === wanted[fault];

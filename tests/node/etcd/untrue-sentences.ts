@@ -1,3 +1,4 @@
+import type { World } from '../../../src/core/simulation/world.js';
 import type { Claim } from '../../truth/claims.js';
 import { ClaimChecker } from '../../truth/claim-checker.js';
 import { scenesOf } from '../../truth/scene.js';
@@ -18,11 +19,20 @@ function mergeClaims(...lists: readonly (readonly Claim[])[]): readonly Claim[] 
 }
 
 /** Checks the sentences that the page shows for a live etcd cluster. */
-export function findUntrueSentences({ run, heartbeats, stalls }: LiveEtcdCluster): {
+export function findUntrueSentences({ run, heartbeats, stalls }: LiveEtcdCluster): SentenceReport {
+  const worlds = Array.from({ length: run.tip.world.events + 1 }, (_, i) => run.at(0, i).world);
+  return findUntrueSentencesIn(worlds, { heartbeats, stalls });
+}
+
+interface SentenceReport {
   readonly said: number;
   readonly untrue: readonly string[];
-} {
-  const worlds = Array.from({ length: run.tip.world.events + 1 }, (_, i) => run.at(0, i).world);
+}
+
+export function findUntrueSentencesIn(
+  worlds: readonly World[],
+  { heartbeats, stalls }: Pick<LiveEtcdCluster, 'heartbeats' | 'stalls'>,
+): SentenceReport {
   const others = realClusterClaims(worlds, stalls);
   const judges = TEXT_SOURCES.map(
     ({ claims, texts }) =>

@@ -10,7 +10,7 @@ import {
   type RaftServer,
 } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
-import { useApp, useWords, useAppState, useIsLive, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useWords, useAppState, useIsLive, useShowsRealServers, useCatalogWords } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
@@ -102,13 +102,15 @@ function StateSections({ server }: ServerProps) {
   const words = useCatalogWords(nodeInspectorWords);
   const memoryOnly = useAppState((state) => state.moment.world.preset === 'memory-only');
   const isLive = useIsLive();
+  const isReal = useShowsRealServers();
+  const heading = (place: string) => (isReal ? words.inFigure2(place) : place);
   const { node, machine } = server;
   const { log, leadership } = node;
   const isStopped = !isServerRunning(server);
   return (
     <>
       <InspectorSection
-        title={memoryOnly ? words.persistentMemory : words.persistent}
+        title={memoryOnly ? words.persistentMemory : heading(words.persistent)}
         note={
           !memoryOnly && (isLive ? log.length : log.start) > 0 ? words.upTo(log.length) : undefined
         }
@@ -119,7 +121,7 @@ function StateSections({ server }: ServerProps) {
           {words.entries(log.length - log.start)}
         </InspectorField>
       </InspectorSection>
-      <InspectorSection title={words.volatile}>
+      <InspectorSection title={heading(words.volatile)}>
         <InspectorField field="commitIndex">{isStopped ? '—' : node.commitIndex}</InspectorField>
         <InspectorField field="lastApplied">{isStopped ? '—' : node.lastApplied}</InspectorField>
         <TimerField server={server} />

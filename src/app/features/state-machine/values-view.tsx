@@ -6,7 +6,7 @@ import { findLeader, findServer } from '../../../core/simulation/world.js';
 import {
   useAppState,
   useCatalogWords,
-  useUnrecordedFields,
+  useShowsRealServers, useUnrecordedFields,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
 import { useNodeView } from '../../ui/use-node-view.js';
@@ -68,6 +68,7 @@ interface RowProps {
 function ValuesRow({ server, isSelected, showsSnapshot }: RowProps) {
   const words = useCatalogWords(stateMachineWords);
   const { log, lastApplied } = server.node;
+  const isReal = useShowsRealServers();
   const isUnrecorded = useUnrecordedFields().has('log');
   const lastOpaque = useMemo(
     () => (showsSnapshot ? lastOpaqueEntryIndex(log, lastApplied) : 0),
@@ -80,7 +81,7 @@ function ValuesRow({ server, isSelected, showsSnapshot }: RowProps) {
       <div>
         <p className="state-contents">
           {isDown ? (
-            <small>{words.down}</small>
+            <small>{isReal ? words.realServerDown : words.down}</small>
           ) : isUnrecorded || isSnapshotContentUnknown(log.snapshot) ? (
             <small>{words.unknownValues}</small>
           ) : (
