@@ -101,7 +101,7 @@ export const enScenarios = {
     descriptions: {
       'real-etcd': {
         title: 'A real etcd loses its leader',
-        about: 'Three etcd 3.5 servers, recorded message by message. Who takes over?',
+        about: 'Three etcd 3.5 servers, slowed down and recorded. Who takes over?',
       },
     },
   },

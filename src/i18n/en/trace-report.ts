@@ -3,8 +3,14 @@ export const enTraceReport = {
   /** Notes for the recordings that come with the page. */
   watch: {
     'real-etcd':
-      'Three real etcd members elect a leader, which is then killed. Watch the other two choose a new leader. A member asks for pre-votes before it starts an election.',
+      'Three real etcd servers, slowed down so that you can watch. Each message is delayed by about 300 ms, and the election timeout is 5 seconds instead of etcd’s usual 1 second.',
   },
+  ownEntries: {
+    'real-etcd':
+      'etcd also writes entries of its own: “S1 joins” adds a member, “S1 is ready” announces it after each start, and “version 3.5” sets the cluster’s version.',
+  },
+  simulated: (ms: string) =>
+    `This branch leaves the recording at ${ms} ms. The rest is simulated: these servers follow the paper, and the real ones might have acted differently.`,
   verdict: {
     title: 'Compared with the paper',
     /** Headings for the first step of each severity. */

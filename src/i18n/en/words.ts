@@ -72,6 +72,7 @@ export const en = {
     lesson: 'Lesson',
     numberedLesson: (number: number) => `Lesson ${number}`,
     recording: 'Recording',
+    simulated: (ms: string) => `Simulated from ${ms} ms`,
   },
 
   client: {

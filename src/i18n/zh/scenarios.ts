@@ -72,7 +72,7 @@ export const zhScenarios: ScenarioWords = {
     descriptions: {
       'real-etcd': {
         title: '真实的 etcd 失去领导者',
-        about: '三台 etcd 3.5 服务器的完整通信记录。谁会接任领导者？',
+        about: '三台 etcd 3.5 服务器放慢速度后的通信记录。谁会接任领导者？',
       },
     },
   },

@@ -3,8 +3,14 @@ import type { TraceReportWords } from '../en/trace-report.js';
 export const zhTraceReport: TraceReportWords = {
   watch: {
     'real-etcd':
-      '三个真实的 etcd 成员选出领导者，随后领导者的进程被终止。注意另外两个成员如何选出新的领导者：成员先请求预投票，然后才发起选举。',
+      '三台真实的 etcd 服务器，为便于观看放慢了速度。每条消息延迟约 300 毫秒，选举超时从 etcd 默认的 1 秒改为 5 秒。',
   },
+  ownEntries: {
+    'real-etcd':
+      'etcd 自己也会写入条目：“S1 joins”添加成员，“S1 is ready”是成员每次启动后的通告，“version 3.5”设定集群的版本。',
+  },
+  simulated: (ms) =>
+    `这个分支在 ${ms} 毫秒处离开了运行记录，之后都是模拟。这些服务器按论文运行，真实的服务器未必会这样做。`,
   verdict: {
     title: '与论文对照',
     first: {

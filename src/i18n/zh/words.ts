@@ -70,6 +70,7 @@ export const zh: Words = {
     lesson: '课程',
     numberedLesson: (number) => `第 ${number} 课`,
     recording: '运行记录',
+    simulated: (ms) => `${ms} 毫秒起为模拟`,
   },
 
   client: {

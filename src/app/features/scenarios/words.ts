@@ -4,7 +4,8 @@ import { scenarioWords, scenarioTitle } from '../../../i18n/catalogs/scenarios.j
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
-import { useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useWords, useAppState, useCatalogWords, useSimulatedSince } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
 
 export function useScenarioWords(): ScenarioWords {
   return useCatalogWords(scenarioWords);
@@ -24,10 +25,12 @@ export function useRunTitle(subject: RunSubject | null): string {
   return title ?? (subject.name === null ? words.card.own : scenarioTitle(subject.name, words));
 }
 
-/** The title of the run, which is also the title of the document. */
+/** The title of the run, which is also the title of the document. A recording's title does not fit its branches. */
 export function RunTitle(): string {
-  const { title: defaultTitle } = useWords();
-  const title = useRunTitle(useAppState((state) => state.subject));
+  const { title: defaultTitle, modes } = useWords();
+  const subjectTitle = useRunTitle(useAppState((state) => state.subject));
+  const since = useSimulatedSince();
+  const title = since === null ? subjectTitle : modes.simulated(formatMs(since));
   useEffect(() => {
     document.title = title === '' ? defaultTitle : `${title} · Raftarium`;
     return () => {

@@ -2,7 +2,6 @@ import { Suspense, type ReactNode } from 'react';
 import type { FormatTraceLocation } from '../../../i18n/en/trace-findings.js';
 import { formatFindingWithRule, traceFindingWords } from '../../../i18n/catalogs/trace-findings.js';
 import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
-import { localizeText } from '../../../i18n/localized-text.js';
 import {
   FINDING_SEVERITIES,
   type JudgeFinding,
@@ -12,7 +11,8 @@ import { groupFindingsByKind } from '../../../external/judge/judge-trace.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import type { TraceFileLocation, TraceStep } from '../../../external/traces/trace.js';
 import { goToTraceCluster, goToTraceStep } from '../../store/open-traces.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useCatalogWords, useSimulatedSince } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
 import { openCorrectedBranch } from './open-corrected-branch.js';
 import { useTraceLocationFormatter, useRecordedRun } from './use-recorded-run.js';
 import { MatchingKnownBugs } from './matching-bugs.js';
@@ -24,7 +24,19 @@ import './trace-report.css';
  */
 export function TraceReportPanel() {
   const run = useRecordedRun();
+  const since = useSimulatedSince();
+  if (since !== null) return <SimulatedBranchNote since={since} />;
   return run === null ? null : <TraceReport run={run} />;
+}
+
+/** Replaces the report, which says nothing about a simulated branch. `since` is a time in ms. */
+function SimulatedBranchNote({ since }: { readonly since: number }) {
+  const { simulated } = useCatalogWords(traceReportWords);
+  return (
+    <section className="judged">
+      <p>{simulated(formatMs(since))}</p>
+    </section>
+  );
 }
 
 interface RunProps {
@@ -61,15 +73,14 @@ function TraceReport({ run }: RunProps) {
 
 /** The description of a recording that comes with the page. */
 function Introduction() {
-  const { title } = useCatalogWords(traceReportWords).verdict;
-  const watch = useAppState(({ subject, preferences }) =>
-    subject?.watch == null ? null : localizeText(subject.watch, preferences.language),
-  );
-  if (watch === null) return null;
+  const { watch, ownEntries, verdict } = useCatalogWords(traceReportWords);
+  const name = useAppState(({ subject }) => subject?.recording);
+  if (name === undefined) return null;
   return (
     <>
-      <p>{watch}</p>
-      <h3>{title}</h3>
+      <p>{watch[name]}</p>
+      <p className="note">{ownEntries[name]}</p>
+      <h3>{verdict.title}</h3>
     </>
   );
 }
