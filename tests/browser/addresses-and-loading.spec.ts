@@ -168,11 +168,14 @@ test('A recording that comes with the page is shared by its address, or as a pic
   await expect(menu).toContainText(words.share.bundled);
 });
 
-test('A recording loses its title and its verdict while the user’s branch is simulated', async ({ app, page }) => {
+test('A recording loses its title and its verdict while the user’s branch is simulated', async ({
+  app,
+  page,
+}) => {
   const { title } = words.scenarios.recorded.descriptions['real-etcd'];
   await app.open('/scenario/real-etcd/?play=no');
   await expect(app.panel).toContainText(words.traceReport.verdict.title);
-  await page.evaluate("raftarium.do({ do: 'kill', node: 'S1' })");
+  await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S1' })");
   await expect(app.modeName).toContainText(words.page.modes.simulated('4,821'));
   await expect(page).not.toHaveTitle(new RegExp(title));
   await expect(app.panel).toContainText(words.traceReport.simulated('4,821'));

@@ -3,7 +3,13 @@ import { Suspense } from 'react';
 import { LectureMenu } from '../features/presenter/lazy.js';
 import { RunTitle } from '../features/scenarios/lazy.js';
 import { currentPageMode, isRunCoveredBySheet } from '../store/page-modes.js';
-import { useApp, useAppState, useIsRecorded, useSimulatedSince, useWords } from '../ui/app-context.js';
+import {
+  useApp,
+  useAppState,
+  useIsRecorded,
+  useSimulatedSince,
+  useWords,
+} from '../ui/app-context.js';
 import { branchDisplayName } from '../ui/branch-name.js';
 import { pageModeLabel } from '../ui/page-mode-label.js';
 import { ActiveBugBadge } from './active-bug-badge.js';
@@ -52,14 +58,11 @@ function ModeName() {
   // In a recording, the title of a branch says that it is simulated.
   const isRecordingOrBranch = isRecorded && (mode === 'subject' || mode === 'detour');
   const kind = !isRecordingOrBranch ? name : isSimulated ? branchName : words.modes.recording;
-  const showsTitle = hasSubject && (mode === 'subject' || mode === 'presenting' || isRecordingOrBranch);
+  const showsTitle =
+    hasSubject && (mode === 'subject' || mode === 'presenting' || isRecordingOrBranch);
   return (
     <p className="mode-name" id="mode-name">
-      {showsTitle || mode === 'detour' ? (
-        <span>{kind} </span>
-      ) : (
-        <b>{name}</b>
-      )}
+      {showsTitle || mode === 'detour' ? <span>{kind} </span> : <b>{name}</b>}
       {mode === 'detour' && !showsTitle && <b>{branchName}</b>}
       {/* The title stays mounted in other modes, because it also names the browser's tab. */}
       <b hidden={!showsTitle}>

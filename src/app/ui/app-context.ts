@@ -107,7 +107,9 @@ export function useIsRecorded(): boolean {
 /** True if the servers are live or recorded, and not simulated. */
 export function useShowsRealServers(): boolean {
   const isRecorded = useIsRecorded();
-  return useAppState(({ liveSource, branch }) => liveSource !== null || (isRecorded && branch.parent === null));
+  return useAppState(
+    ({ liveSource, branch }) => liveSource !== null || (isRecorded && branch.parent === null),
+  );
 }
 
 /** The time in ms from which a branch of a recorded run is simulated; null on the recording itself, and in other runs. */

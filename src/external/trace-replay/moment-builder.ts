@@ -178,7 +178,15 @@ export class TraceMomentBuilder {
       const { currentTerm: term, log } = stopped.node;
       const entries = log.length;
       if (server.status === 'up')
-        facts.push({ kind: 'killed', by: 'script', node: id, loses: [], term, entries, recorded: true });
+        facts.push({
+          kind: 'killed',
+          by: 'script',
+          node: id,
+          loses: [],
+          term,
+          entries,
+          recorded: true,
+        });
       return stopped;
     }
     if (step.incarnation !== last?.incarnation) {
@@ -186,23 +194,19 @@ export class TraceMomentBuilder {
       const started = runningServer(node, this.#timerAfter(null, step));
       // A saved event stream can repeat the whole state while the process keeps running.
       if (server.status === 'up' && event === 'other') return started;
-      facts.push(
-        last === undefined
-          ? nodeSeenFact(started, 'first')
-          : restartFact(node, step),
-      );
+      facts.push(last === undefined ? nodeSeenFact(started, 'first') : restartFact(node, step));
       return started;
     }
     const { electionTimer } = server.node;
+    const at = this.#analysis.toRunTime(step.at);
     const waited =
-      electionTimer === null
-        ? 0
-        : this.#analysis.toRunTime(step.at) - electionTimer.deadline + electionTimer.duration;
+      electionTimer === null ? 0 : at - electionTimer.deadline + electionTimer.duration;
     const { deadline } = step.state;
     // A former leader restarts the timer, whatever the message.
     const recordsDeadline = deadline !== undefined && last.state.role !== 'leader';
     const resets = recordsDeadline ? deadline !== last.state.deadline : undefined;
-    const replayed = replayRecordedStep(server.node, step, waited, resets);
+    // The node remembers when it heard from a leader, and that must be in the run's time.
+    const replayed = replayRecordedStep(server.node, { ...step, at }, waited, resets);
     const isPossibleHeartbeat = this.isEtcd && mayBeEtcdHeartbeat(step.request);
     for (const fact of replayed.facts)
       facts.push(isPossibleHeartbeat ? markLogCheckSkipped(fact) : fact);

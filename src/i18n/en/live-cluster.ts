@@ -47,7 +47,8 @@ export const enLiveCluster = {
     write: 'Write with etcdctl',
     copy: 'Copy',
     copied: 'Copied. Paste it into a terminal, and watch the entry appear in all logs.',
-    writeNote: 'Anything written with etcdctl appears here too. etcd also writes entries of its own, such as “S1 joins” and “S1 is ready”.',
+    writeNote:
+      'Anything written with etcdctl appears here too. etcd also writes entries of its own, such as “S1 joins” and “S1 is ready”.',
     add: 'Add a member',
     addNote:
       'The new member is started for you. “member promote” and “member remove” work too. In etcd, a change takes effect once its entry is applied. In the paper, it takes effect as soon as the entry is stored.',

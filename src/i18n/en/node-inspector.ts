@@ -49,7 +49,8 @@ export const enNodeInspector = {
     never: 'It has not heard from a majority yet.',
     lease: (ms: number) =>
       ms > 0 ? `Its lease lasts another ${formatMs(ms)} ms.` : 'It has no lease now.',
-    leaseGivenUp: 'It has no lease for the rest of this term, because it sent a TimeoutNow that may still start an election.',
+    leaseGivenUp:
+      'It has no lease for the rest of this term, because it sent a TimeoutNow that may still start an election.',
   },
   transfer: {
     title: 'Leadership transfer',

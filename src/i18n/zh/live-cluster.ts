@@ -46,7 +46,8 @@ export const zhLiveCluster: LiveClusterWords = {
     write: '用 etcdctl 写入',
     copy: '复制',
     copied: '已复制。粘贴到终端里运行，新条目就会出现在所有日志中。',
-    writeNote: '用 etcdctl 写入的内容也会显示在这里。etcd 自己也会写入条目，例如“S1 joins”和“S1 is ready”。',
+    writeNote:
+      '用 etcdctl 写入的内容也会显示在这里。etcd 自己也会写入条目，例如“S1 joins”和“S1 is ready”。',
     add: '添加成员',
     addNote:
       '新成员会自动启动。也可以使用“member promote”和“member remove”。在 etcd 中，成员变更在条目应用之后才生效；在论文中，条目一写入日志，变更就生效。',

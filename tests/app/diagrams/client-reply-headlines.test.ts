@@ -45,7 +45,9 @@ it('The headline names the snapshot when installing it ends the waiting requests
 });
 
 it('The headline does not repeat itself when two clients get the same reply', () => {
-  const { title, why } = headlineForMoment(replyAfterHealing(), en);
+  const moment = replyAfterHealing();
+  const replies = moment.world.event.facts.filter(({ kind }) => kind === 'client-answered');
+  const { title, why } = headlineForMoment(moment, en, replies);
   expect(title).toMatch(factPattern('answers-overwritten'));
   expect(why).not.toContain(title);
 });

@@ -31,7 +31,11 @@ export function describeCapabilityStatus(
     heard:
       contact &&
       (majority ? words.contact.heard(majority.ids, Math.ceil(majority.ago)) : words.contact.never),
-    lease: lease && (hasGivenUpLease(node, rulesOf(world, node.id)) ? words.contact.leaseGivenUp : words.contact.lease(Math.ceil(lease.left))),
+    lease:
+      lease &&
+      (hasGivenUpLease(node, rulesOf(world, node.id))
+        ? words.contact.leaseGivenUp
+        : words.contact.lease(Math.ceil(lease.left))),
     noOp:
       leadership && world.capabilities.includes('no-op')
         ? words.noOp[commitIndex > 0 && termAtCommitIndex(node) === currentTerm ? 'done' : 'open'](

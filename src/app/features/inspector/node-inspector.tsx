@@ -10,7 +10,14 @@ import {
   type RaftServer,
 } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
-import { useApp, useWords, useAppState, useIsLive, useShowsRealServers, useCatalogWords } from '../../ui/app-context.js';
+import {
+  useApp,
+  useWords,
+  useAppState,
+  useIsLive,
+  useShowsRealServers,
+  useCatalogWords,
+} from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
 import { PlayheadText } from '../../ui/playhead-text.js';

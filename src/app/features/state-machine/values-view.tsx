@@ -6,7 +6,8 @@ import { findLeader, findServer } from '../../../core/simulation/world.js';
 import {
   useAppState,
   useCatalogWords,
-  useShowsRealServers, useUnrecordedFields,
+  useShowsRealServers,
+  useUnrecordedFields,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
 import { useNodeView } from '../../ui/use-node-view.js';
