@@ -8,8 +8,9 @@ import {
   CLIENT_SENDER_ID,
   type ExchangeFailure,
 } from '../simulation/exchange.js';
-import { rulesOf, type World } from '../simulation/world.js';
+import { rulesOf } from '../simulation/world.js';
 import type { Moment, TimedFact } from './moment.js';
+import { isStaleRead } from './stale-reads.js';
 import { TIMELINE_MARK_KINDS } from './fact-traits.js';
 
 /** A client of the cluster, with its request and the result so far. */
@@ -22,6 +23,8 @@ export interface TrackedClientRequest {
   readonly askedAt: number;
   /** Number of attempts at this request. */
   readonly tries: number;
+  /** The name that it gave, if any. */
+  readonly name?: string;
   /** Its own name and number, in a cluster with sessions. */
   readonly session?: ClientIdAndSequence;
   /** Set for a read that needs no log entry. */
@@ -36,6 +39,8 @@ export interface TrackedClientResult {
   readonly answer: 'done' | ErrorReply | { readonly failure: ExchangeFailure };
   /** The state machine's result, after a success. */
   readonly result?: string | null;
+  /** Set for a read that missed a confirmed write. */
+  readonly isStale?: true;
 }
 
 type ErrorReply = Exclude<ClientReply, { index: number }>;
@@ -50,9 +55,10 @@ const RETRY_WINDOW_MS = 1500;
  * Derived from open calls and recent events, so that a moment always shows the same clients.
  */
 export function visibleClientRequests(
-  { world, feed, answers, timeline }: Moment,
+  moment: Moment,
   visibleMs: number = VISIBLE_AFTER_REPLY_MS,
 ): readonly TrackedClientRequest[] {
+  const { world, feed, answers, timeline } = moment;
   const calls = world.exchanges.filter(({ from }) => from === CLIENT_SENDER_ID);
   const open = new Set(calls.map(({ id }) => id));
   const since = calls.reduce(
@@ -65,7 +71,7 @@ export function visibleClientRequests(
     (timeline.marks[TIMELINE_MARK_KINDS.indexOf('request')]?.length ?? recentRequests) -
     recentRequests;
   const all = [...facts, ...factsSince(answers, since)].toSorted((a, b) => a.event - b.event);
-  return buildClientCalls(all, earlierRequests, world)
+  return buildClientCalls(all, earlierRequests, moment)
     .map((client) => ({ ...client, end: open.has(client.call) ? null : resultOf(client) }))
     .filter(({ end }) => end === null || world.time - end.at < visibleMs);
 }
@@ -84,18 +90,21 @@ function factsSince(feed: Moment['feed'], since: number): readonly TimedFact[] {
 function buildClientCalls(
   facts: readonly TimedFact[],
   earlierRequests: number,
-  world: World,
+  moment: Moment,
 ): readonly TrackedClientRequest[] {
-  const rules = rulesOf(world);
+  const rules = rulesOf(moment.world);
   const clients = new Map<number, TrackedClientRequest>();
   /** The latest attempt with each name and number. */
   const bySession = new Map<string, TrackedClientRequest>();
   /** The client that failed last with each command. */
   const lastFailedByCommand = new Map<string, TrackedClientRequest>();
+  /** The latest call of each client that has a name. */
+  const callByName = new Map<string, number>();
+  const eventByCall = new Map<number, number>();
   let number = earlierRequests;
-  for (const { at, fact } of facts) {
+  for (const { at, event, fact } of facts) {
     if (fact.kind === 'client-asked') {
-      const { call, node, command, read } = fact;
+      const { call, node, command, read, client: name } = fact;
       const session = rules.hasSessions() ? sessionIn(fact) : null;
       const key = session && `${session.sequence} ${session.client}`;
       const lastFailed = lastFailedByCommand.get(command);
@@ -103,6 +112,13 @@ function buildClientCalls(
       const previous = key === null ? (isRetry ? lastFailed : undefined) : bySession.get(key);
       if (previous !== undefined) clients.delete(previous.call);
       lastFailedByCommand.delete(command);
+      if (name !== undefined) {
+        // A client's next request replaces its finished one, so that it is drawn once.
+        const finished = clients.get(callByName.get(name) ?? -1);
+        if (finished?.end) clients.delete(finished.call);
+        callByName.set(name, call);
+      }
+      eventByCall.set(call, event);
       const client: TrackedClientRequest = {
         number: previous?.number ?? number,
         call,
@@ -111,6 +127,7 @@ function buildClientCalls(
         askedAt: at,
         tries: 1 + (previous?.tries ?? 0),
         end: null,
+        ...(name !== undefined && { name }),
         ...(session && { session }),
         ...(chooseReadMode(command, read, rules) !== 'log' && { skipsLog: true }),
       };
@@ -121,8 +138,13 @@ function buildClientCalls(
       const { call, answer } = fact;
       const client = clients.get(call);
       if (client?.end !== null) continue;
+      const read = { command: client.command, askedInEvent: eventByCall.get(call) ?? 0 };
+      const isStale =
+        client.skipsLog && 'index' in answer && isStaleRead(moment, { ...read, ...answer });
       const end: TrackedClientResult =
-        'index' in answer ? { at, answer: 'done', result: answer.result } : { at, answer: answer };
+        'index' in answer
+          ? { at, answer: 'done', result: answer.result, ...(isStale && { isStale }) }
+          : { at, answer };
       clients.set(call, { ...client, end });
       if (end.answer !== 'done') lastFailedByCommand.set(client.command, { ...client, end });
     }

@@ -22,6 +22,7 @@ export const enClientStatus = {
 
   value: (key: string, value: string | null) =>
     value === null ? `no ${key}` : `${key} is ${value}`,
+  stale: (value: string) => `${value} (stale)`,
   doneWith: (value: string) => `answered, ${value}`,
   numbered: (command: string, sequence: number) => `number ${sequence}, ${command}`,
   attempt: (tries: number) => `try ${tries}`,

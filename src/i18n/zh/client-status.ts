@@ -19,6 +19,7 @@ export const zhClientStatus: ClientStatusWords = {
   inWords: (name, id, command, state) => `客户端 ${name} 向 ${id} 发送 ${command}：${state}`,
 
   value: (key, value) => (value === null ? `没有 ${key}` : `${key} 是 ${value}`),
+  stale: (value) => `${value}（旧值）`,
   doneWith: (value) => `已得到应答，${value}`,
   numbered: (command, sequence) => `${command}（序列号 ${sequence}）`,
   attempt: (tries) => `第 ${tries} 次`,

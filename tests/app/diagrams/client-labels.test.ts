@@ -47,6 +47,13 @@ describe('A client’s label', () => {
     expect(displayAfter({ failure: 'timed-out' })).toEqual(['gone', words['timed-out']]);
   });
 
+  it('does not show a stale read as a success', () => {
+    const end = { at: 150, answer: 'done', result: '1', isStale: true } as const;
+    const client = { ...waitingClient, command: 'GET x', end };
+    expect(clientDisplayStatus(client)).toBe('stale');
+    expect(describeClientStatus(client, 160, words)).toBe(words.stale(words.value('x', '1')));
+  });
+
   it('is a letter in order of arrival, and starts again after Z', () => {
     expect([0, 1, 26].map((number) => clientLetter({ ...waitingClient, number }))).toEqual([
       'A',

@@ -107,6 +107,40 @@ describe('A client', () => {
     ]);
   });
 
+  it('is shown once when it has a name and sends one request after another', () => {
+    const send = (moment: Moment, sequence: number) =>
+      applyUserCommand(untilAllReplied(moment), {
+        do: 'request',
+        to: CURRENT_LEADER_ALIAS,
+        command: `SET x = ${sequence}`,
+        client: 'A',
+        sequence,
+      });
+    expect(visibleClientRequests(send(send(playFor(firstLeaderMoment(), 50), 1), 2))).toMatchObject([
+      { name: 'A', command: 'SET x = 2' },
+    ]);
+  });
+
+  it.each([
+    ['SET x = 6', true],
+    ['ADD x 1', true],
+    ['DEL x', true],
+    ['SET x = 5', undefined],
+    ['SET y = 6', undefined],
+  ])('that reads x = 5 from a server that missed %s has isStale %s', (write, isStale) => {
+    const first = playFor(untilAllReplied(sendRequest(playFor(firstLeaderMoment(), 50))), 150);
+    const to = otherThan(first, leaderIn(first));
+    const cut = applyUserCommand(first, { do: 'partition', groups: [[to]] });
+    const readAt = (moment: Moment) =>
+      visibleClientRequests(
+        applyUserCommand(moment, { do: 'request', to, command: 'GET x', read: 'local' }),
+      ).at(-1)?.end;
+    const writing = sendRequest(cut, write);
+    expect(readAt(writing)?.isStale).toBeUndefined();
+    const end = readAt(untilAllReplied(writing));
+    expect([end?.result, end?.isStale]).toEqual(['5', isStale]);
+  });
+
   it('is also shown for a scripted request', () => {
     const to = { do: 'request', to: 'S1', command: 'SET x = 1' } as const;
     const moment = playUntil(

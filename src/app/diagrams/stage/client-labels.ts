@@ -3,8 +3,8 @@ import type { ClientStatusWords } from '../../../i18n/en/client-status.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
 
 /** A client's own name if it is short enough for its figure, or else a letter in order of arrival. */
-export function clientLetter({ number, session }: TrackedClientRequest): string {
-  if (session !== undefined && session.client.length <= 2) return session.client;
+export function clientLetter({ number, name }: TrackedClientRequest): string {
+  if (name !== undefined && name.length <= 2) return name;
   return String.fromCharCode('A'.charCodeAt(0) + (number % 26));
 }
 
@@ -27,6 +27,7 @@ export function describeClientStatus(
   const { end, askedAt, tries } = client;
   if (end === null) return words.waits(Math.max(0, Math.floor(time - askedAt)), tries);
   const value = clientResultValue(client);
+  if (end.isStale && value !== null) return words.stale(words.value(...value));
   if (end.answer === 'done') return value === null ? words.done : words.value(...value);
   if ('failure' in end.answer) return words[end.answer.failure];
   const { error, leader } = end.answer;
@@ -40,10 +41,10 @@ export function shortClientLabel(client: TrackedClientRequest): string | null {
   return client.session === undefined ? null : `#${client.session.sequence}`;
 }
 
-export type ClientDisplayStatus = 'waits' | 'done' | 'refused' | 'gone';
+export type ClientDisplayStatus = 'waits' | 'done' | 'stale' | 'refused' | 'gone';
 
 export function clientDisplayStatus({ end }: TrackedClientRequest): ClientDisplayStatus {
   if (end === null) return 'waits';
-  if (end.answer === 'done') return 'done';
+  if (end.answer === 'done') return end.isStale ? 'stale' : 'done';
   return 'failure' in end.answer ? 'gone' : 'refused';
 }

@@ -146,7 +146,7 @@ export function ClientQueue({ clients, spot, geometry }: Props) {
       {sign > 0 && (
         <path
           className="sign"
-          d={status === 'done' ? TICK_PATH : CROSS_PATH}
+          d={status === 'done' ? TICK_PATH : status === 'stale' ? WARNING_PATH : CROSS_PATH}
           transform={`translate(${left + (bubble - 0.85) * em},${middle}) scale(${em / 18})`}
         />
       )}
@@ -232,6 +232,7 @@ function ClientStatusText({
 
 const EYE_PATH = 'M-9,5Q0,-6 9,5Q0,16 -9,5ZM-3,5a3,3 0 1 0 6,0a3,3 0 1 0 -6,0Z';
 const TICK_PATH = 'M-6,0.5L-2,5L6.5,-5';
+const WARNING_PATH = 'M0,-7V2M0,4.4V7';
 const CROSS_PATH = 'M-5,-5L5,5M5,-5L-5,5';
 
 function ClientFigure({
