@@ -169,7 +169,9 @@ for (const [name, address, width, height] of [
     await expect(shown(roles.follower)).toHaveCount(4);
     await expect(shown(roles.leader)).toHaveCount(1);
     await expect(shown(new RegExp(`^${stage.electionIn} ?\\d+ ms$`))).toHaveCount(4);
-    await expect(shown(new RegExp(`^${stage.heartbeatIn} ?\\d+ ms$`))).toHaveCount(1);
+    // The lease takes the place of the time until the next heartbeat.
+    await expect(page.locator('.stage .lease')).toHaveText(/\d+ ms$/);
+    await expect(shown(stage.heartbeatIn)).toHaveCount(0);
     expect(await place()).toBe(before);
   });
 }

@@ -2,7 +2,7 @@ import { range, select } from 'd3';
 import type { Words } from '../../../i18n/en/words.js';
 import type { Timer } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
-import type { World } from '../../../core/simulation/world.js';
+import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Playhead } from '../../store/playhead.js';
 import { insertTextNode, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
 import { findNodePlacement, type StageGeometry, type NodePlacement } from './geometry.js';
@@ -28,6 +28,8 @@ import {
 /** A countdown is drawn again if one of these changes. */
 interface CountdownForm {
   readonly isHeartbeat: boolean;
+  /** False if the leader's label shows its lease instead. */
+  readonly hasText: boolean;
   /** The ms by which a timer that is estimated from outside can expire early. */
   readonly unsure: number;
   /** The ms that a full circle stands for. */
@@ -42,8 +44,9 @@ interface Countdown extends CountdownForm {
   lastWrittenTimer: Timer | null;
 }
 
-const formOf = ({ node }: RaftServer, timer: Timer, longestTimeout: number): CountdownForm => ({
+const formOf = ({ node }: RaftServer, timer: Timer, longestTimeout: number, hasLeases = false): CountdownForm => ({
   isHeartbeat: node.leadership !== null,
+  hasText: !(hasLeases && node.leadership?.beyond),
   unsure: timer.unsure ?? 0,
   longestTimeout,
 });
@@ -80,10 +83,11 @@ export function createCountdownLayer(
       const spot = findNodePlacement(geometry, server.id);
       const timer = shownTimerOf(server);
       if (spot === undefined || timer === null) continue;
-      const form = formOf(server, timer, longestTimeout);
+      const form = formOf(server, timer, longestTimeout, rulesOf(world).readsByLease());
       const old = countdowns.get(server.id);
       if (
         old?.isHeartbeat === form.isHeartbeat &&
+        old.hasText === form.hasText &&
         old.unsure === form.unsure &&
         old.longestTimeout === longestTimeout
       )
@@ -143,12 +147,12 @@ function createCountdown(
   { stage }: Words,
   form: CountdownForm,
 ): Countdown {
-  const { isHeartbeat, unsure, longestTimeout } = form;
+  const { isHeartbeat, hasText, unsure, longestTimeout } = form;
   const group = select(root)
     .append('g')
     .attr('class', 'countdown')
     .attr('transform', `translate(${spot.x},${spot.y})`);
-  const lines = layOutNodeLabel(spot, geometry);
+  const lines = hasText ? layOutNodeLabel(spot, geometry) : null;
   const name = isHeartbeat ? stage.heartbeatIn : stage.electionIn;
   const writeText = lines && appendText(group, spot, lines, name, unsure > 0 ? 's' : 'ms');
   const arcScale = createTimerArcScale(longestTimeout);

@@ -26,7 +26,7 @@ export interface NodeDecoration {
   readonly roleName?: string;
   /** Follows the role, if there is room. */
   readonly roleDetail?: ReactNode;
-  /** Stands in for a countdown that does not run. */
+  /** Stands in for the text of its countdown. */
   readonly note?: ReactNode;
   readonly ariaDetails?: string;
   /** Replaces the crown, in the same units. */

@@ -60,7 +60,7 @@ export function LeaderCrownGauge({
   );
 }
 
-/** The remaining time of a leader's lease, after its role. */
+/** The remaining time of a leader's lease. It replaces the time until the next heartbeat, so it has room in every label. */
 export function LeaseCountdownText({ id }: { readonly id: string }) {
   const words = useCatalogWords(capabilityLabelWords);
   const { raftarium } = useApp();
@@ -68,5 +68,5 @@ export function LeaseCountdownText({ id }: { readonly id: string }) {
     () => words.lease(Math.ceil(contactAt(raftarium.visiblePlayhead(), id)?.lease?.left ?? 0)),
     [id, raftarium, words],
   );
-  return <PlayheadSvgSpan text={text} />;
+  return <tspan className="lease"><PlayheadSvgSpan text={text} /></tspan>;
 }

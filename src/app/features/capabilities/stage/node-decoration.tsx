@@ -39,11 +39,10 @@ export function capabilityDecoration(
     isTimeoutNowSent || contact ? (
       <LeaderCrownGauge id={id} isSent={isTimeoutNowSent} />
     ) : undefined;
+  const note = contact?.lease && status === 'up' ? <LeaseCountdownText id={id} /> : undefined;
   if (transfer)
-    return { crown, roleDetail: `→ ${transfer.to}`, ariaDetails: words.handing(transfer.to) };
-  return contact?.lease && status === 'up'
-    ? { crown, roleDetail: <LeaseCountdownText id={id} /> }
-    : { crown };
+    return { crown, note, roleDetail: `→ ${transfer.to}`, ariaDetails: words.handing(transfer.to) };
+  return { crown, note };
 }
 
 /** The state of membership that the stage draws. */
