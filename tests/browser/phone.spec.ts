@@ -117,7 +117,7 @@ test('Lesson steps about logs, snapshots and members show their subject and a bu
     const at = { began: 1, done: false, answers: {} };
     const progress = {
       'five-logs': { ...at, step: 6 },
-      'log-grows': { ...at, step: 8 },
+      'log-grows@2': { ...at, step: 8 },
       'joint-consensus': { ...at, step: 3 },
     };
     localStorage.setItem('raftarium.lessons', JSON.stringify(progress));

@@ -16,6 +16,7 @@ export const LESSON_LOADERS = {
   ...COURSE_LOADERS,
   'came-back': () => import('./lessons/came-back.json'),
   'still-true': () => import('./lessons/still-true.json'),
+  leases: () => import('./lessons/leases.json'),
   'handing-over': () => import('./lessons/handing-over.json'),
   'log-grows': () => import('./lessons/log-grows.json'),
   'only-once': () => import('./lessons/only-once.json'),

@@ -11,7 +11,10 @@ export const lessonVersionKey = (name: string, version: string | undefined): str
   version !== undefined && isBuiltInLesson(name) ? `${name}@${version}` : name;
 
 /** Lessons that were split off, with the key of the version that contained them. */
-const SPLIT_FROM = new Map([['joint-consensus', 'fourth-server']]);
+const SPLIT_FROM = new Map([
+  ['leases', 'still-true'],
+  ['joint-consensus', 'fourth-server'],
+]);
 
 /** True if `key` belongs to a version of this built-in lesson, or to the lesson from which it was split off. */
 export const coversLesson = (key: string, name: string): boolean =>

@@ -116,9 +116,9 @@ describe('A client', () => {
         client: 'A',
         sequence,
       });
-    expect(visibleClientRequests(send(send(playFor(firstLeaderMoment(), 50), 1), 2))).toMatchObject([
-      { name: 'A', command: 'SET x = 2' },
-    ]);
+    expect(visibleClientRequests(send(send(playFor(firstLeaderMoment(), 50), 1), 2))).toMatchObject(
+      [{ name: 'A', command: 'SET x = 2' }],
+    );
   });
 
   it.each([

@@ -44,7 +44,12 @@ interface Countdown extends CountdownForm {
   lastWrittenTimer: Timer | null;
 }
 
-const formOf = ({ node }: RaftServer, timer: Timer, longestTimeout: number, hasLeases = false): CountdownForm => ({
+const formOf = (
+  { node }: RaftServer,
+  timer: Timer,
+  longestTimeout: number,
+  hasLeases = false,
+): CountdownForm => ({
   isHeartbeat: node.leadership !== null,
   hasText: !(hasLeases && node.leadership?.beyond),
   unsure: timer.unsure ?? 0,

@@ -68,5 +68,9 @@ export function LeaseCountdownText({ id }: { readonly id: string }) {
     () => words.lease(Math.ceil(contactAt(raftarium.visiblePlayhead(), id)?.lease?.left ?? 0)),
     [id, raftarium, words],
   );
-  return <tspan className="lease"><PlayheadSvgSpan text={text} /></tspan>;
+  return (
+    <tspan className="lease">
+      <PlayheadSvgSpan text={text} />
+    </tspan>
+  );
 }
