@@ -289,3 +289,18 @@ function pageOverflow(page: Page): Promise<readonly number[]> {
     document.documentElement.scrollHeight - innerHeight,
   ]);
 }
+
+test('Lessons show request numbers and the table of clients, and a quiz can be left in presenter mode', async ({ app, page }) => {
+  await page.addInitScript(() => {
+    const at = { began: 1, done: false, answers: {} };
+    const progress = { 'only-once@2': { ...at, step: 7 }, 'joint-consensus': { ...at, step: 3 } };
+    localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
+  });
+  await app.open('/lesson/only-once/');
+  await expect(app.logRow('S3').locator('.cell code')).toHaveText([/^C1#1/, /^C1#1/, /^C2#1/]);
+  await expect(page.locator('.client-table tbody td:last-child')).toHaveText(['#1 → 1', '#1 → 2']);
+  await switchLesson(page, 'joint-consensus');
+  await page.keyboard.press('p');
+  await expect(page.getByRole('button', { name: words.members.bet.check })).toBeVisible();
+  await expect(page.getByRole('button', { name: words.lesson.next })).toBeInViewport({ ratio: 1 });
+});

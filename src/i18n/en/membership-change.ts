@@ -104,7 +104,7 @@ export const enMembershipChange = {
     servers: 'Entry is on',
     leads: (id: string) => `${id} is the leader, so it already has the entry.`,
     has: 'has it',
-    check: 'Yes, commit it',
+    check: 'Check my choice',
     right: 'Yes. Each set has a majority.',
     wrong: {
       old: 'No. There is no majority in the old set.',

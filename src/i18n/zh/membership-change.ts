@@ -71,7 +71,7 @@ export const zhMembershipChange: MembershipChangeWords = {
     servers: '存有该条目的服务器',
     leads: (id) => `${id} 是领导者，已经存有该条目。`,
     has: '存有',
-    check: '够了，提交',
+    check: '检查我的选择',
     right: '对，两组都已过半数',
     wrong: {
       old: '不够，旧成员未过半数',

@@ -19,10 +19,12 @@ export interface EntryAppearance {
   readonly description: string;
 }
 
+/** With `showsNumbers`, a cell begins with its client and sequence number, which a narrow cell shows in place of the command. */
 export function entryAppearancesOf(
   server: RaftServer,
   moment: Moment,
   words: VotesAndLogMarksWords,
+  showsNumbers = false,
 ): (index: number) => EntryAppearance {
   const { node } = server;
   const isSkipped = createIsSkippedDuplicate(server, moment);
@@ -54,7 +56,7 @@ export function entryAppearancesOf(
     const description = session
       ? words.numbered(command, session.client, session.sequence)
       : command;
-    const numbered = session ? `${session.client}#${session.sequence} ${text}` : text;
+    const numbered = session && showsNumbers ? `${session.client}#${session.sequence} ${text}` : text;
     return isSkipped(index)
       ? { className: 'skipped', text: numbered, description: words.skipped(description) }
       : { className: '', text: numbered, description };

@@ -30,9 +30,11 @@ export function LogEntries(props: Props) {
   const words = useCatalogWords(votesAndLogMarksWords);
   const em = useRootFontSizePx();
   const { id } = server;
+  const { moment, subject } = raftarium.store.getState();
+  const isLesson = subject?.lesson !== undefined;
   const appearanceOf =
     log === server.node.log
-      ? entryAppearancesOf(server, raftarium.store.getState().moment, words)
+      ? entryAppearancesOf(server, moment, words, isLesson)
       : undefined;
 
   function showValues(): void {
