@@ -290,7 +290,10 @@ function pageOverflow(page: Page): Promise<readonly number[]> {
   ]);
 }
 
-test('Lessons show request numbers and the table of clients, and a quiz can be left in presenter mode', async ({ app, page }) => {
+test('Lessons show request numbers and the table of clients, and a quiz can be left in presenter mode', async ({
+  app,
+  page,
+}) => {
   await page.addInitScript(() => {
     const at = { began: 1, done: false, answers: {} };
     const progress = { 'only-once@2': { ...at, step: 7 }, 'joint-consensus': { ...at, step: 3 } };

@@ -157,8 +157,9 @@ describe('Progress saved by the first release', () => {
   });
 });
 
+const rewritten = (name: string) => ({ ...readLesson(`lessons/${name}`), version: 'new' });
+
 describe('A built-in lesson that was rewritten', () => {
-  const rewritten = (name: string) => ({ ...readLesson(`lessons/${name}`), version: 'new' });
   /** In the form of release bf63ec66. */
   const storage = JSON.stringify({
     'fourth-server': { step: 12, began: 1, done: true, answers: { 0: 1, 1: 0 }, reached: 12 },

@@ -56,7 +56,8 @@ export function entryAppearancesOf(
     const description = session
       ? words.numbered(command, session.client, session.sequence)
       : command;
-    const numbered = session && showsNumbers ? `${session.client}#${session.sequence} ${text}` : text;
+    const numbered =
+      session && showsNumbers ? `${session.client}#${session.sequence} ${text}` : text;
     return isSkipped(index)
       ? { className: 'skipped', text: numbered, description: words.skipped(description) }
       : { className: '', text: numbered, description };

@@ -33,9 +33,7 @@ export function LogEntries(props: Props) {
   const { moment, subject } = raftarium.store.getState();
   const isLesson = subject?.lesson !== undefined;
   const appearanceOf =
-    log === server.node.log
-      ? entryAppearancesOf(server, moment, words, isLesson)
-      : undefined;
+    log === server.node.log ? entryAppearancesOf(server, moment, words, isLesson) : undefined;
 
   function showValues(): void {
     raftarium.select({ kind: 'node', id });
