@@ -20,30 +20,25 @@ interface HalfOutcome {
   readonly why: string;
 }
 
-/** For each capability, the setup that both runs share, and the outcome of each. */
+/** For each capability, the setup that both runs share, the question that opens either one alone, and the outcome of each. */
 export type CapabilityComparisonWords = Readonly<
   Record<
     CapabilityName,
-    { readonly setup: string } & Pick<ScenarioDescription, 'products'> &
+    { readonly setup: string; readonly question: string } & Pick<ScenarioDescription, 'products'> &
       Record<WithOrWithout, HalfOutcome>
   >
 >;
 
-/** The halves of all comparisons as scenarios. `space` separates two sentences. */
+/** The halves of all comparisons as scenarios. Their stops tell the outcome. */
 export function comparisonScenarioDescriptions(
   words: CapabilityComparisonWords,
-  space: string,
 ): Readonly<Record<ComparisonScenarioName, ScenarioDescription>> {
   const descriptions = Object.entries(words).flatMap(
-    ([name, { setup, products, without: withoutIt, with: withIt }]) => {
-      const describe = ({ name: title, title: about, why }: HalfOutcome): ScenarioDescription => ({
-        title,
-        about,
-        watch: `${setup}${space}${why}`,
-      });
+    ([name, { setup, question, products, without: withoutIt, with: withIt }]) => {
+      const opening = { about: setup, watch: question };
       return [
-        [`without-${name}`, describe(withoutIt)],
-        [`with-${name}`, { ...describe(withIt), products }],
+        [`without-${name}`, { title: withoutIt.name, ...opening }],
+        [`with-${name}`, { title: withIt.name, ...opening, products }],
       ];
     },
   );

@@ -4,6 +4,7 @@ import type { CapabilityComparisonWords } from '../comparison-descriptions.js';
 export const enCapabilityComparisons: CapabilityComparisonWords = {
   'no-op': {
     setup: 'S1 replicates x = 1 and crashes before committing it. There are no further writes.',
+    question: 'Can the next leader commit x = 1?',
     without: {
       name: 'Without a no-op',
       title: 'Without a no-op, x = 1 stays uncommitted',
@@ -12,11 +13,12 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     with: {
       name: 'With a no-op',
       title: 'With a no-op, x = 1 is committed',
-      why: 'S3 takes over and appends an empty entry. 20 ms later, both entries are committed.',
+      why: 'Each new leader appends an empty entry. S3 commits its own in 20 ms, and x = 1 with it.',
     },
   },
   'fast-backup': {
     setup: 'S3 has ten entries from term 2 that conflict with the new leader’s log.',
+    question: 'How many tries does the leader need to find where the logs match?',
     without: {
       name: 'Without fast log repair',
       title: 'Without fast log repair, the leader goes back ten times',
@@ -30,6 +32,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
   },
   'pre-vote': {
     setup: 'S1 is cut off for a while and comes back.',
+    question: 'S3 is a healthy leader. Will it still lead once S1 is back?',
     without: {
       name: 'Without pre-vote',
       title: 'Without pre-vote, a healthy leader is deposed',
@@ -43,6 +46,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
   },
   'check-quorum': {
     setup: 'S1, the leader, can still send messages, but no longer receives any.',
+    question: 'S2 and S3 can still reach each other. Will they get a leader that works?',
     without: {
       name: 'Without CheckQuorum',
       title: 'Without CheckQuorum, the cluster is stuck',
@@ -51,11 +55,12 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     with: {
       name: 'With CheckQuorum',
       title: 'With CheckQuorum, S1 makes way',
-      why: 'S1 steps down and notifies its client. S2 is elected and commits the next write.',
+      why: 'S1 steps down. S2 is elected and commits the next write; S1’s later vote requests are ignored.',
     },
   },
   transfer: {
     setup: 'S1, the leader, is shut down for maintenance while clients keep writing.',
+    question: 'How many of the 12 writes will succeed?',
     without: {
       name: 'Without a transfer',
       title: 'Without a transfer, 5 of 12 writes get no result',
@@ -69,6 +74,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
   },
   'read-index': {
     setup: 'S1 is cut off, and a new leader sets x to 2. Then clients read x from both leaders.',
+    question: 'What will each leader answer, and what does the read cost?',
     without: {
       name: 'Without ReadIndex',
       title: 'Without ReadIndex, reads are stale or costly',
@@ -76,12 +82,13 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     },
     with: {
       name: 'With ReadIndex',
-      title: 'With ReadIndex, reads are safe and need no entry',
-      why: 'Both check whether they still lead. Only S2 hears from a majority; it returns 2.',
+      title: 'With ReadIndex, reads are safe and add no entry',
+      why: 'Only S2 hears from a majority; it returns 2. ReadIndex needs one no-op per leader, not per read.',
     },
   },
   'lease-reads': {
     setup: 'Clients read x three times. Each message between servers takes 20 ms.',
+    question: 'How long does a client wait for each answer?',
     without: {
       name: 'Without lease reads',
       title: 'Without lease reads, each read takes 40 ms',
@@ -95,6 +102,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
   },
   snapshots: {
     setup: 'S3 is down while clients make 14 writes to x. Then it comes back.',
+    question: 'How long do the logs get, and what does S3 need to catch up?',
     without: {
       name: 'Without snapshots',
       title: 'Without snapshots, the logs only grow',
@@ -108,19 +116,21 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
   },
   sessions: {
     setup: 'A client adds 1 to x. The leader crashes before it answers, so the client retries.',
+    question: 'Will x end up as 1 or as 2?',
     without: {
       name: 'Without sessions',
       title: 'Without sessions, the request runs twice',
-      why: 'The first entry survived the crash. Both entries are executed, and x is 2.',
+      why: 'The first entry survived the crash. Both entries are executed, and a GET shows that x is 2.',
     },
     with: {
       name: 'With sessions',
       title: 'With sessions, the request runs once',
-      why: 'Both entries hold the client’s request #1. The second is skipped, and x is 1.',
+      why: 'Both entries hold the client’s request #1. The second is skipped, and a GET shows that x is 1.',
     },
   },
   learners: {
     setup: 'S4 joins with an empty log, over a slow link. Then S3 crashes, and a client writes.',
+    question: 'Does the write have to wait for S4?',
     without: {
       name: 'Without learners',
       title: 'Without learners, the write waits 225 ms',
@@ -129,13 +139,14 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     with: {
       name: 'With learners',
       title: 'With learners, the write takes 20 ms',
-      why: 'S1 and S2 are still a majority. S4 becomes a voter only once it has caught up.',
+      why: 'S1 and S2 are still a majority. A later entry makes S4 a voter, once it has nearly caught up.',
     },
     products:
       'etcd does not promote a learner automatically: an operator runs etcdctl member promote.',
   },
   'joint-consensus': {
     setup: 'S1 is cut off from S2 and S3. It starts replacing them with S4 and S5, then crashes.',
+    question: 'Can the old and the new members each elect a leader?',
     without: {
       name: 'Without joint consensus',
       title: 'Without joint consensus, term 2 has two leaders',
@@ -151,6 +162,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
   },
   'single-server': {
     setup: 'S1 can’t reach S2 or S3, and is asked to add both S4 and S5. Then a client writes.',
+    question: 'Can S1 commit the write, and will the next leader have it?',
     without: {
       name: 'Without single-server changes',
       title: 'Without single-server changes, a write is lost',

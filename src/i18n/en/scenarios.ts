@@ -221,69 +221,64 @@ export const enScenarios = {
 
     'lost-heartbeats': {
       title: 'A lost heartbeat',
-      about: '8% of all messages are lost. One lost heartbeat starts an election.',
-      watch:
-        'A heartbeat comes every 100 ms, and a follower waits at least 150 ms. At 588 ms, a single heartbeat is lost, and that lets S1’s timer run out. S1 then takes over from a healthy leader.',
+      about: 'A healthy leader, on a network that loses messages.',
+      watch: 'S2 leads, and 8% of all messages are lost. How much can one lost heartbeat matter?',
     },
     'slow-network': {
       title: 'A network slower than the timeout',
-      about: 'Messages take 120 to 200 ms; election timeouts are 150 to 300 ms.',
+      about: 'Messages take almost as long as an election timeout.',
       watch:
-        'Every vote comes too late: terms rise, and nobody leads. At 2,500 ms the election timeout is raised to 900–1,800 ms. The timeout must be far longer than the message delay (§5.6).',
+        'A message takes 120 to 200 ms, and a timeout is 150 to 300 ms. Can anyone win an election?',
     },
     partition: {
       title: 'Partition and heal',
-      about: 'Three servers carry on; the other two cannot elect a leader.',
+      about: 'A partition cuts off two of five servers.',
       watch:
-        'The leader keeps a majority and commits SET y = 2. S1 and S2 keep starting elections. When the links are back, their higher term makes the leader step down, but they lack SET y = 2 and cannot win.',
+        'The leader will be on the larger side. What can each side do, and what happens when they meet again?',
     },
     'minority-leader': {
       title: 'Old leader in a minority',
-      about: 'Two leaders, and a write that is never acknowledged.',
+      about: 'A partition leaves the leader on the smaller side.',
       watch:
-        'During the partition, S3 still leads term 1 but reaches only S4. So SET x = 2 is on just two of five servers. The other three elect S2. When the links are back, SET x = 2 is overwritten, and the client gets an error.',
+        'S3 is about to lose contact with three of its four followers. What happens to a write that it accepts?',
     },
     'even-split': {
       title: 'Two against two',
-      about: 'Four servers in two halves: neither has a majority.',
-      watch:
-        'During the partition, S3 leads but cannot commit, and S1 and S2 cannot elect a leader. Once the network heals, S4 is elected. With four servers, a majority is three, so the cluster tolerates no more failures than with three servers.',
+      about: 'Four servers are split down the middle.',
+      watch: 'Each side will have exactly half of the servers. Which side carries on?',
     },
     'term-inflation': {
       title: 'Term inflation',
-      about: 'An isolated server raises its term, then rejoins the others.',
-      watch:
-        'S1 hears from nobody and keeps starting elections, while the others are fine. When it is back, its higher term makes a healthy leader step down. Pre-vote would prevent that (thesis, §9.6).',
+      about: 'One server is cut off for a while, then comes back.',
+      watch: 'S1 will hear from nobody for over a second. What happens when it returns?',
     },
     'deaf-follower': {
       title: 'A follower that cannot hear',
-      about: 'It can still send, so it disrupts the others.',
-      watch:
-        'No heartbeat reaches S1, so it starts an election, and its request makes S3 step down. The votes never reach S1, so it cannot win. Granting a vote resets a server’s timer, so no other server takes over. Once S1 can hear again, it is elected.',
+      about: 'A follower can send messages, but not receive them.',
+      watch: 'The links to S1 are about to fail in one direction. Can the other two carry on?',
     },
     'deaf-leader': {
       title: 'A leader that cannot hear',
-      about: 'Its heartbeats prevent an election, but nothing is committed.',
-      watch:
-        'S3’s messages get through, but the replies never reach it. No server starts an election, and no entry is committed until the links are back. With CheckQuorum, S3 would notice the missing replies and step down.',
+      about: 'The leader can send messages, but not receive them.',
+      watch: 'The links to S3 are about to fail in one direction. Will the others replace it?',
     },
     'partial-mesh': {
       title: 'Partial mesh',
       about: 'S4 is connected only to S2, and S5 only to S3.',
       watch:
-        'No leader can reach both S4 and S5. A server that gets no heartbeats starts an election. It cannot win, but its higher term makes the leader step down. Terms rise and leaders change, but nothing unsafe happens. At 3,000 ms all links work again.',
+        'S1, S2 and S3 can all reach each other, and they are a majority. Is that enough to keep a leader?',
     },
     'frozen-leader': {
       title: 'Frozen leader',
-      about: 'A leader freezes for a while, as in a long garbage-collection pause.',
+      about: 'The leader freezes, as in a long garbage-collection pause.',
       watch:
-        'S3 does not notice that time is passing. Meanwhile, S2 is elected and commits a write. S3 wakes up thinking it is still the leader, until its queued messages show that term 2 has begun.',
+        'S3 is about to stop for 380 ms without noticing. Is it still the leader when it resumes?',
     },
     storm: {
       title: 'Storm',
-      about: 'Random faults for three seconds, then none.',
+      about: 'Almost three seconds of random faults.',
       watch:
-        'Five servers get a request every 150 ms and suffer all kinds of faults. Leaders come and go, and requests fail, but all five safety properties hold. At the end, one leader is left.',
+        'Servers crash and freeze, links fail, and clients keep writing. What is left when it is over?',
     },
 
     'no-majority': {
@@ -328,7 +323,7 @@ export const enScenarios = {
     },
 
     ...enMembershipScenarios,
-    ...comparisonScenarioDescriptions(enCapabilityComparisons, ' '),
+    ...comparisonScenarioDescriptions(enCapabilityComparisons),
   } satisfies Readonly<Record<Exclude<ScenarioName, ChallengeName>, ScenarioDescription>>,
 
   challengeDescriptions: {

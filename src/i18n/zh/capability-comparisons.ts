@@ -3,6 +3,7 @@ import type { CapabilityComparisonWords } from '../comparison-descriptions.js';
 export const zhCapabilityComparisons: CapabilityComparisonWords = {
   'no-op': {
     setup: 'S1 复制了 x = 1，还没提交就宕机了。此后没有客户端再写入。',
+    question: '下一任领导者能提交 x = 1 吗？',
     without: {
       name: '没有空操作条目',
       title: '没有空操作条目，x = 1 一直无法提交',
@@ -11,11 +12,12 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     with: {
       name: '有了空操作条目',
       title: '有了空操作条目，x = 1 得以提交',
-      why: 'S3 接任后追加一个空操作条目。20 毫秒后，该条目和 x = 1 都已提交。',
+      why: '每个新领导者都追加一个空操作条目。S3 用 20 毫秒提交了自己的那个，x = 1 也一并提交。',
     },
   },
   'fast-backup': {
     setup: 'S3 有十个任期 2 的条目，与新领导者的日志冲突。',
+    question: '领导者要试几次，才能找到日志一致的位置？',
     without: {
       name: '没有日志快速修复',
       title: '没有日志快速修复，领导者要回退十次',
@@ -29,6 +31,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
   },
   'pre-vote': {
     setup: 'S1 被隔离了一段时间，然后恢复通信。',
+    question: '领导者 S3 一切正常。S1 回来之后，它还是领导者吗？',
     without: {
       name: '没有预投票',
       title: '没有预投票，正常的领导者被迫退位',
@@ -42,6 +45,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
   },
   'check-quorum': {
     setup: '领导者 S1 还能发送消息，却收不到其他服务器的消息。',
+    question: 'S2 和 S3 还能互相通信。它们能换一个正常的领导者吗？',
     without: {
       name: '没有 CheckQuorum',
       title: '没有 CheckQuorum，集群陷入停滞',
@@ -50,11 +54,12 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     with: {
       name: '有了 CheckQuorum',
       title: '有了 CheckQuorum，S1 主动退位',
-      why: 'S1 退位并告知客户端。S2 当选，提交了下一次写入。',
+      why: 'S1 退位。S2 当选，提交了下一次写入。S1 之后再请求投票，另外两台不予理会。',
     },
   },
   transfer: {
     setup: '客户端不断写入，领导者 S1 却要停机维护。',
+    question: '12 次写入里，有几次能成功？',
     without: {
       name: '没有领导权转移',
       title: '没有领导权转移，12 次写入有 5 次没有结果',
@@ -68,6 +73,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
   },
   'read-index': {
     setup: 'S1 被隔离，新领导者把 x 改为 2。随后客户端分别向两个领导者查询 x。',
+    question: '两个领导者各会怎样应答？读一次的代价是什么？',
     without: {
       name: '没有 ReadIndex',
       title: '没有 ReadIndex，要么读到旧值，要么得写日志',
@@ -76,11 +82,12 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     with: {
       name: '有了 ReadIndex',
       title: '有了 ReadIndex，不会读到旧值，也不用写日志',
-      why: '两个领导者都先确认自己是否仍在任。只有 S2 得到多数派的确认，返回了 2。',
+      why: '只有 S2 得到多数派的确认，返回了 2。空操作条目是每个领导者上任时追加的，与读取次数无关。',
     },
   },
   'lease-reads': {
     setup: '客户端读了三次 x。服务器之间每条消息要走 20 毫秒。',
+    question: '每次读取，客户端要等多久？',
     without: {
       name: '没有租约读',
       title: '没有租约读，每次读取要等 40 毫秒',
@@ -94,6 +101,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
   },
   snapshots: {
     setup: 'S3 宕机期间，客户端对 x 写入了 14 次。随后 S3 重启。',
+    question: '日志会有多长？S3 要收到什么才能追上？',
     without: {
       name: '没有快照',
       title: '没有快照，日志只增不减',
@@ -107,33 +115,36 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
   },
   sessions: {
     setup: '客户端给 x 加 1。领导者在应答前宕机，于是客户端重试。',
+    question: '最后 x 是 1，还是 2？',
     without: {
       name: '没有客户端会话',
       title: '没有客户端会话，请求执行了两次',
-      why: '原来的条目没有丢，重试又追加了一个。两个条目都执行了，x 是 2。',
+      why: '原来的条目没有丢，重试又追加了一个。两个条目都执行了，GET 读到 x 是 2。',
     },
     with: {
       name: '有了客户端会话',
       title: '有了客户端会话，请求只执行一次',
-      why: '两个条目的序列号都是 1，所以第二个被跳过，x 是 1。',
+      why: '两个条目的序列号都是 1，所以第二个被跳过，GET 读到 x 是 1。',
     },
   },
   learners: {
     setup: '日志为空的 S4 通过一条很慢的链路加入。随后 S3 宕机，客户端发来写请求。',
+    question: '这次写入要等 S4 吗？',
     without: {
       name: '没有学习者',
       title: '没有学习者，写入要等 225 毫秒',
-      why: 'S4 立即成为投票成员，四台服务器里要有三个确认才能提交。S4 收到条目之前，集群无法提交。',
+      why: 'S4 立即成为投票成员，四台服务器里要有三台确认才能提交。S4 收到条目之前，集群无法提交。',
     },
     with: {
       name: '有了学习者',
       title: '有了学习者，写入只用 20 毫秒',
-      why: 'S1 和 S2 仍是多数派。S4 收到日志并应答之后，才成为投票成员。',
+      why: 'S1 和 S2 仍是多数派。等 S4 基本追上，S1 再追加一个条目，把它提升为投票成员。',
     },
     products: 'etcd 不会自动把学习者提升为投票成员，要由运维人员执行 etcdctl member promote。',
   },
   'joint-consensus': {
     setup: 'S1 联系不上 S2、S3。它开始用 S4、S5 替换这两个成员，随后宕机。',
+    question: '新旧成员能各自选出一个领导者吗？',
     without: {
       name: '没有联合共识',
       title: '没有联合共识，任期 2 出现两个领导者',
@@ -148,15 +159,16 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
   },
   'single-server': {
     setup: 'S1 联系不上 S2、S3，又被要求同时添加 S4 和 S5。随后客户端发来写请求。',
+    question: 'S1 能提交这次写入吗？下一任领导者会有它吗？',
     without: {
       name: '没有单服务器变更',
       title: '没有单服务器变更，已确认的写入丢失',
-      why: '五台服务器里有三个存有 x = 1，S1 就提交了它。S3 没有这个条目，却靠两个旧成员的票当选。',
+      why: '五台服务器里有三台存有 x = 1，S1 就提交了它。S3 没有这个条目，却靠两个旧成员的票当选。',
     },
     with: {
       name: '有了单服务器变更',
       title: '有了单服务器变更，已提交的条目不会丢失',
-      why: 'S1 拒绝一次添加两台服务器。只添加 S4 时，四台服务器里只有两个存有 x = 1，无法提交。',
+      why: 'S1 拒绝一次添加两台服务器。只添加 S4 时，四台服务器里只有两台存有 x = 1，无法提交。',
     },
     products: 'hashicorp/raft 总是采用单服务器变更。',
   },

@@ -48,9 +48,6 @@ export const SCENARIOS_BY_TOPIC = {
     'partition',
     'minority-leader',
     'even-split',
-    'term-inflation',
-    'deaf-follower',
-    'deaf-leader',
     'partial-mesh',
     'frozen-leader',
     'storm',
@@ -80,6 +77,9 @@ export const UNLISTED_SCENARIOS = [
   'nine-nodes',
   'follower-lags',
   'wiped-follower',
+  'term-inflation',
+  'deaf-follower',
+  'deaf-leader',
 ] as const;
 
 /** These are the shortest known solutions, not proven minimums. */

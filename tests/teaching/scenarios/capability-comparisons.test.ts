@@ -129,6 +129,24 @@ describe('The scenarios about members', () => {
     expect([removing, adding].map((origin) => playUntil(origin, 400).results)).toEqual([1, 1]);
   });
 
+  it.each([
+    ['single-server', 1],
+    ['joint-consensus', 0],
+  ] as const)(
+    'with %s, one of two voters removes the other and commits %i writes',
+    (how, writes) => {
+      const origin = replacing(
+        'remove-first',
+        'reconfigure',
+        change(60, 'S1', 'S2'),
+        change(150, 'S1'),
+      );
+      const run = playUntil({ ...origin, capabilities: ['no-op', how] }, 400);
+      expect(run.all('configuration-refused')).toEqual([]);
+      expect(run.results).toBe(writes);
+    },
+  );
+
   it('stay safe when two-changes is played without its bug', () => {
     expect(playUntil(replacing('two-changes', 'mistake'), 400).last.safety.violations).toEqual([]);
   });
