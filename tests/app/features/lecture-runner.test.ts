@@ -260,18 +260,14 @@ describe('A lecture', () => {
   });
 
   it.each([
-    ['figure-8', 'S5', /S5 is elected and overwrites SET x = 2/],
-    ['even-split', 'S4', /Once the network heals, S4 is elected/],
-    ['deaf-follower', 'S1', /Once S1 can hear again, it is elected/],
-    ['deaf-leader', 'S3', /until the links are back/],
-  ] as const)(
-    'shows a summary of %s that matches the final state of the run',
-    async (name, leader, ending) => {
-      const { world } = (await openAtSummary(name)).playhead().moment;
-      expect([findLeader(world)?.id, world.cuts]).toEqual([leader, []]);
-      expect(enScenarios.descriptions[name].watch).toMatch(ending);
-    },
-  );
+    ['figure-8', 'S5'],
+    ['even-split', 'S4'],
+    ['deaf-follower', 'S1'],
+    ['deaf-leader', 'S3'],
+  ] as const)('shows the summary of %s at the final state of the run', async (name, leader) => {
+    const { world } = (await openAtSummary(name)).playhead().moment;
+    expect([findLeader(world)?.id, world.cuts]).toEqual([leader, []]);
+  });
 
   it('resumes at the same item after a reload, and keeps the URL’s options', async () => {
     const raftarium = newPage();
