@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { Suspense, useEffect, useLayoutEffect, useMemo, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { presenterWords } from '../../i18n/catalogs/presenter.js';
 import { isOnDetour } from '../store/detour.js';
@@ -7,21 +7,22 @@ import { headlineForMoment } from '../diagrams/headline/headline-content.js';
 import { AppProvider, useApp, useWords, useAppState, useCatalogWords } from '../ui/app-context.js';
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { RunTitle } from '../features/scenarios/index.js';
-import { useScenarioWords } from '../features/scenarios/words.js';
+import { useStopHeadline } from '../features/scenarios/stop-headline.js';
+import { StoryItemText } from '../features/story/story-row.js';
+import { localizeText } from '../../i18n/localized-text.js';
+import { nextStop } from '../store/scenario-stops.js';
 import { ActionBar } from '../features/actions/action-bar.js';
 import { ServerActionMenus } from '../features/actions/server-action-menus.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { PageModeBar } from './page-mode-bar.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
 import { PlaybackBar } from '../features/playback/playback-bar.js';
-import { currentBookmarkCaption, nextBookmarkAfter } from '../features/presenter/bookmarks.js';
 import {
   keepPresenterWindowForReload,
   mirrorStyleSheets,
 } from '../features/presenter/presenter-window-lifecycle.js';
 import { NextPlaylistItemTitle } from '../features/presenter/playlist-view.js';
 import { PresenterNotes } from '../features/presenter/presenter-notes.js';
-import { isAtScenarioBoundary } from '../features/presenter/lecture-runner.js';
 import { lessonProgressOf } from '../store/app-state.js';
 import './presenter-window.css';
 
@@ -114,7 +115,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
   );
 }
 
-/** The headline on the projector, and the one after the next step. */
+/** The headline on the projector, and the one that the clicker leads to. */
 function NowAndNext() {
   const pageWords = useWords();
   const { presenterWindow, end } = useCatalogWords(presenterWords);
@@ -127,16 +128,16 @@ function NowAndNext() {
   const isInLecture = useAppState((state) => state.lecture !== null) && !isInDetour;
   const slide = useAppState((state) => state.lecture?.slideAt(state));
   const isOver = slide === 'end';
-  const scenarioWords = useScenarioWords();
-  const caption = useAppState((state) => currentBookmarkCaption(state, scenarioWords));
+  const stopTitle = useStopHeadline()?.title;
+  const coming = useAppState(nextStop);
+  const hasEnded = useAppState((state) => state.lastStop?.place === 'end');
+  const language = useAppState((state) => state.preferences.language);
   const tool = useAppState((state) => state.tool?.name);
-  function nextHeadline(): string {
-    const moment = raftarium.peekNextStep();
-    const nextCaption = currentBookmarkCaption(
-      { ...raftarium.store.getState(), moment },
-      scenarioWords,
-    );
-    return nextCaption ?? headlineForMoment(moment, pageWords).title;
+  function nextText(): ReactNode {
+    if (coming?.title !== undefined) return localizeText(coming.title, language);
+    if (coming !== null) return <StoryItemText item={coming} />;
+    if (isInLecture && hasEnded) return <NextPlaylistItemTitle />;
+    return headlineForMoment(raftarium.peekNextStep(), pageWords).title;
   }
   return (
     <header className="now-and-next">
@@ -144,42 +145,23 @@ function NowAndNext() {
       {!isLesson && (
         <>
           <p className="note">{presenterWindow.now}</p>
-          <h1>{isOver ? end : slide === 'point' ? presenterWindow.point : (caption ?? title)}</h1>
+          <h1>{isOver ? end : slide === 'point' ? presenterWindow.point : (stopTitle ?? title)}</h1>
         </>
       )}
       {!isLesson && !playing && !isOver && (
         <p>
           <span className="note">{presenterWindow.next}</span>{' '}
-          {slide === 'point' ? (
-            <Suspense>
-              <NextPlaylistItemTitle />
-            </Suspense>
-          ) : isInLecture && isAtScenarioBoundary(raftarium, 1) ? (
-            presenterWindow.point
-          ) : (
-            nextHeadline()
-          )}
+          <Suspense>{nextText()}</Suspense>
         </p>
       )}
       {tool === 'partition' && <p className="desk-tool">{presenterWindow[tool]}</p>}
-      {!playing && !isInDetour && <NextBookmarkButton />}
+      {coming !== null && (
+        <p className="desk-stop">
+          <button type="button" onClick={() => raftarium.goToStop(coming)}>
+            {presenterWindow.skip}
+          </button>
+        </p>
+      )}
     </header>
-  );
-}
-
-/** Skips to the scenario's next bookmark, which can be dozens of steps away. */
-function NextBookmarkButton() {
-  const { presenterWindow } = useCatalogWords(presenterWords);
-  const { raftarium } = useApp();
-  const bookmark = useAppState((state) => nextBookmarkAfter(state, raftarium.playhead().time));
-  const time = useAppState(({ subject }) => subject?.marks?.[bookmark ?? '']);
-  if (bookmark === null || time === undefined) return null;
-  return (
-    <p className="desk-bookmark">
-      <button type="button" onClick={() => raftarium.seekBy(time - raftarium.playhead().time)}>
-        {presenterWindow.skip(bookmark)}
-      </button>{' '}
-      <span className="note">{presenterWindow.playOn}</span>
-    </p>
   );
 }

@@ -1,5 +1,6 @@
 import { findServer } from '../../core/simulation/world.js';
 import { isRunPausedBySheet } from '../store/page-modes.js';
+import { currentStop } from '../store/scenario-stops.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLinkCut } from '../features/actions/toggle-link.js';
 import { playbackActionForKey, type PlaybackTarget } from '../features/playback/playback-keys.js';
@@ -8,6 +9,7 @@ import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
 import { handleEscapeKey } from './escape-key.js';
 import { isAwaitingQuizAnswer } from '../ui/is-awaiting-quiz-answer.js';
 import { loadPresenter } from '../features/presenter/lazy.js';
+import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadCauses } from '../features/causes/lazy.js';
 import { loadFaults } from '../features/faults/lazy.js';
 import { loadPredict } from '../features/predict/lazy.js';
@@ -123,6 +125,14 @@ const playerOf = (raftarium: Raftarium): PlaybackTarget => ({
       ? raftarium.pause()
       : raftarium.togglePlayback(),
   step: (direction) => raftarium.stepOver(direction),
+  stepByStop(direction) {
+    const state = raftarium.store.getState();
+    const isInClass = state.presenting && state.lecture !== null;
+    // Outside a class, the end of a scenario leads where its black button does.
+    if (direction === 1 && currentStop(state)?.place === 'end' && !isInClass)
+      void loadScenarios().then(({ openSequel }) => openSequel(raftarium));
+    else raftarium.stepByStop(direction);
+  },
   toStart: () => raftarium.seekStart(),
   toEnd: () => raftarium.seekEnd(),
 });

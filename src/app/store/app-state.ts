@@ -13,6 +13,7 @@ import type { CausalChain } from '../../teaching/explain/causal-chain.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
+import type { StoryStop } from '../../teaching/story/story-items.js';
 import type { ClientReply } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
@@ -136,7 +137,7 @@ export interface Lecture {
   /** Opens the item at a position, if there is one. */
   readonly openItem: (at: number) => void;
   /**
-   * The slide that replaces the headline: a scenario's title at its start, its takeaway at its end, or the end of the
+   * The slide that replaces the headline: a scenario's title at its start, its description at an end without text, or the end of the
    * lecture.
    */
   readonly slideAt: (state: AppState) => 'title' | 'point' | 'end' | null;
@@ -199,6 +200,10 @@ export interface AppState {
   readonly showsClickHint: boolean;
   /** The opening moment of a scenario, at which its description is the headline. */
   readonly describedMoment: Moment | null;
+  /** The scenario's last stop that the playhead has reached. The moment cannot tell, since a stop can lie between events. */
+  readonly lastStop: StoryStop | null;
+  /** True while the playhead stands exactly at `lastStop`. */
+  readonly isAtStop: boolean;
   /** The capability whose comparison covers the run; null if there is none. */
   readonly comparison: CapabilityName | null;
   /** The changed rules whose effect the run shows; null if the run is not a counterexample. */

@@ -17,6 +17,8 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     showsGreeting: false,
     showsClickHint: true,
     describedMoment: null,
+    lastStop: null,
+    isAtStop: false,
     comparison: null,
     counterexample: null,
     breakItDraft: null,

@@ -99,7 +99,7 @@ export function createOpenRunActions(cursor: PlayheadController) {
       const left = freePlay;
       set({ tab: 'story', baseTab: 'story', isPanelExpanded: false });
       if (left === null) {
-        set({ subject: null, counterexample: null });
+        set({ subject: null, counterexample: null, lastStop: null, isAtStop: false });
         return;
       }
       this.restorePosition(left.position);
@@ -114,7 +114,7 @@ export function createOpenRunActions(cursor: PlayheadController) {
       suspendedPosition = position;
       const { tip } = liveSource.run.branch(0);
       cursor.open(liveSource.run, 0, { moment: tip, time: tip.world.time }, get().subject);
-      set({ liveSource, sheet: null });
+      set({ liveSource, sheet: null, lastStop: null, isAtStop: false });
       this.followLive();
     },
 

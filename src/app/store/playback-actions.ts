@@ -1,7 +1,9 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { PlayheadController } from './playhead-controller.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
-import { activeBookmarks, type ViewActions } from './view-actions.js';
+import type { ViewActions } from './view-actions.js';
+import { nextStop } from './scenario-stops.js';
+import { stopReadingTimeMs } from './stop-reading-time.js';
 import { isRunPausedBySheet } from './page-modes.js';
 import { advancePlayhead } from './playhead.js';
 import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraw-throttle.js';
@@ -12,19 +14,29 @@ import type { QuestionPauseTiming } from './app-state.js';
 export function createPlaybackActions(
   cursor: PlayheadController,
   viewActions: ViewActions,
-  pausesAtBookmarks: boolean,
+  lingersAtStops: boolean,
 ) {
   const { getState: get, setState: set } = cursor.store;
   const redraws = createRedrawThrottle();
 
-  /** The time of the next bookmark at which to pause, in ms; Infinity if there is none. */
-  function nextBookmarkTime(): number {
-    const { subject, liveSource, tool } = get();
-    const ignoresBookmarks = liveSource !== null || tool !== null || subject?.name == null;
-    if (!pausesAtBookmarks || ignoresBookmarks) return Infinity;
-    const { time: now } = cursor.playhead;
-    const upcoming = activeBookmarks(subject, cursor.branch).filter(([, time]) => time > now);
-    return Math.min(...upcoming.map(([, time]) => time));
+  /** True after Next stop, until the next Play. */
+  let pausesAtNextStop = false;
+  /** The real time in ms for which the playing run still stands at its stop. */
+  let lingerMs = 0;
+
+  const isLingering = () => lingerMs > 0 && get().isAtStop;
+
+  /** The scenario's stop at which the playing run will pause or linger. */
+  const comingStop = () => (pausesAtNextStop || lingersAtStops ? nextStop(get()) : null);
+
+  /** Plays the run. This ends manual control. */
+  function play(): void {
+    if (delegateToTool(cursor, (tool) => tool.onAdvance?.('play'))) return;
+    if (get().tool?.name === 'by-hand') setActiveTool(cursor, null);
+    viewActions.restoreTabIfPresenting();
+    pausesAtNextStop = false;
+    lingerMs = 0;
+    set({ playing: true, pausedWhileHidden: false });
   }
 
   const stopAt = (moment: Moment): QuestionPauseTiming => get().tool?.stopAt?.(moment) ?? null;
@@ -32,15 +44,20 @@ export function createPlaybackActions(
   return {
     /**
      * Advances a playing run. `now` is the time of the frame in ms. The run pauses at an event that violates a
-     * safety property.
+     * safety property, unless a scenario's text is about to explain it.
      */
     tick(realMs: number, now: number): void {
       const { playing: isPlaying, speed, preferences, followsLive, liveSource } = get();
       // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
       if (!isPlaying || isRunPausedBySheet(get()) || get().comparison !== null) return;
       const { moments, visiblePlayhead } = cursor;
-      const bookmarkTime = nextBookmarkTime();
-      const end = Math.min(cursor.maxTime, bookmarkTime);
+      if (isLingering()) {
+        lingerMs -= realMs;
+        return;
+      }
+      const scenarioStop = comingStop();
+      const stopTime = scenarioStop?.at ?? Infinity;
+      const end = Math.min(cursor.maxTime, stopTime);
       const elapsedMs = followsLive ? Math.max(0, end - cursor.playhead.time) / speed : realMs;
       const pace = { speed, quietSpeed: preferences.skipQuiet ? quietPeriodSpeed(speed) : speed };
       let before = cursor.playhead.moment;
@@ -49,16 +66,24 @@ export function createPlaybackActions(
       const isOutOfTime = startTimeSlice();
       cursor.playhead = advancePlayhead(cursor.playhead, elapsedMs, pace, moments, {
         before: (moment) =>
-          moments.nextAt(moment) > bookmarkTime || (stop = stopAt(moment)) === 'before',
+          moments.nextAt(moment) > stopTime || (stop = stopAt(moment)) === 'before',
         after(moment) {
-          isSafe = cursor.recordMoment(moment, before);
+          isSafe = cursor.recordMoment(moment, before) || scenarioStop?.title !== undefined;
           before = moment;
           // If there are too many events for the page to keep up, time passes more slowly.
           return !isSafe || stop === 'after' || isOutOfTime();
         },
       });
       const { moment, time } = cursor.playhead;
-      if (time > end || time === bookmarkTime) {
+      if (scenarioStop !== null && isSafe && time >= stopTime && moments.nextAt(moment) > stopTime) {
+        cursor.playhead = { moment, time: stopTime };
+        lingerMs = stopReadingTimeMs(scenarioStop, preferences.language);
+        if (pausesAtNextStop || scenarioStop.place === 'end') cursor.pause();
+        else cursor.publish();
+        return;
+      }
+      cursor.publishStop();
+      if (time > end) {
         cursor.playhead = { moment, time: end };
         if (liveSource === null) stop = 'after';
         else if (speed >= 1 && !followsLive) set({ followsLive: true });
@@ -71,19 +96,20 @@ export function createPlaybackActions(
       else cursor.holdPlayhead(visiblePlayhead);
     },
 
-    /** Plays the run. This ends manual control. */
-    play(): void {
-      if (delegateToTool(cursor, (tool) => tool.onAdvance?.('play'))) return;
-      if (get().tool?.name === 'by-hand') setActiveTool(cursor, null);
-      viewActions.restoreTabIfPresenting();
-      set({ playing: true, pausedWhileHidden: false });
+    play,
+    comingStop,
+    isLingering,
+
+    playToNextStop(): void {
+      play();
+      pausesAtNextStop = true;
     },
 
     pause: () => cursor.pause(),
 
     togglePlayback(): void {
       if (get().playing) cursor.pause();
-      else this.play();
+      else play();
     },
 
     pauseWhileHidden(): void {

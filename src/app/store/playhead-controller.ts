@@ -4,6 +4,7 @@ import type { Moment } from '../../core/history/moment.js';
 import type { Run } from '../../core/history/run.js';
 import { updateSelectionAfterEvent, messageSelectionAt } from './update-selection.js';
 import type { MomentSource, Playhead } from './playhead.js';
+import { stopPositionAt } from './scenario-stops.js';
 import type { AppState } from './app-state.js';
 
 /**
@@ -75,7 +76,10 @@ export class PlayheadController {
   publish(): void {
     this.#heldPlayhead = null;
     const { selection, clientRequest, causalChain, moment, branch } = this.store.getState();
-    if (moment === this.playhead.moment && branch.id === this.branch.id) return;
+    if (moment === this.playhead.moment && branch.id === this.branch.id) {
+      this.publishStop();
+      return;
+    }
     this.branch = this.latestBranch;
     const updated = this.#unpublishedMoments.reduce(updateSelectionAfterEvent, {
       selection,
@@ -83,7 +87,20 @@ export class PlayheadController {
       causalChain,
     });
     this.#unpublishedMoments = [];
-    this.store.setState({ ...updated, moment: this.playhead.moment, branch: this.branch });
+    this.store.setState({ ...updated, ...this.#stopPosition(), moment: this.playhead.moment, branch: this.branch });
+  }
+
+  /** Tells the panels that the playhead has reached or left a stop, which can happen without an event. */
+  publishStop(): void {
+    const { lastStop, isAtStop } = this.store.getState();
+    const position = this.#stopPosition();
+    if (position.lastStop !== lastStop || position.isAtStop !== isAtStop) this.store.setState(position);
+  }
+
+  #stopPosition(subject = this.store.getState().subject) {
+    const { branch, playhead } = this;
+    const { liveSource } = this.store.getState();
+    return stopPositionAt({ subject, branch, liveSource }, playhead, () => this.moments.nextAt(playhead.moment));
   }
 
   publishBranches(): void {
@@ -134,6 +151,7 @@ export class PlayheadController {
     this.store.setState({
       moment: playhead.moment,
       subject,
+      ...this.#stopPosition(subject),
       describedMoment: null,
       comparison: null,
       showsGreeting: false,

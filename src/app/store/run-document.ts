@@ -8,7 +8,7 @@ import {
 import { Run } from '../../core/history/run.js';
 import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
+import type { RunSubject, ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { visibleSenderNote } from './view-actions.js';
 import { loadWithProgress } from './load-with-progress.js';
 import type { Playhead } from './playhead.js';
@@ -61,12 +61,18 @@ interface ReplayedRun {
   readonly difference: ReplayEventCountMismatch | null;
 }
 
+/** Gives the subject of a document, whose run has been replayed. */
+type SubjectReader = (document: ScenarioDocument, run: Run) => RunSubject | null;
+
+const plainSubject: SubjectReader = ({ subject }) => subject ?? null;
+
 /** Opens a short run, paused. If it has problems, the current run stays. */
 export function openRunDocument(
   raftarium: Raftarium,
   document: ScenarioDocument,
+  subjectOf = plainSubject,
 ): readonly ValidationProblem[] {
-  return showReplayedRun(raftarium, document, runGeneratorToEnd(replayDocument(document)));
+  return showReplayedRun(raftarium, document, runGeneratorToEnd(replayDocument(document)), subjectOf);
 }
 
 /**
@@ -78,24 +84,29 @@ export async function openRunDocumentWithProgress(
   document: ScenarioDocument,
   maxEvents: number = RUN_FILE_LIMITS.events,
 ): Promise<readonly ValidationProblem[] | null> {
+  // The outline needs the library, which a plain run should not wait for.
+  const subjectOf = document.subject === undefined ? plainSubject : (await import('../../teaching/story/scenario-outline.js')).subjectWithOutline;
   const replayed = await loadWithProgress(raftarium, replayDocument(document, maxEvents));
-  return replayed === null ? null : showReplayedRun(raftarium, document, replayed);
+  return replayed === null ? null : showReplayedRun(raftarium, document, replayed, subjectOf);
 }
 
 function showReplayedRun(
   raftarium: Raftarium,
-  { view: { speed, selected, events }, subject, says }: ScenarioDocument,
+  document: ScenarioDocument,
   replayed: ReplayedRun | ValidationProblem,
+  subjectOf: SubjectReader,
 ): readonly ValidationProblem[] {
   if ('kind' in replayed) return [replayed];
-  raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, subject ?? null);
+  const { speed, selected, events } = document.view;
+  const subject = subjectOf(document, replayed.run);
+  raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, subject);
   if (replayed.difference !== null) {
     raftarium.setLoadNotes({ ignored: [], difference: replayed.difference });
   }
   const hasDescription = (subject?.challenge ?? subject?.watch) != null;
   if (hasDescription && events === 0) raftarium.showDescription();
   raftarium.setSpeed(speed);
-  raftarium.setSenderNote(says ?? null);
+  raftarium.setSenderNote(document.says ?? null);
   raftarium.select(selected === null ? null : { kind: 'node', id: selected });
   return [];
 }

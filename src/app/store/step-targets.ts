@@ -11,11 +11,11 @@ export function shouldStepStopAtFact(fact: Fact): boolean {
   return factPriority(fact) > 0 && !hasFactPurpose(fact, 'passes');
 }
 
-/** Counts up to the next event that is a stop or has a bookmark; 1 if there is none nearby. */
+/** Counts up to the next event that has a headline or is at one of a file's `marks`; 1 if there is none nearby. */
 export function countEventsInNextStep(
   from: Moment,
   next: (moment: Moment) => Moment,
-  bookmarks: Readonly<Record<string, number>> = {},
+  marks: Readonly<Record<string, number>> = {},
 ): number {
   const end = from.world.time + MAX_LOOKAHEAD_MS + from.world.settings.electionTimeout[1];
   let moment = from;
@@ -24,8 +24,8 @@ export function countEventsInNextStep(
     moment = next(before);
     if (moment === before || moment.world.time > end) return 1;
     const { event, time } = moment.world;
-    const isBookmarked = time > from.world.time && Object.values(bookmarks).includes(time);
-    if (isBookmarked || event.facts.some(shouldStepStopAtFact)) return steps;
+    const isMarked = time > from.world.time && Object.values(marks).includes(time);
+    if (isMarked || event.facts.some(shouldStepStopAtFact)) return steps;
   }
 }
 

@@ -13,6 +13,7 @@ import { createPlaybackActions } from './playback-actions.js';
 import type { Preferences } from './preferences.js';
 import type { AppState } from './app-state.js';
 import { createSeekActions } from './seek-actions.js';
+import { createStopActions } from './stop-actions.js';
 import { leaveInspectWhenDeselected } from './auto-leave-inspect-tab.js';
 import { createOpenRunActions } from './open-run-actions.js';
 
@@ -25,8 +26,8 @@ export type Raftarium = ReturnType<typeof createRaftarium>;
 export function createRaftarium(
   origin: Origin,
   preferences: Preferences,
-  /** True if a scenario pauses at its bookmarks, so there is time to talk about them. */
-  pausesAtBookmarks = true,
+  /** True if Play lingers at a scenario's stops, and pauses at its end. */
+  lingersAtStops = true,
 ) {
   const run = new Run(origin);
   const store = createStore<AppState>()(() => createInitialState(run, preferences));
@@ -37,7 +38,7 @@ export function createRaftarium(
   const actions = {
     ...viewActions,
     ...branchActions,
-    ...createPlaybackActions(cursor, viewActions, pausesAtBookmarks),
+    ...createPlaybackActions(cursor, viewActions, lingersAtStops),
     ...createSeekActions(cursor, viewActions, branchActions),
     ...createCommandActions(cursor),
     ...createOpenRunActions(cursor),
@@ -61,6 +62,7 @@ export function createRaftarium(
     branch: (): Branch => cursor.latestBranch,
 
     ...actions,
+    ...createStopActions(cursor, actions),
     ...createExitActions(store, actions),
   };
 }

@@ -1,5 +1,4 @@
 import type { Moment } from '../../core/history/moment.js';
-import { activeBookmarks } from './view-actions.js';
 import {
   isQuietPeriod,
   SLOWDOWN_BEFORE_EVENT_MS,
@@ -21,18 +20,15 @@ export interface UpcomingEvent {
 
 /** The next events of a playing run, without moving there. Ends where the run pauses. */
 export function* upcomingEvents(raftarium: Raftarium): Generator<UpcomingEvent> {
-  const { speed, preferences, subject, liveSource } = raftarium.store.getState();
+  const { speed, preferences } = raftarium.store.getState();
   const pace = { speed, quietSpeed: preferences.skipQuiet ? quietPeriodSpeed(speed) : speed };
   const [run, source, branch] = [raftarium.run(), raftarium.runSource(), raftarium.branch()];
   let playhead = raftarium.visiblePlayhead();
   const { length: violationCount } = playhead.moment.safety.violations;
-  const bookmarks = liveSource === null && subject !== null ? activeBookmarks(subject, branch) : [];
-  const bookmarkTime = Math.min(
-    ...bookmarks.map(([, time]) => time).filter((time) => time > playhead.time),
-  );
+  const stopTime = raftarium.comingStop()?.at ?? Infinity;
   for (let totalMs = 0; ;) {
     const elapsedMs = totalMs;
-    const time = Math.min(source.nextAt(branch.id, playhead.moment), bookmarkTime);
+    const time = Math.min(source.nextAt(branch.id, playhead.moment), stopTime);
     if (time === Infinity) return;
     const { realDurationMs, simulatedTimeIn } = timingUntil(playhead, time, pace);
     const delayMs = elapsedMs + realDurationMs;
@@ -40,8 +36,8 @@ export function* upcomingEvents(raftarium: Raftarium): Generator<UpcomingEvent> 
       source === run
         ? run.peek(branch.id, playhead.moment)
         : source.next(branch.id, playhead.moment);
-    const moment = time === bookmarkTime ? playhead.moment : nextMoment;
-    const pauses = time === bookmarkTime || moment.safety.violations.length > violationCount;
+    const moment = time === stopTime ? playhead.moment : nextMoment;
+    const pauses = time === stopTime || moment.safety.violations.length > violationCount;
     yield {
       moment,
       delayMs,

@@ -1,6 +1,5 @@
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { StoreApi } from 'zustand/vanilla';
-import type { Branch } from '../../core/history/run-source.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { ValidationProblem } from '../../core/history/json-validators.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
@@ -24,32 +23,6 @@ export function visibleSenderNote({ senderNote, branch, moment }: AppState): str
   return isHere ? senderNote.text : null;
 }
 
-/** The bookmarks of a scenario with their times in ms, up to the user's first action. */
-export function activeBookmarks(
-  { marks = {} }: RunSubject,
-  { actions }: Branch,
-): readonly Bookmark[] {
-  const firstActionAt = actions[0]?.timed.at ?? Infinity;
-  return Object.entries(marks).filter(([, time]) => time <= firstActionAt);
-}
-
-type Bookmark = readonly [letter: string, time: number];
-
-/** The bookmark at which the run is paused, or null. */
-export function currentBookmark({
-  subject,
-  liveSource,
-  playing,
-  branch,
-  moment,
-}: AppState): string | null {
-  if (playing || liveSource !== null || subject?.name == null) return null;
-  // Its text no longer applies once the user has acted, even at the same time.
-  if ((branch.actions[0]?.after ?? Infinity) < moment.world.events) return null;
-  const bookmark = activeBookmarks(subject, branch).find(([, time]) => time === moment.world.time);
-  return bookmark?.[0] ?? null;
-}
-
 export type ViewActions = ReturnType<typeof createViewActions>;
 
 /** Changes the view of a run, but never the run or the position in it. */
@@ -61,7 +34,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
     },
 
     setSubject(subject: RunSubject): void {
-      set({ subject });
+      set({ subject, lastStop: null, isAtStop: false });
     },
 
     /** Makes the scenario's description the headline of the visible moment. */

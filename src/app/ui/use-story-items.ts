@@ -1,14 +1,14 @@
 import { useRef } from 'react';
 import { mainEventsOf, NO_MAIN_EVENTS } from '../../teaching/story/main-events.js';
 import {
-  storyPausePoints,
+  stopsFromMarks,
   type StoryEvent,
   type StoryItem,
-  type StoryPausePoint,
+  type StoryStop,
 } from '../../teaching/story/story-items.js';
 import type { AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
-import { activeBookmarks } from '../store/view-actions.js';
+import { activeStops, storyTime } from '../store/scenario-stops.js';
 import { useAppState } from './app-context.js';
 
 /** Predict and lessons must not reveal what comes next. */
@@ -26,28 +26,24 @@ export function useMainEvents(): readonly StoryEvent[] {
 }
 
 /** The scenario's stops, including the coming ones. Empty in free play. */
-export function useScenarioStops(): readonly StoryPausePoint[] {
+export function useScenarioStops(): readonly StoryStop[] {
   return useAppState(
     visibleStops,
     (before, next) =>
       before.length === next.length &&
-      before.every(({ at, name }, i) => at === next[i]?.at && name === next[i].name),
+      before.every(({ at, name, event }, i) => at === next[i]?.at && name === next[i].name && event === next[i].event),
   );
 }
 
-function visibleStops(state: AppState): readonly StoryPausePoint[] {
-  const { subject, branch, moment, liveSource } = state;
+function visibleStops(state: AppState): readonly StoryStop[] {
+  const { subject, liveSource } = state;
   if (subject === null || liveSource !== null) return [];
-  // In a file of the user's own, the commands are the user's actions, so they do not end its bookmarks.
-  const stops = storyPausePoints(
-    subject.name === null ? Object.entries(subject.marks ?? {}) : activeBookmarks(subject, branch),
-  );
-  return hidesFutureStoryItems(state) ? stops.filter(({ at }) => at <= moment.world.time) : stops;
+  const stops = subject.outline === undefined ? stopsFromMarks(subject.marks ?? {}) : activeStops(state);
+  return hidesFutureStoryItems(state) ? stops.filter(({ at }) => at <= storyTime(state)) : stops;
 }
 
 /** Pauses at an item. If the run has not reached a stop yet, it runs on to it. */
 export function goToStoryItem(raftarium: Raftarium, item: StoryItem): void {
-  if (item.kind !== 'stop') raftarium.seekEvent(item.event);
-  else if (item.at > raftarium.playhead().time) raftarium.advanceTowards(item.at);
-  else raftarium.seekTime(item.at);
+  if (item.kind === 'stop') raftarium.goToStop(item);
+  else raftarium.seekEvent(item.event);
 }

@@ -40,7 +40,7 @@ export interface RunWithSavedView {
 export const FIRST_RUN_FILE_VERSION = 1;
 
 /** The latest file format. */
-export const RUN_FILE_VERSION = 2;
+export const RUN_FILE_VERSION = 3;
 
 /** The fields that differ from the defaults. */
 function withoutDefaults<T extends object>(
@@ -77,11 +77,15 @@ export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object
     },
   );
   return {
-    raftarium: needsVersion2(run) ? RUN_FILE_VERSION : FIRST_RUN_FILE_VERSION,
+    raftarium: fileVersionOfRun(run),
     seed,
     ...rest,
   };
 }
+
+/** The oldest version whose releases play this run as we do. */
+export const fileVersionOfRun = (run: RunData): number =>
+  needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
 
 /** True if a run uses anything that the first release does not know, and would ignore or play differently. */
 function needsVersion2({ origin, branches }: RunData): boolean {

@@ -27,7 +27,7 @@ export const enHelp = {
     keyList: [
       ['Space', 'play, pause'],
       ['← →', 'one step back, forward; skips heartbeats'],
-      ['PageUp PageDown', 'the same, even in a text field; clickers send these keys'],
+      ['PageUp PageDown', 'the same, but stop by stop in a scenario; clickers send these keys'],
       ['Shift PageDown', 'skip to the next item in a class plan; with PageUp, the previous one'],
       ['B .', 'black screen until you press a key'],
       ['Shift ← →', '10 ms back, forward'],

@@ -24,8 +24,7 @@ export const enPresenter = {
     whatItShows: 'What it shows',
     point: 'Summary of this scenario',
     partition: 'On the projector, click the servers to move, then confirm the partition.',
-    skip: (letter: string) => `Skip to (${letter})`,
-    playOn: 'Or press Space: the run plays to that bookmark and pauses.',
+    skip: 'Skip to the next stop',
     alone:
       'The projector window is loading or was closed. These controls will work again once it is open.',
     order: 'This class',

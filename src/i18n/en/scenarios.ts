@@ -1,6 +1,5 @@
 import type { ChallengeName, ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { MissingJointQuorum } from '../../teaching/scenarios/missing-joint-quorums.js';
-import type { Headline } from '../phrases.js';
 import {
   comparisonScenarioDescriptions,
   type ScenarioDescription,
@@ -14,23 +13,6 @@ export interface ChallengeDescription {
   readonly goal: string;
   readonly hint: string;
 }
-
-/** Captions by bookmark, for some scenarios. */
-type Captions = Readonly<
-  Partial<Record<ScenarioName, Readonly<Record<string, Required<Headline> | undefined>>>>
->;
-
-/** The common start of all runs of Figure 8. */
-const figure8 = {
-  a: {
-    title: 'S1 leads term 2 and has copied x = 2 to S2 only.',
-    why: '2 of 5 servers is not a majority, so it is not committed.',
-  },
-  b: {
-    title: 'S1 has crashed. S5 leads term 3 and stores x = 3 at the same index.',
-    why: 'S3 and S4 were able to vote for S5 because they do not have x = 2.',
-  },
-};
 
 /** Scenarios and challenges of the library. */
 export const enScenarios = {
@@ -84,10 +66,8 @@ export const enScenarios = {
 
   /** Beside the headline of a scenario. */
   buttons: {
-    watch: 'Watch it',
     stop: (number: number, count: number) => `Stop ${number} of ${count}`,
     nextStop: 'Next stop',
-    playOn: 'Play on',
     replay: 'Replay',
     next: (title: string) => `Next: ${title}`,
     comparison: 'Compare with and without',
@@ -410,53 +390,6 @@ export const enScenarios = {
     best: (steps: string) => `Your best: ${steps}.`,
     others: 'Other challenges',
   },
-
-  /** Captions of the pauses, by bookmark; those of Figure 8 are the paper's. */
-  captions: {
-    'figure-8': {
-      ...figure8,
-      c: {
-        title: 'S1 is back, leads term 4 and has copied x = 2 to S3: 3 of 5 servers have it.',
-        why: 'It is still not committed: it is from term 2, and S1 leads term 4.',
-      },
-      d: {
-        title: 'S1 has crashed. S5 leads term 5 and replaces x = 2 with x = 3.',
-        why: 'S5 was able to win because its last entry is from a later term than x = 2.',
-      },
-    },
-    'figure-8-saved': {
-      ...figure8,
-      c: {
-        title: 'S1 is back, leads term 4 and has copied x = 2 to S3: 3 of 5 servers have it.',
-        why: 'It is still not committed: it is from term 2, and S1 leads term 4.',
-      },
-      e: {
-        title: 'S1 has copied x = 4, from its own term, to a majority. That commits x = 2, too.',
-        why: 'S5 can no longer be elected: S1, S2 and S3 have more up-to-date logs.',
-      },
-    },
-    'figure-8-mistake': {
-      ...figure8,
-      c: {
-        title: '3 of 5 servers have x = 2, and S1 commits it.',
-        why: 'That is the bug: correct Raft would wait until a majority has an entry from term 4.',
-      },
-    },
-    retry: {
-      a: {
-        title: 'x = 1 is committed, but the reply to the client is lost.',
-        why: 'The client cannot know that its write succeeded, so it waits.',
-      },
-      b: {
-        title: 'Another client sets x to 2.',
-        why: 'The first client is still waiting for its reply.',
-      },
-      c: {
-        title: 'The first client retries, and x is 1 again: one write was executed twice.',
-        why: 'If requests were numbered, the leader would recognise the retry (§8).',
-      },
-    },
-  } as Captions,
 
   /** The membership challenge, replayed with joint consensus. */
   joint: {

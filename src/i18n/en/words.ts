@@ -235,6 +235,8 @@ export const en = {
     wholeRun: 'Whole run',
     /** Labels under the timeline. */
     marks: {
+      start: 'Start',
+      end: 'End',
       sent: (request: string) => `${request} sent`,
       requests: (n: number) => `${n} requests`,
       committed: (request: string) => `${request} committed`,

@@ -27,7 +27,7 @@ export const zhHelp: HelpWords = {
     keyList: [
       ['Space', '播放，暂停'],
       ['← →', '后退、前进一步（跳过心跳）'],
-      ['PageUp PageDown', '同上，在输入框中也有效；可用翻页笔'],
+      ['PageUp PageDown', '同上，但在场景中逐站前进或后退；可用翻页笔'],
       ['Shift PageDown', '跳到这堂课的下一项；换成 PageUp 则回到上一项'],
       ['B .', '黑屏，按任意键返回'],
       ['Shift ← →', '后退、前进 10 毫秒'],

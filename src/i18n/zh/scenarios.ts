@@ -3,17 +3,6 @@ import { comparisonScenarioDescriptions } from '../comparison-descriptions.js';
 import { zhCapabilityComparisons } from './capability-comparisons.js';
 import { zhMembershipScenarios } from './membership-scenarios.js';
 
-const figure8 = {
-  a: {
-    title: 'S1 是任期 2 的领导者，x = 2 只复制到了 S2',
-    why: '5 台服务器中只有 2 个存有 x = 2，没有过半数，所以还不能提交。',
-  },
-  b: {
-    title: 'S1 宕机，S5 成为任期 3 的领导者，在同一索引存储了 x = 3',
-    why: 'S3 和 S4 没有 x = 2，所以可以投票给 S5。',
-  },
-};
-
 export const zhScenarios: ScenarioWords = {
   topics: {
     elections: '选举',
@@ -57,10 +46,8 @@ export const zhScenarios: ScenarioWords = {
   },
 
   buttons: {
-    watch: '开始观看',
     stop: (number, count) => `第 ${number} 站，共 ${count} 站`,
     nextStop: '下一站',
-    playOn: '继续观看',
     replay: '重播',
     next: (title) => `下一个：${title}`,
     comparison: '对比开启和关闭',
@@ -355,52 +342,6 @@ export const zhScenarios: ScenarioWords = {
     fewest: '这是已知最短的解法。',
     best: (steps) => `你的最好成绩：${steps}。`,
     others: '其他挑战',
-  },
-
-  captions: {
-    'figure-8': {
-      ...figure8,
-      c: {
-        title: 'S1 重启后当选任期 4 的领导者，把 x = 2 复制到 S3：5 台服务器中有 3 台存有它',
-        why: 'x = 2 仍未提交：它来自任期 2，而 S1 是任期 4 的领导者。',
-      },
-      d: {
-        title: 'S1 宕机，S5 成为任期 5 的领导者，用 x = 3 覆盖了 x = 2',
-        why: 'S5 能当选，因为它最后一个条目的任期高于 x = 2 的任期。',
-      },
-    },
-    'figure-8-saved': {
-      ...figure8,
-      c: {
-        title: 'S1 重启后当选任期 4 的领导者，把 x = 2 复制到 S3：5 台服务器中有 3 台存有它',
-        why: 'x = 2 仍未提交：它来自任期 2，而 S1 是任期 4 的领导者。',
-      },
-      e: {
-        title: 'S1 把当前任期的 x = 4 复制到了多数派，x = 2 也随之提交',
-        why: 'S5 不可能再当选：S1、S2 和 S3 的日志都比它的新。',
-      },
-    },
-    'figure-8-mistake': {
-      ...figure8,
-      c: {
-        title: '5 台服务器中有 3 台存有 x = 2，S1 就提交了它',
-        why: '错误就在这里。S1 是任期 4 的领导者，本应等多数派存有任期 4 的条目，再一并提交 x = 2。',
-      },
-    },
-    retry: {
-      a: {
-        title: 'x = 1 已提交，但给客户端的应答丢失了',
-        why: '客户端不知道写入已经完成，只能等待。',
-      },
-      b: {
-        title: '另一个客户端把 x 改为 2',
-        why: '第一个客户端还在等待应答。',
-      },
-      c: {
-        title: '第一个客户端重试，x 又变回 1：同一次写入执行了两次',
-        why: '如果每个请求都有序列号，领导者就能认出已经执行过的请求（§8）。',
-      },
-    },
   },
 
   joint: {

@@ -222,6 +222,8 @@ export const zh: Words = {
     timeline: '到目前为止的运行',
     wholeRun: '整个运行',
     marks: {
+      start: '开始',
+      end: '结束',
       sent: (request) => `发送 ${request}`,
       requests: (n) => `${n} 个请求`,
       committed: (request) => `提交 ${request}`,

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS, RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { ValidationProblem, ValidationResult } from '../../core/history/json-validators.js';
 import { formatCliInvocation } from '../http/format-cli-invocation.js';
@@ -24,6 +24,7 @@ import {
   COURSE_EXAM_LOADERS,
 } from '../../teaching/scenarios/lesson-loaders.js';
 import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
+import { expectationsOfStops } from '../../teaching/scenarios/scenario-stops.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play-scenario.js';
 import { computeStepRanges } from '../../teaching/scenarios/lesson-step-ranges.js';
@@ -91,7 +92,8 @@ async function playOne(
   const { subject } = document;
   if (subject?.lesson === undefined) {
     const expectations = subject === undefined ? [] : expectationsFromMetadata(subject);
-    return playRun(name, document, expectations, until, asTrace, { out, err });
+    const code = playRun(name, document, expectations, until, asTrace, { out, err });
+    return code === EXIT_UNUSABLE ? code : Math.max(code, checkStops(name, document, err));
   }
   const { lesson } = subject;
   const codes = lesson.parts.map((part, i) => {
@@ -106,6 +108,28 @@ async function playOne(
   return code === EXIT_UNUSABLE || asTrace
     ? code
     : Math.max(code, checkLessonSteps(name, lesson, garbled !== null, err));
+}
+
+/** Checks the claims of the stops in a run of their own, so that they do not change the printed events. */
+function checkStops(name: string, document: ScenarioDocument, err: CliOutput['err']): number {
+  const expectations = expectationsOfStops(document.subject ?? {});
+  if (expectations.length === 0) return EXIT_MET;
+  const firstBranch = { ...document, view: RUN_FILE_DEFAULTS.view };
+  let statuses: readonly ExpectationStatus[];
+  try {
+    ({ statuses } = playScenario(firstBranch, expectations));
+  } catch (error) {
+    return reportTooLong(name, error, err);
+  }
+  const missed = expectations.filter((_, i) => statuses[i]?.is !== 'met');
+  for (const expectation of missed) err(words.missedAtStop(name, JSON.stringify(expectation)));
+  return missed.length === 0 ? EXIT_MET : EXIT_MISSED;
+}
+
+function reportTooLong(name: string, error: unknown, err: CliOutput['err']): number {
+  if (!(error instanceof RangeError)) throw error;
+  err(`${name}: ${formatProblem({ kind: 'too-far', most: RUN_FILE_LIMITS.events })}`);
+  return EXIT_UNUSABLE;
 }
 
 /** Reports problems with the steps of a lesson. Garbled letters count as one, since students would see them. */
@@ -138,9 +162,7 @@ function playRun(
   try {
     ending = playScenario(document, expectations, (moment) => linesOf(moment).forEach(out), until);
   } catch (error) {
-    if (!(error instanceof RangeError)) throw error;
-    err(`${name}: ${formatProblem({ kind: 'too-far', most: RUN_FILE_LIMITS.events })}`);
-    return EXIT_UNUSABLE;
+    return reportTooLong(name, error, err);
   }
   const { statuses, last, time, difference } = ending;
   printNotes(name, { ignored: [], difference }, err);
@@ -225,6 +247,7 @@ FILE is a scenario file (docs/scenarios.md), - for standard input, or the name o
 Raftarium; --list lists the scenarios.
 Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson (docs/lessons.md), each
 run is played and each step is checked. The run ends after its last action or expectation, or at MS, whichever is later.
+The expectations of a scenario's stops are checked too; those that fail are listed on standard error.
 --trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/your-own-run.md).
 
 The exit code is 0 if everything is as expected, 1 if not, and 2 if there was nothing to play.`,
@@ -234,6 +257,7 @@ The exit code is 0 if everything is as expected, 1 if not, and 2 if there was no
   noFile: 'there is no file or scenario with this name. --list lists the scenarios.',
   summary: (name: string, met: number, of: number, events: number, ms: number) =>
     `${name}: ${of === 0 ? '' : `${met} of ${pluralize(of, 'expectation')} met, in `}${pluralize(events, 'event')} up to ${ms} ms.`,
+  missedAtStop: (name: string, claim: string) => `${name}: a stop expects ${claim}, but that does not hold.`,
   stepSummary: (name: string, steps: number, problemsInSteps: number) =>
     `${name}: ${pluralize(steps, 'step')}, ${problemsInSteps === 0 ? 'no problems' : pluralize(problemsInSteps, 'problem')}.`,
 };

@@ -1,5 +1,6 @@
 import {
   checkRunFileVersion,
+  fileVersionOfRun,
   RUN_FILE_VERSION,
   maxClusterSizeIn,
   runDocumentSchema,
@@ -23,6 +24,7 @@ import {
   type ValidationResult,
   type Validator,
 } from '../../core/history/json-validators.js';
+import type { RunData } from '../../core/history/run.js';
 import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { checkStopTimes, writtenStopsValidator, type WrittenStops } from './scenario-stops.js';
@@ -38,8 +40,9 @@ import {
 import {
   claimNeedsFileVersion2,
   lessonStepNeedsFileVersion2,
-  VERSION_2_SCENARIO_NAMES,
-} from './needs-file-version-2.js';
+  fileVersionOfScenarioName,
+} from './file-versions.js';
+import type { ScenarioOutline } from '../story/story-items.js';
 
 /** A run's title, description, expectations and stops. A null or missing field is taken from the library's scenario of this name. */
 export interface RunSubject extends WrittenStops {
@@ -50,8 +53,10 @@ export interface RunSubject extends WrittenStops {
   /** Hint for viewers. */
   readonly watch: LocalizedText | null;
   readonly expect: readonly Expectation[] | null;
-  /** Bookmarks, if there are any. */
-  readonly marks?: BookmarkTimes;
+  /** The stops that the page shows. They are worked out when the run opens, and are not saved. */
+  readonly outline?: ScenarioOutline;
+  /** Stops that have only a letter. */
+  readonly marks?: MarkTimes;
   /** The lesson that uses this run. */
   readonly lesson?: Lesson;
   /** The task, if this is a challenge that someone has written. Its goals are the expectations. */
@@ -71,7 +76,7 @@ export interface CustomChallenge {
 }
 
 /** Times of a run in ms, each with a letter as in the paper's figures. */
-export type BookmarkTimes = Readonly<Record<string, number>>;
+export type MarkTimes = Readonly<Record<string, number>>;
 
 /** One or more runs with steps. */
 export interface Lesson {
@@ -89,7 +94,7 @@ export interface LessonPart extends RunWithSavedView {
   readonly from: number;
   readonly steps: readonly LessonStep[];
   readonly expect: readonly Expectation[];
-  readonly marks: BookmarkTimes | undefined;
+  readonly marks: MarkTimes | undefined;
 }
 
 /** A run with its subject, if it has one. */
@@ -153,13 +158,13 @@ export function documentForLesson(description: RunSubject, lesson: Lesson): Scen
   return { run, view, from, subject: { ...subject, ...(marks && { marks }), lesson } };
 }
 
-export const BOOKMARK_LETTERS: readonly string[] = 'abcdefghi'.split('');
+export const MARK_LETTERS: readonly string[] = 'abcdefghi'.split('');
 
 const time = integerRangeValidator(0, SCENARIO_LIMITS.time);
 
 const marksReader = optionalFieldsValidator(
-  Object.fromEntries(BOOKMARK_LETTERS.map((one) => [one, time])),
-) as Validator<BookmarkTimes>;
+  Object.fromEntries(MARK_LETTERS.map((one) => [one, time])),
+) as Validator<MarkTimes>;
 
 /** The fields of a scenario that depend on its number of nodes. */
 const runFieldsReader = (nodes: number) =>
@@ -226,22 +231,28 @@ const descriptionReader = objectValidator({
 
 /** The inverse of `parseScenario`: JSON that people can read and write. */
 export function scenarioToJson({ run, view, subject, says }: ScenarioDocument): unknown {
-  const { name: scenario = null, lesson, marks, challenge, ...rest } = subject ?? {};
+  const { name: scenario = null, lesson, marks, challenge, outline, ...rest } = subject ?? {};
   const all = Object.entries({ scenario, ...rest, says: says ?? null });
   const presentFields = Object.fromEntries(all.filter(([, value]) => value !== null));
-  const isVersion2 = subject !== undefined && subjectNeedsVersion2(subject);
+  const subjectVersion = Math.max(
+    fileVersionOfScenarioName(scenario),
+    subject !== undefined && subjectNeedsVersion2(subject) ? 2 : 1,
+  );
+  const versionOf = (one: RunData) => ({ raftarium: Math.max(subjectVersion, fileVersionOfRun(one)) });
+  // The library knows the start of its own scenarios. A run never opens before `from`.
+  const from = scenario === null ? (outline?.stops[0]?.at ?? 0) : 0;
   if (lesson === undefined) {
     return {
       ...toRunFileJson(run, view),
-      ...(isVersion2 && { raftarium: RUN_FILE_VERSION }),
+      ...versionOf(run),
       ...presentFields,
+      ...(from > 0 && view.time >= from && { from }),
       ...(marks && { marks }),
       ...(challenge && challengeToJson(challenge)),
     };
   }
   const { name, parts: runs, part, test } = lesson;
-  const version = isVersion2 ? { raftarium: RUN_FILE_VERSION } : {};
-  const [first, ...next] = runs.map((one) => ({ ...partToJson(one), ...version }));
+  const [first, ...next] = runs.map((one) => ({ ...partToJson(one), ...versionOf(one.run) }));
   return {
     ...first,
     ...(name !== null && { lesson: name }),
@@ -258,8 +269,8 @@ const challengeToJson = ({ goal, hint, fewest, from }: CustomChallenge) => ({
 });
 
 /** True if a subject has anything that the first release does not know. */
-function subjectNeedsVersion2({ name, expect, lesson, challenge, version }: RunSubject): boolean {
-  if (challenge !== undefined || version !== undefined || VERSION_2_SCENARIO_NAMES.has(name))
+function subjectNeedsVersion2({ expect, lesson, challenge, version }: RunSubject): boolean {
+  if (challenge !== undefined || version !== undefined)
     return true;
   if (lesson !== undefined) return lesson.name !== null || lesson.parts.some(partNeedsVersion2);
   return (expect ?? []).some(claimNeedsFileVersion2);

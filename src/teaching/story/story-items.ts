@@ -1,10 +1,12 @@
 import type { TimedFact } from '../../core/history/moment.js';
+import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
+import type { LocalizedText } from '../scenarios/lesson-steps.js';
 
 /** A line of the Story, and a mark on the timeline. */
-export type StoryItem = StoryEvent | StoryPausePoint;
+export type StoryItem = StoryEvent | StoryStop;
 
 export type StoryEventKind =
   | 'request'
@@ -30,28 +32,38 @@ export interface StoryEvent extends TimedFact {
   readonly command?: string;
 }
 
-/** A moment at which a scenario pauses. */
-export interface StoryPausePoint {
+/** The start or the end of a scenario, or a moment between them at which it pauses. */
+export interface StoryStop {
   readonly kind: 'stop';
+  readonly place: 'start' | 'between' | 'end';
   /** In ms. */
   readonly at: number;
-  /** From 1. */
+  /** 0 for the start. */
   readonly number: number;
-  /** Its key in the scenario, such as `a` for (a) of Figure 8. */
-  readonly name: string;
+  readonly name?: LocalizedText;
+  readonly title?: LocalizedText;
+  readonly why?: LocalizedText;
+  /** The main event that it stands for, if the scenario's author wrote no stops. */
+  readonly event?: StoryEvent;
 }
 
-/** Numbers a scenario's bookmarks in the order of their times. */
-export function storyPausePoints(
-  bookmarks: readonly (readonly [name: string, time: number])[],
-): readonly StoryPausePoint[] {
-  return bookmarks
+export interface ScenarioOutline {
+  /** From the start to the end, at rising times. */
+  readonly stops: readonly StoryStop[];
+  /** The actions in the run that belong to the scenario. Any other action is the visitor's. */
+  readonly script: readonly UserCommandAtEvent[];
+}
+
+/** A file's `marks` in the order of their times, named as in the paper's figures: (a). One stop stands for each time. */
+export function stopsFromMarks(marks: Readonly<Record<string, number>>): readonly StoryStop[] {
+  return Object.entries(marks)
     .toSorted(([, a], [, b]) => a - b)
-    .map(([name, at], i) => ({ kind: 'stop', at, number: i + 1, name }));
+    .filter(([, at], i, all) => at !== all[i - 1]?.[1])
+    .map(([letter, at], i) => ({ kind: 'stop', place: 'between', at, number: i + 1, name: `(${letter})` }));
 }
 
 /** True if the item lies at or before this world. A run counts from its first event. */
-export function isItemReached(item: StoryItem, { events, time }: World): boolean {
+export function isItemReached(item: StoryItem, { events, time }: Pick<World, 'events' | 'time'>): boolean {
   return item.kind === 'stop' ? item.at <= time : item.first.event <= events;
 }
 

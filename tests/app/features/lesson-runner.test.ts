@@ -21,7 +21,7 @@ import {
   setLessonSteps,
   currentPartSteps,
   updateRunDescription,
-  withBookmark,
+  withMark,
 } from '../../../src/app/features/lesson/lesson-editing.js';
 import { ignoreDoubleClick } from '../../../src/app/features/lesson/ignore-double-click.js';
 import {
@@ -251,7 +251,7 @@ describe('A lesson made from a run', () => {
     raftarium.seekBy(150);
     raftarium.dispatch({ do: 'kill', node: 'S3' });
     raftarium.seekBy(400);
-    updateRunDescription(raftarium, { title: 'Mine', marks: withBookmark(undefined, 449) });
+    updateRunDescription(raftarium, { title: 'Mine', marks: withMark(undefined, 449) });
     setLessonSteps(
       raftarium,
       stepsFromUserActions(raftarium, (command) => command.do),

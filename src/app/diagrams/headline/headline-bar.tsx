@@ -1,5 +1,6 @@
 import { Suspense } from 'react';
-import { currentBookmark, visibleSenderNote } from '../../store/view-actions.js';
+import { currentStop } from '../../store/scenario-stops.js';
+import { visibleSenderNote } from '../../store/view-actions.js';
 import { predictionStateOf, type AppState } from '../../store/app-state.js';
 import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/live-cluster/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
@@ -24,11 +25,12 @@ export function HeadlineBar() {
   const name = useAppState(chooseHeadlineKind);
 
   const followsScenario =
-    useAppState(({ subject }) => subject?.name != null) &&
-    ['description', 'caption', 'run'].includes(name);
+    useAppState(({ subject }) => subject?.outline !== undefined) &&
+    ['description', 'stop', 'run'].includes(name);
+  const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
   const isRecorded = useIsRecorded();
   return (
-    <section className={`sentence by-${name}`} aria-label={label}>
+    <section className={`sentence by-${name === 'stop' && isBroken ? 'broken' : name}`} aria-label={label}>
       <Suspense fallback={<CurrentEventHeadline />}>
         {name === 'greeting' ? (
           <NewcomerGreeting />
@@ -65,6 +67,9 @@ function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {
     causalChain === null
   )
     return 'lesson';
+  const stop = currentStop(state);
+  // The author's text explains a violation, too.
+  if (stop?.title !== undefined && viewpoint === null && causalChain === null) return 'stop';
   if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
   if (tool?.name === 'partition') return 'tool';
   const pending = predictionStateOf(tool)?.pending;
@@ -74,6 +79,8 @@ function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {
   if (moment.safety.violations.length > 0) return 'broken';
   if (tool?.name === 'members') return 'members';
   if (slide === 'title') return 'sign';
-  if (state.describedMoment === moment && !state.playing && tool === null) return 'description';
-  return showsGreeting ? 'greeting' : currentBookmark(state) === null ? 'run' : 'caption';
+  if (stop !== null && stop.place !== 'start') return 'stop';
+  const isAtStart = stop !== null || (state.describedMoment === moment && state.lastStop === null);
+  if (isAtStart && !state.playing && tool === null) return 'description';
+  return showsGreeting ? 'greeting' : 'run';
 }

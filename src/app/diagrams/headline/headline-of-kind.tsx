@@ -2,7 +2,7 @@ import { useIsRecorded } from '../../ui/app-context.js';
 import { PartitionHeadline } from '../../features/faults/lazy.js';
 import { ViolationHeadline } from '../../features/bug-lab/lazy.js';
 import { WrongStepHeadline } from '../../features/trace-report/lazy.js';
-import { BookmarkCaption, RunIntroHeadline } from '../../features/scenarios/lazy.js';
+import { RunIntroHeadline, StopHeadline } from '../../features/scenarios/lazy.js';
 import { CurrentEventHeadline } from './event-headline.js';
 import { MembershipHeadline } from '../../features/members/lazy.js';
 import {
@@ -28,7 +28,7 @@ const HEADLINE_COMPONENTS = {
   sight: NodeViewHeadline,
   entry: UncommittedEntryHeadline,
   description: RunIntroHeadline,
-  caption: BookmarkCaption,
+  stop: StopHeadline,
   sign: LectureSlideHeadline,
   members: MembershipHeadline,
   lesson: LessonHeadline,

@@ -3,7 +3,7 @@ import { announcementWords } from '../../../i18n/catalogs/screen-reader-announce
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { isOnDetour } from '../../store/detour.js';
-import { currentBookmark } from '../../store/view-actions.js';
+import { currentStop } from '../../store/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
 import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
 import { isAwaitingQuizAnswer } from '../../ui/is-awaiting-quiz-answer.js';
@@ -51,13 +51,18 @@ export function startScreenReaderNarration(
     // Queued announcements are outdated once the user leaves their moment.
     if (hasMoved && !now.playing) announcer.clearQueue();
     announcer.announceNow(describeSelectionChange(now, before, words()) ?? '');
+    const stop = currentStop(now);
+    if (stop !== null && stop.place !== 'start') {
+      // The stop's headline announces itself.
+      if (stop !== currentStop(before)) announcer.clearQueue();
+      if (before.playing && !now.playing) announcer.announceNow(hints().paused);
+      return;
+    }
     const momentText = describeMomentChange(now, before, words());
     if (momentText !== null) announcer.announceNow(momentText, 'moment');
     if (!now.playing)
       for (const { text } of replyAnnouncementsBetween(before, now, words()))
         announcer.announceNow(text);
-    if (currentBookmark(now) !== null && currentBookmark(before) === null)
-      announcer.announceNow(hints().paused);
     if (!now.playing || !hasMoved) return;
     for (const { topic, text } of announcementsBetween(before, now, words()))
       announcer.enqueue(topic, text);

@@ -1,4 +1,5 @@
 import { bisector } from 'd3';
+import type { StoryStop } from '../../../teaching/story/story-items.js';
 import { formatMs } from '../../ui/formatting.js';
 import {
   estimateTextWidth,
@@ -15,6 +16,8 @@ export interface TimelineItem {
   readonly label: string;
   /** Events get their marks and labels in this order. */
   readonly kind: 'stop' | 'fault' | 'major' | 'medium' | 'minor';
+  /** Set if `kind` is `stop`. */
+  readonly stop?: StoryStop;
   readonly onPress: () => void;
 }
 

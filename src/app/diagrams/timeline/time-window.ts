@@ -1,17 +1,15 @@
 import { lessonProgressOf, type AppState, type TimeWindow } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { activeBookmarks } from '../../store/view-actions.js';
+import { activeStops } from '../../store/scenario-stops.js';
 import { timelineLengthFor } from './timeline-layout.js';
 
 /** Minimum length of the visible part, in ms. */
 const MIN_WINDOW_MS = 40;
 
 /** The length of the whole timeline in ms: the run so far, the stops that are still to come, and room to grow. */
-export function fullTimelineLengthMs({ branch, subject }: AppState, time: number): number {
-  // A lesson must not reveal what comes next.
-  const stops =
-    subject === null || subject.lesson !== undefined ? [] : activeBookmarks(subject, branch);
-  return timelineLengthFor(Math.max(time, branch.tip.world.time, ...stops.map(([, at]) => at)));
+export function fullTimelineLengthMs(state: AppState, time: number): number {
+  const lastStopAt = activeStops(state).at(-1)?.at ?? 0;
+  return timelineLengthFor(Math.max(time, state.branch.tip.world.time, lastStopAt));
 }
 
 /** The band shows the run up to this time, in ms. A lesson must not reveal what comes next. */

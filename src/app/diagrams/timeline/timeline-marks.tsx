@@ -1,6 +1,7 @@
 import { memo } from 'react';
 import { useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
+import { StopSymbol } from '../../ui/stop-symbol.js';
 import {
   stopWidth,
   type PlacedItem,
@@ -54,31 +55,28 @@ export const TimelineMarks = memo(function TimelineMarks({
   );
 });
 
-/** The numbered stops of a scenario. `stops` includes those outside a zoomed window. */
-export function ScenarioStopButtons({
-  stops,
-  placed,
-  current,
-  layout,
-}: Props & { readonly stops: readonly TimelineItem[] }) {
+/** The start, the numbered stops and the end of a scenario. */
+export function ScenarioStopButtons({ placed, current, layout }: Props) {
   const words = useWords().playback;
   const top = layout.bandTop + layout.bandHeight;
   return (
     <div className="timeline-stops" role="group" aria-label={words.stops}>
       {placed.map(({ item, x }) => {
-        const number = stops.indexOf(item) + 1;
+        const { stop, label } = item;
+        if (stop === undefined) return null;
+        const time = formatMs(item.at);
         return (
           <button
-            key={number}
+            key={stop.number}
             type="button"
             className={stopState(item, current)}
-            aria-label={words.stop(number, item.label, formatMs(item.at))}
+            aria-label={stop.place === 'between' ? words.stop(stop.number, label, time) : label}
             aria-current={item === current}
-            title={item.label}
+            title={label}
             style={{ left: x, top, width: stopWidth(layout) }}
             onClick={item.onPress}
           >
-            <span>{number}</span>
+            <span><StopSymbol stop={stop} /></span>
           </button>
         );
       })}

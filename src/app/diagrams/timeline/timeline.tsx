@@ -1,4 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
+import { storyTime } from '../../store/scenario-stops.js';
 import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useElementSize } from '../../ui/use-element-size.js';
@@ -47,8 +48,8 @@ export function Timeline({ items }: Props) {
     [layout, length, zoomedWindow],
   );
   const hasStops = items[0]?.kind === 'stop';
-  const current = useAppState(({ moment }) =>
-    hasStops ? items.findLast(({ at }) => at <= moment.world.time) : undefined,
+  const current = useAppState((state) =>
+    hasStops ? items.findLast(({ at }) => at <= storyTime(state)) : undefined,
   );
   const placed = useMemo(() => {
     if (hasStops) return placeTimelineStops(items, current, scale, layout);
@@ -72,7 +73,7 @@ export function Timeline({ items }: Props) {
         )}
       </Scrubber>
       {hasStops && layout.hasMarkRow && (
-        <ScenarioStopButtons stops={items} {...{ placed, current, layout }} />
+        <ScenarioStopButtons {...{ placed, current, layout }} />
       )}
     </div>
   );

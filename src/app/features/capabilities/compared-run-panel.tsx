@@ -59,7 +59,7 @@ export function ComparedRunPanel({ runs, name, side }: Props) {
   );
 
   function openAsScenario(): void {
-    openScenario(app.raftarium, `${side}-${name}`, !app.raftarium.store.getState().presenting);
+    openScenario(app.raftarium, `${side}-${name}`, false);
   }
 
   return (

@@ -3,9 +3,9 @@ import type { LessonStepRange } from '../../../teaching/scenarios/lesson-step-ra
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
 import {
-  BOOKMARK_LETTERS,
+  MARK_LETTERS,
   type Lesson,
-  type BookmarkTimes,
+  type MarkTimes,
   type LessonPart,
   type RunSubject,
 } from '../../../teaching/scenarios/scenario-document.js';
@@ -16,11 +16,11 @@ import { cachedStepRanges } from './step-lookup.js';
 
 const EMPTY_DESCRIPTION: RunSubject = { name: null, title: null, watch: null, expect: null };
 
-/** The run's description for editing. Of a library scenario, only the bookmarks are kept. */
+/** The run's description for editing. Of a library scenario, only the marks are kept. An edit outdates the outline. */
 export function editableRunDescription(subject: RunSubject | null): RunSubject {
-  return subject?.name === null
-    ? subject
-    : { ...EMPTY_DESCRIPTION, ...(subject?.marks && { marks: subject.marks }) };
+  if (subject?.name !== null) return { ...EMPTY_DESCRIPTION, ...(subject?.marks && { marks: subject.marks }) };
+  const { outline: _, ...description } = subject;
+  return description;
 }
 
 /** In a lesson, this also updates the current part to the current branch. */
@@ -120,9 +120,9 @@ export function withStepEndingAt(
   return steps.toSpliced(i, 1, { ...step, until }, rest);
 }
 
-/** Adds a bookmark at a time in ms, with the first free letter. */
-export function withBookmark(marks: BookmarkTimes = {}, at: number): BookmarkTimes {
-  const letter = BOOKMARK_LETTERS.find((one) => !(one in marks));
+/** Adds a stop at a time in ms, with the first free letter. */
+export function withMark(marks: MarkTimes = {}, at: number): MarkTimes {
+  const letter = MARK_LETTERS.find((one) => !(one in marks));
   return letter === undefined ? marks : { ...marks, [letter]: at };
 }
 

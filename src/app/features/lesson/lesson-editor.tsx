@@ -3,7 +3,7 @@ import { commandLabel } from '../../../i18n/command-labels.js';
 import { lessonWords } from '../../../i18n/catalogs/lesson-ui.js';
 import { fileProblemWords } from '../../../i18n/catalogs/file-problems.js';
 import { localizeText } from '../../../i18n/localized-text.js';
-import { BOOKMARK_LETTERS } from '../../../teaching/scenarios/scenario-document.js';
+import { MARK_LETTERS } from '../../../teaching/scenarios/scenario-document.js';
 import { validateLessonStep } from '../../../teaching/scenarios/validate-lesson.js';
 import type {
   LessonAnswer,
@@ -25,14 +25,14 @@ import {
   withTranslation,
   currentPartSteps,
   updateRunDescription,
-  withBookmark,
+  withMark,
 } from './lesson-editing.js';
 import { locateLessonStep } from './step-lookup.js';
 import { openLessonStep } from './lesson-runner.js';
 import './lesson-editor.css';
 
 /**
- * Turns a run into a scenario, with a title and bookmarks, or into a lesson, with steps. The result is shared like
+ * Turns a run into a scenario, with a title and stops, or into a lesson, with steps. The result is shared like
  * any run.
  */
 export function LessonEditorSheet() {
@@ -79,25 +79,25 @@ function LessonFields() {
       <p className="row">
         <button
           type="button"
-          disabled={marks.length === BOOKMARK_LETTERS.length}
+          disabled={marks.length === MARK_LETTERS.length}
           onClick={() =>
-            updateRunDescription(raftarium, { marks: withBookmark(draft.marks, currentTime()) })
+            updateRunDescription(raftarium, { marks: withMark(draft.marks, currentTime()) })
           }
         >
           <BookmarkPlus size={16} aria-hidden="true" /> {words.mark}
         </button>
-        {marks.map(([bookmark, time]) => (
+        {marks.map(([letter, time]) => (
           <button
-            key={bookmark}
+            key={letter}
             type="button"
             title={words.unmark}
             onClick={() =>
               updateRunDescription(raftarium, {
-                marks: Object.fromEntries(marks.filter(([one]) => one !== bookmark)),
+                marks: Object.fromEntries(marks.filter(([one]) => one !== letter)),
               })
             }
           >
-            ({bookmark}) {formatMs(time)} ms <Trash2 size={14} aria-label={words.unmark} />
+            ({letter}) {formatMs(time)} ms <Trash2 size={14} aria-label={words.unmark} />
           </button>
         ))}
       </p>

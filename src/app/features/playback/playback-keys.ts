@@ -2,6 +2,8 @@
 export interface PlaybackTarget {
   readonly toggle: () => void;
   readonly step: (direction: 1 | -1) => void;
+  /** A clicker's step, if it differs from `step`. */
+  readonly stepByStop?: (direction: 1 | -1) => void;
   readonly toStart: () => void;
   readonly toEnd: () => void;
 }
@@ -12,19 +14,22 @@ export function playbackActionForKey(
   key: string,
   presenting: boolean,
 ): (() => void) | null {
+  const { stepByStop = player.step } = player;
   switch (key) {
     case ' ':
       return player.toggle;
     case 'ArrowRight':
-    case 'PageDown':
       return () => player.step(1);
     case 'ArrowLeft':
-    case 'PageUp':
       return () => player.step(-1);
+    case 'PageDown':
+      return () => stepByStop(1);
+    case 'PageUp':
+      return () => stepByStop(-1);
     // Some clickers send these keys. Outside a lecture, they scroll.
     case 'ArrowDown':
     case 'ArrowUp':
-      return presenting ? () => player.step(key === 'ArrowDown' ? 1 : -1) : null;
+      return presenting ? () => stepByStop(key === 'ArrowDown' ? 1 : -1) : null;
     case 'Home':
       return player.toStart;
     case 'End':

@@ -1,10 +1,12 @@
 import type { Words } from '../../../i18n/en/words.js';
+import type { Language } from '../../../i18n/languages.js';
+import { localizeText } from '../../../i18n/localized-text.js';
 import { commandInSentence, isInPlainWords } from '../../../i18n/short-command-formats.js';
-import type { StoryEvent, StoryPausePoint } from '../../../teaching/story/story-items.js';
+import type { StoryEvent, StoryStop } from '../../../teaching/story/story-items.js';
 
-/** A single letter is written as in the paper's figures: (a). */
-export function stopMarkLabel({ name }: StoryPausePoint): string {
-  return name.length === 1 ? `(${name})` : name;
+export function stopMarkLabel({ place, name = '', event }: StoryStop, words: Words['playback']['marks'], language: Language): string {
+  if (place !== 'between') return words[place];
+  return event === undefined ? localizeText(name, language) : eventMarkLabel(event, words);
 }
 
 /** Two or three words for a main event; empty if it needs a whole sentence. */

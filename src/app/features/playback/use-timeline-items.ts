@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { StoryEventKind } from '../../../teaching/story/story-items.js';
 import type { TimelineItem } from '../../diagrams/timeline/mark-placement.js';
-import { useApp, useWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { goToStoryItem, useMainEvents, useScenarioStops } from '../../ui/use-story-items.js';
 import { loadCauses } from '../causes/lazy.js';
 import { eventMarkLabel, stopMarkLabel } from './timeline-mark-labels.js';
@@ -23,6 +23,7 @@ const MARK_KINDS: Readonly<Record<StoryEventKind, TimelineItem['kind']>> = {
 export function useTimelineItems(): readonly TimelineItem[] {
   const { raftarium } = useApp();
   const words = useWords().playback.marks;
+  const language = useAppState((state) => state.preferences.language);
   const stops = useScenarioStops();
   const events = useMainEvents();
   return useMemo(() => {
@@ -30,7 +31,8 @@ export function useTimelineItems(): readonly TimelineItem[] {
       return stops.map((stop) => ({
         at: stop.at,
         kind: 'stop',
-        label: stopMarkLabel(stop),
+        label: stopMarkLabel(stop, words, language),
+        stop,
         onPress: () => goToStoryItem(raftarium, stop),
       }));
     }
@@ -43,5 +45,5 @@ export function useTimelineItems(): readonly TimelineItem[] {
         void loadCauses().then(({ explainEvent }) => explainEvent(raftarium, event.event));
       },
     }));
-  }, [events, raftarium, stops, words]);
+  }, [events, language, raftarium, stops, words]);
 }

@@ -1,12 +1,8 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
-import { expectationDeadline } from '../../../teaching/scenarios/expectation.js';
 import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
-import {
-  expectationsFromMetadata,
-  loadScenario,
-} from '../../../teaching/scenarios/load-scenario.js';
 import { isOnDetour } from '../../store/detour.js';
 import type { AppState } from '../../store/app-state.js';
+import { currentStop } from '../../store/scenario-stops.js';
 import { shouldStepStopAtFact } from '../../store/step-targets.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps } from '../lesson/step-lookup.js';
@@ -49,44 +45,41 @@ export function resumeLectureFromHash(raftarium: Raftarium, hash: string): void 
   setLecturePosition(raftarium, items, at);
 }
 
-/** A summary ('point') or closing slide, which stays until the run or the lesson moves. */
-interface PinnedSlide {
-  readonly sign: 'point' | 'end';
-  readonly state: AppState;
-}
-
 function setLecturePosition(
   raftarium: Raftarium,
   items: readonly PlaylistItem[],
   at: number,
-  pinned?: PinnedSlide,
+  /** The state at which the closing slide is shown. It stays until the run or the lesson moves. */
+  closedAt?: AppState,
 ): void {
-  const pinnedSlideAt = ({ moment, tool }: AppState) =>
-    moment === pinned?.state.moment && tool === pinned.state.tool ? pinned.sign : null;
+  const isClosed = ({ moment, tool, lastStop }: AppState) =>
+    moment === closedAt?.moment && tool === closedAt.tool && lastStop === closedAt.lastStop;
   raftarium.startLecture({
     items: items.map(playlistItemName),
     at,
     openItem: (to) => void openItem(raftarium, items, to, 1),
     stepToItem(direction) {
       const state = raftarium.store.getState();
-      const slide = pinnedSlideAt(state);
       const to = at + direction;
       if (isComparison(items[at]))
-        leaveComparison(raftarium, items, at, slide === 'end' && direction === -1 ? at : to);
-      else if (direction === -1 && slide === 'end') showSummary(raftarium, items, at);
+        leaveComparison(raftarium, items, at, isClosed(state) && direction === -1 ? at : to);
+      else if (direction === -1 && isClosed(state)) showSummary(raftarium, items, at);
       else if (!isAtScenarioBoundary(raftarium, direction)) return false;
-      else if (direction === 1 && slide === null && state.subject?.name != null)
+      else if (direction === 1 && raftarium.playhead().time < scenarioEndTime(raftarium))
         showSummary(raftarium, items, at);
       else if (to === items.length)
-        setLecturePosition(raftarium, items, at, { sign: 'end', state });
+        setLecturePosition(raftarium, items, at, state);
       else void openItem(raftarium, items, to, direction);
       return true;
     },
     slideAt(state) {
       if (!state.presenting || state.playing || isOnDetour(state)) return null;
-      const isStart =
-        state.subject?.name != null && state.moment.world.events === scenarioStartEvent(raftarium);
-      return pinnedSlideAt(state) ?? (isStart ? 'title' : null);
+      if (isClosed(state)) return 'end';
+      if (state.subject?.name == null) return null;
+      const stop = currentStop(state);
+      if (stop?.place === 'end' && stop.title === undefined) return 'point';
+      if (stop !== null) return stop.place === 'start' ? 'title' : null;
+      return state.moment.world.events === scenarioStartEvent(raftarium) ? 'title' : null;
     },
   });
 }
@@ -106,17 +99,14 @@ function leaveComparison(
     return;
   }
   raftarium.setComparison(null);
-  setLecturePosition(raftarium, items, at, { sign: 'end', state: raftarium.store.getState() });
+  setLecturePosition(raftarium, items, at, raftarium.store.getState());
 }
 
-/** Goes to the end of a scenario and shows its summary. A lesson has its own conclusion. */
+/** Goes to the end of a scenario, which states its point. A lesson has its own conclusion. */
 function showSummary(raftarium: Raftarium, items: readonly PlaylistItem[], at: number): void {
-  if (raftarium.store.getState().subject?.name == null) {
-    setLecturePosition(raftarium, items, at);
-    return;
-  }
-  raftarium.seekBy(Math.max(0, scenarioEndTime(raftarium) - raftarium.playhead().time));
-  setLecturePosition(raftarium, items, at, { sign: 'point', state: raftarium.store.getState() });
+  const end = raftarium.store.getState().subject?.outline?.stops.at(-1);
+  if (end !== undefined) raftarium.goToStop(end);
+  setLecturePosition(raftarium, items, at);
 }
 
 /** Opens an item at its start or, on the way back, at its last step. */
@@ -151,7 +141,7 @@ async function openItem(
  * True if a step would leave the current scenario: back from its first event, or forward beyond the last event that
  * matters. A lesson decides this itself.
  */
-export function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
+function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
   const { subject } = raftarium.store.getState();
   if (subject === null || subject.lesson !== undefined) return true;
   const [run, { id }, end] = [raftarium.run(), raftarium.branch(), scenarioEndTime(raftarium)];
@@ -165,23 +155,12 @@ export function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): b
 }
 
 /** The time by which the current scenario has shown everything, in ms. */
-function scenarioEndTime(raftarium: Raftarium): number {
-  const { subject } = raftarium.store.getState();
-  const dueTimes = (subject === null ? [] : expectationsFromMetadata(subject))
-    .filter((one) => !('never' in one))
-    .map(expectationDeadline)
-    .filter(Number.isFinite);
-  const { agenda = [] } = raftarium.run().origin;
-  return Math.max(
-    0,
-    ...dueTimes,
-    ...agenda.map(({ at }) => at),
-    ...Object.values(subject?.marks ?? {}),
-  );
+function scenarioEndTime({ store }: Raftarium): number {
+  return store.getState().subject?.outline?.stops.at(-1)?.at ?? 0;
 }
 
 /** The number of events after which the current scenario opens. */
 function scenarioStartEvent(raftarium: Raftarium): number {
-  const name = raftarium.store.getState().subject?.name;
-  return name == null ? 0 : raftarium.run().atTime(0, loadScenario(name).from ?? 0).world.events;
+  const start = raftarium.store.getState().subject?.outline?.stops[0];
+  return start === undefined ? 0 : raftarium.run().atTime(0, start.at).world.events;
 }

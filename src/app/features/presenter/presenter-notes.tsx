@@ -16,7 +16,7 @@ export function PresenterNotes() {
   const isAway = useAppState(isOnDetour);
   return (
     <section className="notes" aria-label={presenterWindow.notes}>
-      {isLesson ? !isAway && <StepNotes /> : !isUsersRun && <RunDescriptionCard />}
+      {isLesson ? !isAway && <StepNotes /> : !isUsersRun && <RunDescriptionCard isNotes />}
       <Suspense>
         <LecturePlaylistView />
       </Suspense>

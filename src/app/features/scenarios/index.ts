@@ -1,6 +1,7 @@
 import './scenarios.css';
 
-export { BookmarkCaption } from './bookmark-caption.js';
+export { StopHeadline } from './stop-headline.js';
+export { openSequel } from './scenario-sequels.js';
 export { RunDescriptionCard } from './run-description-card.js';
 export { RunIntroHeadline } from './run-intro-headline.js';
 export { ScenarioButtons } from './scenario-buttons.js';

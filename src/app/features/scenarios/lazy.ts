@@ -14,5 +14,5 @@ export const ScenarioButtons = lazyComponent(
   async () => (await loadScenarios()).ScenarioButtons,
   null,
 );
-export const BookmarkCaption = lazyComponent(async () => (await loadScenarios()).BookmarkCaption);
+export const StopHeadline = lazyComponent(async () => (await loadScenarios()).StopHeadline);
 export const ChallengeList = lazyComponent(async () => (await loadScenarios()).ChallengeList);

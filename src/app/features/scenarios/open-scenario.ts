@@ -6,6 +6,7 @@ import {
   SCENARIO_NAMES,
   type ScenarioName,
 } from '../../../teaching/scenarios/scenario-names.js';
+import { subjectWithOutline } from '../../../teaching/story/scenario-outline.js';
 import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/built-in-trace-loaders.js';
 
 import { openRunDocument } from '../../store/run-document.js';
@@ -14,22 +15,21 @@ import type { Raftarium } from '../../store/store.js';
 /** Opens a scenario from the library, playing or paused. A challenge waits for the first step. */
 export function openScenario(raftarium: Raftarium, name: ScenarioName, autoplay: boolean): void {
   const scenario = loadScenario(name);
-  const marks = scenario.subject?.marks;
-  const subject = { name, title: null, watch: null, expect: null, ...(marks && { marks }) };
-  raftarium.showProblems(openRunDocument(raftarium, { ...scenario, subject }));
+  const subject = { name, title: null, watch: null, expect: null };
+  raftarium.showProblems(openRunDocument(raftarium, { ...scenario, subject }, subjectWithOutline));
   raftarium.showDescription();
   raftarium.selectTab('story');
   if (autoplay && !isBuiltInChallenge(name)) raftarium.play();
 }
 
 /** Opens a scenario by its name. For an unknown name, it shows the list and suggests the nearest name. */
-export function openScenarioByName(raftarium: Raftarium, name: string, autoplay: boolean): boolean {
+export function openScenarioByName(raftarium: Raftarium, name: string): boolean {
   const match = SCENARIO_NAMES.find((one) => one === name);
   if (match === undefined) {
     showUnknownName(raftarium, name, [...SCENARIO_NAMES, ...BUILT_IN_TRACE_NAMES]);
     return false;
   }
-  openScenario(raftarium, match, autoplay);
+  openScenario(raftarium, match, false);
   return true;
 }
 

@@ -10,7 +10,7 @@ import { useScenarioWords, useRunTitle, useLocalizedText } from './words.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
 /** The description of the run: what to watch for, or the goal. */
-export function RunDescriptionCard() {
+export function RunDescriptionCard({ isNotes = false }: { readonly isNotes?: boolean }) {
   const words = useScenarioWords();
   const subject = useAppState((state) => state.subject);
   const title = useRunTitle(subject);
@@ -27,21 +27,23 @@ export function RunDescriptionCard() {
         // While the user predicts, the scenario's text would reveal the answers.
         <p className="note">{words.card.notesHidden}</p>
       ) : (
-        <ScenarioCard subject={subject} />
+        <ScenarioCard subject={subject} isNotes={isNotes} />
       )}
     </section>
   );
 }
 
-function ScenarioCard({ subject }: { readonly subject: RunSubject }) {
+/** Written stops take the place of the description, except in the lecturer's notes. */
+function ScenarioCard({ subject, isNotes }: { readonly subject: RunSubject; readonly isNotes: boolean }) {
   const { descriptions } = useScenarioWords();
   const { name, watch } = subject;
   const story: ScenarioDescription | null =
     name === null || isBuiltInChallenge(name) ? null : descriptions[name];
   const whatToWatch = useLocalizedText(watch) ?? story?.watch;
+  const isWritten = subject.outline?.stops.some(({ title }) => title !== undefined) === true;
   return (
     <>
-      {whatToWatch !== undefined && <p>{withNonBreakingPhrases(whatToWatch)}</p>}
+      {whatToWatch !== undefined && (isNotes || !isWritten) && <p>{withNonBreakingPhrases(whatToWatch)}</p>}
       {story?.products !== undefined && <p className="note">{story.products}</p>}
       <CompareButton name={name} />
       <ScriptInterruptedNote name={name} />
@@ -78,7 +80,7 @@ function ScriptInterruptedNote({ name }: Pick<RunSubject, 'name'>) {
         <div className="subject-actions">
           <button
             type="button"
-            onClick={() => openScenario(raftarium, name, raftarium.store.getState().playing)}
+            onClick={() => openScenario(raftarium, name, false)}
           >
             {card.again}
           </button>

@@ -1,98 +1,70 @@
 import { ArrowRight, RotateCcw } from 'lucide-react';
-import { useMemo } from 'react';
-import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
-import type { AppState } from '../../store/app-state.js';
-import type { Raftarium } from '../../store/store.js';
+import { activeStops, followsStops, nextStop } from '../../store/scenario-stops.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import type { NonChallengeScenarioName } from './gallery-search.js';
-import { openRelatedScenario } from './open-related-scenario.js';
-import { openScenario } from './open-scenario.js';
-import {
-  scenarioStopAndEndTimes,
-  watchNextSuggestionFor,
-  type WatchNextSuggestion,
-} from './scenario-stops-and-sequels.js';
+import { openSequel, sequelOf } from './scenario-sequels.js';
 import { useScenarioWords } from './words.js';
 
-/** The scenario that is following its script; null once the user has acted, or is using a tool. */
-function undisturbedScenario({
-  subject,
-  liveSource,
-  tool,
-  branch,
-}: AppState): NonChallengeScenarioName | null {
-  const name = subject?.name ?? null;
-  if (isBuiltInChallenge(name) || liveSource !== null || tool !== null) return null;
-  return branch.actions.length === 0 ? name : null;
-}
-
-/** The next step in a scenario: its start, its next stop, or what to watch after its end. */
+/** The next step in a scenario: its next stop or, after its end, Replay and what to watch next. */
 export function ScenarioButtons() {
-  const name = useAppState(undisturbedScenario);
-  return name === null ? null : <ButtonsOfScenario name={name} />;
-}
-
-function ButtonsOfScenario({ name }: { readonly name: NonChallengeScenarioName }) {
   const { raftarium } = useApp();
   const { buttons, descriptions } = useScenarioWords();
-  const { stops, end } = useMemo(() => scenarioStopAndEndTimes(name), [name]);
-  const passed = useAppState(({ moment }) => stops.filter((at) => at <= moment.world.time).length);
-  const hasEnded = useAppState(({ moment }) => moment.world.time >= end);
-  const isAtStart = useAppState(
-    ({ moment, describedMoment, playing }) => moment === describedMoment && !playing,
-  );
-  const isInLecture = useAppState(({ presenting, lecture }) => presenting && lecture !== null);
-  const nextStop = stops[passed];
+  const isShown = useAppState(followsStops);
+  const hasEnded = useAppState((state) => nextStop(state) === null);
+  const number = useAppState((state) => state.lastStop?.number ?? 0);
+  const count = useAppState((state) => (activeStops(state).at(-1)?.number ?? 1) - 1);
+  const sequel = useAppState(sequelOf, (a, b) => a?.kind === b?.kind && a?.name === b?.name);
+  if (!isShown) return null;
 
-  function suggestion(): readonly [label: string, act: () => void, briefLabel?: string] | null {
-    if (nextStop !== undefined) return [buttons.nextStop, () => goToStop(raftarium, nextStop)];
-    if (isAtStart) return [buttons.watch, () => raftarium.play()];
-    if (!hasEnded) return passed > 0 ? [buttons.playOn, () => raftarium.play()] : null;
-    const sequel = watchNextSuggestionFor(name);
-    // A lecture has its own order.
-    if (sequel === null || (sequel.kind === 'next' && isInLecture)) return null;
-    const label =
-      sequel.kind === 'next' ? buttons.next(descriptions[sequel.name].title) : buttons[sequel.kind];
-    return [label, () => openSequel(raftarium, sequel), buttons.brief[sequel.kind]];
+  function replay(): void {
+    const [first] = activeStops(raftarium.store.getState());
+    if (first !== undefined) raftarium.goToStop(first);
   }
 
-  const [label, act, briefLabel = label] = suggestion() ?? [];
-  const offersReplay = hasEnded && !isAtStart;
-  if (label === undefined && !offersReplay) return null;
+  const label =
+    sequel?.kind === 'next'
+      ? buttons.next(descriptions[sequel.name].title)
+      : sequel && buttons[sequel.kind];
   return (
     <div className="headline-actions scenario-buttons">
-      {passed > 0 && !hasEnded && (
-        <span className="note">{buttons.stop(passed, stops.length)}</span>
-      )}
-      {offersReplay && (
-        <button type="button" onClick={() => openScenario(raftarium, name, false)}>
+      {hasEnded ? (
+        <button type="button" onClick={replay}>
           <RotateCcw size="1.1em" aria-hidden="true" /> {buttons.replay}
         </button>
+      ) : (
+        number > 0 && <span className="note">{buttons.stop(number, count)}</span>
       )}
-      {label !== undefined && (
-        <button type="button" className="primary" aria-label={label} onClick={act}>
-          <span data-brief={briefLabel}>
-            <span>{label}</span>
-          </span>{' '}
-          <ArrowRight size="1.1em" aria-hidden="true" />
-        </button>
+      {/* Both are the same element, so the keyboard focus stays on it at the end. */}
+      {!hasEnded ? (
+        <PrimaryButton label={buttons.nextStop} onClick={raftarium.advanceToNextStop} />
+      ) : (
+        sequel !== null && (
+          <PrimaryButton
+            label={label ?? ''}
+            briefLabel={buttons.brief[sequel.kind]}
+            onClick={() => openSequel(raftarium)}
+          />
+        )
       )}
     </div>
   );
 }
 
-/** A scenario pauses at its stops by itself. If it is playing already, this skips the rest of the way. */
-function goToStop(raftarium: Raftarium, time: number): void {
-  if (raftarium.store.getState().playing) raftarium.seekBy(time - raftarium.playhead().time);
-  else raftarium.play();
-}
-
-function openSequel(raftarium: Raftarium, sequel: WatchNextSuggestion): void {
-  if (sequel.kind === 'comparison') return raftarium.setComparison(sequel.name);
-  openRelatedScenario(raftarium, sequel.name, false);
-  if (sequel.kind === 'next') return;
-  // Both endings are the same up to (c).
-  const { c = 0 } = raftarium.store.getState().subject?.marks ?? {};
-  raftarium.advanceTowards(c);
-  raftarium.play();
+function PrimaryButton({
+  label,
+  briefLabel = label,
+  onClick,
+}: {
+  readonly label: string;
+  /** For a phone. */
+  readonly briefLabel?: string;
+  readonly onClick: () => void;
+}) {
+  return (
+    <button type="button" className="primary" aria-label={label} onClick={onClick}>
+      <span data-brief={briefLabel}>
+        <span>{label}</span>
+      </span>{' '}
+      <ArrowRight size="1.1em" aria-hidden="true" />
+    </button>
+  );
 }

@@ -92,13 +92,12 @@ export async function openRunFromUrl(
     const file = remoteLessonUrl(url);
     return file !== null && openRemoteLesson(raftarium, file);
   }
+  const recording = findRecordingName(name);
+  if (recording === undefined) return (await loadScenarios()).openScenarioByName(raftarium, name);
   // A lecture begins when the lecturer is ready.
   const { presenting } = raftarium.store.getState();
   const autoplay =
     !presenting && !isEmbedded() && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-  const recording = findRecordingName(name);
-  if (recording === undefined)
-    return (await loadScenarios()).openScenarioByName(raftarium, name, autoplay);
   const { openBundledRecording } = await loadScenarios();
   return openBundledRecording(raftarium, recording, autoplay);
 }

@@ -7,13 +7,15 @@ import { useReachedItemCount } from './use-reached-item-count.js';
 /** The Story in one line: the last stop and the next one, or else the last main event. */
 export function CurrentStoryItem() {
   const words = useCatalogWords(storyWords);
-  const { tabs } = useWords();
+  const { tabs, playback } = useWords();
   const [stops, events] = [useScenarioStops(), useMainEvents()];
   const [stopCount, eventCount] = [useReachedItemCount(stops), useReachedItemCount(events)];
-  const item = stopCount > 0 ? stops[stopCount] : events[eventCount - 1];
+  const last = stops[stopCount - 1];
+  const item = last === undefined ? events[eventCount - 1] : stops[stopCount];
+  const count = stops.filter(({ place }) => place === 'between').length;
   return (
     <>
-      <b>{stopCount > 0 ? words.stopOf(stopCount, stops.length) : tabs.story}</b>{' '}
+      <b>{last === undefined ? tabs.story : last.place === 'between' ? words.stopOf(last.number, count) : playback.marks[last.place]}</b>{' '}
       {item !== undefined && (
         <span>
           {item.kind === 'stop' && words.upNext}

@@ -1,22 +1,17 @@
 import { X } from 'lucide-react';
-import { memo, Suspense, type ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import type { TimedFact } from '../../../core/history/moment.js';
 import { storyWords } from '../../../i18n/catalogs/story.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { formatStoryEvent, withoutFullStop } from '../../../i18n/format-story-event.js';
 import { storyEventOf, type StoryItem } from '../../../teaching/story/story-items.js';
-import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
-import { lazyComponent } from '../../ui/lazy-component.js';
+import { StopSymbol } from '../../ui/stop-symbol.js';
+import { stopMarkLabel } from '../playback/timeline-mark-labels.js';
 import { goToStoryItem } from '../../ui/use-story-items.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
-
-/** Free play does not need the scenarios' texts. */
-const StopCaption = lazyComponent(
-  async () => (await import('./stop-caption.js')).StopCaption,
-  null,
-);
 
 /** Higher counts are shown as "> 99", because the scan may end before it has found all repetitions. */
 const MAX_REPEAT_COUNT = 99;
@@ -46,13 +41,11 @@ export const StoryItemRow = memo(function StoryItemRow({
 
 export function StoryItemText({ item }: { readonly item: StoryItem }) {
   const words = useCatalogWords(storyWords);
-  const { facts } = useWords();
+  const { facts, playback } = useWords();
+  const language = useAppState((state) => state.preferences.language);
   if (item.kind === 'stop') {
-    return (
-      <Suspense>
-        <StopCaption stop={item} />
-      </Suspense>
-    );
+    if (item.event !== undefined) return <StoryItemText item={item.event} />;
+    return withNonBreakingPhrases(stopMarkLabel(item, playback.marks, language));
   }
   const { text, detail } = formatStoryEvent(item, words, facts);
   return (
@@ -112,7 +105,7 @@ function StoryRow({
 }
 
 function StoryMark({ item }: { readonly item: StoryItem }) {
-  if (item.kind === 'stop') return <b className="story-stop">{item.number}</b>;
+  if (item.kind === 'stop') return <b className="story-stop"><StopSymbol stop={item} /></b>;
   return item.kind === 'crash' || item.kind === 'cut' ? (
     <X className="story-fault" strokeWidth={3} aria-hidden="true" />
   ) : (

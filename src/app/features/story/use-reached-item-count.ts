@@ -1,9 +1,11 @@
 import { isItemReached, type StoryItem } from '../../../teaching/story/story-items.js';
+import { storyTime } from '../../store/scenario-stops.js';
 import { useAppState } from '../../ui/app-context.js';
 
 /** The number of items up to the last one that the playhead has reached. */
 export function useReachedItemCount(items: readonly StoryItem[]): number {
-  return useAppState(
-    ({ moment }) => items.findLastIndex((item) => isItemReached(item, moment.world)) + 1,
-  );
+  return useAppState((state) => {
+    const position = { events: state.moment.world.events, time: storyTime(state) };
+    return items.findLastIndex((item) => isItemReached(item, position)) + 1;
+  });
 }

@@ -1,0 +1,53 @@
+import type { CapabilityName } from '../../../core/raft/capabilities.js';
+import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
+import { isBuiltInChallenge, SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';
+import type { AppState } from '../../store/app-state.js';
+import { activeStops } from '../../store/scenario-stops.js';
+import type { Raftarium } from '../../store/store.js';
+import { openRelatedScenario } from './open-related-scenario.js';
+import {
+  STARTER_SCENARIOS,
+  LISTED_TOPICS,
+  type NonChallengeScenarioName,
+} from './gallery-search.js';
+
+/** The suggestion at a scenario's end. */
+type WatchNextSuggestion =
+  | { readonly kind: 'comparison'; readonly name: CapabilityName }
+  | { readonly kind: 'other-ending' | 'next'; readonly name: NonChallengeScenarioName };
+
+/** Null for the last scenario of the gallery. */
+export function watchNextSuggestionFor(name: NonChallengeScenarioName): WatchNextSuggestion | null {
+  const capability = comparedCapabilityOf(name);
+  if (capability !== null) return { kind: 'comparison', name: capability };
+  // In the paper, (e) replaces (d). Here, it is a separate run.
+  if (name === 'figure-8') return { kind: 'other-ending', name: 'figure-8-saved' };
+  const first: readonly NonChallengeScenarioName[] = STARTER_SCENARIOS;
+  const others = LISTED_TOPICS.flatMap(
+    (topic): readonly NonChallengeScenarioName[] => SCENARIOS_BY_TOPIC[topic],
+  );
+  const order = first.includes(name) ? first : others.filter((one) => !first.includes(one));
+  const next = order[order.indexOf(name) + 1];
+  return next === undefined ? null : { kind: 'next', name: next };
+}
+
+/** The suggestion for the open scenario. A class has its own order. */
+export function sequelOf({ subject, presenting, lecture }: AppState): WatchNextSuggestion | null {
+  const name = subject?.name ?? null;
+  if (name === null || isBuiltInChallenge(name)) return null;
+  const sequel = watchNextSuggestionFor(name);
+  return sequel?.kind === 'next' && presenting && lecture !== null ? null : sequel;
+}
+
+/** Opens the suggestion for the open scenario, if there is one. */
+export function openSequel(raftarium: Raftarium): void {
+  const sequel = sequelOf(raftarium.store.getState());
+  if (sequel === null) return;
+  if (sequel.kind === 'comparison') return raftarium.setComparison(sequel.name);
+  openRelatedScenario(raftarium, sequel.name, false);
+  if (sequel.kind === 'next') return;
+  // Both endings are the same up to (c), the third stop.
+  const shared = activeStops(raftarium.store.getState()).find(({ number }) => number === 3);
+  if (shared !== undefined) raftarium.goToStop(shared);
+  raftarium.playToNextStop();
+}

@@ -1,0 +1,30 @@
+import { localizeText } from '../../../i18n/localized-text.js';
+import { headlineForMoment, type HeadlineContent } from '../../diagrams/headline/headline-content.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { WhyButton } from '../../diagrams/headline/why-button.js';
+import { currentStop } from '../../store/scenario-stops.js';
+import { useAppState, useWords } from '../../ui/app-context.js';
+
+/** The author's text for the current stop, or else the headline of its event. Null between stops and at the start. */
+export function useStopHeadline(): HeadlineContent | null {
+  const words = useWords();
+  const language = useAppState((state) => state.preferences.language);
+  const stop = useAppState(currentStop);
+  const moment = useAppState((state) => (state.isAtStop ? state.moment : null));
+  if (stop === null || moment === null || stop.place === 'start') return null;
+  const { title, why = '', event } = stop;
+  if (title === undefined) return headlineForMoment(moment, words, event && [event.fact]);
+  return { title: localizeText(title, language), why: localizeText(why, language) };
+}
+
+export function StopHeadline() {
+  const words = useWords();
+  const headline = useStopHeadline();
+  if (headline === null) return null;
+  const { title, why, section } = headline;
+  return (
+    <HeadlineText title={title} why={why} cite={section && words.sections(section)} isAnnounced>
+      <WhyButton />
+    </HeadlineText>
+  );
+}

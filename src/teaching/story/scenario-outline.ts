@@ -1,0 +1,111 @@
+import type { Run } from '../../core/history/run.js';
+import { expectationDeadline } from '../scenarios/expectation.js';
+import { loadScenario } from '../scenarios/load-scenario.js';
+import type { RunSubject, ScenarioDocument } from '../scenarios/scenario-document.js';
+import { hasChallengeGoal } from '../scenarios/scenario-names.js';
+import { mainEventsOf } from './main-events.js';
+import {
+  stopsFromMarks,
+  type ScenarioOutline,
+  type StoryEvent,
+  type StoryEventKind,
+  type StoryStop,
+} from './story-items.js';
+
+/** A scenario whose stops or end are not written has no outline if it takes more events than this. */
+const MAX_EVENTS_SEARCHED = 5000;
+const MAX_CHOSEN_STOPS = 5;
+/** Without a later expectation, a scenario ends this many of the longest election timeouts after its last command. */
+const TIMEOUTS_AFTER_LAST_COMMAND = 2;
+
+/** Stops are chosen from the first group of events, then from the next. */
+const KINDS_BY_IMPORTANCE: readonly (readonly StoryEventKind[])[] = [
+  ['crash', 'cut', 'elected'],
+  ['restart', 'heal', 'commit', 'snapshot'],
+  ['other', 'request', 'election'],
+];
+
+/** The subject of a document with its outline, unless it is a lesson or a challenge. `run` is the document's run. */
+export function subjectWithOutline(document: ScenarioDocument, run: Run): RunSubject | null {
+  const { subject } = document;
+  if (subject === undefined) return null;
+  if (subject.lesson !== undefined || hasChallengeGoal(subject) || run.isRecorded) return subject;
+  const outline = outlineOf(libraryScenarioOf(document) ?? document, document, run);
+  return outline === null ? subject : { ...subject, outline };
+}
+
+/** The library's scenario, if the document names it, has the same starting point, and has no stops of its own. */
+function libraryScenarioOf({ subject, run }: ScenarioDocument): ScenarioDocument | null {
+  if (subject?.name == null || (subject.stops ?? subject.end) !== undefined) return null;
+  const scenario = loadScenario(subject.name);
+  return JSON.stringify(scenario.run.origin) === JSON.stringify(run.origin) ? scenario : null;
+}
+
+function outlineOf(
+  scenario: ScenarioDocument,
+  document: ScenarioDocument,
+  run: Run,
+): ScenarioOutline | null {
+  const { from = 0, subject } = scenario;
+  const { stops: written, end, marks } = subject ?? {};
+  // Written text is about the first branch, because a visitor's action always starts another.
+  const isFirstBranch = scenario !== document || (written ?? end) !== undefined;
+  const { id, actions } = run.branches[isFirstBranch ? 0 : document.view.branch] ?? run.branch(0);
+  const script = scenario === document ? actions : [];
+  const named = written ?? (marks && stopsFromMarks(marks).filter(({ at }) => at >= from));
+  const commandTimes = [...(run.origin.agenda ?? []), ...script.map(({ timed }) => timed)];
+  const lastAt = [...commandTimes, ...(named ?? [])].reduce((a, { at }) => Math.max(a, at), from);
+  const endAt = end?.at ?? defaultEndTime(scenario, run, lastAt);
+  const between = named?.filter(({ at }) => at < endAt) ?? chooseStops(run, id, from, endAt);
+  if (between === null) return null;
+  const stops: readonly Omit<StoryStop, 'kind' | 'number'>[] = [
+    ...between.map((stop) => ({ ...stop, place: 'between' as const })),
+    { ...end, at: endAt, place: 'end' },
+  ];
+  const start: StoryStop = { kind: 'stop', place: 'start', number: 0, at: from };
+  return {
+    script,
+    stops: [
+      ...(stops[0]?.at === from ? [] : [start]),
+      ...stops.map((stop, i): StoryStop => ({ ...stop, kind: 'stop', number: i + 1 })),
+    ],
+  };
+}
+
+/** `lastAt` is the time of the last command or stop, in ms. */
+function defaultEndTime({ subject }: ScenarioDocument, run: Run, lastAt: number): number {
+  const deadlines = (subject?.expect ?? [])
+    .filter((expectation) => !('never' in expectation))
+    .map(expectationDeadline);
+  const lastDeadline = Math.max(0, ...deadlines);
+  const [, timeout] = run.at(0, 0).world.settings.electionTimeout;
+  return lastDeadline > lastAt ? lastDeadline : lastAt + TIMEOUTS_AFTER_LAST_COMMAND * timeout;
+}
+
+/** The most important main events between two times, at most one in each ms. Null if the run is too long. */
+function chooseStops(
+  run: Run,
+  branchId: number,
+  from: number,
+  to: number,
+): readonly Pick<StoryStop, 'at' | 'event'>[] | null {
+  let moment = run.atTime(branchId, from);
+  for (let count = 0; run.nextAt(branchId, moment) < to; count++) {
+    if (count === MAX_EVENTS_SEARCHED) return null;
+    moment = run.peek(branchId, moment);
+  }
+  const events = mainEventsOf(moment.feed).items.filter(({ at }) => at > from);
+  const chosen = new Map<number, StoryEvent>();
+  for (const kinds of KINDS_BY_IMPORTANCE) {
+    const free = events.filter(({ kind, at }) => kinds.includes(kind) && !chosen.has(at));
+    for (const event of pickEvenly(free, MAX_CHOSEN_STOPS - chosen.size))
+      chosen.set(event.at, event);
+  }
+  return [...chosen].map(([at, event]) => ({ at, event })).toSorted((a, b) => a.at - b.at);
+}
+
+/** At most `count` items at equal distances. The last item is among them. */
+function pickEvenly<T>(items: readonly T[], count: number): readonly T[] {
+  const pickedAmong = (first: number) => Math.floor((first * count) / items.length);
+  return items.filter((_, i) => pickedAmong(i + 1) > pickedAmong(i));
+}
