@@ -56,7 +56,12 @@ test('The presenter’s window has the controls, and the projector shows only th
   );
   await expect(page.getByRole('button', forward)).toHaveCount(0);
   const before = await app.headline.innerText();
+  // The second press skips the rest of the way to the next stop.
   await presenterWindow.keyboard.press('PageDown');
+  await presenterWindow.keyboard.press('PageDown');
+  await expect(presenterWindow.getByRole('heading', { level: 1 })).toHaveText(
+    await app.headline.innerText(),
+  );
   await expect(app.headline).not.toHaveText(before);
   await expectNoAxeViolations(presenterWindow, 'the lecturer’s window');
 

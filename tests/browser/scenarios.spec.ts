@@ -1,10 +1,19 @@
 import type { Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
 import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 
 /** The description of the run. */
 const card = (page: Page, title: string) => page.getByRole('region', { name: title, exact: true });
+
+type WrittenStop = Readonly<Record<'name' | 'title', { readonly en: string }>>;
+
+const stopsOf = (name: string) =>
+  JSON.parse(readFileSync(`src/teaching/scenarios/library/${name}.json`, 'utf8')) as {
+    stops: WrittenStop[];
+    end: WrittenStop;
+  };
 
 test.describe('In a large window', () => {
   test.use({ viewport: { width: 1440, height: 900 } });
@@ -14,16 +23,14 @@ test.describe('In a large window', () => {
     page,
   }) => {
     const { descriptions, buttons, card: said } = words.scenarios;
-    const { title, about, watch } = descriptions.replication;
+    const { title, about } = descriptions.replication;
     await app.open('/');
     await app.openScenario(title);
     await expect(page.getByRole('banner')).toContainText(title);
     await expect(app.headline).toHaveText(about);
     await expect(app.playButton).toBeVisible();
-    expect(await app.time()).toBe(285);
     await app.step();
     await expect(app.headline).not.toHaveText(about);
-    await expect(card(page, title)).toContainText(watch);
 
     // On another branch, the card says that the scenario no longer applies.
     await page.keyboard.press('Home');
@@ -44,15 +51,22 @@ test.describe('In a large window', () => {
   });
 
   test('Next stop leads through Figure 8, and then to its other ending', async ({ app, page }) => {
-    const { buttons, captions } = words.scenarios;
-    await app.open('/scenario/figure-8/?play=no');
-    for (const [i, letter] of ['a', 'b', 'c'].entries()) {
+    const { buttons } = words.scenarios;
+    const { stops, end } = stopsOf('figure-8');
+    await app.open('/scenario/figure-8/');
+    const next = page.getByRole('button', { name: buttons.nextStop });
+    for (const [i, { name, title }] of stops.entries()) {
       // The second press skips the rest of the way.
-      await page.getByRole('button', { name: buttons.nextStop }).click({ clickCount: 2 });
-      await expect(app.headline).toContainText(captions['figure-8']![letter]!.title);
-      await expect(app.headlineRegion).toContainText(buttons.stop(i + 1, 4));
+      await next.click({ clickCount: 2 });
+      await expect(app.headline).toHaveText(title.en);
+      await expect(app.headlineRegion).toContainText(buttons.stop(i + 1, stops.length));
+      await expect(page.locator('.story [aria-current]')).toContainText(name.en);
     }
-    await page.getByRole('button', { name: buttons.nextStop }).click({ clickCount: 2 });
+    await page.keyboard.press('PageUp');
+    await expect(app.headline).toHaveText(stops.at(-2)!.title.en);
+    for (const key of Array<string>(4).fill('PageDown')) await page.keyboard.press(key);
+    await expect(app.headline).toHaveText(end.title.en);
+    await expect(page.getByRole('button', { name: buttons.replay })).toBeVisible();
     await page.getByRole('button', { name: buttons['other-ending'] }).click();
     await expect(page.getByRole('banner')).toContainText(
       words.scenarios.descriptions['figure-8-saved'].title,

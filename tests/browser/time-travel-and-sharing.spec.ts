@@ -70,9 +70,9 @@ test.describe('Time travel', () => {
     await app.stop('c').click();
     await expect(app.stop('c')).toHaveText('3');
     await expect(app.stop('c')).toHaveAttribute('aria-current', 'true');
-    await expect(app.headline).toContainText('(c)');
+    await expect(page.locator('.story [aria-current]')).toContainText('(c)');
     await app.stop('a').click();
-    await expect(app.headline).toContainText('(a)');
+    await expect(page.locator('.story [aria-current]')).toContainText('(a)');
     await expect(page.locator('.timeline-stops [aria-current="true"]')).toHaveText('1');
   });
 

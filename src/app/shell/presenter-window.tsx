@@ -150,8 +150,7 @@ function NowAndNext() {
       )}
       {!isLesson && !playing && !isOver && (
         <p>
-          <span className="note">{presenterWindow.next}</span>{' '}
-          <Suspense>{nextText()}</Suspense>
+          <span className="note">{presenterWindow.next}</span> <Suspense>{nextText()}</Suspense>
         </p>
       )}
       {tool === 'partition' && <p className="desk-tool">{presenterWindow[tool]}</p>}

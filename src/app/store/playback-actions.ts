@@ -75,7 +75,12 @@ export function createPlaybackActions(
         },
       });
       const { moment, time } = cursor.playhead;
-      if (scenarioStop !== null && isSafe && time >= stopTime && moments.nextAt(moment) > stopTime) {
+      if (
+        scenarioStop !== null &&
+        isSafe &&
+        time >= stopTime &&
+        moments.nextAt(moment) > stopTime
+      ) {
         cursor.playhead = { moment, time: stopTime };
         lingerMs = stopReadingTimeMs(scenarioStop, preferences.language);
         if (pausesAtNextStop || scenarioStop.place === 'end') cursor.pause();

@@ -87,20 +87,28 @@ export class PlayheadController {
       causalChain,
     });
     this.#unpublishedMoments = [];
-    this.store.setState({ ...updated, ...this.#stopPosition(), moment: this.playhead.moment, branch: this.branch });
+    this.store.setState({
+      ...updated,
+      ...this.#stopPosition(),
+      moment: this.playhead.moment,
+      branch: this.branch,
+    });
   }
 
   /** Tells the panels that the playhead has reached or left a stop, which can happen without an event. */
   publishStop(): void {
     const { lastStop, isAtStop } = this.store.getState();
     const position = this.#stopPosition();
-    if (position.lastStop !== lastStop || position.isAtStop !== isAtStop) this.store.setState(position);
+    if (position.lastStop !== lastStop || position.isAtStop !== isAtStop)
+      this.store.setState(position);
   }
 
   #stopPosition(subject = this.store.getState().subject) {
     const { branch, playhead } = this;
     const { liveSource } = this.store.getState();
-    return stopPositionAt({ subject, branch, liveSource }, playhead, () => this.moments.nextAt(playhead.moment));
+    return stopPositionAt({ subject, branch, liveSource }, playhead, () =>
+      this.moments.nextAt(playhead.moment),
+    );
   }
 
   publishBranches(): void {

@@ -72,7 +72,12 @@ export function openRunDocument(
   document: ScenarioDocument,
   subjectOf = plainSubject,
 ): readonly ValidationProblem[] {
-  return showReplayedRun(raftarium, document, runGeneratorToEnd(replayDocument(document)), subjectOf);
+  return showReplayedRun(
+    raftarium,
+    document,
+    runGeneratorToEnd(replayDocument(document)),
+    subjectOf,
+  );
 }
 
 /**
@@ -85,7 +90,10 @@ export async function openRunDocumentWithProgress(
   maxEvents: number = RUN_FILE_LIMITS.events,
 ): Promise<readonly ValidationProblem[] | null> {
   // The outline needs the library, which a plain run should not wait for.
-  const subjectOf = document.subject === undefined ? plainSubject : (await import('../../teaching/story/scenario-outline.js')).subjectWithOutline;
+  const subjectOf =
+    document.subject === undefined
+      ? plainSubject
+      : (await import('../../teaching/story/scenario-outline.js')).subjectWithOutline;
   const replayed = await loadWithProgress(raftarium, replayDocument(document, maxEvents));
   return replayed === null ? null : showReplayedRun(raftarium, document, replayed, subjectOf);
 }

@@ -31,14 +31,18 @@ export function useScenarioStops(): readonly StoryStop[] {
     visibleStops,
     (before, next) =>
       before.length === next.length &&
-      before.every(({ at, name, event }, i) => at === next[i]?.at && name === next[i].name && event === next[i].event),
+      before.every(
+        ({ at, name, event }, i) =>
+          at === next[i]?.at && name === next[i].name && event === next[i].event,
+      ),
   );
 }
 
 function visibleStops(state: AppState): readonly StoryStop[] {
   const { subject, liveSource } = state;
   if (subject === null || liveSource !== null) return [];
-  const stops = subject.outline === undefined ? stopsFromMarks(subject.marks ?? {}) : activeStops(state);
+  const stops =
+    subject.outline === undefined ? stopsFromMarks(subject.marks ?? {}) : activeStops(state);
   return hidesFutureStoryItems(state) ? stops.filter(({ at }) => at <= storyTime(state)) : stops;
 }
 

@@ -257,7 +257,8 @@ The exit code is 0 if everything is as expected, 1 if not, and 2 if there was no
   noFile: 'there is no file or scenario with this name. --list lists the scenarios.',
   summary: (name: string, met: number, of: number, events: number, ms: number) =>
     `${name}: ${of === 0 ? '' : `${met} of ${pluralize(of, 'expectation')} met, in `}${pluralize(events, 'event')} up to ${ms} ms.`,
-  missedAtStop: (name: string, claim: string) => `${name}: a stop expects ${claim}, but that does not hold.`,
+  missedAtStop: (name: string, claim: string) =>
+    `${name}: a stop expects ${claim}, but that does not hold.`,
   stepSummary: (name: string, steps: number, problemsInSteps: number) =>
     `${name}: ${pluralize(steps, 'step')}, ${problemsInSteps === 0 ? 'no problems' : pluralize(problemsInSteps, 'problem')}.`,
 };

@@ -238,7 +238,9 @@ export function scenarioToJson({ run, view, subject, says }: ScenarioDocument): 
     fileVersionOfScenarioName(scenario),
     subject !== undefined && subjectNeedsVersion2(subject) ? 2 : 1,
   );
-  const versionOf = (one: RunData) => ({ raftarium: Math.max(subjectVersion, fileVersionOfRun(one)) });
+  const versionOf = (one: RunData) => ({
+    raftarium: Math.max(subjectVersion, fileVersionOfRun(one)),
+  });
   // The library knows the start of its own scenarios. A run never opens before `from`.
   const from = scenario === null ? (outline?.stops[0]?.at ?? 0) : 0;
   if (lesson === undefined) {
@@ -270,8 +272,7 @@ const challengeToJson = ({ goal, hint, fewest, from }: CustomChallenge) => ({
 
 /** True if a subject has anything that the first release does not know. */
 function subjectNeedsVersion2({ expect, lesson, challenge, version }: RunSubject): boolean {
-  if (challenge !== undefined || version !== undefined)
-    return true;
+  if (challenge !== undefined || version !== undefined) return true;
   if (lesson !== undefined) return lesson.name !== null || lesson.parts.some(partNeedsVersion2);
   return (expect ?? []).some(claimNeedsFileVersion2);
 }

@@ -26,11 +26,11 @@ const KINDS_BY_IMPORTANCE: readonly (readonly StoryEventKind[])[] = [
 ];
 
 /** The subject of a document with its outline, unless it is a lesson or a challenge. `run` is the document's run. */
-export function subjectWithOutline(document: ScenarioDocument, run: Run): RunSubject | null {
-  const { subject } = document;
+export function subjectWithOutline(saved: ScenarioDocument, run: Run): RunSubject | null {
+  const { subject } = saved;
   if (subject === undefined) return null;
   if (subject.lesson !== undefined || hasChallengeGoal(subject) || run.isRecorded) return subject;
-  const outline = outlineOf(libraryScenarioOf(document) ?? document, document, run);
+  const outline = outlineOf(libraryScenarioOf(saved) ?? saved, saved, run);
   return outline === null ? subject : { ...subject, outline };
 }
 
@@ -43,15 +43,15 @@ function libraryScenarioOf({ subject, run }: ScenarioDocument): ScenarioDocument
 
 function outlineOf(
   scenario: ScenarioDocument,
-  document: ScenarioDocument,
+  saved: ScenarioDocument,
   run: Run,
 ): ScenarioOutline | null {
   const { from = 0, subject } = scenario;
   const { stops: written, end, marks } = subject ?? {};
   // Written text is about the first branch, because a visitor's action always starts another.
-  const isFirstBranch = scenario !== document || (written ?? end) !== undefined;
-  const { id, actions } = run.branches[isFirstBranch ? 0 : document.view.branch] ?? run.branch(0);
-  const script = scenario === document ? actions : [];
+  const isFirstBranch = scenario !== saved || (written ?? end) !== undefined;
+  const { id, actions } = run.branches[isFirstBranch ? 0 : saved.view.branch] ?? run.branch(0);
+  const script = scenario === saved ? actions : [];
   const named = written ?? (marks && stopsFromMarks(marks).filter(({ at }) => at >= from));
   const commandTimes = [...(run.origin.agenda ?? []), ...script.map(({ timed }) => timed)];
   const lastAt = [...commandTimes, ...(named ?? [])].reduce((a, { at }) => Math.max(a, at), from);

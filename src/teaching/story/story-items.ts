@@ -59,11 +59,20 @@ export function stopsFromMarks(marks: Readonly<Record<string, number>>): readonl
   return Object.entries(marks)
     .toSorted(([, a], [, b]) => a - b)
     .filter(([, at], i, all) => at !== all[i - 1]?.[1])
-    .map(([letter, at], i) => ({ kind: 'stop', place: 'between', at, number: i + 1, name: `(${letter})` }));
+    .map(([letter, at], i) => ({
+      kind: 'stop',
+      place: 'between',
+      at,
+      number: i + 1,
+      name: `(${letter})`,
+    }));
 }
 
 /** True if the item lies at or before this world. A run counts from its first event. */
-export function isItemReached(item: StoryItem, { events, time }: Pick<World, 'events' | 'time'>): boolean {
+export function isItemReached(
+  item: StoryItem,
+  { events, time }: Pick<World, 'events' | 'time'>,
+): boolean {
   return item.kind === 'stop' ? item.at <= time : item.first.event <= events;
 }
 

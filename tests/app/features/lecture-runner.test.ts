@@ -1,9 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { enScenarios } from '../../../src/i18n/en/scenarios.js';
-import { findLeader } from '../../../src/core/simulation/world.js';
-import { currentBookmark } from '../../../src/app/store/view-actions.js';
+import { currentStop } from '../../../src/app/store/scenario-stops.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
-import { shouldStepStopAtFact } from '../../../src/app/store/step-targets.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
   startManualMode,
@@ -13,10 +10,6 @@ import { loadCourseLessons } from '../../../src/app/features/lesson/syllabus.js'
 import { startAddServerDraft } from '../../../src/app/features/members/draft-actions.js';
 import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
 import { togglePredictionMode } from '../../../src/app/features/predict/prediction-mode.js';
-import {
-  currentBookmarkCaption,
-  nextBookmarkAfter,
-} from '../../../src/app/features/presenter/bookmarks.js';
 import { openRelatedScenario } from '../../../src/app/features/scenarios/open-related-scenario.js';
 import {
   formatPlaylistHash,
@@ -42,7 +35,7 @@ const currentItem = (raftarium: Raftarium) => {
 async function stepToAdjacentItem(raftarium: Raftarium, direction: 1 | -1): Promise<void> {
   const before = currentItem(raftarium)[0];
   for (let i = 0; i < 300 && currentItem(raftarium)[0] === before; i++) {
-    raftarium.stepOver(direction);
+    raftarium.stepByStop(direction);
     // oxlint-disable-next-line no-await-in-loop
     await vi.dynamicImportSettled();
   }
@@ -59,14 +52,6 @@ async function openAtLessonStep(): Promise<Raftarium> {
 function visibleState({ store }: Raftarium) {
   const { tool, tab, branch } = store.getState();
   return { tool: tool?.name, taking: lessonProgressOf(tool), tab, branch: branch.id };
-}
-
-/** Opens a scenario at its summary. */
-async function openAtSummary(name: string): Promise<Raftarium> {
-  const raftarium = newPage();
-  await openLectureFromHash(raftarium, `#class=scenario/${name},scenario/replication&at=2`);
-  raftarium.stepOver(-1);
-  return raftarium;
 }
 
 const TOOLS = Object.entries({
@@ -141,27 +126,27 @@ describe('A lecture', () => {
     for (let i = 0; i < 60; i++) raftarium.stepOver(1);
     expect(slide()).toBe('end');
     const { moment } = state();
-    raftarium.stepOver(-1);
-    expect(slide()).toBe('point');
+    raftarium.stepByStop(-1);
+    expect([slide(), currentStop(state())?.place]).toEqual([null, 'end']);
     expect(state().moment.world).toEqual(moment.world);
   });
 
-  it('shows a scenario’s summary one step after the last event that matters', async () => {
-    const raftarium = newPage();
-    const state = () => raftarium.store.getState();
-    await openLectureFromHash(raftarium, '#class=scenario/with-pre-vote,scenario/leader-crash');
-    for (let i = 0; i < 100 && state().lecture?.slideAt(state()) !== 'point'; i++) {
-      expect(i === 0 || state().moment.world.event.facts.some(shouldStepStopAtFact)).toBe(true);
-      raftarium.stepOver(1);
-    }
-    expect([...currentItem(raftarium), raftarium.playhead().time]).toEqual([
-      0,
-      'with-pre-vote',
-      2000,
-    ]);
-    raftarium.stepOver(1);
-    expect(currentItem(raftarium)).toEqual([1, 'leader-crash']);
-  });
+  it.each(['stepOver', 'stepByStop'] as const)(
+    'shows a scenario’s end before the next item: %s',
+    async (step) => {
+      const raftarium = newPage();
+      const state = () => raftarium.store.getState();
+      await openLectureFromHash(raftarium, '#class=scenario/replication,scenario/leader-crash');
+      for (let i = 0; i < 100 && currentStop(state())?.place !== 'end'; i++) raftarium[step](1);
+      expect([...currentItem(raftarium), currentStop(state())?.place]).toEqual([
+        0,
+        'replication',
+        'end',
+      ]);
+      raftarium[step](1);
+      expect(currentItem(raftarium)).toEqual([1, 'leader-crash']);
+    },
+  );
 
   it('never skips a step of a lesson, whether its run is playing or paused', async () => {
     const raftarium = newPage();
@@ -190,15 +175,6 @@ describe('A lecture', () => {
       expect(raftarium.store.getState().subject).toBe(subject);
     },
   );
-
-  it('hides a bookmark’s caption once the lecturer acts at that bookmark', async () => {
-    const raftarium = newPage();
-    await openLectureFromHash(raftarium, '#class=scenario/figure-8');
-    raftarium.seekBy(raftarium.store.getState().subject!.marks!['c']! - raftarium.playhead().time);
-    expect(currentBookmark(raftarium.store.getState())).toBe('c');
-    raftarium.dispatch({ do: 'kill', node: 'S1' });
-    expect(currentBookmark(raftarium.store.getState())).toBeNull();
-  });
 
   it.each(TOOLS)('returns to the same lesson step after using %s', async (_, startTool) => {
     const raftarium = await openAtLessonStep();
@@ -235,18 +211,6 @@ describe('A lecture', () => {
     expect(raftarium.store.getState().tool).toBeNull();
   });
 
-  it('gives the presenter the current bookmark’s caption and the next bookmark, and pauses there', async () => {
-    const raftarium = newPage();
-    const state = () => raftarium.store.getState();
-    await openLectureFromHash(raftarium, '#class=scenario/figure-8');
-    while (currentBookmark(state()) === null) raftarium.stepOver(1);
-    expect(currentBookmarkCaption(state(), enScenarios)).toMatch(/^\(a\) S1/);
-    expect(nextBookmarkAfter(state(), raftarium.playhead().time)).toBe('b');
-    raftarium.play();
-    for (let i = 0; i < 9999 && state().playing; i++) raftarium.tick(100, 100 * i);
-    expect(currentBookmark(state())).toBe('b');
-  });
-
   it('moves to a related scenario’s item only when that item is adjacent', async () => {
     const raftarium = newPage();
     await openLectureFromHash(
@@ -257,16 +221,6 @@ describe('A lecture', () => {
     expect(currentItem(raftarium)).toEqual([1, 'with-pre-vote']);
     openRelatedScenario(raftarium, 'figure-8', false);
     expect(currentItem(raftarium)).toEqual([1, 'figure-8']);
-  });
-
-  it.each([
-    ['figure-8', 'S5'],
-    ['even-split', 'S4'],
-    ['deaf-follower', 'S1'],
-    ['deaf-leader', 'S3'],
-  ] as const)('shows the summary of %s at the final state of the run', async (name, leader) => {
-    const { world } = (await openAtSummary(name)).playhead().moment;
-    expect([findLeader(world)?.id, world.cuts]).toEqual([leader, []]);
   });
 
   it('resumes at the same item after a reload, and keeps the URL’s options', async () => {

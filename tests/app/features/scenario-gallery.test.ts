@@ -6,10 +6,7 @@ import {
   type NonChallengeScenarioName,
 } from '../../../src/app/features/scenarios/gallery-search.js';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
-import {
-  scenarioStopAndEndTimes,
-  watchNextSuggestionFor,
-} from '../../../src/app/features/scenarios/scenario-stops-and-sequels.js';
+import { watchNextSuggestionFor } from '../../../src/app/features/scenarios/scenario-sequels.js';
 import {
   COMPARISON_THUMBNAILS,
   SCENARIO_THUMBNAILS,
@@ -63,7 +60,7 @@ const thumbnails = [
 it.each(thumbnails)('The picture on the card of %s agrees with its run', (name, parts) => {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   openScenario(raftarium, name, false);
-  raftarium.seekBy(scenarioStopAndEndTimes(name).end - raftarium.playhead().time);
+  raftarium.goToStop(raftarium.store.getState().subject!.outline!.stops.at(-1)!);
   const { timeline, world } = raftarium.playhead().moment;
   const leaders = timeline.lanes
     .flatMap((lane, i) =>

@@ -156,3 +156,21 @@ describe('npm run scenario', () => {
     await expect(npm('nowhere.json')).rejects.toMatchObject({ code: 2 });
   }, 120_000);
 });
+
+describe('The stops in docs/scenarios.md', () => {
+  const stops = /```json\n(\{\s*"stops"[\s\S]*?)```/.exec(page)?.[1] ?? '';
+  const plain = JSON.parse(example) as object;
+  const scenario = { ...plain, ...(JSON.parse(stops) as object) };
+
+  it('hold, and leave the printed JSON as it is', async () => {
+    const { code, lines } = await run(file(scenario));
+    expect({ code, lines }).toEqual({ code: 0, lines: (await run(file(plain))).lines });
+  });
+
+  it('are reported when an expectation fails', async () => {
+    const end = { at: 5000, title: 'S3 leads.', expect: [{ leader: 'S3' }] };
+    const { code, lines, errors } = await run(file({ ...scenario, end }));
+    expect({ code, lines }).toEqual({ code: 1, lines: (await run(file(plain))).lines });
+    expect(errors.at(-1)).toContain('{"at":5000,"leader":"S3"}');
+  });
+});

@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { formatRunFile, parseRunFile } from '../../../src/formats/run-file.js';
 import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
+import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
 import { fileProblemWords, formatFileProblem } from '../../../src/i18n/catalogs/file-problems.js';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import {
+  parseScenario,
+  scenarioToJson,
+} from '../../../src/teaching/scenarios/scenario-document.js';
 
 const stop = { at: 168, name: 'Timeout', title: { en: 'S3 asks.', zh: 'S3 请求投票。' } };
 const end = { at: 420, title: 'S3 leads.', why: 'It won.', expect: [{ leader: 'S3' }] };
@@ -30,4 +34,14 @@ describe('The stops of a scenario file', () => {
     const problems = parsed.ok ? [] : parsed.problems;
     expect(problems.map((one) => formatFileProblem(one, fileProblemWords.en))).toEqual([sentence]);
   });
+});
+
+it('A file that names a scenario gets the version of the first release with that name', () => {
+  const versions = SCENARIO_NAMES.map((scenario) => {
+    const parsed = parseScenario({ raftarium: 3, seed: 1, scenario });
+    return parsed.ok ? (scenarioToJson(parsed.value) as { raftarium: number }).raftarium : 0;
+  });
+  const count = (version: number) => versions.filter((one) => one === version).length;
+  // The first release had 46 names, and the second added 35.
+  expect([1, 2, 3].map(count)).toEqual([46, 35, SCENARIO_NAMES.length - 81]);
 });

@@ -30,7 +30,10 @@ export function HeadlineBar() {
   const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
   const isRecorded = useIsRecorded();
   return (
-    <section className={`sentence by-${name === 'stop' && isBroken ? 'broken' : name}`} aria-label={label}>
+    <section
+      className={`sentence by-${name === 'stop' && isBroken ? 'broken' : name}`}
+      aria-label={label}
+    >
       <Suspense fallback={<CurrentEventHeadline />}>
         {name === 'greeting' ? (
           <NewcomerGreeting />

@@ -76,7 +76,9 @@ export function ScenarioStopButtons({ placed, current, layout }: Props) {
             style={{ left: x, top, width: stopWidth(layout) }}
             onClick={item.onPress}
           >
-            <span><StopSymbol stop={stop} /></span>
+            <span>
+              <StopSymbol stop={stop} />
+            </span>
           </button>
         );
       })}

@@ -72,9 +72,7 @@ export function Timeline({ items }: Props) {
           </svg>
         )}
       </Scrubber>
-      {hasStops && layout.hasMarkRow && (
-        <ScenarioStopButtons {...{ placed, current, layout }} />
-      )}
+      {hasStops && layout.hasMarkRow && <ScenarioStopButtons {...{ placed, current, layout }} />}
     </div>
   );
 }

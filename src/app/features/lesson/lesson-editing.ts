@@ -18,7 +18,8 @@ const EMPTY_DESCRIPTION: RunSubject = { name: null, title: null, watch: null, ex
 
 /** The run's description for editing. Of a library scenario, only the marks are kept. An edit outdates the outline. */
 export function editableRunDescription(subject: RunSubject | null): RunSubject {
-  if (subject?.name !== null) return { ...EMPTY_DESCRIPTION, ...(subject?.marks && { marks: subject.marks }) };
+  if (subject?.name !== null)
+    return { ...EMPTY_DESCRIPTION, ...(subject?.marks && { marks: subject.marks }) };
   const { outline: _, ...description } = subject;
   return description;
 }

@@ -4,7 +4,11 @@ import { localizeText } from '../../../i18n/localized-text.js';
 import { commandInSentence, isInPlainWords } from '../../../i18n/short-command-formats.js';
 import type { StoryEvent, StoryStop } from '../../../teaching/story/story-items.js';
 
-export function stopMarkLabel({ place, name = '', event }: StoryStop, words: Words['playback']['marks'], language: Language): string {
+export function stopMarkLabel(
+  { place, name = '', event }: StoryStop,
+  words: Words['playback']['marks'],
+  language: Language,
+): string {
   if (place !== 'between') return words[place];
   return event === undefined ? localizeText(name, language) : eventMarkLabel(event, words);
 }

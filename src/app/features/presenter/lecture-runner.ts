@@ -67,8 +67,7 @@ function setLecturePosition(
       else if (!isAtScenarioBoundary(raftarium, direction)) return false;
       else if (direction === 1 && raftarium.playhead().time < scenarioEndTime(raftarium))
         showSummary(raftarium, items, at);
-      else if (to === items.length)
-        setLecturePosition(raftarium, items, at, state);
+      else if (to === items.length) setLecturePosition(raftarium, items, at, state);
       else void openItem(raftarium, items, to, direction);
       return true;
     },

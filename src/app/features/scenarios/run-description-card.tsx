@@ -34,7 +34,13 @@ export function RunDescriptionCard({ isNotes = false }: { readonly isNotes?: boo
 }
 
 /** Written stops take the place of the description, except in the lecturer's notes. */
-function ScenarioCard({ subject, isNotes }: { readonly subject: RunSubject; readonly isNotes: boolean }) {
+function ScenarioCard({
+  subject,
+  isNotes,
+}: {
+  readonly subject: RunSubject;
+  readonly isNotes: boolean;
+}) {
   const { descriptions } = useScenarioWords();
   const { name, watch } = subject;
   const story: ScenarioDescription | null =
@@ -43,7 +49,9 @@ function ScenarioCard({ subject, isNotes }: { readonly subject: RunSubject; read
   const isWritten = subject.outline?.stops.some(({ title }) => title !== undefined) === true;
   return (
     <>
-      {whatToWatch !== undefined && (isNotes || !isWritten) && <p>{withNonBreakingPhrases(whatToWatch)}</p>}
+      {whatToWatch !== undefined && (isNotes || !isWritten) && (
+        <p>{withNonBreakingPhrases(whatToWatch)}</p>
+      )}
       {story?.products !== undefined && <p className="note">{story.products}</p>}
       <CompareButton name={name} />
       <ScriptInterruptedNote name={name} />
@@ -78,10 +86,7 @@ function ScriptInterruptedNote({ name }: Pick<RunSubject, 'name'>) {
       <p className="note">{card.ended(formatMs(firstActionTime))}</p>
       {name !== null && (
         <div className="subject-actions">
-          <button
-            type="button"
-            onClick={() => openScenario(raftarium, name, false)}
-          >
+          <button type="button" onClick={() => openScenario(raftarium, name, false)}>
             {card.again}
           </button>
         </div>

@@ -1,6 +1,9 @@
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
-import { isBuiltInChallenge, SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';
+import {
+  isBuiltInChallenge,
+  SCENARIOS_BY_TOPIC,
+} from '../../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../../store/app-state.js';
 import { activeStops } from '../../store/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';

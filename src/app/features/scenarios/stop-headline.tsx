@@ -1,5 +1,8 @@
 import { localizeText } from '../../../i18n/localized-text.js';
-import { headlineForMoment, type HeadlineContent } from '../../diagrams/headline/headline-content.js';
+import {
+  headlineForMoment,
+  type HeadlineContent,
+} from '../../diagrams/headline/headline-content.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../diagrams/headline/why-button.js';
 import { currentStop } from '../../store/scenario-stops.js';

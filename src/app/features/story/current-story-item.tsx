@@ -15,7 +15,13 @@ export function CurrentStoryItem() {
   const count = stops.filter(({ place }) => place === 'between').length;
   return (
     <>
-      <b>{last === undefined ? tabs.story : last.place === 'between' ? words.stopOf(last.number, count) : playback.marks[last.place]}</b>{' '}
+      <b>
+        {last === undefined
+          ? tabs.story
+          : last.place === 'between'
+            ? words.stopOf(last.number, count)
+            : playback.marks[last.place]}
+      </b>{' '}
       {item !== undefined && (
         <span>
           {item.kind === 'stop' && words.upNext}

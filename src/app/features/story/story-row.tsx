@@ -105,7 +105,12 @@ function StoryRow({
 }
 
 function StoryMark({ item }: { readonly item: StoryItem }) {
-  if (item.kind === 'stop') return <b className="story-stop"><StopSymbol stop={item} /></b>;
+  if (item.kind === 'stop')
+    return (
+      <b className="story-stop">
+        <StopSymbol stop={item} />
+      </b>
+    );
   return item.kind === 'crash' || item.kind === 'cut' ? (
     <X className="story-fault" strokeWidth={3} aria-hidden="true" />
   ) : (
