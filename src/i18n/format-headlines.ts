@@ -1,4 +1,5 @@
 import type { ClusterSituation } from '../teaching/explain/situation-types.js';
+import type { Outcome } from '../teaching/explain/outcome.js';
 import type { SafetyViolation } from '../core/safety/check-safety.js';
 import type { Fact } from '../core/simulation/facts.js';
 import { leadershipPhrases } from './describe/leadership.js';
@@ -12,6 +13,7 @@ import { runSettingPhrases } from './describe/run-settings.js';
 import { electionPhrases } from './describe/elections.js';
 import { networkPhrases } from './describe/network.js';
 import { nodeProcessPhrases } from './describe/node-processes.js';
+import { outcomePhrases } from './describe/outcomes.js';
 import { replicationPhrases } from './describe/replication.js';
 import { basicSituationPhrases } from './describe/basic-situations.js';
 import {
@@ -49,10 +51,11 @@ const bySituationKind = {
 
 export type FactPhrase = PhrasesReturnedBy<typeof byFactKind>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
+export type OutcomePhrase = PhrasesReturnedBy<typeof outcomePhrases>;
 export type ViolationPhrase = PhrasesReturnedBy<{ violation: typeof violationHeadlinePhrases }>;
 
 /** Every phrase that a language's headline texts must define. */
-export type HeadlinePhrase = FactPhrase | SituationPhrase | ViolationPhrase;
+export type HeadlinePhrase = FactPhrase | SituationPhrase | OutcomePhrase | ViolationPhrase;
 
 /** The title, then its reasons. */
 export function factHeadlinePhrases(fact: Fact): readonly Phrase[] {
@@ -66,6 +69,12 @@ export function situationHeadlinePhrases(situation: ClusterSituation): readonly 
     situation: ClusterSituation,
   ) => readonly Phrase[];
   return choose(situation);
+}
+
+/** The title, then its reasons. */
+export function outcomeHeadlinePhrases(outcome: Outcome): readonly Phrase[] {
+  const choose = outcomePhrases[outcome.kind] as (outcome: Outcome) => readonly Phrase[];
+  return choose(outcome);
 }
 
 export function formatFactHeadline(texts: PhraseTemplates, fact: Fact): Headline {

@@ -1,3 +1,4 @@
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
 import type { Page } from '@playwright/test';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, situationPattern, words } from '../support/words.js';
@@ -263,7 +264,7 @@ test.describe('Keyboard', () => {
     for (const key of ['ArrowRight', 'k', 'n']) await page.keyboard.press(key);
     await page.keyboard.press('Escape');
     await expect(app.help).toHaveCount(0);
-    expect(await app.seed()).toBe(1);
+    expect(await app.seed()).toBe(DEFAULT_RUN_ORIGIN.seed);
     await expect(app.headline).toHaveText(situationPattern('three-nodes'));
     // If nothing had the focus before, nothing has it afterwards.
     await clearFocus(page);

@@ -1,3 +1,4 @@
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
 import { enVotesAndLogMarks } from '../../src/i18n/en/votes-and-log-marks.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
@@ -12,16 +13,16 @@ test('Memory only is labelled unsafe, and a new run keeps it and the node count 
 }) => {
   await app.openPaused();
   const unsafe = page.getByRole('banner').getByText(words.page.preset.unsafe);
-  expect(await app.seed()).toBe(1);
+  expect(await app.seed()).toBe(DEFAULT_RUN_ORIGIN.seed);
   await app.changeSetting(words.settings.servers, '5');
   await expect(unsafe).toHaveCount(0);
   await chooseMemoryOnly(app);
   await expect(unsafe).toBeVisible();
-  expect(await app.seed()).toBe(1);
+  expect(await app.seed()).toBe(DEFAULT_RUN_ORIGIN.seed);
   await app.step();
   await (await app.openSetup()).getByRole('button', { name: words.settings.otherSeed }).click();
   await app.confirmSetup();
-  expect(await app.seed()).not.toBe(1);
+  expect(await app.seed()).not.toBe(DEFAULT_RUN_ORIGIN.seed);
   await expect(app.nodes()).toHaveCount(5);
   expect(await page.evaluate('raftarium.world().preset')).toBe('memory-only');
   expect(await app.time()).toBe(0);

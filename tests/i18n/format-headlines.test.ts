@@ -9,6 +9,7 @@ import { enCapabilityNames } from '../../src/i18n/en/capability-names.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
 import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
 import { enBugNames } from '../../src/i18n/en/bug-names.js';
+import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
 import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
 import { languages } from '../support/languages.js';
@@ -24,6 +25,7 @@ describe('The headline texts', () => {
       enSnapshotHeadlines,
       enViolationHeadlines,
       enCapabilityNames,
+      enOutcomeHeadlines,
       enBugNames,
     ].flatMap(Object.keys);
     expect(keys.toSorted()).toEqual(Object.keys(enHeadlines.texts).toSorted());

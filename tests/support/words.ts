@@ -32,6 +32,7 @@ import { enMessageDescriptions } from '../../src/i18n/en/message-descriptions.js
 import { enMessageDetails } from '../../src/i18n/en/message-details.js';
 import type {
   FactPhrase,
+  OutcomePhrase,
   SituationPhrase,
   ViolationPhrase,
 } from '../../src/i18n/format-headlines.js';
@@ -119,6 +120,10 @@ export const factPattern = (key: (FactPhrase | ViolationPhrase)['text'], values 
 
 /** The text of a situation. */
 export const situationPattern = (key: SituationPhrase['text'], values = {}): RegExp =>
+  patternOf(en.facts, key, values);
+
+/** A text about the result of an election, a fault or a request. */
+export const outcomePattern = (key: OutcomePhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
 /** A text for newcomers. */

@@ -178,6 +178,16 @@ const lateSnapshot = (...agenda: readonly ReproCommand[]) =>
 
 /** Rare situations, each in a run of its own. */
 export const RARE_RUNS: Readonly<Record<string, Origin>> = {
+  'half of the servers are down, and the leader can remove one': {
+    seed: 1,
+    nodes: 4,
+    capabilities: ['single-server'],
+    agenda: [
+      { at: 10, command: { do: 'time-out', node: 'S1' } },
+      { at: 100, command: { do: 'kill', node: 'S3' } },
+      { at: 100, command: { do: 'kill', node: 'S4' } },
+    ],
+  },
   'lost disks': runSetupOfRepro(null, lostDisks),
   'better log refused': runSetupOfRepro('longer-log-wins', betterLogRefused),
   'long tail': runSetupOfRepro('tail-kept', longTail),

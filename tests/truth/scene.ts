@@ -1,3 +1,8 @@
+import {
+  firstMomentOfWorld,
+  momentFromNextWorld,
+  type Moment,
+} from '../../src/core/history/moment.js';
 import type { Configuration } from '../../src/core/raft/configuration.js';
 import type { RaftNode, NodeId } from '../../src/core/raft/node.js';
 import type { RaftServer } from '../../src/core/server/raft-server.js';
@@ -17,6 +22,8 @@ export class Scene {
   readonly before: World;
   readonly after: World;
   readonly history: RunHistory;
+  /** The page's own memory of the run. Texts are made from it; claims must not use it. */
+  readonly moment: Moment | null;
   /** The exchange of the event's message, as it was before. */
   readonly exchange: Exchange | null;
   /** The message that a node reads. */
@@ -24,7 +31,8 @@ export class Scene {
   /** The values in the title, for later sentences that say `it`. */
   titleValues: readonly unknown[] = [];
 
-  constructor(before: World, after: World, past: RunHistory) {
+  constructor(before: World, after: World, past: RunHistory, moment: Moment | null = null) {
+    this.moment = moment;
     this.before = before;
     this.after = after;
     this.history = past;
@@ -193,12 +201,14 @@ function findServer({ servers }: World, id: NodeId): RaftServer {
 export function* scenesOf(worlds: Iterable<World>): Generator<Scene> {
   let before: World | null = null;
   let past: RunHistory | null = null;
+  let moment: Moment | null = null;
   for (const after of worlds) {
     // The world stays the same if nothing will ever happen.
     if (after === before) continue;
+    moment = moment === null ? firstMomentOfWorld(after) : momentFromNextWorld(moment, after);
     if (before === null || past === null) past = new RunHistory(after);
     else {
-      const scene = new Scene(before, after, past);
+      const scene = new Scene(before, after, past, moment);
       yield scene;
       const isNewCluster = scene.command('cluster') !== null && after.servers !== before.servers;
       if (isNewCluster) past = new RunHistory(after);

@@ -1,6 +1,7 @@
 import type { SituationPhrase } from '../../src/i18n/format-headlines.js';
 import type { Log } from '../../src/core/raft/node.js';
 import type { RaftServer } from '../../src/core/server/raft-server.js';
+import type { World } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
 import { configurationIn, isQuorum, majorityOf } from './paper-rules.js';
@@ -23,11 +24,14 @@ export const reachableServers = ({ after, processIs }: Scene, leader: string) =>
 const highestTerm = ({ after }: Scene) =>
   Math.max(...after.servers.map(({ node }) => node.currentTerm));
 
-/** True if no candidate of a term can still get a majority. */
-const isUnwinnable = ({ after }: Scene, term: number) => {
-  const free = after.servers.filter(
-    ({ node }) => node.currentTerm < term || (node.currentTerm === term && node.votedFor === null),
-  ).length;
+/** True if no candidate of a term can still get a majority without some servers. */
+const isUnwinnable = ({ after }: Scene, term: number, without: readonly string[] = []) => {
+  const free = after.servers
+    .filter(({ id }) => !without.includes(id))
+    .filter(
+      ({ node }) =>
+        node.currentTerm < term || (node.currentTerm === term && node.votedFor === null),
+    ).length;
   const votesFor = (candidate: string) =>
     after.servers.filter(({ node }) => node.currentTerm === term && node.votedFor === candidate)
       .length;
@@ -105,6 +109,13 @@ export const situationClaims: readonly Claim[] = [
         isUnwinnable(scene, term),
     ),
   ),
+  claim(
+    'split-without',
+    (scene, { term, needed, without }) =>
+      needed === majorityOf(scene.after.servers.length) &&
+      without.every((id) => scene.processIs(id).status === 'down') &&
+      isUnwinnable(scene, term, without),
+  ),
   claim('one-left', (scene, { candidate, term }) => {
     const others = scene.after.servers.filter(({ id }) => id !== candidate);
     return (
@@ -113,8 +124,11 @@ export const situationClaims: readonly Claim[] = [
       isUnwinnable(scene, term)
     );
   }),
-  claim('votes-split', (scene, { candidates, term }) => {
-    return candidates.every((node) => isCandidate(scene, node, term)) && isUnwinnable(scene, term);
+  claim('votes-split', (scene, { candidates, term, without }) => {
+    return (
+      candidates.every((node) => isCandidate(scene, node, term)) &&
+      isUnwinnable(scene, term, without)
+    );
   }),
   claim('next-timer', hasTimer),
   claim('replicating', (scene, { command, needed, nodes: size }) => {
@@ -127,6 +141,11 @@ export const situationClaims: readonly Claim[] = [
       // With more copies, something else prevents the commit.
       next.copies < needed
     );
+  }),
+  claim('too-few-reached', (scene) => {
+    const [leader] = leadersIn(scene).toSorted((a, b) => b.node.currentTerm - a.node.currentTerm);
+    const reached = reachableServers(scene, leader?.id ?? '');
+    return reached.length < majorityOf(scene.after.servers.length);
   }),
   claim('own-copy', (scene) => nextToCommit(scene)?.copies === 1),
   claim('copies', (scene, { copies }) => nextToCommit(scene)?.copies === copies),
@@ -187,10 +206,40 @@ export const situationClaims: readonly Claim[] = [
     ({ after }, { up, needed }) =>
       after.servers.filter(isUp).length === up &&
       needed === majorityOf(after.servers.length) &&
-      up < needed,
+      up < needed &&
+      !canRemoveOne(after),
+  ),
+  claim(
+    'up-and-removable',
+    ({ after }, { up, needed }) =>
+      after.servers.filter(isUp).length === up && up < needed && canRemoveOne(after),
+  ),
+  claim('no-connected-majority', (scene) => !hasConnectedMajority(scene)),
+  claim(
+    'waits-for-links',
+    (scene) => !hasConnectedMajority(scene) && leadersIn(scene).length === 0,
   ),
 ];
 
 function hasTimer({ after }: Scene): boolean {
   return after.servers.some((one) => isUp(one) && one.node.electionTimer !== null);
+}
+
+/** True if a leader could commit a configuration with one server less. */
+function canRemoveOne({ servers, capabilities }: World): boolean {
+  const up = servers.filter(isUp);
+  return (
+    capabilities.includes('single-server') &&
+    up.some(({ node }) => node.leadership !== null) &&
+    up.length >= majorityOf(servers.length - 1)
+  );
+}
+
+function hasConnectedMajority(scene: Scene): boolean {
+  const { servers, cuts } = scene.after;
+  return servers.some(
+    ({ id }) =>
+      reachableServers(scene, id).filter((other) => !cuts.includes(`${other.id}>${id}`)).length >=
+      majorityOf(servers.length),
+  );
 }

@@ -1,4 +1,5 @@
 import { latestWriteStatus } from '../../src/teaching/explain/latest-write-status.js';
+import { findOutcome } from '../../src/teaching/explain/outcome.js';
 import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode-procedures.js';
 import { lineExecutionForFacts } from '../../src/teaching/explain/pseudocode-line.js';
 import { findCapabilityDecision } from '../../src/teaching/explain/capability-predictions.js';
@@ -16,7 +17,11 @@ import {
 } from '../../src/i18n/describe/rpc-checks-and-replies.js';
 import { enUncommittedEntry } from '../../src/i18n/en/uncommitted-entry.js';
 import { uncommittedEntryPhrases } from '../../src/i18n/describe/uncommitted-entry.js';
-import { factHeadlinePhrases, situationHeadlinePhrases } from '../../src/i18n/format-headlines.js';
+import {
+  factHeadlinePhrases,
+  outcomeHeadlinePhrases,
+  situationHeadlinePhrases,
+} from '../../src/i18n/format-headlines.js';
 import type { Phrase, PhraseTemplates } from '../../src/i18n/phrases.js';
 import { PAPER_SECTION_BY_RULE } from '../../src/core/raft/facts.js';
 import type { Claim } from './claims.js';
@@ -34,6 +39,7 @@ import { snapshotClaims } from './events/snapshots.js';
 import { rpcCheckClaims, expectedReplyClaims } from './message-details.js';
 import { greetingClaims } from './greeting.js';
 import { inspectorTexts, inspectorClaims } from './inspector.js';
+import { outcomeClaims } from './outcomes.js';
 import { predictionClaims } from './predictions.js';
 import { refutationClaims, wrongAnswers } from './refutations.js';
 import type { Scene } from './scene.js';
@@ -95,6 +101,15 @@ export const TEXT_SOURCES: readonly TextSource[] = [
         classifySituation(after, (index, { term }) => history.hasCommitted(index, term)),
       ),
     ],
+  },
+  {
+    name: 'outcomes',
+    claims: outcomeClaims,
+    texts: enHeadlines,
+    textsOf({ moment }) {
+      const outcome = moment && findOutcome(moment);
+      return outcome === null ? [] : [outcomeHeadlinePhrases(outcome)];
+    },
   },
   {
     name: 'an uncommitted entry',

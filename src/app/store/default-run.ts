@@ -6,11 +6,14 @@ const request = (at: number, command: string): TimedCommand => ({
   command: { do: 'request', to: CURRENT_LEADER_ALIAS, command },
 });
 
-/** The run with which the page opens: an early election, then heartbeats and an occasional request. */
+/**
+ * The run with which the page opens: an early election, two requests, then heartbeats. With most seeds, a crash of the
+ * leader soon leads to a split vote. This one keeps the followers' timers apart for the first 4,400 ms, over a minute of playing.
+ */
 export const DEFAULT_RUN_ORIGIN: Origin = {
-  seed: 1,
+  seed: 138_035,
   nodes: 3,
-  agenda: [request(420, 'SET x = 1'), request(860, 'SET y = 2'), request(1320, 'SET x = 3')],
+  agenda: [request(420, 'SET x = 1'), request(860, 'SET y = 2')],
 };
 
 /**

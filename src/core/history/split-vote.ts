@@ -2,25 +2,29 @@ import type { NodeId } from '../raft/node.js';
 import { hasQuorum } from '../raft/quorum.js';
 import type { Ballot, TermVotes } from './vote-history.js';
 
-/** True if no candidate can win the term anymore. `nodes` and `needed` apply to candidates that count all nodes. */
+/**
+ * True if no candidate can win the term with the votes of the running nodes. `nodes` and `needed` apply to candidates
+ * that count all nodes.
+ */
 export function isSplitVote(
-  { ballots, leader, voters }: TermVotes,
+  { ballots, leader, voters, down = [] }: TermVotes,
   nodes: number,
   needed: number,
 ): boolean {
   const granted = ballots.filter(({ state }) => state !== 'refused');
-  const voted = new Set(granted.map(({ voter }) => voter));
+  const counts = countBallotsByCandidate(granted);
+  // A lone candidate, or one without a running majority, fails for another reason than a split.
+  const absent = counts.size > 1 && nodes - down.length >= needed ? down : [];
+  const unavailable = new Set([...granted.map(({ voter }) => voter), ...absent]);
   const canWin = ([candidate, count]: readonly [NodeId, number]) => {
     const sets = voters?.[candidate];
-    if (sets === undefined) return count + nodes - voted.size >= needed;
+    if (sets === undefined) return count + nodes - unavailable.size >= needed;
     const isAvailable = (id: NodeId) =>
-      !voted.has(id) ||
+      !unavailable.has(id) ||
       granted.some((ballot) => ballot.voter === id && ballot.candidate === candidate);
     return hasQuorum(sets, [...new Set(sets.flat())].filter(isAvailable));
   };
-  return (
-    leader === null && granted.length > 0 && ![...countBallotsByCandidate(granted)].some(canWin)
-  );
+  return leader === null && granted.length > 0 && ![...counts].some(canWin);
 }
 
 /** The number of these votes for each candidate. */

@@ -16,6 +16,8 @@ export interface TermVotes {
   readonly term: number;
   readonly ballots: readonly Ballot[];
   readonly leader: NodeId | null;
+  /** The nodes that were down at the last vote. Left out if there were none. */
+  readonly down?: readonly NodeId[];
   /** The voter sets that each candidate used. Left out for candidates that count all nodes. */
   readonly voters?: Readonly<Record<NodeId, VoterSets>>;
 }
@@ -30,6 +32,16 @@ export function addFactToVoteHistory(
   at: number,
   world?: World,
 ): VoteHistory {
+  const added = addVote(votes, fact, at, world);
+  if (world === undefined || (fact.kind !== 'election-started' && fact.kind !== 'vote-granted'))
+    return added;
+  const down = world.servers.filter(({ status }) => status === 'down').map(({ id }) => id);
+  return updateTermVotes(added, fact.term, ({ down: _, ...termVotes }) =>
+    down.length === 0 ? termVotes : { ...termVotes, down },
+  );
+}
+
+function addVote(votes: VoteHistory, fact: Fact, at: number, world?: World): VoteHistory {
   switch (fact.kind) {
     case 'election-started':
       return addBallot(withVoters(votes, fact, world), fact.term, {

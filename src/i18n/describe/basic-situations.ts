@@ -17,13 +17,21 @@ export const basicSituationPhrases = {
   },
   'no-majority': (situation: SituationOf<'no-majority'>) => [
     phrase('no-majority', situation),
-    phrase('up-and-needed', situation),
+    phrase(situation.canRemoveOne ? 'up-and-removable' : 'up-and-needed', situation),
+  ],
+  disconnected: (situation: SituationOf<'disconnected'>) => [
+    phrase('no-connected-majority', situation),
+    phrase('waits-for-links'),
   ],
   split: (situation: SituationOf<'split'>) => {
     const [only = ''] = situation.candidates;
+    const { without } = situation;
+    const title = without
+      ? phrase('split-without', { ...situation, without })
+      : phrase('split', situation);
     return situation.candidates.length === 1
       ? [phrase('no-winner', situation), phrase('one-left', { ...situation, candidate: only })]
-      : [phrase('split', situation), phrase('votes-split', situation), phrase('next-timer')];
+      : [title, phrase('votes-split', situation), phrase('next-timer')];
   },
   campaign: (situation: SituationOf<'campaign'>) => [
     phrase('campaign', situation),
@@ -33,6 +41,7 @@ export const basicSituationPhrases = {
   'no-leader': () => [phrase('leaderless'), phrase('timer-starts-election')],
   replicating: (situation: SituationOf<'replicating'>) => [
     phrase('replicating', { ...situation, command: commandInSentence(situation.command) }),
+    ...(situation.isUnheard ? [phrase('too-few-reached')] : []),
     phrase(situation.copies === 1 ? 'own-copy' : 'copies', situation),
   ],
   withheld: (situation: SituationOf<'withheld'>) => [

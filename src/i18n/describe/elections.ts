@@ -2,6 +2,7 @@ import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
   lastLogEntryPhrase,
+  logComparisonPhrase,
   isAmongVoters,
   lastHeardPhrase,
   countOfVotersPhrase,
@@ -53,7 +54,7 @@ const rejectionPhrases = (fact: FactOf<'vote-refused'>) => {
     own: lastLogEntryPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
   };
   return fact.despite === undefined
-    ? [phrase('log-behind', fact), phrase('logs-ended', logs), phrase('later-log', fact)]
+    ? [phrase('log-behind', fact), phrase('logs-ended', logs), logComparisonPhrase(fact)]
     : [phrase('log-up-to-date-wrong', fact), phrase('logs-ended-wrong', logs)];
 };
 

@@ -2,6 +2,7 @@ import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
   lastLogEntryPhrase,
+  logComparisonPhrase,
   lastHeardPhrase,
   countOfVotersPhrase,
   withShortCommand,
@@ -46,7 +47,7 @@ export const leadershipPhrases = {
             theirs: lastLogEntryPhrase(fact.lastLogIndex, fact.lastLogTerm),
             own: lastLogEntryPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
           }),
-          phrase('later-log', fact),
+          logComparisonPhrase(fact),
         ];
     }
   },

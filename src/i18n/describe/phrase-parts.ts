@@ -54,3 +54,9 @@ export const lastHeardPhrase = ({
   readonly leader: string | null;
   readonly ago: number;
 }) => phrase(leader === null ? 'heard-or-started' : 'heard-leader', { ago: Math.round(ago) });
+
+/** The half of §5.4.1 that decided between two logs. */
+export const logComparisonPhrase = (logs: {
+  readonly lastLogTerm: number;
+  readonly ownLastLogTerm: number;
+}) => phrase(logs.lastLogTerm === logs.ownLastLogTerm ? 'longer-log' : 'later-log', logs);

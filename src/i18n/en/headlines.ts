@@ -8,12 +8,14 @@ import { enViolationHeadlines } from './headlines/violations.js';
 import { enFactHeadlines } from './headlines/facts.js';
 import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
+import { enOutcomeHeadlines } from './headlines/outcomes.js';
 import { enSituationHeadlines } from './headlines/situations.js';
 
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
 export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enFactHeadlines,
   ...enSituationHeadlines,
+  ...enOutcomeHeadlines,
   ...enLeadershipHeadlines,
   ...enSnapshotHeadlines,
   ...enMembershipHeadlines,

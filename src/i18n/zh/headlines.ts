@@ -8,12 +8,14 @@ import { zhViolationHeadlines } from './headlines/violations.js';
 import { zhFactHeadlines } from './headlines/facts.js';
 import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
+import { zhOutcomeHeadlines } from './headlines/outcomes.js';
 import { zhSituationHeadlines } from './headlines/situations.js';
 
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
 export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhFactHeadlines,
   ...zhSituationHeadlines,
+  ...zhOutcomeHeadlines,
   ...zhLeadershipHeadlines,
   ...zhSnapshotHeadlines,
   ...zhMembershipHeadlines,

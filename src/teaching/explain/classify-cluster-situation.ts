@@ -3,7 +3,7 @@ import { countEntryReplicas } from '../../core/raft/rules.js';
 import { isServerRunning } from '../../core/server/raft-server.js';
 import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';
 import { findCapabilitySituation } from './capability-situations.js';
-import { nodesReachableFrom } from './reachable-nodes.js';
+import { isConnectedToMajority, nodesReachableFrom } from './reachable-nodes.js';
 import type { ClusterSituation } from './situation-types.js';
 
 /**
@@ -19,13 +19,17 @@ export function classifySituation(
   const nodes = world.servers.length;
   const needed = rulesOf(world).majority(nodes);
   const up = world.servers.filter(({ status }) => status === 'up').length;
-  if (up < needed) return { kind: 'no-majority', up, needed };
-  const leader = findLeader(world)?.node;
+  const { node: leader, status } = findLeader(world) ?? {};
+  if (up < needed) {
+    const canRemoveOne =
+      status === 'up' && up * 2 === nodes && world.capabilities.includes('single-server');
+    return { kind: 'no-majority', up, needed, ...(canRemoveOne && { canRemoveOne }) };
+  }
   if (leader?.leadership == null) return electionSituation(world, needed);
   const { id, log, commitIndex, currentTerm: term } = leader;
   const index = commitIndex + 1;
+  const { length: hearers } = nodesReachableFrom(world, id);
   if (index > log.length) {
-    const { length: hearers } = nodesReachableFrom(world, id);
     return hearers < needed
       ? { kind: 'unheard', leader: id, term, hearers, nodes }
       : { kind: 'steady', leader: id, term, followers: activeFollowersOf(world, id, term), nodes };
@@ -35,7 +39,13 @@ export function classifySituation(
     at <= log.length && countEntryReplicas(at, matches) >= needed && termAt(log, at) < term;
   if (!isWithheld(index)) {
     const [{ command }, copies] = [log.at(index), countEntryReplicas(index, matches)];
-    return { kind: 'replicating', command, copies, needed, nodes: numberOfVoters(leader) };
+    const counts = { copies, needed, nodes: numberOfVoters(leader) };
+    return {
+      kind: 'replicating',
+      command,
+      ...counts,
+      ...(hearers < needed && { isUnheard: true }),
+    };
   }
   let last = index;
   while (isWithheld(last + 1)) last++;
@@ -61,6 +71,8 @@ function electionSituation(world: World, needed: number): ClusterSituation {
   const nodes = world.servers.length;
   const term = Math.max(...world.servers.map(({ node }) => node.currentTerm));
   if (term === 0) return { kind: 'not-begun', nodes };
+  if (world.cuts.length > 0 && !world.servers.some(({ id }) => isConnectedToMajority(world, id)))
+    return { kind: 'disconnected', needed, nodes };
   const candidates = world.servers
     .map(({ node }) => node)
     .filter(({ candidacy, currentTerm }) => candidacy?.term === term && currentTerm === term);
@@ -70,13 +82,30 @@ function electionSituation(world: World, needed: number): ClusterSituation {
     node.currentTerm === term && node.votedFor !== null ? [node.votedFor] : [],
   );
   const votesFor = (candidate: NodeId) => votes.filter((id) => id === candidate).length;
-  const canWin = candidates.some(({ id, candidacy }) => {
-    const knownVotes = Math.max(votesFor(id), candidacy?.granted.length ?? 0);
-    return knownVotes + nodes - votes.length >= needed;
-  });
-  if (canWin) return { kind: 'campaign', candidate: first.id, term, needed, nodes };
+  const mostVotes = Math.max(
+    ...candidates.map(({ id, candidacy }) =>
+      Math.max(votesFor(id), candidacy?.granted.length ?? 0),
+    ),
+  );
+  const bestResult = mostVotes + nodes - votes.length;
+  const split = {
+    kind: 'split',
+    candidates: candidates.map(({ id }) => id),
+    term,
+    needed,
+    nodes,
+  } as const;
+  if (bestResult >= needed) {
+    const without = world.servers
+      .filter(
+        ({ status, node }) =>
+          status === 'down' && (node.currentTerm < term || node.votedFor === null),
+      )
+      .map(({ id }) => id);
+    return candidates.length > 1 && bestResult - without.length < needed
+      ? { ...split, without }
+      : { kind: 'campaign', candidate: first.id, term, needed, nodes };
+  }
   // A candidate won this term but has crashed since.
-  return votes.some((id) => votesFor(id) >= needed)
-    ? { kind: 'no-leader' }
-    : { kind: 'split', candidates: candidates.map(({ id }) => id), term, needed, nodes };
+  return votes.some((id) => votesFor(id) >= needed) ? { kind: 'no-leader' } : split;
 }

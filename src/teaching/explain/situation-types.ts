@@ -42,11 +42,21 @@ export type CapabilitySituation = { readonly rule: RuleId } & (
 export type ClusterSituation =
   | CapabilitySituation
   | { readonly kind: 'not-begun'; readonly nodes: number }
-  | { readonly kind: 'no-majority'; readonly up: number; readonly needed: number }
+  | {
+      readonly kind: 'no-majority';
+      readonly up: number;
+      readonly needed: number;
+      /** The nodes that are up would be a majority if the leader removed one of the others (D§4.1). */
+      readonly canRemoveOne?: true;
+    }
+  /** Enough nodes are up, but there is no leader, and cut links keep each of them from a majority. */
+  | { readonly kind: 'disconnected'; readonly needed: number; readonly nodes: number }
   /** No candidate can still get the votes that it needs. */
   | (HasTerm & {
       readonly kind: 'split';
       readonly candidates: readonly NodeId[];
+      /** The crashed nodes that have not voted, if their votes could decide the election. */
+      readonly without?: readonly NodeId[];
       readonly needed: number;
       readonly nodes: number;
     })
@@ -61,6 +71,8 @@ export type ClusterSituation =
       readonly kind: 'replicating';
       readonly command: string;
       readonly copies: number;
+      /** The leader cannot reach a majority. */
+      readonly isUnheard?: true;
       readonly needed: number;
       readonly nodes: number;
     }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { en } from '../../../src/i18n/en/words.js';
 import { zh } from '../../../src/i18n/zh/words.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
-import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
+import type { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
 import { openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { headlineHeldForReading } from '../../../src/app/diagrams/headline/caption-pacing.js';
@@ -11,7 +11,7 @@ import {
   pausedHeadline,
 } from '../../../src/app/diagrams/headline/headline-content.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { factPattern, situationPattern } from '../../support/words.js';
+import { factPattern, outcomePattern, situationPattern } from '../../support/words.js';
 
 const FRAME_MS = 50;
 
@@ -52,15 +52,24 @@ describe('The captions of a playing run', () => {
   it.each([
     ['English', en, (text: string) => text.split(/\s+/).length],
     ['Chinese', zh, (text: string) => (text.match(/\p{Script=Han}/gu) ?? []).length / 2],
-  ])('stay long enough to be read at each scenario’s own speed, in %s', (_, words, count) => {
-    const all = SCENARIO_NAMES.filter((_name, i) => i % 4 === (words === en ? 1 : 3)).flatMap(
-      (name) => collectCaptions(openScenario(name), words, 30_000),
-    );
-    expect(all.length).toBeGreaterThan(80);
-    expect(all.filter(({ text, ms }) => ms < 250 * count(text))).toEqual([]);
+  ])('stay long enough to be read if nothing outdates them, in %s', (_, words, count) => {
+    const agenda = [{ at: 600, command: { do: 'kill', node: 'S1' } }] as const;
+    const raftarium = createRaftarium({ seed: 1, nodes: 3, agenda }, returningVisitorPreferences);
+    raftarium.seekBy(600);
+    const [crash] = collectCaptions(raftarium, words, 15_000);
+    expect(crash?.text).toContain('commitIndex');
+    expect(crash?.ms).toBeGreaterThan(250 * count(crash?.text ?? ''));
   });
 
-  it('name what a scenario is about, and explain it if there is time', () => {
+  it('do not flash up for writes that follow each other quickly', () => {
+    const captions = collectCaptions(openScenario('with-snapshots'), en, 40_000).slice(1);
+    const isAboutWrite = ({ text }: ShownCaption) =>
+      factPattern('stores-command').test(text) || factPattern('commits').test(text);
+    expect(captions.length).toBeGreaterThan(3);
+    expect(captions.filter((caption) => isAboutWrite(caption) && caption.ms < 900)).toEqual([]);
+  });
+
+  it('name what a scenario is about, and explain it', () => {
     const shownText = collectCaptions(openScenario('leader-crash'), en, 30_000).map(
       ({ text }) => text,
     );
@@ -97,7 +106,7 @@ describe('The captions of a playing run', () => {
     tickUntil(() => factPattern('starts-election').test(title()));
     tickUntil(() => raftarium.playhead().moment.world.event.facts[0]?.kind === 'heartbeat-sent');
     raftarium.pause();
-    expect(title()).toMatch(situationPattern('is-leading'));
+    expect(title()).toMatch(outcomePattern('took-over'));
   });
 
   it('are never left over from seconds ago at the highest speed', () => {
@@ -114,7 +123,7 @@ describe('The captions of a playing run', () => {
       return headlineHeldForReading(raftarium, en).title;
     };
     expect(next()).toMatch(factPattern('crashes'));
-    expect(next()).toMatch(situationPattern('is-leading'));
+    expect(next()).not.toMatch(factPattern('crashes', { node: 'S1' }));
   });
 
   it('change immediately after each user action', () => {

@@ -54,7 +54,7 @@ describe('The situation of a cluster', () => {
     });
   });
 
-  it('is split when two of four nodes have two votes each', () => {
+  it('is split when two of four nodes have two votes each, and can reach each other', () => {
     const run = new TestRun({ seed: 1, nodes: 4, settings: { electionTimeout: [900, 1000] } }).pass(
       20,
     );
@@ -62,6 +62,8 @@ describe('The situation of a cluster', () => {
     run.do({ do: 'time-out', node: 'S2' });
     run.setLinksBetween('cut', ['S1', 'S3'], ['S2', 'S4']);
     run.pass(100);
+    expect(classifySituation(run.world)).toEqual({ kind: 'disconnected', needed: 3, nodes: 4 });
+    run.do({ do: 'heal-all' });
     expect(classifySituation(run.world)).toEqual({
       kind: 'split',
       candidates: ['S1', 'S2'],
@@ -138,7 +140,7 @@ describe('The situation of a cluster', () => {
     expect(classifySituation(run.world)).toEqual({ kind: 'no-majority', up: 1, needed: 2 });
   });
 
-  it('is a plain campaign after a membership change has made all servers voters', () => {
+  it('is a plain split vote after a membership change has made all servers voters', () => {
     const run = new TestRun({
       seed: 1,
       nodes: 3,
@@ -150,6 +152,9 @@ describe('The situation of a cluster', () => {
     const { leader, others } = run.pass(500);
     run.do({ do: 'kill', node: leader });
     for (const node of others) run.do({ do: 'time-out', node });
-    expect(classifySituation(run.pass(60).world)).toMatchObject({ kind: 'campaign' });
+    expect(classifySituation(run.pass(60).world)).toMatchObject({
+      kind: 'split',
+      without: [leader],
+    });
   });
 });

@@ -154,6 +154,20 @@ describe('A claim', () => {
     expect(standings.map((standing) => standing.is)).toEqual(['met', 'met', 'met', 'met']);
   });
 
+  it.each([
+    [['S2', 'S3'], 1],
+    [['S2'], 0],
+  ])('counts a split vote while a server is down: %j time out', (candidates, splitVotes) => {
+    const agenda: Origin['agenda'] = [
+      { at: 0, command: { do: 'kill', node: 'S1' } },
+      ...candidates.map((node) => ({ at: 10, command: { do: 'time-out', node } as const })),
+    ];
+    const run = { ...leaderCrash.run, origin: { seed: 1, nodes: 3, agenda } };
+    expect(statusesOf({ ...leaderCrash, run }, at(100, { splitVotes }))).toMatchObject([
+      { is: 'met' },
+    ]);
+  });
+
   it('checks for a named violation, or for any', () => {
     const document = loadScenario('two-votes');
     const standings = statusesOf(

@@ -10,6 +10,7 @@ import {
   termIn,
 } from '../paper-rules.js';
 import { claim } from '../phrase-claims.js';
+import { lastLogTerm } from '../../../src/core/raft/node.js';
 import type { Scene } from '../scene.js';
 
 /** The voters of a candidate in its term, according to the replies so far. */
@@ -250,7 +251,13 @@ export const electionClaims: readonly Claim[] = [
       !isLogBehind(voteRequest(scene), scene.is(values.node).log) &&
       !votedForAnother(scene, values.node, values.candidate, voteRequest(scene).term),
   ),
-  claim('later-log', (scene) => isLogBehind(voteRequest(scene), scene.is(scene.subject).log)),
+  claim('later-log', (scene) => voteRequest(scene).lastLogTerm < lastTermOfSubject(scene)),
+  claim(
+    'longer-log',
+    (scene) =>
+      voteRequest(scene).lastLogTerm === lastTermOfSubject(scene) &&
+      voteRequest(scene).lastLogIndex < scene.is(scene.subject).log.length,
+  ),
 
   claim('counts-vote', (scene, { node: candidate, voter, votes, needed }) => {
     const response = scene.received('/request_vote', 'reply');
@@ -396,3 +403,7 @@ export const electionClaims: readonly Claim[] = [
   ),
   claim('late-vote', ({ isUnchanged, input }) => isUnchanged() && input?.leg === 'reply'),
 ];
+
+function lastTermOfSubject({ is, subject }: Scene): number {
+  return lastLogTerm(is(subject).log);
+}

@@ -1,5 +1,6 @@
 import type { ClusterSituation } from '../../../teaching/explain/situation-types.js';
 import { classifySituation } from '../../../teaching/explain/classify-cluster-situation.js';
+import { findOutcome } from '../../../teaching/explain/outcome.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { mostImportantFact, factPriority } from '../../../core/history/fact-priority.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -7,7 +8,9 @@ import {
   formatFactHeadline,
   formatSituationHeadline,
   formatViolationHeadline,
+  outcomeHeadlinePhrases,
 } from '../../../i18n/format-headlines.js';
+import { formatHeadline } from '../../../i18n/phrases.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { wasEverCommitted } from '../../../core/safety/check-safety.js';
@@ -35,7 +38,7 @@ export function pausedHeadline(
   );
 }
 
-/** The headline for the facts of an event, and its reason. Without any, it describes the current situation. */
+/** The headline for the facts of an event, and its reason. Without any, it describes the present. */
 export function headlineForMoment(
   moment: Moment,
   words: Words,
@@ -55,7 +58,7 @@ export function headlineForMoment(
     mainFact === null ||
     (lacksMajority && factPriority(mainFact) < MIN_PRIORITY_WITHOUT_MAJORITY)
   ) {
-    return situationHeadline(situation, words);
+    return presentHeadline(moment, situation, words);
   }
   const section = 'rule' in mainFact ? PAPER_SECTION_BY_RULE[mainFact.rule] : undefined;
   // For an event without a sentence, such as the reply to a heartbeat, the situation is described.
@@ -63,7 +66,7 @@ export function headlineForMoment(
   const others = otherNodesWithFact(mainFact, facts);
   const title =
     others.length === 0 ? headline.title : words.headline.several(headline.title, others);
-  const situationTitle = formatSituationHeadline(words.facts, situation).title;
+  const situationTitle = presentHeadline(moment, situation, words).title;
   // The reason only applies to the first node.
   const why = others.length === 0 ? (headline.why ?? situationTitle) : situationTitle;
   const forcedTimeout =
@@ -91,9 +94,10 @@ export function headlineForMoment(
 const withChineseFullStop = (text: string) =>
   /\p{sc=Han}[^。]*$/u.test(text) ? `${text}。` : text;
 
-/** The facts of the last event, if it is more than a routine heartbeat. */
+/** The facts of the last event, if it is more than a routine heartbeat or a message to a crashed server. */
 export function notableFactsOf({ world: { event } }: Moment): readonly Fact[] {
-  return mostImportantFact(event.facts) === null ? [] : event.facts;
+  const fact = mostImportantFact(event.facts);
+  return fact === null || fact.kind === 'call-refused' ? [] : event.facts;
 }
 
 /** The other nodes with the same fact, for example after a command that restarts several. */
@@ -111,7 +115,17 @@ const SECTION_BY_SITUATION: Readonly<Partial<Record<ClusterSituation['kind'], st
   'no-majority': '',
 };
 
-function situationHeadline(situation: ClusterSituation, words: Words): HeadlineContent {
+/** The outcome of the last election, fault or request. Without one, the situation says what the cluster waits for. */
+function presentHeadline(
+  moment: Moment,
+  situation: ClusterSituation,
+  words: Words,
+): HeadlineContent {
+  const outcome = findOutcome(moment);
+  if (outcome !== null) {
+    const section = outcome.kind === 'took-over' ? '§5.4' : '§5.3';
+    return { ...formatHeadline(words.facts, outcomeHeadlinePhrases(outcome)), section };
+  }
   const section =
     'rule' in situation
       ? PAPER_SECTION_BY_RULE[situation.rule]

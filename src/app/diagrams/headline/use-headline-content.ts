@@ -6,23 +6,27 @@ import type { HeadlineContent } from './headline-content.js';
 /** Minimum real time between two checks for the next caption. */
 const POLL_INTERVAL_MS = 150;
 
-/** While the run plays, the headline changes only after there was time to read it. */
+/** While the run plays, the headline changes once it has been read or is outdated. */
 export function useHeadlineContent(): HeadlineContent {
   const words = useWords();
   const { raftarium, frames } = useApp();
   const playing = useAppState((state) => state.playing);
   // The headline is read from the store, so a change of these two must render it again.
   useAppState((state) => state.preferences);
-  // Until the first caption, the text of the pause stays.
+  // While the run plays, a noteworthy event can make the headline false at once. Other changes can wait for the next check.
   useAppState(
     (state) => state.moment,
-    (before, now) => before === now || raftarium.store.getState().playing,
+    (before, now) =>
+      before === now || (before.feed === now.feed && raftarium.store.getState().playing),
   );
-  const [, setContent] = useState<HeadlineContent>();
+  const [, setShownText] = useState('');
   useEffect(() => {
     // The next one can be due while nothing happens.
     return playing
-      ? frames.add(() => setContent(headlineHeldForReading(raftarium, words)), POLL_INTERVAL_MS)
+      ? frames.add(
+          () => setShownText(JSON.stringify(headlineHeldForReading(raftarium, words))),
+          POLL_INTERVAL_MS,
+        )
       : undefined;
   }, [playing, frames, raftarium, words]);
   return headlineHeldForReading(raftarium, words);

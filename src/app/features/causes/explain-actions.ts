@@ -8,6 +8,7 @@ import {
   type UncommittedReason,
 } from '../../../teaching/explain/uncommitted-reason.js';
 import type { Moment } from '../../../core/history/moment.js';
+import { findOutcome } from '../../../teaching/explain/outcome.js';
 import { mostImportantFact } from '../../../core/history/fact-priority.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { wasEverCommitted } from '../../../core/safety/check-safety.js';
@@ -66,7 +67,7 @@ export function explainCurrentEvent(raftarium: Raftarium): void {
   const { everyEvent } = raftarium.store.getState().preferences;
   const hasHeadline = everyEvent || notableFactsOf(moment).length > 0;
   const headlineFact = mostImportantFact(pausedCaptionFacts(raftarium) ?? []);
-  const lastEvent = moment.feed.last()?.event ?? 0;
+  const lastEvent = findOutcome(moment)?.event ?? moment.feed.last()?.event ?? 0;
   const event =
     headlineFact === null ? lastEvent : (findEventOfFact(moment, headlineFact) ?? lastEvent);
   explainEvent(raftarium, hasHeadline ? moment.world.events : event, headlineFact?.kind);

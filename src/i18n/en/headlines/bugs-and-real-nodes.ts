@@ -1,6 +1,6 @@
 /** Texts about bugs, edited lines and real nodes. */
 export const enBugAndRealNodeHeadlines = {
-  'timer-reset-wrong': 'It resets its election timer anyway. Correct Raft would not.',
+  'timer-reset-wrong': 'It resets its election timer anyway, which correct Raft would not do.',
   'voted-already-wrong':
     'It already voted for {votedFor} in this term: correct Raft would deny this vote.',
   'log-behind-wrong':

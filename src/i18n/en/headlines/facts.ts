@@ -30,8 +30,8 @@ export const enFactHeadlines = {
   'one-vote': 'One vote per term, first come, first served.',
   'log-behind': '{node} denies {candidate} its vote: its own log is more up to date.',
   'logs-ended': 'When {candidate} asked, its log {theirs}; {node}’s log {own}.',
-  'later-log':
-    'The log that ends in the later term wins. If the terms are equal, the longer log wins.',
+  'later-log': 'The log that ends in the later term wins.',
+  'longer-log': 'The last terms are equal, so the longer log wins.',
   'was-empty': 'was empty',
   ended: 'ended at index {index} in term {term}',
   'hears-refusal':

@@ -42,7 +42,7 @@ export const enLeadershipHeadlines = {
     '{node} steps down: in the last {within} ms, it confirmed contact with only {share}.',
   'could-not-commit':
     'Without a majority it cannot commit anything, so staying leader would only keep clients waiting.',
-  'adopts-term-wrong': 'It adopts term {term} anyway. Correct Raft would not.',
+  'adopts-term-wrong': 'It adopts term {term} anyway, which correct Raft would not do.',
   'may-have-happened': 'The request may or may not take effect.',
   'answers-unknown': '{node} replies to the client: 503, outcome unknown.',
 

@@ -10,7 +10,13 @@ export const enSituationHeadlines = {
   'no-majority': 'Too few servers are running for a majority.',
   'up-and-needed':
     '{up} up, {needed} needed: no leader can be elected, and nothing can be committed.',
+  'up-and-removable':
+    '{up} up, {needed} needed: writes must wait until another server runs, or until the leader removes one that does not.',
+  'no-connected-majority': 'No leader can be elected: no server can reach {needed} of the {nodes}.',
+  'waits-for-links': 'Nothing can be committed until a majority is connected again.',
 
+  'split-without':
+    'Split vote in term {term}: with {without} down, no candidate can get a majority.',
   split: 'Split vote in term {term}: no candidate can get {needed} of {nodes} votes.',
   'no-winner': 'No candidate can win term {term}: winning takes {needed} of {nodes} votes.',
   'one-left': '{candidate} is the only candidate left, and too few votes remain for it to win.',
@@ -23,6 +29,7 @@ export const enSituationHeadlines = {
   leaderless: 'There is no leader.',
 
   replicating: '{command} must be on {needed} of {nodes} servers.',
+  'too-few-reached': 'The write has to wait, because the leader cannot reach a majority.',
   'own-copy': 'So far the leader knows of one copy, its own.',
   copies: 'So far the leader knows of {copies} copies.',
   withheld: '{leader} cannot commit {command} yet, even though a majority of the servers have it.',

@@ -9,7 +9,12 @@ export const zhSituationHeadlines = {
   'no-majority': '运行中的服务器没有过半数',
   'up-and-needed':
     '有 {up} 台服务器在运行，至少需要 {needed} 个，所以选不出领导者，也无法提交条目。',
+  'up-and-removable':
+    '有 {up} 台服务器在运行，至少需要 {needed} 台，所以写入要等到另一台恢复运行，或者领导者移除一台没有运行的服务器。',
+  'no-connected-majority': '选不出领导者：共 {nodes} 台服务器，没有一台能连通其中 {needed} 台',
+  'waits-for-links': '多数派恢复连通之前，无法提交条目。',
 
+  'split-without': '任期 {term} 选票分裂：{without} 已宕机，没有候选人能得到过半数的票',
   split: '任期 {term} 选票分裂：共 {nodes} 票，没有候选人能得到 {needed} 票',
   'no-winner': '任期 {term} 没有候选人能当选：共 {nodes} 票，当选需要 {needed} 票',
   'one-left': '只有 {candidate} 还是候选人，而剩下的票已不够它当选。',
@@ -22,6 +27,7 @@ export const zhSituationHeadlines = {
   leaderless: '当前没有领导者',
 
   replicating: '共 {nodes} 台服务器，{command} 需要存到其中 {needed} 个',
+  'too-few-reached': '领导者的消息到不了多数派，所以这次写入只能等待。',
   'own-copy': '领导者目前只知道自己存有这个条目。',
   copies: '领导者目前已确认 {copies} 份副本。',
   withheld: '多数派已存有 {command}，但 {leader} 还不能提交',

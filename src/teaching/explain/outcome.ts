@@ -1,0 +1,205 @@
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
+import type { Moment, TimedFact } from '../../core/history/moment.js';
+import {
+  hasFixedMembers,
+  termAt,
+  type Entry,
+  type Log,
+  type NodeId,
+  type RaftNode,
+} from '../../core/raft/node.js';
+import { followersOf } from '../../core/raft/quorum.js';
+import { logContainsEntry } from '../../core/safety/safety-state.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { findAllLeaders, findLeader, type World } from '../../core/simulation/world.js';
+import { isConnectedToMajority, nodesConnectedTo } from './reachable-nodes.js';
+
+/** A cluster with a leader that can reach a majority. */
+export interface WorkingCluster {
+  readonly leader: NodeId;
+  readonly term: number;
+  /** The members that the leader can exchange messages with, including itself, and the other members. */
+  readonly present: readonly NodeId[];
+  readonly absent: readonly NodeId[];
+  /** A leader of an earlier term that has not heard of this one. */
+  readonly deposed: NodeId | null;
+  /** An uncommitted command from the previous leader's term that this leader does not have. */
+  readonly dropped: string | null;
+  /** The number of the event that led here. */
+  readonly event: number;
+}
+
+/** The result of the last election, fault or request. */
+export type Outcome = WorkingCluster &
+  (
+    | {
+        readonly kind: 'took-over';
+        /** The leader also led the last term that had a leader. */
+        readonly isSameLeader: boolean;
+        /** The number of committed entries from earlier terms. */
+        readonly count: number;
+        /** The clients' commands among them; null if there are too many to name. */
+        readonly commands: readonly string[] | null;
+        /** The leader does not know yet that all of them are committed. */
+        readonly isUnaware: boolean;
+        /** The last command that it has from an earlier term, unless that is known to be committed. */
+        readonly pending: string | null;
+      }
+    | { readonly kind: 'committed'; readonly command: string; readonly copies: number }
+    /** Automatic requests are on. `count` is the leader's commitIndex. */
+    | { readonly kind: 'committing'; readonly count: number }
+    /** After a fault or its repair. `behind` are present, but lack entries or are in an earlier term. */
+    | { readonly kind: 'still-leads'; readonly behind: readonly NodeId[] }
+  );
+
+/** Limits that keep the cost of a headline independent of the length of the run. */
+const [MAX_FACTS_SEARCHED, MAX_ENTRIES_SEARCHED] = [2000, 50];
+const MAX_NAMED_ENTRIES = 3;
+
+/** Null if the cluster is still waiting for something, if nothing has happened to it, or if a safety property is broken. */
+export function findOutcome(moment: Moment): Outcome | null {
+  const { world, safety } = moment;
+  const node = findLeader(world)?.node;
+  if (node === undefined || safety.violations.length > 0) return null;
+  if (!isConnectedToMajority(world, node.id) || !hasEveryCommittedEntry(moment, node)) return null;
+  const { transfer, catchUp } = node.leadership?.beyond ?? {};
+  if (transfer !== undefined || catchUp !== undefined) return null;
+  const { log, commitIndex, currentTerm } = node;
+  const isReplicating = commitIndex < log.length && termAt(log, log.length) === currentTerm;
+  if (isReplicating && world.stream === null) return null;
+  const cause = findCause(moment, node);
+  if (cause === null || cause.fact.kind === 'configured') return null;
+  const cluster = describeCluster(moment, node, cause.event);
+  if (cause.fact.kind === 'became-leader')
+    return previousLeaderOf(moment, node) === null ? null : takeover(moment, node, cluster);
+  if (world.stream !== null) return { ...cluster, kind: 'committing', count: commitIndex };
+  if (cause.fact.kind !== 'committed')
+    return { ...cluster, kind: 'still-leads', behind: nodesBehind(world, node, cluster.present) };
+  const copies = world.servers.filter((server) => hasEntryOf(server.node.log, log, commitIndex));
+  const { command } = log.at(commitIndex);
+  return { ...cluster, kind: 'committed', command, copies: copies.length };
+}
+
+/** False for a leader whose successor has committed more, and has crashed since. */
+function hasEveryCommittedEntry({ world, safety: { committed } }: Moment, { log }: RaftNode) {
+  const last = committed.last();
+  return (
+    (last === undefined || logContainsEntry(log, committed.length, last)) &&
+    world.servers.every(({ node }) => node.commitIndex <= log.length)
+  );
+}
+
+const isClientEntry = ({ command, configuration }: Entry) =>
+  command !== '' && configuration === undefined;
+
+/** The last election, fault, repair, membership change or commit of a client's command. */
+function findCause({ feed }: Moment, { id, log, commitIndex }: RaftNode): TimedFact | null {
+  const isCause = (fact: Fact) => {
+    if (fact.kind === 'became-leader' || fact.kind === 'configured') return fact.node === id;
+    if (fact.kind === 'committed')
+      return fact.node === id && log.has(commitIndex) && isClientEntry(log.at(commitIndex));
+    return (
+      fact.kind === 'fault-used' ||
+      fact.kind === 'node-out-of-reach' ||
+      (fact.kind === 'node-seen' && fact.how !== 'first') ||
+      hasFactPurpose(fact, 'sets cuts') ||
+      hasFactPurpose(fact, 'sets status')
+    );
+  };
+  for (let i = feed.length; i > Math.max(0, feed.length - MAX_FACTS_SEARCHED); i--)
+    if (isCause(feed.at(i).fact)) return feed.at(i);
+  return null;
+}
+
+function describeCluster(moment: Moment, node: RaftNode, event: number): WorkingCluster {
+  const { world } = moment;
+  const { id: leader, currentTerm: term } = node;
+  const connected = nodesConnectedTo(world, leader);
+  const members = world.servers
+    .map(({ id }) => id)
+    .filter((id) => id === leader || hasFixedMembers(node) || followersOf(node).includes(id));
+  const deposed = findAllLeaders(world).find(
+    (server) => server.status === 'up' && server.node.currentTerm < term,
+  );
+  return {
+    leader,
+    term,
+    present: members.filter((id) => connected.includes(id)),
+    absent: members.filter((id) => !connected.includes(id)),
+    deposed: deposed?.id ?? null,
+    dropped: findDroppedCommand(moment, node),
+    event,
+  };
+}
+
+function previousLeaderOf({ safety: { leaders } }: Moment, { currentTerm }: RaftNode) {
+  let position = leaders.length;
+  while (position > 0 && leaders.at(position).term >= currentTerm) position--;
+  return position > 0 ? leaders.at(position) : null;
+}
+
+/** The number of a leader's entries from earlier terms. */
+function countInheritedEntries({ safety }: Moment, { log, currentTerm }: RaftNode): number {
+  const elected = safety.leaders.last();
+  const electedLog = elected?.term === currentTerm ? elected.log : log;
+  let count = electedLog.length;
+  while (count > electedLog.start && termAt(electedLog, count) === currentTerm) count--;
+  return count;
+}
+
+/** With real servers, a commitIndex can be all that was seen of a commit. */
+const countCommittedEntries = ({ world, safety }: Moment) =>
+  Math.max(safety.committed.length, ...world.servers.map(({ node }) => node.commitIndex));
+
+function findDroppedCommand(moment: Moment, leader: RaftNode): string | null {
+  const { log } = leader;
+  const { stored } = moment.safety;
+  const previousTerm = previousLeaderOf(moment, leader)?.term;
+  const kept = Math.min(countInheritedEntries(moment, leader), countCommittedEntries(moment));
+  const first = Math.max(kept, log.start) + 1;
+  for (let index = first; index <= Math.min(stored.length, first + MAX_ENTRIES_SEARCHED); index++) {
+    const entry = stored.at(index).find((one) => one.entry.term === previousTerm)?.entry;
+    if (entry === undefined || !isClientEntry(entry)) continue;
+    if (!log.has(index) || termAt(log, index) !== entry.term) return entry.command;
+  }
+  return null;
+}
+
+function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Outcome {
+  const { id, log, commitIndex } = node;
+  const inherited = countInheritedEntries(moment, node);
+  const count = Math.min(inherited, countCommittedEntries(moment));
+  const clientCommands = (from: number, to: number) =>
+    from > to
+      ? []
+      : log
+          .slice(from, to)
+          .filter(isClientEntry)
+          .map(({ command }) => command);
+  const canName = log.start === 0 && count <= MAX_ENTRIES_SEARCHED;
+  const commands = canName ? clientCommands(1, count) : null;
+  const firstPending = Math.max(count, log.start, inherited - MAX_ENTRIES_SEARCHED) + 1;
+  return {
+    ...cluster,
+    kind: 'took-over',
+    isSameLeader: previousLeaderOf(moment, node)?.node === id,
+    count,
+    commands: commands !== null && commands.length <= MAX_NAMED_ENTRIES ? commands : null,
+    isUnaware: commitIndex < count,
+    pending: clientCommands(firstPending, inherited).at(-1) ?? null,
+  };
+}
+
+/** True if a log has the leader's entry at an index, or a snapshot that includes it. */
+function hasEntryOf(log: Log, leaderLog: Log, index: number): boolean {
+  if (index === 0 || index < log.start) return true;
+  return index <= log.length && termAt(log, index) === termAt(leaderLog, index);
+}
+
+function nodesBehind(world: World, leader: RaftNode, present: readonly NodeId[]) {
+  const isUpToDate = ({ currentTerm, log }: RaftNode) =>
+    currentTerm >= leader.currentTerm && hasEntryOf(log, leader.log, leader.log.length);
+  return world.servers
+    .filter(({ id, node }) => present.includes(id) && !isUpToDate(node))
+    .map(({ id }) => id);
+}

@@ -1,0 +1,157 @@
+import { describe, expect, it } from 'vitest';
+import { headlineHeldForReading } from '../../src/app/diagrams/headline/caption-pacing.js';
+import { DEFAULT_RUN_ORIGIN, GREETING_TIME_MS } from '../../src/app/store/default-run.js';
+import { openRunDocument } from '../../src/app/store/run-document.js';
+import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
+import { findAllLeaders, findServer, type World } from '../../src/core/simulation/world.js';
+import { en } from '../../src/i18n/en/words.js';
+import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+import { factPattern, outcomePattern, situationPattern } from '../support/words.js';
+
+const FRAME_MS = 100;
+
+type Check = (world: World, id: string, numbers: readonly number[]) => boolean;
+
+const nodeIn = (world: World, id: string) => findServer(world, id)?.node;
+const leads: Check = (world, id) => nodeIn(world, id)?.leadership != null;
+const hasCommitIndex: Check = (world, id, [index]) => nodeIn(world, id)?.commitIndex === index;
+const hasNoLeader: Check = (world) => findAllLeaders(world).length === 0;
+
+/** Sentences that the picture could contradict. Each check gets the first server and the numbers in its sentence. */
+const CHECKS: readonly (readonly [RegExp, Check])[] = [
+  [situationPattern('leaderless'), hasNoLeader],
+  [factPattern('no-leader'), hasNoLeader],
+  [factPattern('wins'), leads],
+  [situationPattern('is-leading'), leads],
+  [factPattern('commits'), hasCommitIndex],
+  [factPattern('commits-all'), hasCommitIndex],
+  [
+    factPattern('starts-election'),
+    (world, id, [term]) => nodeIn(world, id)?.candidacy?.term === term,
+  ],
+  [factPattern('crashes'), (world, id) => findServer(world, id)?.status === 'down'],
+  [factPattern('you-crashed'), (world, id) => findServer(world, id)?.status === 'down'],
+  [factPattern('network-is-split'), (world) => world.cuts.length > 0],
+  [factPattern('cannot-be-delivered'), () => false],
+];
+
+/** Plays a run for some real time, checks the headline in every frame, and returns the texts in order. */
+function watch(raftarium: Raftarium, realMs: number): readonly string[] {
+  const texts: string[] = [];
+  for (let now = 0; now < realMs; now += FRAME_MS) {
+    raftarium.play();
+    const { title, why = '' } = headlineHeldForReading(raftarium, en);
+    const text = `${title} ${why}`;
+    const { world } = raftarium.visiblePlayhead().moment;
+    for (const [pattern, holds] of CHECKS) {
+      const sentence = pattern.exec(title)?.[0] ?? pattern.exec(why)?.[0];
+      if (sentence === undefined) continue;
+      const numbers = (sentence.match(/\b\d+/g) ?? []).map(Number);
+      const id = /S\d/.exec(sentence)?.[0] ?? '';
+      if (!holds(world, id, numbers)) expect.fail(`False at ${world.time} ms: ${text}`);
+    }
+    if (text !== texts.at(-1)) texts.push(text);
+    raftarium.tick(FRAME_MS, (clock += FRAME_MS));
+  }
+  return texts;
+}
+
+/** The time of the frames in ms, which must never go back. */
+let clock = 0;
+
+function openingRunAt(time: number): Raftarium {
+  const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+  raftarium.seekBy(time);
+  watch(raftarium, FRAME_MS);
+  return raftarium;
+}
+
+/** The headline that rests on the screen 45 seconds after some actions. */
+function restAfter(raftarium: Raftarium, ...commands: readonly SimulationCommand[]): string {
+  for (const command of commands) raftarium.dispatch(command);
+  const last = watch(raftarium, 45_000).at(-1) ?? '';
+  expect(watch(raftarium, 10_000)).toEqual([last]);
+  return last;
+}
+
+const crash = (node: string) => ({ do: 'kill', node }) as const;
+const write = { do: 'request', to: 'leader', command: 'SET z = 3' } as const;
+const isolateLeader = { do: 'partition', groups: [['S3'], ['S1', 'S2']] } as const;
+const bothKept = outcomePattern('named-kept', { commands: 'x = 1 and y = 2', count: 2 });
+
+describe('The headline of a playing run', () => {
+  it.each(['with-snapshots', 'leader-crash', 'partition', 'storm'] as const)(
+    'agrees with the picture in every frame of the scenario %s',
+    (name) => {
+      const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences, false);
+      openRunDocument(raftarium, loadScenario(name));
+      expect(watch(raftarium, 40_000).length).toBeGreaterThan(3);
+    },
+  );
+
+  it.each([920, 1000, 1500, 2400])('says that nothing was lost after a crash at %i ms', (time) => {
+    expect(restAfter(openingRunAt(time), crash('S3'))).toMatch(bothKept);
+  });
+
+  it('tells a write that was only copied from those that were committed', () => {
+    const text = restAfter(openingRunAt(GREETING_TIME_MS), crash('S3'));
+    expect(text).toMatch(outcomePattern('named-kept', { commands: 'x = 1', count: 1 }));
+    expect(text).toMatch(outcomePattern('entry-inherited', { command: 'y = 2' }));
+  });
+
+  it('rests on the outcome of a crash, a request and a restart', () => {
+    const raftarium = openingRunAt(1000);
+    expect(restAfter(raftarium, crash('S1'))).toMatch(
+      outcomePattern('keeps-leading', { absent: 'S1' }),
+    );
+    expect(restAfter(raftarium, write)).toMatch(
+      outcomePattern('write-committed', { command: 'z = 3' }),
+    );
+    expect(restAfter(raftarium, { do: 'restart', node: 'S1' })).toMatch(
+      outcomePattern('all-up-to-date'),
+    );
+  });
+
+  it('says what became of a write to a leader that was cut off', () => {
+    const raftarium = openingRunAt(1000);
+    const dropped = outcomePattern('entry-dropped', { command: 'z = 3' });
+    const text = restAfter(raftarium, isolateLeader, write);
+    expect(text).toMatch(outcomePattern('committed-kept'));
+    expect(text).toMatch(dropped);
+    expect(restAfter(raftarium, { do: 'heal-all' })).toMatch(dropped);
+  });
+
+  it('says what the cluster waits for while elections cannot succeed', () => {
+    expect(restAfter(openingRunAt(1000), crash('S3'), crash('S1'))).toMatch(
+      situationPattern('no-majority'),
+    );
+    const cut = { do: 'partition', groups: [['S1'], ['S2', 'S3']] } as const;
+    expect(restAfter(openingRunAt(1000), crash('S3'), cut)).toMatch(
+      situationPattern('no-connected-majority'),
+    );
+  });
+
+  it('does not say that nothing was lost after wiped disks lost it', () => {
+    const raftarium = openingRunAt(1000);
+    raftarium.dispatch(crash('S3'));
+    for (const node of ['S1', 'S2']) {
+      raftarium.dispatch({ do: 'wipe', node });
+      raftarium.dispatch({ do: 'restart', node });
+    }
+    const texts = watch(raftarium, 60_000);
+    expect(raftarium.playhead().moment.safety.leaders.length).toBeGreaterThan(1);
+    for (const key of ['named-kept', 'all-kept', 'committed-kept'] as const)
+      expect(texts).not.toContainEqual(expect.stringMatching(outcomePattern(key)));
+  });
+
+  it('names a split vote while a server is down', () => {
+    const raftarium = openingRunAt(1000);
+    raftarium.dispatch(crash('S3'));
+    for (const node of ['S1', 'S2']) raftarium.dispatch({ do: 'time-out', node });
+    expect(watch(raftarium, 2000)).toEqual([
+      expect.stringMatching(situationPattern('split-without', { without: 'S3', term: 2 })),
+    ]);
+  });
+});
