@@ -50,7 +50,7 @@ function watch(raftarium: Raftarium, realMs: number): readonly string[] {
       if (sentence === undefined) continue;
       const numbers = (sentence.match(/\b\d+/g) ?? []).map(Number);
       const id = /S\d/.exec(sentence)?.[0] ?? '';
-      if (!holds(world, id, numbers)) expect.fail(`False at ${world.time} ms: ${text}`);
+      if (!holds(world, id, numbers)) throw new Error(`False at ${world.time} ms: ${text}`);
     }
     if (text !== texts.at(-1)) texts.push(text);
     raftarium.tick(FRAME_MS, (clock += FRAME_MS));

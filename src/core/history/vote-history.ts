@@ -16,7 +16,7 @@ export interface TermVotes {
   readonly term: number;
   readonly ballots: readonly Ballot[];
   readonly leader: NodeId | null;
-  /** The nodes that were down at the last vote. Left out if there were none. */
+  /** The nodes that were down at the last vote. Left out if there never were any. */
   readonly down?: readonly NodeId[];
   /** The voter sets that each candidate used. Left out for candidates that count all nodes. */
   readonly voters?: Readonly<Record<NodeId, VoterSets>>;
@@ -36,8 +36,8 @@ export function addFactToVoteHistory(
   if (world === undefined || (fact.kind !== 'election-started' && fact.kind !== 'vote-granted'))
     return added;
   const down = world.servers.filter(({ status }) => status === 'down').map(({ id }) => id);
-  return updateTermVotes(added, fact.term, ({ down: _, ...termVotes }) =>
-    down.length === 0 ? termVotes : { ...termVotes, down },
+  return updateTermVotes(added, fact.term, (termVotes) =>
+    down.length === 0 && termVotes.down === undefined ? termVotes : { ...termVotes, down },
   );
 }
 

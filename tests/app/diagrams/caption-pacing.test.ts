@@ -48,6 +48,9 @@ function openScenario(name: (typeof SCENARIO_NAMES)[number]): Raftarium {
   return raftarium;
 }
 
+const isAboutWrite = ({ text }: ShownCaption) =>
+  factPattern('stores-command').test(text) || factPattern('commits').test(text);
+
 describe('The captions of a playing run', () => {
   it.each([
     ['English', en, (text: string) => text.split(/\s+/).length],
@@ -63,8 +66,6 @@ describe('The captions of a playing run', () => {
 
   it('do not flash up for writes that follow each other quickly', () => {
     const captions = collectCaptions(openScenario('with-snapshots'), en, 40_000).slice(1);
-    const isAboutWrite = ({ text }: ShownCaption) =>
-      factPattern('stores-command').test(text) || factPattern('commits').test(text);
     expect(captions.length).toBeGreaterThan(3);
     expect(captions.filter((caption) => isAboutWrite(caption) && caption.ms < 900)).toEqual([]);
   });
