@@ -34,6 +34,15 @@ function clientAtIsolatedLeader(): Moment {
   );
 }
 
+const sendAsA = (moment: Moment, sequence: number) =>
+  applyUserCommand(untilAllReplied(moment), {
+    do: 'request',
+    to: CURRENT_LEADER_ALIAS,
+    command: `SET x = ${sequence}`,
+    client: 'A',
+    sequence,
+  });
+
 describe('A client', () => {
   it('is shown as waiting at the node that it called', () => {
     const moment = sendRequest(playFor(firstLeaderMoment(), 50));
@@ -108,17 +117,9 @@ describe('A client', () => {
   });
 
   it('is shown once when it has a name and sends one request after another', () => {
-    const send = (moment: Moment, sequence: number) =>
-      applyUserCommand(untilAllReplied(moment), {
-        do: 'request',
-        to: CURRENT_LEADER_ALIAS,
-        command: `SET x = ${sequence}`,
-        client: 'A',
-        sequence,
-      });
-    expect(visibleClientRequests(send(send(playFor(firstLeaderMoment(), 50), 1), 2))).toMatchObject(
-      [{ name: 'A', command: 'SET x = 2' }],
-    );
+    expect(
+      visibleClientRequests(sendAsA(sendAsA(playFor(firstLeaderMoment(), 50), 1), 2)),
+    ).toMatchObject([{ name: 'A', command: 'SET x = 2' }]);
   });
 
   it.each([
