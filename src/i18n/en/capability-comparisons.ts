@@ -3,7 +3,7 @@ import type { CapabilityComparisonWords } from '../comparison-descriptions.js';
 /** `tests/teaching/scenarios/capability-comparisons.test.ts` checks these results against the runs. */
 export const enCapabilityComparisons: CapabilityComparisonWords = {
   'no-op': {
-    setup: 'S1 replicates x = 1 and crashes before committing it. There are no further writes.',
+    setup: 'S1 replicates x = 1 but crashes before the commit. No writes follow.',
     question: 'Can the next leader commit x = 1?',
     without: {
       name: 'Without a no-op',
@@ -115,7 +115,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   sessions: {
-    setup: 'A client adds 1 to x. The leader crashes before it answers, so the client retries.',
+    setup: 'A client adds 1 to x. The leader crashes, so the client retries.',
     question: 'Will x end up as 1 or as 2?',
     without: {
       name: 'Without sessions',
@@ -129,7 +129,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   learners: {
-    setup: 'S4 joins with an empty log, over a slow link. Then S3 crashes, and a client writes.',
+    setup: 'S4 joins over a slow link. Then S3 crashes, and a client writes.',
     question: 'Does the write have to wait for S4?',
     without: {
       name: 'Without learners',
@@ -145,8 +145,8 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
       'etcd does not promote a learner automatically: an operator runs etcdctl member promote.',
   },
   'joint-consensus': {
-    setup: 'S1 is cut off from S2 and S3. It starts replacing them with S4 and S5, then crashes.',
-    question: 'Can the old and the new members each elect a leader?',
+    setup: 'S2 and S3 are cut off. S1 starts replacing them, then crashes.',
+    question: 'S4 and S5 are the newcomers. Can each side elect a leader?',
     without: {
       name: 'Without joint consensus',
       title: 'Without joint consensus, term 2 has two leaders',
