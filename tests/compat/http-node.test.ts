@@ -48,7 +48,10 @@ class ObservedNodes {
       const kinds = this.#readers.flatMap(({ events }) => events.map(({ input }) => input.kind));
       return (kinds.includes('deadline') && kinds.includes('failure')) || null;
     });
-    const states = await this.#cluster.fetchStates();
+    const states = await pollUntil('the states of all nodes', async () => {
+      const reached = await this.#cluster.fetchStates();
+      return reached.length === this.#readers.length ? reached : null;
+    });
     // A reader without a position gets the whole state first.
     const lateReaders = await Promise.all(
       states.map(({ id }) => readEvents(this.#cluster.urlOf(id))),
@@ -77,8 +80,12 @@ function readRecords(dataFolder: string): unknown[] {
   return lines.map((line): unknown => JSON.parse(line.replace(/^[\da-f]{8} /, '')));
 }
 
+/** Repeats the request after 503, as a client does. */
 async function postOk(node: NodeClient, path: string, body: object): Promise<unknown> {
-  const response = await node.post(path, body);
+  const response = await pollUntil(`a response to ${path}`, async () => {
+    const attempt = await node.post(path, body);
+    return attempt.status === 503 ? null : attempt;
+  });
   expect(response).toMatchObject({ status: 200 });
   return response.body;
 }

@@ -27,15 +27,21 @@ export function buildCli(): Promise<string> {
   return cliBuild;
 }
 
+/** Limits for a node in the test's process, so that no request times out on a slow machine. */
+export const NO_TIMEOUT_LIMITS = { requestTimeout: 60_000, clientTimeout: 60_000 } as const;
+
 /** Number of ports for each test worker. Vitest and Playwright number their workers. */
-const PORTS_PER_WORKER = 2000;
+const PORTS_PER_WORKER = 1000;
 const worker = Number(env['VITEST_POOL_ID'] ?? env['TEST_PARALLEL_INDEX'] ?? 0);
-let nextPort = 15_000 + (worker % 8) * PORTS_PER_WORKER + randomInt(PORTS_PER_WORKER / 2);
+/** Above the ports that the programs choose, and below those of outgoing connections. */
+const FIRST_PORT = 16_000 + (worker % 16) * PORTS_PER_WORKER;
+let offset = randomInt(PORTS_PER_WORKER);
 
 /** Free ports that no other test gets, even while they are unused. */
 export async function reserveEndpoints(nodes: number): Promise<readonly NodeEndpoint[]> {
-  const endpoints = consecutiveEndpoints(nextPort, nodes);
-  nextPort += nodes;
+  if (offset + nodes > PORTS_PER_WORKER) offset = 0;
+  const endpoints = consecutiveEndpoints(FIRST_PORT + offset, nodes);
+  offset += nodes;
   return (await areEndpointsFree(endpoints)) ? endpoints : reserveEndpoints(nodes);
 }
 
@@ -57,13 +63,14 @@ export async function startCluster(
 }
 
 /**
- * Runs a test against S1 of three nodes. Its timers never expire, and the test acts as S2 and S3. S1 runs in the
- * test's own process, which is faster than starting another.
+ * Starts S1 of three nodes. Its timers never expire, and the test acts as S2 and S3. S1 runs in the test's own
+ * process, which is faster than starting another.
  */
-export async function withNode(
-  test: (node: NodeClient) => Promise<void>,
-  extraArgs: readonly string[] = [],
-): Promise<void> {
+export async function startNode(extraArgs: readonly string[]): Promise<{
+  readonly node: NodeClient;
+  readonly endpoints: readonly NodeEndpoint[];
+  readonly stop: () => void;
+}> {
   const endpoints = await reserveEndpoints(3);
   const options = await parseNodeArgs([
     ...buildNodeArgs('S1', endpoints),
@@ -71,9 +78,18 @@ export async function withNode(
     ...extraArgs,
   ]);
   if (options === null) throw new Error('asked for help');
-  const { urls, stop } = await startHttpNode(options, () => undefined);
+  const { urls, stop } = await startHttpNode(options, () => undefined, NO_TIMEOUT_LIMITS);
+  return { node: createNodeClient(urls[0] ?? ''), endpoints, stop };
+}
+
+/** Runs a test against a node from `startNode`. */
+export async function withNode(
+  test: (node: NodeClient) => Promise<void>,
+  extraArgs: readonly string[] = [],
+): Promise<void> {
+  const { node, stop } = await startNode(extraArgs);
   try {
-    await test(createNodeClient(urls[0] ?? ''));
+    await test(node);
   } finally {
     stop();
   }
@@ -111,7 +127,10 @@ export interface NodeClient {
 
 export function createNodeClient(url: string): NodeClient {
   const call = async (path: string, init?: RequestInit): Promise<TestResponse> => {
-    const response = await fetch(url + path, init);
+    // After a restart, `fetch` could reuse a connection before it has seen that the node closed it.
+    const headers = new Headers(init?.headers);
+    headers.set('Connection', 'close');
+    const response = await fetch(url + path, { ...init, headers });
     const text = await response.text();
     return {
       status: response.status,

@@ -42,11 +42,16 @@ export class ClientResponseQueue {
   #lastCallId = 0;
   #queuedResponses: (() => void)[] = [];
   readonly #responseChecks = new Set<() => void>();
+  readonly timeoutMs: number;
+
+  constructor(timeoutMs = CLIENT_TIMEOUT_MS) {
+    this.timeoutMs = timeoutMs;
+  }
 
   /** Returns the number that identifies the client's call. */
   add(exchange: string, respond: Respond, onTimeout: (call: number) => void): number {
     const call = ++this.#lastCallId;
-    const timer = setTimeout(() => onTimeout(call), CLIENT_TIMEOUT_MS);
+    const timer = setTimeout(() => onTimeout(call), this.timeoutMs);
     this.#waiting.set(call, { exchange, respond, timer });
     return call;
   }
@@ -75,7 +80,7 @@ export class ClientResponseQueue {
         this.#responseChecks.delete(check);
         resolve(response);
       };
-      const timer = setTimeout(() => check(TIMED_OUT_RESPONSE), CLIENT_TIMEOUT_MS);
+      const timer = setTimeout(() => check(TIMED_OUT_RESPONSE), this.timeoutMs);
       this.#responseChecks.add(check);
     });
   }

@@ -159,9 +159,9 @@ export function consecutiveEndpoints(port: number, count: number): readonly Node
   }));
 }
 
-/** Stays below the ports that operating systems use for outgoing connections. */
+/** Stays below the ports that operating systems use for outgoing connections, and those of the tests. */
 export async function findFreeEndpoints(count: number): Promise<readonly NodeEndpoint[]> {
-  const endpoints = consecutiveEndpoints(randomInt(15_000, 32_000), count);
+  const endpoints = consecutiveEndpoints(randomInt(15_000, 15_990), count);
   return (await areEndpointsFree(endpoints)) ? endpoints : findFreeEndpoints(count);
 }
 

@@ -16,7 +16,6 @@ import type { ForwardedCommand, RaftServer, ServerInput } from '../../core/serve
 import {
   ClientResponseQueue,
   forwardingFailureResponse,
-  CLIENT_TIMEOUT_MS,
   TIMED_OUT_RESPONSE,
   type JsonResponse,
 } from './client-response-queue.js';
@@ -45,6 +44,8 @@ export interface NodeDriverDependencies {
   readonly disk: Pick<PersistentStateStore, 'name' | 'saved' | 'save'> | null;
   /** The URL at which peers reach the node; missing if it listens on several addresses. */
   readonly address?: string | undefined;
+  /** In ms; `CLIENT_TIMEOUT_MS` if missing. */
+  readonly clientTimeout?: number;
   readonly warn: (message: string) => void;
   /** Called if the disk has failed. The driver has stopped by then. */
   readonly onDiskFailure: (error: unknown) => void;
@@ -69,13 +70,14 @@ export class NodeDriver implements NodeRoutesBackend {
   readonly #gate = new FaultInjector();
   readonly #peers: PeerClient;
   readonly #outboxes = new Map<NodeId, PeerOutbox>();
-  readonly #clients = new ClientResponseQueue();
+  readonly #clients: ClientResponseQueue;
   readonly #deadlineTimer = new DeadlineTimer(() => this.#handleDeadline());
 
   constructor(settings: HttpNodeSettings, host: NodeDriverDependencies) {
     const { capabilities, snapshotAfter } = settings;
     this.extraStateFields = { capabilities, disk: host.disk?.name ?? null, snapshotAfter };
     this.#host = host;
+    this.#clients = new ClientResponseQueue(host.clientTimeout);
     this.#rules = withCapabilities(
       host.disk === null ? MEMORY_ONLY_RULES : FIGURE_2_RULES,
       capabilities,
@@ -171,7 +173,7 @@ export class NodeDriver implements NodeRoutesBackend {
       return this.#clients.waitForResponse(() => plan.findResponse(this.#server.node));
     }
     const reply = parseAdminReply(
-      await this.#peers.post(this.newExchangeId(), plan, CLIENT_TIMEOUT_MS),
+      await this.#peers.post(this.newExchangeId(), plan, this.#clients.timeoutMs),
     );
     return 'failure' in reply ? forwardingFailureResponse(plan.to, reply) : reply;
   }
@@ -314,7 +316,9 @@ export class NodeDriver implements NodeRoutesBackend {
     const exchange = this.newExchangeId();
     const send = { to, path: '/request', body } as const;
     step.sends.push({ exchange, ...send });
-    const outcome = parseClientReply(await this.#peers.post(exchange, send, CLIENT_TIMEOUT_MS));
+    const outcome = parseClientReply(
+      await this.#peers.post(exchange, send, this.#clients.timeoutMs),
+    );
     if ('failure' in outcome) {
       const { failure } = outcome;
       const step = this.#recordStep({ kind: 'failure', exchange, from: to, failure });

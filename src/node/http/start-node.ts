@@ -2,6 +2,7 @@ import { createServer, type Server } from 'node:http';
 import { hostname } from 'node:os';
 import { getRequestListener } from '@hono/node-server';
 import type { AllowedOriginsAndHosts } from './access-control.js';
+import { CLIENT_TIMEOUT_MS } from './client-response-queue.js';
 import { createNodeRoutes } from './routes.js';
 import { PersistentStateStore } from './persistent-state-store.js';
 import { NodeDriver, type NodeFaultKind } from './node-driver.js';
@@ -27,6 +28,7 @@ const DEFAULT_LIMITS = {
   /** In ms. Unfinished requests are dropped after this time, because their data is kept in memory. */
   requestTimeout: 5000,
   connections: 500,
+  clientTimeout: CLIENT_TIMEOUT_MS,
 };
 
 /**
@@ -35,10 +37,11 @@ const DEFAULT_LIMITS = {
 export async function startHttpNode(
   options: NodeCliOptions,
   onExit: (exitCode: number) => void,
-  { requestTimeout, connections } = DEFAULT_LIMITS,
+  ownLimits: Partial<typeof DEFAULT_LIMITS> = {},
 ): Promise<{ readonly urls: readonly string[]; readonly stop: () => void }> {
   const { settings, listen, origins, faults, data } = options;
-  const { server, port } = await openHttpServer(listen, { requestTimeout, connections });
+  const limits = { ...DEFAULT_LIMITS, ...ownLimits };
+  const { server, port } = await openHttpServer(listen, limits);
   let disk: PersistentStateStore | null = null;
   try {
     const lockAddress = `${listen.host}:${port}`;
@@ -57,7 +60,13 @@ export async function startHttpNode(
   };
   const urls = reachableUrls({ host: listen.host, port });
   const address = isWildcardAddress(listen.host) ? undefined : urls[0];
-  const driver = new NodeDriver(settings, { disk, address, warn: printError, onDiskFailure });
+  const driver = new NodeDriver(settings, {
+    disk,
+    address,
+    clientTimeout: limits.clientTimeout,
+    warn: printError,
+    onDiskFailure,
+  });
   const stop = () => {
     driver.stop();
     disk?.close();

@@ -87,11 +87,12 @@ describe.runIf(hasGo)('the recorder for Go', () => {
   const trace = join(folder, 'run.ndjson');
   afterAll(() => rmSync(folder, { recursive: true }));
 
+  // With an empty cache, Go also compiles its standard library.
   beforeAll(() => {
     cpSync('tests/external/judge/go', folder, { recursive: true });
     cpSync('docs/recorder.go', join(folder, 'raft', 'recorder.go'));
     execFileSync('go', ['build', '-o', program, '.'], { cwd: folder });
-  });
+  }, 600_000);
 
   /** The recording of a run. */
   function record(args: string): string {

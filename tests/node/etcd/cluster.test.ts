@@ -1,36 +1,69 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { compareEtcdLogs, findEtcdDataDirectories } from '../../../src/node/etcd/compare-logs.js';
+import { findFreeAddresses, prepareEtcdDataFolder } from '../../../src/node/etcd/data-folder.js';
 import type { EtcdBinary } from '../../../src/node/etcd/find-etcd.js';
+import { callEtcdGateway } from '../../../src/node/etcd/gateway-client.js';
 import { Run } from '../../../src/core/history/run.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { simulatedCounterpartOf } from '../../../src/external/trace-replay/simulate-same-faults.js';
-import type { NodeId } from '../../../src/core/raft/node.js';
+import { configurationOf, type NodeId } from '../../../src/core/raft/node.js';
 import { findLeader, findServer } from '../../../src/core/simulation/world.js';
 import { installedEtcd, SETTINGS, LiveEtcdCluster } from './live-etcd-cluster.js';
 
+/*
+ * All tests with a real etcd are in one file, because two workers could choose the same free ports. On a busy machine,
+ * an election can happen at any time, and any request can time out.
+ */
+
 const program = await installedEtcd();
+const timing = { heartbeatInterval: 60, electionTimeout: 600 };
+
+let live: LiveEtcdCluster;
+
+const shown = (id: NodeId) => findServer(live.run.tip.world, id);
+
+/** Repeats a command until it succeeds. Only for commands that may run twice. */
+const sendUntilCommitted = (id: NodeId, command: string) =>
+  pollUntil(`the reply to ${command}`, async () => {
+    const { status, body } = await live.send(id, command);
+    return status === 200 ? (body as { index: number; result: string | null }) : null;
+  });
+
+async function expectShownCorrectly(): Promise<void> {
+  await expect.poll(() => live.disagreements()).toEqual([]);
+  expect(live.falseAlarms()).toEqual([]);
+}
 
 describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
-  let live: LiveEtcdCluster;
+  const IDS = ['S1', 'S2', 'S3'];
   beforeAll(async () => {
-    const timing = { heartbeatInterval: 60, electionTimeout: 600 };
-    live = await LiveEtcdCluster.start(program as EtcdBinary, 3, { timing });
+    live = await LiveEtcdCluster.start(program as EtcdBinary, IDS.length, { timing });
+  });
+  // A test that fails leaves its faults behind.
+  afterEach(() => {
+    for (const member of live.cluster.members) {
+      if (member.faults.cut.length > 0) member.applyFault('heal', null);
+      member.start();
+    }
   });
   afterAll(() => live.end());
 
   const commandsOf = (id: NodeId) =>
-    findServer(live.run.tip.world, id)
+    shown(id)
       ?.node.log.slice(1)
       .map(({ command }) => command) ?? [];
-  const ids = () => live.cluster.members.map(({ tracker }) => tracker.id);
   const waitForLeader = (term: number) =>
     pollUntil(`the leader of a term after ${term}`, () => {
       const found = findLeader(live.run.tip.world);
       return found !== null && found !== undefined && found.node.currentTerm > term ? found : null;
     });
-  const waitForCommand = (command: string, nodes = ids()) =>
-    pollUntil(`${command} in all logs`, () =>
-      nodes.every((id) => commandsOf(id).includes(command)) ? true : null,
+  const waitForCommand = (command: string) =>
+    pollUntil(
+      `${command} in all logs`,
+      () => IDS.every((id) => commandsOf(id).includes(command)) || null,
     );
 
   it('elects a leader, and has readable text for its internal entries', async () => {
@@ -40,21 +73,32 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
   });
 
   it('shows commands from the page and from other clients in the same form', async () => {
-    const member = live.member('S2');
-    const response = await member.handleCommand('client', 'SET x = 5', member.newExchangeId());
-    expect(response).toMatchObject({ status: 200, body: { result: '5' } });
-    const { index } = response.body as { index: number };
-    expect(member.tracker.node.log.at(index).command).toBe('SET x = 5');
+    const { index, result } = await sendUntilCommitted('S2', 'SET x = 5');
+    expect(result).toBe('5');
+    await expect.poll(() => commandsOf('S2')[index - 1]).toBe('SET x = 5');
+    const url = `${live.member('S2').client}/v3/kv/put`;
     const body = JSON.stringify({ key: btoa('y'), value: btoa('7') });
-    await fetch(`${member.client}/v3/kv/put`, { method: 'POST', body });
+    await pollUntil(
+      'the reply',
+      async () => (await fetch(url, { method: 'POST', body })).ok || null,
+    );
     await waitForCommand('SET y = 7');
   });
 
   it('writes, reads and deletes Unicode text', async () => {
+    let attempts = 0;
+    // A command that has timed out may still be applied, so each attempt has its own key.
+    const replies = await pollUntil('three replies', async () => {
+      const key = `键${++attempts}`;
+      const all = [
+        await live.send('S1', `SET ${key} = 值é`),
+        await live.send('S2', `GET ${key}`),
+        await live.send('S3', `DEL ${key}`),
+      ];
+      return all.some(({ status }) => status === 503) ? null : all;
+    });
     const reply = { status: 200, body: { result: '值é' } };
-    expect(await live.send('S1', 'SET 键 = 值é')).toMatchObject(reply);
-    expect(await live.send('S2', 'GET 键')).toMatchObject(reply);
-    expect(await live.send('S3', 'DEL 键')).toMatchObject(reply);
+    expect(replies).toMatchObject([reply, reply, reply]);
   });
 
   it('rejects ADD, which etcd does not have', async () => {
@@ -62,59 +106,162 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
   });
 
   it('elects a second leader after a cut, and overwrites the first one’s uncommitted entry', async () => {
-    const first = await waitForLeader(0);
-    const cutOff = live.member(first.id);
-    cutOff.applyFault('cut', null);
-    void cutOff.handleCommand('client', 'SET x = lost', cutOff.newExchangeId());
-    await pollUntil('an entry that is not committed', () =>
-      commandsOf(first.id).includes('SET x = lost') ? true : null,
-    );
-    const second = await waitForLeader(first.node.currentTerm);
-    expect(second.id).not.toBe(first.id);
-    cutOff.applyFault('heal', null);
-    await pollUntil('the entry to be overwritten', () =>
-      commandsOf(first.id).includes('SET x = lost') ? null : true,
-    );
+    let attempts = 0;
+    const { id, command, term } = await pollUntil('an entry that is not committed', async () => {
+      const member = live.member((await waitForLeader(0)).id);
+      const { tracker } = member;
+      const lost = `SET x = lost${++attempts}`;
+      member.applyFault('cut', null);
+      await live.send(tracker.id, lost);
+      const entry = tracker.disk.entries(1).find((saved) => saved.command === lost);
+      if (entry !== undefined) return { id: tracker.id, ...entry };
+      // It had stepped down before the command arrived.
+      member.applyFault('heal', null);
+      return null;
+    });
+    await expect.poll(() => commandsOf(id)).toContain(command);
+    const second = await waitForLeader(term);
+    expect(second.id).not.toBe(id);
+    // Until an entry of a later term is committed, the first leader could win again.
+    await sendUntilCommitted(second.id, 'SET x = kept');
+    live.member(id).applyFault('heal', null);
+    await waitForCommand('SET x = kept');
+    expect(commandsOf(id)).not.toContain(command);
   });
 
   it('elects a new leader after a crash, and the restarted one catches up', async () => {
     const first = await waitForLeader(0);
     live.member(first.id).applyFault('stop', null);
+    await expect.poll(() => shown(first.id)?.status).toBe('down');
     const second = await waitForLeader(first.node.currentTerm);
-    expect(findServer(live.run.tip.world, first.id)?.status).toBe('down');
-    const member = live.member(second.id);
-    await member.handleCommand('client', 'SET z = 1', member.newExchangeId());
+    await sendUntilCommitted(second.id, 'SET z = 1');
     live.member(first.id).applyFault('start', null);
     await waitForCommand('SET z = 1');
   });
 
   it('marks the requests for votes that follow a transfer', async () => {
     expect(live.saved.join()).not.toContain('"transfer":true');
-    const { id } = await waitForLeader(0);
-    const to = ids().find((other) => other !== id)!;
-    const handOver = async () => {
+    await pollUntil('a marked request', async () => {
+      const { id } = await waitForLeader(0);
+      const to = IDS.find((other) => other !== id)!;
       await live.member(id).handleAdminRequest('client', { kind: 'transfer', to });
-      return live.saved.join().includes('"transfer":true');
-    };
-    await expect.poll(handOver, { timeout: 20_000 }).toBe(true);
+      return live.saved.join().includes('"transfer":true') || null;
+    });
   });
 
   it('is shown with the state that etcd reports, and has no findings', async () => {
-    await expect.poll(() => live.disagreements(), { timeout: 20_000 }).toEqual([]);
-    expect(live.falseAlarms()).toEqual([]);
+    await waitForLeader(0);
+    await expectShownCorrectly();
     expect(live.saved.join()).toContain('"kind":"pre-vote-granted"');
   });
 
-  it('has data directories that agree while it runs', () => {
-    const { logs, differs } = compareEtcdLogs(findEtcdDataDirectories(live.place.folder), false);
-    expect([differs, ...logs.map(({ name }) => name)]).toEqual([null, ...ids()]);
+  it('has data directories that agree while it runs', async () => {
+    // After an election, logs differ until the new leader has repaired them.
+    await expect
+      .poll(() => compareEtcdLogs(findEtcdDataDirectories(live.place.folder), false))
+      .toMatchObject({ differs: null, logs: IDS.map((name) => ({ name })) });
   });
 
-  it('can be repeated in the simulation', () => {
-    const { origin } = simulatedCounterpartOf(live.run, SETTINGS);
-    const kinds = origin.agenda?.map(({ command }) => command.do) ?? [];
-    expect(kinds.filter((kind) => kind === 'kill')).toHaveLength(1);
-    expect(kinds).toContain('cut');
-    expect(new Run(origin).atTime(0, 30_000).safety.violations).toEqual([]);
+  it('can be repeated in the simulation', async () => {
+    const origin = () => simulatedCounterpartOf(live.run, SETTINGS).origin;
+    const count = (kind: string) =>
+      origin().agenda?.filter(({ command }) => command.do === kind).length ?? 0;
+    await expect.poll(() => IDS.map((id) => shown(id)?.status)).toEqual(['up', 'up', 'up']);
+    const [kills, cuts] = [count('kill'), count('cut')];
+    live.member('S1').applyFault('cut', 'S2');
+    live.member('S3').applyFault('stop', null);
+    await expect.poll(() => count('cut')).toBeGreaterThan(cuts);
+    await expect.poll(() => count('kill')).toBe(kills + 1);
+    expect(new Run(origin()).atTime(0, 30_000).safety.violations).toEqual([]);
+  });
+});
+
+// It starts with one member, because etcd rejects changes until all members have been connected for 5 s.
+describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, () => {
+  let folder: string;
+  async function start(): Promise<void> {
+    const options = { place: await prepareEtcdDataFolder(folder, 1), snapshotCount: 4, timing };
+    live = await LiveEtcdCluster.start(program as EtcdBinary, 1, options);
+  }
+  /** Each test starts with enough entries for a snapshot. */
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
+    await start();
+    await sendUntilCommitted('S1', 'SET x = 1');
+    await Promise.all([1, 2, 3, 4, 5].map((value) => sendUntilCommitted('S1', `SET y = ${value}`)));
+  });
+  afterEach(async () => {
+    await live.end();
+    rmSync(folder, { recursive: true });
+  });
+
+  const membersAt = (id: NodeId) => shown(id) && configurationOf(shown(id)!.node);
+  const waitForSnapshot = () =>
+    expect.poll(() => shown('S1')?.node.log.snapshot?.data).toMatchObject({ machine: { x: '1' } });
+
+  /** etcd drops a change that comes right after another, and its request times out. Returns the learner's address. */
+  async function addLearner(address?: string): Promise<string> {
+    const [url = ''] = address === undefined ? await findFreeAddresses(1) : [address];
+    return pollUntil('the learner to be added', async () => {
+      if (await live.add('S1', true, url)) return url;
+      const list = await callEtcdGateway(
+        live.member('S1').client,
+        ['cluster/member/list', {}],
+        5000,
+      );
+      return JSON.stringify(list).includes(url) ? url : null;
+    });
+  }
+
+  /** Repeats a change until it succeeds, or until one that has timed out takes effect. */
+  async function changeVoters(voters: readonly NodeId[]): Promise<void> {
+    const request = { kind: 'reconfigure', members: { voters, learners: [] } } as const;
+    let hasTimedOut = false;
+    await pollUntil(`the voters ${voters.join()}`, async () => {
+      const { status } = await live.member('S1').handleAdminRequest('client', request);
+      hasTimedOut ||= status === 503;
+      const now = configurationOf(live.member('S1').tracker.node);
+      const isChanged = now.learners.length === 0 && now.voters.join() === voters.join();
+      return status === 200 || (hasTimedOut && isChanged) || null;
+    });
+  }
+
+  /** Adds the learner S2, replaces it with S3 at the same address, and promotes S3. */
+  async function replaceAndPromoteLearner(): Promise<void> {
+    const url = await addLearner();
+    await expect.poll(() => membersAt('S2')).toEqual({ voters: [['S1']], learners: ['S2'] });
+    await changeVoters(['S1']);
+    await addLearner(url);
+    await changeVoters(['S1', 'S3']);
+    await expect.poll(() => membersAt('S3')).toEqual({ voters: [['S1', 'S3']], learners: [] });
+  }
+
+  it('takes a snapshot, which an added learner installs', async () => {
+    await waitForSnapshot();
+    await addLearner();
+    await expect.poll(() => membersAt('S2')).toEqual({ voters: [['S1']], learners: ['S2'] });
+    expect(shown('S2')).toMatchObject({ machine: { x: '1' }, node: { electionTimer: null } });
+    expect(live.saved.join()).toContain('"kind":"snapshot-installed"');
+    await expectShownCorrectly();
+  });
+
+  it('ignores a change that etcd logs and then rejects', async () => {
+    expect(await live.add('S1', true, live.place.seats['S1']?.url)).toBe(false);
+    const { disk } = live.member('S1').tracker;
+    await expect.poll(() => disk.entries(1).at(-1)?.command).toBe('refused change');
+    await expectShownCorrectly();
+  });
+
+  it('replaces a learner at the same address, and promotes the new one', async () => {
+    await replaceAndPromoteLearner();
+    await expectShownCorrectly();
+  });
+
+  it('restarts only the current members from its data folder', async () => {
+    await replaceAndPromoteLearner();
+    await live.end();
+    await start();
+    expect(live.cluster.members.map(({ isRunning }) => isRunning)).toEqual([true, false, true]);
+    await expectShownCorrectly();
   });
 });

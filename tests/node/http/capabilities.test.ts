@@ -71,8 +71,13 @@ it('a node warns once about each peer with other capabilities or an older releas
   const stderr = vi
     .spyOn(process.stderr, 'write')
     .mockImplementation((text) => warnings.push(text) > 0);
-  const nodes = new InProcessCluster(await reserveEndpoints(4), ['--capabilities', 'pre-vote']);
-  const oldRelease = createServer((_, reply) => reply.writeHead(404).end());
+  // Without S5 and S6, S1 has no majority. So it keeps asking for pre-votes, even if some calls time out.
+  const nodes = new InProcessCluster(await reserveEndpoints(6), ['--capabilities', 'pre-vote']);
+  let calls = 0;
+  const oldRelease = createServer((_, reply) => {
+    calls++;
+    reply.writeHead(404).end();
+  });
   onTestFinished(() => {
     stderr.mockRestore();
     oldRelease.close();
@@ -84,12 +89,12 @@ it('a node warns once about each peer with other capabilities or an older releas
   await nodes.start('S3');
   await nodes.start('S2', ['--capabilities', '']);
   await nodes.start('S1', ['--election', '50-300']);
-  await nodes.waitForState('S1', ({ role }) => role === 'leader');
-  await pollUntil(
-    'the warning',
-    () => warnings.includes(`${httpNodeTexts.unknownCall('S4', '/pre_vote')}\n`) || null,
-  );
-  expect(warnings.filter((text) => !String(text).includes('S4'))).toEqual([
+  const expected = [
     `${httpNodeTexts.capabilityMismatch('S1', 'pre-vote', 'S2', '')}\n`,
-  ]);
+    `${httpNodeTexts.unknownCall('S4', '/pre_vote')}\n`,
+  ];
+  await expect.poll(() => warnings).toEqual(expect.arrayContaining(expected));
+  const callsSoFar = calls;
+  await pollUntil('more calls', () => calls > callsSoFar + 3 || null);
+  expect(warnings).toHaveLength(expected.length);
 });

@@ -34,7 +34,7 @@ function sendUntilCommitted(
   });
 }
 
-/** Waits until all running nodes have applied the same log up to an index, and returns it. */
+/** Waits until all running nodes have applied the same log up to an index, and returns that part. */
 function waitUntilApplied(
   cluster: LocalCluster,
   index: number,
@@ -42,14 +42,38 @@ function waitUntilApplied(
 ): Promise<NodeStateResponse['log']> {
   return pollUntil(`index ${index} on ${nodes} nodes`, async () => {
     const states = await cluster.fetchStates();
-    const logs = states.map(({ log, lastApplied }) => JSON.stringify(log.slice(0, lastApplied)));
+    // After an unplanned election, the leader commits earlier entries only with one of its own term (§5.4.2).
+    const idleLeader = states.find(
+      ({ role, commitIndex, log, currentTerm }) =>
+        role === 'leader' && commitIndex < index && log.at(-1)?.term !== currentTerm,
+    );
+    if (idleLeader) await post(cluster, idleLeader.id, '/request', { command: 'GET x' });
+    const logs = states.map(({ log }) => log.slice(0, index));
     const isDone =
       states.length === nodes &&
       states.every(({ lastApplied }) => lastApplied >= index) &&
-      new Set(logs).size === 1;
-    return isDone ? (states[0] as NodeStateResponse).log : null;
+      new Set(logs.map((log) => JSON.stringify(log))).size === 1;
+    return isDone ? (logs[0] ?? null) : null;
   });
 }
+
+/** Cuts off or pauses the leader, and returns its state. Tries again if it was deposed just before. */
+function isolateLeader(cluster: LocalCluster, fault: 'cut' | 'pause'): Promise<NodeStateResponse> {
+  return pollUntil(`a leader to ${fault}`, async () => {
+    const { id } = (await cluster.waitForLeader()).leader;
+    expect(await post(cluster, id, `/fault/${fault}`)).toMatchObject({ status: 200 });
+    const state = await createNodeClient(cluster.urlOf(id)).state();
+    if (state.role === 'leader') return state;
+    await post(cluster, id, fault === 'cut' ? '/fault/heal' : '/fault/resume');
+    return null;
+  });
+}
+
+const waitForLeaderAfter = (cluster: LocalCluster, term: number) =>
+  pollUntil(`the leader of a term after ${term}`, async () => {
+    const states = await cluster.fetchStates();
+    return states.find(({ role, currentTerm }) => role === 'leader' && currentTerm > term) ?? null;
+  });
 
 describe.concurrent('three processes', () => {
   it('elect one leader that the others follow (§5.2)', () =>
@@ -92,18 +116,19 @@ describe.concurrent('three processes', () => {
   it('elect a new leader after kill -9, and catch the old one up when it restarts', () =>
     withCluster(async (cluster) => {
       const { leader } = await cluster.waitForLeader();
-      await sendUntilCommitted(cluster, leader.id, 'SET x = 1');
-      await waitUntilApplied(cluster, 1);
+      const first = await sendUntilCommitted(cluster, leader.id, 'SET x = 1');
+      await waitUntilApplied(cluster, first.index);
       await cluster.stopNode(leader.id, 'SIGKILL');
       const { leader: next } = await cluster.waitForLeader();
       expect(next.currentTerm).toBeGreaterThan(leader.currentTerm);
       const { index } = await sendUntilCommitted(cluster, next.id, 'SET y = 1');
-      expect(await waitUntilApplied(cluster, index, 2)).toMatchObject([
+      const log = await waitUntilApplied(cluster, index, 2);
+      expect([log[first.index - 1], log[index - 1]]).toMatchObject([
         { command: 'SET x = 1' },
         { command: 'SET y = 1' },
       ]);
       await cluster.startNode(leader.id);
-      expect(await waitUntilApplied(cluster, index)).toHaveLength(index);
+      expect(await waitUntilApplied(cluster, index)).toEqual(log);
     }));
 
   it('replicate a long log in full when a follower restarts with an empty one', () =>
@@ -113,8 +138,10 @@ describe.concurrent('three processes', () => {
         { length: 2 * MAX_ENTRIES_PER_REQUEST + 50 },
         (_, i) => `SET x = ${i}`,
       );
-      await Promise.all(commands.map((command) => sendUntilCommitted(cluster, leader.id, command)));
-      const log = await waitUntilApplied(cluster, commands.length);
+      const replies = await Promise.all(
+        commands.map((command) => sendUntilCommitted(cluster, leader.id, command)),
+      );
+      const log = await waitUntilApplied(cluster, Math.max(...replies.map(({ index }) => index)));
       const { id } = followers[0] as NodeStateResponse;
       await cluster.stopNode(id, 'SIGKILL');
       await cluster.startNode(id);
@@ -123,16 +150,14 @@ describe.concurrent('three processes', () => {
 
   it('overwrite a partitioned leader’s uncommitted entry when it rejoins (§5.3)', () =>
     withCluster(async (cluster) => {
-      const { leader } = await cluster.waitForLeader();
-      expect(await post(cluster, leader.id, '/fault/cut')).toMatchObject({ status: 200 });
+      const leader = await isolateLeader(cluster, 'cut');
       const lost = post(cluster, leader.id, '/request', { command: 'SET x = lost' });
       const others = cluster.endpoints.filter(({ id }) => id !== leader.id);
-      const next = await pollUntil('another leader', async () => {
-        const states = await cluster.fetchStates();
-        return states.find(({ id, role }) => id !== leader.id && role === 'leader') ?? null;
-      });
+      const next = await waitForLeaderAfter(cluster, leader.currentTerm);
       const { index } = await sendUntilCommitted(cluster, next.id, 'SET x = kept');
-      expect(await createNodeClient(cluster.urlOf(leader.id)).state()).toMatchObject({
+      const cutOff = createNodeClient(cluster.urlOf(leader.id));
+      await pollUntil('the entry', async () => (await cutOff.state()).lastLogIndex > 0 || null);
+      expect(await cutOff.state()).toMatchObject({
         role: 'leader',
         currentTerm: leader.currentTerm,
         cut: others.map(({ id }) => id),
@@ -171,12 +196,8 @@ describe.concurrent('three processes', () => {
 
   it('replace a paused leader, and catch it up when it resumes', () =>
     withCluster(async (cluster) => {
-      const { leader } = await cluster.waitForLeader();
-      await post(cluster, leader.id, '/fault/pause');
-      const next = await pollUntil('another leader', async () => {
-        const states = await cluster.fetchStates();
-        return states.find(({ id, role }) => id !== leader.id && role === 'leader') ?? null;
-      });
+      const leader = await isolateLeader(cluster, 'pause');
+      const next = await waitForLeaderAfter(cluster, leader.currentTerm);
       const { index } = await sendUntilCommitted(cluster, next.id, 'SET x = 1');
       expect(await createNodeClient(cluster.urlOf(leader.id)).state()).toMatchObject({
         paused: true,
@@ -199,9 +220,13 @@ describe.concurrent('200 requests from 8 concurrent clients, with the leader kil
 
   it('are stored on all nodes at the index and term that were acknowledged', () =>
     withCluster(async (cluster) => {
-      const { leader } = await cluster.waitForLeader();
       const acknowledged: Acknowledged[] = [];
-      let killed: Promise<void> | null = null;
+      const killed = pollUntil('80 replies', async () => {
+        if (acknowledged.length < 80) return null;
+        const { leader } = await cluster.waitForLeader();
+        await cluster.stopNode(leader.id, 'SIGKILL');
+        return leader.id;
+      });
 
       /** A command with an unknown result is not repeated; another one follows. */
       const client = async (number: number) => {
@@ -209,23 +234,22 @@ describe.concurrent('200 requests from 8 concurrent clients, with the leader kil
           const { id } = cluster.endpoints[(number + sent) % 3] as { id: string };
           const command = `SET c${number} = ${sent}`;
           // oxlint-disable no-await-in-loop
+          if (done === REQUESTS_PER_CLIENT - 1) await killed;
           const response = await post(cluster, id, '/request', { command }).catch(() => null);
           if (response?.status !== 200) await delay(20);
           // oxlint-enable no-await-in-loop
           if (response?.status !== 200) continue;
           acknowledged.push({ command, ...(response.body as { index: number; term: number }) });
           done++;
-          if (acknowledged.length === 80) killed = cluster.stopNode(leader.id, 'SIGKILL');
         }
       };
       await Promise.all(Array.from({ length: CLIENTS }, (_, number) => client(number)));
-      await (killed as Promise<void> | null);
       expect(acknowledged).toHaveLength(CLIENTS * REQUESTS_PER_CLIENT);
       expect(new Set(acknowledged.map(({ term }) => term)).size).toBeGreaterThan(1);
 
       const last = Math.max(...acknowledged.map(({ index }) => index));
       await waitUntilApplied(cluster, last, 2);
-      await cluster.startNode(leader.id);
+      await cluster.startNode(await killed);
       const log = await waitUntilApplied(cluster, last);
       for (const { command, index, term } of acknowledged) {
         expect(log[index - 1]).toEqual({ term, command });

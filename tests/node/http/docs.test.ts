@@ -23,11 +23,15 @@ const options = /npm run node -- (?<options>--id S1 --peers .*--allow-faults)/.e
 ] as string;
 
 let cluster: LocalCluster;
+/** The output of each example. They build on each other, so all run in their order. */
+const outputs = new Map<Example, string>();
 
 beforeAll(async () => {
   const extraArgs = options.replace(/--id \S+ --peers \S+ /, '').split(' ');
   cluster = new LocalCluster(await buildCli(), await reserveEndpoints(3), extraArgs);
   await cluster.startNode('S1');
+  // oxlint-disable-next-line no-await-in-loop
+  for (const example of examples) outputs.set(example, await runCurl(example.curl));
 });
 
 afterAll(() => cluster.stopAll());
@@ -99,8 +103,9 @@ describe('docs/http.md', () => {
     );
   });
 
-  it.each(examples)('shows the actual response to $curl', async ({ curl, form, answer }) => {
-    const out = await runCurl(curl);
+  it.each(examples)('shows the actual response to $curl', (example) => {
+    const { form, answer } = example;
+    const out = outputs.get(example) ?? '';
     expect(received[form]?.(out)).toEqual(documented[form]?.(answer));
   });
 });

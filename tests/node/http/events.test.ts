@@ -1,17 +1,12 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { pollUntil, type LocalCluster } from '../../../src/node/http/local-cluster.js';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { NodeEventBuffer } from '../../../src/node/http/event-buffer.js';
 import { streamNodeEvents } from '../../../src/node/http/stream-events.js';
 import type { Entry } from '../../../src/core/raft/node.js';
 import type { NodeStepEvent } from '../../../src/core/server/node-step-event.js';
 import { readEvents, type EventStreamReader } from '../../support/event-stream-reader.js';
-import {
-  createNodeClient,
-  SLOW_ELECTION_ARGS,
-  startCluster,
-  withNode,
-  type NodeClient,
-} from '../../support/real-processes.js';
+import { withNode, type NodeClient } from '../../support/real-processes.js';
+import { InProcessCluster } from './in-process-cluster.js';
 
 const entry = (term: number, index: number): Entry => ({
   term,
@@ -162,35 +157,35 @@ function rebuildLog(events: readonly NodeStepEvent[]): readonly Entry[] {
 }
 
 describe('the events of three nodes', () => {
-  let cluster: LocalCluster;
+  let nodes: InProcessCluster;
   let readers: readonly EventStreamReader[];
 
-  beforeAll(async () => {
-    cluster = await startCluster(3, SLOW_ELECTION_ARGS);
-    readers = await Promise.all(cluster.endpoints.map(({ url }) => readEvents(url, '?after=0')));
-    const { leader, followers } = await cluster.waitForLeader();
-    await createNodeClient(cluster.urlOf(leader.id)).post('/request', { command: 'SET x = 1' });
-    await createNodeClient(cluster.urlOf(followers[0]?.id as string)).post(
-      '/request',
-      { command: 'SET x = 2' },
-      { 'X-Exchange': 'a-client' },
+  /** Waits until each reader has the events that its node has reported by now. */
+  const catchUp = () =>
+    Promise.all(
+      nodes.endpoints.map(async ({ id }, i) =>
+        waitForEvents(readers[i] as EventStreamReader, (await nodes.client(id).state()).seq),
+      ),
     );
-    await pollUntil('both commands on all nodes', async () => {
-      const states = await cluster.fetchStates();
-      return states.every(({ machine }) => machine['x'] === '2') ? true : null;
-    });
-    const states = await cluster.fetchStates();
+
+  beforeEach(async () => {
+    nodes = await InProcessCluster.startWithLeader('', '--heartbeat', '100');
+    readers = await Promise.all(nodes.endpoints.map(({ url }) => readEvents(url, '?after=0')));
+    await nodes.sendCommand('S1', 'SET x = 1');
+    const headers = { 'X-Exchange': 'a-client' };
+    await nodes.client('S2').post('/request', { command: 'SET x = 2' }, headers);
     await Promise.all(
-      states.map(({ seq }, i) => waitForEvents(readers[i] as EventStreamReader, seq)),
+      nodes.endpoints.map(({ id }) =>
+        nodes.waitForState(id, ({ machine }) => machine['x'] === '2'),
+      ),
     );
+    await catchUp();
+    return () => {
+      for (const reader of readers) reader.end();
+    };
   });
 
-  afterAll(async () => {
-    for (const reader of readers) reader.end();
-    await cluster.stopAll();
-  });
-
-  it('have consecutive sequence numbers, and rebuild each node’s log', async () => {
+  it('have consecutive sequence numbers, and rebuild each node’s log', () => {
     for (const reader of readers) {
       expect(seqs(reader)).toEqual(reader.events.map((_, i) => i + 1));
       expect(rebuildLog(reader.events).map(({ command }) => command)).toEqual([
@@ -204,12 +199,9 @@ describe('the events of three nodes', () => {
     const soFar = readers.flatMap(({ events }) => events);
     const received = soFar.filter(({ input }) => input.kind === 'request');
     const replies = soFar.flatMap(({ input }) => (input.kind === 'reply' ? [input] : []));
-    // One end can report before the other, so this waits for both.
-    const all = await pollUntil('the other ends', () => {
-      const now = readers.flatMap(({ events }) => events);
-      const names = new Set(now.flatMap(({ answers }) => answers.map(({ exchange }) => exchange)));
-      return replies.every(({ exchange }) => names.has(exchange)) ? now : null;
-    });
+    // The stream with the other end of an RPC may be behind.
+    await catchUp();
+    const all = readers.flatMap(({ events }) => events);
     const sent = all.flatMap(({ node, sends }) => sends.map((send) => ({ from: node, ...send })));
     expect(new Set(sent.map(({ exchange }) => exchange)).size).toBe(sent.length);
     expect(received.length).toBeGreaterThan(3);
@@ -219,7 +211,7 @@ describe('the events of three nodes', () => {
       const { exchange, from, path, body } = input;
       expect(sent).toContainEqual({ exchange, from, to: node, path, body });
     }
-    const answers = all.flatMap((createEvent) => createEvent.answers);
+    const answers = all.flatMap((event) => event.answers);
     for (const { exchange, status, body } of replies) {
       expect(answers).toContainEqual({ exchange, status, body });
     }

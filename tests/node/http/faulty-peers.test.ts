@@ -12,6 +12,7 @@ import { readEvents, type EventStreamReader } from '../../support/event-stream-r
 import {
   createNodeClient,
   electLeader,
+  NO_TIMEOUT_LIMITS,
   reserveEndpoints,
   type NodeClient,
   type TestResponse,
@@ -54,9 +55,11 @@ class MockPeers {
     this.#endpoints = endpoints;
   }
 
-  async start(): Promise<NodeClient> {
+  async start(
+    limits: Parameters<typeof startHttpNode>[2] = NO_TIMEOUT_LIMITS,
+  ): Promise<NodeClient> {
     const options = await parseNodeArgs([...buildNodeArgs('S1', this.#endpoints), ...TIMING_ARGS]);
-    const { urls, stop } = await startHttpNode(options as NodeCliOptions, () => undefined);
+    const { urls, stop } = await startHttpNode(options as NodeCliOptions, () => undefined, limits);
     this.#cleanups.push(stop);
     return createNodeClient(urls[0] ?? '');
   }
@@ -206,16 +209,17 @@ describe.concurrent('a peer that is down', () => {
         Array.from({ length: 100 }, (_, i) => node.post('/request', { command: `SET y = ${i}` })),
       );
       await waitForFailures(reader, 'connection-refused', 10);
+      const leaderEvents = () => reader.events.filter(({ state }) => state.leadership !== null);
+      const heartbeats = () =>
+        leaderEvents().filter(({ input }) => input.kind === 'deadline').length;
+      const sends = () =>
+        leaderEvents()
+          .flatMap((event) => event.sends)
+          .filter(({ to }) => to === 'S2').length;
+      await pollUntil('heartbeats to S2', () => (heartbeats() > 3 && sends() > 3) || null);
       reader.end();
-      const leaderEvents = reader.events.filter(({ state }) => state.leadership !== null);
-      const heartbeats = leaderEvents.filter(({ input }) => input.kind === 'deadline').length;
-      const sends = leaderEvents
-        .flatMap((observation) => observation.sends)
-        .filter(({ to }) => to === 'S2');
-      expect(heartbeats).toBeGreaterThan(3);
       // Each heartbeat, entries between two of them, and the new leader's first heartbeat.
-      expect(sends.length).toBeLessThanOrEqual(2 * (heartbeats + 1));
-      expect(sends.length).toBeGreaterThan(3);
+      expect(sends()).toBeLessThanOrEqual(2 * (heartbeats() + 1));
     }));
 });
 
@@ -226,7 +230,7 @@ describe.concurrent('a leader that cannot replicate to a majority', () => {
         if (incoming.url === '/request_vote') agreeablePeer(incoming, reply);
         else reply(500, '');
       });
-      const node = await peers.start();
+      const node = await peers.start({});
       const response = await electAndWrite(node);
       expect(response).toMatchObject({ status: 503, body: { error: 'timed-out' } });
       expect(await node.state()).toMatchObject({ log: [{ command: 'SET x = 1' }], commitIndex: 0 });

@@ -13,6 +13,7 @@ import type { NodeStateResponse } from '../../../src/node/http/state-response.js
 import {
   createNodeClient,
   electLeader,
+  NO_TIMEOUT_LIMITS,
   reserveEndpoints,
   type NodeClient,
 } from '../../support/real-processes.js';
@@ -24,7 +25,7 @@ export function createTempFolder(): string {
   return folder;
 }
 
-/** Nodes with real ports and disks inside the test's process. Their election timers never expire during a test. */
+/** Nodes with real ports and disks inside the test's process. No election timer expires, and no request times out. */
 export class InProcessCluster {
   readonly folder = createTempFolder();
   readonly endpoints: NodeEndpoint[];
@@ -65,7 +66,11 @@ export class InProcessCluster {
     const timers = ['--heartbeat', '20', '--election', '60000-60000'];
     const options = await parseNodeArgs([...nodeArgs, ...timers, ...this.#options, ...extraArgs]);
     const exitCallbacks: (() => void)[] = [];
-    const { stop } = await startHttpNode(options as NodeCliOptions, () => exitCallbacks.pop()?.());
+    const { stop } = await startHttpNode(
+      options as NodeCliOptions,
+      () => exitCallbacks.pop()?.(),
+      NO_TIMEOUT_LIMITS,
+    );
     this.#stops.set(id, () => {
       this.#stops.delete(id);
       stop();

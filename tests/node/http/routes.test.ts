@@ -1,28 +1,19 @@
 import { request } from 'node:http';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { LocalCluster } from '../../../src/node/http/local-cluster.js';
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { NodeEndpoint } from '../../../src/node/http/local-cluster.js';
 import type { NodeStateResponse } from '../../../src/node/http/state-response.js';
-import {
-  createNodeClient,
-  reserveEndpoints,
-  buildCli,
-  NO_TIMEOUT_ARGS,
-  withNode,
-  type NodeClient,
-} from '../../support/real-processes.js';
+import { startNode, type NodeClient } from '../../support/real-processes.js';
 import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 
-let cluster: LocalCluster;
 let node: NodeClient;
+let endpoints: readonly NodeEndpoint[];
 
-beforeAll(async () => {
-  const options = [...NO_TIMEOUT_ARGS, '--cors', 'http://page.test'];
-  cluster = new LocalCluster(await buildCli(), await reserveEndpoints(3), options);
-  await cluster.startNode('S1');
-  node = createNodeClient(cluster.urlOf('S1'));
+// A node for all tests would reach its election timeout on a slow machine.
+beforeEach(async () => {
+  const started = await startNode(['--cors', 'http://page.test']);
+  ({ node, endpoints } = started);
+  return started.stop;
 });
-
-afterAll(() => cluster.stopAll());
 
 /** The part of a state that only a step can change. */
 async function fetchStableState(client: NodeClient) {
@@ -65,7 +56,7 @@ describe('GET /state', () => {
       electionDeadline: expect.any(Number),
       heartbeatDeadline: null,
       machine: {},
-      peers: { S2: cluster.urlOf('S2'), S3: cluster.urlOf('S3') },
+      peers: { S2: endpoints[1]?.url, S3: endpoints[2]?.url },
       heartbeatInterval: 60_000,
       electionTimeout: [60_000, 60_000],
       boot: expect.any(String),
@@ -84,25 +75,23 @@ describe('GET /state', () => {
   });
 
   it('returns the first 1000 entries by default, and the range given by ?from and ?limit', async () => {
-    await withNode(async (freshNode) => {
-      const entries = Array.from({ length: 1200 }, (_, i) => ({
-        term: 1,
-        command: `SET x = ${i}`,
-      }));
-      await freshNode.post('/append_entries', { ...append, entries });
-      const logAt = async (query: string) =>
-        ((await freshNode.call(`/state${query}`)).body as NodeStateResponse).log;
-      expect(await freshNode.state()).toMatchObject({
-        lastLogIndex: 1200,
-        log: entries.slice(0, 1000),
-      });
-      expect(await logAt('?limit=5000')).toEqual(entries);
-      expect(await logAt('?from=1001')).toEqual(entries.slice(1000));
-      expect(await logAt('?from=1200&limit=1')).toEqual(entries.slice(-1));
-      expect(await logAt('?from=7&limit=2')).toEqual(entries.slice(6, 8));
-      expect(await logAt('?from=1201')).toEqual([]);
-      expect(await logAt('?limit=0')).toEqual([]);
+    const entries = Array.from({ length: 1200 }, (_, i) => ({
+      term: 1,
+      command: `SET x = ${i}`,
+    }));
+    await node.post('/append_entries', { ...append, entries });
+    const logAt = async (query: string) =>
+      ((await node.call(`/state${query}`)).body as NodeStateResponse).log;
+    expect(await node.state()).toMatchObject({
+      lastLogIndex: 1200,
+      log: entries.slice(0, 1000),
     });
+    expect(await logAt('?limit=5000')).toEqual(entries);
+    expect(await logAt('?from=1001')).toEqual(entries.slice(1000));
+    expect(await logAt('?from=1200&limit=1')).toEqual(entries.slice(-1));
+    expect(await logAt('?from=7&limit=2')).toEqual(entries.slice(6, 8));
+    expect(await logAt('?from=1201')).toEqual([]);
+    expect(await logAt('?limit=0')).toEqual([]);
   });
 
   it.each([
