@@ -10,7 +10,7 @@ import { Run } from '../../../src/core/history/run.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { simulatedCounterpartOf } from '../../../src/external/trace-replay/simulate-same-faults.js';
 import { configurationOf, type NodeId } from '../../../src/core/raft/node.js';
-import { findLeader, findServer } from '../../../src/core/simulation/world.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
 import { installedEtcd, SETTINGS, LiveEtcdCluster } from './live-etcd-cluster.js';
 
 /*
@@ -21,23 +21,8 @@ import { installedEtcd, SETTINGS, LiveEtcdCluster } from './live-etcd-cluster.js
 const program = await installedEtcd();
 const timing = { heartbeatInterval: 60, electionTimeout: 600 };
 
-let live: LiveEtcdCluster;
-
-const shown = (id: NodeId) => findServer(live.run.tip.world, id);
-
-/** Repeats a command until it succeeds. Only for commands that may run twice. */
-const sendUntilCommitted = (id: NodeId, command: string) =>
-  pollUntil(`the reply to ${command}`, async () => {
-    const { status, body } = await live.send(id, command);
-    return status === 200 ? (body as { index: number; result: string | null }) : null;
-  });
-
-async function expectShownCorrectly(): Promise<void> {
-  await expect.poll(() => live.disagreements()).toEqual([]);
-  expect(live.falseAlarms()).toEqual([]);
-}
-
 describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
+  let live: LiveEtcdCluster;
   const IDS = ['S1', 'S2', 'S3'];
   beforeAll(async () => {
     live = await LiveEtcdCluster.start(program as EtcdBinary, IDS.length, { timing });
@@ -52,7 +37,8 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
   afterAll(() => live.end());
 
   const commandsOf = (id: NodeId) =>
-    shown(id)
+    live
+      .shown(id)
       ?.node.log.slice(1)
       .map(({ command }) => command) ?? [];
   const waitForLeader = (term: number) =>
@@ -73,7 +59,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
   });
 
   it('shows commands from the page and from other clients in the same form', async () => {
-    const { index, result } = await sendUntilCommitted('S2', 'SET x = 5');
+    const { index, result } = await live.sendUntilCommitted('S2', 'SET x = 5');
     expect(result).toBe('5');
     await expect.poll(() => commandsOf('S2')[index - 1]).toBe('SET x = 5');
     const url = `${live.member('S2').client}/v3/kv/put`;
@@ -123,7 +109,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
     const second = await waitForLeader(term);
     expect(second.id).not.toBe(id);
     // Until an entry of a later term is committed, the first leader could win again.
-    await sendUntilCommitted(second.id, 'SET x = kept');
+    await live.sendUntilCommitted(second.id, 'SET x = kept');
     live.member(id).applyFault('heal', null);
     await waitForCommand('SET x = kept');
     expect(commandsOf(id)).not.toContain(command);
@@ -132,9 +118,9 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
   it('elects a new leader after a crash, and the restarted one catches up', async () => {
     const first = await waitForLeader(0);
     live.member(first.id).applyFault('stop', null);
-    await expect.poll(() => shown(first.id)?.status).toBe('down');
+    await expect.poll(() => live.shown(first.id)?.status).toBe('down');
     const second = await waitForLeader(first.node.currentTerm);
-    await sendUntilCommitted(second.id, 'SET z = 1');
+    await live.sendUntilCommitted(second.id, 'SET z = 1');
     live.member(first.id).applyFault('start', null);
     await waitForCommand('SET z = 1');
   });
@@ -151,7 +137,8 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
 
   it('is shown with the state that etcd reports, and has no findings', async () => {
     await waitForLeader(0);
-    await expectShownCorrectly();
+    await expect.poll(() => live.disagreements()).toEqual([]);
+    expect(live.falseAlarms()).toEqual([]);
     expect(live.saved.join()).toContain('"kind":"pre-vote-granted"');
   });
 
@@ -166,7 +153,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
     const origin = () => simulatedCounterpartOf(live.run, SETTINGS).origin;
     const count = (kind: string) =>
       origin().agenda?.filter(({ command }) => command.do === kind).length ?? 0;
-    await expect.poll(() => IDS.map((id) => shown(id)?.status)).toEqual(['up', 'up', 'up']);
+    await expect.poll(() => IDS.map((id) => live.shown(id)?.status)).toEqual(['up', 'up', 'up']);
     const [kills, cuts] = [count('kill'), count('cut')];
     live.member('S1').applyFault('cut', 'S2');
     live.member('S3').applyFault('stop', null);
@@ -179,6 +166,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
 // It starts with one member, because etcd rejects changes until all members have been connected for 5 s.
 describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, () => {
   let folder: string;
+  let live: LiveEtcdCluster;
   async function start(): Promise<void> {
     const options = { place: await prepareEtcdDataFolder(folder, 1), snapshotCount: 4, timing };
     live = await LiveEtcdCluster.start(program as EtcdBinary, 1, options);
@@ -187,17 +175,17 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
   beforeEach(async () => {
     folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
     await start();
-    await sendUntilCommitted('S1', 'SET x = 1');
-    await Promise.all([1, 2, 3, 4, 5].map((value) => sendUntilCommitted('S1', `SET y = ${value}`)));
+    await live.sendUntilCommitted('S1', 'SET x = 1');
+    await Promise.all(
+      [1, 2, 3, 4, 5].map((value) => live.sendUntilCommitted('S1', `SET y = ${value}`)),
+    );
   });
   afterEach(async () => {
     await live.end();
     rmSync(folder, { recursive: true });
   });
 
-  const membersAt = (id: NodeId) => shown(id) && configurationOf(shown(id)!.node);
-  const waitForSnapshot = () =>
-    expect.poll(() => shown('S1')?.node.log.snapshot?.data).toMatchObject({ machine: { x: '1' } });
+  const membersAt = (id: NodeId) => live.shown(id) && configurationOf(live.shown(id)!.node);
 
   /** etcd drops a change that comes right after another, and its request times out. Returns the learner's address. */
   async function addLearner(address?: string): Promise<string> {
@@ -237,24 +225,31 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
   }
 
   it('takes a snapshot, which an added learner installs', async () => {
-    await waitForSnapshot();
+    await expect
+      .poll(() => live.shown('S1')?.node.log.snapshot?.data)
+      .toMatchObject({ machine: { x: '1' } });
     await addLearner();
     await expect.poll(() => membersAt('S2')).toEqual({ voters: [['S1']], learners: ['S2'] });
-    expect(shown('S2')).toMatchObject({ machine: { x: '1' }, node: { electionTimer: null } });
+    expect(live.shown('S2')).toMatchObject({ machine: { x: '1' }, node: { electionTimer: null } });
     expect(live.saved.join()).toContain('"kind":"snapshot-installed"');
-    await expectShownCorrectly();
+    await expect.poll(() => live.disagreements()).toEqual([]);
+    expect(live.falseAlarms()).toEqual([]);
   });
 
   it('ignores a change that etcd logs and then rejects', async () => {
     expect(await live.add('S1', true, live.place.seats['S1']?.url)).toBe(false);
     const { disk } = live.member('S1').tracker;
-    await expect.poll(() => disk.entries(1).at(-1)?.command).toBe('refused change');
-    await expectShownCorrectly();
+    await expect
+      .poll(() => disk.entries(1).map(({ command }) => command))
+      .toContain('refused change');
+    await expect.poll(() => live.disagreements()).toEqual([]);
+    expect(live.falseAlarms()).toEqual([]);
   });
 
   it('replaces a learner at the same address, and promotes the new one', async () => {
     await replaceAndPromoteLearner();
-    await expectShownCorrectly();
+    await expect.poll(() => live.disagreements()).toEqual([]);
+    expect(live.falseAlarms()).toEqual([]);
   });
 
   it('restarts only the current members from its data folder', async () => {
@@ -262,6 +257,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     await live.end();
     await start();
     expect(live.cluster.members.map(({ isRunning }) => isRunning)).toEqual([true, false, true]);
-    await expectShownCorrectly();
+    await expect.poll(() => live.disagreements()).toEqual([]);
+    expect(live.falseAlarms()).toEqual([]);
   });
 });

@@ -8,6 +8,7 @@ import {
 } from '../../../src/node/etcd/data-folder.js';
 import { findEtcd, type EtcdBinary } from '../../../src/node/etcd/find-etcd.js';
 import { epochNowMs as clock } from '../../../src/node/http/clock-and-timer.js';
+import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { MIN_DISPLAY_DELAY_MS } from '../../../src/external/live/display-delay-estimator.js';
 import { LiveRun } from '../../../src/external/live/live-run.js';
 import { parseStepEvent } from '../../../src/external/live/parse-node-responses.js';
@@ -111,6 +112,19 @@ export class LiveEtcdCluster {
     return this.member(id).handleCommand('client', command, this.member(id).newExchangeId());
   }
 
+  /** Repeats a command until it succeeds. Only for commands that may run twice. */
+  sendUntilCommitted(id: NodeId, command: string): Promise<{ index: number; result: unknown }> {
+    return pollUntil(`the reply to ${command}`, async () => {
+      const { status, body } = await this.send(id, command);
+      return status === 200 ? (body as { index: number; result: unknown }) : null;
+    });
+  }
+
+  /** A member as the page shows it. */
+  shown(id: NodeId): ReturnType<typeof findServer> {
+    return findServer(this.run.tip.world, id);
+  }
+
   /** Blocks this program between two heartbeats of one round, as a busy machine does. etcd keeps running. */
   stall(ms: number): void {
     this.#stall = ms;
@@ -144,7 +158,7 @@ export class LiveEtcdCluster {
     });
     // A learner does not list the members.
     const { members } = await report('cluster/member/list');
-    const server = findServer(this.run.tip.world, id);
+    const server = this.shown(id);
     if (server === undefined) return [`${id} is not shown`];
     const { node, machine } = server;
     const { voters, learners } = configurationOf(node);
@@ -188,7 +202,7 @@ export class LiveEtcdCluster {
     for (const member of this.cluster.members) {
       const { id, capabilities = [] } = member.settings;
       const seen = this.#seen.get(member) ?? 0;
-      if (findServer(this.run.tip.world, id) === undefined) this.run.addNode(id);
+      if (this.shown(id) === undefined) this.run.addNode(id);
       if (seen === 0)
         this.run.recordConnection(id, { boot: member.boot, now: clock(), capabilities }, now);
       const observations = member.eventBuffer.eventsAfter(seen, Infinity) ?? [
