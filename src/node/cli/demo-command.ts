@@ -97,6 +97,12 @@ function waitUntilApplied(
 ) {
   return pollUntil(httpNodeTexts.demo.commandApplied(command), async () => {
     const states = await cluster.fetchStates();
+    // After another election, the leader commits the entry only with one of its own term (§5.4.2).
+    const idleLeader = states.find(
+      ({ role, commitIndex, log, currentTerm }) =>
+        role === 'leader' && commitIndex < index && log.at(-1)?.term !== currentTerm,
+    );
+    if (idleLeader) await sendCommand(cluster, idleLeader, 'GET x');
     const holders = states.filter(({ log, lastApplied }) => {
       const entry = log[index - 1];
       return entry?.term === term && entry.command === command && lastApplied >= index;

@@ -123,49 +123,49 @@ describe('The observer of an etcd cluster', () => {
     expect(kinds.slice(-2)).toEqual(['stepped-down', 'pre-vote-granted']);
   });
 
-  describe('when two members start an election in the same term', () => {
-    const grant = () => deliver({ type: 'PreVoteResp', from: 'S1', to: 'S2', term: 3 });
-    const reject = () =>
-      deliver({ type: 'PreVoteResp', from: 'S3', to: 'S2', term: 3, reject: true });
+  const grant = () => deliver({ type: 'PreVoteResp', from: 'S1', to: 'S2', term: 3 });
+  const reject = () =>
+    deliver({ type: 'PreVoteResp', from: 'S3', to: 'S2', term: 3, reject: true });
 
-    /** Both ask for pre-votes, and S3 is the first to become a candidate. */
-    beforeEach(() => {
-      factsAfter(1000);
-      for (const to of ['S1', 'S3']) deliver({ type: 'PreVote', from: 'S2', to, term: 3 });
-      deliver({ type: 'PreVote', from: 'S3', to: 'S1', term: 3 });
-      deliver({ type: 'PreVoteResp', from: 'S1', to: 'S3', term: 3 });
-      save('S3', stateRecord(3, 3, 3));
-    });
+  /** S2 and S3 ask for pre-votes for the same term, and S3 is the first to become a candidate. */
+  function startTwoElections(): void {
+    factsAfter(1000);
+    for (const to of ['S1', 'S3']) deliver({ type: 'PreVote', from: 'S2', to, term: 3 });
+    deliver({ type: 'PreVote', from: 'S3', to: 'S1', term: 3 });
+    deliver({ type: 'PreVoteResp', from: 'S1', to: 'S3', term: 3 });
+    save('S3', stateRecord(3, 3, 3));
+  }
 
-    /** S2 saves these records and asks for votes. Returns what the judge finds in all events. */
-    function findingsAfterElection(...records: readonly EncodedWalRecord[]) {
-      save('S2', stateRecord(3, 3, 2), ...records);
-      for (const to of ['S1', 'S3']) deliver({ type: 'Vote', from: 'S2', to, term: 3 });
-      factsAfter(100);
-      const events = IDS.flatMap((id) => trackerOf(id).past.eventsAfter(0, Infinity) ?? []);
-      const text = events.map((event) => `data: ${JSON.stringify(event)}\n\n`).join('');
-      return judgeTexts(text).findings.map(({ divergence }) => divergence.kind);
-    }
+  /** S2 saves these records and asks for votes. Returns what the judge finds in all events. */
+  function findingsAfterElection(...records: readonly EncodedWalRecord[]) {
+    save('S2', stateRecord(3, 3, 2), ...records);
+    for (const to of ['S1', 'S3']) deliver({ type: 'Vote', from: 'S2', to, term: 3 });
+    factsAfter(100);
+    const events = IDS.flatMap((id) => trackerOf(id).past.eventsAfter(0, Infinity) ?? []);
+    const text = events.map((event) => `data: ${JSON.stringify(event)}\n\n`).join('');
+    return judgeTexts(text).findings.map(({ divergence }) => divergence.kind);
+  }
 
-    it('reports the election before a rejection that arrives while the vote is being saved', () => {
-      grant();
-      reject();
-      expect(findingsAfterElection()).toEqual([]);
-      const kinds = factsAfter(0).map(({ kind }) => kind);
-      expect(kinds).toContain('election-started');
-      expect(kinds).not.toContain('term-adopted');
-    });
+  it('reports an election before a rejected pre-vote that arrives while the vote is being saved', () => {
+    startTwoElections();
+    grant();
+    reject();
+    expect(findingsAfterElection()).toEqual([]);
+    const kinds = factsAfter(0).map(({ kind }) => kind);
+    expect(kinds).toContain('election-started');
+    expect(kinds).not.toContain('term-adopted');
+  });
 
-    it.each([
-      ['is still in that term', []],
-      ['has a later term already', [stateRecord(4, 3)]],
-    ])('shows a candidate that read its replies in another order and %s', (_, records) => {
-      reject();
-      grant();
-      expect(findingsAfterElection(...records)).toEqual([]);
-      const candidate = { currentTerm: 3, votedFor: 'S2', candidacy: { term: 3 } };
-      expect(trackerOf('S2').node).toMatchObject(candidate);
-    });
+  it.each([
+    ['is still in that term', []],
+    ['has a later term already', [stateRecord(4, 3)]],
+  ])('shows a candidate that read its replies in another order and %s', (_, records) => {
+    startTwoElections();
+    reject();
+    grant();
+    expect(findingsAfterElection(...records)).toEqual([]);
+    const candidate = { currentTerm: 3, votedFor: 'S2', candidacy: { term: 3 } };
+    expect(trackerOf('S2').node).toMatchObject(candidate);
   });
 
   it('reports no request from a running leader until its reply is seen', () => {
