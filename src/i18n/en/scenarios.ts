@@ -97,7 +97,7 @@ export const enScenarios = {
       title: 'Split vote',
       about: 'Four servers, and two want to lead.',
       watch:
-        'Two timers are about to run out at the same moment. What happens if the vote is a tie?',
+        'We will make two timers run out at the same moment. What happens if the vote is a tie?',
     },
     'two-candidates': {
       title: 'Two candidates',

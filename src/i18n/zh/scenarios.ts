@@ -73,7 +73,7 @@ export const zhScenarios: ScenarioWords = {
     'split-vote': {
       title: '选票分裂',
       about: '四台服务器，两台都想当领导者。',
-      watch: '两个计时器即将同时到期。如果票数打平，该怎么办？',
+      watch: '我们会让两个计时器同时到期。如果票数打平，该怎么办？',
     },
     'two-candidates': {
       title: '两个候选人',
