@@ -16,7 +16,7 @@ test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can 
   await line.fill('true or true');
   await line.press('Enter');
   await expect(page.getByText('after 2 steps')).toBeInViewport();
-  await expect(page.getByRole('rowheader', { name: 'Entries committed' })).toBeVisible();
+  await expect(page.getByRole('rowheader', { name: 'Entries committed' })).toHaveCount(0);
   await expectNoAxeViolations(page, 'the answer', '.sheet');
   // The run stays as it is until the user asks for a change.
   expect(await page.evaluate('raftarium.world().edits')).toEqual({});
@@ -58,6 +58,9 @@ test('Exit discards a typed rule, and only "Add it to my run" changes the run', 
   await app.openDoor('break-it');
   await expect(line).toHaveValue('⌊n / 2⌋ + 1');
   await line.fill('n');
+  await line.press('Enter');
+  // This edit is safe, so its cost matters.
+  await expect(page.getByRole('rowheader', { name: 'Entries committed' })).toBeVisible();
   await page.getByRole('button', { name: 'Add it to my run' }).click();
   expect(await edits()).toEqual({ majority: 'n' });
   await page.locator('.mistake-mark').click();

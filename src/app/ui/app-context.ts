@@ -118,7 +118,7 @@ export function useSimulatedSince(): number | null {
   return useAppState(({ liveSource, branch }) => {
     const run = raftarium.run();
     const isSimulated = liveSource === null && run.isRecorded && branch.parent !== null;
-    return isSimulated ? run.lastSharedMoment(0, branch.id).world.time : null;
+    return isSimulated ? run.divergenceTime(0, branch.id) : null;
   });
 }
 

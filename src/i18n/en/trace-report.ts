@@ -7,7 +7,7 @@ export const enTraceReport = {
   },
   ownEntries: {
     'real-etcd':
-      'etcd also writes entries of its own: “S1 joins” adds a member, “S1 is ready” announces it after each start, and “version 3.5” sets the cluster’s version.',
+      'Most entries are etcd’s own: “S1 joins” adds a member, “S1 is ready” announces it after each start, and “version 3.5” sets the cluster’s version.',
   },
   simulated: (ms: string) =>
     `This branch leaves the recording at ${ms} ms. The rest is simulated: these servers follow the paper, and the real ones might have acted differently.`,

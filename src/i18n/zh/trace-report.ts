@@ -7,7 +7,7 @@ export const zhTraceReport: TraceReportWords = {
   },
   ownEntries: {
     'real-etcd':
-      'etcd 自己也会写入条目：“S1 joins”添加成员，“S1 is ready”是成员每次启动后的通告，“version 3.5”设定集群的版本。',
+      '多数条目是 etcd 自己写入的：“S1 joins”添加成员，“S1 is ready”是成员每次启动后的通告，“version 3.5”设定集群的版本。',
   },
   simulated: (ms) =>
     `这个分支在 ${ms} 毫秒处离开了运行记录，之后都是模拟。这些服务器按论文运行，真实的服务器未必会这样做。`,

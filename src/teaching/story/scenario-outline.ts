@@ -57,19 +57,22 @@ function outlineOf(
   const lastAt = [...commandTimes, ...(named ?? [])].reduce((a, { at }) => Math.max(a, at), from);
   const endAt = end?.at ?? defaultEndTime(scenario, run, lastAt);
   const between = named?.filter(({ at }) => at < endAt) ?? chooseStops(run, id, from, endAt);
-  if (between === null) return null;
+  return between && { script, stops: numberStops(from, between, { ...end, at: endAt }) };
+}
+
+type UnnumberedStop = Omit<StoryStop, 'kind' | 'number' | 'place'>;
+
+/** The start at `from` ms, unless a stop is there, then the stops and the end. */
+export function numberStops(from: number, between: readonly UnnumberedStop[], end: UnnumberedStop): readonly StoryStop[] {
   const stops: readonly Omit<StoryStop, 'kind' | 'number'>[] = [
     ...between.map((stop) => ({ ...stop, place: 'between' as const })),
-    { ...end, at: endAt, place: 'end' },
+    { ...end, place: 'end' },
   ];
   const start: StoryStop = { kind: 'stop', place: 'start', number: 0, at: from };
-  return {
-    script,
-    stops: [
+  return [
       ...(stops[0]?.at === from ? [] : [start]),
       ...stops.map((stop, i): StoryStop => ({ ...stop, kind: 'stop', number: i + 1 })),
-    ],
-  };
+    ];
 }
 
 /** `lastAt` is the time of the last command or stop, in ms. */

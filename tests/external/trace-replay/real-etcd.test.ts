@@ -6,6 +6,10 @@ import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-bu
 import { BUILT_IN_TRACE_LOADERS } from '../../../src/teaching/scenarios/built-in-trace-loaders.js';
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
 import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
+import { claimHolds } from '../../../src/teaching/scenarios/claim.js';
+import { expectationDeadline } from '../../../src/teaching/scenarios/expectation.js';
+import { RECORDING_STOPS } from '../../../src/teaching/scenarios/recording-stops.js';
+import { expectationsOfStops } from '../../../src/teaching/scenarios/scenario-stops.js';
 import { findUntrueSentencesIn } from '../../node/etcd/untrue-sentences.js';
 import { judgeTexts, parseTraceTexts, replayTraceWorlds } from '../../support/traces.js';
 
@@ -61,6 +65,17 @@ it('The simulation elects a new leader when the user crashes the recorded one', 
   const { id, tip } = run.addAction(0, moment, { at: Math.ceil(moment.world.time), command });
   for (moment = tip; moment.world.time < 60_000;) moment = run.next(id, moment);
   expect(findLeader(moment.world)?.id).toMatch(/S[23]/);
+});
+
+it('The stops of the recording make claims that hold in it', async () => {
+  const run = await recordedRun();
+  const story = RECORDING_STOPS['real-etcd'];
+  const claims = expectationsOfStops(story);
+  expect(claims.length).toBeGreaterThan(story.stops.length);
+  expect(run.nextAt(0, run.at(0, 0))).toBeGreaterThan(story.from);
+  expect(
+    claims.filter((claim) => !claimHolds(claim, run.atTime(0, expectationDeadline(claim)), 0)),
+  ).toEqual([]);
 });
 
 async function recordedRun(): Promise<RecordedRun> {

@@ -6,7 +6,7 @@ import {
   roleOrStatusOf,
   type RaftServer,
 } from '../../../core/server/raft-server.js';
-import { partsHiddenByLesson, useAppState } from '../../ui/app-context.js';
+import { partsHiddenByLesson, useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
@@ -177,12 +177,15 @@ function RoleLabel({
   roleDetail,
   note,
 }: Omit<Props, 'onSelect' | 'selected'>) {
+  const isSimulated = useSimulatedSince() !== null;
+  // A recording does not show what a crashed server has on its disk.
+  const isDiskUnknown = useIsRecorded() && !isSimulated && server.status === 'down';
   const lines = layOutNodeLabel(spot, geometry);
   if (lines === null) return null;
   const isNarrow = lines.secondLineY !== null;
   // Without a box of its own, a client takes the end of the role's line.
   const hasRoomForDetail = !isNarrow && spot.noteBox !== undefined;
-  const status = note ?? (server.status === 'up' ? null : stoppedStatusText(server, words));
+  const status = note ?? (server.status === 'up' || isDiskUnknown ? null : stoppedStatusText(server, words));
   return (
     <g className={`words ${isNarrow ? 'narrow' : ''}`}>
       <text {...lines.role}>

@@ -5,6 +5,9 @@ import {
   BUILT_IN_TRACE_LOADERS,
   type BuiltInTraceName,
 } from '../../../teaching/scenarios/built-in-trace-loaders.js';
+import { RECORDING_STOPS } from '../../../teaching/scenarios/recording-stops.js';
+import { numberStops } from '../../../teaching/story/scenario-outline.js';
+import { activeStops } from '../../store/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
 import { precompressTraceFiles } from '../share/stored-trace-files.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
@@ -28,22 +31,26 @@ export async function openBundledRecording(
   raftarium.showProblems(problems);
   if (problems.length > 0 || !showRecordingDescription(raftarium, name)) return false;
   void precompressTraceFiles(raftarium, files);
-  // Skips the silence before its first event.
-  raftarium.seekEvent(1);
+  const [start] = activeStops(raftarium.store.getState());
+  if (start !== undefined) raftarium.goToStop(start);
   raftarium.showDescription();
   if (autoplay) raftarium.play();
   return true;
 }
 
 /**
- * Gives the open run this recording's title and description. Returns false if another run is open, because the user has
+ * Gives the open run this recording's title, description and stops. Returns false if another run is open, because the user has
  * cancelled.
  */
 export function showRecordingDescription(raftarium: Raftarium, name: BuiltInTraceName): boolean {
   if (!raftarium.run().isRecorded) return false;
   const title = inAllLanguages(scenarioWords, ({ recorded }) => recorded.descriptions[name].title);
   const watch = inAllLanguages(traceReportWords, (words) => words.watch[name]);
-  raftarium.setSubject({ name: null, recording: name, title, watch, expect: null });
+  const { from, stops, end } = RECORDING_STOPS[name];
+  const outline = { script: [], stops: numberStops(from, stops, end) };
+  raftarium.setSubject({ name: null, recording: name, title, watch, expect: null, outline });
+  // Finds the playhead's place among the stops.
+  raftarium.seekTime(raftarium.playhead().time);
   // Its messages take 300 ms.
   raftarium.setSpeed(1);
   return true;
