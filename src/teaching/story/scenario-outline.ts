@@ -63,16 +63,20 @@ function outlineOf(
 type UnnumberedStop = Omit<StoryStop, 'kind' | 'number' | 'place'>;
 
 /** The start at `from` ms, unless a stop is there, then the stops and the end. */
-export function numberStops(from: number, between: readonly UnnumberedStop[], end: UnnumberedStop): readonly StoryStop[] {
+export function numberStops(
+  from: number,
+  between: readonly UnnumberedStop[],
+  end: UnnumberedStop,
+): readonly StoryStop[] {
   const stops: readonly Omit<StoryStop, 'kind' | 'number'>[] = [
     ...between.map((stop) => ({ ...stop, place: 'between' as const })),
     { ...end, place: 'end' },
   ];
   const start: StoryStop = { kind: 'stop', place: 'start', number: 0, at: from };
   return [
-      ...(stops[0]?.at === from ? [] : [start]),
-      ...stops.map((stop, i): StoryStop => ({ ...stop, kind: 'stop', number: i + 1 })),
-    ];
+    ...(stops[0]?.at === from ? [] : [start]),
+    ...stops.map((stop, i): StoryStop => ({ ...stop, kind: 'stop', number: i + 1 })),
+  ];
 }
 
 /** `lastAt` is the time of the last command or stop, in ms. */

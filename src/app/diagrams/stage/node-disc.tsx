@@ -6,7 +6,12 @@ import {
   roleOrStatusOf,
   type RaftServer,
 } from '../../../core/server/raft-server.js';
-import { partsHiddenByLesson, useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
+import {
+  partsHiddenByLesson,
+  useAppState,
+  useIsRecorded,
+  useSimulatedSince,
+} from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
@@ -185,7 +190,8 @@ function RoleLabel({
   const isNarrow = lines.secondLineY !== null;
   // Without a box of its own, a client takes the end of the role's line.
   const hasRoomForDetail = !isNarrow && spot.noteBox !== undefined;
-  const status = note ?? (server.status === 'up' || isDiskUnknown ? null : stoppedStatusText(server, words));
+  const status =
+    note ?? (server.status === 'up' || isDiskUnknown ? null : stoppedStatusText(server, words));
   return (
     <g className={`words ${isNarrow ? 'narrow' : ''}`}>
       <text {...lines.role}>

@@ -167,7 +167,7 @@ export function RealSystemCards({ names }: { readonly names: readonly RealSystem
     if (name === 'own') return setShowsGuide(!showsGuide);
     raftarium.toggleSheet(null);
     if (name === 'connect') raftarium.offerToAttach('');
-    else void openBundledRecording(raftarium, name, false);
+    else void openBundledRecording(raftarium, name);
   }
   return (
     <>

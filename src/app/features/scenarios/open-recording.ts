@@ -12,11 +12,10 @@ import type { Raftarium } from '../../store/store.js';
 import { precompressTraceFiles } from '../share/stored-trace-files.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
 
-/** Opens a recorded run that comes with the page, at its beginning. Returns whether it was opened. */
+/** Opens a recorded run that comes with the page, paused at its beginning. Returns whether it was opened. */
 export async function openBundledRecording(
   raftarium: Raftarium,
   name: BuiltInTraceName,
-  autoplay: boolean,
 ): Promise<boolean> {
   const { language } = raftarium.store.getState().preferences;
   const { title } = scenarioWords[language].recorded.descriptions[name];
@@ -34,7 +33,6 @@ export async function openBundledRecording(
   const [start] = activeStops(raftarium.store.getState());
   if (start !== undefined) raftarium.goToStop(start);
   raftarium.showDescription();
-  if (autoplay) raftarium.play();
   return true;
 }
 

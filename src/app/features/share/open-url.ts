@@ -94,12 +94,7 @@ export async function openRunFromUrl(
   }
   const recording = findRecordingName(name);
   if (recording === undefined) return (await loadScenarios()).openScenarioByName(raftarium, name);
-  // A lecture begins when the lecturer is ready.
-  const { presenting } = raftarium.store.getState();
-  const autoplay =
-    !presenting && !isEmbedded() && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-  const { openBundledRecording } = await loadScenarios();
-  return openBundledRecording(raftarium, recording, autoplay);
+  return (await loadScenarios()).openBundledRecording(raftarium, recording);
 }
 
 function canRestore({ url, run }: SavedBrowserTab): boolean {
