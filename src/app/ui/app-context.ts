@@ -116,9 +116,8 @@ export function useShowsRealServers(): boolean {
 export function useSimulatedSince(): number | null {
   const { raftarium } = useApp();
   return useAppState(({ liveSource, branch }) => {
-    const run = raftarium.run();
-    const isSimulated = liveSource === null && run.isRecorded && branch.parent !== null;
-    return isSimulated ? run.divergenceTime(0, branch.id) : null;
+    const isSimulated = liveSource === null && raftarium.run().isRecorded && branch.parent !== null;
+    return isSimulated ? (branch.actions[0]?.timed.at ?? 0) : null;
   });
 }
 

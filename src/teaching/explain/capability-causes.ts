@@ -118,9 +118,10 @@ export function findTransferCause(id: NodeId, search: CauseSearcher): EventCause
   return search.causeOfNodeState('transfer', id, holds, 'beyond', search.before.events);
 }
 
+const hasYielded = (node: RaftNode) => capabilityStateOf(node)?.hasYielded === true;
+
 function findTimeoutNowCause(id: NodeId, search: CauseSearcher): EventCause | null {
-  const holds = (node: RaftNode) => capabilityStateOf(node)?.hasYielded === true;
-  return search.causeOfNodeState('transfer', id, holds, 'beyond', search.before.events);
+  return search.causeOfNodeState('transfer', id, hasYielded, 'beyond', search.before.events);
 }
 
 function findCatchUpCause(id: NodeId, search: CauseSearcher): EventCause | null {

@@ -6,12 +6,16 @@ import type { TimedCommand } from '../../../src/core/simulation/command.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { factPattern } from '../../support/words.js';
 
+const write = (at: number, to: string): TimedCommand => ({
+  at,
+  command: { do: 'request', to, command: `SET x = ${at}` },
+});
+
+const repliesOfS1 = ({ world }: Moment) =>
+  world.event.facts.filter((fact) => fact.kind === 'client-answered' && fact.node === 'S1');
+
 /** S1 is cut off with two waiting clients, while S2 commits two other entries. Returns S1's reply to the clients. */
 function replyAfterHealing(...before: readonly TimedCommand[]): Moment {
-  const write = (at: number, to: string): TimedCommand => ({
-    at,
-    command: { do: 'request', to, command: `SET x = ${at}` },
-  });
   const run = new Run({
     seed: 1,
     nodes: 3,
@@ -29,8 +33,6 @@ function replyAfterHealing(...before: readonly TimedCommand[]): Moment {
       { at: 290, command: { do: 'heal-all' } },
     ],
   });
-  const repliesOfS1 = ({ world }: Moment) =>
-    world.event.facts.filter((fact) => fact.kind === 'client-answered' && fact.node === 'S1');
   let moment = run.at(0, 0);
   while (repliesOfS1(moment).length === 0) moment = run.next(0, moment);
   expect(repliesOfS1(moment)).toHaveLength(2);
