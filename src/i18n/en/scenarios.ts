@@ -265,7 +265,7 @@ export const enScenarios = {
       title: 'No majority',
       about: 'Three of five servers are about to crash.',
       watch:
-        'The leader will survive, along with one follower. Can the two of them still accept a write?',
+        'The leader will survive, along with one follower. Can the two of them still commit a write?',
     },
     'restart-of-all': {
       title: 'All servers restart',
