@@ -176,9 +176,9 @@ test('A recording loses its title and its verdict while the user’s branch is s
   await app.open('/scenario/real-etcd/?play=no');
   await expect(app.panel).toContainText(words.traceReport.verdict.title);
   await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S1' })");
-  await expect(app.modeName).toContainText(words.page.modes.simulated('4,500'));
+  await expect(app.modeName).toContainText(words.page.modes.simulated('4,822'));
   await expect(page).not.toHaveTitle(new RegExp(title));
-  await expect(app.panel).toContainText(words.traceReport.simulated('4,500'));
+  await expect(app.panel).toContainText(words.traceReport.simulated('4,822'));
   await expect(app.panel).not.toContainText(words.traceReport.verdict.title);
   await page.getByRole('button', { name: words.page.top.exit }).click();
   await expect(app.modeName).toContainText(title);

@@ -6,7 +6,7 @@ export const RECORDING_STOPS: Readonly<
   Record<BuiltInTraceName, Required<WrittenStops> & { readonly from: number }>
 > = {
   'real-etcd': {
-    from: 4500,
+    from: 4822,
     stops: [
       {
         at: 5900,

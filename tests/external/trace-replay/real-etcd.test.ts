@@ -72,7 +72,7 @@ it('The stops of the recording make claims that hold in it', async () => {
   const story = RECORDING_STOPS['real-etcd'];
   const claims = expectationsOfStops(story);
   expect(claims.length).toBeGreaterThan(story.stops.length);
-  expect(run.nextAt(0, run.at(0, 0))).toBeGreaterThan(story.from);
+  expect(run.atTime(0, story.from).world.events).toBe(1);
   expect(
     claims.filter((claim) => !claimHolds(claim, run.atTime(0, expectationDeadline(claim)), 0)),
   ).toEqual([]);
