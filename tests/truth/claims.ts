@@ -8,7 +8,10 @@ const PLACEHOLDERS = {
   node: { pattern: String.raw`S\d`, read: (text: string): string => text },
   /** `S1, S2` */
   nodes: { pattern: String.raw`S\d(?:, S\d)*`, read: list },
-  number: { pattern: String.raw`-?\d+(?:\.\d+)?`, read: Number },
+  number: {
+    pattern: String.raw`-?\d+(?:,\d{3})*(?:\.\d+)?`,
+    read: (text: string): number => Number(text.replaceAll(',', '')),
+  },
   /** `2 ≥ 2`, or `old 2 ≥ 2, new 1 < 2` */
   counts: {
     pattern: String.raw`(?:old \d [<≥] \d, new )?\d [<≥] \d`,
