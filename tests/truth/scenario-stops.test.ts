@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LocalizedText } from '../../src/teaching/scenarios/lesson-steps.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
-import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { SCENARIO_NAMES, SCENARIOS_BY_TOPIC } from '../../src/teaching/scenarios/scenario-names.js';
 import { expectationsOfStops } from '../../src/teaching/scenarios/scenario-stops.js';
 
 /** Characters of English that fit a phone. */
@@ -16,6 +16,15 @@ const scenarios = SCENARIO_NAMES.flatMap((name) => {
   const { stops = [], end } = document.subject ?? {};
   const all = [...stops, ...(end ? [end] : [])];
   return all.length > 0 ? [{ name, document, all }] : [];
+});
+
+it('Every listed scenario has three to five stops after its start, and an end', () => {
+  const incomplete = Object.values(SCENARIOS_BY_TOPIC).flat().filter((name) => {
+    const { subject, from = 0 } = loadScenario(name);
+    const { stops = [], end } = subject ?? {};
+    return stops.length < 3 || stops.length > 5 || stops[0]?.at === from || end === undefined;
+  });
+  expect(incomplete).toEqual([]);
 });
 
 describe.each(scenarios)('The stops of $name', ({ document, all }) => {

@@ -8,8 +8,11 @@ const MIN_WINDOW_MS = 40;
 
 /** The length of the whole timeline in ms: the run so far, the stops that are still to come, and room to grow. */
 export function fullTimelineLengthMs(state: AppState, time: number): number {
-  const lastStopAt = activeStops(state).at(-1)?.at ?? 0;
-  return timelineLengthFor(Math.max(time, state.branch.tip.world.time, lastStopAt));
+  const last = activeStops(state).at(-1);
+  const reached = Math.max(time, state.branch.tip.world.time);
+  // A scenario fills the timeline, unless the run has gone past its end.
+  if (last?.place === 'end' && reached <= last.at) return Math.max(MIN_WINDOW_MS, last.at);
+  return timelineLengthFor(Math.max(reached, last?.at ?? 0));
 }
 
 /** The band shows the run up to this time, in ms. A lesson must not reveal what comes next. */

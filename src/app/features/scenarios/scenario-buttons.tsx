@@ -13,6 +13,7 @@ export function ScenarioButtons() {
   const number = useAppState((state) => state.lastStop?.number ?? 0);
   const count = useAppState((state) => (activeStops(state).at(-1)?.number ?? 1) - 1);
   const sequel = useAppState(sequelOf, (a, b) => a?.kind === b?.kind && a?.name === b?.name);
+  const presenting = useAppState((state) => state.presenting);
   if (!isShown) return null;
 
   function replay(): void {
@@ -20,10 +21,12 @@ export function ScenarioButtons() {
     if (first !== undefined) raftarium.goToStop(first);
   }
 
-  const label =
-    sequel?.kind === 'next'
-      ? buttons.next(descriptions[sequel.name].title)
-      : sequel && buttons[sequel.kind];
+  /** Large text leaves no room for the next scenario's title. */
+  function labelOf({ kind, name }: NonNullable<typeof sequel>): string {
+    if (presenting) return buttons.brief[kind];
+    return kind === 'next' ? buttons.next(descriptions[name].title) : buttons[kind];
+  }
+
   return (
     <div className="headline-actions scenario-buttons">
       {hasEnded ? (
@@ -39,7 +42,7 @@ export function ScenarioButtons() {
       ) : (
         sequel !== null && (
           <PrimaryButton
-            label={label ?? ''}
+            label={labelOf(sequel)}
             briefLabel={buttons.brief[sequel.kind]}
             onClick={() => openSequel(raftarium)}
           />
