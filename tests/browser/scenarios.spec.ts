@@ -222,8 +222,8 @@ test.describe('In a large window', () => {
       await cards.first().waitFor();
       await expectNoAxeViolations(page, 'gallery', '.sheet');
       await cards.first().click();
-      await page.locator('.subject').waitFor();
-      await expectNoAxeViolations(page, 'card', '.subject');
+      await page.locator('.story-stop').first().waitFor();
+      await expectNoAxeViolations(page, 'stops', '.story');
       await app.openDoor('break-it');
       await app.sheet().getByRole('button', { name: '挑战' }).click();
       await page.locator('.challenges').waitFor();

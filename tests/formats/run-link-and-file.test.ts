@@ -248,7 +248,7 @@ describe('An invalid link', () => {
   );
 
   it('is reported as newer when it has a later version', async () => {
-    expect(await firstProblemOf(linkWithContent('[3,"other"]'))).toEqual({
+    expect(await firstProblemOf(linkWithContent('[4,"other"]'))).toEqual({
       kind: 'newer',
       version: 3,
     });

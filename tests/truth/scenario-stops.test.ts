@@ -19,11 +19,13 @@ const scenarios = SCENARIO_NAMES.flatMap((name) => {
 });
 
 it('Every listed scenario has three to five stops after its start, and an end', () => {
-  const incomplete = Object.values(SCENARIOS_BY_TOPIC).flat().filter((name) => {
-    const { subject, from = 0 } = loadScenario(name);
-    const { stops = [], end } = subject ?? {};
-    return stops.length < 3 || stops.length > 5 || stops[0]?.at === from || end === undefined;
-  });
+  const incomplete = Object.values(SCENARIOS_BY_TOPIC)
+    .flat()
+    .filter((name) => {
+      const { subject, from = 0 } = loadScenario(name);
+      const { stops = [], end } = subject ?? {};
+      return stops.length < 3 || stops.length > 5 || stops[0]?.at === from || end === undefined;
+    });
   expect(incomplete).toEqual([]);
 });
 

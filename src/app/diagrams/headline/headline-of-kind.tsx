@@ -2,7 +2,7 @@ import { useIsRecorded } from '../../ui/app-context.js';
 import { PartitionHeadline } from '../../features/faults/lazy.js';
 import { ViolationHeadline } from '../../features/bug-lab/lazy.js';
 import { WrongStepHeadline } from '../../features/trace-report/lazy.js';
-import { RunIntroHeadline, StopHeadline } from '../../features/scenarios/lazy.js';
+import { ScenarioHeadline } from '../../features/scenarios/lazy.js';
 import { CurrentEventHeadline } from './event-headline.js';
 import { MembershipHeadline } from '../../features/members/lazy.js';
 import {
@@ -27,8 +27,8 @@ const HEADLINE_COMPONENTS = {
   question: PredictionHeadline,
   sight: NodeViewHeadline,
   entry: UncommittedEntryHeadline,
-  description: RunIntroHeadline,
-  stop: StopHeadline,
+  description: ScenarioHeadline,
+  stop: ScenarioHeadline,
   sign: LectureSlideHeadline,
   members: MembershipHeadline,
   lesson: LessonHeadline,

@@ -1,9 +1,8 @@
 import './scenarios.css';
 
-export { StopHeadline } from './stop-headline.js';
+export { ScenarioHeadline } from './stop-headline.js';
 export { openSequel } from './scenario-sequels.js';
 export { RunDescriptionCard } from './run-description-card.js';
-export { RunIntroHeadline } from './run-intro-headline.js';
 export { ScenarioButtons } from './scenario-buttons.js';
 export { ChallengeList } from './challenge-list.js';
 export { RunTitle } from './words.js';

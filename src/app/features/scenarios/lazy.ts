@@ -9,10 +9,9 @@ export const RunTitle = lazyComponent(async () => (await loadScenarios()).RunTit
 export const RunDescriptionCard = lazyComponent(
   async () => (await loadScenarios()).RunDescriptionCard,
 );
-export const RunIntroHeadline = lazyComponent(async () => (await loadScenarios()).RunIntroHeadline);
 export const ScenarioButtons = lazyComponent(
   async () => (await loadScenarios()).ScenarioButtons,
   null,
 );
-export const StopHeadline = lazyComponent(async () => (await loadScenarios()).StopHeadline);
+export const ScenarioHeadline = lazyComponent(async () => (await loadScenarios()).ScenarioHeadline);
 export const ChallengeList = lazyComponent(async () => (await loadScenarios()).ChallengeList);

@@ -23,8 +23,8 @@ export function ScenarioButtons() {
 
   /** Large text leaves no room for the next scenario's title. */
   function labelOf({ kind, name }: NonNullable<typeof sequel>): string {
-    if (presenting) return buttons.brief[kind];
-    return kind === 'next' ? buttons.next(descriptions[name].title) : buttons[kind];
+    if (kind !== 'next') return buttons[kind];
+    return presenting ? buttons.brief.next : buttons.next(descriptions[name].title);
   }
 
   return (

@@ -7,6 +7,7 @@ import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../diagrams/headline/why-button.js';
 import { currentStop } from '../../store/scenario-stops.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
+import { RunIntroHeadline } from './run-intro-headline.js';
 
 /** The author's text for the current stop, or else the headline of its event. Null between stops and at the start. */
 export function useStopHeadline(): HeadlineContent | null {
@@ -20,10 +21,11 @@ export function useStopHeadline(): HeadlineContent | null {
   return { title: localizeText(title, language), why: localizeText(why, language) };
 }
 
-export function StopHeadline() {
+/** The current stop's text or, at the start, the description. One lazy component shows both, so no fallback flashes at the first stop. */
+export function ScenarioHeadline() {
   const words = useWords();
   const headline = useStopHeadline();
-  if (headline === null) return null;
+  if (headline === null) return <RunIntroHeadline />;
   const { title, why, section } = headline;
   return (
     <HeadlineText title={title} why={why} cite={section && words.sections(section)} isAnnounced>
