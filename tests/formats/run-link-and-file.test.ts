@@ -250,7 +250,7 @@ describe('An invalid link', () => {
   it('is reported as newer when it has a later version', async () => {
     expect(await firstProblemOf(linkWithContent('[4,"other"]'))).toEqual({
       kind: 'newer',
-      version: 3,
+      version: 4,
     });
   });
 
