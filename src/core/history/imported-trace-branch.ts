@@ -19,8 +19,8 @@ export interface ImportedTraceBranch {
   readonly after: (moment: Moment) => Moment | null;
   /** The time of the last moment, in ms. */
   readonly end: number;
-  /** A moment from which the simulation can continue. */
-  readonly toResumable: (moment: Moment) => Moment;
+  /** A moment from which the simulation can continue. Unknown timers start at `at`, in ms. */
+  readonly toResumable: (moment: Moment, at: number) => Moment;
   /** Unknown parts, whose values in the moments mean nothing. */
   readonly unknownFields: ReadonlySet<PossiblyUnknownField>;
 }

@@ -257,7 +257,8 @@ export class Run implements RunSource {
 
   /** Starts a branch after a number of events. */
   #fork(from: MutableBranch, events: number): MutableBranch {
-    const moment = this.#toResumable(from, this.at(from.id, events));
+    const shared = this.at(from.id, events);
+    const moment = this.#toResumable(from, shared, shared.world.time);
     return this.#add(from, events, actionsBefore(from.actions, events), moment);
   }
 
@@ -287,11 +288,20 @@ export class Run implements RunSource {
     }
   }
 
-  /** A moment from which the simulation can continue. */
-  #toResumable(branch: MutableBranch, moment: Moment): Moment {
-    return this.#past !== null && this.#isRecorded(branchOwningEvent(branch, moment.world.events))
-      ? this.#past.toResumable(moment)
-      : moment;
+  /** A moment from which the simulation can continue at a time in ms: by default, that of the action that follows. */
+  #toResumable(branch: MutableBranch, moment: Moment, at?: number): Moment {
+    const { events, time } = moment.world;
+    if (this.#past === null || !this.#isRecorded(branchOwningEvent(branch, events))) return moment;
+    const start = at ?? findActionAfter(branch.actions, events)?.timed.at ?? time;
+    return this.#past.toResumable(moment, Math.max(time, start));
+  }
+
+  /** Starts the timers of a branch that leaves a recording at its first action, so that none expires before it. */
+  #resumeAt(branch: MutableBranch, at: number): void {
+    const recorded = this.at(branch.id, branch.fork);
+    const due = nextEventAt(this.#toResumable(branch, recorded, at).world);
+    branch.tip = this.#toResumable(branch, recorded, Math.min(at, due));
+    branch.checkpoints[0] = branch.tip;
   }
 
   #isRecorded({ parent }: MutableBranch): boolean {
@@ -300,6 +310,8 @@ export class Run implements RunSource {
 
   #appendAction(branch: MutableBranch, timed: TimedCommand): void {
     const after = branch.tip.world.events;
+    if (this.#isRecorded(branchOwningEvent(branch, after)))
+      this.#resumeAt(branch, Math.floor(timed.at));
     const tip = momentAfterCommand(branch.tip, timed);
     // Saves the actual time, because a command's time is clamped to the interval between two events.
     branch.actions.push({ after, timed: { at: tip.world.time, command: timed.command } });

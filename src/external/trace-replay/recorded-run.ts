@@ -52,7 +52,7 @@ export class RecordedRun extends Run {
     builder.isEtcd = isEtcdTrace(trace);
     const { first, end } = builder;
     const after = (moment: Moment) => builder.after(moment);
-    const resume = (moment: Moment) => toSimulatedMoment(moment, after(moment));
+    const resume = (moment: Moment, at: number) => toSimulatedMoment(moment, at, after(moment));
     super({ seed: 0 }, { first, end, after, toResumable: resume, unknownFields });
     this.report = report;
     this.recording = recording;

@@ -8,13 +8,17 @@ import { exchangeDueAt, type Exchange } from '../../core/simulation/exchange.js'
 import { stepTimeFor, type World } from '../../core/simulation/world.js';
 
 /**
- * Converts a recorded moment so that the page's own nodes can continue from it. Unknown timers are random, and servers
- * that were never seen are down. If the next moment is given, its message is in flight, even if its sending was not
- * recorded.
+ * Converts a recorded moment so that the page's own nodes can continue from it. Unknown timers are random and start
+ * at `at` ms, and servers that were never seen are down. If the next moment is given, its message is in flight, even if
+ * its sending was not recorded.
  */
-export function toSimulatedMoment(moment: Moment, after: Moment | null = null): Moment {
+export function toSimulatedMoment(
+  moment: Moment,
+  at: number = moment.world.time,
+  after: Moment | null = null,
+): Moment {
   const { safety, world } = moment;
-  const servers = world.servers.map((server, i) => toSimulatedServer(server, i, world));
+  const servers = world.servers.map((server, i) => toSimulatedServer(server, i, world, at));
   const exchanges = [...unrecordedExchange(world, after), ...world.exchanges].toSorted(
     (a, b) => exchangeDueAt(a) - exchangeDueAt(b),
   );
@@ -37,7 +41,8 @@ function unrecordedExchange({ exchanges }: World, after: Moment | null): readonl
 function toSimulatedServer(
   server: RaftServer,
   index: number,
-  { seed, settings, time }: World,
+  { seed, settings }: World,
+  time: number,
 ): RaftServer {
   if (server.status === 'unreachable') return { ...server, status: 'down' };
   if (server.status === 'down') return server;

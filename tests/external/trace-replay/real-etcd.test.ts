@@ -6,6 +6,7 @@ import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-bu
 import { BUILT_IN_TRACE_LOADERS } from '../../../src/teaching/scenarios/built-in-trace-loaders.js';
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
 import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
+import { findOutcome } from '../../../src/teaching/explain/outcome.js';
 import { claimHolds } from '../../../src/teaching/scenarios/claim.js';
 import { expectationDeadline } from '../../../src/teaching/scenarios/expectation.js';
 import { RECORDING_STOPS } from '../../../src/teaching/scenarios/recording-stops.js';
@@ -65,6 +66,29 @@ it('The simulation elects a new leader when the user crashes the recorded one', 
   const { id, tip } = run.addAction(0, moment, { at: Math.ceil(moment.world.time), command });
   for (moment = tip; moment.world.time < 60_000;) moment = run.next(id, moment);
   expect(findLeader(moment.world)?.id).toMatch(/S[23]/);
+});
+
+it.each([4500, 5000, 11_000, 14_000])(
+  'An action at %i ms keeps its time, also when it is replayed',
+  async (at) => {
+    const run = await recordedRun();
+    const command = { do: 'kill', node: 'S2' } as const;
+    const { id, tip } = run.addAction(0, run.atTime(0, at), { at, command });
+    expect(tip.world.time).toBe(at);
+    run.next(id, tip);
+    expect(run.next(id, run.at(id, tip.world.events - 1)).world).toEqual(tip.world);
+    expect(run.at(id, tip.world.events).world).toEqual(tip.world);
+  },
+);
+
+it('A recording states no outcomes, because it does not show which links work', async () => {
+  const run = await recordedRun();
+  const { events } = run.atTime(0, run.endTimeOf(0)).world;
+  let moment = run.at(0, 0);
+  const outcomes = Array.from({ length: events }, () =>
+    findOutcome((moment = run.next(0, moment))),
+  );
+  expect(new Set(outcomes)).toEqual(new Set([null]));
 });
 
 it('The stops of the recording make claims that hold in it', async () => {
