@@ -56,11 +56,11 @@ export type Outcome = WorkingCluster &
 const [MAX_FACTS_SEARCHED, MAX_ENTRIES_SEARCHED] = [2000, 50];
 const MAX_NAMED_ENTRIES = 3;
 
-/** Null if the cluster is still waiting for something, if nothing has happened to it, or if a safety property is broken. */
+/** Null if the cluster is still waiting for something, if nothing has happened to it, if a safety property is broken, or in a recording. */
 export function findOutcome(moment: Moment): Outcome | null {
   const { world, safety } = moment;
   const node = findLeader(world)?.node;
-  if (node === undefined || safety.violations.length > 0) return null;
+  if (node === undefined || safety.violations.length > 0 || isRecording(moment)) return null;
   if (!isConnectedToMajority(world, node.id) || !hasEveryCommittedEntry(moment, node)) return null;
   const { transfer, catchUp } = node.leadership?.beyond ?? {};
   if (transfer !== undefined || catchUp !== undefined) return null;
@@ -70,8 +70,11 @@ export function findOutcome(moment: Moment): Outcome | null {
   const cause = findCause(moment, node);
   if (cause === null || cause.fact.kind === 'configured') return null;
   const cluster = describeCluster(moment, node, cause.event);
-  if (cause.fact.kind === 'became-leader')
-    return previousLeaderOf(moment, node) === null ? null : takeover(moment, node, cluster);
+  // The leader may still reach a real server that the page cannot, so nothing is said about who is absent.
+  const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
+  if (cause.fact.kind === 'became-leader' && previousLeaderOf(moment, node) !== null)
+    return takeover(moment, node, seesAll ? cluster : { ...cluster, absent: [] });
+  if (cause.fact.kind === 'became-leader' || !seesAll) return null;
   if (world.stream !== null) return { ...cluster, kind: 'committing', count: commitIndex };
   if (cause.fact.kind !== 'committed')
     return { ...cluster, kind: 'still-leads', behind: nodesBehind(world, node, cluster.present) };
@@ -79,6 +82,9 @@ export function findOutcome(moment: Moment): Outcome | null {
   const { command } = log.at(commitIndex);
   return { ...cluster, kind: 'committed', command, copies: copies.length };
 }
+
+/** The safety check does not follow a recording, whose logs and links can be unknown. */
+const isRecording = ({ safety }: Moment) => safety.leaders.length + safety.stored.length === 0;
 
 /** False for a leader whose successor has committed more, and has crashed since. */
 function hasEveryCommittedEntry({ world, safety: { committed } }: Moment, { log }: RaftNode) {

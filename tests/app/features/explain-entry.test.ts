@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import {
+  explainCurrentEvent,
   explainEntry,
   uncommittedReasonAt,
 } from '../../../src/app/features/causes/explain-actions.js';
@@ -23,4 +24,18 @@ it.each([0, 5])('Every entry from a given disk is explained after %i events', (e
       expect(uncommittedReasonAt(state)).toMatchObject({ index });
     }
   }
+});
+
+it('“Why?” on an outcome explains the event that led to it', () => {
+  const raftarium = createRaftarium({ seed: 1, nodes: 3 }, returningVisitorPreferences);
+  raftarium.dispatch({ do: 'time-out', node: 'S1' });
+  raftarium.seekBy(100);
+  raftarium.dispatch({ do: 'kill', node: 'S1' });
+  raftarium.seekBy(2000);
+  explainCurrentEvent(raftarium);
+  const { causalChain, branch } = raftarium.store.getState();
+  const { event } = raftarium.run().at(branch.id, causalChain?.effect ?? 0).world;
+  expect(event.facts).toContainEqual(
+    expect.objectContaining({ kind: 'became-leader', node: expect.stringMatching(/S[23]/) }),
+  );
 });
