@@ -36,6 +36,13 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
   /** Unfinished calls of `advance` and `seek`. */
   let pendingCalls = 0;
 
+  /** A time slice can end between two events of the same ms, and a recording can end before the time. */
+  function hasReached(time: number): boolean {
+    const [run, { id }, playhead] = [raftarium.run(), raftarium.branch(), raftarium.playhead()];
+    const until = Math.min(time, run.endTimeOf(id));
+    return playhead.time >= until && run.nextAt(id, playhead.moment) > until;
+  }
+
   /** Short calls end before this returns. */
   async function advanceTo(time: number): Promise<void> {
     const { events } = raftarium.playhead().moment.world;
@@ -44,7 +51,7 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
       for (;;) {
         raftarium.advanceTowards(time);
         const playhead = raftarium.playhead();
-        if (playhead.time >= time || raftarium.store.getState().liveSource !== null) return;
+        if (raftarium.store.getState().liveSource !== null || hasReached(time)) return;
         if (playhead.moment.world.events > events + MAX_EVENTS_PER_CALL)
           throw new RangeError(`at most ${MAX_EVENTS_PER_CALL} events at once`);
         // oxlint-disable-next-line no-await-in-loop

@@ -1,5 +1,7 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { fullTimelineLengthMs } from '../../../src/app/diagrams/timeline/time-window.js';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
+import { createConsoleApi } from '../../../src/app/store/console-api.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { openRunDocumentWithProgress, toRunDocument } from '../../../src/app/store/run-document.js';
 import { activeStops, currentStop, nextStop } from '../../../src/app/store/scenario-stops.js';
@@ -53,7 +55,41 @@ function playOn(page: Raftarium, until = 10_000): ReadonlyMap<number, number> {
   return spent;
 }
 
+describe('Seeking from the console', () => {
+  it('shows the end of a scenario that breaks a safety property', async () => {
+    const page = openNamed('two-changes');
+    await createConsoleApi(page).seek(220);
+    expect(shownStop(page)?.place).toBe('end');
+  });
+
+  it('includes every event of the last ms, however slow the machine is', async () => {
+    const agenda = Array.from(
+      { length: 400 },
+      () => ({ at: 5, command: { do: 'heal-all' } }) as const,
+    );
+    const page = createRaftarium({ seed: 1, agenda }, returningVisitorPreferences);
+    let now = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 100));
+    onTestFinished(() => clock.mockRestore());
+    await createConsoleApi(page).seek(5);
+    expect(page.playhead().moment.world.agenda).toEqual([]);
+  });
+});
+
 describe('A scenario of the library', () => {
+  it.each(['first-election', 'replication', 'split-vote'] as const)(
+    'fills the timeline, before and after playing: %s',
+    (name) => {
+      const page = openNamed(name);
+      const length = () => fullTimelineLengthMs(page.store.getState(), page.playhead().time);
+      const before = length();
+      page.play();
+      playOn(page);
+      const end = writtenTimes(name).at(-1);
+      expect([before, length()]).toEqual([end, end]);
+    },
+  );
+
   it('opens paused at its start', () => {
     const page = openNamed('figure-8');
     expect([page.store.getState().playing, shownStop(page)?.place]).toEqual([false, 'start']);
