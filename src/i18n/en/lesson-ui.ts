@@ -8,6 +8,7 @@ export const enLessonUi = {
   steps: 'Steps',
   next: 'Next step',
   toNext: 'Next lesson',
+  secondPart: 'Open part 2',
   toList: 'All lessons',
   yours: 'your answer is wrong',
   theRight: 'the correct answer is',

@@ -5,6 +5,7 @@ export const zhLessonUi: LessonWords = {
   steps: '步骤',
   next: '下一步',
   toNext: '下一课',
+  secondPart: '打开下半部分',
   toList: '全部课程',
   yours: '你的答案不对',
   theRight: '正确答案是',

@@ -6,7 +6,10 @@ import {
   startManualMode,
   startPartitionTool,
 } from '../../../src/app/features/faults/fault-tools.js';
-import { loadCourseLessons } from '../../../src/app/features/lesson/syllabus.js';
+import {
+  loadCourseLessons,
+  unplannedSecondPart,
+} from '../../../src/app/features/lesson/syllabus.js';
 import { startAddServerDraft } from '../../../src/app/features/members/draft-actions.js';
 import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
 import { togglePredictionMode } from '../../../src/app/features/predict/prediction-mode.js';
@@ -247,4 +250,12 @@ describe('A lecture', () => {
   it('does not open when its link has no items', async () => {
     expect(await openLectureFromHash(newPage(), '#class=')).toBe(false);
   });
+});
+
+it('A lecture offers the second part of a split lesson, unless it has that part already', async () => {
+  const course = await loadCourseLessons();
+  const offered = (items: readonly string[]) =>
+    course.flatMap((subject) => unplannedSecondPart(course, subject, items)?.lesson?.name ?? []);
+  expect(offered([])).toEqual(['leases', 'joint-consensus']);
+  expect(offered(['lesson/joint-consensus'])).toEqual(['leases']);
 });

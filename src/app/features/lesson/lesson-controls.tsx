@@ -8,7 +8,7 @@ import { ignoreDoubleClick } from './ignore-double-click.js';
 import { continueOrRestartLesson, resumeLesson } from './open-lesson.js';
 import { countLessonSteps } from './step-lookup.js';
 import { lessonIdOf } from './progress-storage.js';
-import { adjacentLesson, loadCourseLessons } from './syllabus.js';
+import { adjacentLesson, loadCourseLessons, unplannedSecondPart } from './syllabus.js';
 import { performLessonAction, openLessonStep, type ActiveLessonStep } from './lesson-runner.js';
 import { LessonStepTrack } from './step-track.js';
 import { useActiveStep } from './use-active-step.js';
@@ -103,14 +103,25 @@ function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
     else if (next === undefined) raftarium.toggleSheet('lessons');
     else continueOrRestartLesson(raftarium, next);
   }
+  const secondPart = lecture && unplannedSecondPart(course, subject, lecture.items);
   return (
-    <button
-      type="button"
-      className={isCustomLesson ? undefined : 'primary'}
-      onClick={ignoreDoubleClick(openNext)}
-    >
-      {lecture !== null ? words.goOn : next === undefined ? words.toList : words.toNext}{' '}
-      <ArrowRight size="1em" aria-hidden="true" />
-    </button>
+    <>
+      {secondPart && (
+        <button
+          type="button"
+          onClick={ignoreDoubleClick(() => openLessonStep(raftarium, secondPart, 0))}
+        >
+          {words.secondPart}
+        </button>
+      )}
+      <button
+        type="button"
+        className={isCustomLesson ? undefined : 'primary'}
+        onClick={ignoreDoubleClick(openNext)}
+      >
+        {lecture !== null ? words.goOn : next === undefined ? words.toList : words.toNext}{' '}
+        <ArrowRight size="1em" aria-hidden="true" />
+      </button>
+    </>
   );
 }

@@ -4,6 +4,7 @@ import {
   LESSON_LOADERS,
   COURSE_EXAM_LOADERS,
 } from '../../../teaching/scenarios/lesson-loaders.js';
+import { coversLesson } from '../../../teaching/scenarios/lesson-versions.js';
 import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
 
 export async function loadLessonFile(
@@ -61,4 +62,15 @@ export function adjacentLesson(
   const sameGroup = course.filter((one) => isOptionalLesson(one) === isOptionalLesson(subject));
   const index = sameGroup.findIndex((one) => lessonIdOf(one) === lessonIdOf(subject));
   return index < 0 ? undefined : sameGroup[index + direction];
+}
+
+/** The lesson that was split off this one, unless a lecture's items include it. Older lectures expect both parts. */
+export function unplannedSecondPart(
+  course: readonly RunSubject[],
+  subject: RunSubject,
+  items: readonly string[],
+): RunSubject | undefined {
+  const next = adjacentLesson(course, subject, 1);
+  if (next === undefined || items.includes(`lesson/${lessonIdOf(next)}`)) return undefined;
+  return coversLesson(lessonIdOf(subject), lessonIdOf(next)) ? next : undefined;
 }
