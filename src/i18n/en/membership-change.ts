@@ -23,6 +23,7 @@ export const enMembershipChange = {
     needs: (needed: number) => `needs ${needed}`,
     votesFor: (id: string) => `for ${id}`,
     majority: (needed: number, size: number) => `needs ${needed} of ${size}`,
+    unusedBy: (id: string): readonly [string, string] => ['not used', `by ${id}`],
     inWords: (set: Ids, count: number, needed: number) =>
       `${and(set)}: ${count} counted, and a majority is ${needed}.`,
   },

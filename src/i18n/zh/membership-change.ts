@@ -17,6 +17,7 @@ export const zhMembershipChange: MembershipChangeWords = {
     needs: (needed) => `需要 ${needed} 台`,
     votesFor: (id) => `支持 ${id}`,
     majority: (needed, size) => `需要 ${needed}/${size}`,
+    unusedBy: (id) => [`${id} 未采用`, ''],
     inWords: (set, count, needed) => `${and(set)}：已有 ${count} 台，过半数需要 ${needed} 台。`,
   },
   usesInWords: (sets) => `采用的配置是 ${sets.map(and).join(' 加 ')}`,

@@ -110,6 +110,17 @@ describe('A membership draft', () => {
     ]);
   });
 
+  it('does not ask for a majority of the old set in a single-server change', async () => {
+    const raftarium = ledCluster('no-op', 'single-server');
+    startAddServerDraft(raftarium);
+    await finishChange(raftarium);
+    const { moment } = raftarium.playhead();
+    expect(describeVoterSetCount(['S1', 'S2', 'S3'], null, moment, true, words.members)).toEqual([
+      'not used',
+      'by S1',
+    ]);
+  });
+
   it('cannot start without a leader', () => {
     const raftarium = ledCluster('no-op', 'single-server');
     raftarium.dispatch({ do: 'kill', node: 'S1' });

@@ -1,10 +1,16 @@
 import { line } from 'd3';
 import { useMemo } from 'react';
-import type { VoterChange, NodeIds } from '../../../teaching/explain/members/voter-change.js';
+import {
+  isSameNodeSet,
+  type VoterChange,
+  type NodeIds,
+} from '../../../teaching/explain/members/voter-change.js';
 import { quorumProgressIn } from '../../../teaching/explain/members/quorum-progress.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { MembershipChangeWords } from '../../../i18n/en/membership-change.js';
+import { configurationOf } from '../../../core/raft/node.js';
 import { tallyVoterSet } from '../../../core/raft/quorum.js';
+import { findLeader } from '../../../core/simulation/world.js';
 import { useUnrecordedFields } from '../../ui/app-context.js';
 import type { NodePlacement, StageGeometry } from '../../diagrams/stage/geometry.js';
 import type { MemberSelection } from './member-selection.js';
@@ -55,7 +61,7 @@ export function VoterSetHighlights({ geometry, change, choice }: Props) {
   );
 }
 
-/** The count of a set and the words after it. If nobody is counting, it is the size of a majority. */
+/** The count of a set and the words after it. If nobody is counting, it is the size of a majority, unless the leader does not use the set. */
 export function describeVoterSetCount(
   set: NodeIds,
   choice: MemberSelection,
@@ -64,6 +70,9 @@ export function describeVoterSetCount(
   { count, counts: words }: MembershipChangeWords,
 ): readonly [count: string, ending: string] {
   const progress = choice === null ? quorumProgressIn(set, moment) : null;
+  const leader = choice === null && progress === null ? findLeader(moment.world) : null;
+  if (leader && !configurationOf(leader.node).voters.some((used) => isSameNodeSet(used, set)))
+    return words.unusedBy(leader.id);
   const isKnown = progress !== null && (knowsCopies || progress.index === null);
   const ids = choice?.kind === 'guess' ? choice.chosen : isKnown ? progress.ids : null;
   const tally = tallyVoterSet(set, ids ?? []);
