@@ -131,6 +131,7 @@ export const enHelp = {
       note: 'Clients appear next to the server they contact. They have no colour, because they belong to no term.',
       waits: 'is waiting',
       done: 'got a reply',
+      stale: 'read a stale value',
       refused: 'was rejected',
       gone: 'got no reply',
     },

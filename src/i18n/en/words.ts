@@ -115,6 +115,8 @@ export const en = {
       `${id}, ${role}${term === null ? '' : `, term ${term}`}${timer === '' ? '' : `, ${timer}`}`,
     electionLeft: (ms: string) => `election in ${ms} ms`,
     heartbeatLeft: (ms: string) => `heartbeat in ${ms} ms`,
+    leaseLeft: (ms: string) => `lease ends in ${ms} ms`,
+    noLease: 'no lease',
     clients: 'Clients',
   },
 

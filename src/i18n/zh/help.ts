@@ -126,6 +126,7 @@ export const zhHelp: HelpWords = {
       note: '客户端显示在它访问的服务器旁边。客户端不属于任何任期，所以没有颜色。',
       waits: '等待中',
       done: '得到应答',
+      stale: '读到过期的值',
       refused: '被拒绝',
       gone: '没有应答',
     },

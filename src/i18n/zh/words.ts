@@ -113,6 +113,8 @@ export const zh: Words = {
       `${id}，${role}${term === null ? '' : `，任期 ${term}`}${timer === '' ? '' : `，${timer}`}`,
     electionLeft: (ms) => `选举计时器剩余 ${ms} 毫秒`,
     heartbeatLeft: (ms) => `心跳计时器剩余 ${ms} 毫秒`,
+    leaseLeft: (ms) => `租约剩余 ${ms} 毫秒`,
+    noLease: '没有租约',
     clients: '客户端',
   },
 

@@ -13,6 +13,7 @@ import {
   announcementsBetween,
   describeSelectionChange,
 } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
+import { describeCountdown } from '../../../src/app/diagrams/stage/screen-reader-lists.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 
@@ -82,6 +83,34 @@ describe('The screen reader', () => {
       ...announcementsBetween(start, between, en),
       ...announcementsBetween(between, end, en),
     ]).toEqual(inOneUpdate);
+  });
+
+  it.each([
+    ['S1', /took over/],
+    ['S2', /S1 is still the leader/],
+  ])('announces the outcome of %s’s crash once', (node, outcome) => {
+    const raftarium = createRaftarium({ seed: 1, nodes: 3 }, returningVisitorPreferences);
+    raftarium.dispatch({ do: 'time-out', node: 'S1' });
+    raftarium.seekBy(100);
+    raftarium.dispatch({ do: 'kill', node });
+    const heard = Array.from({ length: 100 }, () => {
+      const [now, before] = statesAround(raftarium, () => raftarium.seekBy(20));
+      return now.moment === before.moment ? [] : announcementsBetween(before, now, en);
+    }).flat();
+    expect(heard.filter(({ topic }) => topic === 'outcome').map(({ text }) => text)).toEqual([
+      expect.stringMatching(outcome),
+    ]);
+  });
+
+  it('reads a leader’s lease in place of its heartbeat timer', () => {
+    const capabilities = ['no-op', 'check-quorum', 'read-index', 'lease-reads'] as const;
+    const raftarium = createRaftarium({ seed: 1, capabilities }, returningVisitorPreferences);
+    raftarium.dispatch({ do: 'time-out', node: 'S1' });
+    raftarium.seekBy(200);
+    const { world } = raftarium.playhead().moment;
+    expect(
+      world.servers.map((server) => describeCountdown(server, world, en).split(' ')[0]),
+    ).toEqual(['lease', 'election', 'election']);
   });
 
   it('announces a split vote', () => {

@@ -1,14 +1,21 @@
 import { classifySituation } from '../../../teaching/explain/classify-cluster-situation.js';
+import { findOutcome } from '../../../teaching/explain/outcome.js';
 import { mostImportantFact, factPriority } from '../../../core/history/fact-priority.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import type { AnnouncementWords } from '../../../i18n/en/screen-reader-announcements.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFactHeadline, formatSituationHeadline } from '../../../i18n/format-headlines.js';
+import {
+  formatFactHeadline,
+  formatSituationHeadline,
+  outcomeHeadlinePhrases,
+} from '../../../i18n/format-headlines.js';
+import { formatHeadline } from '../../../i18n/phrases.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
 import { currentPageMode, countActivePageModes } from '../../store/page-modes.js';
 import { formatSpeed } from '../../store/playback-speeds.js';
+import { followsStops } from '../../store/scenario-stops.js';
 import { predictionStateOf, type AppState } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { isNarratedByLesson } from '../../ui/app-context.js';
@@ -175,8 +182,23 @@ export function announcementsBetween(
   return [
     ...announcements,
     ...describeNewSplitVote(now, from, words).map((text) => ({ topic: 'split', text })),
+    ...describeNewOutcome(from, to, words).map((text) => ({ topic: 'outcome', text })),
     ...replyAnnouncementsBetween(from, to, words),
   ];
+}
+
+/** The headline on which the run comes to rest, when it first applies. A scenario's stops state their own. */
+function describeNewOutcome(from: AppState, to: AppState, words: Words): readonly string[] {
+  const title = followsStops(to) ? null : outcomeTitle(to, words);
+  return title === null || title === outcomeTitle(from, words) ? [] : [title];
+}
+
+/** Null at the action that causes the outcome, because the action is announced first. */
+function outcomeTitle(state: AppState, words: Words): string | null {
+  const outcome = findOutcome(state.moment);
+  if (outcome === null || (isAtUserAction(state) && outcome.event === state.moment.world.events))
+    return null;
+  return formatHeadline(words.facts, outcomeHeadlinePhrases(outcome)).title;
 }
 
 /** The reply to the user's own request. A failure is left out, because it is announced as an event. */

@@ -1,7 +1,11 @@
 import { clientStatusWords } from '../../../i18n/catalogs/client-status.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
+import type { World } from '../../../core/simulation/world.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { leaderQuorumContact } from '../../../teaching/explain/members/leader-quorum-contact.js';
 import { useWords, useScreenReaderState, useCatalogWords } from '../../ui/app-context.js';
-import { nodeAriaLabel } from '../../ui/formatting.js';
+import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleClients } from './use-visible-clients.js';
 import { clientLetter, describeClientStatus, clientResultValue } from './client-labels.js';
 import { describeMessageInFlight } from './message-descriptions.js';
@@ -20,18 +24,11 @@ export function StageScreenReaderLists() {
     <div className="in-words">
       <h2>{words.stage.nodes}</h2>
       <ul>
-        {world.servers.map((server) => {
-          const { id, node } = server;
-          const timer = displayedTimerOf(node);
-          const remaining = timer === null ? '' : formatTimeLeft(timer, world.time);
-          const formatRemaining =
-            node.leadership === null ? words.stage.electionLeft : words.stage.heartbeatLeft;
-          return (
-            <li key={id}>
-              {nodeAriaLabel(server, words, timer === null ? '' : formatRemaining(remaining))}
-            </li>
-          );
-        })}
+        {world.servers.map((server) => (
+          <li key={server.id}>
+            {nodeAriaLabel(server, words, describeCountdown(server, world, words))}
+          </li>
+        ))}
       </ul>
       {clients.length > 0 && (
         <>
@@ -66,4 +63,19 @@ export function StageScreenReaderLists() {
       )}
     </div>
   );
+}
+
+/** The countdown in a server's label: its lease, or else its timer. Empty if it has none. */
+export function describeCountdown(
+  { node, status }: RaftServer,
+  world: World,
+  { stage }: Words,
+): string {
+  const lease = status === 'up' ? leaderQuorumContact(world, node, world.time)?.lease : null;
+  if (lease)
+    return lease.left > 0 ? stage.leaseLeft(formatMs(Math.ceil(lease.left))) : stage.noLease;
+  const timer = displayedTimerOf(node);
+  if (timer === null) return '';
+  const formatRemaining = node.leadership === null ? stage.electionLeft : stage.heartbeatLeft;
+  return formatRemaining(formatTimeLeft(timer, world.time));
 }

@@ -177,7 +177,7 @@ function ClientsSection({ words }: Props) {
     <section>
       <h3>{words.clients.title}</h3>
       <ul className="legend-row">
-        {(['waits', 'done', 'refused', 'gone'] as const).map((state) => (
+        {(['waits', 'done', 'stale', 'refused', 'gone'] as const).map((state) => (
           <li key={state}>
             <LegendClientFigure client={SAMPLE_CLIENTS[state]} />
             {words.clients[state]}
