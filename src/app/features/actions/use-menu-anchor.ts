@@ -11,7 +11,7 @@ const ANCHOR_SELECTORS: Readonly<Record<DiagramSelection['kind'], string>> = {
   message: '.selected:is(.message, .way)',
 };
 
-const OBSTACLE_SELECTOR = '[data-node], .node text, .lane-names button';
+const OBSTACLE_SELECTOR = '[data-node], .node text, .lane-names button, [role="tab"]';
 
 /**
  * Keeps a menu beside the selected element, which it looks for in the menu's parent. A click elsewhere dismisses the
