@@ -145,7 +145,7 @@ function NowAndNext() {
       {!isLesson && (
         <>
           <p className="note">{presenterWindow.now}</p>
-          <h1>{isOver ? end : slide === 'point' ? presenterWindow.point : (stopTitle ?? title)}</h1>
+          <h1>{isOver ? end : (stopTitle ?? title)}</h1>
         </>
       )}
       {!isLesson && !playing && !isOver && (

@@ -140,7 +140,7 @@ export interface Lecture {
    * The slide that replaces the headline: a scenario's title at its start, its description at an end without text, or the end of the
    * lecture.
    */
-  readonly slideAt: (state: AppState) => 'title' | 'point' | 'end' | null;
+  readonly slideAt: (state: AppState) => 'title' | 'end' | null;
 }
 
 /** In simulated ms. */

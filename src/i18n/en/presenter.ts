@@ -22,7 +22,6 @@ export const enPresenter = {
     question: 'Question',
     answer: 'Answer',
     whatItShows: 'What it shows',
-    point: 'Summary of this scenario',
     partition: 'On the projector, click the servers to move, then confirm the partition.',
     skip: 'Skip to the next stop',
     alone:

@@ -16,6 +16,14 @@ import { CurrentEventHeadline } from './event-headline.js';
 import { HeadlineOfKind, type HeadlineKind } from './headline-of-kind.js';
 import { LessonControls } from '../../features/lesson/lazy.js';
 
+/** While an author's text loads, the event's headline would flash up and say something else. */
+const WRITTEN_KINDS: ReadonlySet<string> = new Set<HeadlineKind>([
+  'description',
+  'stop',
+  'sign',
+  'lesson',
+]);
+
 /**
  * The headline: what is happening now, and why. Anything more urgent replaces it for a while, so nothing ever covers
  * anything else.
@@ -34,7 +42,7 @@ export function HeadlineBar() {
       className={`sentence by-${name === 'stop' && isBroken ? 'broken' : name}`}
       aria-label={label}
     >
-      <Suspense fallback={<CurrentEventHeadline />}>
+      <Suspense fallback={WRITTEN_KINDS.has(name) ? null : <CurrentEventHeadline />}>
         {name === 'greeting' ? (
           <NewcomerGreeting />
         ) : name === 'run' && !isRecorded ? (
@@ -62,7 +70,7 @@ function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {
   if (loadNotes !== null) return 'notes';
   if (visibleSenderNote(state) !== null) return 'remark';
   const slide = state.lecture?.slideAt(state);
-  if (slide === 'end' || slide === 'point') return 'sign';
+  if (slide === 'end') return 'sign';
   if (
     isNarratedByLesson(state) &&
     tool?.name === 'lesson' &&

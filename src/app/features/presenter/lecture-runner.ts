@@ -76,7 +76,6 @@ function setLecturePosition(
       if (isClosed(state)) return 'end';
       if (state.subject?.name == null) return null;
       const stop = currentStop(state);
-      if (stop?.place === 'end' && stop.title === undefined) return 'point';
       if (stop !== null) return stop.place === 'start' ? 'title' : null;
       return state.moment.world.events === scenarioStartEvent(raftarium) ? 'title' : null;
     },
