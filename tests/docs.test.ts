@@ -36,6 +36,31 @@ const anchorsIn = (page: string) =>
     anchorOf(heading),
   );
 
+const { scripts, engines } = JSON.parse(readFileSync('package.json', 'utf8')) as {
+  readonly scripts: object;
+  readonly engines: object;
+};
+
+/** A command or CDN address that fetches the package from npm, where anyone could take its name. */
+const FETCH_BY_NAME =
+  /(?:\b(?:npx|bunx|(?:npm|pnpm|yarn|bun) (?:i|install|add|exec|dlx))(?:\s+-[\w-]+)*\s+|(?:unpkg\.com|jsdelivr\.net\/npm|esm\.sh|esm\.run)\/|npm:)raftarium(?![\w-])/;
+
+it('No text tells people to fetch the package from npm, where it is not published', () => {
+  const texts = sources
+    .map((path) => path.slice(1))
+    .filter((path) => /^(?:src|scripts)\/.*\.(?:tsx?|mjs|json)$|\.html$/.test(path));
+  const found = [...pages, ...texts].filter((path) =>
+    FETCH_BY_NAME.test(readFileSync(path, 'utf8')),
+  );
+  expect(found).toEqual([]);
+});
+
+it('package.json asks for the same versions of Node.js as Vite', () => {
+  expect(JSON.parse(readFileSync('node_modules/vite/package.json', 'utf8'))).toMatchObject({
+    engines,
+  });
+});
+
 describe.each(pages)('%s', (page) => {
   const text = readFileSync(page, 'utf8');
 
@@ -47,6 +72,16 @@ describe.each(pages)('%s', (page) => {
       ...names.filter(([, name = '']) => !name.includes('NAME') && !isSourceFile(name)),
     ];
     expect(missing.map(([named]) => named)).toEqual([]);
+  });
+
+  it('runs only scripts and programs that exist', () => {
+    const names = [...text.matchAll(/npm run (?:-s )?([\w:]+)/g)];
+    const programs = [...text.matchAll(/node scripts\/program\.mjs ([\w./-]+\/[\w.-]+)/g)];
+    const missing = [
+      ...names.filter(([, name = '']) => !Object.hasOwn(scripts, name)),
+      ...programs.filter(([, path = '']) => !existsSync(path)),
+    ];
+    expect(missing.map(([command]) => command)).toEqual([]);
   });
 
   it('links only to pages and headings that exist', () => {

@@ -24,5 +24,7 @@ jobs:
         with:
           go-version: stable
           cache: false
+      # The tests with a real etcd are skipped without it.
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
       - run: npm ci
       - run: npm test

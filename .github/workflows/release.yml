@@ -1,5 +1,5 @@
-# Publishes a tag like v1.2.0 to npm: `npm version minor && git push --follow-tags`. On npm, this workflow has to be the package's
-# trusted publisher. `npm publish --dry-run` shows on any machine what would be published.
+# Publishes a tag like v1.2.0 to npm: `npm version minor && git push --follow-tags`. The first version is published by
+# hand, and this workflow is then made the package's trusted publisher (README.md, "Publish the package").
 name: Release
 on:
   push:
@@ -23,6 +23,8 @@ jobs:
         with:
           go-version: stable
           cache: false
+      # The tests with a real etcd are skipped without it.
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
       - run: npm ci
       - run: npm test
       - name: The tag is the version of package.json

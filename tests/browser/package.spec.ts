@@ -95,7 +95,7 @@ test('The package has a subcommand for every program among the npm scripts', () 
   expect(programs).toContain('judge');
   for (const program of programs) {
     const name = program.replace(/:.*/, '');
-    expect(run(bin, name, '--help')).toContain(`npx raftarium ${name}`);
+    expect(run(bin, name, '--help')).toContain(`  raftarium ${name}`);
   }
 });
 

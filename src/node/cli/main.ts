@@ -10,7 +10,7 @@ import { printError, printLine } from '../http/terminal-output.js';
 import { openInBrowser } from './open-browser.js';
 import type { CliOutput } from './output.js';
 
-/* The entry point of `npx raftarium`, and of `npm run judge`, `npm run cluster` and so on in a checkout. */
+/* The entry point of `raftarium`, and of `npm run judge`, `npm run cluster` and so on in a checkout. */
 
 /** This file as it was built. A cluster starts its nodes with it. */
 const CLI_FILE = fileURLToPath(import.meta.url);
@@ -56,17 +56,17 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 
 const help = `Raft, live in your browser.
 
-  npx raftarium [--port ${PAGE_PORT}] [--no-open]
-                             serves the page on this machine and opens it
-  npx raftarium cluster      starts real nodes and serves the page that shows them
-  npx raftarium etcd         does the same with real members of etcd
-  npx raftarium node         starts one node
-  npx raftarium demo         runs through an election, a crash and a restart with real nodes
-  npx raftarium judge FILE   finds the first wrong step in a run of your own Raft
-  npx raftarium scenario FILE
-                             plays a scenario without the page
-  npx raftarium survives LINE='EXPRESSION'
-                             looks for a run that breaks Raft with an edited line of Figure 2
+  raftarium [--port ${PAGE_PORT}] [--no-open]
+                         serves the page on this machine and opens it
+  raftarium cluster      starts real nodes and serves the page that shows them
+  raftarium etcd         does the same with real members of etcd
+  raftarium node         starts one node
+  raftarium demo         runs through an election, a crash and a restart with real nodes
+  raftarium judge FILE   finds the first wrong step in a run of your own Raft
+  raftarium scenario FILE
+                         plays a scenario without the page
+  raftarium survives LINE='EXPRESSION'
+                         looks for a run that breaks Raft with an edited line of Figure 2
 
 Each program has its own --help.`;
 
@@ -77,7 +77,7 @@ const options = {
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
-/** `npx raftarium` without a subcommand. */
+/** `raftarium` without a subcommand. */
 async function runDefaultCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = rethrowAsUsageError(() =>
     parseArgs({ args: [...args], options, allowPositionals: true }),

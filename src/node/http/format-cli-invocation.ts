@@ -1,8 +1,8 @@
 import { env } from 'node:process';
 
-/** For help texts: `npm run -s judge --` in a checkout, otherwise `npx raftarium judge`. */
+/** For help texts: `npm run -s judge --` in a checkout, otherwise `raftarium judge`. */
 export function formatCliInvocation(scriptName: string): string {
   return env['npm_lifecycle_event'] === scriptName
     ? `npm run -s ${scriptName} --`
-    : `npx raftarium ${scriptName.replace(/:.*/, '')}`;
+    : `raftarium ${scriptName.replace(/:.*/, '')}`;
 }
