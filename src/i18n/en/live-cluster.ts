@@ -18,6 +18,10 @@ export const enLiveCluster = {
     'too-many': (most: number) => `At most ${most} servers can be shown.`,
     'nobody-answers': (origin: string) =>
       `No reply. Are the servers running, and do they allow this page (--cors ${origin})?`,
+    'mixed-content': (origin: string) =>
+      `No reply. Are the servers running, and do they allow this page (--cors ${origin})? Some browsers, such as Safari, block calls from https to http. In that case, open Raftarium from localhost.`,
+    'opened-as-file':
+      'This page was opened as a file, so it cannot connect to servers. Run “npm start” and open the address that it prints.',
     'not-allowed':
       'Your browser is blocking this page from reaching the servers. Click the icon to the left of the page’s address, allow access to your device and local network, then try again.',
     'no-node': (address: string) => `The server at ${address} is not a Raft server.`,

@@ -89,3 +89,18 @@ describe('The permission to reach local nodes', () => {
     },
   );
 });
+
+describe('A connection that gets no reply', () => {
+  // `URL` gives a file the origin "null", as Firefox does.
+  it.each([
+    ['file:///home/raftarium.html', '127.0.0.1:7001', 'opened-as-file'],
+    ['https://raft.example/', '127.0.0.1:7001', 'mixed-content'],
+    ['https://raft.example/', 'https://node.example', 'nobody-answers'],
+    ['http://localhost:5173/', '127.0.0.1:7001', 'nobody-answers'],
+  ])('from %s to %s is reported as %s', async (page, address, kind) => {
+    stubBrowser(page);
+    vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')));
+    const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+    expect(await attachToCluster(raftarium, address)).toEqual({ kind });
+  });
+});

@@ -90,12 +90,14 @@ function formatProblem(problem: AttachProblem, words: LiveClusterWords['problems
   switch (problem.kind) {
     case 'no-address':
     case 'not-allowed':
+    case 'opened-as-file':
       return words[problem.kind];
     case 'bad-address':
       return words[problem.kind](problem.text);
     case 'too-many':
       return words[problem.kind](problem.most);
     case 'nobody-answers':
+    case 'mixed-content':
       return words[problem.kind](window.location.origin);
     case 'no-node':
     case 'stranger':

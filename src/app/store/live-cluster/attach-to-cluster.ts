@@ -36,7 +36,7 @@ export async function attachToCluster(
       : firstReplies;
   const cluster = resolveClusterNodes(origins, replies);
   if ('kind' in cluster) {
-    return cluster.kind === 'nobody-answers' && isDenied ? { kind: 'not-allowed' } : cluster;
+    return cluster.kind === 'nobody-answers' ? explainNoReply(origins, isDenied) : cluster;
   }
   const { nodes, first } = cluster;
   const { heartbeatInterval, electionTimeout, snapshotAfter } = first;
@@ -61,4 +61,13 @@ export async function attachToCluster(
     `${pathname}${search}${ATTACH_HASH_PREFIX}${originList}`,
   );
   return null;
+}
+
+/** Browsers do not say why a call failed, so this goes by how the page was opened. */
+function explainNoReply(origins: readonly string[], isDenied: boolean): AttachProblem {
+  const { protocol } = window.location;
+  if (protocol === 'file:') return { kind: 'opened-as-file' };
+  if (isDenied) return { kind: 'not-allowed' };
+  const isMixed = protocol === 'https:' && origins.some((origin) => origin.startsWith('http:'));
+  return { kind: isMixed ? 'mixed-content' : 'nobody-answers' };
 }

@@ -1,7 +1,6 @@
 /*
- * Chrome asks the user before a public page can reach this computer or its network (https://wicg.github.io/local-
- * network-access/). The first call waits for the answer. Other browsers do not ask, and do not know these
- * permissions.
+ * Chrome and Firefox ask the user before a public page can reach this computer or its network
+ * (https://wicg.github.io/local-network-access/). The first call waits for the answer.
  */
 
 /** From the nearest to the most distant. A page only needs permission to reach something nearer than itself. */
@@ -26,12 +25,13 @@ export function addressSpaceOf(origin: string): (typeof ADDRESS_SPACES)[number] 
 /** The permission that a page needs for an address; null if it needs none, or if the browser does not have it. */
 export async function queryLocalNetworkPermission(
   origin: string,
-  pageOrigin: string = window.location.origin,
 ): Promise<PermissionStatus | null> {
   const space = addressSpaceOf(origin);
+  // Not the page's origin: for a file, Firefox gives "null", which is not a URL.
+  const pageSpace = addressSpaceOf(window.location.href);
   if (
     space === 'public' ||
-    ADDRESS_SPACES.indexOf(addressSpaceOf(pageOrigin)) <= ADDRESS_SPACES.indexOf(space)
+    ADDRESS_SPACES.indexOf(pageSpace) <= ADDRESS_SPACES.indexOf(space)
   )
     return null;
   for (const name of PERMISSION_NAMES[space]) {

@@ -11,6 +11,10 @@ export type AttachProblem =
   | { readonly kind: 'nobody-answers' }
   /** The browser does not allow the page to reach them. */
   | { readonly kind: 'not-allowed' }
+  /** No reply to a page that was opened from disk, which has no origin for `--cors`. */
+  | { readonly kind: 'opened-as-file' }
+  /** No reply over http to an https page. Safari blocks such calls, even to this computer (WebKit bug 171934). */
+  | { readonly kind: 'mixed-content' }
   | { readonly kind: 'no-node'; readonly address: string }
   | {
       readonly kind: 'same-node';
