@@ -166,8 +166,8 @@ export type CapabilityFact =
   | (RuleFactFields<'snapshots'> & {
       readonly kind: 'snapshot-sent';
       readonly follower: NodeId;
-      /** The deleted entry that the leader would have sent next. */
-      readonly nextIndex: number;
+      /** The deleted entry that the leader would have sent next. Null if a real server did not report deleting it. */
+      readonly nextIndex: number | null;
       readonly lastIncludedIndex: number;
       readonly lastIncludedTerm: number;
     })

@@ -155,7 +155,7 @@ export const CAPABILITY_FACT_SCHEMAS: {
     rule: v.literal('snapshots'),
     ...LAST_INCLUDED_FIELD_SCHEMAS,
     follower: v.string(),
-    nextIndex: naturalNumberSchema,
+    nextIndex: v.nullable(naturalNumberSchema),
   }),
   'snapshot-refused': factSchema({ ...RECEIVED_SNAPSHOT_FIELDS, currentTerm: naturalNumberSchema }),
   'snapshot-ignored': factSchema({ ...RECEIVED_SNAPSHOT_FIELDS, commitIndex: naturalNumberSchema }),

@@ -62,16 +62,20 @@ function membershipFacts(expected: RaftNode, actual: RaftNode): readonly RaftFac
   ];
 }
 
-/** A leader sends a snapshot because it has deleted the entry that a follower needs next. */
+/**
+ * A leader sends a snapshot because it has deleted the entry that a follower needs next. The deletion may not be known:
+ * since 3.6, etcd takes snapshots that it keeps only in memory.
+ */
 export function snapshotSentFacts(
   { id: node, leadership, log }: RaftNode,
   { peer: follower, request }: Pick<TraceStep, 'peer' | 'request'>,
 ): readonly RaftFact[] {
   if (follower === null || request?.path !== '/install_snapshot') return [];
-  const nextIndex = leadership?.nextIndex[follower] ?? Infinity;
+  const needed = leadership?.nextIndex[follower] ?? Infinity;
+  const nextIndex = needed > log.start ? null : needed;
   const { lastIncludedIndex, lastIncludedTerm } = request.body;
   const sent = { node, follower, nextIndex, lastIncludedIndex, lastIncludedTerm };
-  return nextIndex > log.start ? [] : [{ kind: 'snapshot-sent', rule: 'snapshots', ...sent }];
+  return [{ kind: 'snapshot-sent', rule: 'snapshots', ...sent }];
 }
 
 /** The reason for a later term: its own election, or a message. */

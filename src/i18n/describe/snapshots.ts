@@ -20,9 +20,9 @@ export const snapshotPhrases = {
     phrase('snapshot-holds', fact),
     phrase('compacts-alone', fact),
   ],
-  'snapshot-sent': (fact: FactOf<'snapshot-sent'>) => [
+  'snapshot-sent': ({ nextIndex, ...fact }: FactOf<'snapshot-sent'>) => [
     phrase('sends-snapshot', fact),
-    phrase('entry-is-gone', fact),
+    ...(nextIndex === null ? [] : [phrase('entry-is-gone', { ...fact, nextIndex })]),
   ],
   'snapshot-refused': (fact: FactOf<'snapshot-refused'>) => [
     phrase('snapshot-term-over', fact),

@@ -11,7 +11,7 @@ export const enStateMachine = {
   unknownValues: 'This run does not say what the values are.',
   unknown: 'This run does not say what the snapshot holds.',
   unfollowed: (index: number) =>
-    `etcd’s values may differ: this list cannot track ranges, transactions or leases (see entry ${index}).`,
+    `etcd’s values may differ: this list cannot track the effect of entry ${index}.`,
   more: (count: number) => `and ${count} more`,
   members: (servers: string) => `members: ${servers}`,
   session: (client: string, sequence: number) => `${client}’s last request: number ${sequence}`,

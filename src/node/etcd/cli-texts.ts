@@ -3,7 +3,7 @@ import { formatCliInvocation } from '../http/format-cli-invocation.js';
 /** How to install etcd, by the name of the system. */
 const INSTALL = {
   mac: 'brew install etcd',
-  debian: 'sudo apt install etcd-server',
+  debian: 'sudo apt install etcd-server etcd-client',
   fedora: 'sudo dnf install etcd',
 } as const;
 
@@ -18,7 +18,7 @@ export const etcdCliTexts = {
       ? `etcd is not installed: download it from ${RELEASES} and pass it with --etcd PATH.`
       : `etcd is not installed: run “${INSTALL[system]}”, or point to it with --etcd PATH.`,
   notEtcd: (path: string) => `“${path}” is not etcd.`,
-  tooOld: (version: string) => `This is etcd ${version}. Use 3.4 or later.`,
+  tooOld: (version: string) => `This is etcd ${version}. Download 3.4 or later from ${RELEASES} and pass it with --etcd PATH.`,
   windows: 'etcd members cannot be paused on Windows. Run this in WSL (wsl --install).',
   nodeCountMismatch: (folder: string, nodes: number) =>
     `The cluster in ${folder} was started with ${nodes} ${nodes === 1 ? 'member' : 'members'}. Leave out --nodes.`,
@@ -36,6 +36,8 @@ etcdctl --endpoints=${endpoints} put x 5
 
 Ctrl-C stops everything.`,
   failed: (id: string, reason: string) => `${id} exited unexpectedly: ${reason}`,
+  otherVersion: (version: string) =>
+    `Its data was last used by etcd ${version}. Pass that version with --etcd PATH, or choose another --data.`,
   joins: (id: string) => `A member was added. It is now being started as ${id}.`,
   removed: (id: string) => `${id} is no longer a member, and has shut down.`,
   cannotJoin: (id: string, url: string) =>

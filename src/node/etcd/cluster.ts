@@ -9,6 +9,7 @@ import { configurationOf, type NodeId } from '../../core/raft/node.js';
 import { EtcdMemberTracker } from './member-tracker.js';
 import { EtcdMemberDiskReader } from './member-disk-reader.js';
 import { etcdCommandLineFlags, type EtcdMemberConfig } from './command-line-flags.js';
+import { lastRecordedVersion } from './describe-entries.js';
 import { EtcdPeerProxy } from './proxy.js';
 import { EtcdMember, type EtcdClusterContext } from './member.js';
 import { findFreeAddresses, type EtcdDataFolder } from './data-folder.js';
@@ -157,6 +158,16 @@ export class EtcdCluster implements EtcdClusterContext {
       );
   }
 
+  #describeExit({ id, disk }: EtcdMemberTracker, reason: string): string {
+    if (!this.#currentMembers.includes(id)) return etcdCliTexts.removed(id);
+    const failure = etcdCliTexts.failed(id, reason);
+    // For example, 3.7 cannot apply some entries that 3.5 writes.
+    const version = lastRecordedVersion(disk.entries(1));
+    return version === undefined || this.#options.program.version.startsWith(`${version}.`)
+      ? failure
+      : `${failure}\n${etcdCliTexts.otherVersion(version)}`;
+  }
+
   /** Prepares a server. Returns null if the others cannot reach it. */
   async #createMember(id: NodeId): Promise<EtcdMember | null> {
     if (this.members.length === MAX_ETCD_SERVERS) return null;
@@ -176,11 +187,7 @@ export class EtcdCluster implements EtcdClusterContext {
       etcdCommandLineFlags(config, roster, this.#currentMembers),
     );
     process.onUnexpectedExit = (reason) =>
-      print(
-        this.#currentMembers.includes(id)
-          ? etcdCliTexts.failed(id, reason)
-          : etcdCliTexts.removed(id),
-      );
+      print(this.#describeExit(tracker, reason));
     const member = new EtcdMember(tracker, process, this, {
       version: program.version,
       client,

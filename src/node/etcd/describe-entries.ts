@@ -1,5 +1,6 @@
 import { MAX_KV_COMMAND_LENGTH } from '../../core/kv/command.js';
 import { NO_OP_COMMAND } from '../../core/raft/leader.js';
+import type { Entry } from '../../core/raft/log.js';
 import { parseJsonLine } from '../../external/traces/parse-json-fields.js';
 import { parseConfChange } from './conf-changes.js';
 import type { EtcdMemberNameResolver } from './member-name-resolver.js';
@@ -34,6 +35,11 @@ function describeRequest(request: ProtobufFields, names: EtcdMemberNameResolver)
 
 type Describe = (request: ProtobufFields, names: EtcdMemberNameResolver) => string;
 
+/** Requests about logins, users and roles, which change no key. */
+const AUTH_FIELDS = [
+  1011, 1012, 1013, 1100, 1101, 1102, 1103, 1104, 1105, 1106, 1107, 1200, 1201, 1202, 1203, 1204,
+];
+
 /** The fields of `etcdserverpb.InternalRaftRequest`. */
 const REQUESTS: readonly (readonly [field: number, textOf: Describe])[] = [
   [4, describePut],
@@ -42,8 +48,12 @@ const REQUESTS: readonly (readonly [field: number, textOf: Describe])[] = [
   [7, (request) => `compaction to ${request.number(1)}`],
   [8, (request) => `lease for ${request.number(1)} s`],
   [9, () => 'lease ends'],
-  [10, () => 'alarm'],
+  // An alarm can make later puts fail. Other actions list or clear alarms.
+  [10, (request) => (request.number(1) === 1 ? 'alarm raised' : 'alarm')],
   [11, () => 'lease renewed'],
+  // From then on, a put without permission is committed, but not carried out.
+  [1000, () => 'auth enabled'],
+  ...AUTH_FIELDS.map((field) => [field, () => 'auth'] as const),
   [1300, (request) => describeVersion(request.text(1))],
   [1301, (request, names) => describeReady(request.id(1), request.message(2).text(1), names)],
 ];
@@ -65,12 +75,20 @@ function describeReady(member: string, name: unknown, names: EtcdMemberNameResol
 
 const describeVersion = (text: string) => `version ${text.replace(/\.0$/, '')}`;
 
+/** The version of etcd that the cluster last recorded, such as 3.5. A new cluster can record 3.0 before it knows. */
+export const lastRecordedVersion = (entries: readonly Entry[]): string | undefined =>
+  entries.flatMap(({ command }) => /^version (3\.[1-9]\d*)$/.exec(command)?.[1] ?? []).at(-1);
+
 function describePut(request: ProtobufFields): string {
   const [key, value] = [toWord(request.bytes(1)), toWord(request.bytes(2)) || '""'];
+  // `ignore_value`: only the key's lease can change.
+  if (request.number(5) !== 0) return `SET ${truncateStart(key, MAX_KEY_LENGTH)} to its old value`;
   const isShort = `SET ${key}=${value}`.length <= MAX_KV_COMMAND_LENGTH;
   const shownKey = isShort ? key : truncateStart(key, MAX_KEY_LENGTH);
   const room = MAX_KV_COMMAND_LENGTH - `SET ${shownKey}=`.length;
-  return `SET ${shownKey} = ${truncateStart(value, room)}`;
+  // With `lease` or `ignore_lease`, the put fails when it is applied if the lease or the key is missing.
+  const hasLease = request.number(3) !== 0 || request.number(6) !== 0;
+  return `SET ${shownKey} = ${truncateStart(value, room)}${hasLease ? ' with lease' : ''}`;
 }
 
 function describeDelete(request: ProtobufFields): string {

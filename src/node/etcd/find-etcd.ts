@@ -42,11 +42,14 @@ async function versionOf(program: string): Promise<string | null> {
 function detectSystem(): OperatingSystem {
   if (platform === 'darwin') return 'mac';
   try {
-    const release = readFileSync('/etc/os-release', 'utf8');
-    const names = /^ID(?:_LIKE)?=.*$/gm;
-    const found = release.match(names)?.join(' ') ?? '';
-    return /debian|ubuntu/.test(found) ? 'debian' : /fedora|rhel/.test(found) ? 'fedora' : 'other';
+    return parseOsRelease(readFileSync('/etc/os-release', 'utf8'));
   } catch {
     return 'other';
   }
+}
+
+/** Systems that are only like Fedora, such as RHEL, have no package for etcd. */
+export function parseOsRelease(text: string): OperatingSystem {
+  if (/^ID(?:_LIKE)?=.*(?:debian|ubuntu)/m.test(text)) return 'debian';
+  return /^ID="?fedora"?$/m.test(text) ? 'fedora' : 'other';
 }

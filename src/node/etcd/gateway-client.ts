@@ -34,6 +34,23 @@ export async function callEtcdGateway(
   }
 }
 
+/** gRPC's InvalidArgument, PermissionDenied and Unauthenticated. */
+const REFUSAL_CODES = new Set([3, 7, 16]);
+
+/** The response to an error that shows that a command was not carried out. Null if it may have been. */
+export function responseToRefusal({
+  code = 0,
+  message = '',
+}: EtcdGatewayReply): { readonly status: number; readonly body: { readonly error: string } } | null {
+  // The code of a learner's refusal differs between versions.
+  if (message.includes('not supported for learner'))
+    return { status: 503, body: { error: 'not-leader' } };
+  if (message.endsWith(': no leader')) return { status: 503, body: { error: 'no-leader' } };
+  return REFUSAL_CODES.has(code) || /too many requests|proposal dropped/.test(message)
+    ? { status: 409, body: { error: message } }
+    : null;
+}
+
 const toBase64 = (text: string) => Buffer.from(text).toString('base64');
 
 /** Null if etcd has no such command. A local read asks no other member. */

@@ -19,6 +19,7 @@ import {
   callEtcdGateway,
   gatewayRequestForKvCommand,
   gatewayRequestForAdminInput,
+  responseToRefusal,
   resultOfGatewayReply,
 } from './gateway-client.js';
 import type { EtcdPeerProxy } from './proxy.js';
@@ -215,8 +216,8 @@ export class EtcdMember implements NodeRoutesBackend {
     const before = Math.max(tracker.node.commitIndex, ...replied);
     const sentAt = epochNowMs();
     const reply = await callEtcdGateway(this.client, call, this.#timeoutMs);
-    let response =
-      epochNowMs() - sentAt > this.#timeoutMs / 2 && reply === null ? TIMED_OUT : UNKNOWN;
+    const isTimedOut = reply === null && epochNowMs() - sentAt > this.#timeoutMs / 2;
+    let response: ClientResponse = isTimedOut ? TIMED_OUT : (responseToRefusal(reply ?? {}) ?? UNKNOWN);
     if (reply !== null && reply.code === undefined) {
       const index = await this.#indexOf(parsed.command, before);
       const term = termAt(tracker.disk.log, index);

@@ -105,5 +105,5 @@ export class EtcdProcess {
   }
 }
 
-/** The error in a line of etcd's log, or its message. */
-const errorInLogLine = (line: string) => /.*"(?:msg|error)":"((?:[^"\\]|\\.)*)"/.exec(line)?.[1];
+/** The error or the reason for a panic in a line of etcd's log, or else its message. */
+const errorInLogLine = (line: string) => /.*"(?:msg|error|panic)":"((?:[^"\\]|\\.)*)"/.exec(line)?.[1];

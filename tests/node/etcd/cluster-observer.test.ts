@@ -104,6 +104,15 @@ describe('The observer of an etcd cluster', () => {
     expect(stored).toMatchObject([{ from: 5, stored: 1 }]);
   });
 
+  it('reports the sending of a snapshot that the leader has not saved, as since etcd 3.6', () => {
+    deliver({ type: 'Snap', index: 3, logTerm: 1 });
+    factsAfter(100);
+    const facts = trackerOf('S1').past.eventsAfter(0, Infinity)?.flatMap((step) => step.facts);
+    expect(facts?.filter(({ kind }) => kind === 'snapshot-sent')).toMatchObject([
+      { follower: 'S2', lastIncludedIndex: 3, nextIndex: null },
+    ]);
+  });
+
   it('keeps a round of heartbeats together if it was held up between them', () => {
     deliver({ type: 'Heartbeat' });
     // After the hold-up, the timers fire first, and then the sockets are read.

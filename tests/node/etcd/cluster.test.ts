@@ -1,9 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { compareEtcdLogs, findEtcdDataDirectories } from '../../../src/node/etcd/compare-logs.js';
 import { findFreeAddresses, prepareEtcdDataFolder } from '../../../src/node/etcd/data-folder.js';
+import { lastRecordedVersion } from '../../../src/node/etcd/describe-entries.js';
 import type { EtcdBinary } from '../../../src/node/etcd/find-etcd.js';
 import { callEtcdGateway } from '../../../src/node/etcd/gateway-client.js';
 import { Run } from '../../../src/core/history/run.js';
@@ -234,6 +235,32 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     expect(live.saved.join()).toContain('"kind":"snapshot-installed"');
     await expect.poll(() => live.disagreements()).toEqual([]);
     expect(live.falseAlarms()).toEqual([]);
+  });
+
+  it('tells a client that a learner has refused its write', async () => {
+    await addLearner();
+    await expect.poll(() => membersAt('S2')).toEqual({ voters: [['S1']], learners: ['S2'] });
+    await expect
+      .poll(() => live.send('S2', 'SET z = 1'))
+      .toEqual({ status: 503, body: { error: 'not-leader' } });
+  });
+
+  it('names the version that last used the data when another one fails', async () => {
+    const { version } = program as EtcdBinary;
+    await expect.poll(() => lastRecordedVersion(live.member('S1').tracker.disk.entries(1))).toBeDefined();
+    await live.end();
+    const failing = join(folder, 'failing-etcd');
+    const line = '{"level":"panic","msg":"execute job failed","panic":"unknown request","stacktrace":""}';
+    writeFileSync(failing, `#!/bin/sh\necho '${line}' >&2\nexit 2\n`, { mode: 0o755 });
+    const printed: string[] = [];
+    live = await LiveEtcdCluster.start({ path: failing, version: '3.99.0' }, 1, {
+      place: await prepareEtcdDataFolder(folder, 1),
+      print: (sentence) => printed.push(sentence),
+    });
+    const minor = version.split('.', 2).join('.');
+    await expect
+      .poll(() => printed.join())
+      .toContain(`S1 exited unexpectedly: unknown request\nIts data was last used by etcd ${minor}.`);
   });
 
   it('ignores a change that etcd logs and then rejects', async () => {

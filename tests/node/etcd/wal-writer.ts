@@ -6,7 +6,7 @@ const varint = (value: number): readonly number[] =>
   value < 128 ? [value] : [128 + (value % 128), ...varint(Math.floor(value / 128))];
 
 /** A protobuf message with these fields. */
-function message(fields: Readonly<Record<number, number | string | Buffer>>): Buffer {
+export function message(fields: Readonly<Record<number, number | string | Buffer>>): Buffer {
   return Buffer.from(
     Object.entries(fields).flatMap(([field, value]) => {
       if (typeof value === 'number') return [...varint(8 * Number(field)), ...varint(value)];

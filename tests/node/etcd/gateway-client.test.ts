@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { responseToRefusal } from '../../../src/node/etcd/gateway-client.js';
+
+it.each([
+  [9, 'etcdserver: rpc not supported for learner', 'not-leader'],
+  [14, 'etcdserver: no leader', 'no-leader'],
+  [3, 'etcdserver: user name is empty', 'etcdserver: user name is empty'],
+  [2, 'raft proposal dropped', 'raft proposal dropped'],
+])('etcd’s error %i “%s” is passed on as a refusal', (code, message, error) => {
+  expect(responseToRefusal({ code, message })?.body).toEqual({ error });
+});
+
+it.each([
+  [14, 'etcdserver: request timed out, possibly due to previous leader failure'],
+  [14, 'etcdserver: server stopped'],
+  // The put that exceeds the quota can still be applied.
+  [8, 'etcdserver: mvcc: database space exceeded'],
+])('etcd’s error %i “%s” leaves the outcome unknown', (code, message) => {
+  expect(responseToRefusal({ code, message })).toBeNull();
+});
