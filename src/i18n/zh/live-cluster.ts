@@ -20,7 +20,8 @@ export const zhLiveCluster: LiveClusterWords = {
       `这个地址没有应答。请确认服务器在运行，且允许本页访问（--cors ${origin}）。`,
     'mixed-content': (origin) =>
       `这个地址没有应答。请确认服务器在运行，且允许本页访问（--cors ${origin}）。Safari 等浏览器会阻止 https 页面访问 http 地址，这时请从 localhost 打开 Raftarium。`,
-    'opened-as-file': '本页是作为文件打开的，无法连接服务器。请运行 npm start，再打开它输出的地址。',
+    'opened-as-file':
+      '本页是作为文件打开的，无法连接服务器。请运行 npm start，再打开它输出的地址。',
     'not-allowed':
       '浏览器阻止了本页访问这些服务器。请点击网址左侧的图标，允许访问这台设备和本地网络，然后重试。',
     'no-node': (address) => `${address} 有应答，但不是 Raft 服务器。`,

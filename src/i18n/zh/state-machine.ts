@@ -10,8 +10,7 @@ export const zhStateMachine: StateMachineWords = {
   realServerDown: '已宕机',
   unknownValues: '这次运行没有记录数据。',
   unknown: '这次运行没有记录快照的内容。',
-  unfollowed: (index) =>
-    `etcd 中的值可能与此不同：这里无法反映条目 ${index} 的效果。`,
+  unfollowed: (index) => `etcd 中的值可能与此不同：这里无法反映条目 ${index} 的效果。`,
   more: (count) => `另有 ${count} 个`,
   members: (servers) => `成员：${servers}`,
   session: (client, sequence) => `${client} 的最新序列号：${sequence}`,

@@ -18,7 +18,8 @@ export const etcdCliTexts = {
       ? `etcd is not installed: download it from ${RELEASES} and pass it with --etcd PATH.`
       : `etcd is not installed: run “${INSTALL[system]}”, or point to it with --etcd PATH.`,
   notEtcd: (path: string) => `“${path}” is not etcd.`,
-  tooOld: (version: string) => `This is etcd ${version}. Download 3.4 or later from ${RELEASES} and pass it with --etcd PATH.`,
+  tooOld: (version: string) =>
+    `This is etcd ${version}. Download 3.4 or later from ${RELEASES} and pass it with --etcd PATH.`,
   windows: 'etcd members cannot be paused on Windows. Run this in WSL (wsl --install).',
   nodeCountMismatch: (folder: string, nodes: number) =>
     `The cluster in ${folder} was started with ${nodes} ${nodes === 1 ? 'member' : 'members'}. Leave out --nodes.`,

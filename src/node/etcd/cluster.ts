@@ -186,8 +186,7 @@ export class EtcdCluster implements EtcdClusterContext {
     const process = new EtcdProcess(program.path, () =>
       etcdCommandLineFlags(config, roster, this.#currentMembers),
     );
-    process.onUnexpectedExit = (reason) =>
-      print(this.#describeExit(tracker, reason));
+    process.onUnexpectedExit = (reason) => print(this.#describeExit(tracker, reason));
     const member = new EtcdMember(tracker, process, this, {
       version: program.version,
       client,

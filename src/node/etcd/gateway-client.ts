@@ -41,7 +41,10 @@ const REFUSAL_CODES = new Set([3, 7, 16]);
 export function responseToRefusal({
   code = 0,
   message = '',
-}: EtcdGatewayReply): { readonly status: number; readonly body: { readonly error: string } } | null {
+}: EtcdGatewayReply): {
+  readonly status: number;
+  readonly body: { readonly error: string };
+} | null {
   // The code of a learner's refusal differs between versions.
   if (message.includes('not supported for learner'))
     return { status: 503, body: { error: 'not-leader' } };

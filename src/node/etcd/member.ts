@@ -217,7 +217,9 @@ export class EtcdMember implements NodeRoutesBackend {
     const sentAt = epochNowMs();
     const reply = await callEtcdGateway(this.client, call, this.#timeoutMs);
     const isTimedOut = reply === null && epochNowMs() - sentAt > this.#timeoutMs / 2;
-    let response: ClientResponse = isTimedOut ? TIMED_OUT : (responseToRefusal(reply ?? {}) ?? UNKNOWN);
+    let response: ClientResponse = isTimedOut
+      ? TIMED_OUT
+      : (responseToRefusal(reply ?? {}) ?? UNKNOWN);
     if (reply !== null && reply.code === undefined) {
       const index = await this.#indexOf(parsed.command, before);
       const term = termAt(tracker.disk.log, index);

@@ -106,4 +106,5 @@ export class EtcdProcess {
 }
 
 /** The error or the reason for a panic in a line of etcd's log, or else its message. */
-const errorInLogLine = (line: string) => /.*"(?:msg|error|panic)":"((?:[^"\\]|\\.)*)"/.exec(line)?.[1];
+const errorInLogLine = (line: string) =>
+  /.*"(?:msg|error|panic)":"((?:[^"\\]|\\.)*)"/.exec(line)?.[1];

@@ -70,7 +70,8 @@ export const CAPABILITY_CAUSE_FINDERS: {
   'read-locally': (_, search) => [clientRequestCause(search)],
 
   'snapshot-taken': (f, search) => [findCommitIndexCause(f.node, f.lastIncludedIndex, search)],
-  'snapshot-sent': (f, search) => f.nextIndex === null ? [] : [findCompactionCause(f.node, f.nextIndex, search)],
+  'snapshot-sent': (f, search) =>
+    f.nextIndex === null ? [] : [findCompactionCause(f.node, f.nextIndex, search)],
   'snapshot-refused': (f, search) => [findTermCause(f.node, f.currentTerm, search)],
   'snapshot-ignored': (f, search) => [findCommitIndexCause(f.node, f.lastIncludedIndex, search)],
   'snapshot-installed': null,

@@ -107,7 +107,9 @@ describe('The observer of an etcd cluster', () => {
   it('reports the sending of a snapshot that the leader has not saved, as since etcd 3.6', () => {
     deliver({ type: 'Snap', index: 3, logTerm: 1 });
     factsAfter(100);
-    const facts = trackerOf('S1').past.eventsAfter(0, Infinity)?.flatMap((step) => step.facts);
+    const facts = trackerOf('S1')
+      .past.eventsAfter(0, Infinity)
+      ?.flatMap((step) => step.facts);
     expect(facts?.filter(({ kind }) => kind === 'snapshot-sent')).toMatchObject([
       { follower: 'S2', lastIncludedIndex: 3, nextIndex: null },
     ]);

@@ -225,7 +225,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     await expect.poll(() => membersAt('S3')).toEqual({ voters: [['S1', 'S3']], learners: [] });
   }
 
-  it('takes a snapshot, which an added learner installs', async () => {
+  it('takes a snapshot, which an added learner installs, and the learner refuses writes', async () => {
     await expect
       .poll(() => live.shown('S1')?.node.log.snapshot?.data)
       .toMatchObject({ machine: { x: '1' } });
@@ -233,24 +233,22 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     await expect.poll(() => membersAt('S2')).toEqual({ voters: [['S1']], learners: ['S2'] });
     expect(live.shown('S2')).toMatchObject({ machine: { x: '1' }, node: { electionTimer: null } });
     expect(live.saved.join()).toContain('"kind":"snapshot-installed"');
+    await expect
+      .poll(() => live.send('S2', 'SET z = 1'))
+      .toEqual({ status: 503, body: { error: 'not-leader' } });
     await expect.poll(() => live.disagreements()).toEqual([]);
     expect(live.falseAlarms()).toEqual([]);
   });
 
-  it('tells a client that a learner has refused its write', async () => {
-    await addLearner();
-    await expect.poll(() => membersAt('S2')).toEqual({ voters: [['S1']], learners: ['S2'] });
-    await expect
-      .poll(() => live.send('S2', 'SET z = 1'))
-      .toEqual({ status: 503, body: { error: 'not-leader' } });
-  });
-
   it('names the version that last used the data when another one fails', async () => {
     const { version } = program as EtcdBinary;
-    await expect.poll(() => lastRecordedVersion(live.member('S1').tracker.disk.entries(1))).toBeDefined();
+    await expect
+      .poll(() => lastRecordedVersion(live.member('S1').tracker.disk.entries(1)))
+      .toBeDefined();
     await live.end();
     const failing = join(folder, 'failing-etcd');
-    const line = '{"level":"panic","msg":"execute job failed","panic":"unknown request","stacktrace":""}';
+    const line =
+      '{"level":"panic","msg":"execute job failed","panic":"unknown request","stacktrace":""}';
     writeFileSync(failing, `#!/bin/sh\necho '${line}' >&2\nexit 2\n`, { mode: 0o755 });
     const printed: string[] = [];
     live = await LiveEtcdCluster.start({ path: failing, version: '3.99.0' }, 1, {
@@ -260,7 +258,9 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     const minor = version.split('.', 2).join('.');
     await expect
       .poll(() => printed.join())
-      .toContain(`S1 exited unexpectedly: unknown request\nIts data was last used by etcd ${minor}.`);
+      .toContain(
+        `S1 exited unexpectedly: unknown request\nIts data was last used by etcd ${minor}.`,
+      );
   });
 
   it('ignores a change that etcd logs and then rejects', async () => {

@@ -18,12 +18,15 @@ describe('An etcd entry after x = 5', () => {
     ['alarm raised', 10, { 1: 1, 3: 1 }, '5', true],
     ['auth enabled', 1000, {}, '5', true],
     ['auth', 1106, {}, '5', false],
-  ])('is shown as “%s”, with a warning if its effect is unknown', (text, field, request, x, warns) => {
-    const data = message({ [field]: message(request) });
-    const command = describeEtcdEntry({ type: 0, term: 1, index: 2, data }, names);
-    const log = Log.of(['SET x = 5', command].map((item) => ({ term: 1, command: item })));
-    expect(command).toBe(text);
-    expect(stateMachineStateAt(log, 2).machine).toEqual({ x });
-    expect(lastOpaqueEntryIndex(log, 2)).toBe(warns ? 2 : 0);
-  });
+  ])(
+    'is shown as “%s”, with a warning if its effect is unknown',
+    (text, field, request, x, warns) => {
+      const data = message({ [field]: message(request) });
+      const command = describeEtcdEntry({ type: 0, term: 1, index: 2, data }, names);
+      const log = Log.of(['SET x = 5', command].map((item) => ({ term: 1, command: item })));
+      expect(command).toBe(text);
+      expect(stateMachineStateAt(log, 2).machine).toEqual({ x });
+      expect(lastOpaqueEntryIndex(log, 2)).toBe(warns ? 2 : 0);
+    },
+  );
 });

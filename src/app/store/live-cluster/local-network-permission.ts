@@ -29,10 +29,7 @@ export async function queryLocalNetworkPermission(
   const space = addressSpaceOf(origin);
   // Not the page's origin: for a file, Firefox gives "null", which is not a URL.
   const pageSpace = addressSpaceOf(window.location.href);
-  if (
-    space === 'public' ||
-    ADDRESS_SPACES.indexOf(pageSpace) <= ADDRESS_SPACES.indexOf(space)
-  )
+  if (space === 'public' || ADDRESS_SPACES.indexOf(pageSpace) <= ADDRESS_SPACES.indexOf(space))
     return null;
   for (const name of PERMISSION_NAMES[space]) {
     try {
