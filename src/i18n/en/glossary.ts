@@ -9,9 +9,9 @@ export const enGlossary: GlossaryWords = {
       'The candidate this server voted for in the current term. A server has one vote per term. It saves its term and vote before it replies or asks for votes.',
     log: 'The entries, starting at index 1. Each holds a command and the term in which a leader received it.',
     commitIndex:
-      'The highest index that this server knows to be committed. In the paper, it starts at 0, or at the snapshot’s last index. It never goes down while the server is running.',
+      'The highest index that this server knows to be committed. In the paper, it starts at 0, or at the snapshot’s last index. It only grows while the server runs.',
     lastApplied:
-      'The index of the last entry applied to this server’s state machine. In the paper, a restarted server loads its snapshot, if any, then reapplies committed entries.',
+      'The index of the last entry applied to this server’s state machine. In the paper, a restarted server loads any snapshot, then reapplies committed entries.',
     nextIndex:
       'For each follower, the index of the next entry the leader will send. It starts just after the leader’s last entry, and each rejection lowers it.',
     matchIndex:

@@ -72,7 +72,7 @@ export const SCENARIOS_BY_TOPIC = {
 } as const;
 
 /** Scenarios that the gallery leaves out. Their addresses and links keep working. */
-export const UNLISTED_SCENARIOS = [
+const UNLISTED_SCENARIOS = [
   'single-node',
   'nine-nodes',
   'follower-lags',

@@ -205,7 +205,9 @@ export class RaftariumPage {
   /** A scenario's stop on the timeline, by its letter. */
   stop(letter: string): Locator {
     return this.page.getByRole('button', {
-      name: textPattern(words.page.playback.stop(ANY_VALUE, `(${letter}) ${ANY_VALUE}`, ANY_VALUE)),
+      name: textPattern(
+        words.page.playback.stop(ANY_VALUE, `(${letter}) `.concat(ANY_VALUE), ANY_VALUE),
+      ),
     });
   }
 
