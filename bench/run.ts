@@ -4,6 +4,7 @@ import { measureEngine } from './engine.js';
 import { formatMeasurements, type Measurement } from './measurements.js';
 import { measureHistory } from './history.js';
 import { measureHttp } from './http.js';
+import { measureKeys } from './keys.js';
 import { measureLinks } from './link-length.js';
 import { measurePage } from './page.js';
 import { reportProgress } from './progress.js';
@@ -18,6 +19,7 @@ const groups: Readonly<
 > = {
   engine: measureEngine,
   history: measureHistory,
+  keys: measureKeys,
   search: measureSearch,
   link: measureLinks,
   traces: measureTraces,

@@ -169,7 +169,7 @@ function toServerState({ node, status, machine }: RaftServer): ServerState {
   return {
     ...toNodeState(node),
     status: status === 'unreachable' ? 'down' : status,
-    data: { ...machine },
+    data: machine.toRecord(),
     lastIncludedIndex: node.log.start,
     lastIncludedTerm: termAt(node.log, node.log.start),
     voters: voters.map((set) => [...set]),

@@ -1,7 +1,7 @@
 import { Log } from '../../src/core/raft/log.js';
 import type { Entry, NodeId, RaftNode } from '../../src/core/raft/node.js';
 import { applyKvCommand, EMPTY_KV_STATE } from '../../src/core/kv/machine.js';
-import type { ReplicatedState } from '../../src/core/server/state-machine-state.js';
+import type { PlainReplicatedState } from '../../src/core/server/state-machine-state.js';
 import type { World } from '../../src/core/simulation/world.js';
 
 class InvariantError extends Error {
@@ -77,7 +77,7 @@ export class InvariantChecker {
     );
     check(isEqual(lastConfig, members), `${id}'s snapshot has other members`);
     check(
-      isEqual((data as ReplicatedState).machine, replay(entries)),
+      isEqual((data as PlainReplicatedState).machine, replay(entries)),
       `${id}'s snapshot has another state`,
     );
     const expanded = Log.of([...entries, ...log]);

@@ -159,7 +159,7 @@ export class SimulatedProcesses {
         matchIndex: leadership.matchIndex,
         heartbeatTimer: timer(leadership.heartbeatTimer),
       },
-      machine,
+      machine: machine.toRecord(),
       paused: false,
       cut: [],
     };

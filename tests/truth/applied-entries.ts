@@ -16,7 +16,7 @@ export function appliedSince(before: World, after: World): readonly AppliedEntry
     if (was === undefined || node.lastApplied <= from || node.log.start > from) return [];
     let { machine } = was;
     const lastSequences = new Map(
-      Object.entries(was.sessions).map(([client, { sequence }]) => [client, sequence]),
+      Object.entries(was.sessions.toRecord()).map(([client, { sequence }]) => [client, sequence]),
     );
     const forgets =
       node.leadership === null && before.oddities.mistakes[id] === 'sessions-of-the-leader';

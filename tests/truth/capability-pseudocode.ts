@@ -232,8 +232,8 @@ export const capabilityPseudocodeClaims: readonly Claim[] = [
   claimSentence(
     'sessions: if the client has no session: open one',
     ({ processWas, processIs, actor }) =>
-      Object.keys(processIs(actor).sessions).length >
-      Object.keys(processWas(actor).sessions).length,
+      processIs(actor).sessions.size >
+      processWas(actor).sessions.size,
   ),
   claimSentence(
     'sessions: if sequence ≤ last sequence of the client: skip it',

@@ -215,7 +215,7 @@ export const violationClaims: readonly Claim[] = [
     ) =>
       is(b).lastApplied === index &&
       history.hasHad(a, key, right) &&
-      (processIs(b).machine[key] ?? null) === wrong,
+      (processIs(b).machine.get(key) ?? null) === wrong,
   ),
   claimViolation(
     'executed-twice',

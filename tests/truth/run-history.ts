@@ -77,7 +77,7 @@ export class RunHistory {
   /** True if a key has ever had this value on a node. */
   hasHad(node: NodeId, key: string, value: string | null): boolean {
     return [...(this.#machines.get(node) ?? [])].some(
-      (machine) => (machine[key] ?? null) === value,
+      (machine) => (machine.get(key) ?? null) === value,
     );
   }
 

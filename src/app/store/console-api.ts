@@ -6,6 +6,8 @@ import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { World } from '../../core/simulation/world.js';
 import { yieldToBrowser } from './time-slicing.js';
 import type { Raftarium } from './store.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import type { PlainReplicatedState } from '../../core/server/state-machine-state.js';
 
 /**
  * The functions of `window.raftarium`, for a lecturer's console, an embedding page or a measurement. All times are
@@ -29,8 +31,35 @@ export interface ConsoleApi {
    */
   readonly dispatch: (command: SimulationCommand) => World['event'];
   /** The world at the playhead. It is immutable, so it can be kept and compared. */
-  readonly world: () => World;
+  readonly world: () => PlainWorld;
 }
+
+type PlainServer = Omit<RaftServer, keyof PlainReplicatedState> & PlainReplicatedState;
+
+/** A world whose state machines are plain objects, so that scripts can read `servers[0].machine.x`. */
+type PlainWorld = Omit<World, 'servers'> & { readonly servers: readonly PlainServer[] };
+
+/** Gives the same result for the same object, so that results can be compared with `===`. */
+function memoize<From extends object, To>(convert: (from: From) => To): (from: From) => To {
+  const results = new WeakMap<From, To>();
+  return (from) => {
+    const result = results.get(from) ?? convert(from);
+    results.set(from, result);
+    return result;
+  };
+}
+
+const plainMachine = memoize((machine: RaftServer['machine']) => machine.toRecord());
+const plainSessions = memoize((sessions: RaftServer['sessions']) => sessions.toRecord());
+const plainServer = memoize((server: RaftServer): PlainServer => ({
+  ...server,
+  machine: plainMachine(server.machine),
+  sessions: plainSessions(server.sessions),
+}));
+const plainWorld = memoize((world: World): PlainWorld => ({
+  ...world,
+  servers: world.servers.map(plainServer),
+}));
 
 export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
   /** Unfinished calls of `advance` and `seek`. */
@@ -95,7 +124,7 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
       raftarium.dispatch(parsed.value);
       return raftarium.playhead().moment.world.event;
     },
-    world: () => raftarium.playhead().moment.world,
+    world: () => plainWorld(raftarium.playhead().moment.world),
   };
 }
 

@@ -1,9 +1,10 @@
 import { isIntegerText, parseKvCommand } from './command.js';
+import { PersistentMap } from '../util/persistent-map.js';
 
 /** The replicated state machine, equal on all nodes that have applied the same entries. */
-export type KvState = Readonly<Record<string, string>>;
+export type KvState = PersistentMap<string>;
 
-export const EMPTY_KV_STATE: KvState = Object.freeze({});
+export const EMPTY_KV_STATE: KvState = PersistentMap.empty;
 
 /** The value that was read, written or deleted; null if there was none. */
 export interface KvApplyResult {
@@ -20,20 +21,18 @@ export function applyKvCommand(machine: KvState, text: string): KvApplyResult {
     case 'GET':
       return { machine, result: getKvValue(machine, command.key) };
     case 'SET':
-      return { machine: { ...machine, [command.key]: command.value }, result: command.value };
+      return { machine: machine.set(command.key, command.value), result: command.value };
     case 'ADD': {
       const before = getKvValue(machine, command.key) ?? '0';
       if (!isIntegerText(before)) return { machine, result: null };
       const sum = `${BigInt(before) + BigInt(command.value)}`;
-      return { machine: { ...machine, [command.key]: sum }, result: sum };
+      return { machine: machine.set(command.key, sum), result: sum };
     }
-    case 'DEL': {
-      const { [command.key]: _, ...others } = machine;
-      return { machine: others, result: getKvValue(machine, command.key) };
-    }
+    case 'DEL':
+      return { machine: machine.delete(command.key), result: getKvValue(machine, command.key) };
   }
 }
 
 export function getKvValue(machine: KvState, key: string): string | null {
-  return Object.hasOwn(machine, key) ? (machine[key] ?? null) : null;
+  return machine.get(key) ?? null;
 }

@@ -1,6 +1,5 @@
 import { parseKvCommand } from '../kv/command.js';
 import { getKvValue } from '../kv/machine.js';
-import { findClientSession } from '../server/state-machine-state.js';
 import type { Fact } from '../simulation/facts.js';
 import {
   withViolation,
@@ -43,10 +42,8 @@ export function checkSameKvState(
   const firstMachine = first.machine ?? machine;
   // After another violation, different states are to be expected.
   if (firstMachine === machine || safety.violations.length > 0) return safety;
-  const key = [...Object.keys(firstMachine), ...Object.keys(machine)].find(
-    (key) => getKvValue(firstMachine, key) !== getKvValue(machine, key),
-  );
-  if (key === undefined) return safety;
+  const key = firstMachine.findDifferentKey(machine);
+  if (key === null) return safety;
   const differs = {
     key,
     values: [getKvValue(firstMachine, key), getKvValue(machine, key)],
@@ -68,7 +65,7 @@ export function checkSameKvState(
 function checkExactlyOnce(
   safety: SafetyCheckerState,
   from: number,
-  { node, sessions = {} }: SafetyCheckedServer,
+  { node, sessions }: SafetyCheckedServer,
   world: SafetyCheckedCluster,
 ): SafetyCheckerState {
   return safety.applied.slice(from).reduce((state, { entry: { term, session } }, i) => {
@@ -77,10 +74,10 @@ function checkExactlyOnce(
     const last = state.clients.numbers.get(client);
     if (last === undefined || sequence > last.sequence) {
       return withClientHistory(state, {
-        numbers: new Map(state.clients.numbers).set(client, { sequence, index }),
+        numbers: state.clients.numbers.set(client, { sequence, index }),
       });
     }
-    if (sequence < last.sequence || findClientSession(sessions, client)?.index !== index)
+    if (sequence < last.sequence || sessions?.get(client)?.index !== index)
       return state;
     const nodes = [state.applied.at(last.index).node, node.id];
     return withViolation(state, world, 'exactly-once', nodes, term, index, { first: last.index });

@@ -4,6 +4,7 @@ import type { NodeId, RaftNode } from '../raft/node.js';
 import { PersistentList } from '../util/persistent-list.js';
 import type { ReplicatedState } from '../server/state-machine-state.js';
 import type { World } from '../simulation/world.js';
+import { PersistentMap } from '../util/persistent-map.js';
 
 /** The five properties of the paper's Figure 3, in its order. */
 export const PAPER_SAFETY_PROPERTIES = [
@@ -86,11 +87,13 @@ export interface ClientGuaranteeState {
   /** Open reads, each with the newest reply at its start. */
   readonly reads: readonly (ClientReplyAtIndex & { readonly call: number })[];
   /** For each client: its highest applied number, and the index of that entry. */
-  readonly numbers: ReadonlyMap<string, { readonly sequence: number; readonly index: number }>;
+  readonly numbers: PersistentMap<{ readonly sequence: number; readonly index: number }>;
 }
 
 /** Everything about the past that is needed to check later events. */
 export interface SafetyCheckerState {
+  /** True if the cluster started from disks that correct Raft cannot produce. Raft then guarantees nothing. */
+  readonly hasImpossibleDisks: boolean;
   /** In order of their terms. */
   readonly leaders: PersistentList<ElectedLeader>;
   readonly stored: PersistentList<readonly EntryWithPreviousTerm[]>;
@@ -114,8 +117,9 @@ export const EMPTY_SAFETY_CHECKER_STATE: SafetyCheckerState = {
   stored: PersistentList.empty,
   committed: PersistentList.empty,
   applied: PersistentList.empty,
-  clients: { newest: { index: 0, node: '' }, reads: [], numbers: new Map() },
+  clients: { newest: { index: 0, node: '' }, reads: [], numbers: PersistentMap.empty },
   violations: [],
+  hasImpossibleDisks: false,
 };
 
 /** The parts of a world that the check reads. States and replies are only checked with capabilities. */

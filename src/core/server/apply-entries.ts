@@ -1,3 +1,4 @@
+import type { RaftFact } from '../raft/facts.js';
 import type { ClientIdAndSequence } from '../raft/log.js';
 import type { Entry } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
@@ -32,6 +33,7 @@ export function applyCommittedEntries(
   const { log, lastApplied, leadership } = server.node;
   const { waiting } = server;
   const answers: ReplyToWaitingClient[] = [];
+  const facts: RaftFact[] = [];
   let index = oldLastApplied;
   if (oldLastApplied === 0 && lastApplied > REAPPLIED_ENTRIES && lastApplied <= log.length) {
     index = waiting.reduce(
@@ -43,13 +45,15 @@ export function applyCommittedEntries(
   while (++index <= lastApplied) {
     const entry = log.at(index);
     const executed = executeEntry(server, entry, index, rules, leadership !== null);
-    if (entry.session !== undefined) emitSessionFact(result, entry.session, index, executed);
+    const fact = entry.session && findSessionFact(server, entry.session, index, executed);
+    if (fact) facts.push(fact);
     server.machine = executed.machine;
     server.sessions = executed.sessions;
     for (const client of waiting) {
       if (client.index === index) answers.push(replyForClient(client, entry, executed));
     }
   }
+  if (facts.length > 0) result.facts = [...result.facts, ...facts];
   if (answers.length === 0) return;
   result.answers = answers;
   server.waiting = waiting.filter(({ index }) => index > lastApplied);
@@ -69,22 +73,19 @@ function replyForClient(
     : { call, status: 503, body: { error: 'old-sequence' } };
 }
 
-function emitSessionFact(
-  result: ServerStepDraft,
+function findSessionFact(
+  server: RaftServer,
   session: ClientIdAndSequence,
   index: number,
   { sessions, skippedBy }: EntryExecutionResult,
-): void {
-  const { server, facts } = result;
+): RaftFact | null {
   const common = { rule: 'sessions', node: server.id, ...session, index } as const;
   if (skippedBy !== null) {
     const first = skippedBy.sequence === session.sequence ? skippedBy.index : null;
     const { command } = server.node.log.at(index);
-    result.facts = [...facts, { kind: 'duplicate-skipped', ...common, command, first }];
-  } else if (
-    sessions !== server.sessions &&
-    findClientSession(server.sessions, session.client) === null
-  ) {
-    result.facts = [...facts, { kind: 'client-registered', ...common }];
+    return { kind: 'duplicate-skipped', ...common, command, first };
   }
+  const isNewClient =
+    sessions !== server.sessions && findClientSession(server.sessions, session.client) === null;
+  return isNewClient ? { kind: 'client-registered', ...common } : null;
 }

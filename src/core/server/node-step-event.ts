@@ -11,9 +11,8 @@ import type {
   NodeId,
   Timer,
 } from '../raft/node.js';
-import type { KvState } from '../kv/machine.js';
 import type { ClientReply, ClientRequest, ServerInput } from './raft-server.js';
-import type { SessionsByClient } from './state-machine-state.js';
+import type { PlainReplicatedState } from './state-machine-state.js';
 
 /**
  * One step of a real process, as `GET /events` reports it: input, decisions, output, and the resulting state. Times are
@@ -139,8 +138,8 @@ export interface NodeStepEventState {
     | null;
   /** Left out if it has not heard from any leader since its start. */
   readonly leaderHeardAt?: number;
-  readonly machine: KvState;
-  readonly sessions?: SessionsByClient;
+  readonly machine: PlainReplicatedState['machine'];
+  readonly sessions?: PlainReplicatedState['sessions'] | undefined;
   readonly paused: boolean;
   /** True if the process has ended and another one reports for it. Then the state is the one on its disk. */
   readonly down?: boolean;

@@ -5,6 +5,9 @@ import { executeEntry, stateInSnapshot, type ReplicatedState } from './state-mac
 /** Number of entries between two checkpoints. */
 const ENTRIES_PER_CHECKPOINT = 16;
 
+/** Only the last entries of a replay get checkpoints, because each one keeps a version of the state in memory. */
+const ENTRIES_WITH_CHECKPOINTS = 1024;
+
 /** The state after all entries of a log. */
 interface Checkpoint {
   readonly log: Log;
@@ -27,7 +30,7 @@ export function stateMachineStateAt(log: Log, index: number): ReplicatedState {
     entryIndex++
   ) {
     state = executeEntry(state, log.at(entryIndex), entryIndex, FIGURE_2_RULES);
-    if (entryIndex % ENTRIES_PER_CHECKPOINT === 0)
+    if (entryIndex % ENTRIES_PER_CHECKPOINT === 0 && index - entryIndex < ENTRIES_WITH_CHECKPOINTS)
       checkpoints.set(log.at(entryIndex), { log: log.truncate(entryIndex), state });
   }
   return { machine: state.machine, sessions: state.sessions };

@@ -2,6 +2,7 @@ import { applyKvCommand, EMPTY_KV_STATE, type KvState } from '../kv/machine.js';
 import { NO_OP_COMMAND } from '../raft/leader.js';
 import type { Entry, Snapshot } from '../raft/log.js';
 import type { Rules } from '../raft/rules.js';
+import { PersistentMap } from '../util/persistent-map.js';
 
 /** D§6.3: the number of a client's last executed command, and its reply. */
 export interface ClientSession {
@@ -14,24 +15,63 @@ export interface ClientSession {
 /** Limit in characters for a client's name. A UUID fits. */
 export const MAX_CLIENT_NAME_LENGTH = 40;
 
-export type SessionsByClient = Readonly<Record<string, ClientSession>>;
+export type SessionsByClient = PersistentMap<ClientSession>;
 
-/** Everything that applied entries produce, and so the `data` of a snapshot. */
+/** Everything that applied entries produce. */
 export interface ReplicatedState {
   readonly machine: KvState;
   readonly sessions: SessionsByClient;
 }
 
-export const EMPTY_STATE_MACHINE_STATE: ReplicatedState = { machine: EMPTY_KV_STATE, sessions: {} };
+/** The same in plain objects, as in the `data` of a snapshot and in JSON. */
+export interface PlainReplicatedState {
+  readonly machine: Readonly<Record<string, string>>;
+  readonly sessions: Readonly<Record<string, ClientSession>>;
+}
+
+export const EMPTY_STATE_MACHINE_STATE: ReplicatedState = {
+  machine: EMPTY_KV_STATE,
+  sessions: PersistentMap.empty,
+};
+
+/** A cache, so that taking or installing a snapshot does not copy all keys. */
+const statesOfPlainStates = new WeakMap<object, ReplicatedState>();
+
+/** Each field is copied only when it is read, which a simulated run does not do. */
+export function toPlainState({ machine, sessions }: ReplicatedState): PlainReplicatedState {
+  const plain = {
+    get machine() {
+      return machine.toRecord();
+    },
+    get sessions() {
+      return sessions.toRecord();
+    },
+  };
+  statesOfPlainStates.set(plain, { machine, sessions });
+  return plain;
+}
+
+export function fromPlainState(plain: {
+  readonly [Field in keyof PlainReplicatedState]?: PlainReplicatedState[Field] | undefined;
+}): ReplicatedState {
+  const state = statesOfPlainStates.get(plain) ?? {
+    machine: PersistentMap.of(plain.machine ?? {}),
+    sessions: PersistentMap.of(plain.sessions ?? {}),
+  };
+  statesOfPlainStates.set(plain, state);
+  return state;
+}
+
+/** The `data` of a snapshot that a recording mentions without its content. */
+export const UNKNOWN_SNAPSHOT_DATA = toPlainState(EMPTY_STATE_MACHINE_STATE);
 
 export const stateInSnapshot = (snapshot: Snapshot | null): ReplicatedState =>
-  snapshot === null ? EMPTY_STATE_MACHINE_STATE : (snapshot.data as ReplicatedState);
+  fromPlainState(snapshot?.data ?? UNKNOWN_SNAPSHOT_DATA);
 
-/** Clients choose their names, so `constructor` can be one. */
 export const findClientSession = (
   sessions: SessionsByClient,
   client: string,
-): ClientSession | null => (Object.hasOwn(sessions, client) ? (sessions[client] ?? null) : null);
+): ClientSession | null => sessions.get(client) ?? null;
 
 export interface EntryExecutionResult extends ReplicatedState {
   readonly result: string | null;
@@ -59,7 +99,7 @@ export function executeEntry(
   const newSession = { sequence: session.sequence, index, term, result };
   return {
     machine,
-    sessions: { ...sessions, [session.client]: newSession },
+    sessions: sessions.set(session.client, newSession),
     result,
     skippedBy: null,
   };

@@ -9,7 +9,7 @@ import { buildReadReply, chooseReadMode } from './read-modes.js';
 import {
   EMPTY_STATE_MACHINE_STATE,
   stateInSnapshot,
-  type ReplicatedState,
+  toPlainState,
 } from './state-machine-state.js';
 import type {
   ReplyToWaitingClient,
@@ -60,7 +60,7 @@ function buildCompactInput(
   return {
     kind: 'compact',
     index,
-    data: { machine: state.machine, sessions } satisfies ReplicatedState,
+    data: toPlainState({ machine: state.machine, sessions }),
   };
 }
 

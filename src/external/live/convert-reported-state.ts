@@ -3,7 +3,7 @@ import { Log, isSameEntry } from '../../core/raft/log.js';
 import { mutableCopyOfNode, type LeaderCapabilityState, type Timer } from '../../core/raft/node.js';
 import type { NodeStepEventState } from '../../core/server/node-step-event.js';
 import { isServerRunning, type RaftServer } from '../../core/server/raft-server.js';
-import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/state-machine-state.js';
+import { fromPlainState } from '../../core/server/state-machine-state.js';
 
 /** Converts a process's time to the run's, in ms. */
 export type RunTimeConverter = (at: number) => number;
@@ -51,9 +51,7 @@ export function serverFromReportedState(
   // The applied entries determine the state machine. An equal one is shared.
   const isMachineUnchanged =
     isServerRunning(before) && before.node.lastApplied === state.lastApplied;
-  const { machine, sessions = EMPTY_STATE_MACHINE_STATE.sessions } = isMachineUnchanged
-    ? before
-    : state;
+  const { machine, sessions } = isMachineUnchanged ? before : fromPlainState(state);
   const status = state.down === true ? 'down' : state.paused ? 'paused' : 'up';
   return { id, status, node, machine, sessions, waiting: [], panic: null };
 }

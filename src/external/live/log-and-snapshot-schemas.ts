@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Configuration, TargetMembers } from '../../core/raft/configuration.js';
 import type { Entry, Snapshot } from '../../core/raft/log.js';
-import type { SessionsByClient, ReplicatedState } from '../../core/server/state-machine-state.js';
+import type { PlainReplicatedState } from '../../core/server/state-machine-state.js';
 import { dictionarySchema, type SchemaOf } from '../observed/rpc-schemas.js';
 import { naturalNumberSchema, objectSchema, type FieldSchemas } from './schema-helpers.js';
 
@@ -35,7 +35,7 @@ export const logEntriesSchema = v.array(
   }),
 );
 
-export const sessionsSchema: SchemaOf<SessionsByClient> = dictionarySchema(
+export const sessionsSchema: SchemaOf<PlainReplicatedState['sessions']> = dictionarySchema(
   v.object({
     sequence: naturalNumberSchema,
     index: naturalNumberSchema,
@@ -52,7 +52,7 @@ export const LAST_INCLUDED_FIELD_SCHEMAS = {
 export const SNAPSHOT_FIELD_SCHEMAS: FieldSchemas<Snapshot> = {
   ...LAST_INCLUDED_FIELD_SCHEMAS,
   lastConfig: v.nullable(lenientConfigurationSchema),
-  data: objectSchema<ReplicatedState>({
+  data: objectSchema<PlainReplicatedState>({
     machine: dictionarySchema(v.string()),
     sessions: sessionsSchema,
   }),

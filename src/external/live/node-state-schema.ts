@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import type { KvState } from '../../core/kv/machine.js';
 import type { LeaderCapabilityState, Timer } from '../../core/raft/node.js';
 import type { NodeStepEventState } from '../../core/server/node-step-event.js';
 import { dictionarySchema, type SchemaOf } from '../observed/rpc-schemas.js';
@@ -69,7 +68,6 @@ const leadershipSchema: SchemaOf<NonNullable<NodeStepEventState['leadership']>> 
   matchIndex: indexesSchema,
   heartbeatTimer: v.nullable(timerSchema),
 });
-const machineSchema: SchemaOf<KvState> = dictionarySchema(v.string());
 
 const stateFieldsSchema: SchemaOf<NodeStepEventState> = objectSchema({
   currentTerm: naturalNumberSchema,
@@ -82,7 +80,7 @@ const stateFieldsSchema: SchemaOf<NodeStepEventState> = objectSchema({
   candidacy: v.nullable(candidacySchema),
   leadership: v.nullable(leadershipSchema),
   leaderHeardAt: v.optional(finiteNumberSchema),
-  machine: machineSchema,
+  machine: dictionarySchema(v.string()),
   sessions: v.optional(sessionsSchema),
   firstConfiguration: v.optional(lenientConfigurationSchema),
   paused: v.boolean(),

@@ -1,7 +1,7 @@
 import { Log, isSameEntry, type Entry, type Snapshot } from '../../core/raft/log.js';
 import { termAt } from '../../core/raft/node.js';
 import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
-import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/state-machine-state.js';
+import { toPlainState, UNKNOWN_SNAPSHOT_DATA } from '../../core/server/state-machine-state.js';
 import { UNKNOWN_LOG_ENTRY, type TraceNodeState } from './trace.js';
 
 /** From an index on, the log contains exactly these entries. */
@@ -37,12 +37,12 @@ export class SnapshotContentResolver {
     const content =
       ownTerm === lastIncludedTerm
         ? {
-            data: stateMachineStateAt(log, index),
+            data: toPlainState(stateMachineStateAt(log, index)),
             lastConfig: log.truncate(index).configured?.configuration ?? null,
           }
         : seen;
     const snapshot = {
-      data: EMPTY_STATE_MACHINE_STATE,
+      data: UNKNOWN_SNAPSHOT_DATA,
       lastConfig: null,
       ...content,
       ...recorded,

@@ -1,5 +1,5 @@
 import type { Entry, LogIndexByNode, NodeId } from '../../core/raft/node.js';
-import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/state-machine-state.js';
+import { UNKNOWN_SNAPSHOT_DATA } from '../../core/server/state-machine-state.js';
 import {
   parseRecordedConfiguration,
   parseSnapshotContent,
@@ -123,7 +123,7 @@ export class TraceStateAndRpcParser {
       if (lastIncludedTerm === undefined) return null;
       const content = {
         lastConfig: null,
-        data: EMPTY_STATE_MACHINE_STATE,
+        data: UNKNOWN_SNAPSHOT_DATA,
         ...snapshot,
         lastIncludedTerm,
       };

@@ -7,6 +7,7 @@ import { applyConfChange, parseConfChange, isConfChangeRejected } from './conf-c
 import { describeEtcdEntry } from './describe-entries.js';
 import type { EtcdRoster } from './roster.js';
 import { WalReader, type RawEtcdEntry, type WalRecord } from './wal-reader.js';
+import { toPlainState } from '../../core/server/state-machine-state.js';
 
 const NO_VOTE = '0';
 
@@ -57,7 +58,7 @@ export class EtcdMemberDiskReader {
     const { term: lastIncludedTerm } = this.log.at(index);
     const opaqueIndex = lastOpaqueEntryIndex(this.log, index);
     const data = {
-      ...stateMachineStateAt(this.log, index),
+      ...toPlainState(stateMachineStateAt(this.log, index)),
       ...(opaqueIndex > 0 && { unfollowed: opaqueIndex }),
     };
     return { lastIncludedIndex: index, lastIncludedTerm, lastConfig: null, data };

@@ -66,6 +66,7 @@ export class MemberStepBuffer {
         const finished = { ...step, facts, after: step.after as RaftServer };
         return encodeStepEvent(finished, this.#boot, first + i);
       }),
+      this.#server(),
     );
   }
 

@@ -1,9 +1,10 @@
 import type { NodeStepEvent } from '../../core/server/node-step-event.js';
+import type { ReplicatedState } from '../../core/server/state-machine-state.js';
 
 /** Events are kept for readers that reconnect. */
 const MAX_EVENTS = 1000;
 
-/** Limit for the keys of all kept state machines together; with large ones, fewer events are kept. */
+/** Limit for the keys in all kept events together, because each event is sent with the whole state machine. */
 const MAX_TOTAL_KEYS = 500_000;
 
 /** The latest events of a process in order, and readers that wait for the next one. */
@@ -19,15 +20,15 @@ export class NodeEventBuffer {
     return this.#lastSeq;
   }
 
-  add(events: readonly NodeStepEvent[]): void {
+  /** `state` is the one after these events. */
+  add(events: readonly NodeStepEvent[], state: ReplicatedState): void {
     const latest = events.at(-1);
     if (latest === undefined) return;
     this.#events.push(...events);
     this.#lastSeq = latest.seq;
     // Removed in bulk, because removing the first item of an array moves all others.
     if (this.#events.length >= 2 * this.#capacity) {
-      const { machine, sessions = {} } = latest.state;
-      const keys = Object.keys(machine).length + Object.keys(sessions).length;
+      const keys = state.machine.size + state.sessions.size;
       this.#capacity = Math.max(1, Math.min(MAX_EVENTS, Math.floor(MAX_TOTAL_KEYS / (keys + 1))));
       this.#events = this.#events.slice(-this.#capacity);
     }

@@ -63,8 +63,13 @@ export function encodeNodeState(
     candidacy: node.candidacy,
     leadership: node.leadership && encodeLeadership(node.leadership),
     ...(node.leaderHeardAt !== null && { leaderHeardAt: node.leaderHeardAt }),
-    machine,
-    ...(sessions !== EMPTY_STATE_MACHINE_STATE.sessions && { sessions }),
+    // Copied only when they are read, because most events are never sent.
+    get machine() {
+      return machine.toRecord();
+    },
+    get sessions() {
+      return sessions === EMPTY_STATE_MACHINE_STATE.sessions ? undefined : sessions.toRecord();
+    },
     ...faults,
   };
 }

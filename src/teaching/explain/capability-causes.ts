@@ -1,6 +1,5 @@
 import type { CapabilityFact } from '../../core/raft/capability-facts.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
-import { findClientSession } from '../../core/server/state-machine-state.js';
 import { findServer } from '../../core/simulation/world.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { EventCause, CauseSearcher } from './cause-searcher.js';
@@ -198,7 +197,7 @@ function findFirstExecutionCause(
   return search.causeOfWorldState(
     'session',
     (world) =>
-      (findClientSession(findServer(world, node)?.sessions ?? {}, client)?.sequence ?? -1) >=
+      (findServer(world, node)?.sessions.get(client)?.sequence ?? -1) >=
       sequence,
     ({ event: { facts } }) =>
       facts.find((fact) => hasFactPurpose(fact, 'sets commitIndex')) ?? facts[0] ?? null,

@@ -10,6 +10,7 @@ import type { PeerKnowledge } from './knowledge-from-messages.js';
 import { createNodeKnowledgeCache, type NodeKnowledge } from './node-knowledge.js';
 import type { RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/state-machine-state.js';
 
 /** A node's knowledge, and a world that shows only that. */
 export interface NodePerspective {
@@ -99,8 +100,7 @@ function serverFromKnowledge(
           ? { nextIndex: {}, matchIndex: {}, sent: {}, heartbeatTimer: timer, beyond: null }
           : null,
     },
-    machine: {},
-    sessions: {},
+    ...EMPTY_STATE_MACHINE_STATE,
     waiting: [],
     panic: null,
   };

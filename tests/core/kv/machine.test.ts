@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { applyKvCommand, EMPTY_KV_STATE } from '../../../src/core/kv/machine.js';
+import { PersistentMap } from '../../../src/core/util/persistent-map.js';
 
-const machine = { x: '1', y: '2' };
+const machine = PersistentMap.of({ x: '1', y: '2' });
 
 describe('the state machine', () => {
   it('starts empty', () => {
@@ -46,7 +47,7 @@ describe('ADD', () => {
     [{ x: 'anna' }, 'ADD x 1', null],
     [{ x: '1' }, 'ADD x 0.5', null],
   ])('turns %j with %s into %s', (before, command, result) => {
-    expect(applyKvCommand(before, command)).toEqual({
+    expect(applyKvCommand(PersistentMap.of<string>(before), command)).toEqual({
       machine: result === null ? before : { x: result },
       result,
     });

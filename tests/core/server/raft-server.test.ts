@@ -23,6 +23,7 @@ import {
   nodeWith,
   requestVote,
 } from '../../support/nodes.js';
+import { PersistentMap } from '../../../src/core/util/persistent-map.js';
 
 function serverWith(node: RaftNode, changes: Partial<RaftServer> = {}): RaftServer {
   return { ...createRaftServer(node.id, node.peers), status: 'up', node, ...changes };
@@ -141,7 +142,7 @@ describe('the state machine of a server (All servers 1, §5.3)', () => {
     }));
     const one = runStep(serverWith(nodeWith()), appendEntries({ entries, leaderCommit: 2 }));
     expect(one.server.machine).toEqual({ x: '2' });
-    const known = { ...one.server, machine: { x: 'kept', y: '0' } };
+    const known = { ...one.server, machine: PersistentMap.of({ x: 'kept', y: '0' }) };
     const two = runStep(known, appendEntries({ entries, leaderCommit: 3 }));
     expect(two.server.machine).toEqual({ x: 'kept', y: '3' });
   });
@@ -173,7 +174,7 @@ describe('a server’s status', () => {
 describe('a process', () => {
   const running = serverWith(
     leaderWith({ currentTerm: 3, log: logOf(1, 3), commitIndex: 2, lastApplied: 2 }),
-    { machine: { x: '1' }, waiting: [{ call: 1, index: 3, term: 3 }] },
+    { machine: PersistentMap.of({ x: '1' }), waiting: [{ call: 1, index: 3, term: 3 }] },
   );
 
   it('is down until it is started', () => {

@@ -58,6 +58,6 @@ it('A checkpoint is not used for a log that differs in an earlier entry', () => 
   const { entries } = countedEntries();
   const other = entries.with(2, { term: 1, command: 'SET other = 1' });
   const { machine } = afterFullCommit(startedServer(entries));
-  expect(afterFullCommit(startedServer(other)).machine).toEqual({ ...machine, other: '1' });
+  expect(afterFullCommit(startedServer(other)).machine).toEqual(machine.set('other', '1'));
   expect(afterFullCommit(startedServer(entries)).machine).toEqual(machine);
 });

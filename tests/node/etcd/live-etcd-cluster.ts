@@ -169,7 +169,7 @@ export class LiveEtcdCluster {
     ].join(' ');
     const shown = [
       [node.currentTerm, node.lastApplied, node.leadership !== null],
-      Object.entries(machine)
+      Object.entries(machine.toRecord())
         .map((pair) => pair.join('='))
         .toSorted(),
       members && [...voters.flat(), ...learners.map((name) => `(${name})`)].toSorted(),

@@ -7,6 +7,7 @@ import type { NodeStepEvent } from '../../../src/core/server/node-step-event.js'
 import { readEvents, type EventStreamReader } from '../../support/event-stream-reader.js';
 import { withNode, type NodeClient } from '../../support/real-processes.js';
 import { InProcessCluster } from './in-process-cluster.js';
+import { fromPlainState } from '../../../src/core/server/state-machine-state.js';
 
 const entry = (term: number, index: number): Entry => ({
   term,
@@ -239,12 +240,12 @@ describe('the events of three nodes', () => {
   });
 });
 
-const createEvent = (seq: number, machine = {}) =>
+const createEvent = (seq: number) =>
   ({
     seq,
     boot: 'b',
     input: { kind: 'deadline' },
-    state: { machine, log: { length: 0, from: 1, entries: [] } },
+    state: { machine: {}, log: { length: 0, from: 1, entries: [] } },
   }) as unknown as NodeStepEvent;
 
 const noop = () => undefined;
@@ -252,7 +253,8 @@ const noop = () => undefined;
 function createFilledBuffer(count: number, keys = 0): NodeEventBuffer {
   const buffer = new NodeEventBuffer();
   const machine = Object.fromEntries(Array.from({ length: keys }, (_, i) => [`k${i}`, '']));
-  for (let seq = 1; seq <= count; seq++) buffer.add([createEvent(seq, machine)]);
+  const state = fromPlainState({ machine });
+  for (let seq = 1; seq <= count; seq++) buffer.add([createEvent(seq)], state);
   return buffer;
 }
 
@@ -288,7 +290,7 @@ describe('a slow reader of events', () => {
       ({ ...createEvent(buffer.lastSeq), input: { kind: 'snapshot' } }) as NodeStepEvent;
     const done = streamNodeEvents({ eventBuffer: buffer, boot: 'b', fullStateEvent }, out, '1');
     await pollUntil('the first write', () => (written.length === 1 ? true : null));
-    for (let seq = 4; seq <= 5000; seq++) buffer.add([createEvent(seq)]);
+    for (let seq = 4; seq <= 5000; seq++) buffer.add([createEvent(seq)], fromPlainState({}));
     expect(written).toHaveLength(1);
     finishWrite();
     await pollUntil('the second write', () => (written.length === 2 ? true : null));
@@ -296,7 +298,7 @@ describe('a slow reader of events', () => {
     expect(written[1]).toMatch(/^id: 5000\ndata: .*"snapshot".*\n\n$/);
     out.aborted = true;
     finishWrite();
-    buffer.add([createEvent(5001)]);
+    buffer.add([createEvent(5001)], fromPlainState({}));
     await done;
   });
 

@@ -32,8 +32,8 @@ describe('The lesson on retries', () => {
   it('has the table of clients and the value of x that its steps describe', () => {
     const atS3 = ends.slice(4, 8).map(({ world }) => {
       const { sessions, machine } = world.servers[2]!;
-      const rows = Object.entries(sessions).map(([id, { result }]) => `${id} ${result}`);
-      return [rows.join(), machine.x];
+      const rows = Object.entries(sessions.toRecord()).map(([id, { result }]) => `${id} ${result}`);
+      return [rows.join(), machine.get('x')];
     });
     expect(atS3).toEqual([
       ['', undefined],

@@ -14,7 +14,7 @@ const wasRead = ({ after, history }: Scene, command: string, result: string | nu
   command.startsWith('GET ') &&
   after.servers.some(
     ({ id, machine }) =>
-      history.hasHad(id, command.slice(4), result) || machine[command.slice(4)] === result,
+      history.hasHad(id, command.slice(4), result) || machine.get(command.slice(4)) === result,
   );
 
 /** True if the client's command was applied at this index with this result. */

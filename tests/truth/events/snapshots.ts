@@ -178,7 +178,7 @@ export const snapshotClaims: readonly Claim[] = [
   claim(
     'opens-session',
     ({ processWas, processIs }, { node, client }) =>
-      !(client in processWas(node).sessions) && client in processIs(node).sessions,
+      !processWas(node).sessions.get(client) && processIs(node).sessions.get(client) !== undefined,
   ),
   claim('remembers-number', isNumbered),
   claim(
@@ -200,7 +200,7 @@ export const snapshotClaims: readonly Claim[] = [
     'has-other-number',
     (scene, values) =>
       isNumbered(scene, values) &&
-      (scene.processIs(values.node).sessions[values.client]?.sequence ?? 0) > values.sequence,
+      (scene.processIs(values.node).sessions.get(values.client)?.sequence ?? 0) > values.sequence,
   ),
   claim('answers-old-sequence', (scene, { node }) =>
     endedCalls(scene).some((call) => call.node === node),

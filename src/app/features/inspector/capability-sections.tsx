@@ -92,7 +92,7 @@ export function SessionAndSnapshotSections({ server: { node, sessions } }: Props
       {rules.hasSessions() && (
         <InspectorSection
           title={words.sessions.title}
-          note={words.sessions[Object.keys(sessions).length === 0 ? 'none' : 'note']}
+          note={words.sessions[sessions.size === 0 ? 'none' : 'note']}
         >
           <SessionLines sessions={sessions} />
         </InspectorSection>
@@ -125,7 +125,7 @@ export function SessionAndSnapshotSections({ server: { node, sessions } }: Props
 
 function SessionLines({ sessions }: { readonly sessions: SessionsByClient }) {
   const words = useCatalogWords(nodeInspectorWords);
-  return Object.entries(sessions).map(([client, { sequence, result, index }]) => (
+  return Object.entries(sessions.toRecord()).map(([client, { sequence, result, index }]) => (
     <p key={client} className="field session">
       <code>
         {client} #{sequence}

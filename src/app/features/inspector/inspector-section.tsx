@@ -49,7 +49,7 @@ export function InspectorField({
 export function KeyValueList({ machine }: { readonly machine: KvState }) {
   return (
     <dl className="machine">
-      {Object.entries(machine).map(([key, value]) => (
+      {Object.entries(machine.toRecord()).map(([key, value]) => (
         <div key={key}>
           <dt>{key}</dt>
           <dd>{value}</dd>

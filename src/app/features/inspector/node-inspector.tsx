@@ -134,7 +134,7 @@ function StateSections({ server }: ServerProps) {
         <TimerField server={server} />
       </InspectorSection>
       <InspectorSection title={<GlossaryTerm field="machine">{words.machine}</GlossaryTerm>}>
-        {Object.keys(machine).length === 0 ? (
+        {machine.size === 0 ? (
           <p className="note">{words.machineEmpty}</p>
         ) : (
           <KeyValueList machine={machine} />

@@ -9,7 +9,7 @@ export function ClientTable() {
   const world = useWorldIgnoringTimers();
   if (!rulesOf(world).hasSessions()) return null;
   const { servers } = world;
-  const clients = new Set(servers.flatMap(({ sessions }) => Object.keys(sessions)));
+  const clients = new Set(servers.flatMap(({ sessions }) => Object.keys(sessions.toRecord())));
   return (
     <table className="client-table">
       <thead>

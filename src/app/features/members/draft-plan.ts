@@ -12,6 +12,7 @@ import { newestVoterSet, type TargetMembers } from '../../../core/raft/configura
 import { createEmptyNode, type RaftNode } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, rulesOf, type World } from '../../../core/simulation/world.js';
+import { EMPTY_STATE_MACHINE_STATE } from '../../../core/server/state-machine-state.js';
 
 /** A membership change that has not touched the run yet. */
 export interface MembershipDraft {
@@ -47,7 +48,7 @@ export function placeholderServersForDraft(runSize: number, size: number): reado
   return Array.from({ length: size - runSize }, (_, i) => {
     const id = `S${runSize + i + 1}`;
     const node = createEmptyNode(id, []);
-    return { id, status: 'up', node, machine: {}, sessions: {}, waiting: [], panic: null };
+    return { id, status: 'up', node, ...EMPTY_STATE_MACHINE_STATE, waiting: [], panic: null };
   });
 }
 

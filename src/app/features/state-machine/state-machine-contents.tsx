@@ -1,7 +1,7 @@
 import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
 import type { Snapshot } from '../../../core/raft/log.js';
 import {
-  EMPTY_STATE_MACHINE_STATE,
+  UNKNOWN_SNAPSHOT_DATA,
   stateInSnapshot,
   type ReplicatedState,
 } from '../../../core/server/state-machine-state.js';
@@ -12,7 +12,7 @@ const MAX_ITEMS = 40;
 
 /** A recording can mention a snapshot without containing its data. */
 export const isSnapshotContentUnknown = (snapshot: Snapshot | null): boolean =>
-  snapshot !== null && (snapshot.data ?? EMPTY_STATE_MACHINE_STATE) === EMPTY_STATE_MACHINE_STATE;
+  snapshot !== null && (snapshot.data ?? UNKNOWN_SNAPSHOT_DATA) === UNKNOWN_SNAPSHOT_DATA;
 
 /** The values of a state machine, and its table of clients (D§6.3). */
 export function StateMachineContents({
@@ -21,8 +21,8 @@ export function StateMachineContents({
   readonly state: ReplicatedState;
 }) {
   const words = useCatalogWords(stateMachineWords);
-  const values = Object.entries(machine).toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const clients = Object.entries(sessions);
+  const values = Object.entries(machine.toRecord()).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  const clients = Object.entries(sessions.toRecord());
   const omitted = Math.max(0, values.length - MAX_ITEMS) + Math.max(0, clients.length - MAX_ITEMS);
   return (
     <>
