@@ -52,7 +52,11 @@ export default defineConfig(({ mode }) => ({
   test: {
     include: ['tests/**/*.test.ts'],
     exclude: ['tests/browser/**'],
-    setupFiles: ['tests/support/seed.ts', 'tests/support/restore-globals.ts', 'tests/support/equality.ts'],
+    setupFiles: [
+      'tests/support/seed.ts',
+      'tests/support/restore-globals.ts',
+      'tests/support/equality.ts',
+    ],
     // A worker loads each module once for all its files, so a test must not leave state in a module.
     isolate: false,
     // Not threads: a process that one thread starts would briefly keep open the ports that another has just closed.

@@ -32,6 +32,7 @@ export function findUndecodableCharacter(text: string): LineAndColumn | null {
 
 /** Characters that word processors and Chinese keyboards produce in place of JSON's. */
 const WRONG_CHARACTERS: readonly (readonly [JsonSyntaxErrorKind, RegExp])[] = [
+  ['fence', /^``/],
   ['quotes', /^[“”„‟‘’'«»「」『』＂`]/],
   ['full-width', /^[，、：；。｛｝［］【】（）０-９－]/],
   ['space', /^(?![ \t\n\r])[\s\u200b-\u200f\u2060\ufeff]/],

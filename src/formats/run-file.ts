@@ -25,9 +25,10 @@ export function parseRunFile(text: string, size: number): ValidationResult<Scena
   }
   const parsed = parseJsonWithDiagnosis(text);
   if (!parsed.ok) return parsed;
-  return hasRunFields(parsed.value) && !hasVersion(parsed.value)
-    ? { ok: false, problems: [{ kind: 'no-version' }] }
-    : parseScenario(parsed.value);
+  if (!hasRunFields(parsed.value) || hasVersion(parsed.value)) return parseScenario(parsed.value);
+  const version = ownField(parsed.value, 'raftarium');
+  const isQuoted = typeof version === 'string' && /^[1-9]\d*$/.test(version);
+  return { ok: false, problems: [{ kind: isQuoted ? 'quoted-version' : 'no-version' }] };
 }
 
 /** Fields of a run, by which one without a version can be recognized. */

@@ -57,5 +57,9 @@ it('a link from a release that sent more messages keeps the times of its actions
   ]);
   // The run has fewer events than when it was saved, and the page says so.
   const { loadNotes } = raftarium.store.getState();
-  expect(loadNotes).toEqual({ ignored: [], difference: { time: 806, events: 45, saved: 55 } });
+  expect(loadNotes).toEqual({
+    ignored: [],
+    disks: [],
+    difference: { time: 806, events: 45, saved: 55 },
+  });
 });

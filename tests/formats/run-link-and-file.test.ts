@@ -230,7 +230,15 @@ describe('An invalid link', () => {
     }
   });
 
-  it.each([{ seed: 1 }, { raftarium: 0, seed: 1 }, { raftarium: '1', seed: 1 }, { steps: [] }])(
+  it.each([
+    ['{ "raftarium": "2", "seed": 1 }', { kind: 'quoted-version' }],
+    ['```json\n{ "raftarium": 2, "seed": 1 }\n```', { kind: 'no-json', line: 1, mistake: 'fence' }],
+    ['{ "raftarium": 2, "seed": 1 }\n```', { kind: 'no-json', line: 2, mistake: 'fence' }],
+  ])('is told what to remove when it is the file %j', (text, problem) => {
+    expect(parseRunFile(text, 0)).toMatchObject({ ok: false, problems: [problem] });
+  });
+
+  it.each([{ seed: 1 }, { raftarium: 0, seed: 1 }, { raftarium: 'one', seed: 1 }, { steps: [] }])(
     'is reported as lacking a version when it is the file %j',
     (value) => {
       expect(parseRunFile(JSON.stringify(value), 0)).toEqual({

@@ -232,8 +232,7 @@ export const capabilityPseudocodeClaims: readonly Claim[] = [
   claimSentence(
     'sessions: if the client has no session: open one',
     ({ processWas, processIs, actor }) =>
-      processIs(actor).sessions.size >
-      processWas(actor).sessions.size,
+      processIs(actor).sessions.size > processWas(actor).sessions.size,
   ),
   claimSentence(
     'sessions: if sequence ≤ last sequence of the client: skip it',

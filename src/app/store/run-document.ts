@@ -14,6 +14,7 @@ import { loadWithProgress } from './load-with-progress.js';
 import type { Playhead } from './playhead.js';
 import type { Raftarium } from './store.js';
 import { lessonProgressOf, type RunPosition } from './app-state.js';
+import { findDiskProblems } from '../../core/safety/disk-problems.js';
 
 /** The current run with the position in it, or the current lesson. */
 export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
@@ -108,8 +109,10 @@ function showReplayedRun(
   const { speed, selected, events } = document.view;
   const subject = subjectOf(document, replayed.run);
   raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, subject);
-  if (replayed.difference !== null) {
-    raftarium.setLoadNotes({ ignored: [], difference: replayed.difference });
+  const { difference } = replayed;
+  const disks = findDiskProblems(document.run.origin);
+  if (difference !== null || disks.length > 0) {
+    raftarium.setLoadNotes({ ignored: [], difference, disks });
   }
   const hasDescription = (subject?.challenge ?? subject?.watch) != null;
   if (hasDescription && events === 0) raftarium.showDescription();

@@ -54,6 +54,8 @@ export type JsonSyntaxErrorKind =
   /** A space that JSON does not know, as web pages and word processors write it. */
   | 'space'
   | 'comment'
+  /** A line of backticks, copied from Markdown with the file. */
+  | 'fence'
   /** The text ends before everything is closed. */
   | 'unfinished';
 
@@ -65,6 +67,7 @@ export type ValidationProblem =
   /** Not a run at all. */
   | { readonly kind: 'not-a-run' }
   | { readonly kind: 'no-version' }
+  | { readonly kind: 'quoted-version' }
   /** Written by a later version in an unknown format. */
   | { readonly kind: 'newer'; readonly version: number }
   /** Not readable at all: a part is missing, or characters have changed. */

@@ -17,6 +17,7 @@ import {
 } from './timeline.js';
 import { factTrait } from './fact-traits.js';
 import { addFactToVoteHistory, type VoteHistory } from './vote-history.js';
+import { findDiskProblems } from '../safety/disk-problems.js';
 
 /** A fact with its time in ms and the number of its event. */
 export interface TimedFact {
@@ -38,7 +39,9 @@ export interface Moment {
 }
 
 export function createFirstMoment(origin: Origin): Moment {
-  return firstMomentOfWorld(createWorld(origin), origin.disks);
+  const moment = firstMomentOfWorld(createWorld(origin), origin.disks);
+  const hasImpossibleDisks = findDiskProblems(origin).length > 0;
+  return { ...moment, safety: { ...moment.safety, hasImpossibleDisks } };
 }
 
 /** The first moment of a run. The nodes may have found data on their disks. */

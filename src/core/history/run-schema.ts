@@ -45,6 +45,7 @@ import {
   unionValidator,
   nullableValidator,
   numberPairValidator,
+  ownField,
   throwValidationProblems,
   optionalFieldsValidator,
   boundedStringValidator,
@@ -198,9 +199,12 @@ const clientSequenceSchema: Validator<Partial<ClientIdAndSequence>> = (value, pa
 /** The initial content of a node's disk, with the number of committed entries. */
 const diskSchema: Validator<InitialDisk> = (value, path, ctx) => {
   const onDisk = objectValidator<DiskContents>({
-    currentTerm: validatorWithDefault(0, integerRangeValidator(0, RUN_FILE_LIMITS.term)),
+    currentTerm: validatorWithDefault(
+      highestBareTermIn(value),
+      integerRangeValidator(0, RUN_FILE_LIMITS.term),
+    ),
     votedFor: validatorWithDefault(null, nullableValidator(boundedStringValidator(2, 'node'))),
-    log: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.entries, entrySchema)),
+    log: validatorWithDefault([], logSchema),
   });
   const committedField = optionalFieldsValidator({
     committed: integerRangeValidator(0, RUN_FILE_LIMITS.entries),
@@ -210,10 +214,28 @@ const diskSchema: Validator<InitialDisk> = (value, path, ctx) => {
   return parsed;
 };
 
-const entrySchema = objectValidator<Entry>({
-  term: integerRangeValidator(1, RUN_FILE_LIMITS.term),
-  command: commandTextSchema,
-});
+/** The highest term that a disk's log gives as a bare number; 0 if there is none. */
+function highestBareTermIn(disk: unknown): number {
+  const log = isJsonObject(disk) ? ownField(disk, 'log') : null;
+  return (Array.isArray(log) ? log : []).reduce<number>(
+    (highest, item: unknown) => (typeof item === 'number' ? Math.max(highest, item) : highest),
+    0,
+  );
+}
+
+const entryTermSchema = integerRangeValidator(1, RUN_FILE_LIMITS.term);
+const entrySchema = objectValidator<Entry>({ term: entryTermSchema, command: commandTextSchema });
+
+const entryOrTermSchema: Validator<Entry | number> = (value, path, ctx) =>
+  (typeof value === 'number' ? entryTermSchema : entrySchema)(value, path, ctx);
+
+/** A bare term gets a command that depends only on it and on its index, as Log Matching requires (§5.3). */
+const logSchema: Validator<readonly Entry[]> = (value, path, ctx) => {
+  const items = listValidator(RUN_FILE_LIMITS.entries, entryOrTermSchema)(value, path, ctx);
+  return items.map((item, i) =>
+    typeof item === 'number' ? { term: item, command: `SET k${i + 1} = ${item}` } : item,
+  );
+};
 
 /** The disks of a cluster. They must agree on committed entries. */
 const disksSchema: Validator<readonly InitialDisk[]> = (value, path, ctx) => {

@@ -77,8 +77,7 @@ function checkExactlyOnce(
         numbers: state.clients.numbers.set(client, { sequence, index }),
       });
     }
-    if (sequence < last.sequence || sessions?.get(client)?.index !== index)
-      return state;
+    if (sequence < last.sequence || sessions?.get(client)?.index !== index) return state;
     const nodes = [state.applied.at(last.index).node, node.id];
     return withViolation(state, world, 'exactly-once', nodes, term, index, { first: last.index });
   }, safety);

@@ -6,11 +6,7 @@ import { applyCommittedEntries, type ServerStepDraft } from './apply-entries.js'
 import { stateMachineStateAt } from './state-machine-at-index.js';
 import type { ResolvedRead, StepResult } from '../raft/step-context.js';
 import { buildReadReply, chooseReadMode } from './read-modes.js';
-import {
-  EMPTY_STATE_MACHINE_STATE,
-  stateInSnapshot,
-  toPlainState,
-} from './state-machine-state.js';
+import { EMPTY_STATE_MACHINE_STATE, stateInSnapshot, toPlainState } from './state-machine-state.js';
 import type {
   ReplyToWaitingClient,
   ClientReply,

@@ -5,6 +5,7 @@ import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import { enFileProblems, type FileProblemWords } from '../en/file-problems.js';
 import type { Language } from '../languages.js';
 import { zhFileProblems } from '../zh/file-problems.js';
+import type { DiskProblem } from '../../core/safety/disk-problems.js';
 
 /** Loaded when a link or file has problems. */
 export const fileProblemWords: Readonly<Record<Language, FileProblemWords>> = {
@@ -18,6 +19,7 @@ export function formatFileProblem(problem: ValidationProblem, words: FileProblem
   switch (problem.kind) {
     case 'not-a-run':
     case 'no-version':
+    case 'quoted-version':
     case 'damaged':
       return words[problem.kind];
     case 'no-json':
@@ -74,6 +76,7 @@ export function formatFileProblem(problem: ValidationProblem, words: FileProblem
 }
 
 const MAX_IGNORED_NAMES = 12;
+const MAX_DISK_PROBLEMS = 3;
 
 export const formatLessonProblem = (
   { run, step, fault }: LessonStepProblem,
@@ -85,13 +88,43 @@ export function formatFileWarnings(
   notes: LoadWarnings,
   words: FileProblemWords,
 ): readonly string[] {
-  const { ignored, difference, garbled = null, faults = [] } = notes;
+  const { ignored, difference, garbled = null, faults = [], disks = [] } = notes;
   return [
     ...(garbled === null ? [] : [words.garbled(garbled.line, garbled.column)]),
     ...(ignored.length === 0 ? [] : [formatIgnoredFields(ignored, words)]),
     ...(difference === null ? [] : [formatReplayDifference(difference, words)]),
+    ...(disks.length === 0 ? [] : [words.disks.impossible]),
+    ...disks.slice(0, MAX_DISK_PROBLEMS).map((problem) => formatDiskProblem(problem, words)),
+    ...(disks.length > MAX_DISK_PROBLEMS
+      ? [words.disks.more(disks.length - MAX_DISK_PROBLEMS)]
+      : []),
     ...faults.map((fault) => formatLessonProblem(fault, words)),
   ];
+}
+
+function formatDiskProblem(problem: DiskProblem, { disks }: FileProblemWords): string {
+  const { node } = problem;
+  const path = `cluster.disks[${problem.disk}]`;
+  const entryPath = (index: number) => `${path}.log[${index - 1}]`;
+  switch (problem.kind) {
+    case 'falling-term':
+      return disks.fallingTerm(entryPath(problem.index), node, problem.index, problem.term);
+    case 'current-term-too-low':
+      return disks.currentTermTooLow(
+        `${path}.currentTerm`,
+        node,
+        problem.currentTerm,
+        problem.term,
+      );
+    case 'term-without-majority':
+      return disks.termWithoutMajority(entryPath(problem.index), node, problem.term);
+    case 'logs-differ': {
+      const { index, other, term } = problem;
+      return disks.logsDiffer(entryPath(index), other, node, index, term);
+    }
+    case 'committed-without-majority':
+      return disks.committedWithoutMajority(`${path}.committed`, node, problem.index);
+  }
 }
 
 function formatIgnoredFields(ignored: readonly IgnoredField[], words: FileProblemWords): string {

@@ -12,6 +12,7 @@ const jsonErrors: Readonly<Record<JsonSyntaxErrorKind, string>> = {
   'full-width': 'this is a full-width mark. Retype it with an English keyboard.',
   space: 'this is not a normal space. Delete it and type a space.',
   comment: 'comments are not allowed in this file. Delete this one.',
+  fence: 'this is a Markdown code fence. Delete the lines that start with ```.',
   unfinished: 'the file ends too early. A bracket or quotation mark is not closed.',
 };
 
@@ -35,6 +36,7 @@ export const enFileProblems = {
   stop: 'Stop',
   'not-a-run': 'This is not a Raftarium run.',
   'no-version': 'This file has no valid version number. Add "raftarium": 1 as its first field.',
+  'quoted-version': 'The version after "raftarium" must be a number. Remove its quotation marks.',
   damaged: 'This run cannot be read: it is damaged or incomplete.',
   noJson: (line: number, column: number, error?: JsonSyntaxErrorKind) =>
     `Line ${line}, column ${column}: ${
@@ -87,6 +89,22 @@ export const enFileProblems = {
   andMore: (count: string) => `and ${count} more`,
   differs: (time: string, events: string, saved: string) =>
     `This run no longer plays exactly as it did when saved. The number of events up to ${time} ms was ${saved}, and is now ${events}.`,
+  disks: {
+    impossible:
+      'Correct Raft cannot produce these disks, so its guarantees do not apply to this run.',
+    fallingTerm: (path: string, node: string, index: number, term: number) =>
+      `${path}: ${node}’s log falls to term ${term} at index ${index}, but terms in a log never fall.`,
+    currentTermTooLow: (path: string, node: string, currentTerm: number, term: number) =>
+      `${path}: ${node} is in term ${currentTerm}, but has an entry from term ${term}.`,
+    termWithoutMajority: (path: string, node: string, term: number) =>
+      `${path}: ${node} has an entry from term ${term}, but no majority has reached that term to elect its leader.`,
+    logsDiffer: (path: string, first: string, second: string, index: number, term: number) =>
+      `${path}: ${first}’s and ${second}’s logs differ at index ${index}, so they cannot both have entries from term ${term} there or later.`,
+    committedWithoutMajority: (path: string, node: string, index: number) =>
+      `${path}: ${node}’s entry ${index} is marked as committed, but no majority has it.`,
+    more: (count: number) =>
+      `The disks have ${count} more ${count === 1 ? 'problem' : 'problems'}.`,
+  },
   /** An edited line of Figure 2; `column` counts from 1. */
   line: (path: string, column: number, error: string) => `${path}, character ${column}: ${error}`,
   expressionError: enExpressionErrors,

@@ -32,6 +32,7 @@ export interface ViolationProofWords {
   readonly memoryOnly: string;
   readonly noBug: string;
   readonly noBugWithLeases: string;
+  readonly noBugWithImpossibleDisks: string;
   readonly edited: string;
   readonly rerunFixed: string;
   readonly goTo: (ms: string) => string;
@@ -152,6 +153,8 @@ export const enViolationProof: ViolationProofWords = {
   noBug: 'The code has no bug. Raft guarantees this property only if no server loses its disk.',
   noBugWithLeases:
     'The code has no bug. But leases are safe only with reliable clocks and timers, and Raft is safe only if no disk loses data.',
+  noBugWithImpossibleDisks:
+    'The code has no bug. But the run started from disks that correct Raft cannot produce.',
   edited: 'Your change to Figure 2',
   rerunFixed: 'Fix it and run again',
   goTo: (ms) => `Go to ${ms} ms`,

@@ -192,6 +192,7 @@ export const en = {
   safety: {
     title: 'Safety rules',
     hold: 'No safety rule is broken',
+    impossibleDisks: 'Started from impossible disks',
     broken: (properties: readonly string[]) =>
       properties.length === 1
         ? `Broken: ${properties.join()}`

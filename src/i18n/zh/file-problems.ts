@@ -10,6 +10,7 @@ const jsonErrors: Readonly<Record<JsonSyntaxErrorKind, string>> = {
   'full-width': '这是全角符号，请改用英文输入法输入。',
   space: '这是特殊的空格，请换成普通空格。',
   comment: '这个文件里不能有注释，请删掉。',
+  fence: '这是 Markdown 的代码块标记，请删掉以 ``` 开头的行。',
   unfinished: '文件提前结束，有括号或引号没有闭合。',
 };
 
@@ -32,6 +33,7 @@ export const zhFileProblems: FileProblemWords = {
   stop: '停止',
   'not-a-run': '这不是 Raftarium 的运行记录。',
   'no-version': '文件缺少有效的版本号。请在开头加上字段 "raftarium": 1。',
+  'quoted-version': '"raftarium" 后面的版本号必须是数字，请去掉它两边的引号。',
   damaged: '无法读取：内容已损坏，或者不完整。',
   noJson: (line, column, error) =>
     `第 ${line} 行第 ${column} 列：${
@@ -75,6 +77,20 @@ export const zhFileProblems: FileProblemWords = {
   andMore: (count) => `另有 ${count} 项`,
   differs: (time, events, saved) =>
     `这次运行的过程与保存的记录不完全相同（到 ${time} 毫秒为止的事件数：现在 ${events}，保存时 ${saved}）。`,
+  disks: {
+    impossible: '正确的 Raft 不会产生这样的磁盘内容，因此 Raft 的保证不适用于这次运行。',
+    fallingTerm: (path, node, index, term) =>
+      `${path}：${node} 的日志在索引 ${index} 处降到了任期 ${term}，但日志中的任期不会减小。`,
+    currentTermTooLow: (path, node, currentTerm, term) =>
+      `${path}：${node} 处于任期 ${currentTerm}，却有任期 ${term} 的条目。`,
+    termWithoutMajority: (path, node, term) =>
+      `${path}：${node} 有任期 ${term} 的条目，但达到该任期的服务器不过半，选不出该任期的领导者。`,
+    logsDiffer: (path, first, second, index, term) =>
+      `${path}：${first} 和 ${second} 的日志在索引 ${index} 处不同，因此从这里起不可能都有任期 ${term} 的条目。`,
+    committedWithoutMajority: (path, node, index) =>
+      `${path}：${node} 的条目 ${index} 标为已提交，但存有它的服务器不过半。`,
+    more: (count) => `磁盘内容另有 ${count} 处问题。`,
+  },
   line: (path, column, error) => `${path}，第 ${column} 个字符：${error}`,
   expressionError: zhExpressionErrors,
   unknown: (path, nearest) =>

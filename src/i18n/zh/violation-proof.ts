@@ -103,6 +103,7 @@ export const zhViolationProof: ViolationProofWords = {
   memoryOnly: '错误：所有状态都只保存在内存中',
   noBug: '代码里没有错误。但 Raft 保证这条性质的前提是磁盘上的数据不丢失。',
   noBugWithLeases: '代码里没有错误。但租约依赖时钟和计时器，Raft 也要求磁盘不丢失数据。',
+  noBugWithImpossibleDisks: '代码里没有错误。但正确的 Raft 不会产生这次运行开始时的磁盘内容。',
   edited: '你对图 2 的改动',
   rerunFixed: '修正并重新运行',
   goTo: (ms) => `跳到 ${ms} 毫秒`,

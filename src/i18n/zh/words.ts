@@ -185,6 +185,7 @@ export const zh: Words = {
   safety: {
     title: '安全性质',
     hold: '安全性质都成立',
+    impossibleDisks: '初始磁盘内容不可能出现',
     broken: (properties) =>
       properties.length === 1
         ? `已违反：${properties.join()}`

@@ -34,6 +34,7 @@ import { findUndecodableCharacter } from '../../formats/diagnose-json-errors.js'
 import { SimulationTraceWriter } from '../../external/traces/trace-writer.js';
 import { readInputFile, resolveInputPath, STDIN_FILE_NAME } from './read-input-file.js';
 import type { CliOutput } from './output.js';
+import { findDiskProblems } from '../../core/safety/disk-problems.js';
 
 /*
  * `raftarium scenario FILE`: plays a scenario without a page. Prints its events as lines of JSON, and the results of
@@ -88,7 +89,8 @@ async function playOne(
     return EXIT_UNUSABLE;
   }
   const { document, ignored = [], garbled = null } = found;
-  printNotes(name, { ignored, difference: null, garbled }, err);
+  const disks = findDiskProblems(document.run.origin);
+  printNotes(name, { ignored, difference: null, garbled, disks }, err);
   const { subject } = document;
   if (subject?.lesson === undefined) {
     const expectations = subject === undefined ? [] : expectationsFromMetadata(subject);

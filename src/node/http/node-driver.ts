@@ -270,7 +270,10 @@ export class NodeDriver implements NodeRoutesBackend {
     }
     this.#clients.flushResponses();
     const firstSeq = this.eventBuffer.lastSeq + 1;
-    this.eventBuffer.add(steps.map((step, i) => encodeStepEvent(step, this.boot, firstSeq + i)), this.#server);
+    this.eventBuffer.add(
+      steps.map((step, i) => encodeStepEvent(step, this.boot, firstSeq + i)),
+      this.#server,
+    );
   }
 
   #respondToClient(

@@ -196,9 +196,7 @@ function findFirstExecutionCause(
 ): EventCause | null {
   return search.causeOfWorldState(
     'session',
-    (world) =>
-      (findServer(world, node)?.sessions.get(client)?.sequence ?? -1) >=
-      sequence,
+    (world) => (findServer(world, node)?.sessions.get(client)?.sequence ?? -1) >= sequence,
     ({ event: { facts } }) =>
       facts.find((fact) => hasFactPurpose(fact, 'sets commitIndex')) ?? facts[0] ?? null,
   );

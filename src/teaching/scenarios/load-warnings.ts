@@ -1,6 +1,7 @@
 import type { IgnoredField, LineAndColumn } from '../../core/history/json-validators.js';
 import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replayer.js';
 import type { LessonStepProblem } from './validate-lesson.js';
+import type { DiskProblem } from '../../core/safety/disk-problems.js';
 
 /** Warnings about a file or link that could be opened nevertheless. */
 export interface LoadWarnings {
@@ -8,6 +9,7 @@ export interface LoadWarnings {
   readonly difference: ReplayEventCountMismatch | null;
   /** The first character that could not be decoded. */
   readonly garbled?: LineAndColumn | null;
+  readonly disks?: readonly DiskProblem[];
   /** Problems with the steps of a lesson. */
   readonly faults?: readonly LessonStepProblem[];
 }

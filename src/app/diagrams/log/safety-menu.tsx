@@ -1,4 +1,4 @@
-import { Check, X } from 'lucide-react';
+import { Check, TriangleAlert, X } from 'lucide-react';
 import { checkedProperties } from '../../../core/safety/safety-state.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
@@ -11,7 +11,12 @@ export function SafetyMenu() {
   const properties = checkedProperties(useAppState(({ moment }) => moment.world.capabilities));
   const broken = properties.filter((name) => violations.some(({ property }) => property === name));
   const holds = broken.length === 0;
-  const Icon = holds ? Check : X;
+  const hasImpossibleDisks = useAppState(({ moment }) => moment.safety.hasImpossibleDisks);
+  const [Icon, text] = !holds
+    ? [X, safety.broken(broken.map((name) => safety.properties[name]))]
+    : hasImpossibleDisks
+      ? [TriangleAlert, safety.impossibleDisks]
+      : [Check, safety.hold];
   return (
     <MenuButton
       label={safety.title}
@@ -19,9 +24,7 @@ export function SafetyMenu() {
       button={
         <span>
           <Icon aria-hidden="true" />
-          <span>
-            {holds ? safety.hold : safety.broken(broken.map((name) => safety.properties[name]))}
-          </span>
+          <span>{text}</span>
         </span>
       }
     >

@@ -119,9 +119,11 @@ function RootCause({ violationMoment }: { readonly violationMoment: ViolationMom
     </section>
   ) : (
     <p>
-      {violationMoment.world.capabilities.includes('lease-reads')
-        ? words.noBugWithLeases
-        : words.noBug}
+      {violationMoment.safety.hasImpossibleDisks
+        ? words.noBugWithImpossibleDisks
+        : violationMoment.world.capabilities.includes('lease-reads')
+          ? words.noBugWithLeases
+          : words.noBug}
     </p>
   );
 }

@@ -40,8 +40,8 @@ async function openParsedRun(
       ? (await loadLesson()).findCustomLessonProblems(subject)
       : [];
   if (ignored.length > 0 || garbled !== null || lessonProblems.length > 0) {
-    const { difference = null } = raftarium.store.getState().loadNotes ?? {};
-    raftarium.setLoadNotes({ ignored, difference, garbled, faults: lessonProblems });
+    const { difference = null, disks = [] } = raftarium.store.getState().loadNotes ?? {};
+    raftarium.setLoadNotes({ ignored, difference, disks, garbled, faults: lessonProblems });
   }
   return true;
 }

@@ -2,10 +2,11 @@ import type { ReproCommand, BugRepro } from '../repro-builders.js';
 
 const firstEntry = { term: 1, command: 'SET x = 1' };
 
-/** S1 and S2 have an entry that the others lack. */
+/** S1 and S2 have an entry that the others lack. S3 completed the majority that elected its leader. */
 const onTwoDisks = [
   { currentTerm: 1, votedFor: null, log: [firstEntry] },
   { currentTerm: 1, votedFor: null, log: [firstEntry] },
+  { currentTerm: 1, votedFor: null, log: [] },
 ];
 
 /**

@@ -18,7 +18,11 @@ export const LEADERSHIP_BUG_REPROS = {
   // S1 needs S2, whose log is as long as its own and ends in another term.
   'hint-is-own-end': {
     breaks: 'committed',
-    disks: [diskWithTerms(1, 2, 2), diskWithTerms(1, 1, 1), diskWithTerms(1)],
+    disks: [
+      diskWithTerms(1, 2, 2),
+      diskWithTerms(1, 1, 1),
+      { ...diskWithTerms(1), currentTerm: 2 },
+    ],
     agenda: [
       { at: 0, do: 'kill', node: 'S3' },
       ELECT_S1_COMMAND,

@@ -1,0 +1,69 @@
+import type { NodeId } from '../raft/node.js';
+import type { InitialDisk, Origin } from '../simulation/world.js';
+
+/** A reason why correct Raft cannot leave the disks that a run starts from. `disk` is the position in `disks`. */
+export type DiskProblem = { readonly disk: number; readonly node: NodeId } & (
+  | { readonly kind: 'falling-term'; readonly index: number; readonly term: number }
+  | { readonly kind: 'current-term-too-low'; readonly currentTerm: number; readonly term: number }
+  /** The leader of `term` needed votes from a majority, and a voter keeps at least that term. */
+  | { readonly kind: 'term-without-majority'; readonly index: number; readonly term: number }
+  /** All entries from `term` come from one leader's log, together with everything before them. */
+  | {
+      readonly kind: 'logs-differ';
+      readonly index: number;
+      readonly term: number;
+      readonly other: NodeId;
+    }
+  | { readonly kind: 'committed-without-majority'; readonly index: number }
+);
+
+interface NamedDisk extends InitialDisk {
+  readonly disk: number;
+  readonly node: NodeId;
+}
+
+/** At most one problem of each kind for a disk. Without problems, the disks may still be impossible. */
+export function findDiskProblems({ disks = [], nodes = 3, members }: Origin): DiskProblem[] {
+  const named = disks.slice(0, nodes).map((one, disk) => ({ ...one, disk, node: `S${disk + 1}` }));
+  const voters = named.filter(({ node }) => members?.includes(node) ?? true);
+  const holdsForMajority = (test: (disk: NamedDisk) => boolean) =>
+    2 * voters.filter(test).length > (members?.length ?? nodes);
+  return named.flatMap((one) => {
+    const { disk, node, log, currentTerm, committed = 0 } = one;
+    const problems: DiskProblem[] = [];
+    const fallsAt = log.findIndex(({ term }, i) => term < (log[i - 1]?.term ?? 0));
+    if (fallsAt >= 0) {
+      const { term } = log[fallsAt]!;
+      problems.push({ kind: 'falling-term', disk, node, index: fallsAt + 1, term });
+    }
+    const term = highestTermIn(one);
+    if (currentTerm < term)
+      problems.push({ kind: 'current-term-too-low', disk, node, currentTerm, term });
+    // A currentTerm that is too low has its own problem, so it counts as corrected here.
+    if (term > 0 && !holdsForMajority((v) => Math.max(v.currentTerm, highestTermIn(v)) >= term)) {
+      const index = log.findIndex((entry) => entry.term === term) + 1;
+      problems.push({ kind: 'term-without-majority', disk, node, index, term });
+    }
+    const [difference] = named.slice(0, disk).flatMap((other) => compareLogs(one, other) ?? []);
+    if (difference !== undefined) problems.push(difference);
+    const committedTerm = log[committed - 1]?.term;
+    if (committed > 0 && !holdsForMajority((v) => v.log[committed - 1]?.term === committedTerm))
+      problems.push({ kind: 'committed-without-majority', disk, node, index: committed });
+    return problems;
+  });
+}
+
+const highestTermIn = ({ log }: InitialDisk): number => Math.max(0, ...log.map(({ term }) => term));
+
+/** From the first index at which two logs differ, they cannot have a term in common (§5.3). */
+function compareLogs({ disk, node, log }: NamedDisk, other: NamedDisk): DiskProblem | null {
+  const at = log.findIndex(
+    ({ term, command }, i) => term !== other.log[i]?.term || command !== other.log[i]?.command,
+  );
+  if (at < 0) return null;
+  const otherTerms = new Set(other.log.slice(at).map(({ term }) => term));
+  const term = log.slice(at).find((entry) => otherTerms.has(entry.term))?.term;
+  return term === undefined
+    ? null
+    : { kind: 'logs-differ', disk, node, index: at + 1, term, other: other.node };
+}
