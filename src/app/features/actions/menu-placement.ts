@@ -31,6 +31,8 @@ export function placeMenuBeside(
       { x: left, y },
     ];
   });
+  // A lower place lets the topmost server's menu clear the tabs.
+  corners.push(...[right, left].map((x) => ({ x, y: anchor.y + anchor.height / 2 })));
   const places = corners.map(({ x, y }) => ({
     x: Math.max(GAP, Math.min(x, viewport.width - width - GAP)),
     y: Math.max(GAP, Math.min(y, viewport.height - height - GAP)),

@@ -34,7 +34,10 @@ export function SelectionMenu() {
 }
 
 /** A message that has arrived has no actions, and some modes give a selection another meaning. */
-function actionableSelection({ selection, tool, viewpoint }: AppState): DiagramSelection | null {
+function actionableSelection(state: AppState): DiagramSelection | null {
+  const { selection, tool, viewpoint } = state;
+  // The menu would float above the sheet.
+  if (state.sheet !== null && state.presenterWindow === null) return null;
   const isChoosing =
     tool?.name === 'partition' ||
     tool?.name === 'members' ||

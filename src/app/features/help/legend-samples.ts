@@ -113,7 +113,11 @@ const waitingClient: TrackedClientRequest = {
 export const SAMPLE_CLIENTS = {
   waits: waitingClient,
   done: { ...waitingClient, end: { at: 0, answer: 'done' } },
-  stale: { ...waitingClient, command: 'GET x', end: { at: 0, answer: 'done', result: '3', isStale: true } },
+  stale: {
+    ...waitingClient,
+    command: 'GET x',
+    end: { at: 0, answer: 'done', result: '3', isStale: true },
+  },
   refused: { ...waitingClient, end: { at: 0, answer: { error: 'no-leader' } } },
   gone: { ...waitingClient, end: { at: 0, answer: { failure: 'timed-out' } } },
 } as const;
