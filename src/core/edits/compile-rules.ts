@@ -2,7 +2,7 @@ import { termAt, type Entry, type Log } from '../raft/node.js';
 import { FIGURE_2_RULES, type Rules } from '../raft/rules.js';
 import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { compileExpression } from './compile-expression.js';
-import { EDITABLE_LINES, type LineEdits, type EditableLineName } from './editable-lines.js';
+import { EDITABLE_LINES, scopeOfLine, type LineEdits, type EditableLineName } from './editable-lines.js';
 import { clampToInteger, type CompiledLineLookup, type RuleBuilders } from './rule-builders.js';
 import { parseExpression } from './parse-expression.js';
 import { CAPABILITY_RULE_BUILDERS } from './compile-capability-rules.js';
@@ -142,7 +142,7 @@ const RULE_BUILDERS: RuleBuilders = {
       const terms = termLookupOf(log);
       // An edited matchIndex can be any number, and counting down from there would never end.
       let N = Math.min(Math.max(...matches), log.length + 1);
-      while (N > commitIndex && !commits(matches, N, majority, terms, term, commitIndex)) N--;
+      while (N > commitIndex && !commits(matches, N, majority, terms, term, commitIndex, matches.length)) N--;
       return Math.max(N, commitIndex);
     };
   },
@@ -200,12 +200,12 @@ const RULE_BUILDERS: RuleBuilders = {
 };
 
 /** The rules that have at least one edited line. Throws an `ExpressionException` if a line is invalid. */
-export function compileEditedRules(edits: LineEdits, base: Rules = FIGURE_2_RULES): Partial<Rules> {
+export function compileEditedRules(edits: LineEdits, base: Rules = FIGURE_2_RULES, clusterSize = 0): Partial<Rules> {
   const rules = Object.entries(RULE_BUILDERS).flatMap(([rule, build]) => {
     const usedLines: EditableLineName[] = [];
     build(((name) => (usedLines.push(name), () => null)) as CompiledLineLookup, base);
     return usedLines.some((name) => Object.hasOwn(edits, name))
-      ? [[rule, build(((name) => compileLine(name, edits[name])) as CompiledLineLookup, base)]]
+      ? [[rule, build(((name) => compileLine(name, edits[name], clusterSize)) as CompiledLineLookup, base)]]
       : [];
   });
   return Object.fromEntries(rules) as Partial<Rules>;
@@ -215,8 +215,14 @@ export function compileEditedRules(edits: LineEdits, base: Rules = FIGURE_2_RULE
 function compileLine(
   name: EditableLineName,
   edited: string | undefined,
+  clusterSize: number,
 ): (...values: unknown[]) => unknown {
   const { text, type, scope } = EDITABLE_LINES[name];
-  const compute = compileExpression(parseExpression(edited ?? text), scope, type);
-  return (...values) => compute(values);
+  const fullScope = scopeOfLine(name);
+  const compute = compileExpression(parseExpression(edited ?? text), fullScope, type);
+  if (fullScope === scope) return (...values) => compute(values);
+  return (...values) => {
+    values[scope.length] = clusterSize;
+    return compute(values);
+  };
 }

@@ -1,6 +1,7 @@
 import { areCapabilitiesCompatible, type CapabilityName } from '../raft/capabilities.js';
 import { defineFigure2Line, type EditableLine } from './define-editable-line.js';
 import { CAPABILITY_EDITABLE_LINES } from './capability-editable-lines.js';
+import type { ExpressionScope } from './compile-expression.js';
 import type { ExpressionType } from './expression-types.js';
 
 const logScope = { log: 'log', lastLogIndex: 'number' } as const;
@@ -176,6 +177,7 @@ export const EDITABLE_LINES = {
       log: 'log',
       currentTerm: 'number',
       commitIndex: 'number',
+      n: 'number',
     },
   ),
   /** The matchIndex that a new leader begins with. */
@@ -211,6 +213,12 @@ export const EDITABLE_LINES = {
 } as const satisfies Record<string, EditableLine<ExpressionType>>;
 
 export type EditableLineName = keyof typeof EDITABLE_LINES;
+
+/** The names that a line can use. `n` is the number of servers, except in the lines that count voters and define it. */
+export function scopeOfLine(name: EditableLineName): ExpressionScope {
+  const { scope } = EDITABLE_LINES[name];
+  return scope.some(([word]) => word === 'n') ? scope : [...scope, ['n', 'number']];
+}
 
 /** Changed lines, each as text. */
 export type LineEdits = Readonly<Partial<Record<EditableLineName, string>>>;

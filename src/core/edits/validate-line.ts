@@ -1,6 +1,6 @@
 import { compileExpression } from './compile-expression.js';
 import { formatExpression } from './format-expression.js';
-import { EDITABLE_LINES, type EditableLineName } from './editable-lines.js';
+import { EDITABLE_LINES, scopeOfLine, type EditableLineName } from './editable-lines.js';
 import { parseExpression } from './parse-expression.js';
 import { ExpressionException, type ExpressionError } from './expression-error.js';
 import { MAX_EXPRESSION_LENGTH } from './tokenize.js';
@@ -17,8 +17,7 @@ export function validateEditedLine(
 ): EditedLineValidationResult {
   try {
     const tree = parseExpression(typed);
-    const { type, scope } = EDITABLE_LINES[name];
-    compileExpression(tree, scope, type);
+    compileExpression(tree, scopeOfLine(name), EDITABLE_LINES[name].type);
     const text = formatExpression(tree);
     // Formatting adds spaces, which must not make the line too long to be read again.
     return { ok: true, text: text.length > MAX_EXPRESSION_LENGTH ? typed : text };

@@ -4,17 +4,18 @@ import { compileEditedRules } from './compile-rules.js';
 
 export const NO_EDITS: LineEdits = {};
 
-const rulesCache = new WeakMap<LineEdits, Map<Rules, Rules>>();
+/** By edits, base rules and cluster size. */
+const rulesCache = new WeakMap<LineEdits, Map<Rules, Rules[]>>();
 
 /**
  * A set of rules with edited lines. They are compiled once, so the result is the same object each time. Throws if a
- * line is invalid.
+ * line is invalid. `clusterSize` is the value of `n`, which known bugs do not need.
  */
-export function withEdits(rules: Rules, edits: LineEdits): Rules {
+export function withEdits(rules: Rules, edits: LineEdits, clusterSize = 0): Rules {
   if (edits === NO_EDITS) return rules;
-  const byBaseRules = rulesCache.get(edits) ?? new Map<Rules, Rules>();
+  const byBaseRules = rulesCache.get(edits) ?? new Map<Rules, Rules[]>();
   rulesCache.set(edits, byBaseRules);
-  const edited = byBaseRules.get(rules) ?? { ...rules, ...compileEditedRules(edits, rules) };
-  byBaseRules.set(rules, edited);
-  return edited;
+  const bySize = byBaseRules.get(rules) ?? [];
+  byBaseRules.set(rules, bySize);
+  return (bySize[clusterSize] ??= { ...rules, ...compileEditedRules(edits, rules, clusterSize) });
 }

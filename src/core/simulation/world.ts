@@ -199,7 +199,7 @@ export function createClusterState(
     );
   const exchanges: readonly Exchange[] = [];
   const cuts: readonly string[] = [];
-  const rules = withEdits(withCapabilities(RULE_PRESETS[preset], capabilities), edits);
+  const rules = withEdits(withCapabilities(RULE_PRESETS[preset], capabilities), edits, nodes);
   return {
     preset,
     capabilities,
@@ -216,8 +216,8 @@ export function createClusterState(
 }
 
 /** The rules of the cluster, or of one node, which may have a bug. */
-export function rulesOf({ preset, capabilities, edits, oddities }: World, id?: NodeId): Rules {
-  const rules = withEdits(withCapabilities(RULE_PRESETS[preset], capabilities), edits);
+export function rulesOf({ preset, capabilities, edits, oddities, servers }: World, id?: NodeId): Rules {
+  const rules = withEdits(withCapabilities(RULE_PRESETS[preset], capabilities), edits, servers.length);
   const bug = id === undefined ? undefined : oddities.mistakes[id];
   return bug === undefined ? rules : withBug(rules, bug);
 }

@@ -44,7 +44,7 @@ export function createModelCluster(
     settings: { latency: [MODEL_LATENCY_MS, MODEL_LATENCY_MS], electionTimeout },
     ...(voters < nodes && { members: Array.from({ length: voters }, (_, i) => `S${i + 1}`) }),
   };
-  return { origin, world: createWorld(origin), rules: withEdits(correct, edits), correct };
+  return { origin, world: createWorld(origin), rules: withEdits(correct, edits, nodes), correct };
 }
 
 /** The nodes that wait to be added. A small cluster that can change its voters begins by removing some. */

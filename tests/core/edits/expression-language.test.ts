@@ -9,6 +9,7 @@ import { validateEditedLine } from '../../../src/core/edits/validate-line.js';
 import { compileEditedRules } from '../../../src/core/edits/compile-rules.js';
 import { MAX_EXPRESSION_LENGTH } from '../../../src/core/edits/tokenize.js';
 import { BUG_EDITS } from '../../../src/core/edits/bugs.js';
+import { createWorld, rulesOf } from '../../../src/core/simulation/world.js';
 import { entriesFrom, logOf, termsOf } from '../../support/nodes.js';
 
 const names = Object.keys(EDITABLE_LINES) as readonly EditableLineName[];
@@ -127,6 +128,19 @@ describe('rules compiled from edited lines', () => {
     expect(Object.keys(rules)).toEqual(['mayVoteFor']);
     expect(rules.mayVoteFor?.('S1', 'S1')).toBe(false);
     expect(rules.mayVoteFor?.(null, 'S1')).toBe(true);
+  });
+
+  it.each(names)('can use n in the line %s', (name) => {
+    const { text, type } = EDITABLE_LINES[name];
+    const typed = { number: 'n', truth: 'n > 3', node: text }[type];
+    expect(validateEditedLine(name, typed)).toMatchObject({ ok: true });
+  });
+
+  it('take n from the cluster that they run in', () => {
+    const edits = { 'election-term': 'currentTerm + n', 'newer-reply': 'n = 7' };
+    const [three, seven] = [3, 7].map((nodes) => rulesOf(createWorld({ seed: 1, nodes, edits })));
+    expect([three?.electionTerm(1), seven?.electionTerm(1)]).toEqual([4, 8]);
+    expect(seven?.replyHasNewerTerm(1, 1, '/request_vote')).toBe(true);
   });
 
   it('compare pairs from the left', () => {

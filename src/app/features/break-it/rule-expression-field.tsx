@@ -1,5 +1,5 @@
 import { useId, useRef, useState } from 'react';
-import { EDITABLE_LINES, type EditableLineName } from '../../../core/edits/editable-lines.js';
+import { EDITABLE_LINES, scopeOfLine, type EditableLineName } from '../../../core/edits/editable-lines.js';
 import type { ExpressionType } from '../../../core/edits/expression-types.js';
 import { validateEditedLine } from '../../../core/edits/validate-line.js';
 import { suggestNameForError } from '../../../core/history/did-you-mean.js';
@@ -28,7 +28,8 @@ export function RuleExpressionField({
 }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
   const describeError = useCatalogWords(expressionErrorWords);
-  const { label, text: original, scope, type } = EDITABLE_LINES[name];
+  const { label, text: original, type } = EDITABLE_LINES[name];
+  const scope = scopeOfLine(name);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   // The names stay after the focus has left, so that the boxes below do not move during a click on one of them.
