@@ -44,6 +44,32 @@ test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can 
   await expect(page.getByRole('button', { name: 'Find out' })).toBeInViewport();
 });
 
+test('A slow click on "Find out" starts the search, and "Show it" plays a run that gets stuck', async ({
+  app,
+  page,
+}) => {
+  await app.open();
+  await app.openDoor('break-it');
+  const line = page.getByRole('textbox', { name: 'votes or copies needed' });
+  const findOut = page.getByRole('button', { name: 'Find out' });
+  const costs = page.getByRole('rowheader', { name: 'Entries committed' });
+  await page.evaluate('raftarium.play()');
+  await line.fill('⌊n / 2 + 1⌋');
+  // The button must stay under the pointer between press and release.
+  await findOut.click({ delay: 400 });
+  await expect(costs).toBeVisible();
+
+  await line.fill('n');
+  await findOut.click({ delay: 400 });
+  await expect(page.getByRole('heading', { name: 'It gets stuck.' })).toBeVisible();
+  await expect(costs).toHaveCount(0);
+  await page.getByRole('button', { name: 'Show it' }).click();
+  expect(await page.evaluate('raftarium.world().edits')).toEqual({ majority: 'n' });
+  await page.locator('.mistake-mark').click();
+  await page.getByRole('button', { name: 'S3 crashes and stays down.' }).click();
+  expect(await page.evaluate('raftarium.world().servers[2].status')).toBe('down');
+});
+
 test('Exit discards a typed rule, and only "Add it to my run" changes the run', async ({
   app,
   page,
@@ -58,9 +84,6 @@ test('Exit discards a typed rule, and only "Add it to my run" changes the run', 
   await app.openDoor('break-it');
   await expect(line).toHaveValue('⌊n / 2⌋ + 1');
   await line.fill('n');
-  await line.press('Enter');
-  // This edit is safe, so its cost matters.
-  await expect(page.getByRole('rowheader', { name: 'Entries committed' })).toBeVisible();
   await page.getByRole('button', { name: 'Add it to my run' }).click();
   expect(await edits()).toEqual({ majority: 'n' });
   await page.locator('.mistake-mark').click();

@@ -74,6 +74,8 @@ describe('raftarium survives --json', () => {
     const reports = await collectJson(runModelCheckCommand, [
       ['up-to-date=false', '--json', '--nodes=2'],
     ]);
-    await expect(listFieldPaths(reports)).toMatchFileSnapshot('fields/survives-safe.txt');
+    // This edit is safe because it elects nobody, so the report also has a stall.
+    const fields = listFieldPaths(reports, ['actions', 'agenda', 'preset']);
+    await expect(fields).toMatchFileSnapshot('fields/survives-safe.txt');
   });
 });

@@ -2,7 +2,12 @@ import { termAt, type Entry, type Log } from '../raft/node.js';
 import { FIGURE_2_RULES, type Rules } from '../raft/rules.js';
 import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { compileExpression } from './compile-expression.js';
-import { EDITABLE_LINES, scopeOfLine, type LineEdits, type EditableLineName } from './editable-lines.js';
+import {
+  EDITABLE_LINES,
+  scopeOfLine,
+  type LineEdits,
+  type EditableLineName,
+} from './editable-lines.js';
 import { clampToInteger, type CompiledLineLookup, type RuleBuilders } from './rule-builders.js';
 import { parseExpression } from './parse-expression.js';
 import { CAPABILITY_RULE_BUILDERS } from './compile-capability-rules.js';
@@ -142,7 +147,11 @@ const RULE_BUILDERS: RuleBuilders = {
       const terms = termLookupOf(log);
       // An edited matchIndex can be any number, and counting down from there would never end.
       let N = Math.min(Math.max(...matches), log.length + 1);
-      while (N > commitIndex && !commits(matches, N, majority, terms, term, commitIndex, matches.length)) N--;
+      while (
+        N > commitIndex &&
+        !commits(matches, N, majority, terms, term, commitIndex, matches.length)
+      )
+        N--;
       return Math.max(N, commitIndex);
     };
   },
@@ -200,12 +209,24 @@ const RULE_BUILDERS: RuleBuilders = {
 };
 
 /** The rules that have at least one edited line. Throws an `ExpressionException` if a line is invalid. */
-export function compileEditedRules(edits: LineEdits, base: Rules = FIGURE_2_RULES, clusterSize = 0): Partial<Rules> {
+export function compileEditedRules(
+  edits: LineEdits,
+  base: Rules = FIGURE_2_RULES,
+  clusterSize = 0,
+): Partial<Rules> {
   const rules = Object.entries(RULE_BUILDERS).flatMap(([rule, build]) => {
     const usedLines: EditableLineName[] = [];
     build(((name) => (usedLines.push(name), () => null)) as CompiledLineLookup, base);
     return usedLines.some((name) => Object.hasOwn(edits, name))
-      ? [[rule, build(((name) => compileLine(name, edits[name], clusterSize)) as CompiledLineLookup, base)]]
+      ? [
+          [
+            rule,
+            build(
+              ((name) => compileLine(name, edits[name], clusterSize)) as CompiledLineLookup,
+              base,
+            ),
+          ],
+        ]
       : [];
   });
   return Object.fromEntries(rules) as Partial<Rules>;

@@ -216,8 +216,15 @@ export function createClusterState(
 }
 
 /** The rules of the cluster, or of one node, which may have a bug. */
-export function rulesOf({ preset, capabilities, edits, oddities, servers }: World, id?: NodeId): Rules {
-  const rules = withEdits(withCapabilities(RULE_PRESETS[preset], capabilities), edits, servers.length);
+export function rulesOf(
+  { preset, capabilities, edits, oddities, servers }: World,
+  id?: NodeId,
+): Rules {
+  const rules = withEdits(
+    withCapabilities(RULE_PRESETS[preset], capabilities),
+    edits,
+    servers.length,
+  );
   const bug = id === undefined ? undefined : oddities.mistakes[id];
   return bug === undefined ? rules : withBug(rules, bug);
 }

@@ -1,3 +1,5 @@
+import { STALL_SECONDS } from '../../teaching/model-check/confirm-stall.js';
+import type { ModelCheckResult } from '../../teaching/model-check/find-counterexample.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
 import type { CounterexampleStep } from '../../teaching/model-check/counterexample-steps.js';
 import type {
@@ -17,10 +19,54 @@ export const counterexampleSearchWords: Readonly<Record<Language, Counterexample
   zh: zhCounterexampleSearch,
 };
 
+/** The answer for a run that the search has found, and what limits it; null if there is no such run. */
+export function formatFinding(
+  { broken, stall }: ModelCheckResult,
+  words: CounterexampleSearchWords,
+): readonly [answer: string, ...notes: string[]] | null {
+  if (broken === null) return stall && [words.stuck(stall), words.stallNote(stall, STALL_SECONDS)];
+  const {
+    violation,
+    steps,
+    origin: { nodes = 0 },
+  } = broken;
+  return violation === 'panic'
+    ? [words.crashes(steps.length, nodes), words.crashNote]
+    : [words.broken(violation, steps.length, nodes)];
+}
+
+/** Describes a finished search that has found no violation. */
+export const formatCoverage = (
+  { searched: { steps, nodes, randomRuns } }: ModelCheckResult,
+  words: CounterexampleSearchWords,
+): string => words.noneFound(steps, nodes, randomRuns.toLocaleString('en'));
+
+interface ListedStep {
+  readonly text: string;
+  /** The number of the event that the step is about. */
+  readonly event: number;
+}
+
+/** The steps of the run that the search has found, if any. */
+export function listFoundSteps(
+  { broken, stall }: ModelCheckResult,
+  words: CounterexampleSearchWords,
+): readonly ListedStep[] {
+  const steps = ((broken ?? stall)?.steps ?? []).map((step) => ({
+    text: [...formatSearchStep(step, words), ...formatSearchStepResults(step, words)].join(
+      words.space,
+    ),
+    event: step.event,
+  }));
+  return stall === null
+    ? steps
+    : [...steps, { text: words.lastStallStep(stall), event: stall.event }];
+}
+
 const nodeIdAt = (position: number) => `S${position + 1}`;
 
 /** The step's action, the nodes that it reaches, and any network fault. */
-export function formatSearchStep(
+function formatSearchStep(
   { move: { action, node, group, delay, trips } }: Pick<CounterexampleStep, 'move'>,
   words: CounterexampleSearchWords,
 ): readonly [title: string, ...details: string[]] {
@@ -41,7 +87,7 @@ export function formatSearchStep(
 }
 
 /** The elections won and entries committed in a step. */
-export function formatSearchStepResults(
+function formatSearchStepResults(
   { results, lines }: CounterexampleStep,
   words: CounterexampleSearchWords,
 ): readonly string[] {

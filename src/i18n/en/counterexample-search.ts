@@ -1,14 +1,17 @@
+import type { Stall } from '../../teaching/model-check/confirm-stall.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
-import type { ModelViolation } from '../../teaching/model-check/model-state.js';
+import type { SafetyProperty } from '../../core/safety/check-safety.js';
 
 /** A number of steps, with its noun. */
 const steps = (count: number) => (count === 1 ? '1 step' : `${count} steps`);
+
+const servers = (count: number) => (count === 1 ? '1 server' : `${count} servers`);
 
 const and = (names: readonly string[]) =>
   [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(' and ');
 
 /** Shown between "No." and the number of steps. */
-const violations: Readonly<Record<ModelViolation, string>> = {
+const violations: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': 'One term has two leaders',
   'leader-append-only': 'A leader rewrites its own log',
   'log-matching': 'Two logs differ despite a matching index and term',
@@ -16,7 +19,6 @@ const violations: Readonly<Record<ModelViolation, string>> = {
   'state-machine-safety': 'State machines disagree at one index',
   'fresh-reads': 'A read returns old data',
   'exactly-once': 'A request is executed twice',
-  panic: 'A server crashes because of its own bug',
 };
 
 export type SearchActionWords = {
@@ -49,18 +51,27 @@ export const enCounterexampleSearch = {
   canUse: 'You can use',
   title: 'Does Raft survive this?',
   find: 'Find out',
-  survived: 'So far, it survives.',
+  survived: 'Probably. We found no run that breaks it.',
   stop: 'Stop',
-  what: 'Change a rule and click “Find out”. The page then looks for a run that breaks one of Raft’s safety properties.',
+  what: 'Change a rule and click “Find out”. The page then looks for a run that breaks one of Raft’s safety properties, or in which the cluster gets stuck.',
   searching: 'Looking for a run that breaks Raft …',
   shorter: 'Looking for a shorter run …',
   progress: (count: number, nodes: number, runs: string) =>
-    `Nothing so far. Tried all runs of up to ${steps(count)} with ${nodes} servers, and ${runs} random ones.`,
-  broken: (violation: ModelViolation, count: number) =>
-    `No. ${violations[violation]}, after ${steps(count)}.`,
-  noneFound: (count: number, nodes: number, runs: string) =>
-    `No run of up to ${steps(count)} with ${nodes} servers breaks a safety property, nor do ${runs} longer random runs. That is not a proof.`,
-  stopped: 'Stopped. Nothing found so far, but that is not a proof.',
+    `No violation so far. Tried all runs of up to ${steps(count)} with ${nodes} servers, and ${runs} random ones.`,
+  broken: (property: SafetyProperty, count: number, nodes: number) =>
+    `No. ${violations[property]}, after ${steps(count)} with ${servers(nodes)}.`,
+  crashes: (count: number, nodes: number) =>
+    `Your edit crashes a server, after ${steps(count)} with ${servers(nodes)}.`,
+  crashNote: 'Up to the crash, this run breaks no safety property. Other runs might.',
+  stuck: ({ kind }: Stall): string =>
+    `It gets stuck. A majority is up and connected, but ${kind === 'no-leader' ? 'elects no leader' : 'commits nothing'}.`,
+  stallNote: ({ majority, crashed }: Stall, seconds: number) =>
+    `In this run, ${majority.length} of ${servers(majority.length + crashed.length)} can communicate, but nothing is committed for ${seconds} seconds. With the original rules, the same actions lead to a commit.`,
+  lastStallStep: ({ crashed }: Stall) =>
+    `${crashed.length === 0 ? '' : `${and(crashed)} ${crashed.length === 1 ? 'crashes and stays' : 'crash and stay'} down. `}From here on, all links work, and a client keeps trying to write.`,
+  noneFound: (count: number, nodes: readonly number[], runs: string) =>
+    `The search found no violation of a safety property with ${and(nodes.toSorted((a, b) => a - b).map(String))} servers. It tried all runs of up to ${steps(count)} with ${servers(nodes[0] ?? 0)}, and ${runs} longer random runs. That is not a proof.`,
+  stopped: 'Stopped. No violation found so far, but that is not a proof.',
   actions,
   reachable: (nodes: readonly string[]) =>
     nodes.length === 0 ? 'It is cut off from the others.' : `${and(nodes)} can hear it.`,

@@ -1,7 +1,7 @@
-import type { ModelViolation } from '../../teaching/model-check/model-state.js';
+import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import type { SearchActionWords, CounterexampleSearchWords } from '../en/counterexample-search.js';
 
-const violations: Readonly<Record<ModelViolation, string>> = {
+const violations: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': '同一个任期有两个领导者',
   'leader-append-only': '领导者改写了自己的日志',
   'log-matching': '两份日志在同一索引处任期相同，到该处为止的内容却不一致',
@@ -9,7 +9,6 @@ const violations: Readonly<Record<ModelViolation, string>> = {
   'state-machine-safety': '各状态机在同一索引处出现分歧',
   'fresh-reads': '一次读取返回了旧数据',
   'exactly-once': '一个请求被执行了两次',
-  panic: '一台服务器因自身的错误崩溃',
 };
 
 const actions: SearchActionWords = {
@@ -34,17 +33,26 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   canUse: '可以使用',
   title: '这样改，Raft 还安全吗？',
   find: '查一查',
-  survived: '目前没有发现问题。',
+  survived: '很可能安全。没有找到反例。',
   stop: '停止',
-  what: '改一条规则，再点击“查一查”，页面就会尝试找出一个违反安全性质的运行过程。',
+  what: '改一条规则，再点击“查一查”，页面就会尝试找出一个违反安全性质或使集群停滞的运行过程。',
   searching: '正在寻找违反安全性质的运行过程……',
   shorter: '正在寻找更短的运行……',
   progress: (count, nodes, runs) =>
-    `已检查 ${nodes} 台服务器在 ${count} 步以内所有可能的运行过程，另外随机运行了 ${runs} 次，暂未发现问题。`,
-  broken: (violation, count) => `不安全。${count} 步之后，${violations[violation]}。`,
+    `已检查 ${nodes} 台服务器在 ${count} 步以内所有可能的运行过程，另外随机运行了 ${runs} 次，暂未发现违反安全性质的情况。`,
+  broken: (property, count, nodes) =>
+    `不安全。在 ${nodes} 台服务器的集群中，${count} 步之后，${violations[property]}。`,
+  crashes: (count, nodes) => `你的改动会使服务器崩溃：${nodes} 台服务器的集群只需 ${count} 步。`,
+  crashNote: '到崩溃为止，这次运行没有违反安全性质，但其他运行过程仍有可能违反。',
+  stuck: ({ kind }) =>
+    `集群会停滞。多数派正常运行且能互相通信，却${kind === 'no-leader' ? '选不出领导者' : '提交不了任何条目'}。`,
+  stallNote: ({ majority, crashed }, seconds) =>
+    `在这次运行中，${majority.length + crashed.length} 台服务器中有 ${majority.length} 台能互相通信，但 ${seconds} 秒内没有提交任何条目。按原来的规则，同样的操作之后可以提交。`,
+  lastStallStep: ({ crashed }) =>
+    `${crashed.length === 0 ? '' : `${crashed.join('、')} 宕机，不再重启。`}此后所有链路正常，客户端不断尝试写入。`,
   noneFound: (count, nodes, runs) =>
-    `${nodes} 台服务器在 ${count} 步以内所有可能的运行过程，以及 ${runs} 次更长的随机运行，都没有违反安全性质。但这不是证明。`,
-  stopped: '已停止。目前没有发现问题，但这不能证明改动是安全的。',
+    `在 ${nodes.toSorted((a, b) => a - b).join('、')} 台服务器的集群中，没有发现违反安全性质的情况。已检查 ${nodes[0]} 台服务器在 ${count} 步以内所有可能的运行过程，以及 ${runs} 次更长的随机运行。但这不是证明。`,
+  stopped: '已停止。目前没有发现违反安全性质的情况，但这不能证明改动是安全的。',
   actions: actions,
   reachable: (nodes) =>
     nodes.length === 0 ? '该服务器与其他服务器隔离。' : `${nodes.join('、')} 能与它通信。`,

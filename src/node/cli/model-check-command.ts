@@ -14,8 +14,9 @@ import { enExpressionErrors } from '../../i18n/en/expression-errors.js';
 import { enCounterexampleSearch } from '../../i18n/en/counterexample-search.js';
 import {
   COST_FORMATTERS,
-  formatSearchStepResults,
-  formatSearchStep,
+  formatCoverage,
+  formatFinding,
+  listFoundSteps,
   formatPerformanceVerdict,
 } from '../../i18n/catalogs/counterexample-search.js';
 import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
@@ -29,10 +30,12 @@ import {
   measureEditPerformance,
   type EditPerformanceComparison,
 } from '../../teaching/model-check/measure-edit-performance.js';
-import type { Counterexample } from '../../teaching/model-check/confirm-in-simulation.js';
+import { SETTING_LIMITS } from '../../core/simulation/settings.js';
+import type { Origin } from '../../core/simulation/world.js';
 import {
   searchForCounterexample,
-  DEFAULT_CLUSTER_SIZES,
+  clusterSizesWith,
+  verdictOf,
   type ModelCheckQuery,
   type ModelCheckResult,
 } from '../../teaching/model-check/find-counterexample.js';
@@ -42,13 +45,15 @@ import type { CliOutput } from './output.js';
  * `raftarium survives LINE='…'`: edits lines of Figure 2, and looks for a run that breaks a safety property.
  */
 
-/** Exit codes: nothing was found, something breaks, or the arguments cannot be read. */
+/** Exit codes: no violation or crash was found, one was found, or the arguments cannot be read. */
 const EXIT_SURVIVES = 0;
 const EXIT_BROKEN = 1;
 const EXIT_BAD_ARGUMENTS = 2;
 
-/** More nodes would take minutes for two steps. */
-const MAX_NODES = 7;
+const [, MAX_NODES] = SETTING_LIMITS.nodes;
+
+/** Seven servers expose a quorum of a fixed size that happens to work with five. */
+const DEFAULT_SIZES = clusterSizesWith(7).join();
 
 /** Returns the exit code. */
 export function runModelCheckCommand(args: readonly string[], { out, err }: CliOutput): number {
@@ -74,11 +79,11 @@ export function runModelCheckCommand(args: readonly string[], { out, err }: CliO
     for (const error of query.errors) err(error);
     return EXIT_BAD_ARGUMENTS;
   }
-  const { broken, searched } = runGeneratorToEnd(searchForCounterexample(query));
+  const result = runGeneratorToEnd(searchForCounterexample(query));
   const cost = runGeneratorToEnd(measureEditPerformance(query));
-  if (values.json === true) out(JSON.stringify(toJsonReport({ broken, searched }, cost)));
-  else for (const line of formatReport({ broken, searched }, cost)) out(line);
-  return broken === null ? EXIT_SURVIVES : EXIT_BROKEN;
+  if (values.json === true) out(JSON.stringify(toJsonReport(result, cost)));
+  else for (const line of formatReport(result, cost)) out(line);
+  return result.broken === null ? EXIT_SURVIVES : EXIT_BROKEN;
 }
 
 const options = {
@@ -91,7 +96,7 @@ const options = {
 
 function parseQuery(
   editArgs: readonly string[],
-  sizes = DEFAULT_CLUSTER_SIZES.join(),
+  sizes = DEFAULT_SIZES,
   capabilityList?: string,
 ): ModelCheckQuery | { readonly errors: readonly string[] } {
   const edits: Record<string, string> = {};
@@ -133,38 +138,48 @@ function parseQuery(
       };
 }
 
-const toRunFile = ({ origin }: Counterexample) =>
+const toRunFile = (origin: Origin) =>
   toRunFileJson(new Run(origin).toData(), RUN_FILE_DEFAULTS.view);
 
-const toJsonReport = ({ broken, searched }: ModelCheckResult, cost: EditPerformanceComparison) =>
-  broken === null
-    ? { survives: true, searched, cost }
-    : {
-        survives: false,
-        property: broken.violation,
-        steps: broken.steps.length,
-        run: toRunFile(broken),
-        cost,
-      };
+function toJsonReport(result: ModelCheckResult, cost: EditPerformanceComparison): object {
+  const { broken, stall, searched } = result;
+  const verdict = verdictOf(result);
+  if (broken !== null) {
+    const { violation: property, steps, origin } = broken;
+    return {
+      survives: false,
+      verdict,
+      property,
+      steps: steps.length,
+      run: toRunFile(origin),
+      cost,
+    };
+  }
+  return {
+    survives: true,
+    verdict,
+    ...(stall !== null && {
+      stall: { kind: stall.kind, majority: stall.majority, run: toRunFile(stall.origin) },
+    }),
+    searched,
+    cost,
+  };
+}
 
 function formatReport(
-  { broken, searched }: ModelCheckResult,
+  result: ModelCheckResult,
   cost: EditPerformanceComparison,
 ): readonly string[] {
-  const { steps, nodes, randomRuns } = searched;
-  const found =
-    broken === null
-      ? [enCounterexampleSearch.noneFound(steps, nodes[0] ?? 0, randomRuns.toLocaleString('en'))]
-      : [
-          enCounterexampleSearch.broken(broken.violation, broken.steps.length),
-          ...broken.steps.map(
-            (step, i) =>
-              `  ${i + 1}. ${[...formatSearchStep(step, enCounterexampleSearch), ...formatSearchStepResults(step, enCounterexampleSearch)].join(' ')}`,
-          ),
-        ];
+  const finding = formatFinding(result, enCounterexampleSearch);
+  const coverage = result.broken === null ? [formatCoverage(result, enCounterexampleSearch)] : [];
+  if (finding !== null) {
+    const steps = listFoundSteps(result, enCounterexampleSearch);
+    return [...finding, ...steps.map(({ text }, i) => `  ${i + 1}. ${text}`), ...coverage];
+  }
   const { figure2, edited } = cost;
   return [
-    ...found,
+    enCounterexampleSearch.survived,
+    ...coverage,
     `${formatPerformanceVerdict(cost, enCounterexampleSearch)} ${enCounterexampleSearch.cost}:`,
     ...COST_FORMATTERS.map(([key, format]) =>
       words.cost(enCounterexampleSearch.costs[key], format(figure2[key]), format(edited[key])),
@@ -173,9 +188,9 @@ function formatReport(
 }
 
 const words = {
-  help: `Changes lines of Figure 2 of the Raft paper, and looks for a run that breaks a safety property.
+  help: `Changes lines of Figure 2 of the Raft paper, and looks for a run that breaks a safety property, crashes a server or gets stuck.
 
-  ${formatCliInvocation('survives')} LINE='EXPRESSION' … [--json] [--nodes 3,4,5] [--capabilities NAME,…]
+  ${formatCliInvocation('survives')} LINE='EXPRESSION' … [--json] [--nodes ${DEFAULT_SIZES}] [--capabilities NAME,…]
   ${formatCliInvocation('survives')} --list
 
 For example, majority='floor(n / 2)'. --list shows the lines with their names; docs/edit-figure-2.md explains the language.
@@ -183,7 +198,7 @@ For example, majority='floor(n / 2)'. --list shows the lines with their names; d
 Without it, the cluster has the capabilities that the edited lines belong to.
 --json prints the result as JSON; its "run" is a file that the page can open.
 
-The exit code is 0 if nothing was found, 1 if a run breaks something, and 2 if the arguments cannot be read.`,
+The exit code is 1 if a run breaks a safety property or crashes a server, 2 if the arguments cannot be read, and otherwise 0, even if a run gets stuck.`,
   seeHelp: 'See --help.',
   noEdit: `Which line do you want to change? For example: majority='floor(n / 2)'. --list shows all lines.`,
   noLine: (name: string, nearest: string | null) =>

@@ -6,7 +6,7 @@ import { listPossibleMoves } from './possible-moves.js';
 import { applyMove, initialModelState, type ModelState } from './model-state.js';
 
 /** A state with the moves that lead to it, as a linked list from the last move to the first. */
-interface SearchPath {
+export interface SearchPath {
   readonly state: ModelState;
   readonly last: ModelMove | null;
   readonly before: SearchPath | null;
@@ -45,8 +45,8 @@ export class BreadthFirstSearcher {
     return this.#frontier.length > 0;
   }
 
-  /** Extends all runs by one move. Yields each run that ends in a violation, and null for a pause. */
-  *searchNextLevel(): Generator<readonly ModelMove[] | null, void> {
+  /** Extends all runs by one move. Yields each run that ends in a violation or in a new state, and null for a pause. */
+  *searchNextLevel(): Generator<SearchPath | null, void> {
     const { cluster, steps, canBeLate } = this.scope;
     const maxMoves =
       MAX_MOVES_PER_LEVEL[cluster.world.capabilities.length === 0 ? 'figure2' : 'beyond'];
@@ -59,8 +59,9 @@ export class BreadthFirstSearcher {
         if (++tried % MOVES_PER_SLICE === 0) yield null;
         const state = applyMove(before.state, last);
         const path = { state, last, before };
-        if (state.violation !== null) yield movesTo(path);
+        if (state.violation !== null) yield path;
         else if (!isLastLevel && this.#markVisited(state)) {
+          yield path;
           next.push(path);
           nextLevelMoves += listPossibleMoves(state, null).length;
           isLastLevel = nextLevelMoves > maxMoves;
@@ -78,6 +79,6 @@ export class BreadthFirstSearcher {
   }
 }
 
-function movesTo({ last, before }: SearchPath): readonly ModelMove[] {
+export function movesTo({ last, before }: SearchPath): readonly ModelMove[] {
   return last === null || before === null ? [] : [...movesTo(before), last];
 }

@@ -31,9 +31,25 @@ export function* confirmInSimulation(
   cluster: ModelCluster,
   moves: readonly ModelMove[],
 ): Generator<void, Counterexample | null> {
-  const { origin } = cluster;
+  const played = yield* scriptMoves(cluster, moves);
+  if (played?.script.violation == null) return null;
+  const origin = { ...cluster.origin, agenda: played.script.agenda };
+  const steps = annotateMovesWithResults(origin, played.steps);
+  return { origin, steps, violation: played.script.violation };
+}
+
+interface ScriptedMoves {
+  readonly script: SimulationScriptBuilder;
+  readonly steps: readonly TimedMove[];
+}
+
+/** Turns moves into commands, up to the first violation. Null if the simulation cannot follow the model. */
+export function* scriptMoves(
+  cluster: ModelCluster,
+  moves: readonly ModelMove[],
+): Generator<void, ScriptedMoves | null> {
   const steps: TimedMove[] = [];
-  let script = SimulationScriptBuilder.create(origin);
+  let script = SimulationScriptBuilder.create(cluster.origin);
   let state = initialModelState(cluster);
   for (const move of moves) {
     const next = yield* scriptMove(
@@ -44,14 +60,10 @@ export function* confirmInSimulation(
     if (next === null) return null;
     steps.push({ move, from: next.from, to: next.script.world.time });
     script = next.script;
-    const { violation, agenda } = script;
-    if (violation !== null) {
-      const scripted = { ...origin, agenda };
-      return { origin: scripted, steps: annotateMovesWithResults(scripted, steps), violation };
-    }
+    if (script.violation !== null) break;
     state = applyMove(state, move);
   }
-  return null;
+  return { script, steps };
 }
 
 function cutAllLinks(script: SimulationScriptBuilder, at: number): SimulationScriptBuilder {

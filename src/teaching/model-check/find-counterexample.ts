@@ -1,22 +1,26 @@
 import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
-import { BreadthFirstSearcher } from './breadth-first-searcher.js';
+import { isValidClusterSize } from '../../core/simulation/world.js';
+import { BreadthFirstSearcher, movesTo, type SearchPath } from './breadth-first-searcher.js';
 import { createModelCluster } from './model-cluster.js';
 import { createDelayFilter } from './message-delay-filter.js';
 import { confirmInSimulation, type Counterexample } from './confirm-in-simulation.js';
+import { confirmStall, type Stall } from './confirm-stall.js';
+import { initialModelState } from './model-state.js';
+import { findStuckMajorities } from './stuck-majorities.js';
 import { RandomSearcher } from './random-searcher.js';
 import { shrinkCounterexample } from './shrink-counterexample.js';
 
 export interface ModelCheckQuery {
   readonly edits: LineEdits;
   readonly capabilities: readonly CapabilityName[];
-  /** Sizes of the clusters. */
+  /** Sizes of the clusters. The first is the one that coverage and performance refer to. */
   readonly nodes: readonly number[];
 }
 
 export interface SearchCoverage {
   readonly nodes: readonly number[];
-  /** All runs with this number of steps were played with the smallest cluster. */
+  /** All runs with this number of steps were played with the first cluster. */
   readonly steps: number;
   readonly randomRuns: number;
 }
@@ -26,9 +30,26 @@ export interface ModelCheckResult {
   readonly searched: SearchCoverage;
   /** The shortest counterexample so far. */
   readonly broken: Counterexample | null;
+  /** The first run found in which a majority gets stuck. Null if there is a counterexample, which matters more. */
+  readonly stall: Stall | null;
+}
+
+type Verdict = 'unsafe' | 'crash' | 'stall' | 'nothing-found';
+
+export function verdictOf({ broken, stall }: ModelCheckResult): Verdict {
+  if (broken !== null) return broken.violation === 'panic' ? 'crash' : 'unsafe';
+  return stall === null ? 'nothing-found' : 'stall';
 }
 
 export const DEFAULT_CLUSTER_SIZES = [3, 4, 5] as const;
+
+/** The default sizes, and one more if the simulation supports it. */
+export const clusterSizesWith = (size: number): readonly number[] => [
+  ...new Set([...DEFAULT_CLUSTER_SIZES, size].filter(isValidClusterSize)),
+];
+
+/** The size at which random runs find the most. Runs of larger clusters are slow. */
+const BEST_RANDOM_SIZE = 5;
 
 export const MAX_EXHAUSTIVE_STEPS = 6;
 
@@ -49,8 +70,8 @@ const SEED = 1;
 const MAX_CONFIRMATION_ATTEMPTS = 60;
 
 /**
- * Searches for the shortest run that breaks a safety property, or crashes a node. Yields the state of the search every
- * few ms.
+ * Searches for the shortest run that breaks a safety property, or crashes a node. On the way, it looks for a majority
+ * that gets stuck. Yields the state of the search every few ms.
  */
 export function* searchForCounterexample(
   query: ModelCheckQuery,
@@ -66,14 +87,17 @@ class CounterexampleSearch {
   readonly #exhaustiveSearches: readonly BreadthFirstSearcher[];
   /** Random runs with a violation in the model but not in the simulation. They count neither way. */
   #unconfirmed = 0;
+  #unconfirmedStalls = 0;
+  readonly #seenMajorities = new Set<string>();
 
   constructor({ edits, capabilities, nodes }: ModelCheckQuery) {
-    this.result = { searched: { nodes, steps: 0, randomRuns: 0 }, broken: null };
+    this.result = { searched: { nodes, steps: 0, randomRuns: 0 }, broken: null, stall: null };
     const canBeLate = createDelayFilter(Object.keys(edits) as EditableLineName[], capabilities);
     const clusters = nodes.map((size) => createModelCluster(size, edits, capabilities));
     // In Figure 2, the small clusters are searched so far that random runs add little.
+    const minSize = capabilities.length === 0 ? Math.min(BEST_RANDOM_SIZE, Math.max(...nodes)) : 1;
     this.#randomSearches = clusters
-      .slice(capabilities.length === 0 ? -1 : 0)
+      .filter(({ world }) => world.servers.length >= minSize)
       .map((cluster) => new RandomSearcher(cluster, canBeLate, SEED));
     this.#exhaustiveSearches = clusters.flatMap((cluster) => {
       const size = cluster.world.servers.length;
@@ -92,7 +116,13 @@ class CounterexampleSearch {
   }
 
   *run(): Generator<void, void> {
-    yield* this.#searchRandomly(INITIAL_RANDOM_RUNS);
+    yield* this.#searchRandomly(this.#randomSearches, INITIAL_RANDOM_RUNS);
+    for (const { scope } of this.#exhaustiveSearches)
+      yield* this.#lookForStall({
+        state: initialModelState(scope.cluster),
+        last: null,
+        before: null,
+      });
     // A run of the same length with fewer nodes is easier to follow.
     const maxSteps = Math.min(MAX_EXHAUSTIVE_STEPS, this.result.broken?.steps.length ?? Infinity);
     for (let steps = 1; steps <= maxSteps; steps++) {
@@ -100,18 +130,26 @@ class CounterexampleSearch {
         if (yield* this.#searchNextLevel(searcher, steps)) return;
       }
     }
-    yield* this.#searchRandomly(TOTAL_RANDOM_RUNS);
+    const fast = this.#randomSearches.filter(
+      ({ cluster }) => cluster.world.servers.length <= BEST_RANDOM_SIZE,
+    );
+    yield* this.#searchRandomly(fast.length > 0 ? fast : this.#randomSearches, TOTAL_RANDOM_RUNS);
   }
 
   /** Returns true if a run of this length is a counterexample. */
   *#searchNextLevel(searcher: BreadthFirstSearcher, steps: number): Generator<void, boolean> {
     let found = 0;
-    for (const moves of searcher.searchNextLevel()) {
+    for (const path of searcher.searchNextLevel()) {
       yield;
-      if (moves === null || ++found > MAX_CONFIRMATION_ATTEMPTS) continue;
-      const broken = yield* confirmInSimulation(searcher.scope.cluster, moves);
+      if (path === null) continue;
+      if (path.state.violation === null) {
+        if (searcher.scope.canBeLate === null) yield* this.#lookForStall(path);
+        continue;
+      }
+      if (++found > MAX_CONFIRMATION_ATTEMPTS) continue;
+      const broken = yield* confirmInSimulation(searcher.scope.cluster, movesTo(path));
       if (broken === null) continue;
-      this.result = { ...this.result, broken };
+      this.result = { ...this.result, broken, stall: null };
       return true;
     }
     const isCleared = found === 0 && this.result.searched.steps === steps - 1;
@@ -119,8 +157,21 @@ class CounterexampleSearch {
     return false;
   }
 
+  *#lookForStall(path: SearchPath): Generator<void, void> {
+    if (verdictOf(this.result) !== 'nothing-found') return;
+    if (this.#unconfirmedStalls >= MAX_CONFIRMATION_ATTEMPTS) return;
+    for (const majority of findStuckMajorities(path.state, this.#seenMajorities)) {
+      const stall = yield* confirmStall(path.state.cluster, movesTo(path), majority);
+      if (stall !== null) {
+        this.result = { ...this.result, stall };
+        return;
+      }
+      this.#unconfirmedStalls++;
+    }
+  }
+
   /** Plays random runs until there are `total` in all, or until one is a counterexample. */
-  *#searchRandomly(total: number): Generator<void, void> {
+  *#searchRandomly(searchers: readonly RandomSearcher[], total: number): Generator<void, void> {
     let { randomRuns } = this.result.searched;
     while (
       this.result.broken === null &&
@@ -128,8 +179,8 @@ class CounterexampleSearch {
       this.#unconfirmed < MAX_CONFIRMATION_ATTEMPTS
     ) {
       yield;
-      const searcher = this.#randomSearches[
-        (randomRuns + this.#unconfirmed) % this.#randomSearches.length
+      const searcher = searchers[
+        (randomRuns + this.#unconfirmed) % searchers.length
       ] as RandomSearcher;
       const moves = searcher.next();
       if (moves === null) {
@@ -141,7 +192,7 @@ class CounterexampleSearch {
         yield* shrinkCounterexample(searcher.cluster, moves),
       );
       if (broken === null) this.#unconfirmed++;
-      else this.result = { ...this.result, broken };
+      else this.result = { ...this.result, broken, stall: null };
     }
     this.#updateCoverage({ randomRuns });
   }

@@ -28,11 +28,11 @@ const WORKLOAD: readonly TimedCommand[] = [
   { at: 7500, command: { do: 'heal-all' } },
 ];
 
-/** Plays ordinary runs of the smallest cluster, with the edits and without. Pauses every few ms. */
+/** Plays ordinary runs of the first cluster, with the edits and without. Pauses every few ms. */
 export function* measureEditPerformance(
   query: ModelCheckQuery,
 ): Generator<undefined, EditPerformanceComparison> {
-  const cluster = { ...query, nodes: Math.min(...query.nodes) };
+  const cluster = { ...query, nodes: query.nodes[0] ?? 3 };
   const samples: { readonly [Kind in keyof EditPerformanceComparison]: RunPerformance[] } = {
     figure2: [],
     edited: [],

@@ -52,7 +52,8 @@ export function hashModelState(state: ModelState): number {
   return hash(text);
 }
 
-function localKeyOf(node: RaftNode): string {
+/** A node's term, role, commitIndex and log. */
+export function localKeyOf(node: RaftNode): string {
   let text = `${node.currentTerm}${node.leadership === null ? (node.candidacy === null ? 'f' : 'c') : 'l'}${node.commitIndex}`;
   for (const { term, command, configuration } of node.log) {
     text += `.${term}${configuration === undefined ? command.slice(-1) : command}`;

@@ -194,6 +194,7 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
   it('finds nothing in Figure 2, and says how far it went', () => {
     expect(search({}, ({ searched }) => searched.steps === 5)).toEqual({
       broken: null,
+      stall: null,
       searched: { nodes: [3], steps: 5, randomRuns: 500 },
     });
   });

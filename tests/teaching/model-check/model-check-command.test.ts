@@ -20,14 +20,22 @@ it('exits with 1 and prints a valid run when an edit breaks Raft', () => {
   expect(parseRunDocument(output.run)).toMatchObject({ ok: true });
 });
 
-it('exits with 0 and prints the coverage and the cost when an edit is safe', () => {
+it('exits with 0 and prints the coverage and the cost when an edit is safe but gets stuck', () => {
   const { code, out } = run('up-to-date=false', '--json', '--nodes', '2');
   expect(code).toBe(0);
   expect(JSON.parse(out)).toMatchObject({
     survives: true,
+    verdict: 'stall',
+    stall: { kind: 'no-leader', majority: ['S1', 'S2'] },
     searched: { nodes: [2], steps: 6, randomRuns: 10_000 },
     cost: { edited: { committed: 0 } },
   });
+});
+
+it('searches seven servers by default', () => {
+  const { code, out } = run('majority=3');
+  expect(code).toBe(1);
+  expect(out).toMatch(/^No\. .* after 2 steps with 7 servers\./);
 });
 
 it.each([

@@ -11,32 +11,34 @@ import {
 import { checkedProperties } from '../../../src/core/safety/safety-state.js';
 import {
   searchForCounterexample,
-  DEFAULT_CLUSTER_SIZES,
+  clusterSizesWith,
   type ModelCheckQuery,
 } from '../../../src/teaching/model-check/find-counterexample.js';
+import { answerOf, EXAM_EDITS } from './exam-edits.js';
 
 /*
  * Whole searches with their CPU time: for each bug that breaks safety, and for correct Raft with each capability.
- * Arguments choose some: `figure-2`, `beyond`, `correct`, or names of bugs. Exits with 1 after a miss or a false alarm.
+ * Arguments choose some: `figure-2`, `beyond`, `correct`, `exams`, or names of bugs. Exits with 1 after a miss or a false alarm.
  */
 
 const selection = argv.slice(2);
 const isSelected = (...names: readonly string[]) =>
   selection.length === 0 || names.some((name) => selection.includes(name));
 
-/** Returns true if nothing was found. */
-function report(name: string, query: Omit<ModelCheckQuery, 'nodes'>): boolean {
+/** Returns the answer. */
+function report(name: string, query: Omit<ModelCheckQuery, 'nodes'>, size = 3): string {
   const start = cpuUsage();
-  const { broken, searched } = runGeneratorToEnd(
-    searchForCounterexample({ ...query, nodes: DEFAULT_CLUSTER_SIZES }),
+  const result = runGeneratorToEnd(
+    searchForCounterexample({ ...query, nodes: clusterSizesWith(size) }),
   );
+  const { broken, searched } = result;
   const { user, system } = cpuUsage(start);
   const found =
     broken === null
-      ? `nothing in ${searched.steps} steps and ${searched.randomRuns} random runs`
+      ? `${answerOf(result)} in ${searched.steps} steps and ${searched.randomRuns} random runs`
       : `${broken.violation} in ${broken.steps.length} steps with ${broken.origin.nodes} nodes`;
   printLine(`${name.padEnd(30)} ${((user + system) / 1e6).toFixed(1).padStart(5)} s  ${found}`);
-  return broken === null;
+  return answerOf(result);
 }
 
 const unsafe = new Set<string>([...checkedProperties(CAPABILITY_NAMES), 'panic']);
@@ -44,7 +46,9 @@ for (const name of Object.keys(BUG_EDITS) as BugName[]) {
   const { breaks, capabilities = [] } = BUG_REPROS[name];
   const group = FIGURE_2_BUG_NAMES.includes(name) ? 'figure-2' : 'beyond';
   if (!unsafe.has(breaks) || !isSelected(name, group)) continue;
-  const isMissed = report(name, { edits: BUG_EDITS[name], capabilities });
+  const isMissed = !['unsafe', 'crash'].includes(
+    report(name, { edits: BUG_EDITS[name], capabilities }),
+  );
   // The search has no slow clocks.
   if (isMissed && name !== 'lease-trusts-clock') process.exitCode = 1;
 }
@@ -53,7 +57,15 @@ for (const names of isSelected('correct')
   ? [[], ...CAPABILITY_NAMES.map((one) => [one]), ETCD_CAPABILITIES]
   : []) {
   if (
-    !report(`correct ${names.join()}`, { edits: {}, capabilities: withRequiredCapabilities(names) })
+    report(`correct ${names.join()}`, {
+      edits: {},
+      capabilities: withRequiredCapabilities(names),
+    }) !== 'nothing-found'
   )
     process.exitCode = 1;
+}
+
+for (const [edits, answer, size] of isSelected('exams') ? EXAM_EDITS : []) {
+  const name = Object.keys(edits).join();
+  if (report(name, { edits, capabilities: [] }, size) !== answer) process.exitCode = 1;
 }

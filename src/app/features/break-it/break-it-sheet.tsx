@@ -5,7 +5,7 @@ import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
 import { capabilitiesNeededByEdits, type LineEdits } from '../../../core/edits/editable-lines.js';
 import { mergeCompatibleCapabilities } from '../../../teaching/bug-lab/add-required-capabilities.js';
 import {
-  DEFAULT_CLUSTER_SIZES,
+  clusterSizesWith,
   type ModelCheckQuery,
 } from '../../../teaching/model-check/find-counterexample.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
@@ -13,7 +13,7 @@ import { KnownBugList } from './known-bug-list.js';
 import { ruleDraftOf, lineEditsOfDraft, findKnownBug, type RuleDraft } from './rule-draft.js';
 import { RuleEditor } from './rule-editor.js';
 import { ruleTopicOfLines } from './rule-topics.js';
-import { searchControllerFor, searchKeyOf } from './counterexample-controller.js';
+import { answersQuestion, searchControllerFor } from './counterexample-controller.js';
 import { RuleEditVerdict } from './rule-edit-verdict.js';
 import '../../ui/gallery.css';
 import './break-it-sheet.css';
@@ -29,16 +29,17 @@ export function BreakItSheet() {
   const [topic, setTopic] = useState(() => ruleTopicOfLines(Object.keys(draft)));
   const [query, setQuery] = useState('');
   const capabilities = useAppState((state) => state.moment.world.capabilities);
+  const clusterSize = useAppState((state) => state.moment.world.servers.length);
   const edits = lineEditsOfDraft(draft);
   const bug = edits && findKnownBug(edits);
   const questionAbout = (changed: LineEdits): ModelCheckQuery => ({
     edits: changed,
     capabilities: mergeCompatibleCapabilities(capabilitiesNeededByEdits(changed), capabilities),
-    nodes: DEFAULT_CLUSTER_SIZES,
+    nodes: clusterSizesWith(clusterSize),
   });
   const question = edits && Object.keys(edits).length > 0 ? questionAbout(edits) : null;
   const search = useStore(controller.store, (last) =>
-    last && question && searchKeyOf(last.question) === searchKeyOf(question) ? last : null,
+    last && question && answersQuestion(last, question) ? last : null,
   );
   useEffect(() => () => controller.stop(), [controller]);
 

@@ -15,9 +15,16 @@ export interface CounterexampleSearchState extends ModelCheckResult {
   readonly state: 'searching' | 'stopped' | 'done';
 }
 
-/** Equal for queries that have the same search result. */
-export const searchKeyOf = ({ edits, capabilities }: ModelCheckQuery): string =>
+const rulesKeyOf = ({ edits, capabilities }: ModelCheckQuery): string =>
   JSON.stringify([edits, capabilities]);
+
+/** True if a search is about the same rules, and has either covered all the cluster sizes or found a counterexample. */
+export const answersQuestion = (
+  { question: asked, broken }: CounterexampleSearchState,
+  question: ModelCheckQuery,
+): boolean =>
+  rulesKeyOf(asked) === rulesKeyOf(question) &&
+  (broken !== null || question.nodes.every((size) => asked.nodes.includes(size)));
 
 const controllers = new WeakMap<Raftarium, SearchController>();
 
@@ -41,7 +48,14 @@ class SearchController {
   start(question: ModelCheckQuery): void {
     this.#cancel();
     const searched = { nodes: question.nodes, steps: 0, randomRuns: 0 };
-    this.store.setState({ question, searched, broken: null, costs: null, state: 'searching' });
+    this.store.setState({
+      question,
+      searched,
+      broken: null,
+      stall: null,
+      costs: null,
+      state: 'searching',
+    });
     this.#cancel = searchInWorker(question, (update, isDone) =>
       this.store.setState({ ...update, state: isDone ? 'done' : 'searching' }),
     );
@@ -54,8 +68,9 @@ class SearchController {
 
   openCounterexample(): void {
     const search = this.store.getState();
-    if (search?.broken == null) return;
-    this.#raftarium.startNewRun(search.broken.origin, search.question.edits);
+    const found = search?.broken ?? search?.stall;
+    if (search === null || found == null) return;
+    this.#raftarium.startNewRun(found.origin, search.question.edits);
   }
 
   /** Opens the counterexample, paused at one of its events. */

@@ -1,10 +1,13 @@
 import {
   counterexampleSearchWords,
-  formatSearchStep,
-  formatSearchStepResults,
+  formatCoverage,
+  formatFinding,
+  listFoundSteps,
 } from '../../../i18n/catalogs/counterexample-search.js';
-import type { Counterexample } from '../../../teaching/model-check/confirm-in-simulation.js';
-import { MAX_EXHAUSTIVE_STEPS } from '../../../teaching/model-check/find-counterexample.js';
+import {
+  MAX_EXHAUSTIVE_STEPS,
+  verdictOf,
+} from '../../../teaching/model-check/find-counterexample.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
 import {
   searchControllerFor,
@@ -21,28 +24,31 @@ export function CounterexampleSearchAnswer({
   readonly search: CounterexampleSearchState | null;
 }) {
   const words = useCatalogWords(counterexampleSearchWords);
-  if (search?.broken != null) {
+  const finding = search && formatFinding(search, words);
+  if (search !== null && finding !== null) {
+    const [answer, ...notes] = finding;
     return (
-      <h2 className="broken">
-        {words.broken(search.broken.violation, search.broken.steps.length)}
-      </h2>
+      <>
+        <h2 className={verdictOf(search) === 'unsafe' ? 'broken' : undefined}>{answer}</h2>
+        {notes.map((note) => (
+          <p key={note}>{note}</p>
+        ))}
+      </>
     );
   }
-  const isOver = search !== null && search.state !== 'searching';
+  const isDone = search?.state === 'done';
   return (
     <>
-      <h2>{isOver ? words.survived : words.title}</h2>
+      <h2>{isDone ? words.survived : words.title}</h2>
       <p>{search === null ? words.what : <SearchOutcome search={search} />}</p>
     </>
   );
 }
 
-/** The state of a search that has found nothing. */
-function SearchOutcome({ search: { state, searched } }: Props) {
+/** The state of a search that has found no violation. */
+function SearchOutcome({ search }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
-  const { steps, nodes, randomRuns } = searched;
-  if (state !== 'done') return words[state];
-  return words.noneFound(steps, nodes[0] ?? 0, randomRuns.toLocaleString('en'));
+  return search.state === 'done' ? formatCoverage(search, words) : words[search.state];
 }
 
 /** The steps of the counterexample, and the progress of the search. */
@@ -50,10 +56,10 @@ export function CounterexampleSearchDetails({
   search,
   isAnswerShown,
 }: Props & { readonly isAnswerShown: boolean }) {
-  const { broken, state } = search;
+  const { broken, stall, state } = search;
   return (
     <>
-      {broken !== null && <CounterexampleSteps counterexample={broken} />}
+      {(broken ?? stall) !== null && <CounterexampleSteps search={search} />}
       {broken === null && !isAnswerShown && (
         <p className="note" role="status">
           <SearchOutcome search={search} />
@@ -91,7 +97,7 @@ function SearchProgress({ search: { broken, searched } }: Props) {
 }
 
 /** A step leads to its moment in the run. Steps in which an edited line changes the outcome are marked. */
-function CounterexampleSteps({ counterexample }: { readonly counterexample: Counterexample }) {
+function CounterexampleSteps({ search }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
   const { raftarium } = useApp();
 
@@ -102,12 +108,10 @@ function CounterexampleSteps({ counterexample }: { readonly counterexample: Coun
 
   return (
     <ol className="search-steps">
-      {counterexample.steps.map((step) => (
-        <li key={step.from}>
-          <button type="button" onClick={() => showStep(step.event)}>
-            {[...formatSearchStep(step, words), ...formatSearchStepResults(step, words)].join(
-              words.space,
-            )}
+      {listFoundSteps(search, words).map(({ text, event }) => (
+        <li key={`${event} ${text}`}>
+          <button type="button" onClick={() => showStep(event)}>
+            {text}
           </button>
         </li>
       ))}

@@ -15,7 +15,7 @@ export type SearchProgressUpdate = Partial<
 
 /**
  * Searches, and measures the cost of the edits as soon as there is a first result, so that a stopped search has costs
- * too. The costs of an unsafe edit do not matter. Yields an update if something changed, otherwise undefined.
+ * too. The costs of an edit that is unsafe or gets stuck do not matter. Yields an update if something changed, otherwise undefined.
  */
 export function* runSearchJob(
   question: ModelCheckQuery,
@@ -25,13 +25,13 @@ export function* runSearchJob(
   let costs: EditPerformanceComparison | null = null;
   for (;;) {
     const { done, value } = search.next();
-    const { broken, searched } = value;
-    if (broken !== lastReported?.broken) yield value;
+    const { broken, stall, searched } = value;
+    if (broken !== lastReported?.broken || stall !== lastReported.stall) yield value;
     else yield searched === lastReported.searched ? undefined : { searched };
     lastReported = value;
     if (
       costs === null &&
-      broken === null &&
+      (broken ?? stall) === null &&
       (done === true || searched.steps >= STEPS_BEFORE_COSTS)
     ) {
       costs = yield* measureEditPerformance(question);

@@ -32,7 +32,7 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
   const { showIt } = useBugLabWords();
   const { raftarium } = useApp();
-  const counterexample = search?.broken ?? null;
+  const counterexample = search?.broken ?? search?.stall ?? null;
 
   function show(): void {
     raftarium.toggleSheet(null);
@@ -55,7 +55,10 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
         )}
       </div>
       {search !== null && (
-        <CounterexampleSearchDetails search={search} isAnswerShown={bug === null} />
+        <CounterexampleSearchDetails
+          search={search}
+          isAnswerShown={bug === null && counterexample === null}
+        />
       )}
       {question !== null && (
         <ApplyRuleEditsControls key={bug} edits={question.edits} bug={bug}>

@@ -1,5 +1,9 @@
 import { useId, useRef, useState } from 'react';
-import { EDITABLE_LINES, scopeOfLine, type EditableLineName } from '../../../core/edits/editable-lines.js';
+import {
+  EDITABLE_LINES,
+  scopeOfLine,
+  type EditableLineName,
+} from '../../../core/edits/editable-lines.js';
 import type { ExpressionType } from '../../../core/edits/expression-types.js';
 import { validateEditedLine } from '../../../core/edits/validate-line.js';
 import { suggestNameForError } from '../../../core/history/did-you-mean.js';

@@ -1,0 +1,79 @@
+import type { NodeId } from '../../core/raft/node.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
+import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
+import { createWorld, findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
+import { scriptMoves } from './confirm-in-simulation.js';
+import { annotateMovesWithResults, type CounterexampleStep } from './counterexample-steps.js';
+import { STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
+import type { ModelMove } from './model-move.js';
+
+/** A run after whose steps a majority is up and connected, but commits nothing for `STALL_SECONDS`. */
+export interface Stall {
+  readonly origin: Origin;
+  readonly steps: readonly CounterexampleStep[];
+  readonly kind: 'no-leader' | 'no-commit';
+  readonly majority: readonly NodeId[];
+  /** The other voters. They crash after the steps, and stay down. */
+  readonly crashed: readonly NodeId[];
+  /** The number of the event with which the stall begins. */
+  readonly event: number;
+}
+
+/** At least 25 of the election timeouts that apply after the steps. */
+export const STALL_SECONDS = 20;
+
+const WRITE_INTERVAL_MS = 1000;
+
+/** A moment without faults separates the last step from the stall. */
+const PAUSE_MS = 10;
+
+/**
+ * Plays moves in the simulation, leaves a majority to itself, and sends it writes. Null unless it commits nothing,
+ * although it does commit in the same run without the edits.
+ */
+export function* confirmStall(
+  cluster: ModelCluster,
+  moves: readonly ModelMove[],
+  positions: readonly number[],
+): Generator<void, Stall | null> {
+  const played = yield* scriptMoves(cluster, moves);
+  if (played === null) return null;
+  const voters = cluster.origin.members ?? cluster.world.servers.map(({ id }) => id);
+  const majority = voters.filter((_, at) => positions.includes(at));
+  const crashed = voters.filter((id) => !majority.includes(id));
+  const from = played.script.world.time + PAUSE_MS;
+  const { agenda, world, violation } = played.script.advanceUntil(from).withCommands(from, [
+    // The model's timers are too long for elections to start by themselves.
+    { do: 'configure', settings: { electionTimeout: [STICKY_TIMEOUT_MS, 2 * STICKY_TIMEOUT_MS] } },
+    { do: 'spread' },
+    ...crashed.map((node) => ({ do: 'kill', node }) as const),
+    ...(played.script.world.cuts.length > 0 ? [{ do: 'heal-all' } as const] : []),
+    { do: 'stream', to: CURRENT_LEADER_ALIAS, every: WRITE_INTERVAL_MS },
+  ]);
+  if (violation !== null) return null;
+  const origin = { ...cluster.origin, agenda };
+  const kind = yield* observeFrom(origin, from);
+  if (kind === 'commit' || kind === 'crash') return null;
+  if ((yield* observeFrom({ ...origin, edits: {} }, from)) !== 'commit') return null;
+  const steps = annotateMovesWithResults(origin, played.steps);
+  return { origin, steps, kind, majority, crashed, event: world.events };
+}
+
+/** Plays a run, and reports what happens in the `STALL_SECONDS` after a time in ms. */
+function* observeFrom(
+  origin: Origin,
+  from: number,
+): Generator<void, Stall['kind'] | 'commit' | 'crash'> {
+  let world = createWorld(origin);
+  let hasElected = false;
+  while (nextEventAt(world) <= from + 1000 * STALL_SECONDS) {
+    world = advanceWorldOneEvent(world);
+    if (world.events % 128 === 0) yield;
+    for (const { kind } of world.time < from ? [] : world.event.facts) {
+      if (kind === 'committed') return 'commit';
+      if (kind === 'panicked') return 'crash';
+      hasElected ||= kind === 'became-leader';
+    }
+  }
+  return hasElected || findLeader(world) !== null ? 'no-commit' : 'no-leader';
+}

@@ -1,0 +1,69 @@
+import { lastLogTerm } from '../../core/raft/node.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
+import { hasLeaderStickiness } from './model-cluster.js';
+import type { ModelAction } from './model-move.js';
+import { applyMove, modelNodeAt, type ModelState } from './model-state.js';
+import { localKeyOf } from './state-hash.js';
+
+/** Enough to replace an old leader, to catch up with the others' terms, to win and to commit. */
+const MAX_ROUNDS = 6;
+
+/**
+ * Yields each majority, as positions, that commits nothing from this state on, whichever of its nodes starts the
+ * elections. It skips majorities that look like one in `seen`, and adds the others to it.
+ */
+export function* findStuckMajorities(
+  state: ModelState,
+  seen: Set<string>,
+): Generator<readonly number[], void> {
+  const { servers, cluster } = state;
+  // After a change of members, the nodes can disagree on what a majority is.
+  if (servers.some(({ node }) => (node.log.configured?.index ?? 0) > 0)) return;
+  const keys = servers.map(({ node }) => localKeyOf(node));
+  for (const majority of listMajorities(cluster.origin.members?.length ?? servers.length)) {
+    const key = [servers.length, ...majority.map((at) => keys[at] ?? '').toSorted()].join('|');
+    if (seen.has(key)) continue;
+    seen.add(key);
+    const candidates = sortByLog(state, majority);
+    if (!candidates.some((candidate) => canCommit(state, majority, candidate))) yield majority;
+  }
+}
+
+/** All voters together, and then each smallest majority. */
+function listMajorities(voters: number): readonly (readonly number[])[] {
+  const all = Array.from({ length: voters }, (_, i) => i);
+  const groups = Array.from({ length: 2 ** voters }, (_, bits) =>
+    all.filter((at) => (bits & (1 << at)) !== 0),
+  );
+  return [all, ...groups.filter(({ length }) => length === FIGURE_2_RULES.majority(voters))];
+}
+
+/** The most up-to-date log comes first, because its node usually wins. */
+function sortByLog(state: ModelState, positions: readonly number[]): readonly number[] {
+  return positions.toSorted((a, b) => {
+    const [one, other] = [modelNodeAt(state, a).log, modelNodeAt(state, b).log];
+    return lastLogTerm(other) - lastLogTerm(one) || other.length - one.length;
+  });
+}
+
+/** In each round, a leader gets a write and sends heartbeats. Without a leader, the candidate's timer runs out. */
+function canCommit(start: ModelState, majority: readonly number[], candidate: number): boolean {
+  const group = majority.reduce((bits, at) => bits | (1 << at), 0);
+  const timeOut = hasLeaderStickiness(start.cluster.rules) ? 'silence' : 'time-out';
+  let state = start;
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    const leader = findLeaderAmong(state, majority);
+    const actions: readonly ModelAction[] =
+      leader === undefined ? [{ what: timeOut }] : [{ what: 'request' }, { what: 'beat' }];
+    for (const action of actions) {
+      state = applyMove(state, { action, node: leader ?? candidate, group, delay: null });
+      // A violation is a verdict of its own.
+      if (state.violation !== null) return true;
+      if (state.safety.committed.length > start.safety.committed.length) return true;
+    }
+  }
+  return false;
+}
+
+const findLeaderAmong = (state: ModelState, positions: readonly number[]) =>
+  positions.find((at) => modelNodeAt(state, at).leadership !== null);

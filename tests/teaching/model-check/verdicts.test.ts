@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest';
+import { answersQuestion } from '../../../src/app/features/break-it/counterexample-controller.js';
+import type { LineEdits } from '../../../src/core/edits/editable-lines.js';
+import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
+import { ETCD_CAPABILITIES, type CapabilityName } from '../../../src/core/raft/capabilities.js';
+import { nextEventAt, type Origin } from '../../../src/core/simulation/world.js';
+import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
+import { formatFinding } from '../../../src/i18n/catalogs/counterexample-search.js';
+import { enCounterexampleSearch } from '../../../src/i18n/en/counterexample-search.js';
+import {
+  confirmStall,
+  STALL_SECONDS,
+  type Stall,
+} from '../../../src/teaching/model-check/confirm-stall.js';
+import {
+  clusterSizesWith,
+  searchForCounterexample,
+  type ModelCheckResult,
+} from '../../../src/teaching/model-check/find-counterexample.js';
+import { createModelCluster } from '../../../src/teaching/model-check/model-cluster.js';
+import { answerOf, EXAM_EDITS } from './exam-edits.js';
+
+/** Searches until the answer comes up, or to a depth. soak.ts runs the whole searches. */
+function search(
+  edits: LineEdits,
+  answer: string,
+  nodes: readonly number[],
+  capabilities: readonly CapabilityName[] = [],
+): ModelCheckResult {
+  const work = searchForCounterexample({ edits, capabilities, nodes });
+  for (;;) {
+    const { done, value } = work.next();
+    const isEnough =
+      answer === 'nothing-found' ? value.searched.steps === 4 : answerOf(value) === answer;
+    if (done === true || isEnough) return value;
+  }
+}
+
+/** The kinds of facts from a time on, for as long as a stall lasts. */
+function playFrom(origin: Origin, from: number) {
+  const kinds = new Set<string>();
+  let moment = createFirstMoment(origin);
+  while (nextEventAt(moment.world) <= from + 1000 * STALL_SECONDS) {
+    moment = nextMoment(moment);
+    if (moment.world.time >= from) for (const { kind } of moment.world.event.facts) kinds.add(kind);
+  }
+  return { kinds, world: moment.world };
+}
+
+/** Checks everything that the page says about a stall against its run. */
+function expectTrueStall({ origin, kind, majority, crashed }: Stall): void {
+  const from = origin.agenda?.at(-1)?.at ?? 0;
+  const { kinds, world } = playFrom(origin, from);
+  expect(world.servers.filter(({ status }) => status === 'up').map(({ id }) => id)).toEqual(
+    majority,
+  );
+  expect(majority.length).toBeGreaterThan(crashed.length);
+  expect(world.cuts).toEqual([]);
+  expect(kinds).not.toContain('committed');
+  expect(kinds.has('became-leader')).toBe(kind === 'no-commit');
+  expect(playFrom({ ...origin, edits: {} }, from).kinds).toContain('committed');
+}
+
+describe('The verdict on an edit', { timeout: 120_000 }, () => {
+  it.each(EXAM_EDITS)('%j is %s', (edits, answer, size) => {
+    const result = search(edits, answer, size === 3 ? [3] : clusterSizesWith(size));
+    expect(answerOf(result)).toBe(answer);
+    if (result.stall !== null) expectTrueStall(result.stall);
+    // Only broken safety is answered with "No".
+    const [text = enCounterexampleSearch.survived] =
+      formatFinding(result, enCounterexampleSearch) ?? [];
+    expect(text.startsWith('No')).toBe(answer === 'unsafe');
+  });
+
+  it('is a stall with capabilities, too', () => {
+    const { stall } = search({ majority: 'n' }, 'no-leader', [3], ETCD_CAPABILITIES);
+    expect(stall?.crashed).toHaveLength(1);
+    if (stall !== null) expectTrueStall(stall);
+  });
+
+  it('is not a stall if the original rules commit nothing either', () => {
+    const cluster = createModelCluster(3, { majority: 'n' }, []);
+    expect(runGeneratorToEnd(confirmStall(cluster, [], [0, 1]))).not.toBeNull();
+    expect(runGeneratorToEnd(confirmStall(cluster, [], [0]))).toBeNull();
+  });
+
+  it('is not a stall if elections are only slow', () => {
+    expect(search({ 'election-timeout': '100 * random' }, 'nothing-found', [3]).stall).toBeNull();
+  });
+
+  it('is withdrawn when the screen shows a size that was not searched', () => {
+    const question = { edits: { majority: '3' }, capabilities: [], nodes: clusterSizesWith(3) };
+    const searched = { nodes: question.nodes, steps: 6, randomRuns: 0 };
+    const last = {
+      question,
+      searched,
+      broken: null,
+      stall: null,
+      costs: null,
+      state: 'done',
+    } as const;
+    expect(answersQuestion(last, { ...question, nodes: clusterSizesWith(5) })).toBe(true);
+    expect(answersQuestion(last, { ...question, nodes: clusterSizesWith(7) })).toBe(false);
+  });
+});
