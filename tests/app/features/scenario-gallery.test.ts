@@ -3,6 +3,7 @@ import {
   STARTER_SCENARIOS,
   LISTED_TOPICS,
   searchGallery,
+  sectionsFound,
   type NonChallengeScenarioName,
 } from '../../../src/app/features/scenarios/gallery-search.js';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
@@ -43,6 +44,11 @@ describe('The gallery', () => {
   ])('finds "%s"', (query, name) => {
     expect(found(query)).toContain(name);
     expect(found(query)).not.toContain('single-node');
+  });
+
+  it('puts matching titles first', () => {
+    expect(sectionsFound('catches').slice(0, 2)).toEqual(['log', 'comparisons']);
+    expect(searchGallery('leader').elections[0]).toBe('leader-crash');
   });
 
   it('finds nothing if one word is missing, and treats symbols as text', () => {

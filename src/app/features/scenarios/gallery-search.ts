@@ -46,44 +46,56 @@ export interface GalleryCards extends Readonly<
 /** Case and hyphens do not matter, so "PreVote" finds "pre-vote". */
 const normalize = (text: string) => text.normalize('NFKC').toLowerCase().replaceAll('-', '');
 
-/** The cards whose texts contain every word of the query, in any language. An empty query finds all of them. */
-export function searchGallery(query: string): GalleryCards {
+/** A card's texts, with its title first. */
+type CardTexts<Name> = (name: Name, language: Language) => readonly (string | undefined)[];
+
+export const FEATURED_SECTIONS = ['start', 'comparisons', 'real'] as const;
+
+/** The sections that have results. Those with a matching title come first. */
+export function sectionsFound(query: string): readonly (keyof GalleryCards)[] {
+  const sectionsOf = (cards: GalleryCards) =>
+    [...FEATURED_SECTIONS, ...LISTED_TOPICS].filter((name) => cards[name].length > 0);
+  return [...new Set([...sectionsOf(searchGallery(query, 'titles')), ...sectionsOf(searchGallery(query))])];
+}
+
+/** The cards whose texts contain every word of the query, in any language, with matching titles first. An empty query finds all of them. */
+export function searchGallery(query: string, scope: 'titles' | 'all' = 'all'): GalleryCards {
   const terms = normalize(query).split(/\s+/).filter(Boolean);
   function matches(textsIn: (language: Language) => readonly (string | undefined)[]): boolean {
     const text = normalize((Object.keys(scenarioWords) as Language[]).flatMap(textsIn).join(' '));
     return terms.every((term) => text.includes(term));
   }
+  function find<Name>(names: readonly Name[], textsOf: CardTexts<Name>): readonly Name[] {
+    const byTitle = names.filter((name) => matches((language) => textsOf(name, language).slice(0, 1)));
+    if (scope === 'titles') return byTitle;
+    const byText = names.filter((name) => matches((language) => textsOf(name, language)));
+    return [...new Set([...byTitle, ...byText])];
+  }
   const storiesIn = (topic: ListedTopic) =>
-    SCENARIOS_BY_TOPIC[topic].filter((name) =>
-      matches((language) => [scenarioWords[language].topics[topic], ...storyTexts(name, language)]),
-    );
+    find<NonChallengeScenarioName>(SCENARIOS_BY_TOPIC[topic], (name, language) => [...storyTexts(name, language), scenarioWords[language].topics[topic]]);
   return {
     // Each of these also has a card under its topic.
     start: terms.length === 0 ? STARTER_SCENARIOS : [],
-    comparisons: CAPABILITY_NAMES.filter((name) =>
-      matches((language) => [
-        scenarioWords[language].gallery.sections.comparisons,
+    comparisons: find(CAPABILITY_NAMES, (name, language) => [
         capabilityWords[language].names[name],
+        scenarioWords[language].gallery.sections.comparisons,
         capabilityWords[language].does[name],
         ...storyTexts(`without-${name}`, language),
         ...storyTexts(`with-${name}`, language),
       ]),
-    ),
-    real: REAL_SYSTEMS.filter((name) =>
-      matches((language) => {
+    real: find(REAL_SYSTEMS, (name, language) => {
         const { gallery, recorded } = scenarioWords[language];
         const { title, about } = { ...gallery.real, ...recorded.descriptions }[name];
-        return [gallery.sections.real, title, about];
+        return [title, about, gallery.sections.real];
       }),
-    ),
     ...(Object.fromEntries(LISTED_TOPICS.map((topic) => [topic, storiesIn(topic)])) as Record<
       ListedTopic,
-      NonChallengeScenarioName[]
+      readonly NonChallengeScenarioName[]
     >),
   };
 }
 
 function storyTexts(name: NonChallengeScenarioName, language: Language): readonly string[] {
   const { title, about, watch } = scenarioWords[language].descriptions[name];
-  return [name, title, about, watch];
+  return [title, name, about, watch];
 }

@@ -7,15 +7,12 @@ import {
   RealSystemCards,
   TopicScenarioCards,
 } from './gallery-cards.js';
-import { LISTED_TOPICS, searchGallery, type GalleryCards } from './gallery-search.js';
+import { FEATURED_SECTIONS, LISTED_TOPICS, searchGallery, sectionsFound, type GalleryCards } from './gallery-search.js';
 import { useScenarioWords } from './words.js';
 import '../../ui/gallery.css';
 import './scenario-gallery.css';
 
 type SectionName = keyof GalleryCards;
-
-const FEATURED_SECTIONS = ['start', 'comparisons', 'real'] as const;
-const SECTIONS: readonly SectionName[] = [...FEATURED_SECTIONS, ...LISTED_TOPICS];
 
 /** All scenarios, comparisons and real systems as cards, with a search and an index. */
 export function ScenarioGallery() {
@@ -26,7 +23,7 @@ export function ScenarioGallery() {
   const cards = useMemo(() => searchGallery(query), [query]);
   const isSearching = query.trim() !== '';
   const titles = { ...topics, ...gallery.sections };
-  const shown = SECTIONS.filter((name) => cards[name].length > 0);
+  const shown = useMemo(() => sectionsFound(query), [query]);
   const current = shown.includes(sectionInView) ? sectionInView : shown[0];
   const total = shown.reduce((sum, name) => sum + cards[name].length, 0);
   const elementOf = (name: SectionName) =>
@@ -59,7 +56,7 @@ export function ScenarioGallery() {
     </button>
   );
   const section = (name: SectionName, note: string, content: ReactNode) =>
-    shown.includes(name) && (
+    (
       <section key={name} data-section={name} aria-label={titles[name]} tabIndex={-1}>
         <header>
           <h2>{titles[name]}</h2>
@@ -68,6 +65,13 @@ export function ScenarioGallery() {
         {content}
       </section>
     );
+
+  function sectionNamed(name: SectionName): ReactNode {
+    if (name === 'start') return section(name, gallery.notes.start, <StarterScenarioCards names={cards.start} />);
+    if (name === 'comparisons') return section(name, gallery.notes.comparisons, <CapabilityComparisonCards names={cards.comparisons} isSearching={isSearching} />);
+    if (name === 'real') return section(name, gallery.notes.real, <RealSystemCards names={cards.real} />);
+    return section(name, gallery.count(cards[name].length), <TopicScenarioCards names={cards[name]} />);
+  }
 
   return (
     <div className="gallery scenario-gallery">
@@ -93,20 +97,7 @@ export function ScenarioGallery() {
         <p role="status" className={total === 0 ? 'no-results' : 'in-words'}>
           {isSearching && gallery.found(total)}
         </p>
-        {section('start', gallery.notes.start, <StarterScenarioCards names={cards.start} />)}
-        {section(
-          'comparisons',
-          gallery.notes.comparisons,
-          <CapabilityComparisonCards names={cards.comparisons} isSearching={isSearching} />,
-        )}
-        {section('real', gallery.notes.real, <RealSystemCards names={cards.real} />)}
-        {LISTED_TOPICS.map((topic) =>
-          section(
-            topic,
-            gallery.count(cards[topic].length),
-            <TopicScenarioCards names={cards[topic]} />,
-          ),
-        )}
+        {shown.map(sectionNamed)}
       </div>
     </div>
   );
