@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { scenarioWords } from '../../src/i18n/catalogs/scenarios.js';
 import type { LocalizedText } from '../../src/teaching/scenarios/lesson-steps.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
@@ -27,6 +29,20 @@ it('Every listed scenario has three to five stops after its start, and an end', 
       return stops.length < 3 || stops.length > 5 || stops[0]?.at === from || end === undefined;
     });
   expect(incomplete).toEqual([]);
+});
+
+it('An opening announces forced timeouts, which the timers on the screen do not show', () => {
+  const names = Object.values(SCENARIOS_BY_TOPIC).flat();
+  const forced = names.filter((name) => {
+    const { agenda = [], from = 0 } = JSON.parse(
+      readFileSync(`src/teaching/scenarios/library/${name}.json`, 'utf8'),
+    ) as { agenda?: readonly { at: number; do: string }[]; from?: number };
+    return agenda.some((action) => action.do === 'time-out' && action.at > from);
+  });
+  const announcing = (language: 'en' | 'zh', pattern: RegExp) =>
+    names.filter((name) => pattern.test(scenarioWords[language].descriptions[name].watch));
+  expect(announcing('en', /we will make .*(time|run) out/i)).toEqual(forced);
+  expect(announcing('zh', /我们会让.*(超时|到期)/)).toEqual(forced);
 });
 
 describe.each(scenarios)('The stops of $name', ({ document, all }) => {

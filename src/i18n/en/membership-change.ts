@@ -28,7 +28,7 @@ export const enMembershipChange = {
       `${and(set)}: ${count} counted, and a majority is ${needed}.`,
   },
   usesInWords: (sets: readonly Ids[]) => `its voters are ${sets.map(and).join(', together with ')}`,
-  parts: { learner: 'learner', outsider: 'outside', removed: 'removed' },
+  parts: { learner: 'learner', outsider: 'outside', removed: 'ex-member' },
   noTimer: 'no timer',
   entries: (has: number, of: number) => `${has} of ${of} ${of === 1 ? 'entry' : 'entries'}`,
   draft: {

@@ -43,7 +43,7 @@ export const enMembershipScenarios = {
     title: 'Two leaders, one change each',
     about: 'Two leaders each remove one server.',
     watch:
-      'This code has a bug: a new leader may start a change right away. Is one server at a time still safe?',
+      'A bug lets a new leader start a change right away. We will make S2, then S1, time out. Is one server at a time still safe?',
   },
   'add-first': {
     title: 'Replacing a crashed server',

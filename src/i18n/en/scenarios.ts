@@ -72,9 +72,9 @@ export const enScenarios = {
     next: (title: string) => `Next: ${title}`,
     comparison: 'Compare with and without',
     /** From (d) of Figure 8 to (e), which is a different continuation. */
-    'other-ending': 'See (e)',
+    'other-ending': 'See the safe ending',
     /** On a phone. */
-    brief: { next: 'Next', comparison: 'Compare', 'other-ending': 'See (e)' },
+    brief: { next: 'Next', comparison: 'Compare', 'other-ending': 'Safe ending' },
   },
 
   recorded: {
@@ -103,12 +103,12 @@ export const enScenarios = {
       title: 'Two candidates',
       about: 'Two elections start 4 ms apart.',
       watch:
-        'S1 and S4 are about to ask for votes in the same term. Who wins, and how does the loser find out?',
+        'We will make S1 and S4 time out early, in the same term. Who wins, and how does the loser find out?',
     },
     'stale-candidate': {
       title: 'Stale candidate',
       about: 'A server that missed two entries asks for votes.',
-      watch: 'S3’s log is empty, but it will be the first to ask. Is being first enough to win?',
+      watch: 'S3’s log is empty, but we will make it time out first. Is being first enough to win?',
     },
     'leader-crash': {
       title: 'Leader crash',
@@ -159,7 +159,7 @@ export const enScenarios = {
     'conflicting-tail': {
       title: 'A conflicting tail is overwritten',
       about: 'S1 has two entries that nobody else has.',
-      watch: 'The logs disagree from entry 2 on, and S1’s is the longest. Whose version survives?',
+      watch: 'The logs disagree from entry 2 on, and S1’s is the longest. We will make S2 time out first. Whose version survives?',
     },
     'late-and-short': {
       title: 'An overtaken message',
@@ -177,26 +177,26 @@ export const enScenarios = {
       title: 'Figure 7',
       about: 'Seven servers with seven different logs.',
       watch:
-        'Some logs are too short, some too long, and some conflict. How does a new leader make them all match?',
+        'Some logs are too short, some too long, and some conflict. We will make S1 time out first. How does it make them match?',
     },
 
     'figure-8': {
       title: 'Figure 8',
       about: 'Five servers, and leaders that keep crashing.',
       watch:
-        'This is the trickiest case in the Raft paper. Is an entry always safe once a majority has it?',
+        'We will make S1 and S5 time out early, so they take turns leading. Is an entry always safe once a majority has it?',
     },
     'figure-8-saved': {
       title: 'Figure 8, safe ending',
       about: 'Figure 8 again, with one more request.',
       watch:
-        'This time, S1 gets a new request before its second crash. Can S5 still overwrite x = 2?',
+        'We will make the same servers time out, but S1 gets a new request before its second crash. Can S5 still overwrite x = 2?',
     },
     'figure-8-mistake': {
       title: 'Figure 8, without the rule',
       about: 'Figure 8 again, with a bug.',
       watch:
-        'These leaders commit any entry that a majority has, whatever its term. What could go wrong?',
+        'We will make the same servers time out, but leaders commit any entry that a majority has. What could go wrong?',
     },
 
     'lost-heartbeats': {
@@ -286,7 +286,7 @@ export const enScenarios = {
     'two-votes': {
       title: 'Two votes in one term',
       about: 'These servers save nothing to disk.',
-      watch: 'S3 is about to vote, crash and restart. Does it matter if it forgets its vote?',
+      watch: 'We will make S1, then S2, time out early. In between, S3 votes, crashes and restarts. What if it forgets its vote?',
     },
 
     'ask-anyone': {

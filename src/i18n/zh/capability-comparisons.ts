@@ -17,7 +17,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
   },
   'fast-backup': {
     setup: 'S3 有十个任期 2 的条目，与新领导者的日志冲突。',
-    question: '领导者要试几次，才能找到日志一致的位置？',
+    question: '我们会让 S1 最先超时。它要试几次，才能找到日志一致的位置？',
     without: {
       name: '没有日志快速修复',
       title: '没有日志快速修复，领导者要回退十次',

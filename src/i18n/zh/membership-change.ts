@@ -21,7 +21,7 @@ export const zhMembershipChange: MembershipChangeWords = {
     inWords: (set, count, needed) => `${and(set)}：已有 ${count} 台，过半数需要 ${needed} 台。`,
   },
   usesInWords: (sets) => `采用的配置是 ${sets.map(and).join(' 加 ')}`,
-  parts: { learner: '学习者', outsider: '集群外', removed: '已移除' },
+  parts: { learner: '学习者', outsider: '集群外', removed: '前成员' },
   noTimer: '不计时',
   entries: (has, of) => `${has}/${of} 个条目`,
   draft: {

@@ -51,8 +51,8 @@ export const zhScenarios: ScenarioWords = {
     replay: '重播',
     next: (title) => `下一个：${title}`,
     comparison: '对比开启和关闭',
-    'other-ending': '看 (e)',
-    brief: { next: '下一个', comparison: '对比', 'other-ending': '看 (e)' },
+    'other-ending': '看安全的结局',
+    brief: { next: '下一个', comparison: '对比', 'other-ending': '安全结局' },
   },
 
   recorded: {
@@ -78,12 +78,12 @@ export const zhScenarios: ScenarioWords = {
     'two-candidates': {
       title: '两个候选人',
       about: '两次选举只相隔 4 毫秒。',
-      watch: 'S1 和 S4 即将在同一任期请求投票。哪一台会当选？落选的又怎么得知？',
+      watch: '我们会让 S1 和 S4 在同一任期提前超时。哪一台会当选？落选的又怎么得知？',
     },
     'stale-candidate': {
       title: '日志陈旧的候选人',
       about: '缺了两个条目的服务器来请求投票。',
-      watch: 'S3 的日志是空的，但它会最先请求投票。抢先就能当选吗？',
+      watch: 'S3 的日志是空的，但我们会让它最先超时。抢先就能当选吗？',
     },
     'leader-crash': {
       title: '领导者宕机',
@@ -129,7 +129,7 @@ export const zhScenarios: ScenarioWords = {
     'conflicting-tail': {
       title: '冲突的条目被覆盖',
       about: 'S1 有两个别的服务器都没有的条目。',
-      watch: '从条目 2 起日志就不一致，S1 的最长。最后以哪一份为准？',
+      watch: '从条目 2 起日志就不一致，S1 的最长。我们会让 S2 最先超时。最后以哪一份为准？',
     },
     'late-and-short': {
       title: '后发先至',
@@ -144,23 +144,23 @@ export const zhScenarios: ScenarioWords = {
     'figure-7': {
       title: '图 7',
       about: '七台服务器，七份不同的日志。',
-      watch: '日志有的太短，有的太长，有的互相冲突。新领导者怎样让它们全部一致？',
+      watch: '日志有的太短，有的太长，有的互相冲突。我们会让 S1 最先超时。它怎样让日志全部一致？',
     },
 
     'figure-8': {
       title: '图 8',
       about: '五台服务器，领导者接连宕机。',
-      watch: '这是 Raft 论文里最微妙的情形。条目只要存到多数派上，就一定安全吗？',
+      watch: '我们会让 S1 和 S5 提前超时，轮流当领导者。条目只要存到多数派上，就一定安全吗？',
     },
     'figure-8-saved': {
       title: '图 8：安全的结局',
       about: '重演图 8，只多一个请求。',
-      watch: '这一次，S1 在第二次宕机前收到一个新请求。S5 还能覆盖 x = 2 吗？',
+      watch: '我们会让同样的服务器提前超时，但 S1 在第二次宕机前会收到新请求。S5 还能覆盖 x = 2 吗？',
     },
     'figure-8-mistake': {
       title: '图 8：没有这条规则',
       about: '重演图 8，但代码有 bug。',
-      watch: '这里的领导者不看任期，只要多数派存有条目就提交。会出什么问题？',
+      watch: '我们会让同样的服务器提前超时，但领导者不看任期，多数派存有条目就提交。会出什么问题？',
     },
 
     'lost-heartbeats': {
@@ -242,7 +242,7 @@ export const zhScenarios: ScenarioWords = {
     'two-votes': {
       title: '一个任期投两次票',
       about: '这些服务器什么都不写入磁盘。',
-      watch: 'S3 即将投票、宕机、再重启。它忘了自己投过票，要紧吗？',
+      watch: '我们会让 S1、S2 先后提前超时。其间 S3 会投票、宕机、再重启。它忘了自己投过票，要紧吗？',
     },
 
     'ask-anyone': {
