@@ -40,8 +40,14 @@ export const greetingClaims: readonly Claim[] = [
   }),
   claim(
     'safe-once',
-    ({ after }, { needed, nodes: size }) =>
-      size === after.servers.length && needed === majorityOf(after.servers.length),
+    ({ after, is }, { leader, needed, nodes: size }) =>
+      Object.values(is(leader).leadership?.matchIndex ?? {}).filter(
+        (index) => index === is(leader).log.length,
+      ).length +
+        1 <
+        needed &&
+      size === after.servers.length &&
+      needed === majorityOf(after.servers.length),
   ),
   claim(
     'leads-all-have',

@@ -68,6 +68,14 @@ const areAllUpToDate = (scene: Scene, { leader }: { readonly leader: NodeId }) =
 const findEntry = ({ is }: Scene, leader: NodeId, command: string) =>
   entriesOf(is(leader).log).filter((entry) => isShortFormOf(entry.command, command));
 
+type Write = { readonly leader: NodeId; readonly command: string };
+
+/** A client is told of success only after a commit. */
+const isPending = (scene: Scene, { leader, command }: Write) =>
+  findEntry(scene, leader, command).some(
+    (entry) => entry.term < scene.is(leader).currentTerm && !isCommitted(scene, entry),
+  );
+
 /** Claims about the result of an election, a fault or a request. */
 export const outcomeClaims: readonly Claim[] = [
   claim(
@@ -100,12 +108,23 @@ export const outcomeClaims: readonly Claim[] = [
           !holds(scene.is(leader).log, entry),
       ),
   ),
-  claim('entry-inherited', (scene, { leader, command }) =>
-    findEntry(scene, leader, command).some(
-      ({ index, term }) =>
-        term < scene.is(leader).currentTerm && index > scene.is(leader).commitIndex,
-    ),
+  claim('entry-inherited', isPending),
+  claim(
+    'write-pending',
+    (scene, values) => hasTakenOver(scene, values) && isPending(scene, values),
   ),
+  claim('next-commits-it', (scene, values) => {
+    const { leader } = values;
+    const reached = scene.after.servers
+      .map(({ id }) => id)
+      .filter((id) => isConnected(scene, leader, id));
+    return (
+      leads(scene, leader) &&
+      isPending(scene, values) &&
+      isQuorum(configurationIn(scene.is(leader)), reached)
+    );
+  }),
+  claim('has-all-committed', (scene, { leader }) => hasAllCommitted(scene, leader)),
   claim('commit-unknown', ({ is }, { leader }) => {
     const { log, commitIndex, currentTerm } = is(leader);
     return entriesOf(log).some(({ index, term }) => index > commitIndex && term < currentTerm);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { headlineHeldForReading } from '../../src/app/diagrams/headline/caption-pacing.js';
+import { suggestedAction } from '../../src/app/features/actions/action-bar-actions.js';
 import { DEFAULT_RUN_ORIGIN, GREETING_TIME_MS } from '../../src/app/store/default-run.js';
 import { openRunDocument } from '../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
@@ -96,9 +97,23 @@ describe('The headline of a playing run', () => {
   });
 
   it('tells a write that was only copied from those that were committed', () => {
-    const text = restAfter(openingRunAt(GREETING_TIME_MS), crash('S3'));
-    expect(text).toMatch(outcomePattern('named-kept', { commands: 'x = 1', count: 1 }));
-    expect(text).toMatch(outcomePattern('entry-inherited', { command: 'y = 2' }));
+    const raftarium = openingRunAt(GREETING_TIME_MS);
+    const inherited = outcomePattern('entry-inherited', { command: 'y = 2' });
+    const text = restAfter(raftarium, crash('S3'));
+    expect(text).toMatch(outcomePattern('write-pending', { command: 'y = 2' }));
+    expect(text).toMatch(inherited);
+    expect(text).toMatch(outcomePattern('next-commits-it'));
+    expect(suggestedAction(raftarium.store.getState())).toBe('send');
+    expect(restAfter(raftarium, { do: 'restart', node: 'S3' })).toMatch(inherited);
+    expect(restAfter(raftarium, write)).not.toMatch(inherited);
+    expect(nodeIn(raftarium.playhead().moment.world, 'S3')?.commitIndex).toBe(3);
+    expect(suggestedAction(raftarium.store.getState())).toBeNull();
+  });
+
+  it('does not list two values for one key', () => {
+    const raftarium = openingRunAt(1000);
+    restAfter(raftarium, { ...write, command: 'SET x = 5' });
+    expect(restAfter(raftarium, crash('S3'))).toMatch(outcomePattern('all-kept', { count: 3 }));
   });
 
   it('rests on the outcome of a crash, a request and a restart', () => {

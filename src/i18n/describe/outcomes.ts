@@ -15,6 +15,14 @@ const droppedPhrases = ({ leader, dropped }: Outcome) =>
     ? []
     : [phrase('entry-dropped', { leader, command: commandInSentence(dropped) })];
 
+const pendingPhrases = ({ leader, pending }: Outcome) =>
+  pending === null
+    ? []
+    : [
+        phrase('entry-inherited', { leader, command: commandInSentence(pending) }),
+        phrase('next-commits-it', { leader, command: commandInSentence(pending) }),
+      ];
+
 const deposedPhrases = ({ deposed, term }: Outcome) =>
   deposed === null ? [] : [phrase('still-thinks-it-leads', { deposed, term })];
 
@@ -22,8 +30,10 @@ const absentPhrases = (outcome: Outcome) =>
   outcome.absent.length === 0 ? [] : [phrase('majority-remains', withCounts(outcome))];
 
 function takeoverTitle(outcome: OutcomeOf<'took-over'>) {
-  const { leader, term, count, commands, dropped } = outcome;
+  const { leader, term, count, commands, dropped, pending } = outcome;
   const who = phrase(outcome.isSameLeader ? 'elected-again' : 'took-over', { leader, term });
+  if (pending !== null)
+    return phrase('write-pending', { who, leader, command: commandInSentence(pending) });
   if (commands?.length === 0) return phrase('new-leader', { who, leader, term });
   // A client's command is gone, even if it was never committed.
   if (dropped !== null) return phrase('committed-kept', { who, leader });
@@ -40,16 +50,15 @@ function takeoverTitle(outcome: OutcomeOf<'took-over'>) {
 /** Phrases about outcomes: a title, then its reasons, the most important first. */
 export const outcomePhrases = {
   'took-over': (outcome: OutcomeOf<'took-over'>) => {
-    const { leader, pending, isUnaware } = outcome;
+    const { leader, count, pending, isUnaware } = outcome;
     return [
       takeoverTitle(outcome),
+      ...pendingPhrases(outcome),
       ...droppedPhrases(outcome),
-      ...(pending === null
-        ? []
-        : [phrase('entry-inherited', { leader, command: commandInSentence(pending) })]),
+      ...(pending !== null && count > 0 ? [phrase('has-all-committed', { leader })] : []),
       ...deposedPhrases(outcome),
       ...absentPhrases(outcome),
-      ...(isUnaware ? [phrase('commit-unknown', { leader })] : []),
+      ...(isUnaware && pending === null ? [phrase('commit-unknown', { leader })] : []),
     ];
   },
   committed: (outcome: OutcomeOf<'committed'>) => [
@@ -66,7 +75,11 @@ export const outcomePhrases = {
   ],
   'still-leads': (outcome: OutcomeOf<'still-leads'>) => {
     const { behind, absent } = outcome;
-    const reasons = [...droppedPhrases(outcome), ...deposedPhrases(outcome)];
+    const reasons = [
+      ...pendingPhrases(outcome),
+      ...droppedPhrases(outcome),
+      ...deposedPhrases(outcome),
+    ];
     if (behind.length > 0)
       return [phrase('brings-up-to-date', outcome), ...reasons, ...absentPhrases(outcome)];
     return absent.length > 0

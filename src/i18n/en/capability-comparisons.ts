@@ -18,7 +18,8 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
   },
   'fast-backup': {
     setup: 'S3 has ten entries from term 2 that conflict with the new leader’s log.',
-    question: 'We will make S1 time out first. How many tries does it need to find where the logs match?',
+    question:
+      'We will make S1 time out first. How many tries does it need to find where the logs match?',
     without: {
       name: 'Without fast log repair',
       title: 'Without fast log repair, the leader goes back ten times',

@@ -159,7 +159,8 @@ export const enScenarios = {
     'conflicting-tail': {
       title: 'A conflicting tail is overwritten',
       about: 'S1 has two entries that nobody else has.',
-      watch: 'The logs disagree from entry 2 on, and S1’s is the longest. We will make S2 time out first. Whose version survives?',
+      watch:
+        'The logs disagree from entry 2 on, and S1’s is the longest. We will make S2 time out first. Whose version survives?',
     },
     'late-and-short': {
       title: 'An overtaken message',
@@ -286,7 +287,8 @@ export const enScenarios = {
     'two-votes': {
       title: 'Two votes in one term',
       about: 'These servers save nothing to disk.',
-      watch: 'We will make S1, then S2, time out early. In between, S3 votes, crashes and restarts. What if it forgets its vote?',
+      watch:
+        'We will make S1, then S2, time out early. In between, S3 votes, crashes and restarts. What if it forgets its vote?',
     },
 
     'ask-anyone': {

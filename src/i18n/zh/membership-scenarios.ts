@@ -36,7 +36,8 @@ export const zhMembershipScenarios = {
   'two-changes': {
     title: '两个领导者各变更一次',
     about: '两个领导者各移除一台服务器。',
-    watch: '有个 Bug：新领导者一上任就能变更成员。我们会让 S2、S1 先后提前超时。每次只变更一台，还安全吗？',
+    watch:
+      '有个 Bug：新领导者一上任就能变更成员。我们会让 S2、S1 先后提前超时。每次只变更一台，还安全吗？',
   },
   'add-first': {
     title: '替换已宕机的服务器',

@@ -155,7 +155,8 @@ export const zhScenarios: ScenarioWords = {
     'figure-8-saved': {
       title: '图 8：安全的结局',
       about: '重演图 8，只多一个请求。',
-      watch: '我们会让同样的服务器提前超时，但 S1 在第二次宕机前会收到新请求。S5 还能覆盖 x = 2 吗？',
+      watch:
+        '我们会让同样的服务器提前超时，但 S1 在第二次宕机前会收到新请求。S5 还能覆盖 x = 2 吗？',
     },
     'figure-8-mistake': {
       title: '图 8：没有这条规则',
@@ -242,7 +243,8 @@ export const zhScenarios: ScenarioWords = {
     'two-votes': {
       title: '一个任期投两次票',
       about: '这些服务器什么都不写入磁盘。',
-      watch: '我们会让 S1、S2 先后提前超时。其间 S3 会投票、宕机、再重启。它忘了自己投过票，要紧吗？',
+      watch:
+        '我们会让 S1、S2 先后提前超时。其间 S3 会投票、宕机、再重启。它忘了自己投过票，要紧吗？',
     },
 
     'ask-anyone': {

@@ -25,6 +25,8 @@ export interface WorkingCluster {
   readonly deposed: NodeId | null;
   /** An uncommitted command from the previous leader's term that this leader does not have. */
   readonly dropped: string | null;
+  /** The last command that this leader has from an earlier term, unless any leader has committed it. */
+  readonly pending: string | null;
   /** The number of the event that led here. */
   readonly event: number;
 }
@@ -38,12 +40,10 @@ export type Outcome = WorkingCluster &
         readonly isSameLeader: boolean;
         /** The number of committed entries from earlier terms. */
         readonly count: number;
-        /** The clients' commands among them; null if there are too many to name. */
+        /** The clients' commands among them; null if there are too many to name, or if two have the same key. */
         readonly commands: readonly string[] | null;
         /** The leader does not know yet that all of them are committed. */
         readonly isUnaware: boolean;
-        /** The last command that it has from an earlier term, unless that is known to be committed. */
-        readonly pending: string | null;
       }
     | { readonly kind: 'committed'; readonly command: string; readonly copies: number }
     /** Automatic requests are on. `count` is the leader's commitIndex. */
@@ -134,6 +134,7 @@ function describeCluster(moment: Moment, node: RaftNode, event: number): Working
     absent: members.filter((id) => !connected.includes(id)),
     deposed: deposed?.id ?? null,
     dropped: findDroppedCommand(moment, node),
+    pending: findPendingCommand(moment, node),
     event,
   };
 }
@@ -171,28 +172,41 @@ function findDroppedCommand(moment: Moment, leader: RaftNode): string | null {
   return null;
 }
 
+function clientCommands(log: Log, from: number, to: number): readonly string[] {
+  const entries = from > to ? [] : log.slice(from, to);
+  return entries.filter(isClientEntry).map(({ command }) => command);
+}
+
+function findPendingCommand(moment: Moment, leader: RaftNode): string | null {
+  const { log } = leader;
+  const inherited = countInheritedEntries(moment, leader);
+  const skipped = Math.max(
+    countCommittedEntries(moment),
+    log.start,
+    inherited - MAX_ENTRIES_SEARCHED,
+  );
+  return clientCommands(log, skipped + 1, inherited).at(-1) ?? null;
+}
+
+/** A list with two values for one key would sound like a contradiction. */
+function areEasyToList(commands: readonly string[]): boolean {
+  const keys = new Set(commands.map((command) => command.split(' ')[1] ?? command));
+  return commands.length <= MAX_NAMED_ENTRIES && keys.size === commands.length;
+}
+
 function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Outcome {
   const { id, log, commitIndex } = node;
   const inherited = countInheritedEntries(moment, node);
   const count = Math.min(inherited, countCommittedEntries(moment));
-  const clientCommands = (from: number, to: number) =>
-    from > to
-      ? []
-      : log
-          .slice(from, to)
-          .filter(isClientEntry)
-          .map(({ command }) => command);
   const canName = log.start === 0 && count <= MAX_ENTRIES_SEARCHED;
-  const commands = canName ? clientCommands(1, count) : null;
-  const firstPending = Math.max(count, log.start, inherited - MAX_ENTRIES_SEARCHED) + 1;
+  const commands = canName ? clientCommands(log, 1, count) : null;
   return {
     ...cluster,
     kind: 'took-over',
     isSameLeader: previousLeaderOf(moment, node)?.node === id,
     count,
-    commands: commands !== null && commands.length <= MAX_NAMED_ENTRIES ? commands : null,
+    commands: commands !== null && areEasyToList(commands) ? commands : null,
     isUnaware: commitIndex < count,
-    pending: clientCommands(firstPending, inherited).at(-1) ?? null,
   };
 }
 

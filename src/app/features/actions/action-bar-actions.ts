@@ -2,6 +2,7 @@ import { factTrait } from '../../../core/history/fact-traits.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findLeader } from '../../../core/simulation/world.js';
+import { findOutcome } from '../../../teaching/explain/outcome.js';
 import type { AppState } from '../../store/app-state.js';
 import { currentPageMode } from '../../store/page-modes.js';
 import type { Action, ActionName } from './action.js';
@@ -44,12 +45,15 @@ export function lastCrashedServer({ world, feed }: Moment): NodeId | null {
   return down[0] ?? null;
 }
 
+export type SuggestedAction = Extract<ActionName, 'crashLeader' | 'restart' | 'heal'> | 'send';
+
 /** The fixed action that is the next step in free play. Modes and violations have their own, beside the headline. */
-export function suggestedAction(state: AppState): ActionName | null {
+export function suggestedAction(state: AppState): SuggestedAction | null {
   const { world, safety } = state.moment;
   const mode = currentPageMode(state);
   if ((mode !== null && mode !== 'presenting') || safety.violations.length > 0) return null;
   if (state.showsGreeting) return 'crashLeader';
+  if (findOutcome(state.moment)?.pending != null) return 'send';
   if (world.servers.some(({ status }) => status === 'down')) return 'restart';
   return world.cuts.length > 0 ? 'heal' : null;
 }

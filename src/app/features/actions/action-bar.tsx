@@ -4,13 +4,14 @@ import { MenuButton } from '../../ui/menu.js';
 import { ClientRequestForm } from '../client/client-request-form.js';
 import { useClientRequestDraft } from '../client/use-client-request-draft.js';
 import { CommandButton } from './action-button.js';
-import { isSameAction, type ActionName } from './action.js';
+import { isSameAction } from './action.js';
 import { AddServerButton, PartitionOrHealButton } from './partition-and-add-buttons.js';
 import {
   crashLeaderAction,
   lastCrashedServer,
   restartAction,
   suggestedAction,
+  type SuggestedAction,
 } from './action-bar-actions.js';
 import { MoreActions } from './lazy.js';
 
@@ -21,10 +22,10 @@ export function ActionBar() {
   const crashLeader = useAppState(({ moment }) => crashLeaderAction(moment), isSameAction);
   const lastCrashed = useAppState(({ moment }) => lastCrashedServer(moment));
   const suggested = useAppState(suggestedAction);
-  const emphasis = (name: ActionName) => (name === suggested ? 'primary' : '');
+  const emphasis = (name: SuggestedAction) => (name === suggested ? 'primary' : '');
   return (
     <section className="acts" aria-label={words.title}>
-      <ClientRequestForm draft={draft} />
+      <ClientRequestForm draft={draft} sendClassName={emphasis('send')} />
       <CommandButton className={`crash-leader ${emphasis('crashLeader')}`} action={crashLeader} />
       <CommandButton
         className={`restart ${emphasis('restart')}`}

@@ -8,10 +8,11 @@ import type { ClientRequestDraft } from './use-client-request-draft.js';
 interface Props {
   readonly draft: ClientRequestDraft;
   readonly onSent?: () => void;
+  readonly sendClassName?: string;
 }
 
 /** The field for a client's request, and Send. An error, or the choice of how to read, appears above it. */
-export function ClientRequestForm({ draft, onSent }: Props) {
+export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
   const words = useWords().client;
   const errorId = useId();
   const { text, suggestion, to, obstacle, error } = draft;
@@ -35,7 +36,12 @@ export function ClientRequestForm({ draft, onSent }: Props) {
         autoCapitalize="off"
         onChange={({ target }) => draft.setText(target.value)}
       />
-      <button type="submit" aria-disabled={obstacle !== null} title={obstacle ?? undefined}>
+      <button
+        type="submit"
+        className={sendClassName}
+        aria-disabled={obstacle !== null}
+        title={obstacle ?? undefined}
+      >
         {to === CURRENT_LEADER_ALIAS ? words.send : words.sendTo(to)}{' '}
         <code>{(text.trim() || suggestion).replace(/^SET /i, '')}</code>
       </button>

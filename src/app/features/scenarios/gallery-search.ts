@@ -55,7 +55,12 @@ export const FEATURED_SECTIONS = ['start', 'comparisons', 'real'] as const;
 export function sectionsFound(query: string): readonly (keyof GalleryCards)[] {
   const sectionsOf = (cards: GalleryCards) =>
     [...FEATURED_SECTIONS, ...LISTED_TOPICS].filter((name) => cards[name].length > 0);
-  return [...new Set([...sectionsOf(searchGallery(query, 'titles')), ...sectionsOf(searchGallery(query))])];
+  return [
+    ...new Set([
+      ...sectionsOf(searchGallery(query, 'titles')),
+      ...sectionsOf(searchGallery(query)),
+    ]),
+  ];
 }
 
 /** The cards whose texts contain every word of the query, in any language, with matching titles first. An empty query finds all of them. */
@@ -66,28 +71,33 @@ export function searchGallery(query: string, scope: 'titles' | 'all' = 'all'): G
     return terms.every((term) => text.includes(term));
   }
   function find<Name>(names: readonly Name[], textsOf: CardTexts<Name>): readonly Name[] {
-    const byTitle = names.filter((name) => matches((language) => textsOf(name, language).slice(0, 1)));
+    const byTitle = names.filter((name) =>
+      matches((language) => textsOf(name, language).slice(0, 1)),
+    );
     if (scope === 'titles') return byTitle;
     const byText = names.filter((name) => matches((language) => textsOf(name, language)));
     return [...new Set([...byTitle, ...byText])];
   }
   const storiesIn = (topic: ListedTopic) =>
-    find<NonChallengeScenarioName>(SCENARIOS_BY_TOPIC[topic], (name, language) => [...storyTexts(name, language), scenarioWords[language].topics[topic]]);
+    find<NonChallengeScenarioName>(SCENARIOS_BY_TOPIC[topic], (name, language) => [
+      ...storyTexts(name, language),
+      scenarioWords[language].topics[topic],
+    ]);
   return {
     // Each of these also has a card under its topic.
     start: terms.length === 0 ? STARTER_SCENARIOS : [],
     comparisons: find(CAPABILITY_NAMES, (name, language) => [
-        capabilityWords[language].names[name],
-        scenarioWords[language].gallery.sections.comparisons,
-        capabilityWords[language].does[name],
-        ...storyTexts(`without-${name}`, language),
-        ...storyTexts(`with-${name}`, language),
-      ]),
+      capabilityWords[language].names[name],
+      scenarioWords[language].gallery.sections.comparisons,
+      capabilityWords[language].does[name],
+      ...storyTexts(`without-${name}`, language),
+      ...storyTexts(`with-${name}`, language),
+    ]),
     real: find(REAL_SYSTEMS, (name, language) => {
-        const { gallery, recorded } = scenarioWords[language];
-        const { title, about } = { ...gallery.real, ...recorded.descriptions }[name];
-        return [title, about, gallery.sections.real];
-      }),
+      const { gallery, recorded } = scenarioWords[language];
+      const { title, about } = { ...gallery.real, ...recorded.descriptions }[name];
+      return [title, about, gallery.sections.real];
+    }),
     ...(Object.fromEntries(LISTED_TOPICS.map((topic) => [topic, storiesIn(topic)])) as Record<
       ListedTopic,
       readonly NonChallengeScenarioName[]

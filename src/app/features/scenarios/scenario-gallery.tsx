@@ -7,7 +7,13 @@ import {
   RealSystemCards,
   TopicScenarioCards,
 } from './gallery-cards.js';
-import { FEATURED_SECTIONS, LISTED_TOPICS, searchGallery, sectionsFound, type GalleryCards } from './gallery-search.js';
+import {
+  FEATURED_SECTIONS,
+  LISTED_TOPICS,
+  searchGallery,
+  sectionsFound,
+  type GalleryCards,
+} from './gallery-search.js';
 import { useScenarioWords } from './words.js';
 import '../../ui/gallery.css';
 import './scenario-gallery.css';
@@ -55,22 +61,32 @@ export function ScenarioGallery() {
       {titles[name]} <span className="note">{cards[name].length}</span>
     </button>
   );
-  const section = (name: SectionName, note: string, content: ReactNode) =>
-    (
-      <section key={name} data-section={name} aria-label={titles[name]} tabIndex={-1}>
-        <header>
-          <h2>{titles[name]}</h2>
-          <p className="note">{note}</p>
-        </header>
-        {content}
-      </section>
-    );
+  const section = (name: SectionName, note: string, content: ReactNode) => (
+    <section key={name} data-section={name} aria-label={titles[name]} tabIndex={-1}>
+      <header>
+        <h2>{titles[name]}</h2>
+        <p className="note">{note}</p>
+      </header>
+      {content}
+    </section>
+  );
 
   function sectionNamed(name: SectionName): ReactNode {
-    if (name === 'start') return section(name, gallery.notes.start, <StarterScenarioCards names={cards.start} />);
-    if (name === 'comparisons') return section(name, gallery.notes.comparisons, <CapabilityComparisonCards names={cards.comparisons} isSearching={isSearching} />);
-    if (name === 'real') return section(name, gallery.notes.real, <RealSystemCards names={cards.real} />);
-    return section(name, gallery.count(cards[name].length), <TopicScenarioCards names={cards[name]} />);
+    if (name === 'start')
+      return section(name, gallery.notes.start, <StarterScenarioCards names={cards.start} />);
+    if (name === 'comparisons')
+      return section(
+        name,
+        gallery.notes.comparisons,
+        <CapabilityComparisonCards names={cards.comparisons} isSearching={isSearching} />,
+      );
+    if (name === 'real')
+      return section(name, gallery.notes.real, <RealSystemCards names={cards.real} />);
+    return section(
+      name,
+      gallery.count(cards[name].length),
+      <TopicScenarioCards names={cards[name]} />,
+    );
   }
 
   return (

@@ -7,9 +7,13 @@ export const enOutcomeHeadlines = {
   'all-kept':
     '{who}. Nothing was lost: {count|the committed entry is|all committed entries are} still there.',
   'committed-kept': '{who}. Every committed entry is still there.',
-  'entry-dropped': 'The write {command} was never committed, and {leader} does not have it.',
+  'write-pending': '{who}. {command} is not committed yet.',
+  'has-all-committed': 'No committed entry was lost.',
+  'entry-dropped':
+    '{command} was never committed or confirmed to the client, and {leader} does not have it.',
   'entry-inherited':
-    '{leader} has {command} from an earlier term, and can commit it only along with a new entry.',
+    '{command} was never confirmed to the client, but it is still in {leader}’s log.',
+  'next-commits-it': 'The next write will commit it too.',
   'commit-unknown': '{leader} will mark the older entries as committed once it commits a new one.',
   'still-thinks-it-leads': '{deposed} has not heard of term {term}, so it still acts as a leader.',
   'majority-remains':

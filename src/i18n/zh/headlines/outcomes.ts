@@ -6,8 +6,11 @@ export const zhOutcomeHeadlines = {
   'named-kept': '{who}，数据没有丢失：{commands} 还在',
   'all-kept': '{who}，数据没有丢失：已提交的条目都还在',
   'committed-kept': '{who}，已提交的条目都还在',
-  'entry-dropped': '{command} 从未提交，{leader} 也没有这个条目。',
-  'entry-inherited': '{leader} 存有之前任期的 {command}，只能把它和新条目一起提交。',
+  'write-pending': '{who}，{command} 还没有提交',
+  'has-all-committed': '已提交的条目都没有丢失。',
+  'entry-dropped': '{command} 从未提交，也没有向客户端确认过，{leader} 也没有这个条目。',
+  'entry-inherited': '{command} 从未向客户端确认过，但它还在 {leader} 的日志里。',
+  'next-commits-it': '下一次写入会把它一并提交。',
   'commit-unknown': '{leader} 提交一个新条目后，才会把之前的条目标为已提交。',
   'still-thinks-it-leads': '{deposed} 还不知道任期 {term}，所以仍以为自己是领导者。',
   'majority-remains':
