@@ -141,6 +141,15 @@ describe('npm run scenario', () => {
     expect(errors[0]).toContain('cluster.colour, agendas (did you mean "agenda"?).');
   });
 
+  it('plays impossible disks, with a warning that names the place', async () => {
+    const disks = [{ log: [1, 3, 2] }, { currentTerm: 3 }];
+    const { code, errors } = await run(file({ raftarium: 1, seed: 1, cluster: { disks } }));
+    expect(code).toBe(0);
+    expect(errors[1]).toContain(
+      words.fileProblems.disks.fallingTerm('cluster.disks[0].log[2]', 'S1', 3, 2),
+    );
+  });
+
   it('prints help with --help', async () => {
     expect(await run('--help')).toMatchObject({ code: 0, errors: [] });
   });
