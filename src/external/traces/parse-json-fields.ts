@@ -21,10 +21,20 @@ export const isDamagedJsonLine = (line: string): boolean =>
 
 function tryParseJson(text: string): unknown {
   try {
-    return JSON.parse(text);
+    const value: unknown = JSON.parse(text);
+    // Each level takes two characters, so most lines need no check.
+    return text.length > 2 * MAX_DEPTH && isDeeperThan(value, MAX_DEPTH) ? undefined : value;
   } catch {
     return undefined;
   }
+}
+
+/** Limit for nested values, because recursive functions such as `JSON.stringify` would overflow the stack. */
+const MAX_DEPTH = 200;
+
+function isDeeperThan(value: unknown, depth: number): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return depth === 0 || Object.values(value).some((inner) => isDeeperThan(inner, depth - 1));
 }
 
 /** Common deviations from JSON: trailing commas, NaN and Infinity. */

@@ -32,7 +32,21 @@ const cluster = (nodes: readonly number[], boot: number, term: number) =>
     ])
     .concat([{ node: 0, boot, ev: 'other', state: { currentTerm: term, log: [] } }]);
 
+const parseWithCommand = (value: string) =>
+  parseTraceTexts(
+    `${lines({ node: 1, ev: 'start' })}\n{"node":1,"ev":"command","req":${value}}\n${lines({ node: 1, ev: 'other' })}`,
+  );
+
 describe('our own format', () => {
+  it.each([
+    ['[', ']'],
+    ['{"a":', '}'],
+  ])('treats a line that nests %s thousands deep like one that is cut off', (open, close) => {
+    expect(parseWithCommand(`${open.repeat(20_000)}1${close.repeat(20_000)}`)).toEqual(
+      parseWithCommand(open),
+    );
+  });
+
   it('takes omitted fields from the previous line, but not across a restart', () => {
     const text = lines(
       { node: 1, ev: 'start', state: { currentTerm: 3, votedFor: 2 } },
