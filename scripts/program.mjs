@@ -5,15 +5,19 @@ import { constants } from 'node:os';
 import { argv, execArgv, execPath, exit } from 'node:process';
 import { buildProgram, CLI_ENTRY } from './bundle.mjs';
 
+const PAGE_PORT = 5173;
+
 const [entry = '', ...args] = argv.slice(2);
 const file = await buildProgram(entry);
 
-// A checkout has no built page, so the link that `npm run etcd` prints opens one that is served from the sources.
+// A checkout has no built page, so the link that `cluster` and `etcd` print opens one that is served from the sources.
 const needsPage =
   entry === CLI_ENTRY &&
-  args[0] === 'etcd' &&
+  (args[0] === 'cluster' || args[0] === 'etcd') &&
   !args.some((arg) => /^(?:--page\b.*|--help|-h)$/.test(arg));
 if (needsPage) args.push('--page', await startDevServer());
+// If `npm start` has the usual port, its page can watch the cluster too.
+if (needsPage && args[0] === 'cluster') args.push('--cors', `http://localhost:${PAGE_PORT}`);
 
 const program = spawn(execPath, [...execArgv, file, ...args], { stdio: 'inherit' });
 for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
@@ -28,7 +32,7 @@ exit(exitCode ?? 128 + constants.signals[signal]);
 /** Returns the page's URL. */
 async function startDevServer() {
   const { createServer } = await import('vite');
-  const server = await createServer({ logLevel: 'warn', server: { port: 5173 } });
+  const server = await createServer({ logLevel: 'warn', server: { port: PAGE_PORT } });
   await server.listen();
   return server.resolvedUrls?.local[0] ?? '';
 }

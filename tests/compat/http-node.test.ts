@@ -101,6 +101,8 @@ describe('GET /state, GET /events and the data folder', () => {
     await electLeader(s1);
     await waitForLeader(s2, 'S1');
     await postOk(s2, '/request', { command: 'SET x = 1' });
+    // The first commit rewrites raft.log with the cluster's ID, so only a second one leaves an appended line.
+    await postOk(s2, '/request', { command: 'SET x = 2' });
     await postOk(s1, '/fault/cut', { peer: 'S3' });
     await expect(await nodes.listFields()).toMatchFileSnapshot('fields/node.txt');
   });

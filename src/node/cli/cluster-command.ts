@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import {
+  checkStoredPorts,
   createClusterFolder,
   loadClusterOptions,
   saveClusterOptions,
@@ -11,8 +12,10 @@ import {
   UsageError,
   rethrowAsUsageError,
   RAFT_FLAGS,
+  parseDataFlag,
   parseRaftFlags,
   parseIntegerFlag,
+  parseOrigin,
   parsePageUrlFlag,
   parseTimingFlags,
   TIMING_FLAGS,
@@ -26,6 +29,7 @@ const options = {
   members: { type: 'string' },
   port: { type: 'string', default: '7001' },
   page: { type: 'string', default: 'http://localhost:5173/' },
+  cors: { type: 'string', multiple: true, default: [] as string[] },
   ...TIMING_FLAGS,
   ...RAFT_FLAGS,
   help: { type: 'boolean', short: 'h', default: false },
@@ -40,7 +44,8 @@ const parseFlags = (...args: string[]) =>
 
 /** `raftarium cluster`: starts several processes on this machine, and prints the link to watch them. */
 export async function runClusterCommand(args: readonly string[], cliFile: string): Promise<number> {
-  const savedArgs = loadClusterOptions(parseFlags(...args).data);
+  const data = parseDataFlag(parseFlags(...args).data);
+  const savedArgs = loadClusterOptions(data);
   const values = parseFlags(...savedArgs, ...args);
   if (values.help) {
     printLine(httpNodeTexts.clusterHelp);
@@ -60,8 +65,12 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   }
   const toArgs = (names: readonly (typeof SAVED_FLAG_NAMES)[number][]) =>
     names.flatMap((name) => (values[name] === undefined ? [] : `--${name}=${values[name]}`));
-  const nodeArgs = [...toArgs(NODE_FLAG_NAMES), '--allow-faults', '--cors', page.origin];
-  const folder = createClusterFolder(values.data);
+  const corsArgs = [page.origin, ...values.cors.map(parseOrigin)].map(
+    (origin) => `--cors=${origin}`,
+  );
+  const nodeArgs = [...toArgs(NODE_FLAG_NAMES), '--allow-faults', ...corsArgs];
+  const folder = createClusterFolder(data);
+  checkStoredPorts(folder, endpoints);
   const cluster = new LocalCluster(cliFile, endpoints, nodeArgs, folder);
 
   const input = createInterface({ input: process.stdin });
@@ -73,7 +82,7 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => void shutDown());
   if (!(await cluster.startAll())) {
     await shutDown();
-    if (values.data === undefined) rmSync(folder, { recursive: true });
+    if (data === null) rmSync(folder, { recursive: true });
     return 1;
   }
   saveClusterOptions(folder, toArgs(SAVED_FLAG_NAMES));

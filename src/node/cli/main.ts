@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { argv, stdout } from 'node:process';
+import { argv, stderr, stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { version } from '../../../package.json';
@@ -120,6 +120,8 @@ function openOutput(): CliOutput {
 }
 
 async function main(args: readonly string[]): Promise<void> {
+  // A server keeps running when the reader of its output has gone.
+  for (const stream of [stdout, stderr]) stream.on('error', () => undefined);
   const [name = '', ...subcommandArgs] = args;
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   try {

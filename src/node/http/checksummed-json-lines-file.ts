@@ -1,17 +1,20 @@
 import {
   closeSync,
+  constants,
   existsSync,
   fdatasyncSync,
-  fsyncSync,
+  fstatSync,
   openSync,
   readFileSync,
   renameSync,
+  statSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { UsageError } from './cli-options.js';
+import { fsyncFolder, fsyncPath, writeAndSyncFile } from './durable-files.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
 /**
@@ -26,51 +29,78 @@ export class ChecksummedJsonLinesFile {
     this.path = path;
   }
 
-  /** Returns all records, or none if there is no file. Removes a torn last line, and throws for any other damage. */
-  recover(warn: (message: string) => void): readonly unknown[] {
-    if (!existsSync(this.path)) return [];
-    const bytes = readFileSync(this.path);
+  /** Changes nothing. Returns no records if there is no file, and throws for damage other than a torn last line. */
+  read(): { readonly records: readonly unknown[]; readonly torn: Buffer } {
     const records: unknown[] = [];
+    if (!existsSync(this.path)) return { records, torn: Buffer.alloc(0) };
+    const bytes = readFileSync(this.path);
     let start = 0;
     do {
       const end = bytes.indexOf('\n', start) + 1 || bytes.length;
       const line = bytes.toString('utf8', start, end);
       const json = line.slice(CHECKSUM_DIGITS + 1, -1);
-      if (json !== '' && line === formatRecordLine(json)) records.push(JSON.parse(json));
-      // The first line is never torn, because `replace` has written it.
-      else if (start === 0 || end < bytes.length) {
+      if (json === '' || line !== formatRecordLine(json)) {
+        // The first line is never torn, because `replace` has written it.
+        if (start > 0 && end === bytes.length && !continuesAfterRecord(line)) break;
         throw new UsageError(httpNodeTexts.disk.damaged(this.path, records.length + 1));
-      } else {
-        truncateSync(this.path, start);
-        warn(httpNodeTexts.disk.torn(this.path));
       }
+      records.push(JSON.parse(json));
       start = end;
     } while (start < bytes.length);
+    return { records, torn: bytes.subarray(start) };
+  }
+
+  /** Prepares the file for `append`. Moves the torn end that `read` has found to a file of its own. */
+  recover(torn: Buffer, warn: (message: string) => void): void {
+    if (torn.length > 0) {
+      let number = 1;
+      while (existsSync(`${this.path}.removed-${number}`)) number++;
+      const copy = `${this.path}.removed-${number}`;
+      writeAndSyncFile(copy, torn);
+      fsyncFolder(dirname(this.path));
+      truncateSync(this.path, statSync(this.path).size - torn.length);
+      warn(httpNodeTexts.disk.torn(this.path, torn.length, copy));
+    }
     // The previous process may have been killed between a write and its sync.
     fsyncPath(this.path, 'r+');
     fsyncFolder(dirname(this.path));
-    return records;
+    this.#open();
   }
 
   append(record: object): void {
-    this.#appendFd ??= openSync(this.path, 'a');
-    writeFileSync(this.#appendFd, formatRecordLine(JSON.stringify(record)));
-    fdatasyncSync(this.#appendFd);
+    const fd = this.#open();
+    writeFileSync(fd, formatRecordLine(JSON.stringify(record)));
+    fdatasyncSync(fd);
+    this.#checkStillAtPath();
   }
 
   /** Replaces all records with one. A crash leaves either the old file or the new one (D§5.1.3). */
   replace(record: object): void {
+    this.#checkStillAtPath();
     const tempPath = `${this.path}.new`;
-    writeFileSync(tempPath, formatRecordLine(JSON.stringify(record)));
-    fsyncPath(tempPath, 'r+');
+    writeAndSyncFile(tempPath, formatRecordLine(JSON.stringify(record)));
     this.close();
     renameSync(tempPath, this.path);
     fsyncFolder(dirname(this.path));
+    this.#open();
   }
 
   close(): void {
     if (this.#appendFd !== null) closeSync(this.#appendFd);
     this.#appendFd = null;
+  }
+
+  #open(): number {
+    this.#appendFd ??= openSync(this.path, constants.O_WRONLY | constants.O_APPEND);
+    return this.#appendFd;
+  }
+
+  /** Writes to an open file still succeed after it has been deleted, but a restart would not find them. */
+  #checkStillAtPath(): void {
+    if (this.#appendFd === null) return;
+    const atPath = statSync(this.path, { throwIfNoEntry: false });
+    if (atPath?.ino !== fstatSync(this.#appendFd).ino)
+      throw new Error(httpNodeTexts.disk.fileGone(this.path));
   }
 }
 
@@ -79,13 +109,14 @@ const CHECKSUM_DIGITS = 8;
 const formatRecordLine = (json: string): string =>
   `${crc32(json).toString(16).padStart(CHECKSUM_DIGITS, '0')} ${json}\n`;
 
-/** Makes a folder's entries durable. Windows cannot sync folders. */
-export function fsyncFolder(path: string): void {
-  if (process.platform !== 'win32') fsyncPath(path, 'r');
-}
-
-function fsyncPath(path: string, flags: 'r' | 'r+'): void {
-  const fd = openSync(path, flags);
-  fsyncSync(fd);
-  closeSync(fd);
+/** True if a line starts with a whole record, and has more than a line break's place after it. One write cannot leave that. */
+function continuesAfterRecord(line: string): boolean {
+  const expected = Number.parseInt(line.slice(0, CHECKSUM_DIGITS), 16);
+  let checksum = 0;
+  // A record ends with a brace.
+  for (const part of line.slice(CHECKSUM_DIGITS + 1, -2).split(/(?<=\})/)) {
+    checksum = crc32(part, checksum);
+    if (part.endsWith('}') && checksum === expected) return true;
+  }
+  return false;
 }

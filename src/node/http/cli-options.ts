@@ -1,6 +1,8 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { resolve } from 'node:path';
+import { env } from 'node:process';
 import { parseArgs } from 'node:util';
 import {
   areCapabilitiesCompatible,
@@ -149,9 +151,21 @@ export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOpt
     listen,
     origins: values.cors.map(parseOrigin),
     faults: values['allow-faults'],
-    data: values.data === '' ? throwUsageError(httpNodeTexts.disk.noName) : (values.data ?? null),
+    data: parseDataFlag(values.data),
   };
 }
+
+/** npm starts programs in the folder of package.json, but names are relative to the user's folder. */
+export const resolveUserPath = (name: string): string => resolve(env['INIT_CWD'] ?? '', name);
+
+/** Returns an absolute path, or null without the flag. */
+export function parseDataFlag(text: string | undefined): string | null {
+  if (text === '') throwUsageError(httpNodeTexts.disk.noName);
+  return text === undefined ? null : resolveUserPath(text);
+}
+
+/** The port of an `http:` address. */
+export const portOf = (address: string): number => Number(new URL(address).port || 80);
 
 function parseNodeId(text: string): NodeId {
   return isValidNodeId(text) ? text : throwUsageError(httpNodeTexts.badId(text));
@@ -218,7 +232,7 @@ function parseElectionRange(text: string): readonly [number, number] {
   return range[0] <= range[1] ? range : throwUsageError(httpNodeTexts.badRange(text));
 }
 
-function parseOrigin(text: string): string {
+export function parseOrigin(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
   return url !== null && url.origin === text
     ? text

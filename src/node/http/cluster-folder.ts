@@ -1,8 +1,11 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { array, is, string } from 'valibot';
-import { UsageError, rethrowFsAsUsageError } from './cli-options.js';
+import { UsageError, portOf, rethrowFsAsUsageError } from './cli-options.js';
+import { createFolderDurably } from './durable-files.js';
+import type { NodeEndpoint } from './local-cluster.js';
+import { readStoredAddresses } from './persistent-state-store.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
 /* The folder of `raftarium cluster` has a folder for each node, and the options with which the cluster last ran. */
@@ -10,8 +13,8 @@ import { httpNodeTexts } from './user-facing-texts.js';
 const optionsFileIn = (folder: string): string => join(folder, 'options.json');
 
 /** The saved command line; empty for a new cluster. */
-export function loadClusterOptions(folder: string | undefined): readonly string[] {
-  if (folder === undefined || !existsSync(optionsFileIn(folder))) return [];
+export function loadClusterOptions(folder: string | null): readonly string[] {
+  if (folder === null || !existsSync(optionsFileIn(folder))) return [];
   try {
     const options: unknown = JSON.parse(readFileSync(optionsFileIn(folder), 'utf8'));
     if (is(array(string()), options)) return options;
@@ -28,10 +31,29 @@ export function saveClusterOptions(folder: string, options: readonly string[]): 
 }
 
 /** Creates the folder if needed; without a name, creates a temporary one. */
-export function createClusterFolder(folder: string | undefined): string {
+export function createClusterFolder(folder: string | null): string {
   return rethrowFsAsUsageError(folder ?? tmpdir(), () => {
-    if (folder === undefined) return mkdtempSync(join(tmpdir(), 'raftarium-cluster-'));
-    mkdirSync(folder, { recursive: true });
-    return resolve(folder);
+    if (folder === null) return mkdtempSync(join(tmpdir(), 'raftarium-cluster-'));
+    createFolderDurably(folder);
+    return folder;
   });
+}
+
+/**
+ * After a change of members, nodes call the addresses in their logs. Throws if the cluster has moved away from these,
+ * because another cluster may listen there. Single members may have been moved with `POST /members`.
+ */
+export function checkStoredPorts(folder: string, endpoints: readonly NodeEndpoint[]): void {
+  for (const owner of endpoints) {
+    const addresses = rethrowFsAsUsageError(folder, () =>
+      readStoredAddresses(join(folder, owner.id)),
+    );
+    const members = endpoints.flatMap(({ id, url }, i) => {
+      const stored = addresses[id];
+      if (stored === undefined) return [];
+      return { hasMoved: portOf(stored) !== portOf(url), firstPort: portOf(stored) - i };
+    });
+    if (members[0] !== undefined && members.every(({ hasMoved }) => hasMoved))
+      throw new UsageError(httpNodeTexts.disk.otherPort(members[0].firstPort));
+  }
 }

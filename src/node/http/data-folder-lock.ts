@@ -1,24 +1,67 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { randomInt, randomUUID } from 'node:crypto';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from './cli-options.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
+/** With these limits, a process waits about a second for another one that is taking the lock. */
+const MAX_ATTEMPTS = 40;
+const MAX_RETRY_DELAY_MS = 50;
+
 /**
- * Claims a folder for the process that listens at `address`, and returns a function that releases it. A killed process
+ * Locks a folder for the process that listens at `address`, and returns a function that releases it. A killed process
  * leaves its lock behind. The lock is stale if its PID is unused, or if this process now has its address.
  */
 export function lockDataFolder(folder: string, address: string): () => void {
   const file = join(folder, 'lock');
-  const release = () => rmSync(file, { force: true });
-  if (existsSync(file)) {
-    const [pid, ownerAddress] = readFileSync(file, 'utf8').trim().split(' ');
+  const contents = `${process.pid} ${address}`;
+  runExclusively(folder, () => {
+    const [pid, ownerAddress] = readLock(file).split(' ');
     if (ownerAddress !== address && isProcessAlive(Number(pid))) {
       throw new UsageError(httpNodeTexts.disk.inUse(folder, Number(pid), file));
     }
-    release();
+    writeFileSync(file, `${contents}\n`);
+  });
+  return () => {
+    if (readLock(file) === contents) rmSync(file, { force: true });
+  };
+}
+
+/**
+ * File systems cannot replace a file only if it is unchanged. So each process creates a claim file and then looks for
+ * other claims. Of two processes, at least one sees the other, withdraws, and tries again after a random delay.
+ */
+function runExclusively(folder: string, action: () => void): void {
+  const ownClaim = join(folder, `claim-${process.pid}-${randomUUID()}`);
+  for (let attempt = 1; ; attempt++) {
+    writeFileSync(ownClaim, '');
+    try {
+      const rival = listLiveClaims(folder).find(({ file }) => file !== ownClaim);
+      if (rival === undefined) return action();
+      if (attempt === MAX_ATTEMPTS)
+        throw new UsageError(httpNodeTexts.disk.inUse(folder, rival.pid, rival.file));
+    } finally {
+      rmSync(ownClaim, { force: true });
+    }
+    // A synchronous sleep: the node must not handle requests before it has its folder.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, randomInt(MAX_RETRY_DELAY_MS));
   }
-  writeFileSync(file, `${process.pid} ${address}\n`, { flag: 'wx' });
-  return release;
+}
+
+function listLiveClaims(folder: string): readonly { file: string; pid: number }[] {
+  return readdirSync(folder)
+    .map((name) => ({ file: join(folder, name), pid: Number(/^claim-(\d+)-/.exec(name)?.[1]) }))
+    .filter(({ pid }) => isProcessAlive(pid));
+}
+
+/** Empty if there is no lock. */
+function readLock(file: string): string {
+  try {
+    return readFileSync(file, 'utf8').trim();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return '';
+    throw error;
+  }
 }
 
 function isProcessAlive(pid: number): boolean {

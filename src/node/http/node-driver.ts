@@ -19,6 +19,7 @@ import {
   TIMED_OUT_RESPONSE,
   type JsonResponse,
 } from './client-response-queue.js';
+import { ClusterId } from './cluster-id.js';
 import { DeadlineTimer, epochNowMs } from './clock-and-timer.js';
 import type { PersistentStateStore } from './persistent-state-store.js';
 import { FaultInjector, type NodeFaultKind } from './fault-injector.js';
@@ -41,7 +42,7 @@ export type { NodeFaultKind };
 /** The services that a driver needs from its process. */
 export interface NodeDriverDependencies {
   /** Null if everything stays in memory. */
-  readonly disk: Pick<PersistentStateStore, 'name' | 'saved' | 'save'> | null;
+  readonly disk: Pick<PersistentStateStore, 'name' | 'clusterId' | 'saved' | 'save'> | null;
   /** The URL at which peers reach the node; missing if it listens on several addresses. */
   readonly address?: string | undefined;
   /** In ms; `CLIENT_TIMEOUT_MS` if missing. */
@@ -69,6 +70,8 @@ export class NodeDriver implements NodeRoutesBackend {
   readonly #rules: Rules;
   readonly #gate = new FaultInjector();
   readonly #peers: PeerClient;
+  /** Null without a disk: nodes that forget entry 1 could choose a second ID. */
+  readonly #clusterId: ClusterId | null;
   readonly #outboxes = new Map<NodeId, PeerOutbox>();
   readonly #clients: ClientResponseQueue;
   readonly #deadlineTimer = new DeadlineTimer(() => this.#handleDeadline());
@@ -82,7 +85,10 @@ export class NodeDriver implements NodeRoutesBackend {
       host.disk === null ? MEMORY_ONLY_RULES : FIGURE_2_RULES,
       capabilities,
     );
-    this.#peers = new PeerClient(settings, this.#gate, host.warn);
+    this.#clusterId = host.disk && new ClusterId(host.disk.clusterId, host.disk.name);
+    this.#peers = new PeerClient(settings, this.#gate, host.warn, () =>
+      this.#clusterId?.forCallsOf(this.#server.node),
+    );
     this.settings = { ...settings, peers: this.#peers.addresses };
     const emptyServer = initialRaftServerState(settings);
     const at = this.#timing();
@@ -94,6 +100,10 @@ export class NodeDriver implements NodeRoutesBackend {
 
   get server(): RaftServer {
     return this.#server;
+  }
+
+  get clusterId(): string | undefined {
+    return this.#clusterId?.final;
   }
 
   get faults(): ActiveFaults {
@@ -120,10 +130,12 @@ export class NodeDriver implements NodeRoutesBackend {
     from: NodeId,
     request: RaftRequest,
     exchange: string,
+    callerClusterId?: string,
   ): Promise<JsonResponse | null> {
     if (!(await this.#gate.admits(from))) return null;
     const observed = { kind: 'request', exchange, from, ...request } as const;
     const { reply } = this.#runStep({ kind: 'request', ...request }, observed);
+    this.#clusterId?.learnFrom(request, callerClusterId, this.#server.node);
     return reply && this.#clients.sendAfterSave({ status: 200, body: reply });
   }
 
@@ -214,6 +226,7 @@ export class NodeDriver implements NodeRoutesBackend {
     const at = this.#timing();
     const result = stepServer(before, input, at, this.#rules);
     this.#server = result.server;
+    this.#clusterId?.finalizeIfCommitted(result.server.node);
     this.#peers.updateAddresses(result.server.node.log.configured);
     const step = this.#recordStep(observed, before, at.now, result.facts);
     for (const { call, status, body } of result.answers) {
@@ -258,7 +271,7 @@ export class NodeDriver implements NodeRoutesBackend {
     this.#pendingSteps = [];
     if (steps.length === 0 || this.#stopped) return;
     try {
-      this.#host.disk?.save(this.#server);
+      this.#host.disk?.save(this.#server, this.clusterId);
     } catch (error) {
       // After a failed sync, the disk's contents are unknown, so trying again would be unsafe.
       this.stop();

@@ -33,11 +33,18 @@ export interface NodeRoutesBackend extends EventPublisher {
     'id' | 'peers' | 'heartbeatInterval' | 'electionTimeout'
   > &
     Partial<HttpNodeSettings>;
+  /** Missing if the node accepts calls from any cluster. */
+  readonly clusterId?: string | undefined;
   /** Further fields of `GET /state`. */
   readonly extraStateFields?: object;
   /** Null if its peers use a protocol of their own. */
   readonly handleRpc:
-    | ((from: NodeId, rpc: RaftRequest, exchange: string) => Promise<JsonResponse | null>)
+    | ((
+        from: NodeId,
+        rpc: RaftRequest,
+        exchange: string,
+        callerClusterId?: string,
+      ) => Promise<JsonResponse | null>)
     | null;
   handleCommand(
     from: NodeId,

@@ -4,6 +4,7 @@ import type { OutgoingRequest } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { postJsonWithTimeout, type HttpResponseOrFailure } from './post-json.js';
 import { CLIENT_TIMEOUT_MS } from './client-response-queue.js';
+import { CLUSTER_ID_HEADER } from './cluster-id.js';
 import { epochNowMs } from './clock-and-timer.js';
 import type { FaultInjector } from './fault-injector.js';
 import { splitSnapshotIntoChunks } from './snapshot-chunks.js';
@@ -25,9 +26,16 @@ export class PeerClient {
   readonly #settings: HttpNodeSettings;
   readonly #gate: FaultInjector;
   readonly #warn: (message: string) => void;
+  readonly #getClusterId: () => string | undefined;
   readonly #warned = new Set<string>();
 
-  constructor(settings: HttpNodeSettings, gate: FaultInjector, warn: (message: string) => void) {
+  constructor(
+    settings: HttpNodeSettings,
+    gate: FaultInjector,
+    warn: (message: string) => void,
+    getClusterId: () => string | undefined,
+  ) {
+    this.#getClusterId = getClusterId;
     this.#settings = settings;
     this.addresses = new Map(settings.peers);
     this.#gate = gate;
@@ -70,7 +78,13 @@ export class PeerClient {
     { to, path, body }: PeerRequest,
     timeoutMs: number,
   ): Promise<HttpResponseOrFailure> {
-    const headers = { 'X-Exchange': exchange, 'X-From': this.#settings.id, 'X-To': to };
+    const clusterId = this.#getClusterId();
+    const headers = {
+      'X-Exchange': exchange,
+      'X-From': this.#settings.id,
+      'X-To': to,
+      ...(clusterId !== undefined && { [CLUSTER_ID_HEADER]: clusterId }),
+    };
     const deadline = epochNowMs() + timeoutMs;
     const address = this.addresses.get(to);
     if (address === undefined) return { failure: 'connection-refused' };

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdirSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import {
   PERSISTENT_FIELDS,
   type Entry,
@@ -10,7 +9,8 @@ import {
 import type { DiskContents, RaftServer } from '../../core/server/raft-server.js';
 import { lockDataFolder } from './data-folder-lock.js';
 import { UsageError } from './cli-options.js';
-import { ChecksummedJsonLinesFile, fsyncFolder } from './checksummed-json-lines-file.js';
+import { ChecksummedJsonLinesFile } from './checksummed-json-lines-file.js';
+import { createFolderDurably } from './durable-files.js';
 import { initialPeerIds, initialRaftServerState, type HttpNodeSettings } from './node-settings.js';
 import { commonLogPrefixLength } from './event-encoding.js';
 import { httpNodeTexts } from './user-facing-texts.js';
@@ -25,16 +25,25 @@ interface FolderIdentity {
   readonly id: NodeId;
   /** The other initial members; null if the node joined later. */
   readonly peers: readonly NodeId[] | null;
+  /** Missing until the node has learned it (cluster-id.ts). */
+  readonly clusterId?: string | undefined;
 }
 
 /** Term and vote, and the entries that replace those from index `from` on. Only the first has a snapshot. */
-type StateRecord = DiskContents & { readonly from: number };
+type StateRecord = DiskContents & {
+  readonly from: number;
+  /** The record's line number, which reveals a missing line. Optional in format 1. */
+  readonly line?: number;
+};
+
+const logFileIn = (folder: string) => new ChecksummedJsonLinesFile(join(folder, 'raft.log'));
 
 /** The folder of `--data`, with a node's persistent state (Figure 2, D§3.8). */
 export class PersistentStateStore {
   readonly #records: ChecksummedJsonLinesFile;
-  readonly #identity: FolderIdentity;
   readonly #unlock: () => void;
+  #identity: FolderIdentity;
+  #lineCount: number;
   #saved: RaftServer;
 
   /** Opens or creates the folder, for the process that listens at `address`. */
@@ -44,33 +53,28 @@ export class PersistentStateStore {
     address: string,
     warn: (message: string) => void,
   ) {
-    mkdirSync(path, { recursive: true });
+    createFolderDurably(path);
+    this.#records = logFileIn(path);
     this.#unlock = lockDataFolder(path, address);
     try {
-      this.#records = new ChecksummedJsonLinesFile(join(path, 'raft.log'));
-      const records = this.#records.recover(warn) as readonly [
-        (FolderIdentity & StateRecord)?,
-        ...StateRecord[],
-      ];
-      const [first] = records;
+      const { records, torn } = this.#records.read();
+      const stored = replayRecords(this.#records.path, records);
       const expected = createIdentity(settings);
-      const { format, name, id, peers } = first ?? expected;
-      if (format !== FORMAT_VERSION) throw new UsageError(httpNodeTexts.disk.newerFormat(path));
-      this.#identity = { format, name, id, peers };
-      this.#saved = initialRaftServerState(
-        settings,
-        peers,
-        first && replayRecords(records as readonly StateRecord[]),
-      );
+      const { format, name, id, peers, clusterId } = stored?.identity ?? expected;
+      this.#identity = { format, name, id, peers, clusterId };
+      this.#lineCount = records.length;
+      this.#saved = initialRaftServerState(settings, peers, stored?.contents);
       checkIdentity(path, this.#identity, expected, this.#saved.node);
-      if (first === undefined) {
-        this.#rewrite(this.#saved.node);
-        fsyncFolder(dirname(resolve(path)));
-      }
+      if (stored === null) this.#rewrite(this.#saved.node);
+      else this.#records.recover(torn, warn);
     } catch (error) {
-      this.#unlock();
+      this.close();
       throw error;
     }
+  }
+
+  get clusterId(): string | undefined {
+    return this.#identity.clusterId;
   }
 
   get name(): string {
@@ -83,12 +87,15 @@ export class PersistentStateStore {
   }
 
   /** Returns when all changes since the last call are on the disk. They share one sync. */
-  save(server: RaftServer): void {
+  save(server: RaftServer, clusterId: string | undefined): void {
     const [before, after] = [this.#saved.node, server.node];
-    if (PERSISTENT_FIELDS.every((field) => before[field] === after[field])) return;
-    if (before.log.snapshot !== after.log.snapshot) this.#rewrite(after);
-    else
-      this.#records.append(toStateRecord(after, commonLogPrefixLength(before.log, after.log) + 1));
+    if (before.log.snapshot !== after.log.snapshot || clusterId !== this.clusterId) {
+      this.#identity = { ...this.#identity, clusterId };
+      this.#rewrite(after);
+    } else if (PERSISTENT_FIELDS.some((field) => before[field] !== after[field])) {
+      const from = commonLogPrefixLength(before.log, after.log) + 1;
+      this.#records.append({ line: ++this.#lineCount, ...toStateRecord(after, from) });
+    }
     this.#saved = server;
   }
 
@@ -100,6 +107,7 @@ export class PersistentStateStore {
       ...toStateRecord(node, start + 1),
       ...(snapshot && { snapshot }),
     });
+    this.#lineCount = 1;
   }
 
   close(): void {
@@ -136,13 +144,35 @@ function toStateRecord({ currentTerm, votedFor, log }: PersistentState, from: nu
   return { currentTerm, votedFor, from, log: log.slice(from) };
 }
 
-function replayRecords(records: readonly StateRecord[]): DiskContents {
-  const [first, last] = [records[0], records.at(-1)] as [StateRecord, StateRecord];
+/** Null if there are no records. */
+function replayRecords(
+  file: string,
+  parsed: readonly unknown[],
+): { readonly identity: FolderIdentity; readonly contents: DiskContents } | null {
+  if (parsed.length === 0) return null;
+  const records = parsed as readonly [FolderIdentity & StateRecord, ...StateRecord[]];
+  const [first] = records;
+  if (first.format > FORMAT_VERSION) throw new UsageError(httpNodeTexts.disk.newerFormat(file));
+  if (first.format !== FORMAT_VERSION) throw new UsageError(httpNodeTexts.disk.outOfOrder(file, 1));
   const log: Entry[] = [];
-  for (const record of records) {
-    log.length = record.from - first.from;
-    for (const entry of record.log) log.push(entry);
+  for (const [i, { from, line = i + 1, log: entries }] of records.entries()) {
+    const kept = from - first.from;
+    const follows = line === i + 1 && kept >= 0 && kept <= log.length;
+    if (!follows) throw new UsageError(httpNodeTexts.disk.outOfOrder(file, i + 1));
+    log.length = kept;
+    for (const entry of entries) log.push(entry);
   }
-  const [{ snapshot }, { currentTerm, votedFor }] = [first, last];
-  return { currentTerm, votedFor, log, ...(snapshot && { snapshot }) };
+  const [{ snapshot }, { currentTerm, votedFor }] = [first, records.at(-1) ?? first];
+  return {
+    identity: first,
+    contents: { currentTerm, votedFor, log, ...(snapshot && { snapshot }) },
+  };
+}
+
+/** The members' addresses in a folder's latest configuration. Changes nothing, so the folder may be in use. */
+export function readStoredAddresses(folder: string): Readonly<Record<NodeId, string>> {
+  const file = logFileIn(folder);
+  const contents = replayRecords(file.path, file.read().records)?.contents;
+  const entry = contents?.log.findLast(({ configuration }) => configuration !== undefined);
+  return (entry?.configuration ?? contents?.snapshot?.lastConfig)?.addresses ?? {};
 }

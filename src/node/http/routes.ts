@@ -11,6 +11,7 @@ import {
 } from './access-control.js';
 import { CAPABILITIES_HEADER } from './post-json.js';
 import { badRequestResponse, type JsonResponse } from './client-response-queue.js';
+import { CLUSTER_ID_HEADER } from './cluster-id.js';
 import { streamNodeEvents } from './stream-events.js';
 import { anyNodeIdSchema, isValidNodeId, knownNodeIdSchema } from './field-schemas.js';
 import { SnapshotAssembler, type SnapshotChunk } from './snapshot-chunks.js';
@@ -74,6 +75,9 @@ export function createNodeRoutes(
       // A process that is listed under two names would count twice in a majority.
       const { 'x-to': to = id } = c.env.incoming.headers;
       if (to !== id) return c.json({ error: httpNodeTexts.misdirected(id) }, 421);
+      const [own, callers] = [servedNode.clusterId, nameInHeader(c, CLUSTER_ID_HEADER)];
+      if (own !== undefined && callers !== undefined && own !== callers)
+        return c.json({ error: httpNodeTexts.otherCluster(own, callers) }, 421);
       const body = parseJsonBody(schema, await c.req.text(), hasQuery ? c.req.query() : null);
       if (!body.ok) return c.json({ error: body.error }, 400);
       const response = await handle(body.value, c);
@@ -91,6 +95,7 @@ export function createNodeRoutes(
       rpcSchemas[path].senderOf(body),
       { path, body } as RaftRequest,
       exchangeIdOf(c, servedNode),
+      nameInHeader(c, CLUSTER_ID_HEADER),
     ) ?? null;
   const assembler = new SnapshotAssembler();
   const handleSnapshotChunk: PostHandler<SnapshotChunk> = (chunk, c) => {
@@ -111,8 +116,11 @@ export function createNodeRoutes(
   }
   const callerOf = (c: Context<HonoEnv>) =>
     [c.env.incoming.headers['x-from']].find(isPeer) ?? 'client';
-  post('/request', clientRequestSchema, ({ command, ...requestOptions }, c) =>
-    servedNode.handleCommand(callerOf(c), command, exchangeIdOf(c, servedNode), requestOptions),
+  post(
+    '/request',
+    clientRequestSchema(capabilities.includes('sessions')),
+    ({ command, ...requestOptions }, c) =>
+      servedNode.handleCommand(callerOf(c), command, exchangeIdOf(c, servedNode), requestOptions),
   );
   const handleAdminRequest = servedNode.handleAdminRequest?.bind(servedNode);
   if (handleAdminRequest !== undefined) {
@@ -161,10 +169,13 @@ export function createNodeRoutes(
 
 /** The ID that the caller has given its request, or a new one. */
 function exchangeIdOf(c: Context<HonoEnv>, servedNode: NodeRoutesBackend): string {
-  const name = c.env.incoming.headers['x-exchange'];
-  return typeof name === 'string' && /^[\w.:-]{1,64}$/.test(name)
-    ? name
-    : servedNode.newExchangeId();
+  return nameInHeader(c, 'x-exchange') ?? servedNode.newExchangeId();
+}
+
+/** Undefined if the header is missing or is not a name. */
+function nameInHeader(c: Context<HonoEnv>, header: string): string | undefined {
+  const name = c.env.incoming.headers[header];
+  return typeof name === 'string' && /^[\w.:-]{1,64}$/.test(name) ? name : undefined;
 }
 
 /** Sends nothing until the caller closes the connection. */

@@ -134,11 +134,13 @@ const sessionCommandSchema = v.object({
   sequence: integerSchema(0),
 });
 
-export const clientRequestSchema = v.lazy((body) =>
-  isJsonObject(body) && ('client' in body || 'sequence' in body)
-    ? sessionCommandSchema
-    : plainCommandSchema,
-);
+/** Without sessions, `client` and `sequence` are ignored like any unknown field. */
+export const clientRequestSchema = (hasSessions: boolean) =>
+  v.lazy((body) =>
+    hasSessions && isJsonObject(body) && ('client' in body || 'sequence' in body)
+      ? sessionCommandSchema
+      : plainCommandSchema,
+  );
 
 export const compactRequestSchema = v.object({ index: v.exactOptional(integerSchema(1)) });
 

@@ -11,6 +11,7 @@ import {
   rethrowFsAsUsageError,
   isWildcardAddress,
   listInterfaceAddresses,
+  portOf,
   type ListenAddress,
   type NodeCliOptions,
 } from './cli-options.js';
@@ -60,6 +61,10 @@ export async function startHttpNode(
   };
   const urls = reachableUrls({ host: listen.host, port });
   const address = isWildcardAddress(listen.host) ? undefined : urls[0];
+  const storedAddress = disk?.saved.node.log.configured?.configuration.addresses?.[settings.id];
+  // Host names are not compared, because a machine has many.
+  if (storedAddress !== undefined && portOf(storedAddress) !== port)
+    printError(httpNodeTexts.otherAddressInLog(settings.id, storedAddress, port));
   const driver = new NodeDriver(settings, {
     disk,
     address,

@@ -19,6 +19,9 @@ const formatEndpoints = (endpoints: readonly Endpoint[]) =>
 const capabilityList = `Capabilities (docs/capabilities.md):
   ${CAPABILITY_NAMES.join(', ').replaceAll(/(.{70,}?,) /g, '$1\n  ')}`;
 
+const replaceDiskAdvice =
+  'give this node a new folder, as “Replacing a damaged disk” in docs/http.md describes.';
+
 /** All text that nodes and clusters produce, over HTTP and in the terminal. English only. */
 export const httpNodeTexts = {
   // Descriptions of a valid field: each completes “… must be …”
@@ -76,6 +79,8 @@ export const httpNodeTexts = {
     `${id}’s address is not known. Add "addresses":{"${id}":"http://HOST:PORT"}.`,
   sharedAddress: (address: string) => `Two members cannot both be at ${address}.`,
   misdirected: (id: string) => `This is ${id}, and X-To names another node.`,
+  otherCluster: (own: string, callers: string) =>
+    `This node belongs to cluster ${own}, and X-Cluster-Id names cluster ${callers}.`,
   notFound: (path: string) => `There is nothing at ${path}.`,
   methodNotAllowed: (method: string) => `Only ${method} is allowed here.`,
   tooLarge: 'The body is larger than 1 MiB.',
@@ -108,7 +113,10 @@ export const httpNodeTexts = {
   needsMembershipCapability: (option: string) =>
     `${option} needs --capabilities joint-consensus, single-server or learners, on all nodes.`,
   badMembers: (ids: readonly string[]) => `--members must list some of ${ids.join()}.`,
-  wrongNodeAtAddress: (peer: string) => `Warning: another node answers at ${peer}’s address.`,
+  wrongNodeAtAddress: (peer: string) =>
+    `Warning: the node at ${peer}’s address has another name or belongs to another cluster. Check --peers and --data.`,
+  otherAddressInLog: (id: string, address: string, port: number) =>
+    `Warning: ${id} listens on port ${port}, but its log says that the other members call it at ${address}. Use that port, or remove ${id} with POST /members and add it again.`,
   capabilityMismatch: (id: string, own: string, peer: string, others: string) =>
     `Warning: ${id} runs with ${own || 'no capabilities'}, but ${peer} with ${others.slice(0, 200) || 'none'}. Start all nodes with the same --capabilities.`,
   unknownCall: (peer: string, path: string) =>
@@ -119,16 +127,22 @@ export const httpNodeTexts = {
       `Cannot keep data in ${folder} (${(error as Error).message}).`,
     inUse: (folder: string, pid: number, lock: string) =>
       `${folder} is in use by process ${pid}. If that is not a Raft node, delete ${lock}.`,
-    torn: (file: string) => `The last line of ${file} was incomplete, and has been removed.`,
+    torn: (file: string, bytes: number, copy: string) =>
+      `The end of ${file} was unreadable, and has been moved to ${copy} (${bytes} ${bytes === 1 ? 'byte' : 'bytes'}). After a crash during a write, you can delete that copy. Otherwise, votes or entries may be lost: ${replaceDiskAdvice}`,
     damaged: (file: string, line: number) =>
-      `Line ${line} of ${file} is damaged. The node will not start, because it could forget a vote or an entry.`,
-    newerFormat: (folder: string) => `${folder} was written by a newer release.`,
+      `Line ${line} of ${file} is damaged. The node will not start, because it could forget a vote or an entry. Do not delete the line, but ${replaceDiskAdvice}`,
+    outOfOrder: (file: string, line: number) =>
+      `A line is missing or out of order at line ${line} of ${file}. The node will not start, because it could forget a vote or an entry. Undo any edits to the file, or ${replaceDiskAdvice}`,
+    fileGone: (file: string) => `${file} was deleted or replaced while the node was running`,
+    newerFormat: (file: string) => `${file} was written by a newer release. Use that release.`,
     belongsToOtherNode: (folder: string, owner: string, id: string) =>
       `${folder} holds ${owner}’s data. Give ${id} its own folder.`,
     otherPeers: (folder: string, peers: readonly string[]) =>
       `${folder} belongs to a node with ${peers.length === 0 ? 'no peers' : `the peers ${peers.join(', ')}`}. Use the same --peers, or a new folder.`,
     otherSize: (nodes: string) =>
       `This cluster was started with --nodes ${nodes}. For another size, leave out --data.`,
+    otherPort: (port: number) =>
+      `This cluster’s logs hold its members’ addresses, so it needs --port ${port}. If that port is in use, stop the program that uses it.`,
     badOptions: (file: string) =>
       `${file} cannot be read. Delete it, and give the cluster’s options again.`,
   },
@@ -174,7 +188,8 @@ Ctrl-C stops it.`,
   --capabilities A,B  additions to Figure 2
   --snapshot-after N  with snapshots: a node takes one every N applied entries; 0 for never (20)
   --members S1,S2     the initial voters; the other nodes wait to be added (all)
-  --page URL          the page that shows them (in a checkout http://localhost:5173/, served by npm start)
+  --page URL          the page that shows them (one that this command serves)
+  --cors ORIGIN       lets pages from another origin call the nodes too; can be repeated
   --help              shows this text
 
 ${capabilityList}

@@ -1,10 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { appendFileSync, existsSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { describe, expect, it } from 'vitest';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { checkStoredPorts } from '../../../src/node/http/cluster-folder.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { createNodeClient, reserveEndpoints, buildCli } from '../../support/real-processes.js';
-import { createTempFolder } from '../http/in-process-cluster.js';
+import { createTempFolder, InProcessCluster } from '../http/in-process-cluster.js';
 import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 
 interface ExitResult {
@@ -14,10 +17,11 @@ interface ExitResult {
 }
 
 /** A running program with its output so far. */
-async function start(args: readonly string[]) {
+async function start(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   const child = spawn(process.execPath, args, {
-    env: { ...process.env, TMPDIR: createTempFolder() },
+    env: { ...process.env, TMPDIR: createTempFolder(), ...env },
   });
+  onTestFinished(() => void child.kill());
   const output = { out: '', err: '' };
   child.stdout.on('data', (chunk: Buffer) => (output.out += String(chunk)));
   child.stderr.on('data', (chunk: Buffer) => (output.err += String(chunk)));
@@ -100,6 +104,24 @@ describe('raftarium node', () => {
     });
     child.kill('SIGINT');
     expect(await exited).toMatchObject({ code: 0, err: '' });
+  });
+
+  it('keeps running when it warns and nothing reads its output', async () => {
+    const nodes = new InProcessCluster(await reserveEndpoints(1), []);
+    await nodes.start('S1');
+    await nodes.stop('S1');
+    appendFileSync(join(nodes.folder, 'S1/raft.log'), 'torn');
+    const node = nodes.client('S1');
+    const args = ['--id=S1', `--listen=${new URL(node.url).host}`, '--data=S1'];
+    const { child, ended } = await start([await buildCli(), 'node', ...args], {
+      INIT_CWD: nodes.folder,
+    });
+    child.stdout.destroy();
+    child.stderr.destroy();
+    await pollUntil('the node to listen or exit', () => node.state().catch(() => child.exitCode));
+    child.kill('SIGINT');
+    expect((await ended).code).toBe(0);
+    expect(existsSync(join(nodes.folder, 'S1/raft.log.removed-1'))).toBe(true);
   });
 
   it('exits with 0 on POST /fault/stop when faults are allowed', async () => {
@@ -188,6 +210,46 @@ describe('raftarium cluster', () => {
     expect(await serve('GET x', '--data', folder)).toMatchObject({ folder, body: { result: '1' } });
     const { err } = await run('cluster', '--data', folder, '--nodes', '3');
     expect(err).toBe(`${httpNodeTexts.disk.otherSize('1')}\n`);
+  });
+
+  it.each([false, true])(
+    'refuses another port only once its logs hold addresses (snapshot: %s)',
+    async (compacts) => {
+      const capabilities = 'joint-consensus,snapshots';
+      const nodes = await InProcessCluster.startWithLeader(capabilities);
+      await nodes.sendCommand('S1', 'SET x = 1');
+      const elsewhere = await reserveEndpoints(3);
+      expect(() => checkStoredPorts(nodes.folder, elsewhere)).not.toThrow();
+      await nodes.client('S1').post('/members', { voters: ['S1'] });
+      await nodes.stop('S2', 'S3');
+      for (const id of ['S2', 'S3']) rmSync(join(nodes.folder, id), { recursive: true });
+      if (compacts) await nodes.client('S1').post('/compact', {});
+      await nodes.stop('S1');
+      expect(() => checkStoredPorts(nodes.folder, nodes.endpoints)).not.toThrow();
+      const port = new URL(elsewhere[0]?.url ?? '').port;
+      const { code, err } = await run('cluster', '--data', nodes.folder, '--port', port);
+      const firstPort = Number(new URL(nodes.client('S1').url).port);
+      expect([code, err]).toEqual([1, `${httpNodeTexts.disk.otherPort(firstPort)}\n`]);
+    },
+  );
+
+  it('serves the page that it links to, and uses the user’s folder, when run from a checkout', async () => {
+    const [endpoint] = await reserveEndpoints(1);
+    const folder = createTempFolder();
+    const args = ['--nodes=1', `--port=${new URL(endpoint?.url ?? '').port}`, '--data=mine'];
+    const { child, said, ended } = await start(
+      ['scripts/program.mjs', 'src/node/cli/main.ts', 'cluster', ...args],
+      { INIT_CWD: folder },
+    );
+    const page = await pollUntil('the link', () => /(\S+)#attach=/.exec(said.out)?.[1] ?? null);
+    expect(await (await fetch(`${page}package.json`)).text()).toContain('raftarium');
+    const state = await fetch(`${endpoint?.url}/state`, {
+      headers: { Origin: new URL(page).origin },
+    });
+    expect(state.status).toBe(200);
+    expect(existsSync(join(folder, 'mine/S1/raft.log'))).toBe(true);
+    child.kill('SIGINT');
+    await ended;
   });
 
   it('leaves no node running when it is killed', async () => {

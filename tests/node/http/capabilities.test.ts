@@ -98,3 +98,16 @@ it('a node warns once about each peer with other capabilities or an older releas
   await pollUntil('more calls', () => calls > callsSoFar + 3 || null);
   expect(warnings).toHaveLength(expected.length);
 });
+
+it.each([
+  [{ client: 'web' }, 'sequence'],
+  [{ sequence: 1 }, 'client'],
+  [{ client: 7, sequence: 'first' }, 'client'],
+])('a request with %j is invalid only with sessions', async (fields, invalidField) => {
+  const plain = await InProcessCluster.startWithLeader('');
+  expect(await plain.sendCommand('S1', 'SET x = 1', fields)).toMatchObject({ result: '1' });
+  const withSessions = await InProcessCluster.startWithLeader('sessions');
+  expect(await withSessions.sendCommand('S1', 'SET x = 1', fields)).toEqual({
+    error: expect.stringMatching(`^${invalidField} `),
+  });
+});

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError, parseNodeArgs } from '../../../src/node/http/cli-options.js';
 import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
@@ -45,7 +46,7 @@ describe('parsing a node’s arguments', () => {
       listen: { host: '::1', port: 0 },
       origins: ['http://a.test', 'https://b.test:8443'],
       faults: true,
-      data: 'here',
+      data: resolve(process.env['INIT_CWD'] ?? '', 'here'),
     });
   });
 

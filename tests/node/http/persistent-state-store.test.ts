@@ -3,6 +3,8 @@ import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PersistentStateStore } from '../../../src/node/http/persistent-state-store.js';
+import { lockDataFolder } from '../../../src/node/http/data-folder-lock.js';
+import { createFolderDurably } from '../../../src/node/http/durable-files.js';
 import { NodeDriver } from '../../../src/node/http/node-driver.js';
 import { parseNodeArgs, type NodeCliOptions } from '../../../src/node/http/cli-options.js';
 import { ChecksummedJsonLinesFile } from '../../../src/node/http/checksummed-json-lines-file.js';
@@ -34,26 +36,63 @@ function writeThreeRecords() {
   return { records, bytes, last: bytes.lastIndexOf('\n', -2) + 1 };
 }
 
+function recover(file: ChecksummedJsonLinesFile, warn: (message: string) => void = ignore) {
+  const { records, torn } = file.read();
+  file.recover(torn, warn);
+  return records;
+}
+
 describe('a record file', () => {
   it('drops only the last record when it is torn at any byte, and can be appended to', () => {
     const { records, bytes, last } = writeThreeRecords();
     for (let end = last; end < bytes.length; end++) {
       for (const torn of [bytes.subarray(0, end), Buffer.from(bytes).fill(0, end)]) {
         fs.writeFileSync(records.path, torn);
-        expect(records.recover(ignore)).toEqual([{ n: 1 }, { n: 2 }]);
+        expect(recover(records)).toEqual([{ n: 1 }, { n: 2 }]);
         records.append({ n: 4 });
         records.close();
-        expect(records.recover(ignore)).toEqual([{ n: 1 }, { n: 2 }, { n: 4 }]);
+        expect(recover(records)).toEqual([{ n: 1 }, { n: 2 }, { n: 4 }]);
       }
     }
   });
 
+  it('keeps a copy of each end that it removes, and names the copy', () => {
+    const { records, bytes, last } = writeThreeRecords();
+    for (const number of [1, 2]) {
+      const damaged = Buffer.from(bytes).fill(0, last + number);
+      fs.writeFileSync(records.path, damaged);
+      const warn = vi.fn<(message: string) => void>();
+      recover(records, warn);
+      records.close();
+      const copy = `${records.path}.removed-${number}`;
+      expect(Buffer.concat([fs.readFileSync(records.path), fs.readFileSync(copy)])).toEqual(
+        damaged,
+      );
+      expect(warn.mock.calls).toEqual([
+        [httpNodeTexts.disk.torn(records.path, bytes.length - last, copy)],
+      ]);
+    }
+  });
+
+  it.each(['append', 'replace'] as const)(
+    'throws on %s when it was deleted or replaced',
+    (write) => {
+      const { records, bytes } = writeThreeRecords();
+      recover(records);
+      onTestFinished(() => records.close());
+      fs.rmSync(records.path);
+      expect(() => records[write]({ n: 4 })).toThrow(/was deleted/);
+      fs.writeFileSync(records.path, bytes);
+      expect(() => records[write]({ n: 4 })).toThrow(/was deleted/);
+    },
+  );
+
   it('throws and leaves the file unchanged when an earlier line is damaged', () => {
     const { records, bytes, last } = writeThreeRecords();
-    for (let at = 0; at < last - 1; at++) {
+    for (let at = 0; at < last; at++) {
       const damaged = Buffer.from(bytes).fill('?', at, at + 1);
       fs.writeFileSync(records.path, damaged);
-      expect(() => records.recover(ignore)).toThrow(/is damaged/);
+      expect(() => recover(records)).toThrow(/is damaged/);
       expect(fs.readFileSync(records.path)).toEqual(damaged);
     }
   });
@@ -73,7 +112,12 @@ async function startFollower(onDiskFailure: (error: unknown) => void = ignore) {
     const body = { term, leaderId: 'S2', ...previous, entries, leaderCommit: 0 };
     return driver.handleRpc('S2', { path: '/append_entries', body }, 'call');
   };
-  return { append, open, sync: vi.mocked(fs.fdatasyncSync).mockClear() };
+  return {
+    append,
+    open,
+    file: join(folder, 'raft.log'),
+    sync: vi.mocked(fs.fdatasyncSync).mockClear(),
+  };
 }
 
 describe('a driver with a disk', () => {
@@ -86,6 +130,32 @@ describe('a driver with a disk', () => {
     await append(2, 1, 'd');
     expect(Array.from(open().saved.node.log, ({ command }) => command)).toEqual(['a', 'd']);
   });
+
+  it('does not start when any line but the last is missing', async () => {
+    const { append, open, file } = await startFollower();
+    await append(1, 0, 'a', 'b');
+    // Neither of these lines leaves a gap in the log when it is missing.
+    await append(2, 1, 'c');
+    await append(3, 1);
+    await append(4, 1, 'd');
+    const lines = fs.readFileSync(file, 'utf8').split(/(?<=\n)/);
+    expect(lines).toHaveLength(5);
+    for (let i = 0; i < lines.length - 1; i++) {
+      fs.writeFileSync(file, lines.toSpliced(i, 1).join(''));
+      expect(open).toThrow(httpNodeTexts.disk.outOfOrder(file, i + 1));
+    }
+  });
+
+  it.each([0, 2])(
+    'does not start when an unnumbered line continues an empty log at index %i',
+    async (from) => {
+      const { open, file } = await startFollower();
+      const records = new ChecksummedJsonLinesFile(file);
+      records.append({ currentTerm: 1, votedFor: null, from, log: [] });
+      records.close();
+      expect(open).toThrow(httpNodeTexts.disk.outOfOrder(file, 2));
+    },
+  );
 
   it('stops without replying when a sync fails', async () => {
     const results: unknown[] = [];
@@ -100,7 +170,52 @@ describe('a driver with a disk', () => {
   });
 });
 
+describe('the lock of a folder', () => {
+  it.each(['readdirSync', 'readFileSync'] as const)(
+    'goes to one process when a second finds it stale during the first one’s %s',
+    (call) => {
+      const folder = createTempFolder();
+      fs.writeFileSync(join(folder, 'lock'), '0 gone\n');
+      const original = fs[call] as (...args: unknown[]) => never;
+      const sleep = vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
+      const spy = vi.spyOn(fs, call).mockImplementationOnce((...args: unknown[]) => {
+        const result = original(...args);
+        expect(() => lockDataFolder(folder, 'second')).toThrow(/is in use/);
+        return result;
+      });
+      syncBuiltinESMExports();
+      onTestFinished(() => {
+        sleep.mockRestore();
+        spy.mockRestore();
+        syncBuiltinESMExports();
+      });
+      lockDataFolder(folder, 'first');
+      expect(sleep).toHaveBeenCalled();
+      expect(fs.readdirSync(folder)).toEqual(['lock']);
+      expect(fs.readFileSync(join(folder, 'lock'), 'utf8')).toBe(`${process.pid} first\n`);
+    },
+  );
+
+  it('stays with its owner when the previous owner releases it twice', () => {
+    const folder = createTempFolder();
+    const release = lockDataFolder(folder, 'first');
+    release();
+    lockDataFolder(folder, 'second');
+    release();
+    expect(() => lockDataFolder(folder, 'third')).toThrow(/is in use/);
+  });
+});
+
 describe('--data', () => {
+  it.skipIf(process.platform === 'win32')('syncs the parent of each folder that it creates', () => {
+    const root = createTempFolder();
+    const synced: number[] = [];
+    vi.mocked(fs.fsyncSync).mockImplementation((fd) => void synced.push(fs.fstatSync(fd).ino));
+    createFolderDurably(join(root, 'p/q/r'));
+    vi.mocked(fs.fsyncSync).mockReturnValue();
+    expect(synced).toEqual(['', 'p', 'p/q'].map((path) => fs.statSync(join(root, path)).ino));
+  });
+
   it('keeps terms, votes and writes through a restart of all nodes', async () => {
     const nodes = await InProcessCluster.startWithLeader('');
     await nodes.sendCommand('S1', 'SET x = 1');

@@ -92,7 +92,6 @@ describe('snapshots over HTTP', () => {
     ['/install_snapshot', snapshotOf({ x: 1 }), 'data.machine'],
     ['/install_snapshot', { ...snapshotOf({}), lastIncludedTerm: 2 }, 'lastIncludedTerm'],
     ['/install_snapshot', { ...snapshotOf({}), lastConfig: { voters: [] } }, 'lastConfig.voters'],
-    ['/request', { command: 'ADD x 1', client: 'C1' }, 'sequence'],
     ['/request', { command: 'GET x', read: 'lease' }, 'A read by lease'],
     ['/compact', {}, 'A snapshot'],
   ])('%s responds with 400 to %j', (path, body, subject) =>
