@@ -1,0 +1,172 @@
+/* A server is its position in `logs`: 0 is S1. Entries are counted from 1, as in the paper. */
+
+/** The term of each entry of a log. */
+export type TermLog = readonly number[];
+
+/** The search is known to be complete only for up to seven servers. The other limits keep it short. */
+export const LOG_QUESTION_LIMITS = { minServers: 3, maxServers: 7, maxEntries: 20, maxTerm: 30 };
+
+export interface LogQuestion {
+  readonly logs: readonly TermLog[];
+  /** One currentTerm for all servers, or one for each. Without it, any terms are allowed. */
+  readonly currentTerms?: number | readonly number[];
+  /** This server won the election for its currentTerm; without `currentTerms`, for the lowest term that works. */
+  readonly leader?: number;
+  /** These servers do not vote in the next election. They keep their disks and may return later. */
+  readonly crashed?: readonly number[];
+}
+
+/** In logs that can occur, the index and the term identify an entry. */
+export interface EntryId {
+  readonly index: number;
+  readonly term: number;
+}
+
+/** One term that has a leader: it wins, appends entries, and then sends a prefix of its log to each follower. */
+export interface Round {
+  readonly term: number;
+  readonly leader: number;
+  /** A majority, which includes the leader. */
+  readonly voters: readonly number[];
+  readonly appended: number;
+  /** For each server, the last index that it receives. It is 0 for the leader and for logs that do not change. */
+  readonly sentUpTo: readonly number[];
+}
+
+/** A place in the drawing of the logs. */
+export interface LogCell {
+  readonly server: number;
+  readonly index: number;
+}
+
+export type ImpossibleReason = {
+  /** The servers and entries at fault. Both can be empty. */
+  readonly servers: readonly number[];
+  readonly cells: readonly LogCell[];
+} & (
+  | { readonly kind: 'terms-fall'; readonly term: number; readonly previousTerm: number }
+  /** Two logs agree at `index`, but differ at `differsAt`. */
+  | {
+      readonly kind: 'log-matching';
+      readonly index: number;
+      readonly term: number;
+      readonly differsAt: number;
+    }
+  /** The two cells are the first entries of `term` in two logs. */
+  | { readonly kind: 'two-starts'; readonly term: number }
+  | { readonly kind: 'term-ahead'; readonly term: number; readonly currentTerm: number }
+  /** The first server has an entry from `term`, and the second, which leads that term, does not. */
+  | { readonly kind: 'leader-lacks'; readonly term: number }
+  /** The leader of `term` began with `log`, when `newerLogs` must already have existed. */
+  | {
+      readonly kind: 'no-majority';
+      readonly term: number;
+      readonly log: TermLog;
+      readonly newerLogs: readonly TermLog[];
+    }
+  /** The logs need a leader in `term` or later, and no majority has reached that term. */
+  | { readonly kind: 'later-term'; readonly term: number }
+  | { readonly kind: 'too-few-terms' }
+  | { readonly kind: 'low-term' }
+);
+
+/** Two logs alone, as if nothing were known about the other servers. */
+export interface LogPair {
+  readonly servers: readonly [number, number];
+  /** Null if the two can occur together. */
+  readonly reason: ImpossibleReason | null;
+}
+
+export interface ImpossibleLogs {
+  readonly possible: false;
+  readonly reason: ImpossibleReason;
+  /** False only with six or seven servers whose currentTerms differ. */
+  readonly isCertain: boolean;
+  /** The leader's log (or S1's) beside each other log that has entries. Empty unless that says more than `reason`. */
+  readonly pairs: readonly LogPair[];
+}
+
+/** The first four reasons grant the vote. The terms and lengths compare the candidate's log with the voter's. */
+export type VoteReason =
+  | 'own-vote'
+  | 'later-term'
+  | 'longer-log'
+  | 'same-log'
+  | 'earlier-term'
+  | 'shorter-log'
+  | 'voter-crashed'
+  | 'candidate-crashed';
+
+export interface LogVote {
+  readonly candidate: number;
+  readonly voter: number;
+  readonly isGranted: boolean;
+  readonly reason: VoteReason;
+}
+
+/** The result if this server is the only candidate in a new term. */
+export interface LogElection {
+  readonly candidate: number;
+  /** One for each server. */
+  readonly votes: readonly LogVote[];
+  readonly granted: number;
+  readonly wins: boolean;
+}
+
+/** Assumes that no message is in flight, that no deposed leader still acts, and that crashed servers return. */
+export type EntryFate = 'safe' | 'may-be-lost' | 'will-be-lost';
+
+export interface EntryVerdict extends EntryId {
+  readonly holders: readonly number[];
+  readonly fate: EntryFate;
+  /** Never certain, because the replies to the leader can be lost. */
+  readonly mayBeCommitted: boolean;
+  /** The servers that lack the entry and can become leader, in the next election or a later one. */
+  readonly rivals: readonly number[];
+}
+
+export interface PossibleLogs {
+  readonly possible: true;
+  /** One way from empty logs to these. */
+  readonly rounds: readonly Round[];
+  /** The term of the next election: above all rounds and all given currentTerms. */
+  readonly nextTerm: number;
+  /** One for each server. */
+  readonly elections: readonly LogElection[];
+  /** Each distinct entry, ordered by term and then by index. */
+  readonly entries: readonly EntryVerdict[];
+}
+
+export type LogAnswer = PossibleLogs | ImpossibleLogs;
+
+/** Why a text or a question is refused. `server` is the row in which the problem lies. */
+export type LogProblem =
+  | { readonly kind: 'no-logs' }
+  | { readonly kind: 'text-too-long' }
+  | { readonly kind: 'too-many-servers'; readonly count: number }
+  | { readonly kind: 'too-many-entries'; readonly server: number; readonly count: number }
+  | ({ readonly kind: 'not-a-term'; readonly text: string } & LogCell)
+  | ({ readonly kind: 'hole' } & LogCell)
+  | { readonly kind: 'bad-current-terms' }
+  | { readonly kind: 'unknown-server'; readonly text: string }
+  | { readonly kind: 'two-leaders' };
+
+/** A choice that was made in reading a text, and that the user should know about. */
+export type LogNote =
+  /** `112` was read as 1 1 2. */
+  | { readonly kind: 'read-as-digits'; readonly server: number; readonly text: string }
+  /** `11` was read as one entry from term 11. */
+  | { readonly kind: 'read-as-one-term'; readonly server: number; readonly text: string }
+  /** A first row 1 2 3 … was read as indexes, or as a log. */
+  | { readonly kind: 'header-skipped' }
+  | { readonly kind: 'header-kept' }
+  /** A line that is not a log, such as a title. */
+  | { readonly kind: 'line-skipped'; readonly text: string }
+  /** Rows are named S1, S2 … in order, although their labels name other servers. */
+  | { readonly kind: 'renumbered' }
+  /** Empty logs were added after the `given` ones, to make three. */
+  | { readonly kind: 'completed'; readonly given: number };
+
+export type ParsedLogs =
+  | { readonly question: LogQuestion; readonly notes: readonly LogNote[] }
+  | { readonly problem: LogProblem };

@@ -1,0 +1,95 @@
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
+import type { EntryId, Round, TermLog } from './log-question.js';
+
+export type TermLogs = readonly TermLog[];
+
+export const serverName = (server: number): string => `S${server + 1}`;
+
+export const serversOf = (logs: TermLogs): number[] => logs.map((_, server) => server);
+
+export const logOf = (logs: TermLogs, server: number): TermLog => logs[server] ?? [];
+
+export const majorityOf = (logs: TermLogs): number => FIGURE_2_RULES.majority(logs.length);
+
+export const lastTermOf = (log: TermLog): number => log[log.length - 1] ?? 0;
+
+export const highestTermOf = (logs: TermLogs): number => Math.max(0, ...logs.map(lastTermOf));
+
+export const hasEntry = (log: TermLog, { index, term }: EntryId): boolean =>
+  log[index - 1] === term;
+
+export const entriesUpToTerm = (log: TermLog, term: number): TermLog =>
+  log.filter((own) => own <= term);
+
+/** §5.4.1: positive if `a` is more up to date than `b`. */
+export const compareLogs = (a: TermLog, b: TermLog): number =>
+  lastTermOf(a) - lastTermOf(b) || a.length - b.length;
+
+export const newestFirst = (logs: TermLogs, servers = serversOf(logs)): number[] =>
+  servers.toSorted((a, b) => compareLogs(logOf(logs, b), logOf(logs, a)));
+
+export function commonPrefixLength(a: TermLog, b: TermLog): number {
+  let length = 0;
+  while (length < a.length && a[length] === b[length]) length++;
+  return length;
+}
+
+export const isPrefixOf = (prefix: TermLog, log: TermLog): boolean =>
+  commonPrefixLength(prefix, log) === prefix.length;
+
+/** The servers that would vote for a candidate in a new term, including itself. */
+export const votersFor = (
+  logs: TermLogs,
+  candidate: number,
+  absent: readonly number[] = [],
+): number[] =>
+  serversOf(logs).filter(
+    (voter) =>
+      !absent.includes(voter) && compareLogs(logOf(logs, candidate), logOf(logs, voter)) >= 0,
+  );
+
+export const canWin = (
+  logs: TermLogs,
+  candidate: number,
+  absent: readonly number[] = [],
+): boolean =>
+  !absent.includes(candidate) && votersFor(logs, candidate, absent).length >= majorityOf(logs);
+
+export const electableServers = (logs: TermLogs, absent: readonly number[] = []): number[] =>
+  serversOf(logs).filter((server) => canWin(logs, server, absent));
+
+const withAppended = (log: TermLog, term: number, count: number): TermLog => [
+  ...log,
+  ...Array<number>(count).fill(term),
+];
+
+export interface RoundPlan {
+  readonly term: number;
+  readonly leader: number;
+  readonly appended?: number;
+  /** The last index that the leader sends to a follower. `Infinity` is its whole log. */
+  readonly sendUpTo?: (follower: number) => number;
+  /** Servers that do not vote. */
+  readonly absent?: readonly number[];
+}
+
+/** The caller checks that the leader can win. */
+export function planRound(logs: TermLogs, plan: RoundPlan): Round {
+  const { term, leader, appended = 0, sendUpTo = () => 0, absent } = plan;
+  const leaderLog = withAppended(logOf(logs, leader), term, appended);
+  const sentUpTo = logs.map((log, server) => {
+    const length = server === leader ? 0 : Math.min(sendUpTo(server), leaderLog.length);
+    return length > commonPrefixLength(log, leaderLog) ? length : 0;
+  });
+  return { term, leader, voters: votersFor(logs, leader, absent), appended, sentUpTo };
+}
+
+export function logsAfterRound(logs: TermLogs, round: Round): TermLogs {
+  const leaderLog = withAppended(logOf(logs, round.leader), round.term, round.appended);
+  return logs.map((log, server) => {
+    const received =
+      server === round.leader ? leaderLog : leaderLog.slice(0, round.sentUpTo[server]);
+    // AppendEntries 3: only a conflict deletes entries.
+    return isPrefixOf(received, log) ? log : received;
+  });
+}
