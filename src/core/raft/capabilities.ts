@@ -23,7 +23,10 @@ export const CAPABILITY_NAMES = [
 
 export type CapabilityName = (typeof CAPABILITY_NAMES)[number];
 
-/** etcd does not detect retries, and reads without leases. */
+/**
+ * The etcd server does not detect retries, and reads without leases. It changes one member at a time, although its Raft
+ * library also has joint consensus.
+ */
 export const ETCD_CAPABILITIES: readonly CapabilityName[] = [
   'no-op',
   'fast-backup',
@@ -33,7 +36,7 @@ export const ETCD_CAPABILITIES: readonly CapabilityName[] = [
   'read-index',
   'snapshots',
   'learners',
-  'joint-consensus',
+  'single-server',
 ];
 
 interface Capability {

@@ -10,7 +10,7 @@ import {
   type NodeEndpoint,
 } from '../../../src/node/http/local-cluster.js';
 import { printError, printLine } from '../../../src/node/http/terminal-output.js';
-import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
+import { CAPABILITY_NAMES } from '../../../src/core/raft/capabilities.js';
 import type { ReadMode } from '../../../src/core/server/read-modes.js';
 import { createNodeClient, buildCli } from '../../support/real-processes.js';
 import { CheckedLoad, pickRandom } from './checked-load.js';
@@ -30,7 +30,8 @@ async function startSoakCluster(spare: number): Promise<LocalCluster> {
     ...place,
     joins: i >= 5,
   }));
-  const capabilities = [...ETCD_CAPABILITIES, 'sessions', 'lease-reads'].join();
+  // Replacing all members at once takes joint consensus.
+  const capabilities = CAPABILITY_NAMES.filter((name) => name !== 'single-server').join();
   const nodeArgs = [
     '--allow-faults',
     `--capabilities=${capabilities}`,
