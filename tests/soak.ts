@@ -17,12 +17,12 @@ import {
   type CapabilityFaultScript,
 } from './support/capability-fault-scripts.js';
 import {
-  recoversFromFaults,
   WorldCollectingRun,
   playFaultScript,
   arbitraryFaultScript,
   type FaultScript,
 } from './support/fault-scripts.js';
+import { checkProgress, type RaftLimit } from './support/progress.js';
 import { TestRun } from './support/test-run.js';
 import {
   firstWorldWithFinding,
@@ -38,8 +38,8 @@ import {
  */
 
 const HELP = `Plays random runs of 3 and 5 nodes with all faults that Raft must survive, and checks every event.
-In every tenth run, the faults then stop: the cluster must answer a request and agree on one log, and npm run judge must
-find nothing wrong in the run's trace.
+The faults then stop, and the cluster must make progress: elect a leader, commit a write on every member, and finish or
+refuse a change of members and a handover. Without --with, npm run judge must find nothing wrong in every tenth run.
 
   npm run soak [-- --count N] [--seed S] [--with random | --with pre-vote,snapshots]
 
@@ -60,6 +60,9 @@ const { values } = parseArgs({
 
 /** Totals so far. */
 const totals = { runs: 0, events: 0, commands: 0, leaders: 0, commits: 0, nodes: { 3: 0, 5: 0 } };
+
+/** Number of runs that met each limit of Raft. */
+const limits: Record<RaftLimit, number> = { 'removed-server': 0, 'competing-election': 0 };
 
 /** Agreement between the judge and the engine about runs with a bug. */
 const judgeAgreement = { same: 0, elsewhere: 0, never: 0 };
@@ -88,9 +91,15 @@ function checkWithJudge({ seed, nodes, blows }: FaultScript): void {
 
 const JUDGE_EVERY_NTH_RUN = 10;
 
-/** Plays one run, and throws an error if anything breaks. */
-function playAndCheck(testScript: CapabilityFaultScript, run: TestRun): void {
-  playCapabilityScript(testScript, run);
+/** Plays one run, and throws an error if anything breaks or stalls. */
+function playAndCheck(testScript: CapabilityFaultScript, run: TestRun): readonly RaftLimit[] {
+  checkSafe(playCapabilityScript(testScript, run));
+  const met = checkProgress(run, testScript.seed);
+  checkSafe(run);
+  return met;
+}
+
+function checkSafe(run: TestRun): void {
   const [violation] = run.safety.violations;
   if (violation !== undefined) throw new Error(`${violation.property} at ${violation.at} ms`);
   const [panic] = run.factsOfKind('panicked');
@@ -154,12 +163,9 @@ async function soak(numRuns: number, seed: number): Promise<void> {
   const property = fc.property(scripts(), (testScript) => {
     const run = new TestRun(scriptOrigin(testScript));
     try {
-      playAndCheck(testScript, run);
-      if (!isBroken && totals.runs % JUDGE_EVERY_NTH_RUN === 0) {
-        if (values.with === undefined) checkWithJudge(testScript);
-        if (!recoversFromFaults(playCapabilityScript(testScript)))
-          throw new Error('the cluster does not recover');
-      }
+      for (const limit of playAndCheck(testScript, run)) limits[limit]++;
+      if (!isBroken && values.with === undefined && totals.runs % JUDGE_EVERY_NTH_RUN === 0)
+        checkWithJudge(testScript);
     } catch (error) {
       isBroken = true;
       throw error;
@@ -173,10 +179,15 @@ async function soak(numRuns: number, seed: number): Promise<void> {
   printLine(summary(seed, startedAt));
   if (!failed || counterexample === null) {
     printLine('Every check passed.');
-    if (values.with !== undefined) return;
+    if (values.with !== undefined) {
+      printLine(
+        `Limits of Raft (docs/capabilities.md): ${limits['removed-server']} runs stalled until a removed server was shut down, and in ${limits['competing-election']} another election interrupted a change or a handover.`,
+      );
+      return;
+    }
     const { same, elsewhere, never } = judgeAgreement;
     printLine(
-      `${formatCount(Math.ceil(totals.runs / JUDGE_EVERY_NTH_RUN))} runs recovered from their faults, and the judge found nothing wrong in their traces. Of ${same + elsewhere + never} runs that went wrong because of an added bug, it found ${same} at the right event and ${elsewhere} at another, and missed ${never}.`,
+      `The judge found nothing wrong in the traces of ${formatCount(Math.ceil(totals.runs / JUDGE_EVERY_NTH_RUN))} runs. Of ${same + elsewhere + never} runs that went wrong because of an added bug, it found ${same} at the right event and ${elsewhere} at another, and missed ${never}.`,
     );
     return;
   }

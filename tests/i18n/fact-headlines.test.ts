@@ -121,7 +121,12 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
     ...variant,
   })),
   'became-leader': (
-    [{ votes: 3 }, { votes: 2, despite: 'too-few' }, { votes: 3, despite: 'late-vote' }] as const
+    [
+      { votes: 3 },
+      { votes: 2, despite: 'too-few' },
+      { votes: 3, despite: 'late-vote' },
+      { votes: 3, byTransfer: true },
+    ] as const
   ).map((variant) => ({
     rule: 'candidates-2',
     node: 'S1',
@@ -355,7 +360,10 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
     { rule: 'pre-vote', node: 'S1', term: 4, currentTerm: 3, waited: 180, asked: 2 },
     { rule: 'pre-vote', node: 'S1', term: 4, currentTerm: 3, waited: 0, asked: 2 },
   ],
-  'pre-vote-granted': [{ rule: 'pre-vote', ...vote }],
+  'pre-vote-granted': [
+    { rule: 'pre-vote', ...vote },
+    { rule: 'pre-vote', ...vote, despite: 'has-leader' },
+  ],
   'pre-vote-refused': [
     { rule: 'pre-vote', reason: 'stale-term', ...vote, currentTerm: 4 },
     { rule: 'pre-vote', reason: 'has-leader', ...vote, leader: 'S3', ago: 40 },
@@ -392,7 +400,10 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
   })),
   'timeout-now-sent': [{ rule: 'transfer', node: 'S1', to: 'S2', term: 3 }],
   'timeout-now-ignored': [{ rule: 'transfer', node: 'S2', leader: 'S1', term: 3, currentTerm: 4 }],
-  'transfer-given-up': [{ rule: 'transfer', node: 'S1', to: 'S2', waited: 200 }],
+  'transfer-given-up': [
+    { rule: 'transfer', node: 'S1', to: 'S2', waited: 200 },
+    { rule: 'transfer', node: 'S1', to: 'S2', waited: 20, stepsDown: true },
+  ],
   'read-taken': [{ rule: 'read-index', node: 'S1', command: 'GET x', readIndex: 4, asked: 2 }],
   'read-waits': [{ rule: 'read-index', node: 'S1', command: 'GET x', term: 3 }],
   'read-confirmed': [
@@ -430,7 +441,10 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
   'configuration-refused': [{ rule: 'members', node: 'S1', reason: 'under-way' }],
   'catch-up-started': [learning],
   'caught-up': [{ ...learning, rounds: 1 }],
-  'catch-up-failed': [{ ...learning, rounds: 10, reason: 'too-slow' }],
+  'catch-up-failed': [
+    { ...learning, rounds: 10, reason: 'too-slow' },
+    { ...learning, rounds: 1, reason: 'stepped-down' },
+  ],
   'node-seen': (['first', 'again', 'restarted'] as const).map((variant) => ({
     node: 'S2',
     term: 3,

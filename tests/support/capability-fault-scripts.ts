@@ -106,7 +106,8 @@ function commandFor(run: TestRun, [kind, pick]: CapabilityUse): SimulationComman
   }
 }
 
-function membersFor({ servers, capabilities }: World, old: readonly string[], pick: number) {
+/** Other members that these capabilities allow. */
+export function membersFor({ servers, capabilities }: World, old: readonly string[], pick: number) {
   const ids = servers.map(({ id }) => id);
   const isPicked = (bit: number) => ((pick >> bit) & 1) === 1;
   const changes = (i: number) =>

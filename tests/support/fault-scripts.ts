@@ -1,10 +1,7 @@
 import * as fc from 'fast-check';
-import { membersOf } from '../../src/core/raft/configuration.js';
-import { configurationOf } from '../../src/core/raft/node.js';
-import type { RaftServer } from '../../src/core/server/raft-server.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../src/core/simulation/command.js';
-import { EXCHANGE_TIMEOUT_MS, isInFlight } from '../../src/core/simulation/exchange.js';
-import { DEFAULT_SETTINGS, type NumberRange } from '../../src/core/simulation/settings.js';
+import { isInFlight } from '../../src/core/simulation/exchange.js';
+import type { NumberRange } from '../../src/core/simulation/settings.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { TestRun } from './test-run.js';
 
@@ -170,60 +167,6 @@ export function playFaultScript(
   blows.forEach(([after, fault], i) => injectFault(run.pass(after), fault, i));
   return run.pass(500);
 }
-
-/** Removes all faults: links work and are alike, processes run, and clocks agree. */
-function removeAllFaults(run: TestRun): void {
-  const { servers, oddities } = run.world;
-  run.do({ do: 'weather', strength: 0 });
-  run.do({ do: 'stream', to: CURRENT_LEADER_ALIAS, every: null });
-  run.do({ do: 'configure', settings: DEFAULT_SETTINGS });
-  for (const { id } of servers) run.do({ do: 'clock', node: id, rate: 1 });
-  for (const link of Object.keys(oddities.links)) {
-    const [from = '', to = ''] = link.split('>');
-    run.do({ do: 'link', from, to, latency: null, loss: null });
-  }
-}
-
-/** True if a run recovers from its faults: a request is soon answered, and all logs and state machines are equal. */
-export function recoversFromFaults(run: TestRun): boolean {
-  removeAllFaults(run);
-  run.pass(1500);
-  if (run.factsOfKind('configured').length > 0)
-    for (let i = 0; i < 100; i++) stopRemoved(run.pass(50));
-  const isAnswered = () =>
-    run
-      .factsOfKind('client-answered')
-      .some(({ command, answer }) => command === FINAL_COMMAND && 'index' in answer);
-  for (let tries = 0; tries < 5 && !isAnswered(); tries++) {
-    run.untilLeader(2000).do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: FINAL_COMMAND });
-    stopRemoved(run.pass(EXCHANGE_TIMEOUT_MS));
-  }
-  run.pass(2000);
-  const leader = run.server(run.untilLeader().leader);
-  const members = membersOf(configurationOf(leader.node)).map((id) => run.server(id));
-  const from = 1 + Math.max(...members.map(({ node }) => node.log.start));
-  const stateOf = ({ node: { log }, machine, sessions }: RaftServer, committed: number) =>
-    JSON.stringify([log.slice(from), committed, machine, sessions]);
-  const expected = stateOf(leader, leader.node.log.length);
-  return (
-    isAnswered() && members.every((server) => stateOf(server, server.node.commitIndex) === expected)
-  );
-}
-
-/** Runs only the leader's members, as an operator would. Removed servers can depose every leader (D§4.2.3). */
-function stopRemoved(run: TestRun): void {
-  const { node } = findLeader(run.world) ?? {};
-  if (node === undefined) return;
-  // A leader that removes itself is needed until that is committed (D§4.2.2).
-  const members = [node.id, ...membersOf(configurationOf(node))];
-  for (const { id, status } of run.world.servers) {
-    if (status === 'up' && !members.includes(id)) run.do({ do: 'kill', node: id });
-    if (status === 'down' && members.includes(id)) run.do({ do: 'restart', node: id });
-  }
-}
-
-/** A request that no random run makes. */
-const FINAL_COMMAND = 'SET z = 1';
 
 /** A run that collects all its worlds. */
 export class WorldCollectingRun extends TestRun {

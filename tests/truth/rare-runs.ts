@@ -294,6 +294,22 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     slow(71, 'S2', 10),
     { at: 400, do: 'reconfigure', voters: ['S1', 'S3'], learners: ['S2'] },
   ),
+  'deposed during a catch-up and a handover': ledByS1(
+    {
+      nodes: 4,
+      members: ['S1', 'S2', 'S3'],
+      capabilities: ['learners', 'single-server', 'transfer'],
+    },
+    { at: 100, do: 'kill', node: 'S4' },
+    { at: 101, do: 'reconfigure', voters: ['S1', 'S2', 'S3', 'S4'] },
+    { at: 102, do: 'time-out', node: 'S3' },
+    { at: 103, do: 'transfer', to: 'S2' },
+  ),
+  'pre-vote despite a leader': ledByS1(
+    { capabilities: ['pre-vote'] },
+    { at: 100, do: 'edit', edits: { 'hears-leader': 'false' } },
+    { at: 110, do: 'time-out', node: 'S2' },
+  ),
   'silent learner': ledByS1(
     { nodes: 2, members: ['S1'], capabilities: ['learners', 'single-server'] },
     { at: 30, do: 'kill', node: 'S2' },

@@ -68,16 +68,13 @@ export const CAPABILITY_EDITABLE_LINES = {
     },
   ),
 
-  /** Pre-vote uses this line too. */
-  'hears-leader': checkQuorumLine(
-    'a leader was heard lately if',
-    'truth',
-    'ago < electionTimeout',
-    {
+  'hears-leader': {
+    ...checkQuorumLine('a leader was heard lately if', 'truth', 'ago < electionTimeout', {
       ago: 'number',
       ...timeoutScope,
-    },
-  ),
+    }),
+    alsoUsedBy: 'pre-vote' as const,
+  },
   'adopts-ignored-term': checkQuorumLine(
     'adopt the term of an ignored request if',
     'truth',

@@ -11,6 +11,8 @@ export interface EditableLine<T extends ExpressionType> {
   readonly scope: ExpressionScope;
   /** The capabilities that add this line; none for Figure 2. */
   readonly needs: readonly CapabilityName[];
+  /** Another capability with which the line takes effect. */
+  readonly alsoUsedBy?: CapabilityName;
 }
 
 /** Returns a function that defines the lines of these capabilities. */

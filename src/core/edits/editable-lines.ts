@@ -223,11 +223,20 @@ export function scopeOfLine(name: EditableLineName): ExpressionScope {
 /** Changed lines, each as text. */
 export type LineEdits = Readonly<Partial<Record<EditableLineName, string>>>;
 
-/** The capabilities that edited lines belong to. Of two that exclude each other, the first counts. */
-export function capabilitiesNeededByEdits(edits: LineEdits): readonly CapabilityName[] {
+/**
+ * The capabilities that edited lines belong to. Of two that exclude each other, the first counts. For a line that two
+ * capabilities use, an enabled one is preferred.
+ */
+export function capabilitiesNeededByEdits(
+  edits: LineEdits,
+  enabled: readonly CapabilityName[] = [],
+): readonly CapabilityName[] {
   const names = [
     ...new Set(
-      Object.keys(edits).flatMap((name) => EDITABLE_LINES[name as EditableLineName].needs),
+      Object.keys(edits).flatMap((name) => {
+        const { needs, alsoUsedBy } = EDITABLE_LINES[name as EditableLineName];
+        return alsoUsedBy !== undefined && enabled.includes(alsoUsedBy) ? [alsoUsedBy] : needs;
+      }),
     ),
   ];
   return names.filter((name, i) =>

@@ -84,19 +84,35 @@ export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object
 }
 
 /** The oldest version whose releases play this run as we do. */
-export const fileVersionOfRun = (run: RunData): number =>
-  needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
+export function fileVersionOfRun(run: RunData): number {
+  if (needsVersion3(run)) return 3;
+  return needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
+}
+
+const timedCommandsOf = ({ origin, branches }: RunData): readonly TimedCommand[] => [
+  ...(origin.agenda ?? []),
+  ...branches.flatMap(({ actions }) => actions.map(({ timed }) => timed)),
+];
+
+/** True if a transfer can meet a change of members. The releases of version 2 let the change go on meanwhile. */
+function needsVersion3(run: RunData): boolean {
+  const commands = timedCommandsOf(run);
+  const changes = commands.filter(({ command }) => command.do === 'reconfigure');
+  return commands.some(
+    ({ at, command }) => command.do === 'transfer' && changes.some((change) => change.at <= at),
+  );
+}
 
 /** True if a run uses anything that the first release does not know, and would ignore or play differently. */
-function needsVersion2({ origin, branches }: RunData): boolean {
-  const { edits = {}, settings = {}, disks = [], agenda = [] } = origin;
-  const actions = branches.flatMap((branch) => branch.actions.map(({ timed }) => timed));
+function needsVersion2(run: RunData): boolean {
+  const { origin } = run;
+  const { edits = {}, settings = {}, disks = [] } = origin;
   return (
     clusterNeedsVersion2(origin) ||
     Object.keys(edits).length > 0 ||
     'snapshotAfter' in settings ||
     disks.some(({ log }) => log.some(isAddCommand)) ||
-    [...agenda, ...actions].some(({ command }) => commandNeedsVersion2(command))
+    timedCommandsOf(run).some(({ command }) => commandNeedsVersion2(command))
   );
 }
 

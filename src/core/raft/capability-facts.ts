@@ -42,6 +42,8 @@ export type CapabilityFact =
       readonly term: number;
       /** Only with a buggy rule. */
       readonly resetsTimer?: true;
+      /** With a buggy rule: the node is the leader, or has heard from one recently. */
+      readonly despite?: 'has-leader';
     })
   | (RuleFactFields<'pre-vote'> & {
       readonly kind: 'pre-vote-refused';
@@ -113,6 +115,8 @@ export type CapabilityFact =
       readonly kind: 'transfer-given-up';
       readonly to: NodeId;
       readonly waited: number;
+      /** The node's leadership ends in the same step. */
+      readonly stepsDown?: true;
     })
   // Reads without log entries (D§6.4)
   | (RuleFactFields<'read-index'> & {
@@ -245,7 +249,7 @@ export type CapabilityFact =
   /** The voters stay as they are, and these servers remain learners. */
   | (RuleFactFields<'learners'> & {
       readonly kind: 'catch-up-failed';
-      readonly reason: 'silent' | 'too-slow';
+      readonly reason: 'silent' | 'too-slow' | 'stepped-down';
       readonly learners: readonly NodeId[];
       readonly rounds: number;
     });

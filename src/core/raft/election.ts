@@ -276,6 +276,7 @@ export function becomeLeaderIfElected(ctx: StepContext, voteTerm = ctx.node.curr
     clusterSize: size,
     ...joint,
     remembers: Object.values(node.rememberedMatch ?? {}).some((match) => match > 0),
+    ...(node.candidacy?.isTransfer && { byTransfer: true as const }),
   } as const;
   if (!hasQuorum(voterSetsOf(node), [...new Set(granted)]))
     ctx.emit({ ...fact, despite: 'too-few' });

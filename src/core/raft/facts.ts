@@ -119,6 +119,8 @@ export type RaftFact =
         readonly clusterSize: number;
         /** True if it keeps the matchIndex from its last time as leader; correct Raft starts at 0. */
         readonly remembers: boolean;
+        /** The previous leader asked for this election (D§3.10). */
+        readonly byTransfer?: true;
         /** With a buggy rule: there were too few votes, or the last one was from an earlier election. */
         readonly despite?: 'too-few' | 'late-vote';
       })

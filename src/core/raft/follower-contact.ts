@@ -37,8 +37,8 @@ export function updateFollowerLastContact(
 }
 
 /** D§4.2.3: how long ago a node heard from a leader, if that is too recent to support a candidate; null otherwise. */
-export function msSinceRecentLeader(ctx: StepContext): number | null {
-  const { node, rules, time } = ctx;
+export function msSinceRecentLeader(ctx: StepContext, rules = ctx.rules): number | null {
+  const { node, time } = ctx;
   const [minTimeout] = ctx.electionTimeouts();
   const ago = node.leadership === null ? time.now - (node.leaderHeardAt ?? -Infinity) : 0;
   return rules.hasRecentLeader(ago, minTimeout) ? ago : null;

@@ -1,7 +1,7 @@
 import { updateLeaderCapabilityState } from './follower-contact.js';
 import type { NodeId } from './node.js';
 import { sendEntries } from './send-entries.js';
-import { otherVotersOf } from './quorum.js';
+import { canLead, otherVotersOf } from './quorum.js';
 import type { StepContext } from './step-context.js';
 
 /** D§3.10: the leader stops taking commands, completes the other node's log and asks it to start an election. */
@@ -41,7 +41,7 @@ export function continueTransfer(ctx: StepContext): void {
   });
 }
 
-/** After an election timeout, the leader takes commands again. */
+/** After an election timeout, the leader takes commands again, or steps down if it has been removed. */
 export function abortOverdueTransfer(ctx: StepContext): void {
   const { node, rules, time } = ctx;
   const transfer = node.leadership?.beyond?.transfer;
@@ -50,5 +50,12 @@ export function abortOverdueTransfer(ctx: StepContext): void {
   const waited = time.now - since;
   if (!rules.givesUpTransfer(waited, until - since)) return;
   updateLeaderCapabilityState(ctx, { transfer: null });
-  ctx.emit({ kind: 'transfer-given-up', rule: 'transfer', node: node.id, to, waited });
+  ctx.emit({
+    kind: 'transfer-given-up',
+    rule: 'transfer',
+    node: node.id,
+    to,
+    waited,
+    ...(!canLead(node, rules) && { stepsDown: true }),
+  });
 }

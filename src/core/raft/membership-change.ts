@@ -150,15 +150,21 @@ function emitConfigured(
   ctx.emit({ kind: 'configured', ...common, how, index, configuration, before });
 }
 
-/** A leader takes the next step of a change once the previous one is committed, even if another leader began it. */
+/**
+ * A leader takes the next step of a change once the previous one is committed, even if another leader began it.
+ *
+ * D§3.10: a transfer comes first. A new entry would leave the successor's log too short to win, and a leader that steps
+ * down can no longer send TimeoutNow.
+ */
 export function continueMembershipChange(ctx: StepContext): void {
   continueCatchUp(ctx);
   const configuration = configurationOf(ctx.node);
-  if (isJointConfiguration(configuration) && isConfigurationCommitted(ctx.node)) {
+  const transfer = ctx.node.leadership?.beyond?.transfer;
+  if (isJointConfiguration(configuration) && isConfigurationCommitted(ctx.node) && !transfer) {
     appendConfiguration(ctx, { ...configuration, voters: [newestVoterSet(configuration)] });
   }
   const { node, rules } = ctx;
-  if (canLead(node, rules)) return;
+  if (canLead(node, rules) || transfer?.isTold === false) return;
   ctx.emit({ kind: 'stepped-down', rule: 'members', node: node.id, term: node.currentTerm });
   stepDown(ctx);
 }

@@ -8,6 +8,7 @@ import {
   msSinceTimerReset,
   becomeLeaderIfElected,
 } from './election.js';
+import { FIGURE_2_RULES } from './rules.js';
 import { adoptNewerReplyTerm } from './term-and-role-changes.js';
 import type { StepContext } from './step-context.js';
 
@@ -56,7 +57,13 @@ export function receivePreVote(ctx: StepContext, request: RequestVote): void {
   ctx.reply = { term: node.currentTerm, voteGranted: wouldVote };
   if (wouldVote) {
     const resetsTimer = node.electionTimer !== null && rules.preVoteRestartsTimer();
-    ctx.emit({ kind: 'pre-vote-granted', ...common, ...(resetsTimer && { resetsTimer }) });
+    const hasLeader = msSinceRecentLeader(ctx, FIGURE_2_RULES) !== null;
+    ctx.emit({
+      kind: 'pre-vote-granted',
+      ...common,
+      ...(resetsTimer && { resetsTimer }),
+      ...(hasLeader && { despite: 'has-leader' }),
+    });
     if (resetsTimer) ctx.editNode().electionTimer = ctx.newElectionTimer();
   } else if (term <= node.currentTerm) {
     const { currentTerm } = node;

@@ -24,12 +24,13 @@ export const PAPER_SECTION_BY_RULE = {
   'append-entries-4': '§5.3',
   'append-entries-5': '§5.3',
   'retry-rpc': '§5.1',
-  'stale-reply': '§5.1',
   'client-to-leader': '§8',
   'no-op': '§8',
   snapshots: '§7',
   members: '§6',
   // `D` is Ongaro's dissertation.
+  // The paper only rejects stale requests. DropStaleResponse in the TLA+ specification ignores stale replies.
+  'stale-reply': 'D§B.2',
   'pre-vote': 'D§9.6',
   'check-quorum': 'D§6.2',
   transfer: 'D§3.10',

@@ -42,12 +42,35 @@ export function adoptNewerReplyTerm(ctx: StepContext, term: number, path: RpcPat
 export function clearLeaderState(ctx: StepContext): void {
   const node = ctx.editNode();
   if (node.leadership === null) return;
+  emitAbandonedWork(ctx);
   for (const { call, command } of node.leadership.beyond?.reads ?? []) {
     ctx.resolveRead({ call, command, readIndex: null });
   }
   node.rememberedMatch = ctx.rules.matchIndexAfterStepDown(node.leadership.matchIndex);
   node.log = ctx.rules.logAfterStepDown(node.log, node.commitIndex);
   node.leadership = null;
+}
+
+/** A catch-up, and a transfer before its TimeoutNow, exist only in the leader's memory. The next leader knows of neither. */
+function emitAbandonedWork(ctx: StepContext): void {
+  const { id: node, leadership } = ctx.node;
+  const { transfer, catchUp } = leadership?.beyond ?? {};
+  if (transfer?.isTold === false) {
+    const { to, since } = transfer;
+    const waited = ctx.time.now - since;
+    ctx.emit({ kind: 'transfer-given-up', rule: 'transfer', node, to, waited, stepsDown: true });
+  }
+  if (catchUp !== undefined) {
+    const { learners, round: rounds } = catchUp;
+    ctx.emit({
+      kind: 'catch-up-failed',
+      rule: 'learners',
+      node,
+      reason: 'stepped-down',
+      learners,
+      rounds,
+    });
+  }
 }
 
 /**
@@ -82,7 +105,7 @@ export function resetTimerOnAppend(ctx: StepContext, request: AppendEntries): vo
   ctx.editNode().electionTimer = ctx.newElectionTimer();
 }
 
-/** §5.1: a reply only counts in the term in which its request was sent. Emits a fact if it does not count. */
+/** D§B.2, DropStaleResponse: a reply only counts in the term in which its request was sent. Emits a fact if it does not count. */
 export function checkReplyIsCurrent(
   ctx: StepContext,
   from: NodeId,

@@ -41,6 +41,7 @@ export const CAPABILITY_FACT_SCHEMAS: {
     candidate: v.string(),
     term: naturalNumberSchema,
     resetsTimer: v.optional(v.literal(true)),
+    despite: v.optional(v.literal('has-leader')),
   }),
   'pre-vote-refused': v.union([
     factSchema<PreVoteRefused<'stale-term'>>({
@@ -112,6 +113,7 @@ export const CAPABILITY_FACT_SCHEMAS: {
     rule: v.literal('transfer'),
     to: v.string(),
     waited: finiteNumberSchema,
+    stepsDown: v.optional(v.literal(true)),
   }),
   'read-taken': factSchema({
     rule: v.literal('read-index'),
@@ -214,7 +216,7 @@ export const CAPABILITY_FACT_SCHEMAS: {
   }),
   'catch-up-failed': factSchema({
     rule: v.literal('learners'),
-    reason: v.picklist(['silent', 'too-slow']),
+    reason: v.picklist(['silent', 'too-slow', 'stepped-down']),
     learners: nodeIdsSchema,
     rounds: naturalNumberSchema,
   }),

@@ -108,6 +108,7 @@ const FACT_SCHEMAS: { readonly [Kind in RaftFact['kind']]: SchemaOf<RaftFactOfKi
     votes: naturalNumberSchema,
     clusterSize: naturalNumberSchema,
     remembers: v.boolean(),
+    byTransfer: v.optional(v.literal(true)),
     despite: v.optional(v.picklist(['too-few', 'late-vote'])),
   }),
   'term-adopted': factSchema({

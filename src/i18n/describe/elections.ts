@@ -58,6 +58,18 @@ const rejectionPhrases = (fact: FactOf<'vote-refused'>) => {
     : [phrase('log-up-to-date-wrong', fact), phrase('logs-ended-wrong', logs)];
 };
 
+const winPhrases = (fact: FactOf<'became-leader'>) => {
+  if (isAmongVoters(fact) && (fact.votes > 0 || fact.despite !== undefined))
+    return winAmongVoters(fact);
+  if (fact.votes === 0) return [phrase('leads', fact)];
+  return fact.despite === undefined
+    ? [phrase('wins', fact), phrase('is-majority', fact)]
+    : [
+        phrase('wins-wrong', fact),
+        phrase(fact.despite === 'late-vote' ? 'late-vote-wrong' : 'too-few-votes-wrong', fact),
+      ];
+};
+
 /** Phrases about elections: a title for each fact, then its reasons. */
 export const electionPhrases = {
   'election-started': (fact: FactOf<'election-started'>) => [
@@ -94,17 +106,10 @@ export const electionPhrases = {
       ? [...count, phrase('counted-twice-wrong', fact)]
       : [...count, phrase('old-vote-wrong', { ...fact, requestTerm: fact.despite.requestTerm })];
   },
-  'became-leader': (fact: FactOf<'became-leader'>) => {
-    if (isAmongVoters(fact) && (fact.votes > 0 || fact.despite !== undefined))
-      return winAmongVoters(fact);
-    if (fact.votes === 0) return [phrase('leads', fact)];
-    return fact.despite === undefined
-      ? [phrase('wins', fact), phrase('is-majority', fact)]
-      : [
-          phrase('wins-wrong', fact),
-          phrase(fact.despite === 'late-vote' ? 'late-vote-wrong' : 'too-few-votes-wrong', fact),
-        ];
-  },
+  'became-leader': (fact: FactOf<'became-leader'>) => [
+    ...winPhrases(fact),
+    ...(fact.byTransfer ? [phrase('completes-transfer', fact)] : []),
+  ],
   'term-adopted': (fact: FactOf<'term-adopted'>) => [
     phrase(
       fact.role === 'follower'

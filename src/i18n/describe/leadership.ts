@@ -24,7 +24,7 @@ export const leadershipPhrases = {
         ],
   'pre-vote-granted': (fact: FactOf<'pre-vote-granted'>) => [
     phrase('would-vote', fact),
-    phrase('would-vote-because', fact),
+    phrase(fact.despite === undefined ? 'would-vote-because' : 'would-vote-wrong', fact),
     phrase('is-no-vote', fact),
     ...(fact.resetsTimer ? [phrase('timer-reset-wrong', fact)] : []),
   ],
@@ -86,10 +86,13 @@ export const leadershipPhrases = {
     phrase('ignores-transfer', fact),
     phrase(fact.term === fact.currentTerm ? 'has-no-timer' : 'is-in-other-term', fact),
   ],
-  'transfer-given-up': (fact: FactOf<'transfer-given-up'>) => [
-    phrase('gives-up-transfer', fact),
-    phrase('has-not-taken-over', { ...fact, ms: Math.round(fact.waited) }),
-  ],
+  'transfer-given-up': (fact: FactOf<'transfer-given-up'>) =>
+    fact.stepsDown
+      ? [phrase('ends-transfer', fact), phrase('leads-no-longer', fact)]
+      : [
+          phrase('gives-up-transfer', fact),
+          phrase('has-not-taken-over', { ...fact, ms: Math.round(fact.waited) }),
+        ],
 
   'read-taken': (fact: FactOf<'read-taken'>) => [
     phrase('notes-read-index', withShortCommand(fact)),

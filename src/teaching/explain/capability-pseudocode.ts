@@ -60,7 +60,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
       editableLine(
         ['pre-vote-resets-timer'],
         codeLine(2, 'return yes; keep term, vote and timer', 'pre-vote', 'pre-vote-granted', (f) =>
-          lineExecution(!f.resetsTimer, ''),
+          lineExecution(!f.resetsTimer && f.despite === undefined, ''),
         ),
       ),
     ]),
@@ -136,7 +136,11 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
           'after an election timeout: take commands again',
           'transfer',
           'transfer-given-up',
+          (f) => (f.stepsDown ? null : ''),
         ),
+      ),
+      codeLine(1, 'if no longer leader: give up', 'transfer', 'transfer-given-up', (f) =>
+        f.stepsDown ? '' : null,
       ),
       structuralLine(1, 'on TimeoutNow(term):'),
       codeLine(

@@ -119,7 +119,12 @@ export const MEMBERSHIP_PROCEDURES: readonly PseudocodeProcedure[] = [
       editableLine(['counts-learners'], structuralLine(2, 'a learner counts in no majority')),
       editableLine(['learner-election'], structuralLine(2, 'a learner starts no election')),
       codeLine(1, 'if a round takes less than an election timeout: go on', 'learners', 'caught-up'),
-      codeLine(1, 'after ten rounds, or a long silence: give up', 'learners', 'catch-up-failed'),
+      codeLine(
+        1,
+        'after ten rounds, long silence or stepping down: give up',
+        'learners',
+        'catch-up-failed',
+      ),
     ]),
   },
 ];

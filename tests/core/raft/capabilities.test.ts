@@ -16,7 +16,6 @@ import {
   arbitraryScriptWith,
   type CapabilityFaultScript,
 } from '../../support/capability-fault-scripts.js';
-import { recoversFromFaults } from '../../support/fault-scripts.js';
 import {
   appendReply,
   AT,
@@ -28,6 +27,7 @@ import {
   OLD_TIMER,
   stepNode,
 } from '../../support/nodes.js';
+import { checkProgress } from '../../support/progress.js';
 import { TestRun } from '../../support/test-run.js';
 
 describe('capabilities', () => {
@@ -90,11 +90,11 @@ describe('random faults', () => {
     expect([...factKinds]).toEqual(expect.arrayContaining(used.split(' ')));
   });
 
-  it('leave a cluster with any capabilities able to recover', () => {
+  it('leave a cluster with any capabilities able to make progress', () => {
     const recovers = fc.property(arbitraryScriptWith(arbitraryCapabilities), (one) => {
-      expect(recoversFromFaults(playSafely(one))).toBe(true);
+      expect(() => checkProgress(playSafely(one), one.seed)).not.toThrow();
     });
-    fc.assert(recovers, { numRuns: 10 });
+    fc.assert(recovers, { numRuns: 30 });
   });
 });
 

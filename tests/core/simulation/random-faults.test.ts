@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  recoversFromFaults,
   playFaultScript,
   arbitraryFaultScript,
   type FaultScript,
 } from '../../support/fault-scripts.js';
+import { checkProgress } from '../../support/progress.js';
 import { SEED } from '../../support/seed.js';
 
 /** Fails with everything needed to repeat the failure: the seed, and the shortest failing script. */
@@ -46,9 +46,9 @@ describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
     }
   });
 
-  it('leave a cluster that soon serves a request and has equal logs', () => {
+  it('leave a cluster that makes progress once they are healed', () => {
     assertForAll(15, (script) => {
-      expect(recoversFromFaults(playFaultScript(script))).toBe(true);
+      expect(checkProgress(playFaultScript(script), script.seed)).toEqual([]);
     });
   });
 });

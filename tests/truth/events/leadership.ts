@@ -111,6 +111,7 @@ export const leadershipClaims: readonly Claim[] = [
       (isBuggy(scene) || !isLogBehind(preVoteRequest(scene), scene.was(scene.subject).log))
     );
   }),
+  claim('would-vote-wrong', (scene) => hasRecentLeader(scene, scene.subject)),
   claim('is-no-vote', (scene) => keepsTerm(scene, scene.subject)),
   claim(
     'would-not-vote-term',
@@ -246,6 +247,18 @@ export const leadershipClaims: readonly Claim[] = [
     const hadTransfer = was(node).leadership?.beyond?.transfer?.to === to;
     return hadTransfer && is(node).leadership?.beyond?.transfer == null;
   }),
+  claim(
+    'ends-transfer',
+    ({ was }, { node, to }) => was(node).leadership?.beyond?.transfer?.to === to,
+  ),
+  claim('leads-no-longer', ({ is }, { node }) => is(node).leadership === null),
+  claim(
+    'completes-transfer',
+    (scene, { node }) =>
+      scene.is(node).leadership !== null &&
+      (scene.was(node).candidacy?.isTransfer === true ||
+        scene.received('/timeout_now', 'request')?.to === node),
+  ),
   claim('has-not-taken-over', (scene, { node, to, ms }) => {
     const since = scene.was(node).leadership?.beyond?.transfer?.since ?? NaN;
     return Math.abs(scene.now - since - ms) <= 0.5 && scene.is(to).id === to;

@@ -251,5 +251,6 @@ export const membershipClaims: readonly Claim[] = [
         electionTimeoutRange(scene, node)[1],
     ),
   ),
+  claim('learners-stepped-down', ({ is }, { node }) => is(node).leadership === null),
   claim('learners-too-slow', (scene, { rounds }) => catchUpOf(scene)?.round === rounds),
 ];

@@ -82,6 +82,10 @@ export function headlineForMoment(
   // The vote that makes an election fail also states that result.
   if (situation.kind === 'split' && mainFact.kind.startsWith('vote-'))
     reasons.unshift(formatSituationHeadline(words.facts, situation).title);
+  // A leader that steps down leaves its handover or change of members unfinished.
+  for (const fact of facts)
+    if (fact !== mainFact && ['transfer-given-up', 'catch-up-failed'].includes(fact.kind))
+      reasons.push(formatFactHeadline(words.facts, fact).title);
   if (clientReply !== undefined) reasons.push(formatFactHeadline(words.facts, clientReply).title);
   return {
     title,

@@ -24,7 +24,10 @@ export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
   const ids = useNodeIds();
   const world = useAppState((state) => state.moment.world);
   const [node, setNode] = useState<NodeId | null>(null);
-  const newCluster = commandToAddCapabilities(capabilitiesNeededByEdits(edits), world);
+  const newCluster = commandToAddCapabilities(
+    capabilitiesNeededByEdits(edits, world.capabilities),
+    world,
+  );
 
   function add(): void {
     raftarium.toggleSheet(null);

@@ -34,7 +34,10 @@ export function BreakItSheet() {
   const bug = edits && findKnownBug(edits);
   const questionAbout = (changed: LineEdits): ModelCheckQuery => ({
     edits: changed,
-    capabilities: mergeCompatibleCapabilities(capabilitiesNeededByEdits(changed), capabilities),
+    capabilities: mergeCompatibleCapabilities(
+      capabilitiesNeededByEdits(changed, capabilities),
+      capabilities,
+    ),
     nodes: clusterSizesWith(clusterSize),
   });
   const question = edits && Object.keys(edits).length > 0 ? questionAbout(edits) : null;

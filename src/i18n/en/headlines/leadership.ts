@@ -14,6 +14,7 @@ export const enLeadershipHeadlines = {
   'would-vote': '{node} would vote for {candidate} in term {term}.',
   'would-vote-because':
     'It has not heard from a leader recently, and has no objection to {candidate}’s log.',
+  'would-vote-wrong': 'It is the leader or has recently heard from one: correct Raft would say no.',
   'is-no-vote': 'This is only a pre-vote: the voter’s term stays the same.',
   'would-not-vote-term':
     '{node} would not vote for {candidate} in term {term}: it is already in term {currentTerm}.',
@@ -64,6 +65,9 @@ export const enLeadershipHeadlines = {
     'It is handing over leadership: correct Raft would not accept requests now.',
   'gives-up-transfer': '{node} aborts the handover to {to} and accepts requests again.',
   'has-not-taken-over': 'After {ms} ms, it has seen no sign that {to} took over.',
+  'ends-transfer': '{node} abandons the handover to {to}.',
+  'leads-no-longer': 'It is no longer the leader.',
+  'completes-transfer': 'This completes the handover.',
   'takes-none-now': '{node} rejects commands: it is handing over to {successor}.',
   'answers-transferring': '{node} replies to the client: 503, a handover is in progress.',
 

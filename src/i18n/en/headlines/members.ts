@@ -60,6 +60,8 @@ export const enMembershipHeadlines = {
   'round-was-short': 'The last round of replication took less than an election timeout.',
   'gives-up-change': '{node} abandons the change, and the voters stay as they are.',
   'learners-silent': 'It has had no contact with {learners} for too long.',
+  'learners-stepped-down':
+    'It is no longer the leader, and the next leader will not know of the request.',
   'learners-too-slow': '{learners} did not catch up in {rounds} rounds of replication.',
 
   // Situations

@@ -12,6 +12,7 @@ export const zhLeadershipHeadlines = {
   'stays-in-term': '得到过半数的支持之前，它仍处于任期 {currentTerm}。',
   'would-vote': '{node} 愿意在任期 {term} 投票给 {candidate}',
   'would-vote-because': '它最近没有收到领导者的消息，也认为 {candidate} 的日志够新。',
+  'would-vote-wrong': '它自己是领导者，或最近收到过领导者的消息；正确的 Raft 会拒绝。',
   'is-no-vote': '这还不是正式投票，投票者的任期不变。',
   'would-not-vote-term':
     '{node} 不愿在任期 {term} 投票给 {candidate}：{node} 已处于任期 {currentTerm}',
@@ -56,6 +57,9 @@ export const zhLeadershipHeadlines = {
   'stores-in-transfer-wrong': '它正在转移领导权；正确的 Raft 这时不接受请求。',
   'gives-up-transfer': '{node} 放弃把领导权转移给 {to}，重新接受请求',
   'has-not-taken-over': '过了 {ms} 毫秒，它仍没有看到 {to} 接任的迹象。',
+  'ends-transfer': '{node} 放弃把领导权转移给 {to}',
+  'leads-no-longer': '它已不再是领导者。',
+  'completes-transfer': '领导权转移至此完成。',
   'takes-none-now': '{node} 暂不接受请求：它正在把领导权转移给 {successor}',
   'answers-transferring': '{node} 应答客户端：503，正在转移领导权',
 

@@ -55,6 +55,7 @@ export const zhMembershipHeadlines = {
   'round-was-short': '最后一轮复制的用时短于选举超时。',
   'gives-up-change': '{node} 放弃这次变更，投票成员不变',
   'learners-silent': '它太久没有收到 {learners} 的应答。',
+  'learners-stepped-down': '它已不再是领导者，下一任领导者也不会知道这个请求。',
   'learners-too-slow': '复制了 {rounds} 轮，{learners} 仍没有补齐日志。',
 
   // Situations
