@@ -59,7 +59,7 @@ function settle(run: TestRun): RaftLimit | null {
   );
   const leader = run.node(run.untilLeader().leader);
   // A leader that removes itself is needed until that is committed (D§4.2.2).
-  const needed = [leader.id, ...configurationOf(leader).voters.flat()];
+  const needed = [leader.id, ...membersOf(configurationOf(leader))];
   const removed = candidatesIn(run.facts.slice(firstFact)).filter((id) => !needed.includes(id));
   if (isProtected || removed.length === 0) throw new Error('no write commits on every member');
   for (const node of new Set(removed)) run.do({ do: 'kill', node });

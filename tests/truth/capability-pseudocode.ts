@@ -108,6 +108,12 @@ export const capabilityPseudocodeClaims: readonly Claim[] = [
       ({ path, sentAt }) => path === '/timeout_now' && sentAt === scene.now,
     ),
   ),
+  claimSentence(
+    'transfer: if no longer leader: give up',
+    (scene) =>
+      actorStates(scene).before.leadership?.beyond?.transfer != null &&
+      actorStates(scene).after.leadership === null,
+  ),
   claimSentence('transfer: after an election timeout: take commands again', ({ before, after }) =>
     before.servers.some(
       ({ node }, i) =>
@@ -279,7 +285,7 @@ export const capabilityPseudocodeClaims: readonly Claim[] = [
     ({ configurations, actor }) => configurations(actor).length > 1,
   ),
   claimSentence(
-    'learners: after ten rounds, or a long silence: give up',
+    'learners: after ten rounds, long silence or stepping down: give up',
     (scene) =>
       actorStates(scene).before.leadership?.beyond?.catchUp !== undefined &&
       actorStates(scene).after.leadership?.beyond?.catchUp === undefined,

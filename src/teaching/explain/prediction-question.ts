@@ -77,7 +77,7 @@ export function predictionQuestionFor(before: World, after: World): PredictionQu
     findCapabilityDecision(before, world) ?? findMessageDecision(world);
   const decided = decisionIn(after);
   if (decided === null) return null;
-  const hasBug = before.oddities.mistakes[decided.node] !== undefined;
+  const hasBug = before.oddities.mistakes[decided.node] !== undefined || 'despite' in decided.fact;
   const byPaper = hasBug
     ? (decisionIn(replayEventWithoutBugs(before, after))?.outcome ?? null)
     : decided.outcome;
