@@ -34,15 +34,15 @@ describe('a handover 5 ms after a change of members', () => {
   });
 });
 
-describe('a handover to a server that is down', () => {
-  function afterChange(capability: CapabilityName, voters: readonly string[]): TestRun {
-    const run = ledByS1({ nodes: 4, capabilities: [capability, 'transfer'] });
-    run.do({ do: 'kill', node: 'S2' });
-    run.do({ do: 'reconfigure', voters });
-    run.do({ do: 'transfer', to: 'S2' });
-    return run.pass(450);
-  }
+function afterChange(capability: CapabilityName, voters: readonly string[]): TestRun {
+  const run = ledByS1({ nodes: 4, capabilities: [capability, 'transfer'] });
+  run.do({ do: 'kill', node: 'S2' });
+  run.do({ do: 'reconfigure', voters });
+  run.do({ do: 'transfer', to: 'S2' });
+  return run.pass(450);
+}
 
+describe('a handover to a server that is down', () => {
   it('delays a joint change only until the leader gives up', () => {
     const run = afterChange('joint-consensus', members);
     expect(run.factsOfKind('transfer-given-up')).toHaveLength(1);
@@ -76,16 +76,16 @@ it('a deposed leader reports the catch-up and the handover that it abandons', ()
   expect(run.factsOfKind('catch-up-failed')).toMatchObject([{ reason: 'stepped-down' }]);
 });
 
-describe('a removal with a follower far behind', () => {
-  function limitsWith(...capabilities: readonly CapabilityName[]) {
-    const run = new TestRun({ seed: 1, capabilities: ['joint-consensus', ...capabilities] });
-    run.pass(500).do({ do: 'reconfigure', voters: ['S2', 'S3'] });
-    run.pass(45).do({ do: 'kill', node: 'S2' });
-    run.do({ do: 'stream', to: 'leader', every: 10 });
-    run.pass(150).do({ do: 'stream', to: 'leader', every: null });
-    return checkProgress(run.pass(400), 0);
-  }
+function limitsWith(...capabilities: readonly CapabilityName[]) {
+  const run = new TestRun({ seed: 1, capabilities: ['joint-consensus', ...capabilities] });
+  run.pass(500).do({ do: 'reconfigure', voters: ['S2', 'S3'] });
+  run.pass(45).do({ do: 'kill', node: 'S2' });
+  run.do({ do: 'stream', to: 'leader', every: 10 });
+  run.pass(150).do({ do: 'stream', to: 'leader', every: null });
+  return checkProgress(run.pass(400), 0);
+}
 
+describe('a removal with a follower far behind', () => {
   it('stalls until the removed server is shut down', () => {
     expect(limitsWith()).toEqual(['removed-server']);
   });
