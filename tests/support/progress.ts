@@ -81,15 +81,15 @@ function commitsOnEveryMember(run: TestRun): boolean {
     const leader = findLeader(run.world);
     if (leader === null) continue;
     const { node, machine, sessions } = leader;
-    if (machine['z'] !== value && ms >= retryAt) {
+    if (machine.get('z') !== value && ms >= retryAt) {
       run.do({ do: 'request', to: leader.id, command: `SET z = ${value}` });
       retryAt = ms + RETRY_AFTER_MS;
     }
     if (isChangingMembers(node) || node.leadership?.beyond?.transfer != null) continue;
     const members = membersOf(configurationOf(node)).map((id) => run.server(id));
-    if (members.some((member) => member.machine['z'] !== value)) continue;
+    if (members.some((member) => member.machine.get('z') !== value)) continue;
     for (const member of members.filter((one) => one.node.lastApplied === node.lastApplied))
-      if (!isDeepStrictEqual([member.machine, member.sessions], [machine, sessions]))
+      if (JSON.stringify([member.machine, member.sessions]) !== JSON.stringify([machine, sessions]))
         throw new Error(`${member.id} has applied the leader's entries, but has another state`);
     return true;
   }
