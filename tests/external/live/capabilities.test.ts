@@ -13,7 +13,11 @@ import { liveFactsOfKind } from '../../support/live-runs.js';
 
 describe('Real processes with capabilities', () => {
   it('produce a live run with their snapshots, sessions, members and times', async () => {
-    const capabilities = [...ETCD_CAPABILITIES, 'sessions'];
+    const capabilities = [
+      ...ETCD_CAPABILITIES.filter((name) => name !== 'single-server'),
+      'joint-consensus',
+      'sessions',
+    ];
     const nodes = await InProcessCluster.startWithLeader(
       capabilities.join(),
       '--snapshot-after',

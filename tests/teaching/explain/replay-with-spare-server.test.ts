@@ -9,7 +9,10 @@ import type { SimulationCommand } from '../../../src/core/simulation/command.js'
 import { findLeader, findServer, type Origin } from '../../../src/core/simulation/world.js';
 import { applyUserCommand, playFor } from '../../support/moments.js';
 
-const capabilities = ETCD_CAPABILITIES;
+/** Replacing a server in one change takes joint consensus. */
+const capabilities = ETCD_CAPABILITIES.map((name) =>
+  name === 'single-server' ? 'joint-consensus' : name,
+);
 const WRITE: SimulationCommand = { do: 'request', to: 'leader', command: 'SET x = 1' };
 const CLUSTER: SimulationCommand = { do: 'cluster', nodes: 3, preset: 'figure-2', capabilities };
 const ELECT: SimulationCommand = { do: 'time-out', node: 'S1' };
