@@ -14,9 +14,10 @@ import {
 } from '../../external/judge/judge-trace.js';
 import { parseTrace, type TraceInputFile } from '../../external/traces/parse-trace.js';
 import type { TraceFileLocation, Trace } from '../../external/traces/trace.js';
-import { readInputFile, resolveInputPath } from './read-input-file.js';
+import { readInputFile } from './read-input-file.js';
 import { judgeEtcdDataFolders } from './judge-etcd-data.js';
 import type { CliOutput } from './output.js';
+import { resolveUserPath } from '../user-path.js';
 
 /* `raftarium judge FILE…`: compares a recorded run with the paper, and reports where it goes wrong. */
 
@@ -58,10 +59,10 @@ async function judgeArguments(args: readonly string[], { out, err }: CliOutput):
   else if (names.length === 0) err(usage.noFile);
   else {
     await loadLanguage(language);
-    const folders = names.flatMap((name) => findEtcdDataDirectories(resolveInputPath(name)));
+    const folders = names.flatMap((name) => findEtcdDataDirectories(resolveUserPath(name)));
     if (
       folders.length > 0 &&
-      names.every((name) => findEtcdDataDirectories(resolveInputPath(name)).length > 0)
+      names.every((name) => findEtcdDataDirectories(resolveUserPath(name)).length > 0)
     ) {
       const { lines, isConsistent } = judgeEtcdDataFolders(folders, language, values);
       for (const line of lines) out(line.replaceAll('\n', '\\n'));

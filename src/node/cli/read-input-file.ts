@@ -1,9 +1,9 @@
 import { constants } from 'node:buffer';
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { env, stdin } from 'node:process';
+import { stdin } from 'node:process';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { decodeTextFile } from '../../formats/decode-text-file.js';
+import { resolveUserPath } from '../user-path.js';
 
 /** A file's text and its size in bytes, or a sentence that explains why it cannot be read. */
 export type InputFileResult =
@@ -12,14 +12,11 @@ export type InputFileResult =
 
 export const STDIN_FILE_NAME = '-';
 
-/** npm starts programs in the folder of package.json, but file names are relative to the user's folder. */
-export const resolveInputPath = (name: string): string => resolve(env['INIT_CWD'] ?? '', name);
-
 /** Reads a file given by the user, or standard input. */
 export async function readInputFile(name: string): Promise<InputFileResult> {
   try {
     const bytes =
-      name === STDIN_FILE_NAME ? await readStdin() : readFileSync(resolveInputPath(name));
+      name === STDIN_FILE_NAME ? await readStdin() : readFileSync(resolveUserPath(name));
     const decoded = await decodeTextFile(new Uint8Array(bytes), constants.MAX_STRING_LENGTH);
     if ('text' in decoded) return { text: decoded.text, size: bytes.length };
     return { error: decoded.why === 'packed' ? fileProblemWords.en.unreadable.packed : TOO_LARGE };

@@ -32,9 +32,10 @@ import { toMessageRef } from '../../core/simulation/world-draft.js';
 import { parseRunFile, looksLikeRunFile } from '../../formats/run-file.js';
 import { findUndecodableCharacter } from '../../formats/diagnose-json-errors.js';
 import { SimulationTraceWriter } from '../../external/traces/trace-writer.js';
-import { readInputFile, resolveInputPath, STDIN_FILE_NAME } from './read-input-file.js';
+import { readInputFile, STDIN_FILE_NAME } from './read-input-file.js';
 import type { CliOutput } from './output.js';
 import { findDiskProblems } from '../../core/safety/disk-problems.js';
+import { resolveUserPath } from '../user-path.js';
 
 /*
  * `raftarium scenario FILE`: plays a scenario without a page. Prints its events as lines of JSON, and the results of
@@ -190,7 +191,7 @@ type ScenarioLookup =
 
 /** Finds a file, or a lesson or scenario by its name. */
 async function findScenario(name: string): Promise<ScenarioLookup> {
-  const isFile = statSync(resolveInputPath(name), { throwIfNoEntry: false })?.isFile() === true;
+  const isFile = statSync(resolveUserPath(name), { throwIfNoEntry: false })?.isFile() === true;
   if (!isFile && name !== STDIN_FILE_NAME) {
     const builtIn = SCENARIO_NAMES.find((candidate) => candidate === name);
     if (builtIn !== undefined) return { document: loadScenario(builtIn) };

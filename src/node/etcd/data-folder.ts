@@ -14,9 +14,9 @@ import * as v from 'valibot';
 import { areEndpointsFree, consecutiveEndpoints } from '../http/local-cluster.js';
 import { UsageError } from '../http/cli-options.js';
 import { deleteFolderOnExit } from './process.js';
-import { resolveUserPath } from './find-etcd.js';
 import type { RosterEntries } from './roster.js';
 import { etcdCliTexts } from './cli-texts.js';
+import { resolveUserPath } from '../user-path.js';
 
 /** The folder with the data of a cluster. */
 export interface EtcdDataFolder {

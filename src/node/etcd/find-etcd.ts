@@ -1,19 +1,16 @@
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { env, platform } from 'node:process';
-import { resolve } from 'node:path';
+import { platform } from 'node:process';
 import { promisify } from 'node:util';
 import { UsageError } from '../http/cli-options.js';
 import { etcdCliTexts, type OperatingSystem } from './cli-texts.js';
+import { resolveUserPath } from '../user-path.js';
 
 /** An installed etcd. */
 export interface EtcdBinary {
   readonly path: string;
   readonly version: string;
 }
-
-/** npm starts programs in the folder of package.json, but names are relative to the user's folder. */
-export const resolveUserPath = (name: string): string => resolve(env['INIT_CWD'] ?? '', name);
 
 /** Finds etcd and its version. `path` is null for the installed one. */
 export async function findEtcd(path: string | null): Promise<EtcdBinary> {

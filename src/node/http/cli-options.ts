@@ -1,8 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { resolve } from 'node:path';
-import { env } from 'node:process';
 import { parseArgs } from 'node:util';
 import {
   areCapabilitiesCompatible,
@@ -14,6 +12,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import { isHttpOrigin, isValidNodeId } from './field-schemas.js';
 import { isMembershipCapability, type HttpNodeSettings } from './node-settings.js';
 import { httpNodeTexts } from './user-facing-texts.js';
+import { resolveUserPath } from '../user-path.js';
 
 /** An error that the user can fix. Its message is one sentence. */
 export class UsageError extends Error {}
@@ -154,9 +153,6 @@ export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOpt
     data: parseDataFlag(values.data),
   };
 }
-
-/** npm starts programs in the folder of package.json, but names are relative to the user's folder. */
-export const resolveUserPath = (name: string): string => resolve(env['INIT_CWD'] ?? '', name);
 
 /** Returns an absolute path, or null without the flag. */
 export function parseDataFlag(text: string | undefined): string | null {
