@@ -57,6 +57,8 @@ export type ImpossibleReason = {
   | { readonly kind: 'term-ahead'; readonly term: number; readonly currentTerm: number }
   /** The first server has an entry from `term`, and the second, which leads that term, does not. */
   | { readonly kind: 'leader-lacks'; readonly term: number }
+  /** The leader of the highest term would not get a majority: `servers` have newer logs. */
+  | { readonly kind: 'leader-behind'; readonly leader: number }
   /** The leader of `term` began with `log`, when `newerLogs` must already have existed. */
   | {
       readonly kind: 'no-majority';
@@ -160,6 +162,7 @@ export type LogNote =
   /** A first row 1 2 3 … was read as indexes, or as a log. */
   | { readonly kind: 'header-skipped' }
   | { readonly kind: 'header-kept' }
+  | { readonly kind: 'empty-row-skipped' }
   /** A line that is not a log, such as a title. */
   | { readonly kind: 'line-skipped'; readonly text: string }
   /** Rows are named S1, S2 … in order, although their labels name other servers. */

@@ -1,0 +1,125 @@
+import { futureLeaders } from './future-rounds.js';
+import { findHistory } from './log-history.js';
+import type {
+  EntryId,
+  EntryVerdict,
+  ImpossibleLogs,
+  ImpossibleReason,
+  LogAnswer,
+  LogElection,
+  LogPair,
+  LogQuestion,
+  Round,
+  VoteReason,
+} from './log-question.js';
+import { findShapeFlaw } from './log-shape.js';
+import {
+  canWin,
+  hasEntry,
+  lastTermOf,
+  logOf,
+  majorityOf,
+  serversOf,
+  votersFor,
+  type TermLogs,
+} from './term-logs.js';
+import { MIN_SERVERS_FOR_VANISHED_ENTRY } from './vanished-entry.js';
+
+/** The question must be within the limits: see `findLogProblem`. */
+export function answerLogQuestion(question: LogQuestion): LogAnswer {
+  const history = findHistory(question);
+  if ('kind' in history) return impossibleLogs(question, history);
+  return {
+    possible: true,
+    rounds: history,
+    nextTerm: Math.max(history.at(-1)?.term ?? 0, ...givenTerms(question)) + 1,
+    elections: serversOf(question.logs).map((candidate) => electionOf(question, candidate)),
+    entries: entryVerdicts(question, history),
+  };
+}
+
+const givenTerms = ({ currentTerms = [] }: LogQuestion) => [currentTerms].flat();
+
+function impossibleLogs(question: LogQuestion, reason: ImpossibleReason): ImpossibleLogs {
+  const mayHaveMissedAWay =
+    reason.kind === 'low-term' &&
+    question.logs.length >= MIN_SERVERS_FOR_VANISHED_ENTRY &&
+    new Set(givenTerms(question)).size > 1;
+  return { possible: false, reason, isCertain: !mayHaveMissedAWay, pairs: pairsOf(question) };
+}
+
+/** Two logs of the right shape can always occur, because the unknown servers may be empty and vote for both. */
+function pairsOf(question: LogQuestion): readonly LogPair[] {
+  const { logs, leader = 0 } = question;
+  const pairs = serversOf(logs)
+    .filter((server) => server !== leader && logOf(logs, server).length > 0)
+    .map((server): LogPair => {
+      const servers = [leader, server] as const;
+      return { servers, reason: findShapeFlaw(question, servers) };
+    });
+  const saysMore =
+    pairs.length > 1 &&
+    pairs.some(({ reason }) => reason !== null) &&
+    findShapeFlaw(question, [leader]) === null;
+  return saysMore ? pairs : [];
+}
+
+function voteReason(question: LogQuestion, candidate: number, voter: number): VoteReason {
+  const { logs, crashed = [] } = question;
+  if (crashed.includes(candidate)) return 'candidate-crashed';
+  if (crashed.includes(voter)) return 'voter-crashed';
+  if (voter === candidate) return 'own-vote';
+  const [offered, own] = [logOf(logs, candidate), logOf(logs, voter)];
+  if (lastTermOf(offered) !== lastTermOf(own))
+    return lastTermOf(offered) > lastTermOf(own) ? 'later-term' : 'earlier-term';
+  if (offered.length === own.length) return 'same-log';
+  return offered.length > own.length ? 'longer-log' : 'shorter-log';
+}
+
+/** currentTerm makes no difference, because a candidate can time out until its term is the highest. */
+function electionOf(question: LogQuestion, candidate: number): LogElection {
+  const { logs, crashed = [] } = question;
+  const voters = crashed.includes(candidate) ? [] : votersFor(logs, candidate, crashed);
+  const votes = serversOf(logs).map((voter) => ({
+    candidate,
+    voter,
+    isGranted: voters.includes(voter),
+    reason: voteReason(question, candidate, voter),
+  }));
+  return { candidate, votes, granted: voters.length, wins: canWin(logs, candidate, crashed) };
+}
+
+function distinctEntries(logs: TermLogs): readonly EntryId[] {
+  const all = logs.flatMap((log) => log.map((term, i) => ({ index: i + 1, term })));
+  const distinct = new Map(all.map((entry) => [`${entry.index}:${entry.term}`, entry]));
+  return [...distinct.values()].toSorted((a, b) => a.term - b.term || a.index - b.index);
+}
+
+function entryVerdicts(question: LogQuestion, rounds: readonly Round[]): readonly EntryVerdict[] {
+  const { logs, leader } = question;
+  const entries = distinctEntries(logs);
+  const leaders = futureLeaders(logs);
+  const holdersOf = (entry: EntryId) =>
+    serversOf(logs).filter((server) => hasEntry(logOf(logs, server), entry));
+
+  // §5.4.2: a leader counts copies only of entries from its own term. All later leaders then have the entry.
+  const leaderTerm = rounds.findLast((round) => round.leader === leader)?.term ?? 0;
+  const knownTerm = (server: number) =>
+    server === leader ? leaderTerm : lastTermOf(logOf(logs, server));
+  const mayBeCounted = (entry: EntryId) =>
+    holdersOf(entry).length >= majorityOf(logs) &&
+    logs.every((log, server) => knownTerm(server) <= entry.term || hasEntry(log, entry));
+  const counted = entries.filter(mayBeCounted);
+
+  return entries.map((entry) => {
+    const holders = holdersOf(entry);
+    const rivals = leaders.filter((server) => !holders.includes(server));
+    const unsafeFate = rivals.length < leaders.length ? 'may-be-lost' : 'will-be-lost';
+    const mayBeCommitted = counted.some(
+      (later) =>
+        later.index >= entry.index && holdersOf(later).some((server) => holders.includes(server)),
+    );
+    const fate = rivals.length === 0 ? 'safe' : unsafeFate;
+    return { ...entry, holders, rivals, fate, mayBeCommitted };
+  });
+}
