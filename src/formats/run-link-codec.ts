@@ -106,6 +106,7 @@ const COMMAND_CODECS: Readonly<
   partition: ['p', { groups: arrayCodec(nodeListCodec) }],
   'heal-all': ['H', {}],
   link: ['q', { from: nodeCodec, to: nodeCodec, latency: asIs, loss: asIs }],
+  send: ['a', { from: nodeCodec, to: nodeCodec, upTo: asIs }],
   drop: ['d', { exchange: asIs }],
   delay: ['l', { exchange: asIs, by: asIs }],
   duplicate: ['b', { exchange: asIs }],

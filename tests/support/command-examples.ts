@@ -13,6 +13,7 @@ export const COMMAND_EXAMPLES: {
   thaw: { do: 'thaw', node: 'S1' },
   'time-out': { do: 'time-out', node: 'S1' },
   beat: { do: 'beat', node: 'S1' },
+  send: { do: 'send', from: 'S1', to: 'S2', upTo: 1 },
   transfer: { do: 'transfer', to: 'S1' },
   compact: { do: 'compact', node: 'S1' },
   reconfigure: { do: 'reconfigure', voters: ['S1', 'S2'] },

@@ -55,6 +55,7 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
       }),
     },
     fc.record({ do: constant('kill' as const), node, loses: fc.nat(3) }),
+    fc.record({ do: constant('send' as const), ...link, upTo: fc.integer({ min: 1, max: 3 }) }),
     fc.record({ do: constant('configure' as const), settings }),
     fc.record({ do: fc.constantFrom('cut', 'heal'), ...link }) as fc.Arbitrary<SimulationCommand>,
     fc.record({

@@ -316,6 +316,15 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     { at: 40, do: 'reconfigure', voters: ['S1', 'S2'] },
     write(3000),
   ),
+  'some entries sent': ledByS1(
+    {},
+    { at: 30, do: 'cut', from: 'S1', to: 'S2' },
+    write(40),
+    write(41),
+    { at: 45, do: 'heal-all' },
+    { at: 46, do: 'send', from: 'S1', to: 'S2', upTo: 3 },
+    { at: 47, do: 'send', from: 'S1', to: 'S2', upTo: 1 },
+  ),
   'slow learner': ledByS1(
     { nodes: 2, members: ['S1'], capabilities: ['learners', 'single-server'] },
     slow(30, 'S2', 400),

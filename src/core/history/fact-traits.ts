@@ -338,6 +338,7 @@ const TRAITS = {
   'command-refused': majorFault,
   'clock-set': minorFault,
   'beat-by-hand': { ...fault, priority: 1 },
+  'sent-by-hand': minorFault,
 
   // The network
   'link-cut': { ...minorFault, mark: 'cut', does: ['sets cuts'] },

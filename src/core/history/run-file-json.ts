@@ -94,9 +94,12 @@ const timedCommandsOf = ({ origin, branches }: RunData): readonly TimedCommand[]
   ...branches.flatMap(({ actions }) => actions.map(({ timed }) => timed)),
 ];
 
-/** True if a transfer can meet a change of members. The releases of version 2 let the change go on meanwhile. */
+/**
+ * The releases of version 2 do not know the command `send`. They also let a change of members go on during a transfer.
+ */
 function needsVersion3(run: RunData): boolean {
   const commands = timedCommandsOf(run);
+  if (commands.some(({ command }) => command.do === 'send')) return true;
   const changes = commands.filter(({ command }) => command.do === 'reconfigure');
   return commands.some(
     ({ at, command }) => command.do === 'transfer' && changes.some((change) => change.at <= at),

@@ -376,6 +376,10 @@ export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
     partition: objectValidator({ groups: listValidator(nodes, listValidator(nodes, node)) }),
     'heal-all': none,
     link: linkQualitySchema(ends),
+    send: mergeValidators(
+      ends,
+      objectValidator({ upTo: integerRangeValidator(1, RUN_FILE_LIMITS.events) }),
+    ),
     drop: objectValidator({ exchange }),
     delay: objectValidator({ exchange, by: timeSchema }),
     duplicate: objectValidator({ exchange }),

@@ -117,6 +117,8 @@ export type RaftInput =
       readonly command: string;
       readonly by: ReadConfirmationMethod;
     }
+  /** Tells a leader to send a follower only the entries up to an index. */
+  | { readonly kind: 'send'; readonly to: NodeId; readonly upTo: number }
   /** Tells a leader to hand over (D§3.10). */
   | { readonly kind: 'transfer'; readonly to: NodeId }
   /** Replaces the entries up to an index with `data`, the state that they produced (§7). */

@@ -26,6 +26,29 @@ export function sendHeartbeats(ctx: StepContext): void {
   for (const to of followersOf(ctx.node)) sendAppendEntries(ctx, to, true);
 }
 
+/** Leaders 3 says where a request starts, but not where it ends. Returns null if the node cannot send up to `upTo`. */
+export function firstIndexToSend(
+  { leadership, log }: RaftNode,
+  to: NodeId,
+  upTo: number,
+): number | null {
+  const nextIndex = leadership?.nextIndex[to];
+  if (nextIndex === undefined) return null;
+  return log.has(nextIndex) && log.has(upTo) && nextIndex <= upTo ? nextIndex : null;
+}
+
+/** Leaders 3: sends a follower only some of the entries that it lacks. */
+export function sendEntriesUpTo(ctx: StepContext, to: NodeId, upTo: number): void {
+  const { node, time } = ctx;
+  const { leadership, log } = node;
+  const first = firstIndexToSend(node, to, upTo);
+  if (leadership === null || first === null) return;
+  const body = buildAppendEntries(node, first - 1, log.slice(first, upTo));
+  ctx.send({ to, path: '/append_entries', body });
+  const sent = { upTo, since: time.now, at: time.now };
+  ctx.editNode().leadership = { ...leadership, sent: { ...leadership.sent, [to]: sent } };
+}
+
 function sendAppendEntries(ctx: StepContext, to: NodeId, isHeartbeat: boolean): void {
   const { node, time, rules } = ctx;
   const { leadership, log } = node;

@@ -17,6 +17,7 @@ import {
   startElection,
 } from './election.js';
 import type { Rules } from './rules.js';
+import { sendEntriesUpTo } from './send-entries.js';
 import { compactLog, receiveSnapshot, receiveSnapshotReply } from './snapshots.js';
 import { StepContext, type StepResult } from './step-context.js';
 import { adoptNewerReplyTerm } from './term-and-role-changes.js';
@@ -54,6 +55,8 @@ function receiveInput(ctx: StepContext, input: RaftInput): void {
       return receiveReply(ctx, input);
     case 'read':
       return receiveRead(ctx, input);
+    case 'send':
+      return sendEntriesUpTo(ctx, input.to, input.upTo);
     case 'transfer':
       return startTransfer(ctx, input.to);
     case 'compact':

@@ -1,5 +1,6 @@
 import type { NodeId } from '../raft/node.js';
 import { otherVotersOf } from '../raft/quorum.js';
+import { firstIndexToSend } from '../raft/send-entries.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from './command.js';
 import type { WorldDraft } from './world-draft.js';
 import { runOnActiveServer } from './process-commands.js';
@@ -19,6 +20,19 @@ export function transferLeadership(world: World, draft: WorldDraft, to: NodeId):
       draft.emit({ kind: 'transfer-by-hand', by: draft.by, node: leader, to });
       draft.stepServer(index, { kind: 'transfer', to });
     });
+}
+
+/** Makes a leader send only some of its entries. */
+export function sendSomeEntries(
+  draft: WorldDraft,
+  { from, to, upTo }: Extract<SimulationCommand, { do: 'send' }>,
+): void {
+  runOnActiveServer(draft, from, (index, { node }) => {
+    const first = firstIndexToSend(node, to, upTo);
+    if (first === null) return void refuseCommand(draft, 'cannot-send', from);
+    draft.emit({ kind: 'sent-by-hand', by: draft.by, node: from, to, first, upTo });
+    draft.stepServer(index, { kind: 'send', to, upTo });
+  });
 }
 
 /** Makes a node take a snapshot. */

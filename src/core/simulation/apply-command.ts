@@ -14,7 +14,12 @@ import {
 import { WorldDraft, failedExchangeOutcome, type CommandWorldChanges } from './world-draft.js';
 import { CLIENT_SENDER_ID, type ClientExchange } from './exchange.js';
 import type { Fact } from './facts.js';
-import { compactNodeLog, requestMembershipChange, transferLeadership } from './admin-commands.js';
+import {
+  compactNodeLog,
+  requestMembershipChange,
+  sendSomeEntries,
+  transferLeadership,
+} from './admin-commands.js';
 import {
   healLink,
   healAllLinks,
@@ -187,6 +192,9 @@ function dispatchCommand(
       return healAllLinks(draft);
     case 'link':
       return setLinkLatencyAndLoss(world, draft, command);
+    case 'send':
+      sendSomeEntries(draft, command);
+      return UNCHANGED;
     case 'drop':
     case 'delay':
     case 'duplicate':

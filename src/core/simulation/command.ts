@@ -66,6 +66,8 @@ export type SimulationCommand =
       readonly loss: number | null;
     }
   // Messages
+  /** Makes a leader send a follower its entries from nextIndex up to the index `upTo`, and not the later ones. */
+  | { readonly do: 'send'; readonly from: NodeId; readonly to: NodeId; readonly upTo: number }
   | { readonly do: 'drop'; readonly exchange: number }
   | { readonly do: 'delay'; readonly exchange: number; readonly by: number }
   | { readonly do: 'duplicate'; readonly exchange: number }

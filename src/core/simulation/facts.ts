@@ -28,6 +28,7 @@ export type CommandRefusalReason =
   | 'no-leader'
   | 'leader-has-no-election-timer'
   | 'no-heartbeat-timer'
+  | 'cannot-send'
   | 'no-election-timers'
   | 'not-a-command'
   | 'no-such-message'
@@ -84,6 +85,14 @@ export type WorldFact =
     })
   | (CommandFactFields & { readonly kind: 'timed-out-by-hand'; readonly node: NodeId })
   | (CommandFactFields & { readonly kind: 'beat-by-hand'; readonly node: NodeId })
+  /** A leader sends `to` its entries from the index `first` to `upTo`. */
+  | (CommandFactFields & {
+      readonly kind: 'sent-by-hand';
+      readonly node: NodeId;
+      readonly to: NodeId;
+      readonly first: number;
+      readonly upTo: number;
+    })
   | (CommandFactFields & {
       readonly kind: 'transfer-by-hand';
       readonly node: NodeId;

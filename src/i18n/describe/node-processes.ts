@@ -70,6 +70,10 @@ export const nodeProcessPhrases = {
   'beat-by-hand': (fact: FactOf<'beat-by-hand'>) => [
     phrase(fact.by === 'you' ? 'you-made-beat' : 'made-to-beat', fact),
   ],
+  'sent-by-hand': (fact: FactOf<'sent-by-hand'>) => [
+    phrase('sends-up-to', fact),
+    phrase('request-may-end-early', fact),
+  ],
   'clock-set': (fact: FactOf<'clock-set'>) => [
     phrase(fact.rate === 1 ? 'clock-is-usual' : 'clock-runs-at', fact),
     phrase('new-timers-follow', fact),

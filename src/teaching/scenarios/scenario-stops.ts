@@ -34,8 +34,10 @@ export interface WrittenStops {
   readonly end?: ScenarioEnd;
 }
 
-/** The number of stops, and characters of each text. */
-const LIMITS = { stops: 20, name: 40, title: 150, why: 300 } as const;
+export const MAX_STOPS = 20;
+
+/** Characters of each text. */
+const LIMITS = { name: 40, title: 150, why: 300 } as const;
 
 /** `nodes` is the size of the run's largest cluster. */
 export function writtenStopsValidator(nodes: number): Validator<WrittenStops> {
@@ -50,7 +52,7 @@ export function writtenStopsValidator(nodes: number): Validator<WrittenStops> {
     }),
   );
   const stop = mergeValidators(objectValidator({ name: localizedTextValidator(LIMITS.name) }), end);
-  return optionalFieldsValidator({ stops: listValidator(LIMITS.stops, stop), end });
+  return optionalFieldsValidator({ stops: listValidator(MAX_STOPS, stop), end });
 }
 
 /** Rejects times that do not rise, or that are before the opening time `from`. */

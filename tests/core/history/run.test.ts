@@ -43,6 +43,7 @@ const COMMANDS = [
   'thaw',
   'time-out',
   'beat',
+  'send',
   'clock',
   'meet',
   'spread',
@@ -169,6 +170,8 @@ function commandFor(
       const down = servers.filter(({ status }) => status === 'down');
       return { do: how, node: down[a % (down.length + 1)]?.id ?? node(b) };
     }
+    case 'send':
+      return { do: how, from: node(a), to: node(b), upTo: 1 + (b % 3) };
     case 'transfer':
       return { do: how, to: node(a) };
     case 'reconfigure':

@@ -363,6 +363,34 @@ describe('beat', () => {
   });
 });
 
+describe('send', () => {
+  /** The leader has three entries, and the requests that carried them were lost. */
+  function leaderAhead() {
+    const run = clusterWithLeader();
+    const { leader: from } = run;
+    const [to = ''] = run.others;
+    run.do({ do: 'partition', groups: [[from]] });
+    for (const value of [1, 2, 3]) sendRequest(run, from, `SET x = ${value}`);
+    run.do({ do: 'heal-all' });
+    return { run, from, to };
+  }
+
+  it('makes a leader send only the entries up to an index', () => {
+    const { run, from, to } = leaderAhead();
+    run.do({ do: 'send', from, to, upTo: 2 });
+    run.do({ do: 'deliver', exchange: run.world.nextExchangeId - 1 });
+    expect(run.node(to).log.length).toBe(2);
+  });
+
+  it('is refused for a follower, and for entries that the leader lacks', () => {
+    const { run, from, to } = leaderAhead();
+    const refusal = [{ kind: 'command-refused', reason: 'cannot-send' }];
+    expect(run.do({ do: 'send', from: to, to: from, upTo: 1 })).toMatchObject(refusal);
+    expect(run.do({ do: 'send', from, to, upTo: 4 })).toMatchObject(refusal);
+    expect(run.do({ do: 'send', from, to: from, upTo: 1 })).toMatchObject(refusal);
+  });
+});
+
 describe('meet', () => {
   it('makes all nodes start an election at once, which splits the vote (§5.2)', () => {
     for (let seed = 1; seed <= 20; seed++) {

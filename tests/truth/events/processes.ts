@@ -118,6 +118,24 @@ export const processClaims: readonly Claim[] = [
       scene.command('beat')?.node === node &&
       (scene.was(node).leadership !== null || scene.was(node).candidacy !== null),
   ),
+  claim('sends-up-to', ({ before, after }, { node, to, upTo }) =>
+    after.exchanges.some(
+      (sent) =>
+        sent.id >= before.nextExchangeId &&
+        sent.path === '/append_entries' &&
+        sent.from === node &&
+        sent.to === to &&
+        sent.request.prevLogIndex + sent.request.entries.length === upTo,
+    ),
+  ),
+  claim('request-may-end-early', (scene) => {
+    const { from = '', to = '' } = scene.command('send') ?? {};
+    const sent = scene.after.exchanges.find(({ id }) => id === scene.before.nextExchangeId);
+    return (
+      sent?.path === '/append_entries' &&
+      sent.request.prevLogIndex + 1 === scene.was(from).leadership?.nextIndex[to]
+    );
+  }),
   claim('clock-is-usual', ({ after }, { node }) => after.oddities.clocks[node] === undefined),
   claim('clock-runs-at', ({ after }, { node, rate }) => after.oddities.clocks[node] === rate),
   claim('new-timers-follow', (scene) => scene.command('clock') !== null),

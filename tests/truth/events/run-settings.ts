@@ -121,6 +121,12 @@ export const runSettingClaims: readonly Claim[] = [
     (scene, { node }) =>
       !scene.was(node).log.has(scene.command('compact')?.index ?? scene.was(node).lastApplied),
   ),
+  claimRefusal('cannot-send', (scene, { node }) => {
+    const { to = '', upTo = 0 } = scene.command('send') ?? {};
+    const { leadership, log } = scene.was(node);
+    const nextIndex = leadership?.nextIndex[to] ?? Infinity;
+    return nextIndex <= log.start || nextIndex > upTo || upTo > log.length;
+  }),
   claimRefusal('wrong-setting', () => true),
   claimRefusal('node-paused', ({ processWas }, { node }) => processWas(node).status === 'paused'),
   claim('thaw-first', () => true),

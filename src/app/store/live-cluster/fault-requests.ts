@@ -47,6 +47,7 @@ export function faultRequestsFor(
     case 'wipe':
     case 'time-out':
     case 'beat':
+    case 'send':
     case 'clock':
     case 'meet':
     case 'spread':

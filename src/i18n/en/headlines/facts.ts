@@ -151,6 +151,9 @@ export const enFactHeadlines = {
   'timer-expired': '{node}’s election timer is forced to expire.',
   'you-made-beat': 'You forced {node}’s heartbeat timer to expire.',
   'made-to-beat': '{node}’s heartbeat timer is forced to expire.',
+  'sends-up-to': '{node} sends {to} its entries up to index {upTo}.',
+  'request-may-end-early':
+    'An AppendEntries starts at nextIndex, but need not reach the end of the log.',
   'clock-is-usual': '{node}’s clock runs at normal speed.',
   'clock-runs-at': '{node}’s clock now runs at {rate}× speed.',
   'new-timers-follow': 'This applies to timers set from now on.',
@@ -257,6 +260,7 @@ export const enFactHeadlines = {
   'thaw-first': 'Thaw it first.',
   'node-not-paused': '{node} is not frozen.',
   'no-heartbeat-timer': '{node} is a follower: it has no heartbeat timer.',
+  'cannot-send': '{node} must be a leader that has these entries, from nextIndex on.',
   'no-election-timers': 'No election timer is running.',
   'node-in-two-groups': '{node} is in two groups.',
   'unreadable-line': 'That line of Figure 2 does not exist, or the edit cannot be read.',

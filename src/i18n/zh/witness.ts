@@ -1,0 +1,50 @@
+import type { EntryId } from '../../teaching/log-questions/log-question.js';
+import { serverName } from '../../teaching/log-questions/term-logs.js';
+import { receiversOf, type PlayedRound } from '../../teaching/log-questions/witness-player.js';
+import type { WitnessWords } from '../../teaching/log-questions/witness-scenario.js';
+
+const entryName = ({ index, term }: EntryId) => `索引 ${index} 处任期 ${term} 的条目`;
+
+const appends = ({ appended }: PlayedRound) =>
+  appended === 0 ? '它没有追加条目。' : `它追加了 ${appended} 个条目。`;
+
+function sends(round: PlayedRound): string {
+  const shares = receiversOf(round).map(
+    ({ upTo, names }) => `${names.join('、')} 收到它到索引 ${upTo} 为止的日志`,
+  );
+  return shares.length === 0 ? '其他日志不变。' : `${shares.join('；')}。`;
+}
+
+export const zhWitness: WitnessWords = {
+  title(goal) {
+    if (goal === null) return '这些日志是怎样产生的';
+    if (goal.kind === 'elect') return `${serverName(goal.server)} 怎样当选`;
+    return `${entryName(goal.entry)}怎样${goal.kind === 'lose' ? '丢失' : '保留下来'}`;
+  },
+  watch: '这是许多可能的运行之一。选举计时器设为一分钟，因此由脚本决定谁发起选举。',
+  round: (round) => ({
+    name: `${serverName(round.leader)} 领导任期 ${round.term}`,
+    title: `${serverName(round.leader)} 获得 ${round.voters.map(serverName).join('、')} 的选票，在任期 ${round.term} 当选`,
+    why: `${appends(round)}${sends(round)}`,
+  }),
+  logs: (elections) => ({
+    name: '给定的日志',
+    title: '各服务器的日志与给定的完全一致',
+    why:
+      elections === 0
+        ? '每份日志最初都是空的。'
+        : `它们从空磁盘开始，${elections} 次选出领导者，始终遵守图 2。`,
+  }),
+  elected: (server, term) => ({
+    title: `${server} 是任期 ${term} 的领导者`,
+    why: '它的日志至少和多数服务器的一样新。',
+  }),
+  lost: (entry, holders) => ({
+    title: `${entryName(entry)}丢失了`,
+    why: holders === 0 ? '已经没有服务器存有它。' : '仍存有它的服务器都不可能再当选。',
+  }),
+  kept: (entry, holders, servers) => ({
+    title: `${entryName(entry)}安全了`,
+    why: `${servers} 台服务器中有 ${holders} 台存有它，没有它的服务器都不可能再当选。`,
+  }),
+};

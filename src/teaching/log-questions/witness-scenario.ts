@@ -1,0 +1,127 @@
+import { RUN_FILE_DEFAULTS } from '../../core/history/run-schema.js';
+import type { InitialDisk, Origin } from '../../core/simulation/world.js';
+import type { RunClaim } from '../scenarios/claim.js';
+import type { ScenarioDocument } from '../scenarios/scenario-document.js';
+import { MAX_STOPS, type ScenarioStop } from '../scenarios/scenario-stops.js';
+import type { EntryId, LogQuestion, Round } from './log-question.js';
+import { hasEntry, serverName, serversOf, type TermLogs } from './term-logs.js';
+import { WitnessPlayer, type PlayedRound } from './witness-player.js';
+
+/** The point of a story that goes on from the question's logs. */
+export type WitnessGoal =
+  | { readonly kind: 'elect'; readonly server: number }
+  | { readonly kind: 'lose' | 'keep'; readonly entry: EntryId };
+
+export interface WitnessFuture {
+  readonly goal: WitnessGoal;
+  readonly rounds: readonly Round[];
+}
+
+export interface StopText {
+  readonly name: string;
+  readonly title: string;
+  readonly why: string;
+}
+
+/** The text of a story in one language. */
+export interface WitnessWords {
+  readonly title: (goal: WitnessGoal | null) => string;
+  readonly watch: string;
+  readonly round: (round: PlayedRound) => StopText;
+  /** The moment at which the servers hold the question's logs. */
+  readonly logs: (elections: number) => StopText;
+  readonly elected: (server: string, term: number) => Omit<StopText, 'name'>;
+  /** `holders` of the `servers` have the entry at the end. */
+  readonly lost: (entry: EntryId, holders: number) => Omit<StopText, 'name'>;
+  readonly kept: (entry: EntryId, holders: number, servers: number) => Omit<StopText, 'name'>;
+}
+
+/**
+ * A scenario that plays `rounds` from empty disks, with a stop after each. With a `future`, it opens where those end,
+ * and its stops are the further rounds. `languages` has the words by language code.
+ */
+export function buildWitnessScenario(
+  languages: Readonly<Record<string, WitnessWords>>,
+  question: LogQuestion,
+  rounds: readonly Round[],
+  future?: WitnessFuture,
+): ScenarioDocument {
+  const write = (text: (words: WitnessWords) => string) =>
+    Object.fromEntries(Object.entries(languages).map(([code, words]) => [code, text(words)]));
+  const endOf = (at: number, text: (words: WitnessWords) => Omit<StopText, 'name'>) => ({
+    at,
+    title: write((words) => text(words).title),
+    why: write((words) => text(words).why),
+  });
+  const stopOf = (at: number, text: (words: WitnessWords) => StopText): ScenarioStop => ({
+    name: write((words) => text(words).name),
+    ...endOf(at, text),
+  });
+  const stopAfter = (round: PlayedRound) => stopOf(round.at, (words) => words.round(round));
+
+  const player = new WitnessPlayer(question);
+  const past = player.playPast(rounds);
+  const reachedAt = player.pause();
+  const describeLogs = (words: WitnessWords) => words.logs(rounds.length);
+  const stops = future
+    ? [stopOf(reachedAt, describeLogs), ...player.playFuture(future.rounds).map(stopAfter)]
+    : past.map(stopAfter);
+  const logs = serversOf(question.logs).map((server) => player.termsOf(server));
+  const end = future
+    ? endOf(player.pause(), (words) => describeOutcome(words, future, logs))
+    : endOf(reachedAt, describeLogs);
+  return {
+    ...documentOf(player.script.origin),
+    ...(future && { from: reachedAt }),
+    subject: {
+      name: null,
+      title: write((words) => words.title(future?.goal ?? null)),
+      watch: write((words) => words.watch),
+      expect: null,
+      stops: stops.slice(-MAX_STOPS),
+      end: { ...end, expect: claimsOfLogs(future ? logs : question.logs) },
+    },
+  };
+}
+
+function describeOutcome(words: WitnessWords, { goal, rounds }: WitnessFuture, logs: TermLogs) {
+  if (goal.kind === 'elect')
+    return words.elected(serverName(goal.server), rounds.at(-1)?.term ?? 0);
+  const holders = logs.filter((log) => hasEntry(log, goal.entry)).length;
+  return goal.kind === 'lose'
+    ? words.lost(goal.entry, holders)
+    : words.kept(goal.entry, holders, logs.length);
+}
+
+const claimsOfLogs = (logs: TermLogs): RunClaim[] =>
+  logs.map((log, server) => ({ log, on: [serverName(server)] }));
+
+/**
+ * Free play from the disks that `rounds` leave. These include the terms and the votes, without which a term could get a
+ * second leader.
+ */
+export function freePlayFromRounds(
+  question: LogQuestion,
+  rounds: readonly Round[],
+): ScenarioDocument {
+  const player = new WitnessPlayer(question);
+  player.playPast(rounds);
+  const disks = serversOf(question.logs).map((server): InitialDisk => {
+    const { currentTerm, votedFor, log } = player.node(server);
+    return { currentTerm, votedFor, log: log.slice(1, log.length) };
+  });
+  const agenda = (question.crashed ?? []).map((server) => ({
+    at: 0,
+    command: { do: 'kill', node: serverName(server) } as const,
+  }));
+  // It opens after the crashes, because a user's command cancels the rest of the agenda.
+  return {
+    ...documentOf({ seed: 1, nodes: disks.length, disks, agenda }),
+    ...(agenda.length > 0 && { from: 1 }),
+  };
+}
+
+const documentOf = (origin: Origin): ScenarioDocument => ({
+  run: { origin, branches: [RUN_FILE_DEFAULTS.branch] },
+  view: RUN_FILE_DEFAULTS.view,
+});
