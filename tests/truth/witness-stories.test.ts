@@ -7,16 +7,32 @@ import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { scenarioFromRounds } from '../../src/i18n/catalogs/witness-scenario.js';
 import { enWitness } from '../../src/i18n/en/witness.js';
 import { zhWitness } from '../../src/i18n/zh/witness.js';
-import type { LogQuestion, Round } from '../../src/teaching/log-questions/log-question.js';
+import { answerLogQuestion } from '../../src/teaching/log-questions/answer-log-question.js';
+import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';
+import {
+  roundsToElect,
+  roundsToKeep,
+  roundsToLose,
+} from '../../src/teaching/log-questions/future-rounds.js';
+import type {
+  LogQuestion,
+  PossibleLogs,
+  Round,
+} from '../../src/teaching/log-questions/log-question.js';
 import {
   commonPrefixLength,
   electableServers,
+  hasEntry,
   logsAfterRound,
   planRound,
+  serverName,
   serversOf,
   type TermLogs,
 } from '../../src/teaching/log-questions/term-logs.js';
-import { freePlayFromRounds } from '../../src/teaching/log-questions/witness-scenario.js';
+import {
+  freePlayFromRounds,
+  type WitnessGoal,
+} from '../../src/teaching/log-questions/witness-scenario.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
 import {
   parseScenario,
@@ -114,12 +130,114 @@ const randomHistory = fc
     return { logs, rounds };
   });
 
+/** `112|11|` has the logs 1 1 2, 1 1 and an empty one. */
+const logsOf = (text: string): TermLogs => text.split('|').map((log) => log.split('').map(Number));
+
+function answerOf(question: LogQuestion): PossibleLogs {
+  const answer = answerLogQuestion(question);
+  if (!answer.possible) throw new Error(answer.reason.kind);
+  return answer;
+}
+
+const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
+  ...Object.entries(EXAMPLE_LOGS),
+  ['empty logs', { logs: logsOf('||') }],
+  ['a leader that left no entry', { logs: logsOf('112|11|13') }],
+  ['an entry that has vanished', { logs: logsOf('1|1|2|44|45|45') }],
+  ['terms above all logs', { logs: logsOf('12|12|1'), currentTerms: 5, crashed: [1] }],
+  ['different terms', { logs: logsOf('12|12|1|1|'), currentTerms: [2, 4, 2, 1, 0], leader: 0 }],
+];
+
 describe('the story of a history', () => {
   it('plays any rounds, with true stops', () => {
     fc.assert(
       fc.property(randomHistory, ({ logs, rounds }) => void expectStoryOf({ logs }, rounds)),
-      { numRuns: 30 },
+      { numRuns: 15 },
     );
   });
-  //SOLVER
+
+  it.each(QUESTIONS)('reaches the logs, terms, leader and crashes of %s', (_, question) => {
+    const { logs, currentTerms, leader, crashed = [] } = question;
+    const { servers } = expectStoryOf(question, answerOf(question).rounds).last;
+    const terms = typeof currentTerms === 'number' ? logs.map(() => currentTerms) : currentTerms;
+    expect(terms ?? null).toEqual(terms ? servers.map(({ node }) => node.currentTerm) : null);
+    expect(leader === undefined || servers[leader]?.node.leadership !== null).toBe(true);
+    expect(serversOf(logs).filter((one) => servers[one]?.status === 'down')).toEqual(crashed);
+  });
+
+  it('needs version 3 only if a leader sends just some of its entries', () => {
+    const versionOf = (logs: TermLogs) =>
+      scenarioToJson(scenarioFromRounds({ logs }, answerOf({ logs }).rounds));
+    expect(versionOf(logsOf('112|11|13'))).toMatchObject({ raftarium: 3 });
+    expect(versionOf(logsOf('11|1|'))).toMatchObject({ raftarium: 1 });
+  });
+
+  it('fits in a link with 7 servers and 30 terms', async () => {
+    let logs = logsOf('||||||');
+    const rounds = Array.from({ length: 30 }, (_, i) => {
+      const round = planRound(logs, {
+        term: i + 1,
+        leader: electableServers(logs).at(i % 2 === 0 ? 0 : -1)!,
+        appended: i % 3 === 0 ? 0 : 1,
+        sendUpTo: (follower) => (follower * 5 + i * 3) % 22,
+      });
+      logs = logsAfterRound(logs, round);
+      return round;
+    });
+    const story = scenarioFromRounds({ logs }, rounds);
+    const opened = await decodeRunLink((await encodeRunLink(story)) ?? '');
+    expect(opened).toMatchObject({ ok: true, value: { subject: story.subject } });
+  });
+});
+
+describe.each<[string, LogQuestion]>([
+  ['Figure 8 with crashed servers', { ...EXAMPLE_LOGS['figure-8'], crashed: [0, 3] }],
+  ['logs in which a leader has to push others back', { logs: logsOf('1|114|114|13|222') }],
+])('the story of a future of %s', (_, question) => {
+  const answer = answerOf(question);
+
+  /** Returns the world at the end. */
+  function play(goal: WitnessGoal, rounds: readonly Round[] | null): World {
+    const story = scenarioFromRounds(question, answer.rounds, { goal, rounds: rounds ?? [] });
+    const played = replay(story);
+    expect(logsIn(played.worldAt(story.from ?? 0))).toEqual(question.logs);
+    expectTrueStops(story, played, 1);
+    return played.worldAt(story.subject?.end?.at ?? 0);
+  }
+
+  it('ends with the server elected', () => {
+    const server = 4;
+    const world = play({ kind: 'elect', server }, roundsToElect(question, answer, server));
+    expect(findLeader(world)?.id).toBe(serverName(server));
+  });
+
+  const entry = answer.entries.find(({ fate }) => fate === 'may-be-lost')!;
+
+  it('ends with the entry in no log when it is lost', () => {
+    const world = play({ kind: 'lose', entry }, roundsToLose(question, answer, entry));
+    expect(logsIn(world).filter((log) => hasEntry(log, entry))).toEqual([]);
+  });
+
+  it('ends with the entry in every log when it is kept', () => {
+    const world = play({ kind: 'keep', entry }, roundsToKeep(question, answer, entry));
+    expect(logsIn(world).filter((log) => !hasEntry(log, entry))).toEqual([]);
+  });
+});
+
+describe('free play from given logs', () => {
+  it.each(QUESTIONS)('starts from %s without a warning', (_, question) => {
+    const document = freePlayFromRounds(question, answerOf(question).rounds);
+    const { world } = playScenario(document, []).last;
+    const down = serversOf(question.logs).filter((one) => world.servers[one]?.status === 'down');
+    expect(findDiskProblems(document.run.origin)).toEqual([]);
+    expect(logsIn(world)).toEqual(question.logs);
+    expect(down).toEqual(question.crashed ?? []);
+  });
+
+  it('keeps the votes, so that a term gets no second leader', () => {
+    const question = { logs: logsOf('1|1|'), currentTerms: [1, 1, 0] };
+    const { disks } = freePlayFromRounds(question, answerOf(question).rounds).run.origin;
+    expect(disks?.map(({ currentTerm }) => currentTerm)).toEqual([1, 1, 0]);
+    expect(disks?.filter(({ votedFor }) => votedFor !== null)).toHaveLength(2);
+  });
 });

@@ -46,15 +46,12 @@ export const enWitness: WitnessWords = {
     title: `${server} is the leader of term ${term}.`,
     why: 'Its log was at least as up to date as the logs of a majority.',
   }),
-  lost: (entry, holders) => ({
+  lost: (entry) => ({
     title: `The ${entryName(entry)} is lost.`,
-    why:
-      holders === 0
-        ? 'No server has it anymore.'
-        : 'No server that still has it can ever be elected.',
+    why: 'No server has it anymore.',
   }),
-  kept: (entry, holders, servers) => ({
+  kept: (entry) => ({
     title: `The ${entryName(entry)} is safe.`,
-    why: `${holders} of ${servers} servers have it, and no server without it can ever be elected.`,
+    why: 'Every server has it, so every future leader will have it.',
   }),
 };

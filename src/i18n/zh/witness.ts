@@ -39,12 +39,12 @@ export const zhWitness: WitnessWords = {
     title: `${server} 是任期 ${term} 的领导者`,
     why: '它的日志至少和多数服务器的一样新。',
   }),
-  lost: (entry, holders) => ({
+  lost: (entry) => ({
     title: `${entryName(entry)}丢失了`,
-    why: holders === 0 ? '已经没有服务器存有它。' : '仍存有它的服务器都不可能再当选。',
+    why: '已经没有服务器存有它。',
   }),
-  kept: (entry, holders, servers) => ({
+  kept: (entry) => ({
     title: `${entryName(entry)}安全了`,
-    why: `${servers} 台服务器中有 ${holders} 台存有它，没有它的服务器都不可能再当选。`,
+    why: '每台服务器都存有它，所以今后的每个领导者都会有它。',
   }),
 };

@@ -4,7 +4,7 @@ import type { RunClaim } from '../scenarios/claim.js';
 import type { ScenarioDocument } from '../scenarios/scenario-document.js';
 import { MAX_STOPS, type ScenarioStop } from '../scenarios/scenario-stops.js';
 import type { EntryId, LogQuestion, Round } from './log-question.js';
-import { hasEntry, serverName, serversOf, type TermLogs } from './term-logs.js';
+import { serverName, serversOf, type TermLogs } from './term-logs.js';
 import { WitnessPlayer, type PlayedRound } from './witness-player.js';
 
 /** The point of a story that goes on from the question's logs. */
@@ -17,7 +17,7 @@ export interface WitnessFuture {
   readonly rounds: readonly Round[];
 }
 
-export interface StopText {
+interface StopText {
   readonly name: string;
   readonly title: string;
   readonly why: string;
@@ -31,9 +31,10 @@ export interface WitnessWords {
   /** The moment at which the servers hold the question's logs. */
   readonly logs: (elections: number) => StopText;
   readonly elected: (server: string, term: number) => Omit<StopText, 'name'>;
-  /** `holders` of the `servers` have the entry at the end. */
-  readonly lost: (entry: EntryId, holders: number) => Omit<StopText, 'name'>;
-  readonly kept: (entry: EntryId, holders: number, servers: number) => Omit<StopText, 'name'>;
+  /** No log has the entry at the end. */
+  readonly lost: (entry: EntryId) => Omit<StopText, 'name'>;
+  /** Every log has it. */
+  readonly kept: (entry: EntryId) => Omit<StopText, 'name'>;
 }
 
 /**
@@ -68,7 +69,7 @@ export function buildWitnessScenario(
     : past.map(stopAfter);
   const logs = serversOf(question.logs).map((server) => player.termsOf(server));
   const end = future
-    ? endOf(player.pause(), (words) => describeOutcome(words, future, logs))
+    ? endOf(player.pause(), (words) => describeOutcome(words, future))
     : endOf(reachedAt, describeLogs);
   return {
     ...documentOf(player.script.origin),
@@ -84,13 +85,10 @@ export function buildWitnessScenario(
   };
 }
 
-function describeOutcome(words: WitnessWords, { goal, rounds }: WitnessFuture, logs: TermLogs) {
+function describeOutcome(words: WitnessWords, { goal, rounds }: WitnessFuture) {
   if (goal.kind === 'elect')
     return words.elected(serverName(goal.server), rounds.at(-1)?.term ?? 0);
-  const holders = logs.filter((log) => hasEntry(log, goal.entry)).length;
-  return goal.kind === 'lose'
-    ? words.lost(goal.entry, holders)
-    : words.kept(goal.entry, holders, logs.length);
+  return goal.kind === 'lose' ? words.lost(goal.entry) : words.kept(goal.entry);
 }
 
 const claimsOfLogs = (logs: TermLogs): RunClaim[] =>
