@@ -1,0 +1,107 @@
+import type { LogAnswerPhrase } from '../describe/log-answers.js';
+import { defineEnglishTemplates } from './grammar.js';
+
+/** The answers to a question about logs, and what is wrong with its text. */
+export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
+  'empty-log': 'an empty log',
+  log: 'the log [{terms}]',
+  'one-entry': 'entry {first}',
+  entries: 'entries {first} to {last}',
+
+  possible: 'These logs can occur.',
+  impossible: 'These logs cannot occur.',
+  'probably-impossible': 'These logs probably cannot occur with these currentTerms.',
+  'search-incomplete':
+    'The search found no way to reach them, but it can miss one when six or seven servers have different currentTerms.',
+  rounds: 'Here is one way, with {count} {count|election|elections}.',
+  'no-rounds': 'Every cluster starts with empty logs.',
+  'majority-not-safe':
+    'Entry {index} from term {term} is on {copies} of {size} servers, and can still be lost.',
+
+  'terms-fall':
+    'In {server}’s log, entry {index} is from term {term} and follows one from term {previousTerm}. Terms in a log never decrease.',
+  'log-matching':
+    '{server} and {other} both have entry {index} from term {term}, but differ at index {differsAt}. Log Matching says that all earlier entries must be the same.',
+  'two-starts':
+    'Term {term} starts at index {index} in {server}’s log, and at index {otherIndex} in {other}’s. A term has only one leader, so it starts at only one index.',
+  'term-ahead':
+    '{server} has an entry from term {term}, but its currentTerm is only {currentTerm}.',
+  'leader-lacks':
+    '{server} has entry {index} from term {term}, but {other}, the leader of that term, does not. A leader never deletes its own entries.',
+  'leader-behind':
+    '{leader} needed {needed} of {size} votes to become leader, but {newer} have more up-to-date logs and cannot have voted for it.',
+  'no-majority':
+    'The leader of term {term} started with {log} and needed {needed} of {size} votes. But {count} servers must already have had more up-to-date logs, {newer}, because no later leader can have sent them those entries.',
+  'needs-later-term':
+    'They need a leader in term {term} or later, but no majority has reached that term.',
+  'too-few-terms':
+    'Later leaders must have replicated old entries without leaving any of their own, and there are too few unused terms for those leaders.',
+  'low-term': 'Some server must have voted or received entries in a term above its currentTerm.',
+  'low-term-with-leader':
+    'The logs alone can occur, but not with these currentTerms and {leader} as the leader of its term.',
+  'pair-possible': 'On its own, {server}’s log can occur beside {other}’s.',
+  'pair-impossible': '{server}’s log cannot occur beside {other}’s.',
+
+  'round-won': '{leader} wins term {term} with votes from {voters}.',
+  appends: 'It appends {entries}.',
+  'appends-nothing': 'It appends nothing.',
+  sends: 'It sends its log up to index {index} to {followers}.',
+
+  winners: '{winners} can win the next election.',
+  'no-winner': 'No server can win an election until a crashed server restarts.',
+  wins: '{candidate} can win: it gets {granted} of {size} votes.',
+  loses: '{candidate} cannot win: it gets {granted} of {size} votes, and needs {needed}.',
+  'vote-own-vote': '{candidate} votes for itself.',
+  'vote-later-term':
+    '{voter} votes for {candidate}: {candidate}’s last entry is from term {candidateTerm}, and {voter}’s is only from term {voterTerm}.',
+  'vote-longer-log':
+    '{voter} votes for {candidate}: both logs end in term {voterTerm}, and {candidate}’s is longer ({candidateLength} entries against {voterLength}).',
+  'vote-same-log': '{voter} votes for {candidate}: their logs are the same.',
+  'vote-empty-voter': '{voter} votes for {candidate}: {voter}’s log is empty.',
+  'vote-earlier-term':
+    '{voter} rejects {candidate}: {voter}’s last entry is from term {voterTerm}, and {candidate}’s is only from term {candidateTerm}.',
+  'vote-shorter-log':
+    '{voter} rejects {candidate}: both logs end in term {voterTerm}, and {voter}’s is longer ({voterLength} entries against {candidateLength}).',
+  'vote-empty-candidate':
+    '{voter} rejects {candidate}: {candidate}’s log is empty, and {voter}’s is not.',
+  'vote-voter-crashed': '{voter} has crashed and does not vote.',
+  'vote-candidate-crashed': '{candidate} has crashed and cannot start an election.',
+
+  safe: '{Entries} from term {term} {count|is|are} safe.',
+  'may-be-lost': '{Entries} from term {term} may be lost.',
+  'will-be-lost': '{Entries} from term {term} will be lost.',
+  'all-leaders-have': 'Every future leader will have {count|it|them}.',
+  'no-leader-has': 'No future leader can have {count|it|them}.',
+  rival: '{rival} can win the next election without {count|it|them}.',
+  'later-rival': '{rival} cannot win now, but can win a later election without {count|it|them}.',
+  'may-be-committed': 'A leader may have marked {count|it|them} committed.',
+  'not-committed': 'No leader can have marked {count|it|them} committed.',
+  assumption:
+    'This assumes that no message is in flight, that no deposed leader still acts, and that crashed servers restart.',
+
+  'no-logs': 'Type the terms of each log, such as 1 1 2 | 1 1 | 1 3. Write - for an empty log.',
+  'text-too-long':
+    'This text is too long for {maxServers} logs of {maxEntries} entries. Paste only the logs.',
+  'too-many-servers': 'There are {count} logs, and the limit is {maxServers}.',
+  'too-many-entries': '{server}’s log has {count} entries, and the limit is {maxEntries}.',
+  'not-a-term':
+    '{server}’s log has “{written}” at index {index}. A term must be a whole number from 1 to {maxTerm}.',
+  hole: '{server}’s log has a hole at index {index}. That cannot occur: a server stores an entry only if it has all earlier ones.',
+  'bad-current-terms':
+    'Give one currentTerm for all servers, or one for each, from 0 to {maxTerm}.',
+  'unknown-server': 'There is no log for {written}.',
+  'two-leaders': 'Mark only one server as the leader.',
+
+  'read-as-digits':
+    'In {server}’s log, {written} was read as {spaced}. For terms above 9, put a comma after each term.',
+  'read-as-one-term':
+    'In {server}’s log, {written} was read as one entry. Put spaces between the terms of several entries.',
+  'header-skipped': 'The first row was read as indexes. If it is a log, start it with “S1:”.',
+  'header-kept':
+    'The first row was read as a log. If it lists the indexes, start it with “index:”.',
+  'empty-row-skipped': 'An empty row was skipped. Write - for an empty log.',
+  'line-skipped': '“{written}” is not a log, and was skipped.',
+  renumbered: 'The servers were renamed S1, S2 and so on, in the order of their rows.',
+  completed:
+    '{given|Two empty logs were|An empty log was} added to make three servers. That does not change whether your {given|log|logs} can occur, but it does affect elections and safety.',
+});

@@ -1,0 +1,100 @@
+import type { LogAnswerPhrase } from '../describe/log-answers.js';
+import { defineChineseTemplates } from './grammar.js';
+
+export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
+  'empty-log': '空日志',
+  log: '日志 [{terms}]',
+  'one-entry': '条目 {first}',
+  entries: '条目 {first} 至 {last}',
+
+  possible: '这些日志可能出现。',
+  impossible: '这些日志不可能出现。',
+  'probably-impossible': '在给定的 currentTerm 下，这些日志很可能无法出现。',
+  'search-incomplete':
+    '搜索没有找到得到这些日志的过程；但当六七台服务器的 currentTerm 不同时，搜索可能有遗漏。',
+  rounds: '下面是一种过程，共 {count} 次选举。',
+  'no-rounds': '每个集群开始时，日志都是空的。',
+  'majority-not-safe':
+    '{size} 台服务器里有 {copies} 台存有任期 {term} 的条目 {index}，但它仍可能丢失。',
+
+  'terms-fall':
+    '{server} 的条目 {index} 属于任期 {term}，前一个条目却属于任期 {previousTerm}。日志中的任期不会减小。',
+  'log-matching':
+    '{server} 和 {other} 都存有任期 {term} 的条目 {index}，在索引 {differsAt} 处却不同。按照日志匹配性质，之前的条目必须全部相同。',
+  'two-starts':
+    '任期 {term} 在 {server} 的日志中从索引 {index} 开始，在 {other} 的日志中却从索引 {otherIndex} 开始。一个任期只有一个领导者，所以只能从一个索引开始。',
+  'term-ahead': '{server} 存有任期 {term} 的条目，它的 currentTerm 却只有 {currentTerm}。',
+  'leader-lacks':
+    '{server} 存有任期 {term} 的条目 {index}，该任期的领导者 {other} 却没有。领导者不会删除自己的条目。',
+  'leader-behind':
+    '共 {size} 票，{leader} 当选需要 {needed} 票；但 {newer} 的日志更新，不可能投票给它。',
+  'no-majority':
+    '任期 {term} 的领导者当选时只有 {log}；共 {size} 票，它需要 {needed} 票。但当时必定已有 {count} 台服务器的日志比它新（{newer}），因为之后的领导者都不可能把这些条目发给它们。',
+  'needs-later-term':
+    '这些日志需要任期 {term} 或更高任期的领导者，但达到该任期的服务器没有过半数。',
+  'too-few-terms':
+    '必须有后来的领导者只复制旧条目而不留下自己的条目，但未使用的任期不够这些领导者使用。',
+  'low-term': '必定有服务器在高于自己 currentTerm 的任期里投过票或收到过条目。',
+  'low-term-with-leader':
+    '这些日志本身可能出现，但在给定的 currentTerm 下，{leader} 不可能是它所在任期的领导者。',
+  'pair-possible': '单独来看，{server} 的日志可以与 {other} 的日志同时出现。',
+  'pair-impossible': '{server} 的日志不可能与 {other} 的日志同时出现。',
+
+  'round-won': '{leader} 得到 {voters} 的选票，在任期 {term} 当选。',
+  appends: '它追加 {entries}。',
+  'appends-nothing': '它不追加条目。',
+  sends: '它把索引 {index} 及之前的条目发给 {followers}。',
+
+  winners: '{winners} 可以赢得下一次选举。',
+  'no-winner': '在宕机的服务器重启之前，没有服务器能当选。',
+  wins: '{candidate} 可以当选：共 {size} 票，它能得到 {granted} 票。',
+  loses: '{candidate} 无法当选：共 {size} 票，它只能得到 {granted} 票，当选需要 {needed} 票。',
+  'vote-own-vote': '{candidate} 投自己一票。',
+  'vote-later-term':
+    '{voter} 投票给 {candidate}：{candidate} 的最后一个条目属于任期 {candidateTerm}，{voter} 的只属于任期 {voterTerm}。',
+  'vote-longer-log':
+    '{voter} 投票给 {candidate}：两份日志的最后任期都是 {voterTerm}，而 {candidate} 的更长（{candidateLength} 个条目对 {voterLength} 个）。',
+  'vote-same-log': '{voter} 投票给 {candidate}：两份日志相同。',
+  'vote-empty-voter': '{voter} 投票给 {candidate}：{voter} 的日志是空的。',
+  'vote-earlier-term':
+    '{voter} 拒绝 {candidate}：{voter} 的最后一个条目属于任期 {voterTerm}，{candidate} 的只属于任期 {candidateTerm}。',
+  'vote-shorter-log':
+    '{voter} 拒绝 {candidate}：两份日志的最后任期都是 {voterTerm}，而 {voter} 的更长（{voterLength} 个条目对 {candidateLength} 个）。',
+  'vote-empty-candidate': '{voter} 拒绝 {candidate}：{candidate} 的日志是空的，{voter} 的不是。',
+  'vote-voter-crashed': '{voter} 已宕机，不能投票。',
+  'vote-candidate-crashed': '{candidate} 已宕机，不能发起选举。',
+
+  safe: '任期 {term} 的 {entries} 是安全的。',
+  'may-be-lost': '任期 {term} 的 {entries} 可能丢失。',
+  'will-be-lost': '任期 {term} 的 {entries} 必将丢失。',
+  'all-leaders-have': '今后的每个领导者都会存有这部分日志。',
+  'no-leader-has': '今后的领导者都不可能存有这部分日志。',
+  rival: '{rival} 没有这部分日志，却可以赢得下一次选举。',
+  'later-rival': '{rival} 现在无法当选，但以后即使没有这部分日志也可能当选。',
+  'may-be-committed': '可能已有领导者将其标记为已提交。',
+  'not-committed': '不可能有领导者已将其标记为已提交。',
+  assumption: '这里假设没有在途的消息，已被取代的领导者不再行动，宕机的服务器都会重启。',
+
+  'no-logs': '请输入每份日志的任期，例如 1 1 2 | 1 1 | 1 3。空日志写作 -。',
+  'text-too-long':
+    '这段文字太长，超出了 {maxServers} 份日志、每份 {maxEntries} 个条目的范围。请只粘贴日志。',
+  'too-many-servers': '共有 {count} 份日志，最多只能有 {maxServers} 份。',
+  'too-many-entries': '{server} 的日志有 {count} 个条目，最多只能有 {maxEntries} 个。',
+  'not-a-term': '{server} 的日志在索引 {index} 处是“{written}”。任期必须是 1 到 {maxTerm} 的整数。',
+  hole: '{server} 的日志在索引 {index} 处有空洞。这不可能出现：服务器只有存有之前的全部条目，才会存储下一个条目。',
+  'bad-current-terms':
+    '请为所有服务器给出同一个 currentTerm，或为每台各给一个，范围是 0 到 {maxTerm}。',
+  'unknown-server': '没有 {written} 的日志。',
+  'two-leaders': '只能把一台服务器标为领导者。',
+
+  'read-as-digits':
+    '{server} 日志中的 {written} 按 {spaced} 读取。如果任期大于 9，请在每个任期后加逗号。',
+  'read-as-one-term': '{server} 日志中的 {written} 按一个条目读取。如果是多个条目，请用空格分隔。',
+  'header-skipped': '第一行按索引读取。如果它是日志，请在行首加上“S1:”。',
+  'header-kept': '第一行按日志读取。如果它是索引，请在行首加上“index:”。',
+  'empty-row-skipped': '已跳过空行。空日志请写作 -。',
+  'line-skipped': '“{written}”不是日志，已跳过。',
+  renumbered: '服务器已按行的顺序重新命名为 S1、S2 等。',
+  completed:
+    '已补上空日志，凑足三台服务器。这不影响所给日志能否出现，但会影响谁能当选、哪些条目安全。',
+});

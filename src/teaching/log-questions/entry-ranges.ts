@@ -1,0 +1,20 @@
+import type { EntryVerdict } from './log-question.js';
+
+/** Neighbouring entries from one term with the same answers. The servers are those of the first entry. */
+export interface EntryRange extends EntryVerdict {
+  readonly lastIndex: number;
+}
+
+export function entryRangesOf(entries: readonly EntryVerdict[]): readonly EntryRange[] {
+  const ranges: EntryRange[] = [];
+  for (const entry of entries) {
+    const last = ranges.at(-1);
+    const continuesLast =
+      last?.term === entry.term &&
+      last.fate === entry.fate &&
+      last.mayBeCommitted === entry.mayBeCommitted;
+    if (continuesLast) ranges[ranges.length - 1] = { ...last, lastIndex: entry.index };
+    else ranges.push({ ...entry, lastIndex: entry.index });
+  }
+  return ranges;
+}
