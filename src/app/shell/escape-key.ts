@@ -4,7 +4,13 @@ import type { Raftarium } from '../store/store.js';
 import { canExitPageMode } from './can-exit-page-mode.js';
 
 /** Some clickers send Escape. In front of a class, it leaves only these modes, so the lecture is never lost. */
-const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set(['sheet', 'tool', 'viewpoint', 'detour']);
+const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
+  'sheet',
+  'tool',
+  'viewpoint',
+  'detour',
+  'witness',
+]);
 
 /** Escape does what Exit does, but first clears a selection or closes the phone's panel. */
 export function handleEscapeKey(raftarium: Raftarium): void {

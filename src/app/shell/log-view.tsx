@@ -1,5 +1,6 @@
 import { Suspense, useId } from 'react';
 import { LogPanel } from '../diagrams/log/log-panel.js';
+import { LogSheetButton } from '../features/log-questions/log-sheet-button.js';
 import { StateMachineValuesView } from '../features/state-machine/lazy.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
@@ -22,6 +23,7 @@ export function LogView() {
         selected={view}
         onSelect={(name) => raftarium.showLogView(name)}
       />
+      <LogSheetButton />
       <Suspense>{view === 'logs' ? <LogPanel /> : <StateMachineValuesView />}</Suspense>
     </div>
   );

@@ -59,7 +59,8 @@ function ModeName() {
   const isRecordingOrBranch = isRecorded && (mode === 'subject' || mode === 'detour');
   const kind = !isRecordingOrBranch ? name : isSimulated ? branchName : words.modes.recording;
   const showsTitle =
-    hasSubject && (mode === 'subject' || mode === 'presenting' || isRecordingOrBranch);
+    hasSubject &&
+    (mode === 'subject' || mode === 'witness' || mode === 'presenting' || isRecordingOrBranch);
   return (
     <p className="mode-name" id="mode-name">
       {showsTitle || mode === 'detour' ? <span>{kind} </span> : <b>{name}</b>}

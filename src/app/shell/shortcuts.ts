@@ -29,8 +29,11 @@ export function shortcutActionFor(
   const { selection, preferences, presenting, view, liveSource, lecture } = state;
   const direction = shiftKey ? -1 : 1;
   const lowerKey = key.toLowerCase();
-  // A clicker closes the sheet with its next step.
-  if (isRunPausedBySheet(state) && !presenting && !KEYS_IN_SHEETS.has(lowerKey)) return null;
+  if (isRunPausedBySheet(state) && !KEYS_IN_SHEETS.has(lowerKey)) {
+    if (state.sheet === 'logs') return logAnswerActionFor(raftarium, key);
+    // A clicker closes the sheet with its next step.
+    if (!presenting) return null;
+  }
   const withSelectedNode = (action: (id: string) => void) =>
     selection?.kind === 'node' ? () => action(selection.id) : null;
   const withSelectedMessage = (action: (id: number) => void) =>
@@ -117,6 +120,15 @@ export function shortcutActionFor(
     default:
       return /^[1-9]$/.test(lowerKey) ? digitAction(raftarium, Number(lowerKey)) : null;
   }
+}
+
+/** A clicker reveals the answers about logs one by one. Its keys scroll if there is no class and nothing to reveal. */
+function logAnswerActionFor(raftarium: Raftarium, key: string): (() => void) | null {
+  const { presenting, logSheet } = raftarium.store.getState();
+  if (!presenting && logSheet?.hidden.length === 0) return null;
+  const step = (direction: 1 | -1) => raftarium.stepLogAnswers(direction);
+  const player = { step, toggle: () => step(1), toStart() {}, toEnd() {} };
+  return playbackActionForKey(player, key, presenting);
 }
 
 const playerOf = (raftarium: Raftarium): PlaybackTarget => ({

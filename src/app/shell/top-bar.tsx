@@ -1,6 +1,7 @@
 import { Menu } from 'lucide-react';
 import { Suspense } from 'react';
 import { OpenFullPageLink } from '../features/embed/lazy.js';
+import { LogSheetButton } from '../features/log-questions/log-sheet-button.js';
 import { openPresenterWindow } from '../features/presenter/presenter-window-lifecycle.js';
 import { ShareMenu } from '../features/share/share-menu.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
@@ -147,6 +148,7 @@ function OverflowMenu() {
             }}
           >
             <SpaceTimeDoor />
+            <LogSheetButton />
             <LearningDoors />
             <ToolDoors />
           </div>

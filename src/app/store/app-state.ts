@@ -17,6 +17,7 @@ import type { StoryStop } from '../../teaching/story/story-items.js';
 import type { ClientReply } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
+import type { LogSheet } from './log-sheet-actions.js';
 import type { Preferences } from './preferences.js';
 import type { Playhead } from './playhead.js';
 import type { LiveClusterSource } from './live-cluster-source.js';
@@ -123,6 +124,7 @@ export type SheetName =
   | 'break-it'
   | 'challenges'
   | 'connect'
+  | 'logs'
   | 'setup'
   | 'help';
 
@@ -210,6 +212,10 @@ export interface AppState {
   readonly counterexample: LineEdits | null;
   /** The rules with which Break it opens after a counterexample; null for the run's own. */
   readonly breakItDraft: LineEdits | null;
+  /** The last content of the sheet "Ask about any logs"; null until it is first opened. */
+  readonly logSheet: LogSheet | null;
+  /** True if the run shows how an answer on that sheet comes about. */
+  readonly showsLogWitness: boolean;
   /** The real processes on the page, or null for a simulated run. */
   readonly liveSource: LiveClusterSource | null;
   /** True if the playhead stays at the latest event of the real nodes. */

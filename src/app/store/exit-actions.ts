@@ -21,6 +21,7 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
     detour: () => actions.endDetour(),
     predict: () => actions.setTool(null),
     counterexample: () => actions.returnToBreakIt(),
+    witness: () => actions.returnToLogSheet(),
     presenting: () => actions.setPresenting(false),
     live: () => actions.detachLiveSource(),
     subject: () => actions.returnToFreePlay(),
@@ -39,7 +40,7 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
     exitAll(): void {
       for (let left = countActivePageModes(get()); left > 0; left--) {
         exit();
-        // A counterexample leads back to a sheet.
+        // A counterexample or a witness leads back to a sheet.
         actions.toggleSheet(null);
       }
     },

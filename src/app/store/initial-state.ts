@@ -22,6 +22,8 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     comparison: null,
     counterexample: null,
     breakItDraft: null,
+    logSheet: null,
+    showsLogWitness: false,
     liveSource: null,
     followsLive: false,
     speed: DEFAULT_PLAYBACK_SPEED,

@@ -58,13 +58,13 @@ export function createOpenRunActions(cursor: PlayheadController) {
       const run = new Run(origin);
       cursor.run = run;
       cursor.open(run, 0, { moment: run.at(0, 0), time: 0 }, null);
-      set({ counterexample });
+      set({ counterexample, showsLogWitness: false });
     },
 
     openRun(run: Run, branchId: number, playhead: Playhead, subject: RunSubject | null): void {
       rememberCurrentRun();
       closeLiveSource();
-      set({ playing: false, counterexample: null });
+      set({ playing: false, counterexample: null, showsLogWitness: false });
       cursor.run = run;
       cursor.open(run, branchId, playhead, subject);
     },
@@ -93,6 +93,12 @@ export function createOpenRunActions(cursor: PlayheadController) {
       const { counterexample } = get();
       this.restoreFreePlay();
       set({ sheet: 'break-it', breakItDraft: counterexample });
+    },
+
+    /** Leaves the run behind Show how for the sheet that it came from. */
+    returnToLogSheet(): void {
+      this.restoreFreePlay();
+      set({ sheet: 'logs', showsLogWitness: false });
     },
 
     restoreFreePlay(): void {

@@ -11,6 +11,7 @@ const IS_ACTIVE = {
   predict: ({ tool }) => isPredicting(tool),
   counterexample: ({ counterexample, liveSource }) =>
     counterexample !== null && liveSource === null,
+  witness: ({ showsLogWitness, liveSource }) => showsLogWitness && liveSource === null,
   presenting: ({ presenting }) => presenting,
   live: ({ liveSource }) => liveSource !== null,
   subject: ({ subject }) => subject !== null,
@@ -29,9 +30,9 @@ export const currentPageMode = (state: AppState): PageMode | null =>
 export const countActivePageModes = (state: AppState): number =>
   MODES.filter((mode) => IS_ACTIVE[mode](state)).length;
 
-/** A sheet in the lecturer's window does not cover the run. */
+/** A sheet in the lecturer's window does not cover the run, except the question about logs, which is for the class. */
 export const isRunCoveredBySheet = ({ sheet, presenterWindow }: AppState): boolean =>
-  sheet !== null && presenterWindow === null;
+  sheet === 'logs' || (sheet !== null && presenterWindow === null);
 
 /** A sheet holds the run, except the lesson editor, which shows the run and its controls itself. */
 export const isRunPausedBySheet = (state: AppState): boolean =>

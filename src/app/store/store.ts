@@ -6,6 +6,7 @@ import { createCommandActions } from './command-actions.js';
 import { createBranchActions } from './branch-actions.js';
 import { createExitActions } from './exit-actions.js';
 import { createInitialState } from './initial-state.js';
+import { createLogSheetActions } from './log-sheet-actions.js';
 import { PlayheadController } from './playhead-controller.js';
 import { createViewActions } from './view-actions.js';
 import type { Playhead } from './playhead.js';
@@ -62,6 +63,7 @@ export function createRaftarium(
     branch: (): Branch => cursor.latestBranch,
 
     ...actions,
+    ...createLogSheetActions(store),
     ...createStopActions(cursor, actions),
     ...createExitActions(store, actions),
   };

@@ -128,14 +128,15 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
 
     /** Turns presenter mode on or off: large text, the cluster with the log or the lesson, and no selection. */
     setPresenting(presenting: boolean): void {
-      set({ presenting, sheet: null });
+      // The question about logs is the only sheet that is shown to a class.
+      const sheet = get().sheet === 'logs' ? 'logs' : null;
+      set({ presenting, sheet });
       if (!presenting) {
         get().presenterWindow?.close();
         set({ presenterWindow: null });
         return;
       }
-      set({ selection: null });
-      this.selectTab('story');
+      set({ selection: null, tab: 'story', baseTab: 'story' });
     },
 
     /** Null once the window is closed. */

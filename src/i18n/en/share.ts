@@ -24,6 +24,12 @@ export const enShare = {
     copied: 'Copied. The link opens this recording at its start.',
     frameNote: 'Use this code to embed the recording in a course page or in slides.',
   },
+  logs: {
+    link: 'Link to these logs',
+    note: 'The link opens these logs. Hidden answers stay hidden.',
+    copied: 'Copied. The link opens these logs. Hidden answers stay hidden.',
+    frameNote: 'Use this code to embed these logs in a course page or in slides.',
+  },
   comparison: {
     link: 'Link to this comparison',
     note: 'The link opens this comparison at its start.',

@@ -23,6 +23,12 @@ export const zhShare: ShareWords = {
     copied: '已复制。链接会从头打开这份记录。',
     frameNote: '可把这份记录嵌入课程网页或幻灯片。',
   },
+  logs: {
+    link: '这些日志的链接',
+    note: '链接会打开这些日志，已隐藏的答案仍然隐藏。',
+    copied: '已复制。链接会打开这些日志，已隐藏的答案仍然隐藏。',
+    frameNote: '可把这些日志嵌入课程网页或幻灯片。',
+  },
   comparison: {
     link: '这个对比的链接',
     note: '链接会从头打开这个对比。',

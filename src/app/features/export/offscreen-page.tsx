@@ -1,5 +1,6 @@
 import { createRoot } from 'react-dom/client';
 import { loadLanguage } from '../../../i18n/languages.js';
+import { visibleLogSheet } from '../../store/log-sheet-actions.js';
 import type { Preferences } from '../../store/preferences.js';
 import { createRaftarium, type Raftarium } from '../../store/store.js';
 import { createAnnouncer } from '../../ui/screen-reader-announcer.js';
@@ -104,7 +105,7 @@ export async function openOffscreenPage(
     async captureAt(time) {
       moveToTime(copy, time);
       do await waitUntilDrawn();
-      while (frameDocument.querySelector('.stage:empty') !== null);
+      while (frameDocument.querySelector('.stage:empty, [aria-busy="true"]') !== null);
       for (const draw of drawCallbacks) draw(copy.playhead());
       const restoreMarkers = expandSvgMarkers(frameDocument.body);
       const drawables = captureDrawables(frameDocument.body, measurer);
@@ -127,6 +128,8 @@ function copyRun(raftarium: Raftarium, { theme, language }: PictureOptions): Raf
   else copy.attachLiveSource({ ...liveSource, close() {} });
   moveToTime(copy, raftarium.playhead().time);
   copy.store.setState({ selection, causalChain, viewpoint });
+  const logSheet = visibleLogSheet(raftarium.store.getState());
+  if (logSheet !== null) copy.showLogSheet(logSheet);
   return copy;
 }
 

@@ -1,3 +1,4 @@
+import { Suspense } from 'react';
 import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { HatchPattern } from '../../ui/icons.js';
@@ -9,6 +10,7 @@ import {
 } from '../../diagrams/headline/headline-content.js';
 import { SpaceTimeDiagram } from '../../diagrams/space-time/space-time-diagram.js';
 import { Stage } from '../../diagrams/stage/stage.js';
+import { LogQuestionSheet } from '../log-questions/lazy.js';
 import './picture-content.css';
 
 export const PICTURE_VIEWS = ['all', 'stage', 'log', 'space-time'] as const;
@@ -26,6 +28,14 @@ export function PictureContent({
 }) {
   const shows = (view: PictureView) => subject === view || subject === 'all';
   const servers = useAppState(({ moment }) => moment.world.servers.length);
+  if (useAppState(({ sheet }) => sheet === 'logs'))
+    return (
+      <div className="composition of-all of-sheet">
+        <Suspense fallback={<div aria-busy="true" />}>
+          <LogQuestionSheet />
+        </Suspense>
+      </div>
+    );
   return (
     <div
       className={`composition of-${subject} ${note === '' ? '' : 'noted'}`}

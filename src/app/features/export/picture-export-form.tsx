@@ -99,14 +99,17 @@ function PictureOptionFields({
 }) {
   const words = useCatalogWords(pictureExportWords);
   const { themes, language } = useWords().top;
+  const showsRun = useAppState(({ sheet }) => sheet !== 'logs');
   return (
     <>
-      <SelectField
-        label={words.subject}
-        value={options.subject}
-        options={PICTURE_VIEWS.map((one) => [one, words.subjects[one]])}
-        onChange={(subject: PictureView) => onChange({ ...options, subject })}
-      />
+      {showsRun && (
+        <SelectField
+          label={words.subject}
+          value={options.subject}
+          options={PICTURE_VIEWS.map((one) => [one, words.subjects[one]])}
+          onChange={(subject: PictureView) => onChange({ ...options, subject })}
+        />
+      )}
       <SelectField
         label={themes.title}
         value={options.theme}

@@ -30,12 +30,15 @@ export function ShareLinkTab({
   const ofRun = useExplanations();
   const { title } = useWords();
   const { raftarium } = useApp();
-  const isComparing = useAppState(({ comparison }) => comparison !== null);
-  const isLive = useIsLive() && !isComparing;
+  // These cover the run, and are shared in its place.
+  const ofCover = useAppState(({ sheet, comparison }) =>
+    sheet === 'logs' ? words.logs : comparison && words.comparison,
+  );
+  const isLive = useIsLive() && ofCover === null;
   const isRecorded = useIsRecorded();
   const { link, latestLink } = useShareLink(note);
   const [copied, setCopied] = useState<string | null>(null);
-  const explanations = isComparing ? words.comparison : ofRun;
+  const explanations = ofCover ?? ofRun;
   if (link === undefined) return null;
   if (link === null) return <NoLinkNote />;
 
@@ -50,7 +53,7 @@ export function ShareLinkTab({
       <p className="note" role="status">
         {isLive ? liveWords.note : copied === link ? explanations.copied : explanations.note}
       </p>
-      {!isLive && !isRecorded && !isComparing && (
+      {!isLive && !isRecorded && ofCover === null && (
         <input
           value={note}
           maxLength={SCENARIO_LIMITS.says}
@@ -64,7 +67,7 @@ export function ShareLinkTab({
         />
       )}
       <CopyableTextField
-        label={isLive ? liveWords.link : (isComparing ? words.comparison : words).link}
+        label={isLive ? liveWords.link : (ofCover ?? words).link}
         value={link}
         getLatest={latestLink}
         onCopied={setCopied}
@@ -127,7 +130,7 @@ function NoLinkNote() {
   return <p className="note">{useIsRecorded() ? words.ofFile : words.noLink}</p>;
 }
 
-/** The texts that say what the link opens: a recording, a lesson, or this moment of a run. */
+/** The texts that say what the link opens: a question about logs, a recording, a lesson, or this moment of a run. */
 function useExplanations(): ShareWords['lesson'] {
   const words = useCatalogWords(shareWords);
   // A lesson opens at its reader's own step. If the learner has left the lesson's run, only that run is shared.
@@ -135,6 +138,8 @@ function useExplanations(): ShareWords['lesson'] {
     ({ subject, tool, branch }) =>
       subject?.lesson !== undefined && (lessonProgressOf(tool)?.path ?? branch.id) === branch.id,
   );
-  if (useIsRecorded()) return words.recording;
+  const isRecorded = useIsRecorded();
+  if (useAppState(({ sheet }) => sheet === 'logs')) return words.logs;
+  if (isRecorded) return words.recording;
   return isLesson ? words.lesson : words;
 }

@@ -4,6 +4,7 @@ import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import {
   COMPARISON_HASH_PREFIX,
+  LOGS_HASH_PREFIX,
   PLAYLIST_HASH_PREFIX,
   remoteLessonUrl,
   RUN_HASH_PREFIX,
@@ -16,6 +17,7 @@ import { restoreSavedBrowserTab } from './restore-browser-tab.js';
 import { loadScenarios } from '../scenarios/lazy.js';
 import { loadPresenter } from '../presenter/lazy.js';
 import { openRemoteLesson, openFilesFromUrls, openRunLink } from './open-files.js';
+import { loadLogQuestions } from '../log-questions/lazy.js';
 import { loadLesson } from '../lesson/lazy.js';
 
 /**
@@ -52,7 +54,8 @@ async function openRunFromUrlOrTab(raftarium: Raftarium): Promise<boolean> {
   const { hash } = window.location;
   if (isOpen && hash.startsWith(PLAYLIST_HASH_PREFIX))
     (await loadPresenter()).resumeLectureFromHash(raftarium, hash);
-  if (shouldRestore && hash.startsWith(COMPARISON_HASH_PREFIX)) await openRunFromUrl(raftarium);
+  const coversRun = [COMPARISON_HASH_PREFIX, LOGS_HASH_PREFIX].some((one) => hash.startsWith(one));
+  if (shouldRestore && coversRun) await openRunFromUrl(raftarium);
   return isOpen;
 }
 
@@ -81,6 +84,8 @@ export async function openRunFromUrl(
   }
   if (hash.startsWith(PLAYLIST_HASH_PREFIX))
     return (await loadPresenter()).openLectureFromHash(raftarium, hash);
+  if (hash.startsWith(LOGS_HASH_PREFIX))
+    return (await loadLogQuestions()).openLogSheetFromHash(raftarium, hash);
   if (hash.startsWith(COMPARISON_HASH_PREFIX)) {
     const { openComparisonByName } = await loadScenarios();
     return openComparisonByName(raftarium, hash.slice(COMPARISON_HASH_PREFIX.length));

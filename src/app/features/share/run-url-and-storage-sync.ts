@@ -3,8 +3,10 @@ import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-docu
 import { findReopenProblems, formatRunFile } from '../../../formats/run-file.js';
 import { previousRunDocument, toRunDocument } from '../../store/run-document.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
+import { visibleLogSheet } from '../../store/log-sheet-actions.js';
 import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
+import { formatLogSheetHash } from '../log-questions/log-sheet-hash.js';
 import {
   COMPARISON_HASH_PREFIX,
   LESSON_URL_PARAM,
@@ -59,12 +61,14 @@ export function syncRunWithBrowser(raftarium: Raftarium): void {
   if (hasUnopenedLink) void openRunFromUrl(raftarium);
   if (isEmbedded()) return;
   if (lessonNameInUrl() === null) showScenarioInUrl(raftarium);
-  raftarium.store.subscribe(({ subject, liveSource, comparison }, before) => {
+  raftarium.store.subscribe((state, before) => {
+    const { subject, liveSource, comparison } = state;
     const subjectChanged = (['name', 'title'] as const).some(
       (field) => subject?.[field] !== before.subject?.[field],
     );
     const hasDetached = liveSource === null && before.liveSource !== null;
-    if (subjectChanged || hasDetached || comparison !== before.comparison)
+    const logsChanged = visibleLogSheet(state) !== visibleLogSheet(before);
+    if (subjectChanged || hasDetached || logsChanged || comparison !== before.comparison)
       showScenarioInUrl(raftarium);
   });
   window.addEventListener('pagehide', () => saveTab(raftarium));
@@ -132,13 +136,17 @@ function warnWhenStorageFull(raftarium: Raftarium): void {
 const CHECK_DELAY_MS = 1000;
 const EVENTS_PER_CHECK = 100_000;
 
-/** Without a scenario or a comparison, shows the page's base URL. */
+/** Without a scenario, a comparison or a question about logs, shows the page's base URL. */
 function showScenarioInUrl(raftarium: Raftarium): void {
-  const { subject, liveSource, lecture, comparison } = raftarium.store.getState();
+  const state = raftarium.store.getState();
+  const { subject, liveSource, lecture, comparison } = state;
+  const logSheet = visibleLogSheet(state);
   if (liveSource !== null || lecture !== null) return;
-  const name = comparison === null ? (subject?.name ?? subject?.recording ?? null) : null;
+  const isCovered = comparison !== null || logSheet !== null;
+  const name = isCovered ? null : (subject?.name ?? subject?.recording ?? null);
   const url = new URL(name === null ? pageBaseUrl() : scenarioUrl(name));
   if (comparison !== null) url.hash = `${COMPARISON_HASH_PREFIX}${comparison}`;
+  if (logSheet !== null) url.hash = formatLogSheetHash(logSheet);
   url.search = window.location.search;
   if (name !== null && url.searchParams.has(LESSON_URL_PARAM))
     url.searchParams.delete(LESSON_URL_PARAM);

@@ -11,6 +11,10 @@ import './share-form.css';
 
 const TABS = ['link', 'picture', 'clip', 'embed', 'file'] as const;
 
+type ShareTab = (typeof TABS)[number];
+
+const LOG_SHEET_TABS: readonly ShareTab[] = ['link', 'picture', 'embed'];
+
 /** The content of the Share menu: a tab for each way to share the run. The user's note goes with all of them. */
 export function ShareForm() {
   const words = useCatalogWords(shareWords);
@@ -19,10 +23,14 @@ export function ShareForm() {
   const id = useId();
   const isLive = useIsLive();
   const isComparing = useAppState(({ comparison }) => comparison !== null);
-  const [chosenTab, setTab] = useState<(typeof TABS)[number]>('link');
+  const isAskingAboutLogs = useAppState(({ sheet }) => sheet === 'logs');
+  const [chosenTab, setTab] = useState<ShareTab>('link');
   const [note, setNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
   // A comparison only has a link. Other people's browsers cannot reach the user's real servers from a frame.
-  const tabs = TABS.filter((name) => (isComparing ? name === 'link' : !isLive || name !== 'embed'));
+  const runTabs = TABS.filter((name) =>
+    isComparing ? name === 'link' : !isLive || name !== 'embed',
+  );
+  const tabs = isAskingAboutLogs ? LOG_SHEET_TABS : runTabs;
   const tab = tabs.includes(chosenTab) ? chosenTab : 'link';
   return (
     <div className="share">

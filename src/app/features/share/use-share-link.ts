@@ -1,10 +1,12 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
+import { visibleLogSheet } from '../../store/log-sheet-actions.js';
 import { toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
 import { keepLatestResult } from '../../ui/keep-latest-result.js';
-import { comparisonUrl, scenarioUrl } from './page-urls.js';
+import { formatLogSheetHash } from '../log-questions/log-sheet-hash.js';
+import { comparisonUrl, pageBaseUrl, scenarioUrl } from './page-urls.js';
 import { createRunLink } from './run-url-and-storage-sync.js';
 
 interface ShareLink {
@@ -34,6 +36,8 @@ export function useShareLink(note: string): ShareLink {
 /** Null for a run that is too long, and for a recording from the user's own files. */
 export async function createShareLink(raftarium: Raftarium, note = ''): Promise<string | null> {
   const { liveSource, subject, comparison } = raftarium.store.getState();
+  const logSheet = visibleLogSheet(raftarium.store.getState());
+  if (logSheet !== null) return `${pageBaseUrl()}${formatLogSheetHash(logSheet)}`;
   if (comparison !== null) return comparisonUrl(comparison);
   // While the page is attached to real nodes, its address names them.
   if (liveSource !== null) return window.location.href;

@@ -9,6 +9,7 @@ import {
   StudentResultsChecker,
 } from '../../features/lesson/lazy.js';
 import { ConnectSheet } from '../../features/live-cluster/lazy.js';
+import { LogQuestionSheet } from '../../features/log-questions/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
@@ -26,6 +27,7 @@ const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
   'break-it': BreakItSheet,
   challenges: ChallengeList,
   connect: ConnectSheet,
+  logs: LogQuestionSheet,
   setup: ClusterSetupForm,
   help: HelpSheet,
 };

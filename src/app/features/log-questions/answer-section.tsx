@@ -1,0 +1,57 @@
+import { useEffect, useId, useRef, type ReactNode } from 'react';
+import type { LogAnswerName } from '../../store/log-sheet-actions.js';
+import { useApp } from '../../ui/app-context.js';
+import { useLogSheetWords } from './words.js';
+import './log-answers.css';
+
+/** One of the three questions, with its answer or the button that reveals it. */
+export function AnswerSection({
+  name,
+  isHidden,
+  onReveal,
+  summary,
+  placeholder,
+  children,
+}: {
+  readonly name: LogAnswerName;
+  readonly isHidden: boolean;
+  readonly onReveal: () => void;
+  /** Announced when the answer is revealed. */
+  readonly summary: string;
+  /** Shown while the answer is hidden. */
+  readonly placeholder?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const words = useLogSheetWords();
+  const { announcer } = useApp();
+  const id = useId();
+  const heading = useRef<HTMLHeadingElement>(null);
+  const wasHidden = useRef(isHidden);
+  useEffect(() => {
+    if (wasHidden.current && !isHidden) {
+      announcer.announceNow(summary);
+      heading.current?.parentElement?.parentElement?.scrollIntoView({ block: 'nearest' });
+    }
+    wasHidden.current = isHidden;
+  }, [announcer, isHidden, summary]);
+  function reveal(): void {
+    // The button is about to disappear.
+    heading.current?.focus({ preventScroll: true });
+    onReveal();
+  }
+  return (
+    <section className={`answer-${name}`}>
+      <header>
+        <h2 id={id} ref={heading} tabIndex={-1}>
+          {words.questions[name]}
+        </h2>
+        {isHidden && (
+          <button type="button" aria-describedby={id} onClick={reveal}>
+            {words.showAnswer}
+          </button>
+        )}
+      </header>
+      {isHidden ? placeholder : <div className="log-answer">{children}</div>}
+    </section>
+  );
+}

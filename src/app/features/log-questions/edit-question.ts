@@ -1,0 +1,95 @@
+import type {
+  LogCell,
+  LogQuestion,
+  ParsedLogs,
+  TermLog,
+} from '../../../teaching/log-questions/log-question.js';
+import { parseLogs } from '../../../teaching/log-questions/parse-logs.js';
+import { logOf } from '../../../teaching/log-questions/term-logs.js';
+
+/** Clicks reach at least this term before they start again at 1. */
+const HIGHEST_DIGIT = 9;
+
+export const withLog = (question: LogQuestion, server: number, log: TermLog): LogQuestion => ({
+  ...question,
+  logs: question.logs.with(server, log),
+});
+
+export function withRaisedTerm(question: LogQuestion, { server, index }: LogCell): LogQuestion {
+  const log = logOf(question.logs, server);
+  const term = log[index - 1] ?? 0;
+  const otherTerms = question.logs.with(server, log.toSpliced(index - 1, 1)).flat();
+  const highest = Math.max(HIGHEST_DIGIT, ...otherTerms.map((other) => other + 1));
+  return withLog(question, server, log.with(index - 1, term < highest ? term + 1 : 1));
+}
+
+/** One log that is pasted into a server's row replaces that row. Any other text replaces the whole question. */
+export function withPastedText(
+  question: LogQuestion,
+  text: string,
+  server: number | null,
+): ParsedLogs {
+  const parsed = parseLogs(text);
+  if (server === null) return parsed;
+  const inRow = <Remark extends object>(remark: Remark): Remark =>
+    'server' in remark ? { ...remark, server } : remark;
+  if ('problem' in parsed)
+    return /[\n|;]/.test(text.trim()) ? parsed : { problem: inRow(parsed.problem) };
+  if (!parsed.notes.some((note) => note.kind === 'completed' && note.given === 1)) return parsed;
+  return {
+    question: withLog(question, server, logOf(parsed.question.logs, 0)),
+    notes: parsed.notes
+      .filter(({ kind }) => kind !== 'completed' && kind !== 'renumbered')
+      .map(inRow),
+  };
+}
+
+export function withNewServer(question: LogQuestion): LogQuestion {
+  const { logs, currentTerms } = question;
+  return {
+    ...question,
+    logs: [...logs, []],
+    ...(typeof currentTerms === 'object' && {
+      currentTerms: [...currentTerms, Math.max(...currentTerms)],
+    }),
+  };
+}
+
+/** The servers after it move up, and keep their terms and roles. */
+export function withoutServer(question: LogQuestion, server: number): LogQuestion {
+  const { logs, currentTerms, leader, crashed = [] } = question;
+  const renumber = (other: number) => (other > server ? other - 1 : other);
+  return questionOf({
+    logs: logs.toSpliced(server, 1),
+    currentTerms:
+      typeof currentTerms === 'object' ? currentTerms.toSpliced(server, 1) : currentTerms,
+    leader: leader === undefined || leader === server ? undefined : renumber(leader),
+    crashed: crashed.filter((other) => other !== server).map(renumber),
+  });
+}
+
+interface QuestionFields {
+  readonly logs: LogQuestion['logs'];
+  readonly currentTerms?: LogQuestion['currentTerms'] | undefined;
+  readonly leader?: number | undefined;
+  readonly crashed?: readonly number[];
+}
+
+/** Leaves out the fields that say nothing. */
+export function questionOf({
+  logs,
+  currentTerms,
+  leader,
+  crashed = [],
+}: QuestionFields): LogQuestion {
+  return {
+    logs,
+    ...(currentTerms !== undefined && { currentTerms }),
+    ...(leader !== undefined && { leader }),
+    ...(crashed.length > 0 && { crashed }),
+  };
+}
+
+/** Reads one currentTerm for all servers, or one for each; undefined for none. */
+export const currentTermsOf = (terms: readonly number[]): LogQuestion['currentTerms'] =>
+  terms.length > 1 ? terms : terms[0];

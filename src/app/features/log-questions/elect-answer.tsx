@@ -1,0 +1,138 @@
+import type { ReactNode } from 'react';
+import { logElectionPhrase, logVotePhrase } from '../../../i18n/describe/log-answers.js';
+import type {
+  LogElection,
+  LogQuestion,
+  LogVote,
+} from '../../../teaching/log-questions/log-question.js';
+import { serverName, serversOf } from '../../../teaching/log-questions/term-logs.js';
+import { termColorClass } from '../../ui/formatting.js';
+import { BallotIcon } from '../../ui/icons.js';
+import { MenuButton } from '../../ui/menu.js';
+import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
+import { useLogSentences, useLogSheetWords } from './words.js';
+
+/** Answers "Who can be elected?" with each server's vote for each candidate. */
+export function ElectAnswer({ question, answer }: PossibleQuestion) {
+  const say = useLogSentences();
+  return (
+    <VoteTable question={question}>
+      {answer.elections.map((election) => (
+        <tr key={election.candidate} className={termColorClass(answer.nextTerm)}>
+          <th scope="row">
+            <b>{serverName(election.candidate)}</b>
+          </th>
+          {election.votes.map((vote) => (
+            <td key={vote.voter} className="vote">
+              <svg viewBox="0 0 34 28" role="img">
+                <title>{say(logVotePhrase(question, vote))}</title>
+                <BallotIcon name={serverName(vote.candidate)} state={ballotStateOf(vote)} />
+              </svg>
+            </td>
+          ))}
+          <ElectionResult question={question} answer={answer} election={election} />
+        </tr>
+      ))}
+    </VoteTable>
+  );
+}
+
+function ballotStateOf({ isGranted, reason }: LogVote) {
+  if (reason === 'voter-crashed' || reason === 'candidate-crashed') return 'pending';
+  return isGranted ? 'counted' : 'refused';
+}
+
+/** The table to fill in while the answer is hidden. */
+export function BlankVoteTable({ question }: { readonly question: LogQuestion }) {
+  const servers = serversOf(question.logs);
+  return (
+    <div className="log-answer" aria-hidden="true">
+      <VoteTable question={question}>
+        {servers.map((candidate) => (
+          <tr key={candidate}>
+            <th scope="row">
+              <b>{serverName(candidate)}</b>
+            </th>
+            {servers.map((voter) => (
+              <td key={voter} className="vote">
+                <svg viewBox="0 0 34 28">
+                  <BallotIcon name="" state="pending" />
+                </svg>
+              </td>
+            ))}
+          </tr>
+        ))}
+      </VoteTable>
+    </div>
+  );
+}
+
+function VoteTable({
+  question,
+  children,
+}: {
+  readonly question: LogQuestion;
+  readonly children: ReactNode;
+}) {
+  const words = useLogSheetWords();
+  return (
+    <table className="log-votes">
+      <thead>
+        <tr>
+          <th scope="col">{words.voter}</th>
+          {serversOf(question.logs).map((voter) => (
+            <th key={voter} scope="col">
+              {serverName(voter)}
+            </th>
+          ))}
+          <th scope="col">
+            <span className="in-words">{words.result}</span>
+          </th>
+        </tr>
+      </thead>
+      <tbody>{children}</tbody>
+    </table>
+  );
+}
+
+/** The result is also the button that lists the reason for each vote. */
+function ElectionResult({
+  question,
+  answer,
+  election,
+}: PossibleQuestion & { readonly election: LogElection }) {
+  const words = useLogSheetWords();
+  const say = useLogSentences();
+  const { candidate, votes, granted, wins } = election;
+  const result = say(logElectionPhrase(question, election));
+  const goal = { kind: 'elect', server: candidate } as const;
+  const reasons = new Set(votes.map((vote) => say(logVotePhrase(question, vote))));
+  return (
+    <td className="result">
+      <MenuButton
+        className="plain"
+        label={words.votesFor(serverName(candidate))}
+        button={
+          <>
+            <b className={wins ? undefined : 'no'}>{wins ? words.yes : words.no}</b>{' '}
+            <small>{words.votes(granted, votes.length)}</small> <u>{words.why}</u>
+          </>
+        }
+      >
+        {() => (
+          <div className="vote-reasons">
+            <b>{result}</b>
+            {[...reasons]
+              .filter((reason) => reason !== result)
+              .map((reason) => (
+                <p key={reason}>{reason}</p>
+              ))}
+            {wins && (
+              <ShowHowButton question={question} answer={answer} goal={goal} about={result} />
+            )}
+          </div>
+        )}
+      </MenuButton>
+    </td>
+  );
+}

@@ -1,0 +1,7 @@
+import { lazyComponent } from '../../ui/lazy-component.js';
+
+export const loadLogQuestions = () => import('./index.js');
+
+export const LogQuestionSheet = lazyComponent(
+  async () => (await loadLogQuestions()).LogQuestionSheet,
+);

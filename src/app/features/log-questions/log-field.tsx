@@ -1,0 +1,127 @@
+import { useLayoutEffect, useRef, useState, type ChangeEvent, type KeyboardEvent } from 'react';
+import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
+import { logOf, serverName } from '../../../teaching/log-questions/term-logs.js';
+import { withLog, withRaisedTerm } from './edit-question.js';
+import { TermCells, type CellMarker } from './log-rows.js';
+import { fieldTextOf, readTypedLog, termsIn, type TypingMode } from './type-in-log.js';
+import { useLogSheetWords } from './words.js';
+
+/** The selected entries lie after `from`, up to `to`. The two are equal at a caret. */
+interface Selection {
+  readonly from: number;
+  readonly to: number;
+  readonly mode: TypingMode;
+}
+
+const caretAt = (at: number, mode: TypingMode = 'digits'): Selection => ({
+  from: at,
+  to: at,
+  mode,
+});
+
+/** One log as a text field. Its text is invisible, and the entries and the caret are drawn over it. */
+export function LogField({
+  question,
+  server,
+  markCell,
+  onChange,
+  onLeave,
+}: {
+  readonly question: LogQuestion;
+  readonly server: number;
+  readonly markCell: CellMarker;
+  /** Returns false if the change is refused. */
+  readonly onChange: (question: LogQuestion) => boolean;
+  /** Moves the focus to the next or previous log. */
+  readonly onLeave: (direction: 1 | -1) => void;
+}) {
+  const words = useLogSheetWords();
+  const log = logOf(question.logs, server);
+  const input = useRef<HTMLInputElement>(null);
+  const [selection, setSelection] = useState<Selection | null>(null);
+  const offsetOf = (entries: number) => fieldTextOf(log.slice(0, entries)).length;
+  useLayoutEffect(() => {
+    if (selection !== null)
+      input.current?.setSelectionRange(offsetOf(selection.from), offsetOf(selection.to));
+  });
+
+  function onInput({ target, nativeEvent }: ChangeEvent<HTMLInputElement>): void {
+    const { value, selectionStart } = target;
+    const at = selectionStart ?? value.length;
+    const typed = (nativeEvent as InputEvent).data ?? '';
+    const result = readTypedLog(
+      value.slice(0, at),
+      value.slice(at),
+      typed,
+      selection?.mode ?? 'digits',
+    );
+    const isAccepted = onChange(withLog(question, server, result.log));
+    setSelection(isAccepted ? caretAt(result.caret, result.mode) : caretAt(selection?.to ?? 0));
+  }
+
+  function onKeyDown(event: KeyboardEvent<HTMLInputElement>): void {
+    const { from, to } = selection ?? caretAt(log.length);
+    const select = (start: number, end: number) =>
+      setSelection({ from: Math.max(0, start), to: Math.min(log.length, end), mode: 'digits' });
+    const left = Math.max(0, from - 1);
+    const right = Math.min(log.length, to + 1);
+    if (event.key === 'ArrowLeft') select(left, event.shiftKey ? to : left);
+    else if (event.key === 'ArrowRight') select(event.shiftKey ? from : right, right);
+    else if (event.key === 'Home') select(0, event.shiftKey ? to : 0);
+    else if (event.key === 'End') select(event.shiftKey ? from : log.length, log.length);
+    else if (event.key === 'ArrowUp') onLeave(-1);
+    else if (['ArrowDown', 'Enter', '|'].includes(event.key)) onLeave(1);
+    else return;
+    event.preventDefault();
+  }
+
+  /** Follows the browser's own commands, such as Select all. */
+  function onSelect({ currentTarget }: { currentTarget: HTMLInputElement }): void {
+    const { value, selectionStart, selectionEnd } = currentTarget;
+    const [from = 0, to = 0] = [selectionStart, selectionEnd].map(
+      (offset) => termsIn(value.slice(0, offset ?? 0)).length,
+    );
+    if (from !== to && (from !== selection?.from || to !== selection.to))
+      setSelection({ from, to, mode: 'digits' });
+  }
+
+  const toEnd = () => setSelection(caretAt(log.length));
+  return (
+    <div className="term-log log-field">
+      <input
+        ref={input}
+        aria-label={words.logOf(serverName(server))}
+        inputMode="numeric"
+        enterKeyHint="next"
+        autoComplete="off"
+        data-server={server}
+        value={fieldTextOf(log)}
+        onChange={onInput}
+        onKeyDown={onKeyDown}
+        onSelect={onSelect}
+        onFocus={toEnd}
+        onClick={toEnd}
+        onBlur={() => setSelection(null)}
+      />
+      <TermCells
+        question={question}
+        server={server}
+        markCell={markCell}
+        onPress={(cell) => onChange(withRaisedTerm(question, cell))}
+      />
+      <span
+        className="term-cell new-entry"
+        aria-hidden="true"
+        onClick={() => onChange(withLog(question, server, [...log, log.at(-1) ?? 1]))}
+      >
+        +
+      </span>
+      {selection !== null && (
+        <span
+          className={selection.from === selection.to ? 'log-caret' : 'log-selection'}
+          style={{ gridColumn: `${selection.from + 1} / ${selection.to + 1}` }}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,156 @@
+import { useEffect } from 'react';
+import {
+  electablePhrase,
+  entryVerdictPhrases,
+  logHeadlinePhrases,
+  possibilityPhrases,
+} from '../../../i18n/describe/log-answers.js';
+import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
+import type { LogCell } from '../../../teaching/log-questions/log-question.js';
+import { logOf } from '../../../teaching/log-questions/term-logs.js';
+import {
+  LOG_ANSWER_NAMES,
+  type LogAnswerName,
+  type LogSheet,
+} from '../../store/log-sheet-actions.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
+import { ToggleSwitch } from '../../ui/toggle-switch.js';
+import { AnswerSection } from './answer-section.js';
+import { BlankVoteTable, ElectAnswer } from './elect-answer.js';
+import { LogEditor } from './log-editor.js';
+import { OccurAnswer } from './occur-answer.js';
+import { continueFromLogs } from './open-witness.js';
+import { SafeAnswer } from './safe-answer.js';
+import type { PossibleQuestion } from './show-how-button.js';
+import { useLogAnswer, type AnsweredQuestion } from './use-log-answer.js';
+import { useLogSentences, useLogSheetWords } from './words.js';
+import './log-question-sheet.css';
+
+/** The sheet "Ask about any logs". */
+export function LogQuestionSheet() {
+  const sheet = useAppState(({ logSheet }) => logSheet);
+  return sheet && <QuestionAndAnswers sheet={sheet} />;
+}
+
+function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
+  const { question, hidden } = sheet;
+  const words = useLogSheetWords();
+  const say = useLogSentences();
+  const { raftarium } = useApp();
+  const answered = useLogAnswer(question);
+  const possible: PossibleQuestion | null =
+    answered?.answer.possible === true ? { ...answered, answer: answered.answer } : null;
+  const withheld = answered !== null && <p>{words.withheld}</p>;
+  const section = (name: LogAnswerName) => ({
+    name,
+    isHidden: hidden.includes(name),
+    onReveal: () =>
+      raftarium.showLogSheet({ question, hidden: hidden.filter((one) => one !== name) }),
+  });
+  const fatePhrases = ({ answer }: PossibleQuestion) =>
+    entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(answer, range)[0]);
+  return (
+    <div className="log-sheet" aria-busy={answered?.question !== question}>
+      <SheetHeadline sheet={sheet} answered={answered} />
+      <LogEditor
+        question={question}
+        markCell={(cell) => (answered === null ? '' : markOf(cell, sheet, answered))}
+        onChange={(next) => raftarium.showLogSheet({ question: next, hidden })}
+      />
+      <AnswerSection
+        {...section('occur')}
+        summary={answered ? say(...possibilityPhrases(answered.question, answered.answer)) : ''}
+      >
+        {answered && <OccurAnswer {...answered} />}
+      </AnswerSection>
+      <AnswerSection
+        {...section('elect')}
+        summary={possible ? say(electablePhrase(possible.answer)) : words.withheld}
+        placeholder={<BlankVoteTable question={question} />}
+      >
+        {possible ? <ElectAnswer {...possible} /> : withheld}
+      </AnswerSection>
+      <AnswerSection
+        {...section('safe')}
+        summary={possible ? say(...fatePhrases(possible)) : words.withheld}
+      >
+        {possible ? <SafeAnswer {...possible} /> : withheld}
+      </AnswerSection>
+      {/* Offering to continue would give away that the logs can occur. */}
+      <SheetFooter sheet={sheet} possible={hidden.includes('occur') ? null : possible} />
+    </div>
+  );
+}
+
+/** An entry shows its fate, or that it is at fault, only while that answer is visible. */
+function markOf(
+  { server, index }: LogCell,
+  { question, hidden }: LogSheet,
+  { answer }: AnsweredQuestion,
+): string {
+  if (hidden.includes(answer.possible ? 'safe' : 'occur')) return '';
+  if (!answer.possible)
+    return answer.reason.cells.some((cell) => cell.server === server && cell.index === index)
+      ? 'at-fault'
+      : '';
+  const term = logOf(question.logs, server)[index - 1];
+  return answer.entries.find((entry) => entry.index === index && entry.term === term)?.fate ?? '';
+}
+
+function SheetHeadline({
+  sheet,
+  answered,
+}: {
+  readonly sheet: LogSheet;
+  readonly answered: AnsweredQuestion | null;
+}) {
+  const words = useLogSheetWords();
+  const say = useLogSentences();
+  const { announcer } = useApp();
+  const phrases = answered === null ? [] : logHeadlinePhrases(answered.question, answered.answer);
+  const [title, why] =
+    sheet.hidden.length > 0
+      ? [words.task(sheet.question.logs.length), words.taskHint]
+      : [say(...phrases.slice(0, 1)), say(...phrases.slice(1))];
+  useEffect(() => announcer.announceNow(`${title} ${why}`.trim(), 'logs'), [announcer, title, why]);
+  return (
+    <header>
+      {title !== '' && <h1>{withNonBreakingPhrases(title)}</h1>}
+      <p>{withNonBreakingPhrases(why)}</p>
+    </header>
+  );
+}
+
+function SheetFooter({
+  sheet,
+  possible,
+}: {
+  readonly sheet: LogSheet;
+  readonly possible: PossibleQuestion | null;
+}) {
+  const words = useLogSheetWords();
+  const { raftarium } = useApp();
+  return (
+    <footer>
+      <ToggleSwitch
+        checked={sheet.hidden.length > 0}
+        onChange={(hides) =>
+          raftarium.showLogSheet({ ...sheet, hidden: hides ? LOG_ANSWER_NAMES : [] })
+        }
+      >
+        {words.hideAnswers}
+      </ToggleSwitch>
+      <p className="note">{words.shareHint}</p>
+      <button
+        type="button"
+        disabled={possible === null}
+        onClick={() =>
+          possible && void continueFromLogs(raftarium, possible.question, possible.answer)
+        }
+      >
+        {words.continueFromHere}
+      </button>
+    </footer>
+  );
+}

@@ -1,0 +1,102 @@
+import type { ReactNode } from 'react';
+import type { LogCell, LogQuestion } from '../../../teaching/log-questions/log-question.js';
+import { logOf, serverName, serversOf } from '../../../teaching/log-questions/term-logs.js';
+import { termColorClass } from '../../ui/formatting.js';
+import { RoleIcon } from '../../ui/icons.js';
+import { useLogSheetWords } from './words.js';
+import './log-rows.css';
+
+const MIN_COLUMNS = 8;
+
+/** The classes for an entry: a fate, or `at-fault`. */
+export type CellMarker = (cell: LogCell) => string;
+
+/** A question's logs below their indexes. `renderLog` replaces a plain row, such as by a field. */
+export function LogRows({
+  question,
+  markCell,
+  renderLog,
+}: {
+  readonly question: LogQuestion;
+  readonly markCell?: CellMarker;
+  readonly renderLog?: (server: number) => ReactNode;
+}) {
+  const words = useLogSheetWords();
+  const { logs } = question;
+  const columns = Math.max(MIN_COLUMNS, ...logs.map((log) => log.length + 1));
+  return (
+    <div className="term-logs" style={{ '--columns': columns }}>
+      <div className="term-log-indexes" aria-hidden="true">
+        {Array.from({ length: columns }, (_, i) => (
+          <span key={i}>{i + 1}</span>
+        ))}
+      </div>
+      {serversOf(logs).map((server) => (
+        <div className="term-log-row" key={server}>
+          <ServerLabel question={question} server={server} />
+          {renderLog?.(server) ?? (
+            <div
+              className="term-log"
+              role="img"
+              aria-label={`${words.logOf(serverName(server))}: ${logOf(logs, server).join(', ') || words.empty}`}
+            >
+              <TermCells question={question} server={server} markCell={markCell} />
+            </div>
+          )}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+export function TermCells({
+  question,
+  server,
+  markCell,
+  onPress,
+}: {
+  readonly question: LogQuestion;
+  readonly server: number;
+  readonly markCell: CellMarker | undefined;
+  readonly onPress?: (cell: LogCell) => void;
+}) {
+  return logOf(question.logs, server)
+    .map((term, i) => ({ term, index: i + 1 }))
+    .map(({ term, index }) => (
+      <span
+        key={index}
+        className={`term-cell ${termColorClass(term)} ${markCell?.({ server, index }) ?? ''}`}
+        aria-hidden="true"
+        onClick={() => onPress?.({ server, index })}
+      >
+        {term}
+      </span>
+    ));
+}
+
+function ServerLabel({
+  question: { currentTerms, leader, crashed },
+  server,
+}: {
+  readonly question: LogQuestion;
+  readonly server: number;
+}) {
+  const words = useLogSheetWords();
+  const currentTerm = typeof currentTerms === 'object' ? currentTerms[server] : currentTerms;
+  return (
+    <div className="term-log-server">
+      <b>{serverName(server)}</b>
+      {leader === server && (
+        <span role="img" aria-label={words.leader} title={words.leader}>
+          <RoleIcon role="leader" />
+        </span>
+      )}
+      {crashed?.includes(server) === true && (
+        <span role="img" aria-label={words.crashed} title={words.crashed}>
+          <RoleIcon role="down" />
+        </span>
+      )}
+      {currentTerm !== undefined && <small>{words.term(currentTerm)}</small>}
+    </div>
+  );
+}

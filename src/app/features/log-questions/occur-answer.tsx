@@ -1,0 +1,57 @@
+import {
+  logPairPhrases,
+  possibilityPhrases,
+  roundsPhrases,
+} from '../../../i18n/describe/log-answers.js';
+import { serverName } from '../../../teaching/log-questions/term-logs.js';
+import { termColorClass } from '../../ui/formatting.js';
+import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
+import type { AnsweredQuestion } from './use-log-answer.js';
+import { useLogSentences, useLogSheetWords } from './words.js';
+
+/** Answers "Can these logs occur?" with the elections that lead there, or with the reason why none do. */
+export function OccurAnswer({ question, answer }: AnsweredQuestion) {
+  const say = useLogSentences();
+  const phrases = possibilityPhrases(question, answer);
+  const verdict = say(...phrases.slice(0, 1));
+  return (
+    <>
+      <div className="answer-line">
+        <p>
+          <b className={answer.possible ? undefined : 'no'}>{verdict}</b> {say(...phrases.slice(1))}
+        </p>
+        {answer.possible && answer.rounds.length > 0 && (
+          <ShowHowButton question={question} answer={answer} about={verdict} />
+        )}
+      </div>
+      {answer.possible ? (
+        <Rounds question={question} answer={answer} />
+      ) : (
+        answer.pairs.map((pair) => (
+          <p key={pair.servers.join()} className="note">
+            {say(...logPairPhrases(question, pair))}
+          </p>
+        ))
+      )}
+    </>
+  );
+}
+
+function Rounds({ question, answer: { rounds } }: PossibleQuestion) {
+  const words = useLogSheetWords();
+  const say = useLogSentences();
+  const phrases = roundsPhrases(
+    question.logs.map(() => []),
+    rounds,
+  );
+  return (
+    <ol className="log-rounds">
+      {rounds.map(({ term, leader }, i) => (
+        <li key={term} className={termColorClass(term)}>
+          <b>{words.leads(serverName(leader), term)}</b>
+          {say(...(phrases[i] ?? []))}
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,54 @@
+import type { World } from '../../../core/simulation/world.js';
+import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
+import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
+import { findLogProblem } from '../../../teaching/log-questions/parse-logs.js';
+import { LOG_ANSWER_NAMES, type LogSheet } from '../../store/log-sheet-actions.js';
+import type { Raftarium } from '../../store/store.js';
+import { currentTermsOf, questionOf } from './edit-question.js';
+
+/** Opens the sheet with the run's logs. If those make no question, it shows the last question, or else an example. */
+export function openLogSheetForRun(raftarium: Raftarium): void {
+  const { logSheet } = raftarium.store.getState();
+  const { question = EXAMPLE_LOGS['figure-8'], hidden = [] } = logSheet ?? {};
+  const ofRun = questionAboutWorld(raftarium.playhead().moment.world);
+  raftarium.showLogSheet({ question: ofRun ?? question, hidden });
+}
+
+/** Null if all logs agree, or if they need more than a question has: snapshots, changing members, or more room. */
+function questionAboutWorld({ servers }: World): LogQuestion | null {
+  const isPlain = servers.every(
+    ({ node: { log, firstConfiguration } }) =>
+      log.snapshot === null && log.configured === null && firstConfiguration === null,
+  );
+  if (!isPlain) return null;
+  const question = questionOf({
+    logs: servers.map(({ node }) => node.log.slice(1).map(({ term }) => term)),
+    crashed: servers.flatMap(({ status }, server) => (status === 'down' ? [server] : [])),
+  });
+  const allAgree = new Set(question.logs.map(String)).size === 1;
+  return allAgree || findLogProblem(question) !== null ? null : question;
+}
+
+/** Returns whether the hash could be read. */
+export function openLogSheetFromHash(raftarium: Raftarium, hash: string): boolean {
+  const logSheet = parseLogSheetHash(hash);
+  if (logSheet === null) raftarium.showProblems([{ kind: 'damaged' }]);
+  else raftarium.showLogSheet(logSheet);
+  return logSheet !== null;
+}
+
+/** The inverse of `formatLogSheetHash`; null for a question that is damaged or beyond the limits. */
+function parseLogSheetHash(hash: string): LogSheet | null {
+  const params = new URLSearchParams(hash.slice(1));
+  const numbersIn = (text: string | null) =>
+    text === null || text === '-' ? [] : text.split(',').map(Number);
+  const serversIn = (name: string) => numbersIn(params.get(name)).map((number) => number - 1);
+  const question = questionOf({
+    logs: (params.get('logs') ?? '').split('/').map(numbersIn),
+    currentTerms: currentTermsOf(numbersIn(params.get('terms'))),
+    leader: serversIn('leader')[0],
+    crashed: [...new Set(serversIn('crashed'))],
+  });
+  const hidden = LOG_ANSWER_NAMES.filter((name) => params.get('hide')?.split(',').includes(name));
+  return findLogProblem(question) === null ? { question, hidden } : null;
+}

@@ -1,0 +1,51 @@
+import { scenarioFromRounds } from '../../../i18n/catalogs/witness-scenario.js';
+import {
+  roundsToElect,
+  roundsToKeep,
+  roundsToLose,
+} from '../../../teaching/log-questions/future-rounds.js';
+import type { LogQuestion, PossibleLogs } from '../../../teaching/log-questions/log-question.js';
+import {
+  freePlayFromRounds,
+  type WitnessGoal,
+} from '../../../teaching/log-questions/witness-scenario.js';
+import { openRunDocumentWithProgress } from '../../store/run-document.js';
+import type { Raftarium } from '../../store/store.js';
+
+/** Plays how the logs occur, or how they lead on to a goal. Exit returns to the sheet. */
+export async function openWitness(
+  raftarium: Raftarium,
+  question: LogQuestion,
+  answer: PossibleLogs,
+  goal?: WitnessGoal,
+): Promise<void> {
+  const future = goal && { goal, rounds: roundsToReach(question, answer, goal) ?? [] };
+  const scenario = scenarioFromRounds(question, answer.rounds, future);
+  const problems = await openRunDocumentWithProgress(raftarium, scenario);
+  if (problems === null) return;
+  raftarium.showProblems(problems);
+  if (problems.length > 0) return;
+  raftarium.showLogWitness();
+  raftarium.showDescription();
+  raftarium.selectTab('story');
+}
+
+function roundsToReach(question: LogQuestion, answer: PossibleLogs, goal: WitnessGoal) {
+  if (goal.kind === 'elect') return roundsToElect(question, answer, goal.server);
+  return (goal.kind === 'lose' ? roundsToLose : roundsToKeep)(question, answer, goal.entry);
+}
+
+/** Starts free play with the question's logs, paused. */
+export async function continueFromLogs(
+  raftarium: Raftarium,
+  question: LogQuestion,
+  { rounds }: PossibleLogs,
+): Promise<void> {
+  const problems = await openRunDocumentWithProgress(
+    raftarium,
+    freePlayFromRounds(question, rounds),
+  );
+  if (problems === null) return;
+  raftarium.showProblems(problems);
+  if (problems.length === 0) raftarium.selectTab('story');
+}

@@ -1,0 +1,77 @@
+import { useState } from 'react';
+import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
+import { serverName, serversOf } from '../../../teaching/log-questions/term-logs.js';
+import { currentTermsOf, questionOf } from './edit-question.js';
+import { termsIn } from './type-in-log.js';
+import { useLogSheetWords } from './words.js';
+import '../../ui/check.css';
+
+/** The optional parts of a question: current terms, a leader and crashed servers. */
+export function QuestionOptions({
+  question,
+  onChange,
+}: {
+  readonly question: LogQuestion;
+  /** Returns false if the change is refused. */
+  readonly onChange: (question: LogQuestion) => boolean;
+}) {
+  const words = useLogSheetWords();
+  const { logs, currentTerms = [], leader, crashed = [] } = question;
+  const [termsText, setTermsText] = useState([currentTerms].flat().join(' '));
+  const [areTermsValid, setTermsValid] = useState(true);
+  const servers = serversOf(logs);
+  const change = (fields: Partial<Parameters<typeof questionOf>[0]>) =>
+    onChange(questionOf({ ...question, ...fields }));
+  return (
+    <div className="log-options">
+      <label>
+        {words.currentTerms}
+        <input
+          type="text"
+          value={termsText}
+          maxLength={40}
+          placeholder={words.any}
+          aria-invalid={!areTermsValid}
+          onChange={({ target: { value } }) => {
+            setTermsText(value);
+            setTermsValid(change({ currentTerms: currentTermsOf(termsIn(value)) }));
+          }}
+        />
+        <span className="note">{words.currentTermsHint}</span>
+      </label>
+      <label>
+        {words.leader}
+        <select
+          value={leader ?? ''}
+          onChange={({ target: { value } }) =>
+            change({ leader: value === '' ? undefined : Number(value) })
+          }
+        >
+          <option value="">{words.notGiven}</option>
+          {servers.map((server) => (
+            <option key={server} value={server}>
+              {serverName(server)}
+            </option>
+          ))}
+        </select>
+      </label>
+      <fieldset>
+        <legend>{words.crashed}</legend>
+        {servers.map((server) => (
+          <label key={server} className="check">
+            <input
+              type="checkbox"
+              checked={crashed.includes(server)}
+              onChange={() =>
+                change({
+                  crashed: servers.filter((one) => crashed.includes(one) !== (one === server)),
+                })
+              }
+            />
+            {serverName(server)}
+          </label>
+        ))}
+      </fieldset>
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+import { entryVerdictPhrases, fateAssumptionPhrase } from '../../../i18n/describe/log-answers.js';
+import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
+import { termColorClass } from '../../ui/formatting.js';
+import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
+import { useLogSentences, useLogSheetWords } from './words.js';
+
+/** Answers "Which entries are safe?" with one line for neighbouring entries that share their term and their fate. */
+export function SafeAnswer({ question, answer }: PossibleQuestion) {
+  const words = useLogSheetWords();
+  const say = useLogSentences();
+  if (answer.entries.length === 0) return <p>{words.noEntries}</p>;
+  return (
+    <>
+      <ul className="log-fates">
+        {entryRangesOf(answer.entries).map((range) => {
+          const { index, term, fate } = range;
+          const [verdict, ...reasons] = entryVerdictPhrases(answer, range);
+          const goal = { kind: 'lose', entry: { index, term } } as const;
+          return (
+            <li key={`${index} ${term}`}>
+              <span className={`term-cell ${termColorClass(term)} ${fate}`} aria-hidden="true">
+                {words.term(term)}
+              </span>
+              <p>
+                <b>{say(verdict)}</b> {say(...reasons)}
+              </p>
+              {fate !== 'safe' && (
+                <ShowHowButton
+                  question={question}
+                  answer={answer}
+                  goal={goal}
+                  about={say(verdict)}
+                />
+              )}
+            </li>
+          );
+        })}
+      </ul>
+      <p className="note">{say(fateAssumptionPhrase())}</p>
+    </>
+  );
+}

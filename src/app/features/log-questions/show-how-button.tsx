@@ -1,0 +1,34 @@
+import { Play } from 'lucide-react';
+import type { LogQuestion, PossibleLogs } from '../../../teaching/log-questions/log-question.js';
+import type { WitnessGoal } from '../../../teaching/log-questions/witness-scenario.js';
+import { useApp } from '../../ui/app-context.js';
+import { openWitness } from './open-witness.js';
+import { useLogSheetWords } from './words.js';
+
+export interface PossibleQuestion {
+  readonly question: LogQuestion;
+  readonly answer: PossibleLogs;
+}
+
+export function ShowHowButton({
+  question,
+  answer,
+  goal,
+  about,
+}: PossibleQuestion & {
+  readonly goal?: WitnessGoal;
+  /** The sentence that the run shows. It tells the buttons apart for screen readers. */
+  readonly about: string;
+}) {
+  const { raftarium } = useApp();
+  const { showHow } = useLogSheetWords();
+  return (
+    <button
+      type="button"
+      aria-label={`${showHow}: ${about}`}
+      onClick={() => void openWitness(raftarium, question, answer, goal)}
+    >
+      <Play size="0.75em" fill="currentColor" aria-hidden="true" /> {showHow}
+    </button>
+  );
+}

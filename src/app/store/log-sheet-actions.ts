@@ -1,0 +1,45 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { LogQuestion } from '../../teaching/log-questions/log-question.js';
+import type { AppState } from './app-state.js';
+
+/** The three answers, in the order in which a clicker reveals them. */
+export const LOG_ANSWER_NAMES = ['occur', 'elect', 'safe'] as const;
+
+export type LogAnswerName = (typeof LOG_ANSWER_NAMES)[number];
+
+/** The content of the sheet "Ask about any logs". */
+export interface LogSheet {
+  readonly question: LogQuestion;
+  readonly hidden: readonly LogAnswerName[];
+}
+
+export function createLogSheetActions({ getState: get, setState: set }: StoreApi<AppState>) {
+  return {
+    /** Opens the sheet, or changes its content. */
+    showLogSheet(logSheet: LogSheet): void {
+      set({ logSheet, sheet: 'logs', isPanelExpanded: false });
+    },
+
+    /** Closes the sheet for the run that was just opened. Exit leads back from that run. */
+    showLogWitness(): void {
+      set({ showsLogWitness: true, sheet: null });
+    },
+
+    /** A clicker's step: reveals the first hidden answer, or hides the last visible one. */
+    stepLogAnswers(direction: 1 | -1): void {
+      const { logSheet } = get();
+      if (logSheet === null) return;
+      const isHidden = (name: LogAnswerName) => logSheet.hidden.includes(name);
+      const toggled =
+        direction === 1
+          ? LOG_ANSWER_NAMES.find(isHidden)
+          : LOG_ANSWER_NAMES.findLast((name) => !isHidden(name));
+      const hidden = LOG_ANSWER_NAMES.filter((name) => isHidden(name) !== (name === toggled));
+      set({ logSheet: { ...logSheet, hidden } });
+    },
+  };
+}
+
+/** The sheet's content while the sheet is open; otherwise null. */
+export const visibleLogSheet = ({ sheet, logSheet }: AppState): LogSheet | null =>
+  sheet === 'logs' ? logSheet : null;
