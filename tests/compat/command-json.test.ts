@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { runJudgeCommand } from '../../src/node/cli/judge-command.js';
+import { runLogsCommand } from '../../src/node/cli/logs-command.js';
 import type { CliOutput } from '../../src/node/cli/output.js';
 import { runScenarioCommand } from '../../src/node/cli/scenario-command.js';
 import { runModelCheckCommand } from '../../src/node/cli/model-check-command.js';
@@ -77,5 +78,16 @@ describe('raftarium survives --json', () => {
     // This edit is safe because it elects nobody, so the report also has a stall.
     const fields = listFieldPaths(reports, ['actions', 'agenda', 'preset']);
     await expect(fields).toMatchFileSnapshot('fields/survives-safe.txt');
+  });
+});
+
+describe('raftarium logs --json', () => {
+  it('answers with the released fields', async () => {
+    const runs = ['1 1 2 | 1 1 | 1 3', '1 | 2 | 3'].map((logs) => [logs, '--json']);
+    const answers = await collectJson(runLogsCommand, runs);
+    // The run is a scenario file, whose format has its own tests.
+    expect(listFieldPaths(answers, ['run'])).toBe(
+      '$.safe[]: index term\n$: electable possible reason run safe\n',
+    );
   });
 });

@@ -5,8 +5,9 @@ import { findDiskProblems } from '../../src/core/safety/disk-problems.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { scenarioFromRounds } from '../../src/i18n/catalogs/witness-scenario.js';
-import { enWitness } from '../../src/i18n/en/witness.js';
-import { zhWitness } from '../../src/i18n/zh/witness.js';
+import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
+import { roundsPhrases } from '../../src/i18n/describe/log-answers.js';
+import { formatHeadline } from '../../src/i18n/phrases.js';
 import { answerLogQuestion } from '../../src/teaching/log-questions/answer-log-question.js';
 import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';
 import {
@@ -70,18 +71,13 @@ function expectTrueStops({ subject }: ScenarioDocument, { worldAt, facts }: Repl
     const [before, after] = [logsIn(worldAt(stops[i - 1]?.at ?? 0)), logsIn(worldAt(stop.at))];
     const { id, node } = findLeader(worldAt(stop.at))!;
     const [term, leader] = [node.currentTerm, Number(id.slice(1)) - 1];
-    const voters = facts.flatMap((fact) =>
-      fact.kind === 'vote-counted' && fact.term === term && fact.granted ? fact.voter : [],
-    );
     const granted = facts.flatMap((fact) =>
       fact.kind === 'vote-granted' && fact.term === term ? fact.node : [],
     );
-    expect(granted).toEqual(expect.arrayContaining(voters));
     const round = {
-      at: stop.at,
       term,
       leader,
-      voters: granted.map((name) => Number(name.slice(1)) - 1),
+      voters: serversOf(after).filter((one) => [id, ...granted].includes(serverName(one))),
       appended: after[leader]!.length - before[leader]!.length,
       sentUpTo: after.map((log, server) =>
         server === leader || String(log) === String(before[server])
@@ -89,9 +85,14 @@ function expectTrueStops({ subject }: ScenarioDocument, { worldAt, facts }: Repl
           : commonPrefixLength(log, after[leader]!),
       ),
     };
-    const [en, zh] = [enWitness.round(round), zhWitness.round(round)];
-    for (const part of ['name', 'title', 'why'] as const)
-      expect(stop[part]).toEqual({ en: en[part], zh: zh[part] });
+    const phrases = roundsPhrases(before, [round]).flat();
+    const en = formatHeadline(logAnswerWords.en, phrases);
+    const zh = formatHeadline(logAnswerWords.zh, phrases);
+    expect(stop).toMatchObject({
+      name: { en: `${id} leads term ${term}`, zh: `${id} 领导任期 ${term}` },
+      title: { en: en.title, zh: zh.title },
+      why: { en: en.why, zh: zh.why },
+    });
   }
 }
 

@@ -1,25 +1,8 @@
 import type { EntryId } from '../../teaching/log-questions/log-question.js';
 import { serverName } from '../../teaching/log-questions/term-logs.js';
-import { receiversOf, type PlayedRound } from '../../teaching/log-questions/witness-player.js';
 import type { WitnessWords } from '../../teaching/log-questions/witness-scenario.js';
 
-const list = (items: readonly string[]) => new Intl.ListFormat('en-GB').format(items);
-
 const entryName = ({ index, term }: EntryId) => `entry at index ${index} from term ${term}`;
-
-function appends({ appended }: PlayedRound): string {
-  if (appended === 0) return 'It appends nothing.';
-  return appended === 1 ? 'It appends 1 entry.' : `It appends ${appended} entries.`;
-}
-
-function sends(round: PlayedRound): string {
-  const shares = receiversOf(round).map(({ upTo, names }, i) =>
-    i === 0
-      ? `${list(names)} ${names.length === 1 ? 'gets' : 'get'} its log up to index ${upTo}`
-      : `${list(names)} up to index ${upTo}`,
-  );
-  return shares.length === 0 ? 'No other log changes.' : `${shares.join('; ')}.`;
-}
 
 export const enWitness: WitnessWords = {
   title(goal) {
@@ -29,11 +12,7 @@ export const enWitness: WitnessWords = {
   },
   watch:
     'This is one of many possible runs. The election timers are set to a minute, so that the script decides who starts an election.',
-  round: (round) => ({
-    name: `${serverName(round.leader)} leads term ${round.term}`,
-    title: `${serverName(round.leader)} wins term ${round.term} with ${round.voters.length === 1 ? 'a vote' : 'votes'} from ${list(round.voters.map(serverName))}.`,
-    why: `${appends(round)} ${sends(round)}`,
-  }),
+  roundName: (leader, term) => `${leader} leads term ${term}`,
   logs: (elections) => ({
     name: 'The given logs',
     title: 'The servers hold exactly the given logs.',

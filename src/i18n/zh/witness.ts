@@ -1,19 +1,8 @@
 import type { EntryId } from '../../teaching/log-questions/log-question.js';
 import { serverName } from '../../teaching/log-questions/term-logs.js';
-import { receiversOf, type PlayedRound } from '../../teaching/log-questions/witness-player.js';
 import type { WitnessWords } from '../../teaching/log-questions/witness-scenario.js';
 
 const entryName = ({ index, term }: EntryId) => `索引 ${index} 处任期 ${term} 的条目`;
-
-const appends = ({ appended }: PlayedRound) =>
-  appended === 0 ? '它没有追加条目。' : `它追加了 ${appended} 个条目。`;
-
-function sends(round: PlayedRound): string {
-  const shares = receiversOf(round).map(
-    ({ upTo, names }) => `${names.join('、')} 收到它到索引 ${upTo} 为止的日志`,
-  );
-  return shares.length === 0 ? '其他日志不变。' : `${shares.join('；')}。`;
-}
 
 export const zhWitness: WitnessWords = {
   title(goal) {
@@ -22,11 +11,7 @@ export const zhWitness: WitnessWords = {
     return `${entryName(goal.entry)}怎样${goal.kind === 'lose' ? '丢失' : '保留下来'}`;
   },
   watch: '这是许多可能的运行之一。选举计时器设为一分钟，因此由脚本决定谁发起选举。',
-  round: (round) => ({
-    name: `${serverName(round.leader)} 领导任期 ${round.term}`,
-    title: `${serverName(round.leader)} 获得 ${round.voters.map(serverName).join('、')} 的选票，在任期 ${round.term} 当选`,
-    why: `${appends(round)}${sends(round)}`,
-  }),
+  roundName: (leader, term) => `${leader} 领导任期 ${term}`,
   logs: (elections) => ({
     name: '给定的日志',
     title: '各服务器的日志与给定的完全一致',

@@ -48,6 +48,10 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     const { runScenarioCommand } = await import('./scenario-command.js');
     return runScenarioCommand(args, openOutput());
   },
+  async logs(args) {
+    const { runLogsCommand } = await import('./logs-command.js');
+    return runLogsCommand(args, openOutput());
+  },
   async survives(args) {
     const { runModelCheckCommand } = await import('./model-check-command.js');
     return runModelCheckCommand(args, openOutput());
@@ -65,6 +69,8 @@ const help = `Raft, live in your browser.
   raftarium judge FILE   finds the first wrong step in a run of your own Raft
   raftarium scenario FILE
                          plays a scenario without the page
+  raftarium logs "1 1 2 | 1 1 | 1 3"
+                         says whether logs can occur, who can be elected and what is safe
   raftarium survives LINE='EXPRESSION'
                          looks for a run that breaks Raft with an edited line of Figure 2
 

@@ -3,7 +3,7 @@ import type { RaftServer } from '../../core/server/raft-server.js';
 import { findLeader, linkName } from '../../core/simulation/world.js';
 import type { LogQuestion, Round, TermLog } from './log-question.js';
 import { ScriptRecorder } from './script-recorder.js';
-import { commonPrefixLength, serverName, serversOf } from './term-logs.js';
+import { commonPrefixLength, serverName, serversOf, type TermLogs } from './term-logs.js';
 
 /* Times in ms. */
 const LATENCY = 15;
@@ -13,10 +13,11 @@ const PAUSE = ROUND_TRIP + 10;
 /** The longest that the settings allow, so that only the script starts elections. */
 const ELECTION_TIMEOUT = 60_000;
 
-/** A round as the engine played it. Its voters are all other servers that granted their vote. */
+/** A round as the engine played it. Its voters are all servers that voted for its leader. */
 export interface PlayedRound extends Round {
   /** The time in ms at which it is complete. */
   readonly at: number;
+  readonly logsBefore: TermLogs;
 }
 
 /** The same as a run file gives to an entry that is only a term. */
@@ -51,6 +52,7 @@ export class WitnessPlayer {
       ),
     );
     this.reachGivenTerms();
+    this.endWithHeartbeat();
     for (const server of this.question.crashed ?? [])
       this.script.do({ do: 'kill', node: serverName(server) });
     return played;
@@ -80,9 +82,13 @@ export class WitnessPlayer {
     return this.server(server).node;
   }
 
-  termsOf(server: number): TermLog {
+  get logs(): TermLogs {
+    return this.servers.map((server) => this.termsOf(server));
+  }
+
+  private termsOf(server: number): TermLog {
     const { log } = this.node(server);
-    return log.slice(1, log.length).map(({ term }) => term);
+    return log.slice(1).map(({ term }) => term);
   }
 
   private server(server: number): RaftServer {
@@ -97,6 +103,7 @@ export class WitnessPlayer {
   /** Only the `listeners` hear of the election. */
   private playRound(round: Round, listeners: readonly number[]): PlayedRound {
     const { term, leader } = round;
+    const logsBefore = this.logs;
     const previous = findLeader(this.script.world);
     if (previous !== null) this.crashAndRestart(previous.id);
     if (this.node(leader).currentTerm < term - 1) {
@@ -109,10 +116,10 @@ export class WitnessPlayer {
     this.script.wait(ROUND_TRIP + 1);
     const voters = this.servers.filter((server) => {
       const { currentTerm, votedFor } = this.node(server);
-      return server !== leader && currentTerm === term && votedFor === serverName(leader);
+      return currentTerm === term && votedFor === serverName(leader);
     });
     this.replicate(round);
-    return { ...round, voters, at: this.pause() };
+    return { ...round, voters, logsBefore, at: this.pause() };
   }
 
   /** The leader appends its entries one by one, and loses each follower that has all that it should get. */
@@ -181,6 +188,14 @@ export class WitnessPlayer {
     }
   }
 
+  /** Gives the script a command after the last entry has arrived, so that the logs are complete at its last command. */
+  private endWithHeartbeat(): void {
+    const leader = findLeader(this.script.world);
+    if (leader === null) return;
+    this.script.do({ do: 'beat', node: leader.id });
+    this.script.wait(PAUSE);
+  }
+
   private timeOutUntil(server: number, term: number): void {
     for (let next = this.node(server).currentTerm; next < term; next++) {
       this.script.do({ do: 'time-out', node: serverName(server) });
@@ -209,13 +224,4 @@ export class WitnessPlayer {
       inside.length === names.length ? { do: 'heal-all' } : { do: 'partition', groups: [inside] },
     );
   }
-}
-
-/** The followers that get entries in a round, grouped by the last index that they get, highest first. */
-export function receiversOf({ sentUpTo }: Round): { upTo: number; names: string[] }[] {
-  const indexes = [...new Set(sentUpTo)].filter((upTo) => upTo > 0).toSorted((a, b) => b - a);
-  return indexes.map((upTo) => ({
-    upTo,
-    names: sentUpTo.flatMap((own, server) => (own === upTo ? serverName(server) : [])),
-  }));
 }

@@ -27,7 +27,7 @@ interface StopText {
 export interface WitnessWords {
   readonly title: (goal: WitnessGoal | null) => string;
   readonly watch: string;
-  readonly round: (round: PlayedRound) => StopText;
+  readonly roundName: (leader: string, term: number) => string;
   /** The moment at which the servers hold the question's logs. */
   readonly logs: (elections: number) => StopText;
   readonly elected: (server: string, term: number) => Omit<StopText, 'name'>;
@@ -37,37 +37,45 @@ export interface WitnessWords {
   readonly kept: (entry: EntryId) => Omit<StopText, 'name'>;
 }
 
+export interface WitnessLanguage extends WitnessWords {
+  readonly round: (round: PlayedRound) => Omit<StopText, 'name'>;
+}
+
 /**
  * A scenario that plays `rounds` from empty disks, with a stop after each. With a `future`, it opens where those end,
  * and its stops are the further rounds. `languages` has the words by language code.
  */
 export function buildWitnessScenario(
-  languages: Readonly<Record<string, WitnessWords>>,
+  languages: Readonly<Record<string, WitnessLanguage>>,
   question: LogQuestion,
   rounds: readonly Round[],
   future?: WitnessFuture,
 ): ScenarioDocument {
-  const write = (text: (words: WitnessWords) => string) =>
+  const write = (text: (words: WitnessLanguage) => string) =>
     Object.fromEntries(Object.entries(languages).map(([code, words]) => [code, text(words)]));
-  const endOf = (at: number, text: (words: WitnessWords) => Omit<StopText, 'name'>) => ({
+  const endOf = (at: number, text: (words: WitnessLanguage) => Omit<StopText, 'name'>) => ({
     at,
     title: write((words) => text(words).title),
     why: write((words) => text(words).why),
   });
-  const stopOf = (at: number, text: (words: WitnessWords) => StopText): ScenarioStop => ({
+  const stopOf = (at: number, text: (words: WitnessLanguage) => StopText): ScenarioStop => ({
     name: write((words) => text(words).name),
     ...endOf(at, text),
   });
-  const stopAfter = (round: PlayedRound) => stopOf(round.at, (words) => words.round(round));
+  const stopAfter = (round: PlayedRound) =>
+    stopOf(round.at, (words) => ({
+      name: words.roundName(serverName(round.leader), round.term),
+      ...words.round(round),
+    }));
 
   const player = new WitnessPlayer(question);
   const past = player.playPast(rounds);
   const reachedAt = player.pause();
-  const describeLogs = (words: WitnessWords) => words.logs(rounds.length);
+  const describeLogs = (words: WitnessLanguage) => words.logs(rounds.length);
   const stops = future
     ? [stopOf(reachedAt, describeLogs), ...player.playFuture(future.rounds).map(stopAfter)]
     : past.map(stopAfter);
-  const logs = serversOf(question.logs).map((server) => player.termsOf(server));
+  const logs = future ? player.logs : question.logs;
   const end = future
     ? endOf(player.pause(), (words) => describeOutcome(words, future))
     : endOf(reachedAt, describeLogs);
@@ -80,7 +88,7 @@ export function buildWitnessScenario(
       watch: write((words) => words.watch),
       expect: null,
       stops: stops.slice(-MAX_STOPS),
-      end: { ...end, expect: claimsOfLogs(future ? logs : question.logs) },
+      end: { ...end, expect: claimsOfLogs(logs) },
     },
   };
 }
@@ -106,7 +114,7 @@ export function freePlayFromRounds(
   player.playPast(rounds);
   const disks = serversOf(question.logs).map((server): InitialDisk => {
     const { currentTerm, votedFor, log } = player.node(server);
-    return { currentTerm, votedFor, log: log.slice(1, log.length) };
+    return { currentTerm, votedFor, log: log.slice(1) };
   });
   const agenda = (question.crashed ?? []).map((server) => ({
     at: 0,

@@ -1,0 +1,125 @@
+import { scenarioFromRounds } from '../../i18n/catalogs/witness-scenario.js';
+import {
+  electablePhrase,
+  entryVerdictPhrases,
+  fateAssumptionPhrase,
+  logElectionPhrase,
+  logNotePhrase,
+  logPairPhrases,
+  logProblemPhrase,
+  logVotePhrase,
+  possibilityPhrases,
+  roundsPhrases,
+} from '../../i18n/describe/log-answers.js';
+import { enLogAnswers } from '../../i18n/en/log-answers.js';
+import { formatPhrases, type Phrase } from '../../i18n/phrases.js';
+import { answerLogQuestion } from '../../teaching/log-questions/answer-log-question.js';
+import { entryRangesOf } from '../../teaching/log-questions/entry-ranges.js';
+import {
+  LOG_QUESTION_LIMITS,
+  type LogAnswer,
+  type LogQuestion,
+} from '../../teaching/log-questions/log-question.js';
+import { parseLogs } from '../../teaching/log-questions/parse-logs.js';
+import { serverName } from '../../teaching/log-questions/term-logs.js';
+import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
+import { formatCliInvocation } from '../http/format-cli-invocation.js';
+import type { CliOutput } from './output.js';
+
+/* `raftarium logs "1 1 2 | 1 1 | 1 3"`: can these logs occur, who can be elected, and which entries are safe? */
+
+const EXIT_ANSWERED = 0;
+const EXIT_BAD_ARGUMENTS = 2;
+
+/** `parseArgs` would also take `- | 1 | 1` for an option. */
+const isOption = (arg: string) => /^(?:--|-h|--[a-z].*)$/.test(arg);
+const OPTIONS = new Set(['--', '--json', '--help', '-h']);
+
+/** Returns the exit code. */
+export function runLogsCommand(args: readonly string[], { out, err }: CliOutput): number {
+  const refuse = (sentence: string) => {
+    err(sentence);
+    return EXIT_BAD_ARGUMENTS;
+  };
+  if (args.includes('--help') || args.includes('-h')) {
+    out(words.help);
+    return EXIT_ANSWERED;
+  }
+  const unknown = args.find((arg) => isOption(arg) && !OPTIONS.has(arg));
+  if (unknown !== undefined) return refuse(words.unknownOption(unknown));
+  const [text = '', ...others] = args.filter((arg) => !isOption(arg));
+  if (others.length > 0) return refuse(words.oneArgument);
+  const parsed = parseLogs(text);
+  if ('problem' in parsed) return refuse(say(logProblemPhrase(parsed.problem)));
+
+  const { question, notes } = parsed;
+  for (const note of notes) err(say(logNotePhrase(note)));
+  const answer = answerLogQuestion(question);
+  if (args.includes('--json')) out(JSON.stringify(toJsonReport(question, answer)));
+  else for (const line of formatReport(question, answer)) out(line);
+  return EXIT_ANSWERED;
+}
+
+const say = (...phrases: readonly Phrase[]) => formatPhrases(enLogAnswers, phrases);
+
+function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
+  if (!answer.possible)
+    return { possible: false, reason: say(...possibilityPhrases(question, answer)) };
+  return {
+    possible: true,
+    electable: answer.elections.flatMap(({ candidate, wins }) =>
+      wins ? serverName(candidate) : [],
+    ),
+    safe: answer.entries.flatMap(({ index, term, fate }) =>
+      fate === 'safe' ? { index, term } : [],
+    ),
+    run: scenarioToJson(scenarioFromRounds(question, answer.rounds)),
+  };
+}
+
+function formatReport(question: LogQuestion, answer: LogAnswer): readonly string[] {
+  const logs = question.logs.map((log, server) => `${serverName(server)}: ${log.join(' ') || '-'}`);
+  const possibility = [...logs, '', say(...possibilityPhrases(question, answer))];
+  if (!answer.possible)
+    return [
+      ...possibility,
+      ...answer.pairs.map((pair) => `  ${say(...logPairPhrases(question, pair))}`),
+    ];
+
+  const emptyLogs = question.logs.map(() => []);
+  const rounds = roundsPhrases(emptyLogs, answer.rounds).map((phrases) => `  ${say(...phrases)}`);
+  const elections = answer.elections.flatMap((election) => [
+    `  ${say(logElectionPhrase(question, election))}`,
+    ...election.votes
+      .filter(({ reason }) => reason !== 'candidate-crashed')
+      .map((vote) => `    ${say(logVotePhrase(question, vote))}`),
+  ]);
+  const fates = entryRangesOf(answer.entries).map((range) =>
+    say(...entryVerdictPhrases(answer, range)),
+  );
+  return [
+    ...possibility,
+    ...rounds,
+    '',
+    say(electablePhrase(answer)),
+    ...elections,
+    ...(fates.length === 0 ? [] : ['', ...fates, say(fateAssumptionPhrase())]),
+  ];
+}
+
+const { maxServers, maxEntries, maxTerm } = LOG_QUESTION_LIMITS;
+const example = `${formatCliInvocation('logs')} "1 1 2 | 1 1 | 1 3"`;
+
+const words = {
+  help: `Says whether logs can occur in Raft, who can be elected, and which entries are safe.
+
+  ${example} [--json]
+
+Write the term of each entry, with | between the logs and - for an empty log: at most ${maxServers} logs of ${maxEntries} entries, with terms up to ${maxTerm}.
+You can add "| currentTerm: 4", "| leader: S1" and "| crashed: S2 S3".
+--json prints the answer as JSON; its "run" is a scenario file that leads from empty disks to these logs.
+
+The exit code is 2 if the logs cannot be read, and otherwise 0, even if they cannot occur.`,
+  unknownOption: (option: string) => `There is no option ${option}. See --help.`,
+  oneArgument: `Put all logs in one pair of quotes: ${example}`,
+};

@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { runLogsCommand } from '../../../src/node/cli/logs-command.js';
+import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
+import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+
+function run(...args: string[]) {
+  const out: string[] = [];
+  const err: string[] = [];
+  const code = runLogsCommand(args, {
+    out: (line) => out.push(line),
+    err: (line) => err.push(line),
+  });
+  return { code, out: out.join('\n'), err: err.join('\n') };
+}
+
+const jsonOf = (logs: string) => JSON.parse(run(logs, '--json').out) as Record<string, unknown>;
+
+describe('raftarium logs', () => {
+  it('answers the three questions in words', () => {
+    const { code, out } = run('1 1 2 | 1 1 | 1 3');
+    expect(code).toBe(0);
+    expect(out).toContain('These logs can occur.');
+    expect(out).toContain('S1 and S3 can win the next election.');
+    expect(out).toContain('Entry 1 from term 1 is safe.');
+  });
+
+  it('prints a run that leads from empty disks to the logs when given --json', () => {
+    const { run: file, ...answer } = jsonOf('1 1 2 | 1 1 | 1 3');
+    expect(answer).toEqual({
+      possible: true,
+      electable: ['S1', 'S3'],
+      safe: [{ index: 1, term: 1 }],
+    });
+    const parsed = parseScenario(file);
+    if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+    const { agenda = [], disks } = parsed.value.run.origin;
+    const logsAt = (at: number) =>
+      playScenario(parsed.value, [], undefined, at).last.world.servers.map(({ node }) =>
+        node.log.slice(1).map(({ term }) => term),
+      );
+    const logs = [
+      [1, 1, 2],
+      [1, 1],
+      [1, 3],
+    ];
+    expect(disks).toBeUndefined();
+    expect(logsAt(0)).toEqual(logs);
+    expect(logsAt((agenda.at(-1)?.at ?? 0) + 200)).toEqual(logs);
+  });
+
+  it('gives the reason, and exits with 0, if the logs cannot occur', () => {
+    const reason: unknown = expect.stringContaining('never decrease');
+    expect(jsonOf('2 1 | 1 | 1')).toEqual({ possible: false, reason });
+    expect(run('2 1 | 1 | 1')).toMatchObject({ code: 0, out: reason });
+  });
+
+  it.each(['- | 1 | 1', '-|1|1'])('does not take %s for an option', (logs) => {
+    expect(jsonOf(logs)).toMatchObject({ electable: ['S2', 'S3'] });
+  });
+
+  it('keeps notes out of the JSON', () => {
+    const { out, err } = run('112|11|13', '--json');
+    expect(JSON.parse(out)).toMatchObject({ possible: true });
+    expect(err).toContain('112 was read as 1 1 2');
+  });
+
+  it.each([[[]], [['1 x | 1 | 1']], [['1', '1']], [['1|1|1', '--jsno']], [['1|1|1|1|1|1|1|1']]])(
+    'refuses the arguments %j with one line and exit code 2',
+    (args) => {
+      const err: unknown = expect.stringMatching(/^.{20,}$/);
+      expect(run(...args)).toEqual({ code: 2, out: '', err });
+    },
+  );
+});
