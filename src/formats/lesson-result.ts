@@ -3,6 +3,8 @@ import { textInFirstLanguage } from '../teaching/scenarios/lesson-steps.js';
 import { isBuiltInChallenge } from '../teaching/scenarios/scenario-names.js';
 import { playScenario } from '../teaching/scenarios/play-scenario.js';
 import type { TimedCommand } from '../core/simulation/command.js';
+import { integerRangeValidator, objectValidator, tryValidate } from '../core/history/json-validators.js';
+import { validateTasks, type ExerciseTask } from '../teaching/log-questions/exercise-task.js';
 import { fromBase64Url, toBase64Url } from './deflate-base64url.js';
 import { decodeRunLink } from './run-link.js';
 
@@ -31,7 +33,24 @@ export interface LessonResult {
   readonly wrote?: readonly QuestionAndAnswer[];
   /** How often the student cleared their answers before this attempt; missing if never, and in older lines. */
   readonly restarts?: number;
+  /** An exercise on logs. Its `version` is the code of the assignment. */
+  readonly exercise?: SubmittedExercise;
 }
+
+/** The logs are included, so that they can be marked even after the generator has changed. */
+export interface SubmittedExercise {
+  /** The version of the generator that made the tasks. */
+  readonly generator: number;
+  readonly tasks: readonly ExerciseTask[];
+}
+
+/** The `about` of an exercise on logs. */
+export const EXERCISE_RESULT_NAME = 'log-exercise';
+
+export const validateSubmittedExercise = objectValidator<SubmittedExercise>({
+  generator: integerRangeValidator(1, Number.MAX_SAFE_INTEGER),
+  tasks: validateTasks,
+});
 
 /** A question and the chosen answer, in the student's language. The answer is empty if there was none. */
 export type QuestionAndAnswer = readonly [ask: string, said: string];
@@ -42,7 +61,7 @@ export const RESULT_LINE_PREFIX = 'R1.';
 export function formatResultLine(result: LessonResult): string {
   const { about, who, word, first, right, minutes, run, at, version, told, title, wrote } = result;
   const required = [about, who, word, first, right, minutes, run];
-  const optional = [at, version, told, title, wrote, result.restarts];
+  const optional = [at, version, told, title, wrote, result.restarts, result.exercise];
   const packed = JSON.stringify([
     ...required,
     ...optional.slice(0, optional.findLastIndex((one) => one !== undefined) + 1),
@@ -72,6 +91,7 @@ export function parseResultLine(line: string): LessonResult | null {
       title,
       wrote,
       restarts,
+      packedExercise,
     ] = packed as unknown[];
     const isResult =
       [about, who, word].every((one) => typeof one === 'string') &&
@@ -79,7 +99,8 @@ export function parseResultLine(line: string): LessonResult | null {
       isNumberList(right) &&
       typeof minutes === 'number' &&
       (run === null || typeof run === 'string');
-    if (!isResult) return null;
+    const exercise = tryValidate((ctx) => validateSubmittedExercise(packedExercise, '', ctx));
+    if (!isResult || (packedExercise !== undefined && !exercise.ok)) return null;
     return {
       ...({ about, who, word, first, right, minutes, run } as LessonResult),
       ...(Number.isSafeInteger(at) && { at: at as number }),
@@ -88,6 +109,7 @@ export function parseResultLine(line: string): LessonResult | null {
       ...(typeof title === 'string' && { title }),
       ...(isAnswerList(wrote) && { wrote: wrote.filter((one) => one !== null) }),
       ...(Number.isSafeInteger(restarts) && Number(restarts) > 0 && { restarts: Number(restarts) }),
+      ...(exercise.ok && { exercise: exercise.value }),
     };
   } catch {
     return null;

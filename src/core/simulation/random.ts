@@ -10,6 +10,7 @@ export const RandomPurpose = {
   loss: 3,
   duplicate: 4,
   weather: 5,
+  exercise: 6,
 } as const;
 export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose];
 

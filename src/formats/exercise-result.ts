@@ -1,0 +1,33 @@
+import { parseAssignment } from '../teaching/log-questions/exercise-assignment.js';
+import {
+  generateExercise,
+  GENERATOR_VERSION,
+} from '../teaching/log-questions/exercise-generator.js';
+import { isTaskSolved, type ExerciseTask } from '../teaching/log-questions/exercise-task.js';
+import type { LessonResult } from './lesson-result.js';
+
+/** The result with marks that are worked out from its logs: 1 for a solved task, and 0 otherwise. */
+export function withExerciseMarks<Result extends Pick<LessonResult, 'exercise'>>(
+  result: Result,
+): Result & Pick<LessonResult, 'first' | 'right'> {
+  const tasks = result.exercise?.tasks ?? [];
+  return {
+    ...result,
+    first: tasks.map((task) => Number(isTaskSolved(task))),
+    right: tasks.map(() => 1),
+  };
+}
+
+/** Whether the logs of a result are those of its name. Logs from another version of the generator cannot be checked. */
+export type LogsOwnership = 'own' | 'foreign' | 'unchecked';
+
+export function checkLogsOwnership({ who, version = '', exercise }: LessonResult): LogsOwnership {
+  if (exercise?.generator !== GENERATOR_VERSION) return 'unchecked';
+  const assignment = parseAssignment(version);
+  if (assignment === null) return 'foreign';
+  const expected = generateExercise(assignment, who);
+  return withoutAnswers(expected) === withoutAnswers(exercise.tasks) ? 'own' : 'foreign';
+}
+
+const withoutAnswers = (tasks: readonly ExerciseTask[]): string =>
+  JSON.stringify(tasks.map(({ kind, logs, term }) => [kind, logs, term]));

@@ -1,0 +1,32 @@
+import { TASK_KINDS, type TaskKind } from './exercise-task.js';
+
+export const SERVER_COUNTS = [3, 5, 7] as const;
+export const TASKS_PER_KIND = [1, 2, 3] as const;
+
+/** The teacher's choices, which are the same for the whole class. */
+export interface Assignment {
+  readonly kinds: readonly TaskKind[];
+  readonly servers: number;
+  readonly tasksPerKind: number;
+  /** Random letters and digits, so that a student gets new logs in each assignment. */
+  readonly id: string;
+}
+
+/** The code in links and results, such as `occur.safe-5-2-k3f9`. */
+export const formatAssignment = ({ kinds, servers, tasksPerKind, id }: Assignment): string =>
+  [kinds.join('.'), servers, tasksPerKind, id].join('-');
+
+/** Null unless the code is one that a teacher can get. */
+export function parseAssignment(code: string): Assignment | null {
+  const [kindNames = '', serverCount, taskCount, id = ''] = code.split('-');
+  const kinds = TASK_KINDS.filter((kind) => kindNames.split('.').includes(kind));
+  const servers = SERVER_COUNTS.find((count) => `${count}` === serverCount);
+  const tasksPerKind = TASKS_PER_KIND.find((count) => `${count}` === taskCount);
+  if (kinds.length === 0 || servers === undefined || tasksPerKind === undefined) return null;
+  const assignment = { kinds, servers, tasksPerKind, id };
+  return /^[a-z\d]{4}$/.test(id) && formatAssignment(assignment) === code ? assignment : null;
+}
+
+/** Removes differences in case, spacing and Unicode form. */
+export const normalizeName = (name: string): string =>
+  name.normalize('NFKC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
