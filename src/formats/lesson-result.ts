@@ -100,7 +100,7 @@ export function parseResultLine(line: string): LessonResult | null {
       typeof minutes === 'number' &&
       (run === null || typeof run === 'string');
     const exercise = tryValidate((ctx) => validateSubmittedExercise(packedExercise, '', ctx));
-    if (!isResult || (packedExercise !== undefined && !exercise.ok)) return null;
+    if (!isResult || ((about === EXERCISE_RESULT_NAME || packedExercise !== undefined) && !exercise.ok)) return null;
     return {
       ...({ about, who, word, first, right, minutes, run } as LessonResult),
       ...(Number.isSafeInteger(at) && { at: at as number }),

@@ -29,8 +29,9 @@ export async function yieldToBrowser(): Promise<void> {
 export async function runInTimeSlices<Progress, Result>(
   work: Generator<Progress, Result>,
   shouldContinue: (progress: Progress) => boolean,
+  minFirstSteps = MIN_STEPS_PER_SLICE,
 ): Promise<Result | null> {
-  for (let isOutOfTime = startTimeSlice(); ;) {
+  for (let isOutOfTime = startTimeSlice(minFirstSteps); ;) {
     const step = work.next();
     if (step.done === true) return step.value;
     if (!isOutOfTime()) continue;

@@ -128,7 +128,7 @@ export const enLessonUi = {
   },
   check: {
     intro:
-      'At the end of a lesson, test or challenge, each student gets a line of text to send you. Paste those lines here, or the whole e-mails. Nothing leaves this page.',
+      'At the end of a lesson, test, challenge or exercise, each student gets a line of text to send you. Paste those lines here, or the whole e-mails. Nothing leaves this page.',
     lines: 'Paste all submitted lines here.',
     none: 'There are no results in this text. Each result begins with “R1.”',
     /** `start` is the beginning of the submitted line. */

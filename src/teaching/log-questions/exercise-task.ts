@@ -78,7 +78,7 @@ const validateLogs: Validator<TermLogs> = (value, path, ctx) => {
 export const validateTasks: Validator<readonly ExerciseTask[]> = listValidator(
   MAX_TASKS,
   objectValidator<ExerciseTask>({
-    kind: enumValidator(TASK_KINDS),
+    kind: enumValidator(TASK_KINDS, 'text'),
     logs: validateLogs,
     term: validateTerm,
     ticked: listValidator(maxServers * maxEntries, boundedStringValidator(5)),

@@ -4,6 +4,8 @@ import { listLessonQuestions } from '../../../teaching/scenarios/lesson-question
 import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
 import earlierQuestions from '../../../teaching/scenarios/earlier-questions.json';
 import type { LessonResult, ReplayedChallengeSolution } from '../../../formats/lesson-result.js';
+import type { LogsOwnership } from '../../../formats/exercise-result.js';
+import { normalizeName } from '../../../teaching/log-questions/exercise-assignment.js';
 import type { SubmittedResultLine } from '../../../formats/find-result-lines.js';
 import { stableLessonName } from './legacy-progress.js';
 import { lessonIdOf } from './progress-storage.js';
@@ -22,6 +24,8 @@ export function findLessonOfResult(
 export interface CheckedSubmission extends SubmittedResultLine {
   readonly result: LessonResult;
   readonly solution: ReplayedChallengeSolution | null;
+  /** Only for an exercise on logs. */
+  readonly ownership?: LogsOwnership;
 }
 
 /** The latest attempt of a student at a lesson or challenge, and the number of all attempts. */
@@ -46,10 +50,6 @@ export function latestSubmissions(
     };
   });
 }
-
-/** Removes differences in case, spacing and Unicode form. */
-const normalizeName = (name: string) =>
-  name.normalize('NFKC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
 
 /** The name of another student who submitted the same run for a challenge, or null. */
 export function findStudentWithSameRun(
@@ -77,6 +77,8 @@ export interface DescribedAnswer {
   readonly answer: string | null;
   /** Null for an answer in the student's own words. */
   readonly isRight: boolean | null;
+  /** If each student has a different question, wrong answers are counted under this text. */
+  readonly topic?: string;
 }
 
 /** Numbered placeholders, used if neither the result line nor the page has the text. */

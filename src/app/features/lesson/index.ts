@@ -2,7 +2,7 @@ export { LessonCard } from './lesson-card.js';
 export { LessonControls } from './lesson-controls.js';
 export { LessonHeadline } from './lesson-headline.js';
 export { LessonStepTrack } from './step-track.js';
-export { SubmitChallengeForm } from './submit-result.js';
+export { SubmitChallengeForm, SubmitResultForm } from './submit-result.js';
 export { LessonListSheet } from './lesson-list.js';
 export { StudentResultsChecker } from './student-results-checker.js';
 export { resumeLessonOnDetour } from './lesson-runner.js';

@@ -12,6 +12,7 @@ export const LessonStepTrack = lazyComponent(
 export const SubmitChallengeForm = lazyComponent(
   async () => (await loadLesson()).SubmitChallengeForm,
 );
+export const SubmitResultForm = lazyComponent(async () => (await loadLesson()).SubmitResultForm);
 export const LessonEditorSheet = lazyComponent(async () => (await loadLesson()).LessonEditorSheet);
 export const WarnIfLessonHasProblems = lazyComponent(
   async () => (await loadLesson()).WarnIfLessonHasProblems,

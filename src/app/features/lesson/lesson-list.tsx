@@ -21,7 +21,7 @@ const GROUPS = ['course', 'optional', 'tests'] as const;
 
 type LessonGroup = (typeof GROUPS)[number];
 
-const TEACHER_SHEETS = ['class', 'make', 'results'] as const;
+const TEACHER_SHEETS = ['class', 'make', 'assign', 'results'] as const;
 
 /** The lessons and tests with the learner's progress, and the sheets for teachers. */
 export function LessonListSheet() {

@@ -1,12 +1,8 @@
 import { Check, Download, X } from 'lucide-react';
 import { use, useEffect, useState } from 'react';
-import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
-import { encodeRunLink } from '../../../formats/run-link.js';
-import { scoreLessonResult, replayChallengeSolution } from '../../../formats/lesson-result.js';
-import { toRunDocument } from '../../store/run-document.js';
-import type { Raftarium } from '../../store/store.js';
-import { findResultLines, type SubmittedResultLine } from '../../../formats/find-result-lines.js';
-import { useApp, useAppState } from '../../ui/app-context.js';
+import { scoreLessonResult } from '../../../formats/lesson-result.js';
+import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import {
   groupByKey,
   latestSubmissions,
@@ -14,54 +10,15 @@ import {
   findLessonOfResult,
   describeAnswers,
   findStudentWithSameRun,
-  type CheckedSubmission,
   type LatestSubmission,
-  type OriginalChallenge,
   type DescribedAnswer,
 } from './analyze-student-results.js';
 import { formatCsv, type CsvCell } from './csv.js';
+import { describeExerciseAnswers } from './describe-exercise-answers.js';
+import { parseResults, type ParsedResults } from './parse-results.js';
 import { loadCourseLessons, loadCourseTests } from './syllabus.js';
 import { useLessonWords, useLocalizer } from './words.js';
 import './student-results-checker.css';
-
-/** The result lines found in the teacher's pasted text. */
-interface ParsedResults {
-  readonly submissions: readonly CheckedSubmission[];
-  readonly damaged: readonly SubmittedResultLine[];
-  readonly original: OriginalChallenge | null;
-}
-
-/** Reads the open challenge as if it had been submitted, so that it can be compared with those that were. */
-async function readOpenChallenge(raftarium: Raftarium): Promise<OriginalChallenge | null> {
-  const { challenge, title, version } = raftarium.store.getState().subject ?? {};
-  if (challenge === undefined) return null;
-  const about = textInFirstLanguage(title ?? '');
-  const { task } =
-    (await replayChallengeSolution({
-      about,
-      run: await encodeRunLink(toRunDocument(raftarium)),
-    })) ?? {};
-  return task == null ? null : { about, task, ...(version !== undefined && { version }) };
-}
-
-async function parseResults(text: string, raftarium: Raftarium): Promise<ParsedResults> {
-  const lines = findResultLines(text);
-  const readable = lines.flatMap((line) =>
-    line.result === null ? [] : [{ ...line, result: line.result }],
-  );
-  const submissions = await Promise.all(
-    readable.map(async (line) => ({
-      ...line,
-      solution: await replayChallengeSolution(line.result),
-    })),
-  );
-  const damaged = lines.filter(({ result }) => result === null);
-  return {
-    submissions,
-    damaged,
-    original: submissions.length === 0 ? null : await readOpenChallenge(raftarium),
-  };
-}
 
 /** For teachers: the most frequent wrong answers of a class, and all results as a table. No data leaves the page. */
 export function StudentResultsChecker() {
@@ -76,7 +33,7 @@ export function StudentResultsChecker() {
   const { submissions, damaged } = parsed;
   useEffect(() => {
     let isCurrent = true;
-    void parseResults(text, raftarium).then((latest) => isCurrent && setParsed(latest));
+    void parseResults(text, raftarium, () => isCurrent).then((latest) => isCurrent && latest !== null && setParsed(latest));
     return () => {
       isCurrent = false;
     };
@@ -112,6 +69,7 @@ interface ResultRow extends LatestSubmission {
 
 function useResultRows({ submissions, original }: ParsedResults): readonly ResultRow[] {
   const words = useLessonWords().check;
+  const exerciseWords = useCatalogWords(logExerciseWords);
   const localize = useLocalizer();
   // Results in the first format contain no texts, so a custom lesson that is open on the page supplies them.
   const openSubject = useAppState(({ subject }) => subject);
@@ -122,10 +80,10 @@ function useResultRows({ submissions, original }: ParsedResults): readonly Resul
   ];
   const mismatches = findTaskMismatches(submissions, original);
   return latestSubmissions(submissions).map((latest) => {
-    const { result, solution, line, attempts, earliest } = latest;
-    const { about, run, version, restarts } = result;
+    const { result, solution, line, attempts, earliest, ownership = 'own' } = latest;
+    const { about, run, version, restarts, exercise } = result;
     const subject = findLessonOfResult(result, subjects);
-    const title = localize(subject?.title ?? result.title ?? about);
+    const title = exercise === undefined ? localize(subject?.title ?? result.title ?? about) : exerciseWords.title;
     const copiedFrom = findStudentWithSameRun(latest, submissions);
     const mismatch = mismatches.get(line);
     const firstScore = scoreLessonResult(earliest);
@@ -135,11 +93,12 @@ function useResultRows({ submissions, original }: ParsedResults): readonly Resul
       run !== null && solution?.steps == null && words.notDone,
       copiedFrom !== null && words.copied(copiedFrom),
       mismatch !== undefined && words[mismatch],
+      ownership !== 'own' && exerciseWords.check[ownership],
     ].filter((note) => note !== false);
     return {
       ...latest,
       title: version === undefined ? title : words.version(title, version),
-      answers: describeAnswers(result, subject, localize, words),
+      answers: exercise === undefined ? describeAnswers(result, subject, localize, words) : describeExerciseAnswers(result, exerciseWords),
       note: notes.length === 0 ? null : notes.join(', '),
     };
   });
@@ -291,8 +250,8 @@ function toSpreadsheetRows(
 function FrequentWrongAnswers({ rows }: { readonly rows: readonly ResultRow[] }) {
   const words = useLessonWords().check;
   const wrong = rows.flatMap(({ answers }) =>
-    answers.flatMap(({ question, answer, isRight }) =>
-      isRight !== false || answer === null ? [] : [`${question} ${answer}`],
+    answers.flatMap(({ question, answer, isRight, topic }) =>
+      isRight !== false || answer === null ? [] : [topic ?? `${question} ${answer}`],
     ),
   );
   const frequent = [...groupByKey(wrong, (text) => text)]

@@ -80,11 +80,14 @@ const versionOf = ({ version, lesson }: RunSubject): string =>
 /** Turns a result, the student's name and the teacher's code into a line for the teacher. */
 export function SubmitResultForm({
   result,
+  student,
 }: {
   readonly result: Omit<LessonResult, 'who' | 'word'>;
+  /** The name, if the result depends on it. The form then does not ask for one. */
+  readonly student?: string;
 }) {
   const words = useLessonWords().submit;
-  const [studentName, setStudentName] = useState('');
+  const [studentName, setStudentName] = useState(student ?? '');
   const [codeWord, setCodeWord] = useState('');
   const [copied, setCopied] = useState('');
   const [at] = useState(() => Math.floor(Date.now() / 1000));
@@ -101,7 +104,7 @@ export function SubmitResultForm({
         open={result.version !== undefined && !isBuiltInLesson(result.about)}
       >
         <summary>{words.title}</summary>
-        <label>
+        {student === undefined && <label>
           {words.who}{' '}
           <input
             autoComplete="name"
@@ -109,7 +112,7 @@ export function SubmitResultForm({
             maxLength={60}
             onChange={(e) => setStudentName(e.target.value)}
           />
-        </label>
+        </label>}
         <label>
           {words.word}{' '}
           <input value={codeWord} maxLength={60} onChange={(e) => setCodeWord(e.target.value)} />

@@ -1,0 +1,67 @@
+import { checkLogsOwnership, withExerciseMarks } from '../../../formats/exercise-result.js';
+import { findResultLines, type SubmittedResultLine } from '../../../formats/find-result-lines.js';
+import { replayChallengeSolution } from '../../../formats/lesson-result.js';
+import { encodeRunLink } from '../../../formats/run-link.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
+import { toRunDocument } from '../../store/run-document.js';
+import type { Raftarium } from '../../store/store.js';
+import { runInTimeSlices } from '../../store/time-slicing.js';
+import type { CheckedSubmission, OriginalChallenge } from './analyze-student-results.js';
+
+/** The result lines found in the teacher's pasted text. */
+export interface ParsedResults {
+  readonly submissions: readonly CheckedSubmission[];
+  readonly damaged: readonly SubmittedResultLine[];
+  readonly original: OriginalChallenge | null;
+}
+
+/** Reads the open challenge as if it had been submitted, so that it can be compared with those that were. */
+async function readOpenChallenge(raftarium: Raftarium): Promise<OriginalChallenge | null> {
+  const { challenge, title, version } = raftarium.store.getState().subject ?? {};
+  if (challenge === undefined) return null;
+  const about = textInFirstLanguage(title ?? '');
+  const { task } =
+    (await replayChallengeSolution({
+      about,
+      run: await encodeRunLink(toRunDocument(raftarium)),
+    })) ?? {};
+  return task == null ? null : { about, task, ...(version !== undefined && { version }) };
+}
+
+/** Null if `isCurrent` turns false. Checking a class's exercises takes too long to do without a break. */
+export async function parseResults(
+  text: string,
+  raftarium: Raftarium,
+  isCurrent: () => boolean,
+): Promise<ParsedResults | null> {
+  const lines = findResultLines(text);
+  const readable = await runInTimeSlices(markExercises(lines), isCurrent, 1);
+  if (readable === null) return null;
+  const submissions = await Promise.all(
+    readable.map(async (line) => ({
+      ...line,
+      solution: await replayChallengeSolution(line.result),
+    })),
+  );
+  const damaged = lines.filter(({ result }) => result === null);
+  return {
+    submissions,
+    damaged,
+    original: submissions.length === 0 ? null : await readOpenChallenge(raftarium),
+  };
+}
+
+/** Returns the readable lines. The marks that an exercise claims are replaced by those that its logs give. */
+function* markExercises(lines: readonly SubmittedResultLine[]) {
+  const readable: Omit<CheckedSubmission, 'solution'>[] = [];
+  for (const { result, ...line } of lines) {
+    if (result === null) continue;
+    readable.push(
+      result.exercise === undefined
+        ? { ...line, result }
+        : { ...line, result: withExerciseMarks(result), ownership: checkLogsOwnership(result) },
+    );
+    yield;
+  }
+  return readable;
+}

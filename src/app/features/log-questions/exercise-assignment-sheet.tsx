@@ -1,0 +1,83 @@
+import { useState } from 'react';
+import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
+import {
+  formatAssignment,
+  SERVER_COUNTS,
+  TASKS_PER_KIND,
+  type Assignment,
+} from '../../../teaching/log-questions/exercise-assignment.js';
+import { TASK_KINDS, type TaskKind } from '../../../teaching/log-questions/exercise-task.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
+import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../share/page-urls.js';
+import { randomAssignmentId } from './exercise-attempts.js';
+import '../../ui/check.css';
+import './exercise.css';
+
+/** For teachers: the kinds and size of an exercise, and the link for the class. */
+export function AssignmentSheet() {
+  const { assign: words, questions } = useCatalogWords(logExerciseWords);
+  const [assignment, setAssignment] = useState<Assignment>(() => ({
+    kinds: TASK_KINDS,
+    servers: 5,
+    tasksPerKind: 2,
+    id: randomAssignmentId(),
+  }));
+  const [copied, setCopied] = useState('');
+  const { kinds } = assignment;
+  const link = `${pageBaseUrl()}${EXERCISE_HASH_PREFIX}${formatAssignment(assignment)}`;
+  const toggle = (toggled: TaskKind) =>
+    setAssignment({
+      ...assignment,
+      kinds: TASK_KINDS.filter((kind) => kinds.includes(kind) !== (kind === toggled)),
+    });
+  const countPicker = (field: 'servers' | 'tasksPerKind', counts: readonly number[]) => (
+    <label>
+      {words[field]}{' '}
+      <select
+        value={assignment[field]}
+        onChange={({ target }) => setAssignment({ ...assignment, [field]: Number(target.value) })}
+      >
+        {counts.map((count) => (
+          <option key={count}>{count}</option>
+        ))}
+      </select>
+    </label>
+  );
+  return (
+    <div className="exercise narrow">
+      <p>{words.intro}</p>
+      <fieldset>
+        <legend>{words.kinds}</legend>
+        {TASK_KINDS.map((kind) => (
+          <label key={kind} className="check">
+            <input type="checkbox" checked={kinds.includes(kind)} onChange={() => toggle(kind)} />
+            {questions[kind]}
+          </label>
+        ))}
+      </fieldset>
+      <div className="exercise-row">
+        {countPicker('servers', SERVER_COUNTS)}
+        {countPicker('tasksPerKind', TASKS_PER_KIND)}
+      </div>
+      {kinds.length > 0 && (
+        <CopyableTextField
+          label={words.link}
+          value={link}
+          getLatest={() => Promise.resolve(link)}
+          onCopied={setCopied}
+        >
+          {words.copy}
+        </CopyableTextField>
+      )}
+      <p className="note" role="status">
+        {kinds.length === 0 ? words.noKind : link === copied ? words.copied : words.note}
+      </p>
+      {kinds.length > 0 && (
+        <a href={link} target="_blank" rel="noreferrer">
+          {words.tryIt}
+        </a>
+      )}
+    </div>
+  );
+}

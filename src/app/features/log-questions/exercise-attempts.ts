@@ -1,0 +1,116 @@
+import {
+  boundedStringValidator,
+  listValidator,
+  nullableValidator,
+  numberValidator,
+  objectValidator,
+  tryValidate,
+} from '../../../core/history/json-validators.js';
+import {
+  validateSubmittedExercise,
+  type SubmittedExercise,
+} from '../../../formats/lesson-result.js';
+import {
+  formatAssignment,
+  normalizeName,
+  type Assignment,
+} from '../../../teaching/log-questions/exercise-assignment.js';
+import {
+  generateExercise,
+  GENERATOR_VERSION,
+} from '../../../teaching/log-questions/exercise-generator.js';
+import { TASK_KINDS } from '../../../teaching/log-questions/exercise-task.js';
+
+const STORAGE_KEY = 'raftarium.exercises';
+
+/** Stands in for the code of an assignment. Practice has no name and no result to submit. */
+export const PRACTICE_CODE = 'practice';
+
+export const MAX_NAME_LENGTH = 60;
+
+/** A student's only attempt at an assignment. It is saved, so that a reload does not allow a second one. */
+export interface ExerciseAttempt {
+  readonly code: string;
+  readonly who: string;
+  readonly exercise: SubmittedExercise;
+  /** In ms since 1970. `finished` is null until the student asks for the solution. */
+  readonly began: number;
+  readonly finished: number | null;
+}
+
+const validateAttempts = listValidator(
+  Infinity,
+  objectValidator<ExerciseAttempt>({
+    code: boundedStringValidator(MAX_NAME_LENGTH),
+    who: boundedStringValidator(MAX_NAME_LENGTH),
+    exercise: validateSubmittedExercise,
+    began: numberValidator,
+    finished: nullableValidator(numberValidator),
+  }),
+);
+
+/** The only copy if the browser refuses to save. */
+let unsavedAttempts: readonly ExerciseAttempt[] | null = null;
+
+export const areAttemptsSaved = (): boolean => unsavedAttempts === null;
+
+/** Reads the storage every time, because the student may have finished in another tab. */
+function loadAttempts(): readonly ExerciseAttempt[] {
+  if (unsavedAttempts !== null) return unsavedAttempts;
+  try {
+    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]');
+    const attempts = tryValidate((ctx) => validateAttempts(stored, '', ctx));
+    return attempts.ok ? attempts.value : [];
+  } catch {
+    return [];
+  }
+}
+
+type AttemptKey = Pick<ExerciseAttempt, 'code' | 'who'>;
+
+const isSameAttempt = (a: AttemptKey, b: AttemptKey): boolean =>
+  a.code === b.code && normalizeName(a.who) === normalizeName(b.who);
+
+const findAttempt = (key: AttemptKey) => loadAttempts().find((one) => isSameAttempt(one, key));
+
+function saveAttempt(attempt: ExerciseAttempt): ExerciseAttempt {
+  const attempts = [...loadAttempts().filter((one) => !isSameAttempt(one, attempt)), attempt];
+  try {
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(attempts));
+    unsavedAttempts = null;
+  } catch {
+    unsavedAttempts = attempts;
+  }
+  return attempt;
+}
+
+/** Several students can share a browser. This is the attempt of the last one. */
+export const latestAttempt = (code: string): ExerciseAttempt | null =>
+  loadAttempts().findLast((one) => one.code === code) ?? null;
+
+function createAttempt(key: AttemptKey, assignment: Assignment): ExerciseAttempt {
+  const exercise = { generator: GENERATOR_VERSION, tasks: generateExercise(assignment, key.who) };
+  return { ...key, exercise, began: Date.now(), finished: null };
+}
+
+export function startOrResumeAttempt(assignment: Assignment, name: string): ExerciseAttempt {
+  const key = { code: formatAssignment(assignment), who: name.trim() };
+  return saveAttempt(findAttempt(key) ?? createAttempt(key, assignment));
+}
+
+export const randomAssignmentId = (): string =>
+  Math.floor(Math.random() * 36 ** 4)
+    .toString(36)
+    .padStart(4, '0');
+
+/** Replaces the previous practice. */
+export function startPractice(): ExerciseAttempt {
+  const assignment = { kinds: TASK_KINDS, servers: 5, tasksPerKind: 1, id: randomAssignmentId() };
+  return saveAttempt(createAttempt({ code: PRACTICE_CODE, who: '' }, assignment));
+}
+
+/** Saves a change, unless the attempt is already finished. Returns the attempt that counts. */
+export function updateAttempt(changed: ExerciseAttempt): ExerciseAttempt {
+  const saved = findAttempt(changed);
+  return saved?.finished == null ? saveAttempt(changed) : saved;
+}

@@ -1,0 +1,180 @@
+import { RotateCcw } from 'lucide-react';
+import { Suspense, useMemo, useState } from 'react';
+import { withExerciseMarks } from '../../../formats/exercise-result.js';
+import { EXERCISE_RESULT_NAME, scoreLessonResult } from '../../../formats/lesson-result.js';
+import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
+import { parseAssignment } from '../../../teaching/log-questions/exercise-assignment.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { mayTakeFocus } from '../../ui/is-embedded.js';
+import { SubmitResultForm } from '../lesson/lazy.js';
+import {
+  areAttemptsSaved,
+  latestAttempt,
+  MAX_NAME_LENGTH,
+  PRACTICE_CODE,
+  startOrResumeAttempt,
+  startPractice,
+  updateAttempt,
+  type ExerciseAttempt,
+} from './exercise-attempts.js';
+import { ExerciseTaskView } from './exercise-task-view.js';
+import './exercise.css';
+
+/** The student's view of an assignment or of practice. */
+export function ExerciseSheet() {
+  const code = useAppState(({ exerciseCode }) => exerciseCode);
+  return <Exercise key={code} code={code} />;
+}
+
+function Exercise({ code }: { readonly code: string }) {
+  const words = useCatalogWords(logExerciseWords);
+  const isPractice = code === PRACTICE_CODE;
+  const [attempt, setAttempt] = useState(
+    () => latestAttempt(code) ?? (isPractice ? startPractice() : null),
+  );
+  if (attempt === null) return <NameForm code={code} onStart={setAttempt} />;
+  const { who, began, finished, exercise } = attempt;
+  const tick = (at: number, ticked: readonly string[]) => {
+    const tasks = exercise.tasks.map((task, i) => (i === at ? { ...task, ticked } : task));
+    setAttempt(updateAttempt({ ...attempt, exercise: { ...exercise, tasks } }));
+  };
+  return (
+    <div className="exercise" key={began}>
+      <header className="exercise-row">
+        <h2 key={finished} ref={takeFocus} tabIndex={-1}>
+          {isPractice ? words.title : words.titleFor(who)}
+        </h2>
+        {isPractice ? (
+          <button type="button" onClick={() => setAttempt(startPractice())}>
+            <RotateCcw size="1em" aria-hidden="true" /> {words.newExercise}
+          </button>
+        ) : (
+          <button type="button" onClick={() => setAttempt(null)}>
+            {words.changeName}
+          </button>
+        )}
+      </header>
+      {!areAttemptsSaved() && <p className="note">{words.unsaved}</p>}
+      {finished !== null && <Score attempt={attempt} finished={finished} />}
+      {exercise.tasks.map((task, i) => (
+        <ExerciseTaskView
+          // The tasks of an attempt never move.
+          // oxlint-disable-next-line react/no-array-index-key
+          key={i}
+          task={task}
+          number={i + 1}
+          showsSolution={finished !== null}
+          onTick={(ticked) => tick(i, ticked)}
+        />
+      ))}
+      {finished === null && (
+        <FinishButton
+          attempt={attempt}
+          onFinish={() => setAttempt(updateAttempt({ ...attempt, finished: Date.now() }))}
+        />
+      )}
+    </div>
+  );
+}
+
+/** Each stage removes the button that led to it, and must be read from its top. */
+function takeFocus(element: HTMLElement | null): void {
+  if (mayTakeFocus()) element?.focus();
+}
+
+function NameForm({
+  code,
+  onStart,
+}: {
+  readonly code: string;
+  readonly onStart: (attempt: ExerciseAttempt) => void;
+}) {
+  const words = useCatalogWords(logExerciseWords);
+  const [name, setName] = useState('');
+  const assignment = parseAssignment(code);
+  if (assignment === null)
+    return (
+      <p className="exercise narrow" role="alert">
+        {words.badLink}
+      </p>
+    );
+  return (
+    <form
+      className="exercise narrow"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onStart(startOrResumeAttempt(assignment, name));
+      }}
+    >
+      <h2>{words.title}</h2>
+      <p>{words.nameIntro}</p>
+      <div className="exercise-row">
+        <label>
+          {words.name}{' '}
+          <input
+            ref={takeFocus}
+            autoComplete="name"
+            value={name}
+            maxLength={MAX_NAME_LENGTH}
+            onChange={({ target }) => setName(target.value)}
+          />
+        </label>
+        <button type="submit" className="primary" disabled={name.trim() === ''}>
+          {words.start}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+/** Every task has something to tick, so a task without a tick was overlooked. */
+function FinishButton({
+  attempt,
+  onFinish,
+}: {
+  readonly attempt: ExerciseAttempt;
+  readonly onFinish: () => void;
+}) {
+  const words = useCatalogWords(logExerciseWords);
+  const unanswered = attempt.exercise.tasks.flatMap(({ ticked }, i) =>
+    ticked.length === 0 ? [i + 1] : [],
+  );
+  return (
+    <div className="exercise-row">
+      <button type="button" className="primary" disabled={unanswered.length > 0} onClick={onFinish}>
+        {words.finish}
+      </button>
+      <p className="note">
+        {unanswered.length > 0 ? words.unanswered(unanswered) : words.onlyOnce}
+      </p>
+    </div>
+  );
+}
+
+function Score({
+  attempt: { code, who, began, exercise },
+  finished,
+}: {
+  readonly attempt: ExerciseAttempt;
+  readonly finished: number;
+}) {
+  const words = useCatalogWords(logExerciseWords);
+  const marked = useMemo(() => withExerciseMarks({ exercise }), [exercise]);
+  const { right, questions } = scoreLessonResult(marked);
+  const minutes = Math.ceil((finished - began) / 60_000);
+  return (
+    <div className="exercise-score">
+      <p>
+        <b>{words.score(right, questions)}</b>
+      </p>
+      {code !== PRACTICE_CODE && (
+        <Suspense>
+          <SubmitResultForm
+            student={who}
+            result={{ ...marked, about: EXERCISE_RESULT_NAME, version: code, minutes, run: null }}
+          />
+        </Suspense>
+      )}
+    </div>
+  );
+}
