@@ -27,6 +27,6 @@ export function parseAssignment(code: string): Assignment | null {
   return /^[a-z\d]{4}$/.test(id) && formatAssignment(assignment) === code ? assignment : null;
 }
 
-/** Removes differences in case, spacing and Unicode form. */
+/** Removes differences in case, spacing, Unicode form and invisible characters. */
 export const normalizeName = (name: string): string =>
-  name.normalize('NFKC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
+  name.normalize('NFKC').replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '').trim().replaceAll(/\s+/g, ' ').toLowerCase();

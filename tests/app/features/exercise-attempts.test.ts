@@ -1,0 +1,49 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import {
+  areAttemptsSaved,
+  latestAttempt,
+  startOrResumeAttempt,
+  updateAttempt,
+} from '../../../src/app/features/log-questions/exercise-attempts.js';
+import { parseAssignment } from '../../../src/teaching/log-questions/exercise-assignment.js';
+
+const CODE = 'elect-3-1-k3f9';
+const start = (name: string) => startOrResumeAttempt(parseAssignment(CODE)!, name);
+
+function stubStorage(stored: string | null = null): void {
+  vi.stubGlobal('localStorage', {
+    getItem: () => stored,
+    setItem: (_: string, value: string) => void (stored = value),
+  });
+}
+
+afterEach(() => vi.unstubAllGlobals());
+
+describe('an attempt at an exercise', () => {
+  it('stays finished when the name is entered again in another spelling', () => {
+    stubStorage();
+    updateAttempt({ ...start('Ann'), finished: 5 });
+    expect(start('Bob').finished).toBeNull();
+    expect(start(' ANN ').finished).toBe(5);
+    expect(latestAttempt(CODE)?.who).toBe('Ann');
+  });
+
+  it('cannot be changed from a tab that was opened before it was finished', () => {
+    stubStorage();
+    const inOtherTab = start('Ann');
+    const finished = updateAttempt({ ...inOtherTab, finished: 5 });
+    expect(updateAttempt({ ...inOtherTab, finished: 9 })).toEqual(finished);
+  });
+
+  it.each(['{', '7', '[{"code":1}]'])('starts afresh if the storage holds %s', (stored) => {
+    stubStorage(stored);
+    expect(latestAttempt(CODE)).toBeNull();
+    expect(start('Ann')).toEqual(latestAttempt(CODE));
+  });
+
+  it('is kept in memory if the browser refuses to save it', () => {
+    vi.stubGlobal('localStorage', undefined);
+    updateAttempt({ ...start('Cleo'), finished: 5 });
+    expect([start('Cleo').finished, areAttemptsSaved()]).toEqual([5, false]);
+  });
+});

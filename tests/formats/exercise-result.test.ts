@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest';
+import { checkLogsOwnership, withExerciseMarks } from '../../src/formats/exercise-result.js';
+import {
+  EXERCISE_RESULT_NAME,
+  formatResultLine,
+  parseResultLine,
+  scoreLessonResult,
+  type LessonResult,
+} from '../../src/formats/lesson-result.js';
+import { parseAssignment } from '../../src/teaching/log-questions/exercise-assignment.js';
+import {
+  generateExercise,
+  GENERATOR_VERSION,
+} from '../../src/teaching/log-questions/exercise-generator.js';
+import type { ExerciseTask } from '../../src/teaching/log-questions/exercise-task.js';
+
+const CODE = 'elect.safe-5-1-k3f9';
+const annsTasks = generateExercise(parseAssignment(CODE)!, 'Ann');
+
+const resultWith = (tasks: readonly ExerciseTask[], generator = GENERATOR_VERSION): LessonResult => ({
+  about: EXERCISE_RESULT_NAME,
+  who: 'Ann',
+  word: '',
+  first: [1, 1],
+  right: [1, 1],
+  minutes: 3,
+  run: null,
+  version: CODE,
+  exercise: { generator, tasks },
+});
+
+describe('the result of an exercise', () => {
+  const task: ExerciseTask = { kind: 'elect', logs: [[1, 2], [1], []], term: 2, ticked: [] };
+
+  it('is read back from its line', () => {
+    const result = resultWith(annsTasks);
+    expect(parseResultLine(formatResultLine(result))).toEqual(result);
+  });
+
+  it('is marked from its logs, whatever marks it claims and whichever generator made it', () => {
+    const tasks = [
+      { ...task, ticked: ['S1', 'S2'] },
+      { ...task, ticked: ['S1'] },
+    ];
+    const marked = withExerciseMarks(resultWith(tasks, GENERATOR_VERSION + 1));
+    expect(scoreLessonResult(marked)).toEqual({ right: 1, questions: 2 });
+  });
+
+  it.each([
+    ['own', { who: ' ANN' }],
+    ['foreign', { who: 'Bob' }],
+    ['foreign', { version: 'elect.safe-5-1-aaaa' }],
+    ['foreign', { version: 'nonsense' }],
+    ['foreign', resultWith(annsTasks.slice(1))],
+    ['unchecked', resultWith([task], GENERATOR_VERSION + 1)],
+  ])('has %s logs in case %#', (ownership, change) => {
+    expect(checkLogsOwnership({ ...resultWith(annsTasks), ...change })).toBe(ownership);
+  });
+
+  it.each([
+    { logs: [] },
+    { logs: Array.from({ length: 8 }, () => [1]) },
+    { logs: [[1e9], [1], [1]] },
+    { logs: [[0.5], [1], [1]] },
+    { kind: 'other' },
+    { ticked: null },
+  ])('counts as damaged with %j', (change) => {
+    const result = resultWith([{ ...task, ...change } as ExerciseTask]);
+    expect(parseResultLine(formatResultLine(result))).toBeNull();
+  });
+
+  it('counts as damaged without its logs', () => {
+    const { exercise: _, ...claim } = resultWith(annsTasks);
+    expect(parseResultLine(formatResultLine(claim))).toBeNull();
+  });
+});
