@@ -1,6 +1,7 @@
 import { TASK_KINDS, type TaskKind } from './exercise-task.js';
 
-export const SERVER_COUNTS = [3, 5, 7] as const;
+/** Seven logs are tedious to solve by hand, and the solver needs much longer to refute them. */
+export const SERVER_COUNTS = [3, 5] as const;
 export const TASKS_PER_KIND = [1, 2, 3] as const;
 
 /** The teacher's choices, which are the same for the whole class. */
