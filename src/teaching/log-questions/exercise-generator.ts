@@ -19,7 +19,7 @@ export const GENERATOR_VERSION = 1;
 /** Longer logs are tedious to solve by hand, and do not fit on a phone. */
 const MAX_ENTRIES = 6;
 
-/** The rarest kind of logs takes a few hundred draws on average, so in practice this limit is never reached. */
+/** The rarest kind of logs takes about 500 draws on average, so in practice this limit is never reached. */
 const MAX_DRAWS = 50_000;
 
 /** Returns a whole number from 0 to `below` − 1. */
