@@ -1,0 +1,24 @@
+import { RotateCcw } from 'lucide-react';
+import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
+import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { PRACTICE_CODE, startPractice } from './exercise-attempts.js';
+
+/** The doors from "Ask about any logs" to practice, and to the teacher's link. */
+export function ExerciseButtons() {
+  const { raftarium } = useApp();
+  const words = useCatalogWords(logExerciseWords);
+  function practise(): void {
+    startPractice();
+    raftarium.showExercise(PRACTICE_CODE);
+  }
+  return (
+    <>
+      <button type="button" onClick={practise}>
+        <RotateCcw size="1em" aria-hidden="true" /> {words.newExercise}
+      </button>
+      <button type="button" onClick={() => raftarium.toggleSheet('assign')}>
+        {useWords().sheets.assign}
+      </button>
+    </>
+  );
+}

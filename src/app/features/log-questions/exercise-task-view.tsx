@@ -1,0 +1,100 @@
+import { Check, X } from 'lucide-react';
+import { useId } from 'react';
+import { formatTaskOption, logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
+import { answerLogQuestion } from '../../../teaching/log-questions/answer-log-question.js';
+import { findTemptingRule } from '../../../teaching/log-questions/exercise-rules-of-thumb.js';
+import {
+  correctOptions,
+  isTaskSolved,
+  questionOfTask,
+  taskOptions,
+  type ExerciseTask,
+} from '../../../teaching/log-questions/exercise-task.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { ElectAnswer } from './elect-answer.js';
+import { LogRows } from './log-rows.js';
+import { OccurAnswer } from './occur-answer.js';
+import { SafeAnswer } from './safe-answer.js';
+import './log-answers.css';
+
+/** One question of an exercise: its logs, the boxes to tick and, in the end, its solution. */
+export function ExerciseTaskView({
+  task,
+  number,
+  showsSolution,
+  onTick,
+}: {
+  readonly task: ExerciseTask;
+  readonly number: number;
+  readonly showsSolution: boolean;
+  readonly onTick: (ticked: readonly string[]) => void;
+}) {
+  const words = useCatalogWords(logExerciseWords);
+  const id = useId();
+  const { kind, logs, term, ticked } = task;
+  const options = taskOptions(task);
+  const isSingleChoice = kind === 'occur';
+  const toggle = (option: string) =>
+    onTick(
+      isSingleChoice ? [option] : options.filter((one) => ticked.includes(one) !== (one === option)),
+    );
+  return (
+    <section className="exercise-task">
+      <h3 id={id}>{words.numbered(number, words.questions[kind])}</h3>
+      <div>
+        <LogRows question={{ logs }} />
+        <p className="note">{words.given(term)}</p>
+      </div>
+      <div>
+        <fieldset disabled={showsSolution} aria-describedby={id}>
+          <legend>{words.instructions[kind]}</legend>
+          {options.map((option) => (
+            <label key={option}>
+              <input
+                type={isSingleChoice ? 'radio' : 'checkbox'}
+                name={id}
+                checked={ticked.includes(option)}
+                onChange={() => toggle(option)}
+              />
+              {formatTaskOption(words, task, option)}
+            </label>
+          ))}
+        </fieldset>
+        {showsSolution && <Solution task={task} />}
+      </div>
+    </section>
+  );
+}
+
+function Solution({ task }: { readonly task: ExerciseTask }) {
+  const words = useCatalogWords(logExerciseWords);
+  const question = questionOfTask(task);
+  const answer = answerLogQuestion(question);
+  const correct = (correctOptions(task) ?? []).map((one) => formatTaskOption(words, task, one));
+  const rule = findTemptingRule(task, answer.possible);
+  const Answer = task.kind === 'elect' ? ElectAnswer : SafeAnswer;
+  return (
+    <div className="log-answer">
+      {isTaskSolved(task) ? (
+        <p>
+          <b>
+            <Check size="1em" aria-hidden="true" /> {words.right}
+          </b>
+        </p>
+      ) : (
+        <p>
+          <b className="no">
+            <X size="1em" aria-hidden="true" /> {words.wrong}
+          </b>{' '}
+          {words.solution(words.list(correct))}
+        </p>
+      )}
+      {rule !== undefined && <p>{words.tempting(words.rules[rule])}</p>}
+      {task.kind === 'occur' || !answer.possible ? (
+        <OccurAnswer question={question} answer={answer} />
+      ) : (
+        <Answer question={question} answer={answer} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+import { readFile } from 'node:fs/promises';
+import { formatResultLine, parseResultLine } from '../../src/formats/lesson-result.js';
+import { formatTaskOption } from '../../src/i18n/catalogs/log-exercise.js';
+import { parseAssignment } from '../../src/teaching/log-questions/exercise-assignment.js';
+import { generateExercise } from '../../src/teaching/log-questions/exercise-generator.js';
+import { correctOptions } from '../../src/teaching/log-questions/exercise-task.js';
+import { words } from '../support/words.js';
+import { expect, test } from './support/fixtures.js';
+
+const STUDENT = '=<b>Ann</b>';
+
+test('A teacher shares an exercise, a student answers it once, and the teacher’s page marks it', async ({
+  app,
+  page,
+}) => {
+  const { exercise, lesson } = words;
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await app.open();
+  await app.openDoor('lessons');
+  await button(words.page.sheets.assign).click();
+  await page.getByLabel(exercise.assign.tasksPerKind).selectOption('1');
+  const link = await page.getByLabel(exercise.assign.link).inputValue();
+
+  await page.goto('about:blank');
+  await page.goto(link);
+  await page.getByLabel(exercise.name).fill(STUDENT);
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: exercise.titleFor(STUDENT) })).toBeFocused();
+  await expect(button(exercise.finish)).toBeDisabled();
+  const tasks = generateExercise(parseAssignment(link.split('=').at(-1)!)!, STUDENT);
+  const taskViews = page.locator('.exercise-task');
+  for (const [i, task] of tasks.entries()) {
+    const correct = correctOptions(task)!;
+    // The first answer is wrong.
+    const ticks = i > 0 ? correct : [correct[0] === 'yes' ? 'no' : 'yes'];
+    for (const option of ticks) {
+      const label = formatTaskOption(exercise, task, option);
+      await taskViews.nth(i).getByLabel(label, { exact: true }).press('Space');
+    }
+  }
+  await button(exercise.finish).press('Enter');
+  await expect(page.getByText(exercise.score(2, 3))).toBeVisible();
+
+  await taskViews.last().getByRole('button').first().click();
+  await expect(app.cluster).toBeVisible();
+  await app.exitButton.click();
+  await expect(page.getByText(exercise.score(2, 3))).toBeVisible();
+  await page.reload();
+  await expect(taskViews.first().getByRole('radio').first()).toBeDisabled();
+  const line = await page.getByLabel(lesson.submit.line).inputValue();
+  const copied = formatResultLine({ ...parseResultLine(line)!, who: 'Bob', first: [1, 1, 1] });
+
+  await app.openDoor('lessons');
+  await button(words.page.sheets.results).click();
+  await page.getByLabel(lesson.check.lines).fill(`${line}\n${copied}`);
+  const rowOf = (who: string) => page.getByRole('row').filter({ hasText: who }).first();
+  await expect(rowOf(STUDENT).getByRole('cell', { name: '2/3', exact: true })).toBeVisible();
+  await expect(rowOf('Bob')).toContainText(`2/3, ${exercise.check.foreign}`);
+  const download = page.waitForEvent('download');
+  await button(lesson.check.save).click();
+  expect(await readFile(await (await download).path(), 'utf8')).toContain(`"'${STUDENT}"`);
+});
