@@ -3,7 +3,11 @@ import { textInFirstLanguage } from '../teaching/scenarios/lesson-steps.js';
 import { isBuiltInChallenge } from '../teaching/scenarios/scenario-names.js';
 import { playScenario } from '../teaching/scenarios/play-scenario.js';
 import type { TimedCommand } from '../core/simulation/command.js';
-import { integerRangeValidator, objectValidator, tryValidate } from '../core/history/json-validators.js';
+import {
+  integerRangeValidator,
+  objectValidator,
+  tryValidate,
+} from '../core/history/json-validators.js';
 import { validateTasks, type ExerciseTask } from '../teaching/log-questions/exercise-task.js';
 import { fromBase64Url, toBase64Url } from './deflate-base64url.js';
 import { decodeRunLink } from './run-link.js';
@@ -100,7 +104,11 @@ export function parseResultLine(line: string): LessonResult | null {
       typeof minutes === 'number' &&
       (run === null || typeof run === 'string');
     const exercise = tryValidate((ctx) => validateSubmittedExercise(packedExercise, '', ctx));
-    if (!isResult || ((about === EXERCISE_RESULT_NAME || packedExercise !== undefined) && !exercise.ok)) return null;
+    if (
+      !isResult ||
+      ((about === EXERCISE_RESULT_NAME || packedExercise !== undefined) && !exercise.ok)
+    )
+      return null;
     return {
       ...({ about, who, word, first, right, minutes, run } as LessonResult),
       ...(Number.isSafeInteger(at) && { at: at as number }),

@@ -17,7 +17,10 @@ import type { ExerciseTask } from '../../src/teaching/log-questions/exercise-tas
 const CODE = 'elect.safe-5-1-k3f9';
 const annsTasks = generateExercise(parseAssignment(CODE)!, 'Ann');
 
-const resultWith = (tasks: readonly ExerciseTask[], generator = GENERATOR_VERSION): LessonResult => ({
+const resultWith = (
+  tasks: readonly ExerciseTask[],
+  generator = GENERATOR_VERSION,
+): LessonResult => ({
   about: EXERCISE_RESULT_NAME,
   who: 'Ann',
   word: '',

@@ -15,6 +15,7 @@ import { enHelp } from '../../src/i18n/en/help.js';
 import { enTraceFindings } from '../../src/i18n/en/trace-findings.js';
 import { enBugLab } from '../../src/i18n/en/bug-lab.js';
 import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
+import { enLogExercise } from '../../src/i18n/en/log-exercise.js';
 import { enLiveCluster } from '../../src/i18n/en/live-cluster.js';
 import { en } from '../../src/i18n/en/words.js';
 import { enPictureExport } from '../../src/i18n/en/picture-export.js';
@@ -74,6 +75,7 @@ export const words = {
   judge: enTraceFindings,
   bugLab: enBugLab,
   lesson: enLessonUi,
+  exercise: enLogExercise,
   attached: enLiveCluster,
   export: enPictureExport,
   predict: enPredict,

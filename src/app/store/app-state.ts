@@ -125,6 +125,8 @@ export type SheetName =
   | 'challenges'
   | 'connect'
   | 'logs'
+  | 'assign'
+  | 'exercise'
   | 'setup'
   | 'help';
 
@@ -214,8 +216,10 @@ export interface AppState {
   readonly breakItDraft: LineEdits | null;
   /** The last content of the sheet "Ask about any logs"; null until it is first opened. */
   readonly logSheet: LogSheet | null;
-  /** True if the run shows how an answer on that sheet comes about. */
-  readonly showsLogWitness: boolean;
+  /** The assignment that the sheet of an exercise shows, as written in its link. */
+  readonly exerciseCode: string;
+  /** If the run shows how an answer about logs comes about, the sheet with that answer. */
+  readonly witnessSheet: SheetName | null;
   /** The real processes on the page, or null for a simulated run. */
   readonly liveSource: LiveClusterSource | null;
   /** True if the playhead stays at the latest event of the real nodes. */

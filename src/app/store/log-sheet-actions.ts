@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { LogQuestion } from '../../teaching/log-questions/log-question.js';
-import type { AppState } from './app-state.js';
+import type { AppState, SheetName } from './app-state.js';
 
 /** The three answers, in the order in which a clicker reveals them. */
 export const LOG_ANSWER_NAMES = ['occur', 'elect', 'safe'] as const;
@@ -20,9 +20,13 @@ export function createLogSheetActions({ getState: get, setState: set }: StoreApi
       set({ logSheet, sheet: 'logs', isPanelExpanded: false });
     },
 
+    showExercise(exerciseCode: string): void {
+      set({ exerciseCode, sheet: 'exercise', isPanelExpanded: false });
+    },
+
     /** Closes the sheet for the run that was just opened. Exit leads back from that run. */
-    showLogWitness(): void {
-      set({ showsLogWitness: true, sheet: null });
+    showLogWitness(witnessSheet: SheetName | null): void {
+      set({ witnessSheet, sheet: null });
     },
 
     /** A clicker's step: reveals the first hidden answer, or hides the last visible one. */
@@ -43,3 +47,7 @@ export function createLogSheetActions({ getState: get, setState: set }: StoreApi
 /** The sheet's content while the sheet is open; otherwise null. */
 export const visibleLogSheet = ({ sheet, logSheet }: AppState): LogSheet | null =>
   sheet === 'logs' ? logSheet : null;
+
+/** The code of the open exercise; otherwise null. */
+export const visibleExerciseCode = ({ sheet, exerciseCode }: AppState): string | null =>
+  sheet === 'exercise' ? exerciseCode : null;

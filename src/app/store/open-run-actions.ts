@@ -58,13 +58,13 @@ export function createOpenRunActions(cursor: PlayheadController) {
       const run = new Run(origin);
       cursor.run = run;
       cursor.open(run, 0, { moment: run.at(0, 0), time: 0 }, null);
-      set({ counterexample, showsLogWitness: false });
+      set({ counterexample, witnessSheet: null });
     },
 
     openRun(run: Run, branchId: number, playhead: Playhead, subject: RunSubject | null): void {
       rememberCurrentRun();
       closeLiveSource();
-      set({ playing: false, counterexample: null, showsLogWitness: false });
+      set({ playing: false, counterexample: null, witnessSheet: null });
       cursor.run = run;
       cursor.open(run, branchId, playhead, subject);
     },
@@ -97,8 +97,9 @@ export function createOpenRunActions(cursor: PlayheadController) {
 
     /** Leaves the run behind Show how for the sheet that it came from. */
     returnToLogSheet(): void {
+      const { witnessSheet } = get();
       this.restoreFreePlay();
-      set({ sheet: 'logs', showsLogWitness: false });
+      set({ sheet: witnessSheet, witnessSheet: null });
     },
 
     restoreFreePlay(): void {

@@ -11,7 +11,7 @@ const IS_ACTIVE = {
   predict: ({ tool }) => isPredicting(tool),
   counterexample: ({ counterexample, liveSource }) =>
     counterexample !== null && liveSource === null,
-  witness: ({ showsLogWitness, liveSource }) => showsLogWitness && liveSource === null,
+  witness: ({ witnessSheet, liveSource }) => witnessSheet !== null && liveSource === null,
   presenting: ({ presenting }) => presenting,
   live: ({ liveSource }) => liveSource !== null,
   subject: ({ subject }) => subject !== null,

@@ -1,15 +1,12 @@
 import type { TemptingRule } from '../../teaching/log-questions/exercise-rules-of-thumb.js';
 import type { TaskKind } from '../../teaching/log-questions/exercise-task.js';
+import { enLogSheet } from './log-sheet.js';
 
 /** Exercises on logs: setting one, answering it and marking it. */
 export const enLogExercise = {
   title: 'Exercise on logs',
   newExercise: 'New exercise',
-  questions: {
-    occur: 'Can these logs occur?',
-    elect: 'Who can be elected?',
-    safe: 'Which entries are safe?',
-  } satisfies Record<TaskKind, string>,
+  questions: enLogSheet.questions,
   numbered: (number: number, question: string) => `${number}. ${question}`,
   given: (term: number) =>
     `Each number is an entry’s term. The highest currentTerm of any server is ${term}.`,

@@ -352,6 +352,8 @@ export const en = {
     scenarios: 'Scenarios',
     lessons: 'Lessons',
     make: 'Turn this run into a lesson',
+    assign: 'Set an exercise on logs',
+    exercise: 'Exercise',
     results: 'Check a class’s results',
     class: 'Plan a class',
   },

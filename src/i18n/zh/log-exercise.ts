@@ -1,13 +1,10 @@
 import type { LogExerciseWords } from '../en/log-exercise.js';
+import { zhLogSheet } from './log-sheet.js';
 
 export const zhLogExercise: LogExerciseWords = {
   title: '日志练习',
   newExercise: '新练习',
-  questions: {
-    occur: '这些日志可能出现吗？',
-    elect: '哪些服务器能当选？',
-    safe: '哪些条目是安全的？',
-  },
+  questions: zhLogSheet.questions,
   numbered: (number, question) => `${number}. ${question}`,
   given: (term) => `每个数字是一个条目的任期。各服务器的 currentTerm 最高为 ${term}。`,
   instructions: {

@@ -337,6 +337,8 @@ export const zh: Words = {
     scenarios: '场景',
     lessons: '课程',
     make: '把这次运行做成课程',
+    assign: '布置日志练习',
+    exercise: '练习',
     results: '查看全班的结果',
     class: '安排一堂课',
   },

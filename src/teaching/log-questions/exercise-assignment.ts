@@ -30,4 +30,9 @@ export function parseAssignment(code: string): Assignment | null {
 
 /** Removes differences in case, spacing, Unicode form and invisible characters. */
 export const normalizeName = (name: string): string =>
-  name.normalize('NFKC').replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '').trim().replaceAll(/\s+/g, ' ').toLowerCase();
+  name
+    .normalize('NFKC')
+    .replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '')
+    .trim()
+    .replaceAll(/\s+/g, ' ')
+    .toLowerCase();

@@ -44,7 +44,9 @@ export function distinctEntries(logs: TermLogs): EntryId[] {
 /** Everything that a student can tick. */
 export function taskOptions({ kind, logs }: ExerciseTask): string[] {
   if (kind === 'occur') return ['yes', 'no'];
-  return kind === 'elect' ? serversOf(logs).map(serverName) : distinctEntries(logs).map(entryOption);
+  return kind === 'elect'
+    ? serversOf(logs).map(serverName)
+    : distinctEntries(logs).map(entryOption);
 }
 
 /** Null if the task asks about the future of logs that cannot occur. Only a forged result has such a task. */

@@ -142,6 +142,7 @@ const tourSheets: Tour = async (app, check) => {
     ['lessons'],
     ['lessons', 'class'],
     ['lessons', 'make'],
+    ['lessons', 'assign'],
     ['lessons', 'results'],
   ] as const) {
     const name = inner ?? door;

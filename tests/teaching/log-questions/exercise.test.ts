@@ -160,7 +160,11 @@ describe('an assignment’s code', () => {
 });
 
 describe('marking', () => {
-  const logs = [[1, 2, 4], [1, 2], [1, 3]];
+  const logs = [
+    [1, 2, 4],
+    [1, 2],
+    [1, 3],
+  ];
 
   it.each([
     ['occur', ['yes'], true],

@@ -33,7 +33,9 @@ export function StudentResultsChecker() {
   const { submissions, damaged } = parsed;
   useEffect(() => {
     let isCurrent = true;
-    void parseResults(text, raftarium, () => isCurrent).then((latest) => isCurrent && latest !== null && setParsed(latest));
+    void parseResults(text, raftarium, () => isCurrent).then(
+      (latest) => isCurrent && latest !== null && setParsed(latest),
+    );
     return () => {
       isCurrent = false;
     };
@@ -83,7 +85,10 @@ function useResultRows({ submissions, original }: ParsedResults): readonly Resul
     const { result, solution, line, attempts, earliest, ownership = 'own' } = latest;
     const { about, run, version, restarts, exercise } = result;
     const subject = findLessonOfResult(result, subjects);
-    const title = exercise === undefined ? localize(subject?.title ?? result.title ?? about) : exerciseWords.title;
+    const title =
+      exercise === undefined
+        ? localize(subject?.title ?? result.title ?? about)
+        : exerciseWords.title;
     const copiedFrom = findStudentWithSameRun(latest, submissions);
     const mismatch = mismatches.get(line);
     const firstScore = scoreLessonResult(earliest);
@@ -98,7 +103,10 @@ function useResultRows({ submissions, original }: ParsedResults): readonly Resul
     return {
       ...latest,
       title: version === undefined ? title : words.version(title, version),
-      answers: exercise === undefined ? describeAnswers(result, subject, localize, words) : describeExerciseAnswers(result, exerciseWords),
+      answers:
+        exercise === undefined
+          ? describeAnswers(result, subject, localize, words)
+          : describeExerciseAnswers(result, exerciseWords),
       note: notes.length === 0 ? null : notes.join(', '),
     };
   });

@@ -104,15 +104,17 @@ export function SubmitResultForm({
         open={result.version !== undefined && !isBuiltInLesson(result.about)}
       >
         <summary>{words.title}</summary>
-        {student === undefined && <label>
-          {words.who}{' '}
-          <input
-            autoComplete="name"
-            value={studentName}
-            maxLength={60}
-            onChange={(e) => setStudentName(e.target.value)}
-          />
-        </label>}
+        {student === undefined && (
+          <label>
+            {words.who}{' '}
+            <input
+              autoComplete="name"
+              value={studentName}
+              maxLength={60}
+              onChange={(e) => setStudentName(e.target.value)}
+            />
+          </label>
+        )}
         <label>
           {words.word}{' '}
           <input value={codeWord} maxLength={60} onChange={(e) => setCodeWord(e.target.value)} />

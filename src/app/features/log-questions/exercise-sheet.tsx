@@ -3,7 +3,10 @@ import { Suspense, useMemo, useState } from 'react';
 import { withExerciseMarks } from '../../../formats/exercise-result.js';
 import { EXERCISE_RESULT_NAME, scoreLessonResult } from '../../../formats/lesson-result.js';
 import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
-import { normalizeName, parseAssignment } from '../../../teaching/log-questions/exercise-assignment.js';
+import {
+  normalizeName,
+  parseAssignment,
+} from '../../../teaching/log-questions/exercise-assignment.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import { SubmitResultForm } from '../lesson/lazy.js';

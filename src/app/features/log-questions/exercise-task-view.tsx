@@ -36,7 +36,9 @@ export function ExerciseTaskView({
   const isSingleChoice = kind === 'occur';
   const toggle = (option: string) =>
     onTick(
-      isSingleChoice ? [option] : options.filter((one) => ticked.includes(one) !== (one === option)),
+      isSingleChoice
+        ? [option]
+        : options.filter((one) => ticked.includes(one) !== (one === option)),
     );
   return (
     <section className="exercise-task">

@@ -18,6 +18,7 @@ import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { AnswerSection } from './answer-section.js';
 import { BlankVoteTable, ElectAnswer } from './elect-answer.js';
+import { ExerciseButtons } from './exercise-buttons.js';
 import { LogEditor } from './log-editor.js';
 import { OccurAnswer } from './occur-answer.js';
 import { continueFromLogs } from './open-witness.js';
@@ -133,6 +134,7 @@ function SheetFooter({
   const { raftarium } = useApp();
   return (
     <footer>
+      <ExerciseButtons />
       <ToggleSwitch
         checked={sheet.hidden.length > 0}
         onChange={(hides) =>

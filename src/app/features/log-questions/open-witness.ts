@@ -19,13 +19,14 @@ export async function openWitness(
   answer: PossibleLogs,
   goal?: WitnessGoal,
 ): Promise<void> {
+  const { sheet } = raftarium.store.getState();
   const future = goal && { goal, rounds: roundsToReach(question, answer, goal) ?? [] };
   const scenario = scenarioFromRounds(question, answer.rounds, future);
   const problems = await openRunDocumentWithProgress(raftarium, scenario);
   if (problems === null) return;
   raftarium.showProblems(problems);
   if (problems.length > 0) return;
-  raftarium.showLogWitness();
+  raftarium.showLogWitness(sheet);
   raftarium.showDescription();
   raftarium.selectTab('story');
 }

@@ -4,6 +4,7 @@ import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import {
   COMPARISON_HASH_PREFIX,
+  EXERCISE_HASH_PREFIX,
   LOGS_HASH_PREFIX,
   PLAYLIST_HASH_PREFIX,
   remoteLessonUrl,
@@ -54,7 +55,9 @@ async function openRunFromUrlOrTab(raftarium: Raftarium): Promise<boolean> {
   const { hash } = window.location;
   if (isOpen && hash.startsWith(PLAYLIST_HASH_PREFIX))
     (await loadPresenter()).resumeLectureFromHash(raftarium, hash);
-  const coversRun = [COMPARISON_HASH_PREFIX, LOGS_HASH_PREFIX].some((one) => hash.startsWith(one));
+  const coversRun = [COMPARISON_HASH_PREFIX, LOGS_HASH_PREFIX, EXERCISE_HASH_PREFIX].some((one) =>
+    hash.startsWith(one),
+  );
   if (shouldRestore && coversRun) await openRunFromUrl(raftarium);
   return isOpen;
 }
@@ -84,6 +87,10 @@ export async function openRunFromUrl(
   }
   if (hash.startsWith(PLAYLIST_HASH_PREFIX))
     return (await loadPresenter()).openLectureFromHash(raftarium, hash);
+  if (hash.startsWith(EXERCISE_HASH_PREFIX)) {
+    raftarium.showExercise(hash.slice(EXERCISE_HASH_PREFIX.length));
+    return true;
+  }
   if (hash.startsWith(LOGS_HASH_PREFIX))
     return (await loadLogQuestions()).openLogSheetFromHash(raftarium, hash);
   if (hash.startsWith(COMPARISON_HASH_PREFIX)) {

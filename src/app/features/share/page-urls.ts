@@ -9,6 +9,8 @@ const LESSON_HASH_PREFIX = '#lesson=';
 export const COMPARISON_HASH_PREFIX = '#comparison=';
 /** Starts the hash of a question about logs: `#logs=1,1,2/1,1/1,3&hide=safe`. */
 export const LOGS_HASH_PREFIX = '#logs=';
+/** Followed by the code of an assignment. */
+export const EXERCISE_HASH_PREFIX = '#exercise=';
 /** The query parameter for the URL of a lesson's file. */
 export const LESSON_URL_PARAM = 'lesson';
 /** Followed by the URLs of recorded runs, separated by commas. */
@@ -71,7 +73,7 @@ function nameInUrl(
 export function hasRunToOpen(): boolean {
   try {
     const isInUrl =
-      /^#(run|attach|trace|class|comparison|logs)=/.test(window.location.hash) ||
+      /^#(run|attach|trace|class|comparison|logs|exercise)=/.test(window.location.hash) ||
       [scenarioNameInUrl(), lessonNameInUrl(), remoteLessonUrl()].some((name) => name !== null);
     return isInUrl || (!isEmbedded() && sessionStorage.getItem(LAST_RUN_STORAGE_KEY) !== null);
   } catch {

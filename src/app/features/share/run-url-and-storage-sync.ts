@@ -3,12 +3,13 @@ import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-docu
 import { findReopenProblems, formatRunFile } from '../../../formats/run-file.js';
 import { previousRunDocument, toRunDocument } from '../../store/run-document.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
-import { visibleLogSheet } from '../../store/log-sheet-actions.js';
+import { visibleExerciseCode, visibleLogSheet } from '../../store/log-sheet-actions.js';
 import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import { formatLogSheetHash } from '../log-questions/log-sheet-hash.js';
 import {
   COMPARISON_HASH_PREFIX,
+  EXERCISE_HASH_PREFIX,
   LESSON_URL_PARAM,
   RUN_HASH_PREFIX,
   lessonNameInUrl,
@@ -67,7 +68,9 @@ export function syncRunWithBrowser(raftarium: Raftarium): void {
       (field) => subject?.[field] !== before.subject?.[field],
     );
     const hasDetached = liveSource === null && before.liveSource !== null;
-    const logsChanged = visibleLogSheet(state) !== visibleLogSheet(before);
+    const logsChanged =
+      visibleLogSheet(state) !== visibleLogSheet(before) ||
+      visibleExerciseCode(state) !== visibleExerciseCode(before);
     if (subjectChanged || hasDetached || logsChanged || comparison !== before.comparison)
       showScenarioInUrl(raftarium);
   });
@@ -141,12 +144,14 @@ function showScenarioInUrl(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const { subject, liveSource, lecture, comparison } = state;
   const logSheet = visibleLogSheet(state);
+  const exerciseCode = visibleExerciseCode(state);
   if (liveSource !== null || lecture !== null) return;
-  const isCovered = comparison !== null || logSheet !== null;
+  const isCovered = comparison !== null || logSheet !== null || exerciseCode !== null;
   const name = isCovered ? null : (subject?.name ?? subject?.recording ?? null);
   const url = new URL(name === null ? pageBaseUrl() : scenarioUrl(name));
   if (comparison !== null) url.hash = `${COMPARISON_HASH_PREFIX}${comparison}`;
   if (logSheet !== null) url.hash = formatLogSheetHash(logSheet);
+  if (exerciseCode !== null) url.hash = `${EXERCISE_HASH_PREFIX}${exerciseCode}`;
   url.search = window.location.search;
   if (name !== null && url.searchParams.has(LESSON_URL_PARAM))
     url.searchParams.delete(LESSON_URL_PARAM);

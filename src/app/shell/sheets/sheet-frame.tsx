@@ -9,7 +9,11 @@ import {
   StudentResultsChecker,
 } from '../../features/lesson/lazy.js';
 import { ConnectSheet } from '../../features/live-cluster/lazy.js';
-import { LogQuestionSheet } from '../../features/log-questions/lazy.js';
+import {
+  AssignmentSheet,
+  ExerciseSheet,
+  LogQuestionSheet,
+} from '../../features/log-questions/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
@@ -28,6 +32,8 @@ const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
   challenges: ChallengeList,
   connect: ConnectSheet,
   logs: LogQuestionSheet,
+  assign: AssignmentSheet,
+  exercise: ExerciseSheet,
   setup: ClusterSetupForm,
   help: HelpSheet,
 };
