@@ -166,6 +166,14 @@ describe('the story of a history', () => {
     expect(serversOf(logs).filter((one) => servers[one]?.status === 'down')).toEqual(crashed);
   });
 
+  it('replicates entries in their own term where it can', () => {
+    const { rounds } = answerOf({ logs: logsOf('112|112|11') });
+    expect(rounds.map(({ sentUpTo }) => sentUpTo)).toEqual([
+      [0, 2, 2],
+      [0, 3, 0],
+    ]);
+  });
+
   it('needs version 3 only if a leader sends just some of its entries', () => {
     const versionOf = (logs: TermLogs) =>
       scenarioToJson(scenarioFromRounds({ logs }, answerOf({ logs }).rounds));

@@ -1,3 +1,4 @@
+import { withEarlyCopies } from './early-copies.js';
 import { futureLeaders } from './future-rounds.js';
 import { findHistory } from './log-history.js';
 import type {
@@ -31,7 +32,7 @@ export function answerLogQuestion(question: LogQuestion): LogAnswer {
   if ('kind' in history) return impossibleLogs(question, history);
   return {
     possible: true,
-    rounds: history,
+    rounds: withEarlyCopies(question, history),
     nextTerm: Math.max(history.at(-1)?.term ?? 0, ...givenTerms(question)) + 1,
     elections: serversOf(question.logs).map((candidate) => electionOf(question, candidate)),
     entries: entryVerdicts(question, history),
