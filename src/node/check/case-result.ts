@@ -1,0 +1,63 @@
+import type { AppendEntries, RequestVote, RequestVoteReply } from '../../core/raft/messages.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { AppendReply } from './node-under-test.js';
+
+/** In the order in which people write a node. */
+export const STAGES = ['votes', 'log', 'leader', 'disk'] as const;
+
+export type Stage = (typeof STAGES)[number];
+
+/** A request to or from the node under test. `reply` is null if there was none. */
+export type CaseExchange = { readonly from: NodeId; readonly to: NodeId } & (
+  | {
+      readonly path: '/request_vote';
+      readonly request: RequestVote;
+      readonly reply: RequestVoteReply | null;
+    }
+  | {
+      readonly path: '/append_entries';
+      readonly request: AppendEntries;
+      readonly reply: AppendReply | null;
+    }
+);
+
+export interface CaseDescription {
+  /** A stable name for scripts, such as `one-vote`. */
+  readonly name: string;
+  readonly stage: Stage;
+  /** The behavior that is checked: "Votes for one candidate per term". */
+  readonly title: string;
+  /** The place in the paper: "RequestVote 2". */
+  readonly rule: string;
+}
+
+export type CaseOutcome =
+  | { readonly verdict: 'passed' }
+  | {
+      readonly verdict: 'broken';
+      /** A sentence about what the node did. */
+      readonly observed: string;
+      /** A sentence about what correct Raft does. */
+      readonly correct: string;
+      /** The last requests that matter, oldest first. */
+      readonly exchanges: readonly CaseExchange[];
+    }
+  | {
+      readonly verdict: 'undecided';
+      /** A sentence, which may name a missing option or a broken case that this one depends on. */
+      readonly reason: string;
+    };
+
+export type CaseResult = CaseDescription & CaseOutcome;
+
+/** The argument of `checkNode(start: StartNode, options): Promise<CaseResult[]>` in `check-node.ts`. */
+export interface CheckOptions {
+  /** True if `NodeUnderTest.submit` works. */
+  readonly canSubmit: boolean;
+  /** True if the node has a disk. */
+  readonly isDurable: boolean;
+  /** The number of nodes that may run at once. The first case runs alone, and only listens. */
+  readonly concurrency: number;
+  /** Called once for each case, in the order of the report. */
+  readonly onResult?: (result: CaseResult) => void;
+}

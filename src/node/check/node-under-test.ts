@@ -1,0 +1,67 @@
+import type { AppendEntries, RequestVote, RequestVoteReply } from '../../core/raft/messages.js';
+import type { NodeId } from '../../core/raft/node.js';
+
+/** The name of the node under test, in cases and on the page. The other servers are S2, S3 and so on. */
+export const TESTED_SERVER = 'S1';
+
+/** Figure 2's reply, without any hints. */
+export interface AppendReply {
+  readonly term: number;
+  readonly success: boolean;
+}
+
+/**
+ * One running node, as a case sees it. Bodies have Figure 2's field names, the first entry has index 1, and an empty log
+ * ends at index 0 in term 0. Times are in ms.
+ */
+export interface NodeUnderTest {
+  now(): number;
+  /** Resolves after the node's next call has been passed on, or after `ms` if there is none. */
+  waitForCall(ms: number): Promise<void>;
+  /** Both requests reject with a `NoReplyError`. */
+  requestVote(request: RequestVote): Promise<RequestVoteReply>;
+  appendEntries(request: AppendEntries): Promise<AppendReply>;
+  /** Sends a client's command, and does not wait for the result. */
+  submit(command: string): void;
+  /** Crashes the node and starts it with the same disk. Resolves when it listens again. */
+  restart(): Promise<void>;
+  stop(): Promise<void>;
+}
+
+/**
+ * Starts a node with an empty disk in a cluster of `servers`, and resolves when it listens. `onCall` gets each of its
+ * RequestVote and AppendEntries requests, possibly before that. Pre-votes are granted without asking.
+ */
+export type StartNode = (
+  servers: 3 | 5,
+  onCall: (call: NodeCall) => void,
+) => Promise<NodeUnderTest>;
+
+interface Call<Path, Request, Reply> {
+  readonly path: Path;
+  readonly to: NodeId;
+  readonly request: Request;
+  /** The time of arrival, by the clock of `NodeUnderTest.now`. */
+  readonly at: number;
+  /** Can be called at any later time. Returns false if the node has hung up. */
+  reply(body: Reply): boolean;
+  /** Closes the connection without a reply. */
+  drop(): void;
+}
+
+export type VoteCall = Call<'/request_vote', RequestVote, RequestVoteReply>;
+export type AppendCall = Call<'/append_entries', AppendEntries, AppendReply>;
+
+/** A request from the node to another server. */
+export type NodeCall = VoteCall | AppendCall;
+
+/** The node gave no usable reply. The message is a whole sentence. Any other error ends the check. */
+export class NoReplyError extends Error {
+  /** `failed` is a crash, an error status or an unreadable reply. A timeout proves nothing on a busy machine. */
+  readonly reason: 'failed' | 'timed-out';
+
+  constructor(reason: 'failed' | 'timed-out', message: string) {
+    super(message);
+    this.reason = reason;
+  }
+}
