@@ -16,6 +16,7 @@ import { enTraceFindings } from '../../src/i18n/en/trace-findings.js';
 import { enBugLab } from '../../src/i18n/en/bug-lab.js';
 import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
 import { enLogExercise } from '../../src/i18n/en/log-exercise.js';
+import { enLogSheet } from '../../src/i18n/en/log-sheet.js';
 import { enLiveCluster } from '../../src/i18n/en/live-cluster.js';
 import { en } from '../../src/i18n/en/words.js';
 import { enPictureExport } from '../../src/i18n/en/picture-export.js';
@@ -59,6 +60,7 @@ import { ANY_VALUE, textPattern } from './text-pattern.js';
 export const words = {
   capabilityLabels: enCapabilityLabels,
   members: enMembershipChange,
+  logSheet: enLogSheet,
   log: enVotesAndLogMarks,
   inspector: enNodeInspector,
   feed: enStory,

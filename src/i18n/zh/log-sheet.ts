@@ -38,6 +38,7 @@ export const zhLogSheet: LogSheetWords = {
   result: '结果',
   votes: (granted, servers) => `${servers} 票中得 ${granted} 票`,
   votesFor: (server) => `${server} 的得票`,
+  winsLater: (server) => `${server} 凭这份日志仍可能赢得以后的选举。`,
   why: '为什么？',
   showHow: '演示过程',
   noEntries: '这些日志还没有条目。',

@@ -106,6 +106,7 @@ export async function openOffscreenPage(
       moveToTime(copy, time);
       do await waitUntilDrawn();
       while (frameDocument.querySelector('.stage:empty, [aria-busy="true"]') !== null);
+      shrinkSheetToFit(root);
       for (const draw of drawCallbacks) draw(copy.playhead());
       const restoreMarkers = expandSvgMarkers(frameDocument.body);
       const drawables = captureDrawables(frameDocument.body, measurer);
@@ -131,6 +132,15 @@ function copyRun(raftarium: Raftarium, { theme, language }: PictureOptions): Raf
   const logSheet = visibleLogSheet(raftarium.store.getState());
   if (logSheet !== null) copy.showLogSheet(logSheet);
   return copy;
+}
+
+/** A sheet scrolls on the page, but its picture must show all of it. */
+function shrinkSheetToFit(root: HTMLElement): void {
+  const sheet = root.querySelector('.of-sheet');
+  let fontPx = Number.parseFloat(getComputedStyle(root).fontSize);
+  if (sheet === null) return;
+  while (sheet.scrollHeight > sheet.clientHeight && --fontPx > 0)
+    root.style.fontSize = `${fontPx}px`;
 }
 
 /** Goes to a time, and extends the run if necessary. */

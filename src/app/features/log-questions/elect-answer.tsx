@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { logElectionPhrase, logVotePhrase } from '../../../i18n/describe/log-answers.js';
+import { futureLeaders } from '../../../teaching/log-questions/future-rounds.js';
 import type {
   LogElection,
   LogQuestion,
@@ -105,13 +106,15 @@ function ElectionResult({
   const say = useLogSentences();
   const { candidate, votes, granted, wins } = election;
   const result = say(logElectionPhrase(question, election));
+  const name = serverName(candidate);
+  const winsLater = !wins && futureLeaders(question.logs).includes(candidate);
   const goal = { kind: 'elect', server: candidate } as const;
   const reasons = new Set(votes.map((vote) => say(logVotePhrase(question, vote))));
   return (
     <td className="result">
       <MenuButton
         className="plain"
-        label={words.votesFor(serverName(candidate))}
+        label={words.votesFor(name)}
         button={
           <>
             <b className={wins ? undefined : 'no'}>{wins ? words.yes : words.no}</b>{' '}
@@ -127,9 +130,8 @@ function ElectionResult({
               .map((reason) => (
                 <p key={reason}>{reason}</p>
               ))}
-            {wins && (
-              <ShowHowButton question={question} answer={answer} goal={goal} about={result} />
-            )}
+            {winsLater && <p>{words.winsLater(name)}</p>}
+            {(wins || winsLater) && <ShowHowButton question={question} answer={answer} goal={goal} about={wins ? result : words.winsLater(name)} />}
           </div>
         )}
       </MenuButton>

@@ -1,5 +1,6 @@
 import { Plus, X } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { logNotePhrase, logProblemPhrase } from '../../../i18n/describe/log-answers.js';
 import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
 import {
@@ -46,8 +47,10 @@ export function LogEditor({
     return apply(problem === null ? { question: next, notes: [] } : { problem });
   }
 
-  const focusLog = (server: number) =>
+  function focusLog(server: number, addsLog = false): void {
+    if (addsLog && server === logs.length) flushSync(() => change(withNewServer(question)));
     section.current?.querySelector<HTMLElement>(`[data-server="${server}"]`)?.focus();
+  }
 
   const onPaste = useEffectEvent((event: ClipboardEvent) => {
     const field = (event.target as Element).closest('input[type="text"], textarea, [data-server]');
@@ -91,7 +94,8 @@ export function LogEditor({
               server={server}
               markCell={markCell}
               onChange={change}
-              onLeave={(direction) => focusLog(server + direction)}
+              onText={(text) => apply(withPastedText(question, text, server))}
+ onLeave={(direction, addsLog) => focusLog(server + direction, addsLog)}
             />
             <button
               type="button"

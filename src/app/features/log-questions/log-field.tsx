@@ -25,6 +25,7 @@ export function LogField({
   server,
   markCell,
   onChange,
+  onText,
   onLeave,
 }: {
   readonly question: LogQuestion;
@@ -32,8 +33,10 @@ export function LogField({
   readonly markCell: CellMarker;
   /** Returns false if the change is refused. */
   readonly onChange: (question: LogQuestion) => boolean;
-  /** Moves the focus to the next or previous log. */
-  readonly onLeave: (direction: 1 | -1) => void;
+  /** Takes a letter, or a text that a phone's keyboard inserts at once. */
+  readonly onText: (text: string) => void;
+  /** Moves the focus to the next or previous log. A bar also asks for a new log after the last one. */
+  readonly onLeave: (direction: 1 | -1, addsLog?: boolean) => void;
 }) {
   const words = useLogSheetWords();
   const log = logOf(question.logs, server);
@@ -49,6 +52,7 @@ export function LogField({
     const { value, selectionStart } = target;
     const at = selectionStart ?? value.length;
     const typed = (nativeEvent as InputEvent).data ?? '';
+    if (/\p{L}|../su.test(typed)) return onText(typed);
     const result = readTypedLog(
       value.slice(0, at),
       value.slice(at),
@@ -70,7 +74,7 @@ export function LogField({
     else if (event.key === 'Home') select(0, event.shiftKey ? to : 0);
     else if (event.key === 'End') select(event.shiftKey ? from : log.length, log.length);
     else if (event.key === 'ArrowUp') onLeave(-1);
-    else if (['ArrowDown', 'Enter', '|'].includes(event.key)) onLeave(1);
+    else if (['ArrowDown', 'Enter', '|'].includes(event.key)) onLeave(1, event.key === '|');
     else return;
     event.preventDefault();
   }

@@ -52,7 +52,7 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const fatePhrases = ({ answer }: PossibleQuestion) =>
     entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(answer, range)[0]);
   return (
-    <div className="log-sheet" aria-busy={answered?.question !== question}>
+    <div className="log-sheet" style={{ '--servers': question.logs.length }} aria-busy={answered?.question !== question}>
       <SheetHeadline sheet={sheet} answered={answered} />
       <LogEditor
         question={question}

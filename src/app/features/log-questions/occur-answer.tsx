@@ -5,6 +5,7 @@ import {
 } from '../../../i18n/describe/log-answers.js';
 import { serverName } from '../../../teaching/log-questions/term-logs.js';
 import { termColorClass } from '../../ui/formatting.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
 import type { AnsweredQuestion } from './use-log-answer.js';
 import { useLogSentences, useLogSheetWords } from './words.js';
@@ -49,7 +50,7 @@ function Rounds({ question, answer: { rounds } }: PossibleQuestion) {
       {rounds.map(({ term, leader }, i) => (
         <li key={term} className={termColorClass(term)}>
           <b>{words.leads(serverName(leader), term)}</b>
-          {say(...(phrases[i] ?? []))}
+          <p>{withNonBreakingPhrases(say(...(phrases[i] ?? [])))}</p>
         </li>
       ))}
     </ol>

@@ -2,9 +2,11 @@ import { useState } from 'react';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
 import { serverName, serversOf } from '../../../teaching/log-questions/term-logs.js';
 import { currentTermsOf, questionOf } from './edit-question.js';
-import { termsIn } from './type-in-log.js';
 import { useLogSheetWords } from './words.js';
 import '../../ui/check.css';
+
+/** Any other word gives NaN, which is refused. */
+const numbersIn = (text: string) => (text.normalize('NFKC').match(/[^\s,]+/g) ?? []).map(Number);
 
 /** The optional parts of a question: current terms, a leader and crashed servers. */
 export function QuestionOptions({
@@ -34,7 +36,7 @@ export function QuestionOptions({
           aria-invalid={!areTermsValid}
           onChange={({ target: { value } }) => {
             setTermsText(value);
-            setTermsValid(change({ currentTerms: currentTermsOf(termsIn(value)) }));
+            setTermsValid(change({ currentTerms: currentTermsOf(numbersIn(value)) }));
           }}
         />
         <span className="note">{words.currentTermsHint}</span>

@@ -1,0 +1,144 @@
+import { describe, expect, it } from 'vitest';
+import { withoutServer, withPastedText, withRaisedTerm } from '../../../src/app/features/log-questions/edit-question.js';
+import { formatLogSheetHash } from '../../../src/app/features/log-questions/log-sheet-hash.js';
+import { openLogSheetForRun, openLogSheetFromHash } from '../../../src/app/features/log-questions/open-log-sheet.js';
+import { continueFromLogs, openWitness } from '../../../src/app/features/log-questions/open-witness.js';
+import { fieldTextOf, readTypedLog, type TypedLog } from '../../../src/app/features/log-questions/type-in-log.js';
+import { shortcutActionFor } from '../../../src/app/shell/shortcuts.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { LOG_ANSWER_NAMES, visibleLogSheet, type LogSheet } from '../../../src/app/store/log-sheet-actions.js';
+import { currentPageMode } from '../../../src/app/store/page-modes.js';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
+import { answerLogQuestion } from '../../../src/teaching/log-questions/answer-log-question.js';
+import { EXAMPLE_LOGS } from '../../../src/teaching/log-questions/example-logs.js';
+import type { LogQuestion, PossibleLogs } from '../../../src/teaching/log-questions/log-question.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+
+const FIGURE_8: LogQuestion = EXAMPLE_LOGS['figure-8'];
+const answerOf = (question: LogQuestion) => answerLogQuestion(question) as PossibleLogs;
+const sheetOf = ({ store }: Raftarium) => visibleLogSheet(store.getState());
+const modeOf = ({ store }: Raftarium) => currentPageMode(store.getState());
+
+function openPage(sheet?: LogSheet): Raftarium {
+  const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+  if (sheet !== undefined) raftarium.showLogSheet(sheet);
+  return raftarium;
+}
+
+describe('Typing in a log', () => {
+  /** `<` is Backspace. */
+  function type(keys: string, start: TypedLog = { log: [], caret: 0, mode: 'digits' }) {
+    return keys.split('').reduce(({ log, caret, mode }, key) => {
+      const [before, after] = [fieldTextOf(log.slice(0, caret)), fieldTextOf(log.slice(caret))];
+      return key === '<'
+        ? readTypedLog(before.slice(0, -1), after, '', mode)
+        : readTypedLog(before + key, after, key, mode);
+    }, start).log;
+  }
+
+  it.each([
+    ['11322', [1, 1, 3, 2, 2]],
+    ['1 1 2', [1, 1, 2]],
+    ['1, 1,2', [1, 1, 2]],
+    ['9 11 12', [9, 11, 12]],
+    ['910', [9, 10]],
+    ['1 12<3', [1, 3]],
+    ['１，２', [1, 2]],
+  ])('reads the keys %s', (keys, log) => {
+    expect(type(keys)).toEqual(log);
+  });
+
+  it('edits at the caret', () => {
+    expect(type('<23', { log: [1, 1, 4], caret: 2, mode: 'digits' })).toEqual([1, 2, 3, 4]);
+  });
+});
+
+describe('Editing a question', () => {
+  it('replaces only one row when one log is pasted into it', () => {
+    expect(withPastedText(FIGURE_8, '112', 3)).toEqual({
+      question: { logs: FIGURE_8.logs.with(3, [1, 1, 2]) },
+      notes: [{ kind: 'read-as-digits', server: 3, text: '112' }],
+    });
+  });
+
+  it('replaces all rows when several logs are pasted into one', () => {
+    expect(withPastedText(FIGURE_8, '1 2\n1\n1 3', 3)).toMatchObject({
+      question: { logs: [[1, 2], [1], [1, 3]] },
+    });
+  });
+
+  it('names the row into which a bad log was pasted', () => {
+    expect(withPastedText(FIGURE_8, '1 99', 3)).toMatchObject({ problem: { server: 3, index: 2 } });
+  });
+
+  it('keeps terms and roles with their servers when one is removed', () => {
+    const question = { ...FIGURE_8, currentTerms: [4, 5, 6, 7, 8], leader: 4, crashed: [0, 1, 2] };
+    expect(withoutServer(question, 1)).toMatchObject({ currentTerms: [4, 6, 7, 8], leader: 3, crashed: [0, 1] });
+    expect(withoutServer(question, 4)).not.toHaveProperty('leader');
+  });
+
+  it('raises a clicked term, and starts again at 1 after the highest', () => {
+    const raise = (term: number) => withRaisedTerm({ logs: [[term], [1], []] }, { server: 0, index: 1 }).logs[0];
+    expect([1, 8, 9].map(raise)).toEqual([[2], [9], [1]]);
+  });
+});
+
+describe('The address of the sheet', () => {
+  it('opens the question that it was made from', () => {
+    const hash = '#logs=1,12/-/1&terms=12,0,3&leader=1&crashed=2,3&hide=elect,safe';
+    const question = { logs: [[1, 12], [], [1]], currentTerms: [12, 0, 3], leader: 0, crashed: [1, 2] };
+    const sheet: LogSheet = { question, hidden: ['elect', 'safe'] };
+    const raftarium = openPage();
+    openLogSheetFromHash(raftarium, hash);
+    expect(sheetOf(raftarium)).toEqual(sheet);
+    expect(formatLogSheetHash(sheet)).toBe(hash);
+  });
+
+  it.each(['', '1/1', '1,/1/1', '1/x/1', '1/1/1&leader=4', '1/1/1&terms=1,2', '1/1/1/1/1/1/1/1'])(
+    'reports #logs=%s as damaged',
+    (logs) => {
+      const raftarium = openPage();
+      expect(openLogSheetFromHash(raftarium, `#logs=${logs}`)).toBe(false);
+      expect(raftarium.store.getState()).toMatchObject({ sheet: null, problems: [{ kind: 'damaged' }] });
+    },
+  );
+});
+
+describe('The sheet', () => {
+  it('opens with an example when the run’s logs agree', () => {
+    const raftarium = openPage();
+    openLogSheetForRun(raftarium);
+    expect(sheetOf(raftarium)).toEqual({ question: FIGURE_8, hidden: [] });
+  });
+
+  it('continues in free play, and opens again with that run’s logs', async () => {
+    const question = { logs: [[1, 1], [1], [1, 2]], crashed: [1] };
+    const raftarium = openPage({ question: FIGURE_8, hidden: [] });
+    await continueFromLogs(raftarium, question, answerOf(question));
+    expect(modeOf(raftarium)).toBeNull();
+    openLogSheetForRun(raftarium);
+    expect(sheetOf(raftarium)?.question).toEqual(question);
+  });
+
+  it.each([false, true])('comes back as it was after Show how (presenting: %s)', async (presenting) => {
+    const sheet: LogSheet = { question: FIGURE_8, hidden: ['safe'] };
+    const raftarium = openPage(sheet);
+    const freePlay = raftarium.run();
+    raftarium.setPresenting(presenting);
+    await openWitness(raftarium, FIGURE_8, answerOf(FIGURE_8), { kind: 'elect', server: 4 });
+    expect(modeOf(raftarium)).toBe('witness');
+    raftarium.exit();
+    expect(sheetOf(raftarium)).toBe(sheet);
+    expect(raftarium.run()).toBe(freePlay);
+  });
+
+  it('reveals one answer for each step of a clicker, and stays open in front of a class', () => {
+    const raftarium = openPage({ question: FIGURE_8, hidden: LOG_ANSWER_NAMES });
+    raftarium.setPresenting(true);
+    const hiddenAfter = ['PageDown', 'ArrowRight', 'ArrowDown', 'PageDown', 'PageUp'].map((key) => {
+      shortcutActionFor(raftarium, { key, shiftKey: false })?.();
+      return sheetOf(raftarium)?.hidden;
+    });
+    expect(hiddenAfter).toEqual([['elect', 'safe'], ['safe'], [], [], ['safe']]);
+  });
+});
