@@ -32,11 +32,18 @@ test('Logs are answered while they are typed, clicked or pasted', async ({ app, 
     clipboardData.setData('text/plain', 'S1\t1\t1\t2\nS2\t1\t1\nS3\t1\t3');
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   });
-  await expect(sheet.locator('.log-votes .result > button > b')).toHaveText([logSheet.yes, logSheet.no, logSheet.yes]);
+  await expect(sheet.locator('.log-votes .result > button > b')).toHaveText([
+    logSheet.yes,
+    logSheet.no,
+    logSheet.yes,
+  ]);
   await expect(page).toHaveURL(/#logs=1,1,2\/1,1\/1,3$/);
 });
 
-test('Hidden answers stay hidden through a reload and Show how, and in the shared link', async ({ app, page }) => {
+test('Hidden answers stay hidden through a reload and Show how, and in the shared link', async ({
+  app,
+  page,
+}) => {
   await app.open('/');
   await page.getByRole('button', { name: words.page.sheets.logs }).click();
   const sheet = app.sheet();

@@ -17,7 +17,7 @@ import type { StoryStop } from '../../teaching/story/story-items.js';
 import type { ClientReply } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
-import type { LogSheet } from './log-sheet-actions.js';
+import type { LogSheet } from './log-sheet.js';
 import type { Preferences } from './preferences.js';
 import type { Playhead } from './playhead.js';
 import type { LiveClusterSource } from './live-cluster-source.js';

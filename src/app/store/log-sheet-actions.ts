@@ -1,17 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { LogQuestion } from '../../teaching/log-questions/log-question.js';
 import type { AppState, SheetName } from './app-state.js';
-
-/** The three answers, in the order in which a clicker reveals them. */
-export const LOG_ANSWER_NAMES = ['occur', 'elect', 'safe'] as const;
-
-export type LogAnswerName = (typeof LOG_ANSWER_NAMES)[number];
-
-/** The content of the sheet "Ask about any logs". */
-export interface LogSheet {
-  readonly question: LogQuestion;
-  readonly hidden: readonly LogAnswerName[];
-}
+import { LOG_ANSWER_NAMES, type LogAnswerName, type LogSheet } from './log-sheet.js';
 
 export function createLogSheetActions({ getState: get, setState: set }: StoreApi<AppState>) {
   return {

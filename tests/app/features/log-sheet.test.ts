@@ -1,17 +1,35 @@
 import { describe, expect, it } from 'vitest';
-import { withoutServer, withPastedText, withRaisedTerm } from '../../../src/app/features/log-questions/edit-question.js';
-import { formatLogSheetHash } from '../../../src/app/features/log-questions/log-sheet-hash.js';
-import { openLogSheetForRun, openLogSheetFromHash } from '../../../src/app/features/log-questions/open-log-sheet.js';
-import { continueFromLogs, openWitness } from '../../../src/app/features/log-questions/open-witness.js';
-import { fieldTextOf, readTypedLog, type TypedLog } from '../../../src/app/features/log-questions/type-in-log.js';
+import {
+  withoutServer,
+  withPastedText,
+  withRaisedTerm,
+} from '../../../src/app/features/log-questions/edit-question.js';
+import { formatLogSheetHash } from '../../../src/app/features/share/log-sheet-hash.js';
+import {
+  openLogSheetForRun,
+  openLogSheetFromHash,
+} from '../../../src/app/features/log-questions/open-log-sheet.js';
+import {
+  continueFromLogs,
+  openWitness,
+} from '../../../src/app/features/log-questions/open-witness.js';
+import {
+  fieldTextOf,
+  readTypedLog,
+  type TypedLog,
+} from '../../../src/app/features/log-questions/type-in-log.js';
 import { shortcutActionFor } from '../../../src/app/shell/shortcuts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
-import { LOG_ANSWER_NAMES, visibleLogSheet, type LogSheet } from '../../../src/app/store/log-sheet-actions.js';
+import { visibleLogSheet } from '../../../src/app/store/log-sheet-actions.js';
+import { LOG_ANSWER_NAMES, type LogSheet } from '../../../src/app/store/log-sheet.js';
 import { currentPageMode } from '../../../src/app/store/page-modes.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { answerLogQuestion } from '../../../src/teaching/log-questions/answer-log-question.js';
 import { EXAMPLE_LOGS } from '../../../src/teaching/log-questions/example-logs.js';
-import type { LogQuestion, PossibleLogs } from '../../../src/teaching/log-questions/log-question.js';
+import type {
+  LogQuestion,
+  PossibleLogs,
+} from '../../../src/teaching/log-questions/log-question.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const FIGURE_8: LogQuestion = EXAMPLE_LOGS['figure-8'];
@@ -73,12 +91,17 @@ describe('Editing a question', () => {
 
   it('keeps terms and roles with their servers when one is removed', () => {
     const question = { ...FIGURE_8, currentTerms: [4, 5, 6, 7, 8], leader: 4, crashed: [0, 1, 2] };
-    expect(withoutServer(question, 1)).toMatchObject({ currentTerms: [4, 6, 7, 8], leader: 3, crashed: [0, 1] });
+    expect(withoutServer(question, 1)).toMatchObject({
+      currentTerms: [4, 6, 7, 8],
+      leader: 3,
+      crashed: [0, 1],
+    });
     expect(withoutServer(question, 4)).not.toHaveProperty('leader');
   });
 
   it('raises a clicked term, and starts again at 1 after the highest', () => {
-    const raise = (term: number) => withRaisedTerm({ logs: [[term], [1], []] }, { server: 0, index: 1 }).logs[0];
+    const raise = (term: number) =>
+      withRaisedTerm({ logs: [[term], [1], []] }, { server: 0, index: 1 }).logs[0];
     expect([1, 8, 9].map(raise)).toEqual([[2], [9], [1]]);
   });
 });
@@ -86,7 +109,12 @@ describe('Editing a question', () => {
 describe('The address of the sheet', () => {
   it('opens the question that it was made from', () => {
     const hash = '#logs=1,12/-/1&terms=12,0,3&leader=1&crashed=2,3&hide=elect,safe';
-    const question = { logs: [[1, 12], [], [1]], currentTerms: [12, 0, 3], leader: 0, crashed: [1, 2] };
+    const question = {
+      logs: [[1, 12], [], [1]],
+      currentTerms: [12, 0, 3],
+      leader: 0,
+      crashed: [1, 2],
+    };
     const sheet: LogSheet = { question, hidden: ['elect', 'safe'] };
     const raftarium = openPage();
     openLogSheetFromHash(raftarium, hash);
@@ -99,7 +127,10 @@ describe('The address of the sheet', () => {
     (logs) => {
       const raftarium = openPage();
       expect(openLogSheetFromHash(raftarium, `#logs=${logs}`)).toBe(false);
-      expect(raftarium.store.getState()).toMatchObject({ sheet: null, problems: [{ kind: 'damaged' }] });
+      expect(raftarium.store.getState()).toMatchObject({
+        sheet: null,
+        problems: [{ kind: 'damaged' }],
+      });
     },
   );
 });
@@ -120,17 +151,20 @@ describe('The sheet', () => {
     expect(sheetOf(raftarium)?.question).toEqual(question);
   });
 
-  it.each([false, true])('comes back as it was after Show how (presenting: %s)', async (presenting) => {
-    const sheet: LogSheet = { question: FIGURE_8, hidden: ['safe'] };
-    const raftarium = openPage(sheet);
-    const freePlay = raftarium.run();
-    raftarium.setPresenting(presenting);
-    await openWitness(raftarium, FIGURE_8, answerOf(FIGURE_8), { kind: 'elect', server: 4 });
-    expect(modeOf(raftarium)).toBe('witness');
-    raftarium.exit();
-    expect(sheetOf(raftarium)).toBe(sheet);
-    expect(raftarium.run()).toBe(freePlay);
-  });
+  it.each([false, true])(
+    'comes back as it was after Show how (presenting: %s)',
+    async (presenting) => {
+      const sheet: LogSheet = { question: FIGURE_8, hidden: ['safe'] };
+      const raftarium = openPage(sheet);
+      const freePlay = raftarium.run();
+      raftarium.setPresenting(presenting);
+      await openWitness(raftarium, FIGURE_8, answerOf(FIGURE_8), { kind: 'elect', server: 4 });
+      expect(modeOf(raftarium)).toBe('witness');
+      raftarium.exit();
+      expect(sheetOf(raftarium)).toBe(sheet);
+      expect(raftarium.run()).toBe(freePlay);
+    },
+  );
 
   it('reveals one answer for each step of a clicker, and stays open in front of a class', () => {
     const raftarium = openPage({ question: FIGURE_8, hidden: LOG_ANSWER_NAMES });

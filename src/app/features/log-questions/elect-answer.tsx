@@ -131,7 +131,14 @@ function ElectionResult({
                 <p key={reason}>{reason}</p>
               ))}
             {winsLater && <p>{words.winsLater(name)}</p>}
-            {(wins || winsLater) && <ShowHowButton question={question} answer={answer} goal={goal} about={wins ? result : words.winsLater(name)} />}
+            {(wins || winsLater) && (
+              <ShowHowButton
+                question={question}
+                answer={answer}
+                goal={goal}
+                about={wins ? result : words.winsLater(name)}
+              />
+            )}
           </div>
         )}
       </MenuButton>

@@ -95,7 +95,7 @@ export function LogEditor({
               markCell={markCell}
               onChange={change}
               onText={(text) => apply(withPastedText(question, text, server))}
- onLeave={(direction, addsLog) => focusLog(server + direction, addsLog)}
+              onLeave={(direction, addsLog) => focusLog(server + direction, addsLog)}
             />
             <button
               type="button"

@@ -8,11 +8,7 @@ import {
 import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
 import type { LogCell } from '../../../teaching/log-questions/log-question.js';
 import { logOf } from '../../../teaching/log-questions/term-logs.js';
-import {
-  LOG_ANSWER_NAMES,
-  type LogAnswerName,
-  type LogSheet,
-} from '../../store/log-sheet-actions.js';
+import { LOG_ANSWER_NAMES, type LogAnswerName, type LogSheet } from '../../store/log-sheet.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
@@ -52,7 +48,11 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const fatePhrases = ({ answer }: PossibleQuestion) =>
     entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(answer, range)[0]);
   return (
-    <div className="log-sheet" style={{ '--servers': question.logs.length }} aria-busy={answered?.question !== question}>
+    <div
+      className="log-sheet"
+      style={{ '--servers': question.logs.length }}
+      aria-busy={answered?.question !== question}
+    >
       <SheetHeadline sheet={sheet} answered={answered} />
       <LogEditor
         question={question}

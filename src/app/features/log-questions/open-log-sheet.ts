@@ -2,7 +2,7 @@ import type { World } from '../../../core/simulation/world.js';
 import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
 import { findLogProblem } from '../../../teaching/log-questions/parse-logs.js';
-import { LOG_ANSWER_NAMES, type LogSheet } from '../../store/log-sheet-actions.js';
+import { LOG_ANSWER_NAMES, type LogSheet } from '../../store/log-sheet.js';
 import type { Raftarium } from '../../store/store.js';
 import { currentTermsOf, questionOf } from './edit-question.js';
 

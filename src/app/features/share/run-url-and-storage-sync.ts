@@ -6,7 +6,7 @@ import { encodeRunLink } from '../../../formats/run-link.js';
 import { visibleExerciseCode, visibleLogSheet } from '../../store/log-sheet-actions.js';
 import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
-import { formatLogSheetHash } from '../log-questions/log-sheet-hash.js';
+import { formatLogSheetHash } from './log-sheet-hash.js';
 import {
   COMPARISON_HASH_PREFIX,
   EXERCISE_HASH_PREFIX,

@@ -5,7 +5,7 @@ import { toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
 import { keepLatestResult } from '../../ui/keep-latest-result.js';
-import { formatLogSheetHash } from '../log-questions/log-sheet-hash.js';
+import { formatLogSheetHash } from './log-sheet-hash.js';
 import { comparisonUrl, pageBaseUrl, scenarioUrl } from './page-urls.js';
 import { createRunLink } from './run-url-and-storage-sync.js';
 

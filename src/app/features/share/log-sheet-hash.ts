@@ -1,5 +1,5 @@
-import type { LogSheet } from '../../store/log-sheet-actions.js';
-import { LOGS_HASH_PREFIX } from '../share/page-urls.js';
+import type { LogSheet } from '../../store/log-sheet.js';
+import { LOGS_HASH_PREFIX } from './page-urls.js';
 
 /** For example `#logs=1,1,2/1,1/-&terms=3&leader=1&crashed=2&hide=elect,safe`. Servers are counted from 1. */
 export function formatLogSheetHash({ question, hidden }: LogSheet): string {
