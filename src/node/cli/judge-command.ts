@@ -181,7 +181,7 @@ const usage = {
   ${formatCliInvocation('judge')} FILE…  [--json] [--language zh]
   ${formatCliInvocation('judge')} DIR…   [--json] [--language zh] [--values]
 
-FILE is a trace of the run (docs/your-own-run.md), or - for standard input. If each machine wrote its own, name them all.
+FILE is a trace of the run (docs/recordings.md), or - for standard input. If each machine wrote its own, name them all.
 --json prints one object: the number of steps, the number of lines that could not be read, and the line, node, rule and
 weight of each wrong step. The weight is "promise" if the step can break a safety property, "time" if it only costs time,
 and "remark" if it is allowed but odd.

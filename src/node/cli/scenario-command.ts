@@ -251,7 +251,7 @@ Raftarium; --list lists the scenarios.
 Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson (docs/lessons.md), each
 run is played and each step is checked. The run ends after its last action or expectation, or at MS, whichever is later.
 The expectations of a scenario's stops are checked too; those that fail are listed on standard error.
---trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/your-own-run.md).
+--trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/recordings.md).
 
 The exit code is 0 if everything is as expected, 1 if not, and 2 if there was nothing to play.`,
   seeHelp: 'See --help.',

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
 
-const page = readFileSync('docs/your-own-run.md', 'utf8');
+const page = readFileSync('docs/recordings.md', 'utf8');
 const blocks = (language: string) =>
   [...page.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, 'g'))].map(
     ([, text = '']) => text,
@@ -98,41 +98,4 @@ describe('npm run judge', () => {
     });
     expect([status, stdout]).toEqual([1, documentedJson]);
   });
-
-  it('reads the output of the documented TypeScript recorder', async () => {
-    const [recorder = ''] = blocks('ts');
-    const written = join(folder, 'typescript.ndjson');
-    const program = join(folder, 'recorder.ts');
-    writeFileSync(program, recorder.replace("'run.ndjson'", JSON.stringify(written)));
-    const { record } = (await import(program)) as { record: (...said: unknown[]) => void };
-    const raft = { id: 1, role: 'follower', currentTerm: 0, votedFor: null, log: [] as unknown[] };
-    record(raft, 'start');
-    // It votes for two candidates in one term.
-    for (const candidateId of [2, 3]) {
-      const request = { term: 2, candidateId, lastLogIndex: 0, lastLogTerm: 0 };
-      Object.assign(raft, { currentTerm: 2, votedFor: candidateId });
-      record(raft, 'request', candidateId, request, { term: 2, voteGranted: true });
-    }
-    const { lines } = await runJudge(written, '--json');
-    const wrong = { line: 3, node: 'S1', rule: 'request-vote-2', weight: 'promise' };
-    expect(JSON.parse(lines[0] ?? '')).toEqual({ steps: 3, unread: 0, wrong: [wrong] });
-  });
-
-  it.runIf(spawnSync('python3', ['--version']).status === 0)(
-    'reads the output of the documented Python recorder',
-    async () => {
-      const [recorder = ''] = blocks('python');
-      const program = `${recorder}
-from types import SimpleNamespace as S
-raft = S(id=1, role="follower", current_term=0, voted_for=None, commit_index=0, log=[])
-record(raft, "start")
-raft.current_term, raft.voted_for = 2, 2
-record(raft, "request", 2, S(term=2, candidate_id=2, last_log_index=0, last_log_term=0), S(term=2, vote_granted=True))
-`;
-      rmSync(join(folder, 'run.ndjson'), { force: true });
-      expect(spawnSync('python3', ['-c', program], { cwd: folder }).status).toBe(0);
-      const { lines } = await runJudge(join(folder, 'run.ndjson'), '--json');
-      expect(lines).toEqual(['{"steps":2,"unread":0,"wrong":[]}']);
-    },
-  );
 });

@@ -7,15 +7,9 @@ import { describe, expect, it } from 'vitest';
 import { judgeTexts, parseTraceTexts, summarizeFindings } from '../../support/traces.js';
 
 /*
- * Tries the recorders in `docs/your-own-run.md`. Programs in `recorders` use them to tell the same story: S3 votes for
+ * Tries the recorders in `docs`. Programs in `recorders` use them to tell the same story: S3 votes for
  * two candidates, then stores entries from one of them. Languages that are not installed are skipped.
  */
-
-const files = [
-  ...readFileSync('docs/your-own-run.md', 'utf8').matchAll(
-    /`(?<name>recorder\.\w+)`:\n\n```\w+\n(?<code>.*?)```/gis,
-  ),
-].map(({ groups }) => groups as { readonly name: string; readonly code: string });
 
 /** The commands for each language. The first also shows whether it is installed. */
 const LANGUAGES = {
@@ -60,16 +54,12 @@ const UNUSUAL_VALUES = {
   },
 } as const;
 
-it('the docs contain a recorder for each tested language', () => {
-  expect(files.map(({ name }) => name)).toEqual(Object.keys(LANGUAGES));
-});
-
 /** The recording of the story. */
-async function record({ name, code }: (typeof files)[number], programs: readonly string[]) {
+async function record(name: string, programs: readonly string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-recorder-'));
   try {
     cpSync('tests/external/judge/recorders', folder, { recursive: true });
-    writeFileSync(join(folder, name), code);
+    cpSync(join('docs', name), join(folder, name));
     if (name.endsWith('.ts')) {
       writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
       for (const file of ['raft', 'recorder', 'awkward']) {
@@ -90,8 +80,7 @@ async function record({ name, code }: (typeof files)[number], programs: readonly
   }
 }
 
-describe.each(files)('$name', (file) => {
-  const programs = LANGUAGES[file.name as keyof typeof LANGUAGES];
+describe.each(Object.entries(LANGUAGES))('%s', (file, programs) => {
   const isInstalled = spawnSync(programs[0].split(' ')[0] ?? '', ['--version']).status === 0;
 
   it.runIf(isInstalled)('writes a trace in which the judge finds the double vote', async () => {
@@ -111,8 +100,7 @@ describe.each(files)('$name', (file) => {
   it.runIf(isInstalled)(
     'writes valid JSON for unusual commands, and keeps their field names',
     async () => {
-      const { programs: awkward, commands } =
-        UNUSUAL_VALUES[file.name as keyof typeof UNUSUAL_VALUES];
+      const { programs: awkward, commands } = UNUSUAL_VALUES[file as keyof typeof UNUSUAL_VALUES];
       const text = await record(file, awkward);
       const lines = text
         .trimEnd()
