@@ -12,7 +12,7 @@ const SERVER_LABEL = String.raw`(?:server|node|服务器|节点) ?\d(?!\d)|\p{Sc
 const ROLE_LABEL = String.raw`leader(?: (?:for|of|in) term \d+)?|follower|crashed|down|领导者|跟随者|宕机`;
 const INDEX_LABEL = String.raw`(?:log )?ind(?:ex(?:es)?|ices)|(?:日志)?索引`;
 const REMARK = String.raw`\([^()\p{L}]*\p{L}[^()]*\)`;
-const LABEL_PART = `(?:${ROLE_LABEL}|${INDEX_LABEL}|log|terms?)(?!\\p{L})|${SERVER_LABEL}|${REMARK}`;
+const LABEL_PART = `(?:${ROLE_LABEL}|${INDEX_LABEL}|log(?= *[:=(])|terms?)(?!\\p{L})|${SERVER_LABEL}|${REMARK}`;
 
 /** Labels that are recognized without a colon, and row numbers such as `1.` */
 const KNOWN_LABEL = new RegExp(String.raw`^(?:\d[.)](?= )|(?:(?:${LABEL_PART})[ .)*]*)+)`, 'iu');
@@ -50,12 +50,12 @@ function readRow(line: string): TableRow {
   return { text, label: label.trim(), cells };
 }
 
-/** Among several lines of terms, `|` and `;` separate cells, unless several terms stand between them. */
-function separatesCells(line: string, linesWithTerms: number): boolean {
+/** If several lines have them, `|` and `;` separate cells, unless several terms stand between them. */
+function separatesCells(line: string, linesWithBars: number): boolean {
   const [first = '', ...others] = line.replace(/^\s*\|/, '').split(/[|;]/);
   const hasOnlyLabel = /[\p{L}]/u.test(first) && readRow(first).cells.join('') === '';
   const hasSingleTerms = [first, ...others].every((part) => !/\d[ ,]+\d/.test(part));
-  return linesWithTerms > 1 && (hasOnlyLabel || hasSingleTerms);
+  return linesWithBars > 1 && (hasOnlyLabel || hasSingleTerms);
 }
 
 export function splitIntoRows(text: string): readonly TableRow[] {
@@ -63,11 +63,9 @@ export function splitIntoRows(text: string): readonly TableRow[] {
   const lines = text
     .split('\n')
     .filter((line) => !/^[\s|:+=-]*$/.test(line) || !/---|===/.test(line));
-  const linesWithTerms = lines.filter(
-    (line) => /^[^\p{L}]*\d|[|;]/u.test(line) || readRow(line).label !== '',
-  ).length;
+  const linesWithBars = lines.filter((line) => /[|;]/.test(line)).length;
   return lines.flatMap((line) => {
-    if (separatesCells(line, linesWithTerms))
+    if (separatesCells(line, linesWithBars))
       return [readRow(line.replace(/^\s*\|/, '').replaceAll(/[|;]/g, '\t'))];
     const parts = line.replace(/;\s*$/, '').split(/[|;]|(?<=[\d-]),? +(?=S\d *:)/i);
     return parts.map((part) => readRow(parts.length > 1 && part.trim() === '' ? '-' : part));

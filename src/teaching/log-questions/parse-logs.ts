@@ -68,9 +68,14 @@ function withoutHeader(rows: readonly TableRow[], notes: LogNote[]): readonly Ta
   const standsOut = countsUp && !namesServer(first) && others.every(namesServer);
   const isAmbiguous = first.label === '' && spansTable && indexes.length >= 3;
   const isLikely = isAmbiguous && indexes.length > 3 && others.length >= minServers;
-  if (isIndexLabel(first.label) || standsOut || isLikely) {
+  // Under a heading such as "server", the first column numbers the rows.
+  const hasNumberColumn =
+    countsUp &&
+    /^(?:server|node|id|服务器|节点)$/i.test(first.label) &&
+    others.every((row, i) => row.label === '' && Number(row.cells[0]) === i + 1);
+  if (isIndexLabel(first.label) || hasNumberColumn || standsOut || isLikely) {
     notes.push({ kind: 'header-skipped' });
-    return others;
+    return hasNumberColumn ? others.map((row) => ({ ...row, cells: row.cells.slice(1) })) : others;
   }
   if (isAmbiguous) notes.push({ kind: 'header-kept' });
   return rows;
@@ -102,7 +107,7 @@ function entryCells(
 ): readonly string[] {
   const cells = rows[server]?.cells ?? [];
   const [text = ''] = cells;
-  if (cells.length > 1 || !/^\d{2,}$/.test(text))
+  if (cells.length > 1 || !/^\d[\d_]+$/.test(text))
     return cells.slice(0, cells.findLastIndex((cell) => !isBlank(cell)) + 1);
   const isOneTerm =
     text.includes('0') || rows.some((row) => row.cells.length > 1 && row.cells[0] === text);
@@ -128,11 +133,16 @@ function factsOf(rows: readonly TableRow[], settings: Settings) {
       ...rows.flatMap((row, server) => (word.test(row.label) ? [server] : [])),
     ]),
   ];
-  const labelTerms = rows.flatMap((row) => /(?:term|任期)\D{0,3}(\d+)/i.exec(row.label)?.[1] ?? []);
+  const leaders = marked(/leader|领导者/i, settings.leader);
+  const termsByRow = rows.map((row) => Number(/(?:term|任期)\D{0,3}(\d+)/i.exec(row.label)?.[1]));
+  const givenTerms = termsByRow.filter((term) => !Number.isNaN(term));
+  // The leader's term alone stands for all servers. Other missing terms stay NaN, and are refused.
+  const isLeaderTerm = givenTerms.length === 1 && leaders.some((leader) => termsByRow[leader] === givenTerms[0]);
+  const labelTerms = givenTerms.length === 0 || isLeaderTerm ? givenTerms : termsByRow;
   return {
-    leaders: marked(/leader|领导者/i, settings.leader),
+    leaders,
     crashed: marked(/crashed|\bdown\b|宕机/i, settings.crashed),
-    terms: settings.currentTerms ?? settings.term ?? labelTerms.map(Number),
+    terms: settings.currentTerms ?? settings.term ?? labelTerms,
   };
 }
 
