@@ -7,13 +7,20 @@ import { entryRangesOf } from '../../src/teaching/log-questions/entry-ranges.js'
 import { roundsToElect } from '../../src/teaching/log-questions/future-rounds.js';
 import type { LogAnswer, LogQuestion } from '../../src/teaching/log-questions/log-question.js';
 import { questionOf } from '../teaching/log-questions/ask.js';
-import { everyDrawing, grantsVote, toTerms, toText } from '../teaching/log-questions/brute-force.js';
+import {
+  everyDrawing,
+  grantsVote,
+  toTerms,
+  toText,
+} from '../teaching/log-questions/brute-force.js';
 import { replayRounds } from '../teaching/log-questions/compare-with-brute-force.js';
 
 /* Reads the numbers and names out of each English sentence, and checks them against the question. */
 
 const QUESTIONS: readonly LogQuestion[] = [
-  ...everyDrawing({ servers: 3, terms: 3, entries: 2 }).map((logs) => ({ logs: logs.map(toTerms) })),
+  ...everyDrawing({ servers: 3, terms: 3, entries: 2 }).map((logs) => ({
+    logs: logs.map(toTerms),
+  })),
   ...[
     '11322',
     '113335|11223|1166666',
@@ -24,7 +31,7 @@ const QUESTIONS: readonly LogQuestion[] = [
     '112|11|13|term 3',
     '1114|156|1588|11',
     '11|2|-|currentTerms 2 2 1',
-    '1|2|-|currentTerms 2 3 3|leader S1',
+    '11|2|-|currentTerms 2 2 1|leader S2',
     '1|1|2|44|45|45|currentTerms 6 7 7 7 7 7',
     '1|114|114|13|222',
     '111244|1112|1112|11|11133|crashed S5',
@@ -38,12 +45,17 @@ function sentencesOf(question: LogQuestion, answer: LogAnswer): readonly Phrase[
     ...describeLogs.possibilityPhrases(question, answer),
   ];
   if (!answer.possible)
-    return [...general, ...answer.pairs.flatMap((pair) => describeLogs.logPairPhrases(question, pair))];
+    return [
+      ...general,
+      ...answer.pairs.flatMap((pair) => describeLogs.logPairPhrases(question, pair)),
+    ];
   return [
     ...general,
     describeLogs.electablePhrase(answer),
     ...answer.elections.map((election) => describeLogs.logElectionPhrase(question, election)),
-    ...answer.elections.flatMap(({ votes }) => votes.map((vote) => describeLogs.logVotePhrase(question, vote))),
+    ...answer.elections.flatMap(({ votes }) =>
+      votes.map((vote) => describeLogs.logVotePhrase(question, vote)),
+    ),
   ];
 }
 
@@ -57,7 +69,9 @@ function claimsAbout(question: LogQuestion, answer: LogAnswer): Record<string, C
   const at = (server = -1, index = 0) => log(server)[index - 1];
   const last = (server = -1) => log(server).at(-1);
   const grants = (voter = -1, candidate = -1) =>
-    !crashed.includes(voter) && !crashed.includes(candidate) && grantsVote(toText(log(voter)), toText(log(candidate)));
+    !crashed.includes(voter) &&
+    !crashed.includes(candidate) &&
+    grantsVote(toText(log(voter)), toText(log(candidate)));
   const votes = (candidate = -1) => logs.filter((_, voter) => grants(voter, candidate)).length;
   const winners = [...logs.keys()].filter((server) => votes(server) >= needed);
   const canOccur = (changed: LogQuestion) => answerLogQuestion(changed).possible;
@@ -73,26 +87,40 @@ function claimsAbout(question: LogQuestion, answer: LogAnswer): Record<string, C
     rounds: (_, [count]) => answer.possible && answer.rounds.length === count,
     'no-rounds': () => logs.flat().length === 0,
     'majority-not-safe': (_, [index, term, copies = 0, size]) =>
-      copies === logs.filter((__, s) => at(s, index) === term).length && copies >= needed && size === logs.length,
+      copies === logs.filter((__, s) => at(s, index) === term).length &&
+      copies >= needed &&
+      size === logs.length,
     'terms-fall': ([s], [index = 0, term = 0, previous = 0]) =>
       at(s, index) === term && at(s, index - 1) === previous && term < previous,
     'log-matching': ([a, b], [index = 0, term, earlier = 0]) =>
-      at(a, index) === term && at(b, index) === term && earlier < index && at(a, earlier) !== at(b, earlier),
+      at(a, index) === term &&
+      at(b, index) === term &&
+      earlier < index &&
+      at(a, earlier) !== at(b, earlier),
     'two-starts': ([a, b], [term = 0, inA, inB]) =>
       log(a).indexOf(term) + 1 === inA && log(b).indexOf(term) + 1 === inB && inA !== inB,
-    'term-ahead': ([s = 0], [term = 0, own = 0]) => log(s).includes(term) && termsOfAll[s] === own && own < term,
+    'term-ahead': ([s = 0], [term = 0, own = 0]) =>
+      log(s).includes(term) && termsOfAll[s] === own && own < term,
     'leader-lacks': ([s, l = 0], [index, term]) =>
       l === leader && termsOfAll[l] === term && at(s, index) === term && at(l, index) !== term,
     'leader-behind': ([l, ...newer], [majority]) =>
-      l === leader && majority === needed && newer.every((s) => !grants(s, l)) && logs.length - newer.length < needed,
+      l === leader &&
+      majority === needed &&
+      newer.every((s) => !grants(s, l)) &&
+      logs.length - newer.length < needed,
     'no-majority': (_, [term = 0], text) => {
       const base = logs.find((own) => own.includes(term))!.filter((own) => own < term);
-      const newer = [...text.split('But')[1]!.matchAll(/\[(.*?)\]/g)].map((match) => match[1]!.replaceAll(' ', ''));
+      const newer = [...text.split('But')[1]!.matchAll(/\[(.*?)\]/g)].map((match) =>
+        match[1]!.replaceAll(' ', ''),
+      );
       return (
         text.includes(base.length > 0 ? `with the log [${base.join(' ')}]` : 'with an empty log') &&
         text.includes(`But ${newer.length} servers`) &&
         logs.length - newer.length < needed &&
-        newer.every((own) => !grantsVote(own, toText(base)) && logs.some((full) => toText(full).startsWith(own)))
+        newer.every(
+          (own) =>
+            !grantsVote(own, toText(base)) && logs.some((full) => toText(full).startsWith(own)),
+        )
       );
     },
     'needs-later-term': (_, [term = 0]) =>
@@ -106,16 +134,20 @@ function claimsAbout(question: LogQuestion, answer: LogAnswer): Record<string, C
     'pair-impossible': (...parts) => !pairCanOccur(...parts),
     winners: (servers) => servers.join() === winners.join(),
     'no-winner': () => winners.length === 0 && crashed.length > 0,
-    wins: ([s = 0], [count, size]) => winners.includes(s) && votes(s) === count && size === logs.length,
-    loses: ([s = 0], [count, , majority]) => !winners.includes(s) && votes(s) === count && majority === needed,
+    wins: ([s = 0], [count, size]) =>
+      winners.includes(s) && votes(s) === count && size === logs.length,
+    loses: ([s = 0], [count, , majority]) =>
+      !winners.includes(s) && votes(s) === count && majority === needed,
     rival: ([s = 0]) => winners.includes(s),
-    'later-rival': ([s = 0]) => !winners.includes(s) && answer.possible && roundsToElect(question, answer, s) !== null,
+    'later-rival': ([s = 0]) =>
+      !winners.includes(s) && answer.possible && roundsToElect(question, answer, s) !== null,
     'vote-own-vote': ([s]) => grants(s, s),
     'vote-later-term': ([v, c], [later = 0, earlier = 0]) =>
       grants(v, c) && last(c) === later && last(v) === earlier && later > earlier,
     'vote-earlier-term': ([v, c], [later = 0, earlier = 0]) =>
       !grants(v, c) && last(v) === later && last(c) === earlier && later > earlier,
-    'vote-longer-log': ([v, c], numbers) => grants(v, c) && !grants(c, v) && endAlike(c, v, numbers),
+    'vote-longer-log': ([v, c], numbers) =>
+      grants(v, c) && !grants(c, v) && endAlike(c, v, numbers),
     'vote-shorter-log': ([v, c], numbers) => !grants(v, c) && endAlike(v, c, numbers),
     'vote-same-log': ([v, c]) => grants(v, c) && log(v).join() === log(c).join(),
     'vote-empty-voter': ([v, c]) => grants(v, c) && log(v).length === 0,
@@ -132,7 +164,9 @@ function partsOf(sentence: Phrase): Parameters<Claim> {
 }
 
 const ANSWERED = QUESTIONS.map((question) => ({ question, answer: answerLogQuestion(question) }));
-const POSSIBLE = ANSWERED.flatMap(({ question, answer }) => (answer.possible ? [{ question, answer }] : []));
+const POSSIBLE = ANSWERED.flatMap(({ question, answer }) =>
+  answer.possible ? [{ question, answer }] : [],
+);
 
 it('Every sentence about possibility and votes is true of its question', () => {
   const unseen = new Set(Object.keys(claimsAbout(QUESTIONS[0]!, ANSWERED[0]!.answer)));
@@ -160,7 +194,12 @@ it('The sentences about a range of entries are true of each entry in it', () => 
         expect(question.logs[rival]?.slice(first - 1, last)).not.toContain(term);
       }
       const mayBeCommitted = commit.text === 'may-be-committed';
-      return Array.from({ length: last - first + 1 }, (_, i) => ({ index: first + i, term, fate: fate.text, mayBeCommitted }));
+      return Array.from({ length: last - first + 1 }, (_, i) => ({
+        index: first + i,
+        term,
+        fate: fate.text,
+        mayBeCommitted,
+      }));
     });
     expect(answer.entries).toMatchObject(described);
   }
@@ -174,7 +213,9 @@ it('Following the sentences about the rounds leads to the logs', () => {
       const [[leader = 0, ...voters], [term = 0]] = won!;
       const indexes = appends![1];
       const appended = indexes.length === 0 ? 0 : indexes.at(-1)! - indexes[0]! + 1;
-      const sentUpTo = empty.map((_, server) => sends.find(([to]) => to.includes(server))?.[1][0] ?? 0);
+      const sentUpTo = empty.map(
+        (_, server) => sends.find(([to]) => to.includes(server))?.[1][0] ?? 0,
+      );
       return { term, leader, voters, appended, sentUpTo };
     });
     expect(replayRounds(empty.map(toText), rounds)).toEqual(question.logs.map(toText));

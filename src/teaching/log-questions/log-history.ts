@@ -1,6 +1,6 @@
 import type { ImpossibleReason, LogQuestion, Round } from './log-question.js';
 import { currentTermOf, findShapeFlaw } from './log-shape.js';
-import { createRewinder, explainImpossibleElections, lastUsefulTerm } from './past-rounds.js';
+import { createRewinder, explainImpossibleElections } from './past-rounds.js';
 import {
   canWin,
   highestTermOf,
@@ -46,8 +46,8 @@ function roundsWithLowestTerm(logs: TermLogs): readonly Round[] | null {
   const rewind = createRewinder();
   const search = (term: number) =>
     rewind(logs, term) ?? roundsWithVanishedEntry(logs, term, rewind);
-  // One search rules out all terms, which spares impossible logs the loop.
-  if (!search(lastUsefulTerm(logs))) return null;
+  // No way needs more terms above the highest than there are servers.
+  if (!search(highestTermOf(logs) + logs.length)) return null;
   for (let term = highestTermOf(logs); ; term++) {
     const rounds = search(term);
     if (rounds) return rounds;

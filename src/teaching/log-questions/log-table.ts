@@ -23,11 +23,11 @@ export const isKnownLabel = (label: string): boolean => KNOWN_LABEL.exec(label)?
 
 export const isIndexLabel = (label: string): boolean => new RegExp(INDEX_LABEL, 'i').test(label);
 
-/** Handles full-width characters, a byte order mark, Windows line ends, quoted cells and a JSON array of logs. */
+/** Handles full-width characters, a byte order mark, Windows line ends, quoted cells, Markdown and a JSON array of logs. */
 export const normalizeText = (text: string): string =>
   text
     .normalize('NFKC')
-    .replaceAll(/[\uFEFF\u200B"'“”]/g, '')
+    .replaceAll(/[\uFEFF\u200B"'“”]|```.*|\*\*/g, '')
     .replaceAll(/\r\n?/g, '\n')
     .replaceAll('、', ',')
     .replaceAll(/\[\s*\]/g, '[-]')

@@ -65,7 +65,7 @@ function withoutHeader(rows: readonly TableRow[], notes: LogNote[]): readonly Ta
   const countsUp = indexes.length > 0 && indexes.every((cell, i) => Number(cell) === i + 1);
   const spansTable = countsUp && others.every((row) => filledCells(row).length <= indexes.length);
   const namesServer = (row: TableRow) => row.label !== '' && isKnownLabel(row.label);
-  const standsOut = countsUp && !namesServer(first) && others.every(namesServer);
+  const standsOut = countsUp && !namesServer(first) && others.some(namesServer);
   const isAmbiguous = first.label === '' && spansTable && indexes.length >= 3;
   const isLikely = isAmbiguous && indexes.length > 3 && others.length >= minServers;
   // Under a heading such as "server", the first column numbers the rows.
@@ -137,7 +137,8 @@ function factsOf(rows: readonly TableRow[], settings: Settings) {
   const termsByRow = rows.map((row) => Number(/(?:term|任期)\D{0,3}(\d+)/i.exec(row.label)?.[1]));
   const givenTerms = termsByRow.filter((term) => !Number.isNaN(term));
   // The leader's term alone stands for all servers. Other missing terms stay NaN, and are refused.
-  const isLeaderTerm = givenTerms.length === 1 && leaders.some((leader) => termsByRow[leader] === givenTerms[0]);
+  const isLeaderTerm =
+    givenTerms.length === 1 && leaders.some((leader) => termsByRow[leader] === givenTerms[0]);
   const labelTerms = givenTerms.length === 0 || isLeaderTerm ? givenTerms : termsByRow;
   return {
     leaders,

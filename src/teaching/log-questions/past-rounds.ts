@@ -21,8 +21,14 @@ import {
   type TermLogs,
 } from './term-logs.js';
 
-/** More terms do not help: each leader that only copies has to fill at least one empty log. */
-export const lastUsefulTerm = (logs: TermLogs): number => highestTermOf(logs) + logs.length;
+/** More terms do not help: each leader that only copies has to fill an empty log with a prefix of its own. */
+function lastUsefulTerm(logs: TermLogs): number {
+  const copies = logs.filter(
+    (log, server) =>
+      log.length > 0 && logs.some((other, i) => i !== server && isPrefixOf(log, other)),
+  );
+  return highestTermOf(logs) + copies.length;
+}
 
 /** The logs before a round. A follower with a prefix of the leader's log may have received all of it in this round. */
 function undoRound(
@@ -44,7 +50,8 @@ export type Rewinder = (logs: TermLogs, term: number) => readonly Round[] | null
 export function createRewinder(currentTerms: readonly number[] = []): Rewinder {
   const failures = new Set<string>();
 
-  const rewind: Rewinder = (logs, term) => {
+  const rewind: Rewinder = (logs, lastTerm) => {
+    const term = Math.min(lastTerm, lastUsefulTerm(logs));
     if (term === 0) return [];
     const absent = serversOf(logs).filter((server) => (currentTerms[server] ?? term) < term);
     // Sorted, because the names of the servers make no difference.
@@ -75,7 +82,7 @@ export function createRewinder(currentTerms: readonly number[] = []): Rewinder {
 /** Rewinds as if an unused term could have many leaders. An election that fails even then is the reason. */
 export function explainImpossibleElections(finalLogs: TermLogs): ImpossibleReason {
   let logs = finalLogs;
-  for (let term = lastUsefulTerm(logs); term > 0; term--) {
+  for (let term = highestTermOf(logs) + logs.length; term > 0; term--) {
     const [leader = 0] = newestFirst(logs);
     if (lastTermOf(logOf(logs, leader)) < term) {
       for (const server of newestFirst(logs))

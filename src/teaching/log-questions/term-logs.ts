@@ -58,7 +58,7 @@ export const canWin = (
 export const electableServers = (logs: TermLogs, absent: readonly number[] = []): number[] =>
   serversOf(logs).filter((server) => canWin(logs, server, absent));
 
-const withAppended = (log: TermLog, term: number, count: number): TermLog => [
+export const withAppended = (log: TermLog, term: number, count: number): TermLog => [
   ...log,
   ...Array<number>(count).fill(term),
 ];

@@ -16,9 +16,9 @@ import {
   isPrefixOf,
   lastTermOf,
   logOf,
-  logsAfterRound,
   planRound,
   serversOf,
+  withAppended,
   type TermLogs,
 } from './term-logs.js';
 
@@ -57,43 +57,49 @@ export function roundsWithVanishedEntry(
     const finish = createFinisher(logs, lastTerm, carrier);
     for (const entryTerm of unusedTerms.filter((term) => term < highestTermOf(logs))) {
       for (const copyTerm of unusedTerms.filter((term) => term > entryTerm)) {
-        const afterCopy = logs
-          .map((log) => entriesUpToTerm(log, copyTerm))
-          .with(carrier, [...branch, entryTerm]);
+        const carried = [...branch, entryTerm];
+        const later = finish(carried, copyTerm + 1);
+        if (!later) continue;
+        const afterCopy = logs.map((log) => entriesUpToTerm(log, copyTerm)).with(carrier, carried);
         const earlier = rewind(afterCopy, copyTerm);
-        const later = earlier && finish(afterCopy, copyTerm + 1);
-        if (earlier && later) return [...earlier, ...later];
+        if (earlier) return [...earlier, ...later];
       }
     }
   }
   return null;
 }
 
-/** Plays forwards from `term` to the goal. Only the carrier still receives entries. */
+/** Plays forwards from `term` to the goal. Only the carrier still receives entries, so its log is the whole state. */
 function createFinisher(goal: TermLogs, lastTerm: number, carrier: number) {
-  const failures = new Set<string>();
-  const goalKey = goal.join('|');
+  const failures = Array.from({ length: lastTerm + 1 }, () => new Set<number>());
+  // By Log Matching, the last index and term identify a log.
+  const keyOf = (log: TermLog) => log.length * (lastTerm + 1) + lastTermOf(log);
 
-  return function finish(logs: TermLogs, term: number): readonly Round[] | null {
-    if (term > lastTerm) return logs.join('|') === goalKey ? [] : null;
-    const key = `${term}:${logs.join('|')}`;
-    if (failures.has(key)) return null;
+  return function finish(carried: TermLog, term: number): readonly Round[] | null {
+    if (term > lastTerm) return compareLogs(carried, logOf(goal, carrier)) === 0 ? [] : null;
+    if (failures[term]?.has(keyOf(carried))) return null;
 
     const counts = goal.map((log) => log.filter((own) => own === term).length);
     const appended = Math.max(...counts);
-    const withoutLeader = appended === 0 ? finish(logs, term + 1) : null;
+    const withoutLeader = appended === 0 ? finish(carried, term + 1) : null;
     if (withoutLeader) return withoutLeader;
 
-    for (const leader of electableServers(logs).filter((server) => counts[server] === appended)) {
-      for (let length = 0; length <= logOf(logs, leader).length + appended; length++) {
+    const logs = goal.map((log) => entriesUpToTerm(log, term - 1)).with(carrier, carried);
+    // Another server can have entries from this term only by leading it.
+    const fitsGoal = (leader: number) =>
+      counts[leader] === appended &&
+      counts.every((count, server) => count === 0 || server === leader || server === carrier);
+    for (const leader of electableServers(logs).filter(fitsGoal)) {
+      const leaderLog = withAppended(logOf(logs, leader), term, appended);
+      if (appended > 0 && !isPrefixOf(leaderLog, logOf(goal, leader))) continue;
+      for (let length = 0; length <= leaderLog.length; length++) {
+        const sent = leader === carrier ? leaderLog : leaderLog.slice(0, length);
+        const later = finish(isPrefixOf(sent, carried) ? carried : sent, term + 1);
         const sendUpTo = (server: number) => (server === carrier ? length : 0);
-        const round = planRound(logs, { term, leader, appended, sendUpTo });
-        if (round.sentUpTo[carrier] !== length) continue;
-        const later = finish(logsAfterRound(logs, round), term + 1);
-        if (later) return [round, ...later];
+        if (later) return [planRound(logs, { term, leader, appended, sendUpTo }), ...later];
       }
     }
-    failures.add(key);
+    failures[term]?.add(keyOf(carried));
     return null;
   };
 }

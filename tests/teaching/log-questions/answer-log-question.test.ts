@@ -16,11 +16,13 @@ const verdictOf = (text: string, index: number, term: number) =>
 const winnersOf = (text: string) =>
   possibleAnswer(text).elections.flatMap(({ candidate, wins }) => (wins ? [candidate + 1] : []));
 const safeTermsOf = (text: string) =>
-  possibleAnswer(text).entries.flatMap(({ fate, term }) => (fate === 'safe' ? [term] : [])).join('');
+  possibleAnswer(text)
+    .entries.flatMap(({ fate, term }) => (fate === 'safe' ? [term] : []))
+    .join('');
 
 describe('The brute force', { timeout: 60_000 }, () => {
   it.each([
-    { servers: 3, terms: 4, entries: 3 },
+    { servers: 3, terms: 5, entries: 2 },
     { servers: 4, terms: 4, entries: 2 },
     { servers: 5, terms: 3, entries: 2 },
   ])('agrees on possibility, lowest term and commits for $servers servers', (size) => {
@@ -51,7 +53,9 @@ describe('Impossible logs', () => {
   ])('get the reason %s for %s', (kind, text, cells) => {
     const { reason, isCertain } = impossibleAnswer(text);
     expect([reason.kind, isCertain]).toEqual([kind, true]);
-    expect(reason.cells.map(({ server, index }) => `S${server + 1}:${index}`).join(' ')).toBe(cells);
+    expect(reason.cells.map(({ server, index }) => `S${server + 1}:${index}`).join(' ')).toBe(
+      cells,
+    );
   });
 
   it('are uncertain when six servers have different currentTerms', () => {
@@ -73,7 +77,10 @@ describe('A tempting rule fails:', () => {
   });
 
   it('the newest entry of a majority can be lost', () => {
-    expect(verdictOf('1|1|1|1|2', 1, 1)).toMatchObject({ fate: 'may-be-lost', mayBeCommitted: false });
+    expect(verdictOf('1|1|1|1|2', 1, 1)).toMatchObject({
+      fate: 'may-be-lost',
+      mayBeCommitted: false,
+    });
   });
 
   it('a safe entry need not have been committed', () => {
@@ -89,13 +96,16 @@ describe('A tempting rule fails:', () => {
     expect(rounds.find(({ term }) => term === 3)?.appended).toBe(1);
   });
 
-  it.each(['1|114|114|13|222', '111|112|3|33|-', '125|14|14|3|-', '1|1|2|44|45|45', '1|1|2|44|45|45|leader S5'])(
-    'the rounds before and after %s follow Figure 2',
-    (text) => {
-      expect(() => checkPastRounds(questionOf(text), possibleAnswer(text))).not.toThrow();
-      expect(() => checkFutureRounds(questionOf(text), possibleAnswer(text))).not.toThrow();
-    },
-  );
+  it.each([
+    '1|114|114|13|222',
+    '111|112|3|33|-',
+    '125|14|14|3|-',
+    '1|1|2|44|45|45',
+    '1|1|2|44|45|45|leader S5',
+  ])('the rounds before and after %s follow Figure 2', (text) => {
+    expect(() => checkPastRounds(questionOf(text), possibleAnswer(text))).not.toThrow();
+    expect(() => checkFutureRounds(questionOf(text), possibleAnswer(text))).not.toThrow();
+  });
 });
 
 describe('A crashed server', () => {
@@ -139,7 +149,8 @@ describe('The quiz in Diego Ongaro’s dissertation (2014, appendix A)', () => {
   });
 
   it('gets the published answers to question 3, for all followers at once', () => {
-    const text = 'leader for term 7: 113335\n(a) 11223\n(b) 112245\n(c) 1166666\n(d) 113322\n(e) 111111';
+    const text =
+      'leader for term 7: 113335\n(a) 11223\n(b) 112245\n(c) 1166666\n(d) 113322\n(e) 111111';
     const kinds = impossibleAnswer(text).pairs.map(({ reason }) => reason?.kind);
     expect(kinds).toEqual(['log-matching', 'log-matching', undefined, 'terms-fall', undefined]);
   });

@@ -1,5 +1,9 @@
 import { answerLogQuestion } from '../../../src/teaching/log-questions/answer-log-question.js';
-import type { ImpossibleLogs, LogQuestion, PossibleLogs } from '../../../src/teaching/log-questions/log-question.js';
+import type {
+  ImpossibleLogs,
+  LogQuestion,
+  PossibleLogs,
+} from '../../../src/teaching/log-questions/log-question.js';
 import { parseLogs } from '../../../src/teaching/log-questions/parse-logs.js';
 
 export function questionOf(text: string): LogQuestion {

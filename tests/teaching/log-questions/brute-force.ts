@@ -10,7 +10,8 @@ export interface BruteForceSize {
 }
 
 export const toTerms = (log: string): number[] => log.split('').map((term) => parseInt(term, 36));
-export const toText = (log: readonly number[]): string => log.map((term) => term.toString(36)).join('');
+export const toText = (log: readonly number[]): string =>
+  log.map((term) => term.toString(36)).join('');
 
 export function product<T>(choices: readonly (readonly T[])[]): T[][] {
   return choices.reduce<T[][]>(
@@ -19,7 +20,8 @@ export function product<T>(choices: readonly (readonly T[])[]): T[][] {
   );
 }
 
-const prefixesOf = (log: string) => Array.from({ length: log.length + 1 }, (_, i) => log.slice(0, i));
+const prefixesOf = (log: string) =>
+  Array.from({ length: log.length + 1 }, (_, i) => log.slice(0, i));
 const isMajority = (count: number, logs: readonly string[]) => 2 * count > logs.length;
 
 export function grantsVote(voter: string, candidate: string): boolean {
@@ -33,13 +35,20 @@ const canLead = (logs: readonly string[], log: string) =>
 export const afterAppendEntries = (log: string, sent: string): string =>
   log.startsWith(sent) ? log : sent;
 
-function* everyRound(logs: readonly string[], term: number, maxEntries: number) {
+function* everyRound(
+  logs: readonly string[],
+  term: number,
+  maxEntries: number,
+  namesMatter = false,
+) {
   for (const [leader, start] of logs.entries()) {
-    if (!canLead(logs, start)) continue;
+    if (!canLead(logs, start) || (!namesMatter && logs.indexOf(start) < leader)) continue;
     for (let own = start; own.length <= maxEntries; own += term.toString(36)) {
       const sendable = prefixesOf(own);
       const choices = logs.map((log, server) =>
-        server === leader ? [own] : [...new Set(sendable.map((sent) => afterAppendEntries(log, sent)))],
+        server === leader
+          ? [own]
+          : [...new Set(sendable.map((sent) => afterAppendEntries(log, sent)))],
       );
       for (const after of product(choices)) {
         const counted = sendable.findLast(
@@ -89,17 +98,22 @@ export function everyDetailedState(size: BruteForceSize): DetailedState[] {
   const voteChoices = product(zeros.map(() => [false, true]));
   for (let term = 1; term <= size.terms; term++) {
     for (const { logs, terms, led, committed } of Array.from(states.values())) {
-      for (const { leader, after, counted } of everyRound(logs, term, size.entries)) {
+      for (const { leader, after, counted } of everyRound(logs, term, size.entries, true)) {
         for (const votes of voteChoices) {
           if (!votes[leader] || !isMajority(votes.filter(Boolean).length, logs)) continue;
           if (logs.some((log, i) => votes[i] && !grantsVote(log, logs[leader]!))) continue;
           const next = {
             logs: after,
             terms: terms.map((own, i) => (votes[i] || after[i] !== logs[i] ? term : own)),
-            led: led.map((own, i) => (i === leader ? term : votes[i] || after[i] !== logs[i] ? 0 : own)),
+            led: led.map((own, i) =>
+              i === leader ? term : votes[i] || after[i] !== logs[i] ? 0 : own,
+            ),
             committed: counted || committed,
           };
-          states.set(`${after.join()} ${next.terms.join()} ${next.led.join()} ${next.committed}`, next);
+          states.set(
+            `${after.join()} ${next.terms.join()} ${next.led.join()} ${next.committed}`,
+            next,
+          );
         }
       }
     }
@@ -108,13 +122,20 @@ export function everyDetailedState(size: BruteForceSize): DetailedState[] {
 }
 
 /** The logs with which a server can win an election, now or after up to `rounds` further rounds. */
-export function logsOfFutureLeaders(start: readonly string[], nextTerm: number, rounds: number): string[] {
+export function logsOfFutureLeaders(
+  start: readonly string[],
+  nextTerm: number,
+  rounds: number,
+): string[] {
   const maxEntries = Math.max(...start.map((log) => log.length)) + 1;
   const pictures = new Map([[pictureKey(start), start]]);
   for (let term = nextTerm; term < nextTerm + rounds; term++)
     for (const logs of Array.from(pictures.values()))
-      for (const { after } of everyRound(logs, term, maxEntries)) pictures.set(pictureKey(after), after);
-  return [...new Set([...pictures.values()].flatMap((logs) => logs.filter((log) => canLead(logs, log))))];
+      for (const { after } of everyRound(logs, term, maxEntries))
+        pictures.set(pictureKey(after), after);
+  return [
+    ...new Set([...pictures.values()].flatMap((logs) => logs.filter((log) => canLead(logs, log)))),
+  ];
 }
 
 /** Every list of logs whose terms do not fall, up to the order of the servers. */
@@ -126,6 +147,8 @@ export function everyDrawing({ servers, terms, entries }: BruteForceSize): strin
   const choose = (count: number, from: number): string[][] =>
     count === 0
       ? [[]]
-      : logs.slice(from).flatMap((log, i) => choose(count - 1, from + i).map((rest) => [log, ...rest]));
+      : logs
+          .slice(from)
+          .flatMap((log, i) => choose(count - 1, from + i).map((rest) => [log, ...rest]));
   return choose(servers, 0);
 }

@@ -1,7 +1,16 @@
 import { deepStrictEqual, ok, strictEqual } from 'node:assert';
 import { answerLogQuestion } from '../../../src/teaching/log-questions/answer-log-question.js';
-import { roundsToElect, roundsToKeep, roundsToLose } from '../../../src/teaching/log-questions/future-rounds.js';
-import type { EntryId, LogQuestion, PossibleLogs, Round } from '../../../src/teaching/log-questions/log-question.js';
+import {
+  roundsToElect,
+  roundsToKeep,
+  roundsToLose,
+} from '../../../src/teaching/log-questions/future-rounds.js';
+import type {
+  EntryId,
+  LogQuestion,
+  PossibleLogs,
+  Round,
+} from '../../../src/teaching/log-questions/log-question.js';
 import {
   afterAppendEntries,
   everyDetailedState,
@@ -27,7 +36,10 @@ export function replayRounds(start: readonly string[], rounds: readonly Round[],
     const before = logs;
     ok(term > (rounds[i - 1]?.term ?? afterTerm), 'terms rise');
     ok(voters.includes(leader) && 2 * new Set(voters).size > logs.length, 'a majority votes');
-    ok(voters.every((voter) => grantsVote(before[voter]!, before[leader]!)), 'votes are allowed');
+    ok(
+      voters.every((voter) => grantsVote(before[voter]!, before[leader]!)),
+      'votes are allowed',
+    );
     const own = logs[leader] + term.toString(36).repeat(appended);
     logs = logs.map((log, server) =>
       server === leader ? own : afterAppendEntries(log, own.slice(0, sentUpTo[server])),
@@ -36,25 +48,44 @@ export function replayRounds(start: readonly string[], rounds: readonly Round[],
   return logs;
 }
 
-export function checkPastRounds({ logs, currentTerms, leader }: LogQuestion, { rounds }: PossibleLogs): void {
-  deepStrictEqual(replayRounds(logs.map(() => ''), rounds), logs.map(toText));
+export function checkPastRounds(
+  { logs, currentTerms, leader }: LogQuestion,
+  { rounds }: PossibleLogs,
+): void {
+  deepStrictEqual(
+    replayRounds(
+      logs.map(() => ''),
+      rounds,
+    ),
+    logs.map(toText),
+  );
   const termOf = (server: number) =>
-    typeof currentTerms === 'object' ? currentTerms[server]! : (currentTerms ?? rounds.at(-1)!.term);
+    typeof currentTerms === 'object'
+      ? currentTerms[server]!
+      : (currentTerms ?? rounds.at(-1)!.term);
   for (const { term, voters, sentUpTo } of rounds)
     for (const server of logs.keys())
-      if (voters.includes(server) || sentUpTo[server]) ok(term <= termOf(server), 'within its term');
-  if (leader !== undefined) strictEqual(rounds.find(({ term }) => term === termOf(leader))?.leader, leader);
+      if (voters.includes(server) || sentUpTo[server])
+        ok(term <= termOf(server), 'within its term');
+  if (leader !== undefined)
+    strictEqual(rounds.find(({ term }) => term === termOf(leader))?.leader, leader);
 }
 
 export function checkFutureRounds(question: LogQuestion, answer: PossibleLogs): void {
   const logs = question.logs.map(toText);
   const play = (rounds: readonly Round[]) => replayRounds(logs, rounds, answer.nextTerm - 1);
   for (const entry of answer.entries) {
-    const [losing, keeping] = [roundsToLose, roundsToKeep].map((find) => find(question, answer, entry));
+    const [losing, keeping] = [roundsToLose, roundsToKeep].map((find) =>
+      find(question, answer, entry),
+    );
     strictEqual(losing === null, entry.fate === 'safe');
     strictEqual(keeping === null, entry.fate === 'will-be-lost');
     if (losing) ok(!play(losing).some((log) => holds(log, entry)), 'lost');
-    if (keeping) ok(play(keeping).every((log) => holds(log, entry)), 'kept');
+    if (keeping)
+      ok(
+        play(keeping).every((log) => holds(log, entry)),
+        'kept',
+      );
   }
   for (const { candidate, wins } of answer.elections) {
     const rounds = roundsToElect(question, answer, candidate);
@@ -66,13 +97,16 @@ export function checkFutureRounds(question: LogQuestion, answer: PossibleLogs): 
 }
 
 function checkCommitted(answer: PossibleLogs, committed: string, label: string): void {
-  for (const entry of answer.entries) strictEqual(entry.mayBeCommitted, holds(committed, entry), label);
+  for (const entry of answer.entries)
+    strictEqual(entry.mayBeCommitted, holds(committed, entry), label);
 }
 
 /** With many servers there are too many drawings, so `onlyPossible` checks just that no "no" is wrong. */
 export function comparePast(size: BruteForceSize, onlyPossible = false): number {
   const pictures = everyPicture(size);
-  const drawings = onlyPossible ? [...pictures.values()].map(({ logs }) => logs) : everyDrawing(size);
+  const drawings = onlyPossible
+    ? [...pictures.values()].map(({ logs }) => logs)
+    : everyDrawing(size);
   for (const logs of drawings) {
     const key = pictureKey(logs);
     const question = { logs: logs.map(toTerms) };
@@ -94,7 +128,11 @@ export function compareFuture(size: BruteForceSize, furtherRounds: number): numb
     ok(answer.possible, key);
     const leaders = logsOfFutureLeaders(logs, lowestTerm + 1, furtherRounds);
     for (const entry of answer.entries) {
-      strictEqual(entry.fate === 'safe', leaders.every((log) => holds(log, entry)), key);
+      strictEqual(
+        entry.fate === 'safe',
+        leaders.every((log) => holds(log, entry)),
+        key,
+      );
       strictEqual(entry.fate === 'will-be-lost', !leaders.some((log) => holds(log, entry)), key);
     }
     checkFutureRounds(question, answer);
@@ -111,12 +149,19 @@ export function compareCurrentTerms(size: BruteForceSize): number {
     const states = allStates.filter((state) => state.logs.every((log, i) => log === logs[i]));
     const termsOfEach = logs.map((log) => termChoices.slice(toTerms(log).at(-1)));
     for (const currentTerms of product(termsOfEach)) {
-      const within = states.filter(({ terms }) => terms.every((term, i) => term <= currentTerms[i]!));
+      const within = states.filter(({ terms }) =>
+        terms.every((term, i) => term <= currentTerms[i]!),
+      );
       for (const leader of [undefined, ...logs.keys()]) {
         const matching = within.filter(
-          ({ led }) => leader === undefined || (led[leader]! > 0 && led[leader] === currentTerms[leader]),
+          ({ led }) =>
+            leader === undefined || (led[leader]! > 0 && led[leader] === currentTerms[leader]),
         );
-        const question = { logs: logs.map(toTerms), currentTerms, ...(leader !== undefined && { leader }) };
+        const question = {
+          logs: logs.map(toTerms),
+          currentTerms,
+          ...(leader !== undefined && { leader }),
+        };
         const answer = answerLogQuestion(question);
         const label = JSON.stringify(question);
         strictEqual(answer.possible, matching.length > 0, label);

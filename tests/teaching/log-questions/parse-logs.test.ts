@@ -27,6 +27,7 @@ describe('parseLogs', () => {
     '[[1, 1, 2], [1, 1], [1, 3]]',
     'S1 = [1, 1, 2]\nS2 = [1, 1]\nS3 = [1, 3]',
     '1 1 2 | 1 1\n1 3',
+    '```text\n**S1** 1 1 2\n**S2** 1 1\n**S3** 1 3\n```',
     '1 1 2\n1 1 -\n1 3 -',
   ])('reads %j without a note', (text) => {
     expect(read(text)).toEqual(['1 1 2 | 1 1 | 1 3']);
@@ -38,7 +39,10 @@ describe('parseLogs', () => {
     ['\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\t\nS3\t1\t3\t', 'header-skipped'],
     ['1 2 3 4\n1 1 2\n1 1\n1 3', 'header-skipped'],
     ['server,1,2,3\n1,1,1,2\n2,1,1,\n3,1,3,', 'header-skipped'],
-    ['| | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | 3 | |', 'header-skipped'],
+    [
+      '| | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | 3 | |',
+      'header-skipped',
+    ],
     ['Figure 7\n1 1 2\n1 1\n1 3', 'line-skipped'],
     ['A quiz\n1 1 2 | 1 1 | 1 3', 'line-skipped'],
     ['Logs:\n1 1 2\n1 1\n1 3', 'line-skipped'],
@@ -57,12 +61,17 @@ describe('parseLogs', () => {
     expect(read(text)).toEqual(expected);
   });
 
-  it.each(['1 | - | 2', '1||2', 'S1: 1\nS2:\nS3: 2', '[[1],[],[2]]', '1\nempty\n2', '1\n-\n2', 'S1,1\nS2,\nS3,2'])(
-    'finds the empty log in %j',
-    (text) => {
-      expect(read(text)).toEqual(['1 | - | 2']);
-    },
-  );
+  it.each([
+    '1 | - | 2',
+    '1||2',
+    'S1: 1\nS2:\nS3: 2',
+    '[[1],[],[2]]',
+    '1\nempty\n2',
+    '1\n-\n2',
+    'S1,1\nS2,\nS3,2',
+  ])('finds the empty log in %j', (text) => {
+    expect(read(text)).toEqual(['1 | - | 2']);
+  });
 
   it.each([
     'S1 (leader, term 4): 1 2\nS2 (crashed): 1\nS3: 1',
