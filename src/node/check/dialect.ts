@@ -1,0 +1,236 @@
+import type { AppendEntries, RequestVote, RequestVoteReply } from '../../core/raft/messages.js';
+import type { NodeId } from '../../core/raft/node.js';
+import { isJsonObject } from '../../external/observed/rpc-schemas.js';
+import type { AppendReply } from './node-under-test.js';
+
+/* Translates between Figure 2 and the JSON of a user's node. The server with id 0 is S1. */
+
+export type JsonObject = Readonly<Record<string, unknown>>;
+
+const NAMINGS = {
+  camelCase: (name: string) => name,
+  PascalCase: (name: string) => name.replace(/^./, (letter) => letter.toUpperCase()),
+  snake_case: (name: string) => name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
+  'kebab-case': (name: string) => name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
+  lowercase: (name: string) => name.toLowerCase(),
+};
+
+type Naming = keyof typeof NAMINGS;
+
+export interface Dialect {
+  readonly naming: Naming;
+  /** True for `candidateID` and `leaderID`, as Go's style guide has it. */
+  readonly hasCapitalId: boolean;
+  /** An id with `{id}`, `{id+1}`, `{port}` or `{listen}` for the part that differs between servers. */
+  readonly idPattern: string;
+  readonly hasNumericIds: boolean;
+  readonly firstIndex: 0 | 1;
+  /** The `lastLogTerm` of an empty log. */
+  readonly emptyLogTerm: 0 | -1;
+}
+
+export const DEFAULT_DIALECT: Dialect = {
+  naming: 'camelCase',
+  hasCapitalId: false,
+  idPattern: '{id}',
+  hasNumericIds: true,
+  firstIndex: 1,
+  emptyLogTerm: 0,
+};
+
+/** The message is the end of a sentence about a body: `has no field "term"`. */
+export class UnreadableBodyError extends Error {}
+
+export const serverOfId = (id: number): NodeId => `S${id + 1}`;
+export const idOfServer = (server: NodeId): number => Number(server.slice(1)) - 1;
+
+// Learning
+
+/** Takes the first RequestVote of a node with an empty log, with the id and the address that the node was given. */
+export function learnDialect(request: JsonObject, id: number, listen: string): Dialect {
+  const candidateId = fieldOf(request, 'candidateId') ?? id;
+  return {
+    naming: namingOf(request),
+    hasCapitalId: Object.keys(request).some((key) => key.endsWith('ID')),
+    idPattern: idPatternOf(textOf(candidateId), id, listen),
+    hasNumericIds: typeof candidateId === 'number',
+    firstIndex: fieldOf(request, 'lastLogIndex') === -1 ? 0 : 1,
+    emptyLogTerm: fieldOf(request, 'lastLogTerm') === -1 ? -1 : 0,
+  };
+}
+
+/** The naming that explains the most fields of a RequestVote or its reply. */
+export function namingOf(body: JsonObject): Naming {
+  const names = ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm', 'voteGranted'];
+  const score = (naming: Naming) => names.filter((name) => NAMINGS[naming](name) in body).length;
+  return (Object.keys(NAMINGS) as Naming[]).reduce((a, b) => (score(b) > score(a) ? b : a));
+}
+
+function idPatternOf(text: string, id: number, listen: string): string {
+  const port = listen.replace(/.*:/, '');
+  if (text.includes(listen)) return text.replace(listen, '{listen}');
+  if (text.includes(port)) return text.replace(port, '{port}');
+  if (text.includes(`${id}`)) return text.replace(`${id}`, '{id}');
+  return text.includes(`${id + 1}`) ? text.replace(`${id + 1}`, '{id+1}') : '{id}';
+}
+
+// Writing
+
+export function spellName(name: string, { naming, hasCapitalId }: Dialect): string {
+  return NAMINGS[naming](name).replace(/Id$/, hasCapitalId ? 'ID' : 'Id');
+}
+
+/** `addresses` are those that the node was given, by id. */
+function spellId(server: NodeId, dialect: Dialect, addresses: readonly string[]): string | number {
+  const id = idOfServer(server);
+  const listen = addresses[id] ?? '';
+  const text = dialect.idPattern
+    .replace('{id}', `${id}`)
+    .replace('{id+1}', `${id + 1}`)
+    .replace('{port}', listen.replace(/.*:/, ''))
+    .replace('{listen}', listen);
+  return dialect.hasNumericIds ? Number(text) : text;
+}
+
+/** Renames the fields of a flat object. */
+export const spellFields = (body: object, dialect: Dialect): JsonObject =>
+  Object.fromEntries(
+    Object.entries(body).map(([name, value]) => [spellName(name, dialect), value]),
+  );
+
+const spellIndex = (index: number, { firstIndex }: Dialect) => index + firstIndex - 1;
+
+export function writeRequestVote(
+  request: RequestVote,
+  dialect: Dialect,
+  addresses: readonly string[],
+): JsonObject {
+  const body = {
+    term: request.term,
+    candidateId: spellId(request.candidateId, dialect, addresses),
+    lastLogIndex: spellIndex(request.lastLogIndex, dialect),
+    lastLogTerm: request.lastLogTerm || dialect.emptyLogTerm,
+  };
+  return spellFields(body, dialect);
+}
+
+/** Some nodes need each entry's index in the entry, and others reject fields that they don't know. */
+export function writeAppendEntries(
+  request: AppendEntries,
+  dialect: Dialect,
+  addresses: readonly string[],
+  hasEntryIndexes: boolean,
+): JsonObject {
+  const prevLogIndex = spellIndex(request.prevLogIndex, dialect);
+  const body = {
+    term: request.term,
+    leaderId: spellId(request.leaderId, dialect, addresses),
+    prevLogIndex,
+    prevLogTerm: request.prevLogTerm || dialect.emptyLogTerm,
+    entries: request.entries.map(({ term, command }, i) =>
+      spellFields(
+        { term, command, ...(hasEntryIndexes && { index: prevLogIndex + 1 + i }) },
+        dialect,
+      ),
+    ),
+    leaderCommit: spellIndex(request.leaderCommit, dialect),
+  };
+  return spellFields(body, dialect);
+}
+
+// Reading. All of these throw an `UnreadableBodyError`, and accept any spelling.
+
+export function parseBody(text: string): JsonObject {
+  let body: unknown;
+  try {
+    body = JSON.parse(text);
+  } catch {
+    throw new UnreadableBodyError('is not JSON');
+  }
+  if (!isJsonObject(body)) throw new UnreadableBodyError('is not a JSON object');
+  return body;
+}
+
+export function readRequestVote(body: JsonObject, from: NodeId, dialect: Dialect): RequestVote {
+  const fields = new BodyFields(body, ['candidateId', 'lastLogIndex', 'lastLogTerm']);
+  return {
+    term: fields.integer('term'),
+    candidateId: from,
+    lastLogIndex: fields.index('lastLogIndex', dialect),
+    lastLogTerm: Math.max(0, fields.integer('lastLogTerm')),
+  };
+}
+
+export function readAppendEntries(body: JsonObject, from: NodeId, dialect: Dialect): AppendEntries {
+  const names = ['leaderId', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'];
+  const fields = new BodyFields(body, names);
+  return {
+    term: fields.integer('term'),
+    leaderId: from,
+    prevLogIndex: fields.index('prevLogIndex', dialect),
+    prevLogTerm: Math.max(0, fields.integer('prevLogTerm')),
+    entries: fields.list('entries').map((entry) => {
+      const term = isJsonObject(entry) ? fieldOf(entry, 'term') : undefined;
+      if (!isInteger(term)) throw new UnreadableBodyError('has an entry without a "term"');
+      return { term, command: textOf(fieldOf(entry as JsonObject, 'command') ?? '') };
+    }),
+    leaderCommit: fields.index('leaderCommit', dialect),
+  };
+}
+
+export function readVoteReply(body: JsonObject): RequestVoteReply {
+  const fields = new BodyFields(body, ['voteGranted']);
+  return { term: fields.integer('term'), voteGranted: fields.boolean('voteGranted') };
+}
+
+export function readAppendReply(body: JsonObject): AppendReply {
+  const fields = new BodyFields(body, ['success']);
+  return { term: fields.integer('term'), success: fields.boolean('success') };
+}
+
+export const normalizeName = (name: string): string => name.toLowerCase().replaceAll(/[_-]/g, '');
+
+const fieldOf = (body: JsonObject, name: string): unknown =>
+  Object.entries(body).find(([key]) => normalizeName(key) === normalizeName(name))?.[1];
+
+const textOf = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
+const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
+
+class BodyFields {
+  readonly #body: JsonObject;
+  /** Go's `omitempty` and protobuf leave out zeros. But beside an unknown field, a missing one may be misnamed. */
+  readonly #mayOmitZeros: boolean;
+
+  constructor(body: JsonObject, namesBesideTerm: readonly string[]) {
+    const known = new Set(['term', ...namesBesideTerm].map(normalizeName));
+    const keys = Object.keys(body);
+    this.#body = body;
+    this.#mayOmitZeros = keys.length > 0 && keys.every((key) => known.has(normalizeName(key)));
+  }
+
+  integer(name: string): number {
+    return this.#read(name, 0, isInteger, 'a whole number');
+  }
+
+  index(name: string, { firstIndex }: Dialect): number {
+    return this.integer(name) + 1 - firstIndex;
+  }
+
+  boolean(name: string): boolean {
+    return this.#read(name, false, (value) => typeof value === 'boolean', 'true or false');
+  }
+
+  list(name: string): readonly unknown[] {
+    return this.#read<unknown[]>(name, [], Array.isArray, 'a list');
+  }
+
+  #read<T>(name: string, zero: T, isValid: (value: unknown) => boolean, expected: string): T {
+    const value = fieldOf(this.#body, name);
+    if (value === undefined && !this.#mayOmitZeros)
+      throw new UnreadableBodyError(`has no field "${name}"`);
+    // Go writes an empty slice as null.
+    if (value === undefined || value === null) return zero;
+    if (!isValid(value)) throw new UnreadableBodyError(`has a "${name}" that is not ${expected}`);
+    return value as T;
+  }
+}
