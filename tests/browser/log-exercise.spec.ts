@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { formatResultLine, parseResultLine } from '../../src/formats/lesson-result.js';
 import { formatTaskOption } from '../../src/i18n/catalogs/log-exercise.js';
 import { parseAssignment } from '../../src/teaching/log-questions/exercise-assignment.js';
 import { generateExercise } from '../../src/teaching/log-questions/exercise-generator.js';
@@ -48,7 +47,13 @@ test('A teacher shares an exercise, a student answers it once, and the teacherâ€
   await page.reload();
   await expect(taskViews.first().getByRole('radio').first()).toBeDisabled();
   const line = await page.getByLabel(lesson.submit.line).inputValue();
-  const copied = formatResultLine({ ...parseResultLine(line)!, who: 'Bob', first: [1, 1, 1] });
+  // Bob submits Ann's logs and answers.
+  await page.evaluate((name) => {
+    const stored = localStorage.getItem('raftarium.exercises') ?? '';
+    localStorage.setItem('raftarium.exercises', stored.replace(name, 'Bob'));
+  }, STUDENT);
+  await page.reload();
+  const copied = await page.getByLabel(lesson.submit.line).inputValue();
 
   await app.openDoor('lessons');
   await button(words.page.sheets.results).click();
