@@ -20,7 +20,6 @@ test('A teacher shares an exercise, a student answers it once, and the teacherâ€
   await page.getByLabel(exercise.assign.tasksPerKind).selectOption('1');
   const link = await page.getByLabel(exercise.assign.link).inputValue();
 
-  await page.goto('about:blank');
   await page.goto(link);
   await page.getByLabel(exercise.name).fill(STUDENT);
   await page.keyboard.press('Enter');

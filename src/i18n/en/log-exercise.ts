@@ -8,8 +8,7 @@ export const enLogExercise = {
   newExercise: 'New exercise',
   questions: enLogSheet.questions,
   numbered: (number: number, question: string) => `${number}. ${question}`,
-  given: (term: number) =>
-    `Each number is an entry’s term. The highest currentTerm of any server is ${term}.`,
+  given: (term: number) => `Entries show their term. The highest currentTerm is ${term}.`,
   instructions: {
     occur: 'The servers follow Figure 2, and all logs were empty at the start.',
     elect: 'Tick every server that can win the next election. All servers are running.',

@@ -6,7 +6,7 @@ export const zhLogExercise: LogExerciseWords = {
   newExercise: '新练习',
   questions: zhLogSheet.questions,
   numbered: (number, question) => `${number}. ${question}`,
-  given: (term) => `每个数字是一个条目的任期。各服务器的 currentTerm 最高为 ${term}。`,
+  given: (term) => `数字是条目的任期。currentTerm 最高为 ${term}。`,
   instructions: {
     occur: '服务器都遵循图 2，开始时所有日志都是空的。',
     elect: '勾选所有能赢得下一次选举的服务器。所有服务器都在运行。',

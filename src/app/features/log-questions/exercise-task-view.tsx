@@ -93,7 +93,11 @@ function Solution({ task }: { readonly task: ExerciseTask }) {
       )}
       {rule !== undefined && <p>{words.tempting(words.rules[rule])}</p>}
       {task.kind === 'occur' || !answer.possible ? (
-        <OccurAnswer question={question} answer={answer} />
+        // The pairs of logs would only repeat the reason.
+        <OccurAnswer
+          question={question}
+          answer={answer.possible ? answer : { ...answer, pairs: [] }}
+        />
       ) : (
         <Answer question={question} answer={answer} />
       )}

@@ -55,9 +55,10 @@ export function syncRunWithBrowser(raftarium: Raftarium): void {
       if (!isEmbedded()) offerAttachFromHash(raftarium, url.hash);
     });
   });
-  // Handles a link that was entered before this module loaded. An opened link has been removed from the URL.
-  const hasUnopenedLink = [RUN_HASH_PREFIX, TRACE_HASH_PREFIX].some((prefix) =>
-    window.location.hash.startsWith(prefix),
+  // Handles a link that was entered before this module loaded. An opened run has been removed from the URL, and
+  // opening an exercise twice changes nothing.
+  const hasUnopenedLink = [RUN_HASH_PREFIX, TRACE_HASH_PREFIX, EXERCISE_HASH_PREFIX].some(
+    (prefix) => window.location.hash.startsWith(prefix),
   );
   if (hasUnopenedLink) void openRunFromUrl(raftarium);
   if (isEmbedded()) return;
