@@ -47,7 +47,7 @@ function sentencesOf(question: LogQuestion, answer: LogAnswer): readonly Phrase[
   if (!answer.possible)
     return [
       ...general,
-      ...answer.pairs.flatMap((pair) => describeLogs.logPairPhrases(question, pair)),
+      ...answer.pairs.flatMap<Phrase>((pair) => describeLogs.logPairPhrases(question, pair)),
     ];
   return [
     ...general,
@@ -58,6 +58,8 @@ function sentencesOf(question: LogQuestion, answer: LogAnswer): readonly Phrase[
     ),
   ];
 }
+
+const canOccur = (question: LogQuestion) => answerLogQuestion(question).possible;
 
 /** A claim gets the sentence's servers and numbers in the order of the English text. */
 type Claim = (servers: number[], numbers: number[], text: string) => boolean;
@@ -74,7 +76,6 @@ function claimsAbout(question: LogQuestion, answer: LogAnswer): Record<string, C
     grantsVote(toText(log(voter)), toText(log(candidate)));
   const votes = (candidate = -1) => logs.filter((_, voter) => grants(voter, candidate)).length;
   const winners = [...logs.keys()].filter((server) => votes(server) >= needed);
-  const canOccur = (changed: LogQuestion) => answerLogQuestion(changed).possible;
   const endAlike = (a = -1, b = -1, [term, longer, shorter]: number[] = []) =>
     last(a) === term && last(b) === term && log(a).length === longer && log(b).length === shorter;
   const pairCanOccur: Claim = ([a, b]) => canOccur({ logs: [log(a), log(b), []] });
@@ -188,8 +189,9 @@ it('The sentences about a range of entries are true of each entry in it', () => 
       const [fate, reason, commit] = describeLogs.entryVerdictPhrases(answer, range);
       const [, numbers] = partsOf(fate);
       const [first = 0, last = 0, term] = [numbers[0], numbers.at(-2), numbers.at(-1)];
-      const [[rival]] = partsOf(reason);
-      if (rival !== undefined) {
+      const [rivals] = partsOf(reason);
+      expect(rivals).toHaveLength(fate.text === 'may-be-lost' ? 1 : 0);
+      for (const rival of rivals) {
         expect(claimsAbout(question, answer)[reason.text]?.(...partsOf(reason))).toBe(true);
         expect(question.logs[rival]?.slice(first - 1, last)).not.toContain(term);
       }

@@ -22,6 +22,8 @@ const isBlank = (cell: string) => /^(?:[-–—−_.·∅]*|empty|none|空)$/i.t
 /** Spreadsheets may write 2 as 2.0. */
 const isNumber = (cell: string) => /^\d+(?:\.0+)?$/.test(cell);
 const filledCells = (row: TableRow) => row.cells.filter((cell) => !isBlank(cell));
+const namesServer = (row: TableRow) => row.label !== '' && isKnownLabel(row.label);
+const hasText = (row: TableRow) => row.label !== '' || row.cells.join('') !== '';
 const isInRange = (value: number, min: number, max: number) =>
   Number.isInteger(value) && value >= min && value <= max;
 
@@ -64,7 +66,6 @@ function withoutHeader(rows: readonly TableRow[], notes: LogNote[]): readonly Ta
   const indexes = filledCells(first);
   const countsUp = indexes.length > 0 && indexes.every((cell, i) => Number(cell) === i + 1);
   const spansTable = countsUp && others.every((row) => filledCells(row).length <= indexes.length);
-  const namesServer = (row: TableRow) => row.label !== '' && isKnownLabel(row.label);
   const standsOut = countsUp && !namesServer(first) && others.some(namesServer);
   const isAmbiguous = first.label === '' && spansTable && indexes.length >= 3;
   const isLikely = isAmbiguous && indexes.length > 3 && others.length >= minServers;
@@ -86,7 +87,6 @@ function logRowsOf(text: string, notes: LogNote[]): readonly TableRow[] {
     if (isRemark(row)) notes.push({ kind: 'line-skipped', text: row.text });
     return !isRemark(row);
   });
-  const hasText = (row: TableRow) => row.label !== '' || row.cells.join('') !== '';
   const inner = all.slice(all.findIndex(hasText), all.findLastIndex(hasText));
   if (inner.some((row) => !hasText(row)) && all.some((row) => hasText(row) && row.label === ''))
     notes.push({ kind: 'empty-row-skipped' });
