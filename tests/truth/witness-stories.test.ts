@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../src/core/history/moment.js';
 import { findDiskProblems } from '../../src/core/safety/disk-problems.js';
@@ -101,7 +101,6 @@ function expectStoryOf(question: LogQuestion, rounds: readonly Round[]): Replay 
   const played = replay(story);
   expect(story.run.origin.disks).toBeUndefined();
   expect(logsIn(played.worldAt(story.subject?.end?.at ?? 0))).toEqual(question.logs);
-  expect(logsIn(played.last)).toEqual(question.logs);
   expect(story.subject?.stops).toHaveLength(rounds.length);
   expectTrueStops(story, played);
   return played;
@@ -140,6 +139,9 @@ function answerOf(question: LogQuestion): PossibleLogs {
   return answer;
 }
 
+const fileOf = (logs: TermLogs) =>
+  scenarioToJson(scenarioFromRounds({ logs }, answerOf({ logs }).rounds));
+
 const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
   ...Object.entries(EXAMPLE_LOGS),
   ['empty logs', { logs: logsOf('||') }],
@@ -152,14 +154,18 @@ const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
 describe('the story of a history', () => {
   it('plays any rounds, with true stops', () => {
     fc.assert(
-      fc.property(randomHistory, ({ logs, rounds }) => void expectStoryOf({ logs }, rounds)),
+      fc.property(randomHistory, ({ logs, rounds }) => {
+ expect(logsIn(expectStoryOf({ logs }, rounds).last)).toEqual(logs);
+}),
       { numRuns: 15 },
     );
   });
 
   it.each(QUESTIONS)('reaches the logs, terms, leader and crashes of %s', (_, question) => {
     const { logs, currentTerms, leader, crashed = [] } = question;
-    const { servers } = expectStoryOf(question, answerOf(question).rounds).last;
+    const { last } = expectStoryOf(question, answerOf(question).rounds);
+    const { servers } = last;
+    expect(logsIn(last)).toEqual(logs);
     const terms = typeof currentTerms === 'number' ? logs.map(() => currentTerms) : currentTerms;
     expect(terms ?? null).toEqual(terms ? servers.map(({ node }) => node.currentTerm) : null);
     expect(leader === undefined || servers[leader]?.node.leadership !== null).toBe(true);
@@ -175,10 +181,8 @@ describe('the story of a history', () => {
   });
 
   it('needs version 3 only if a leader sends just some of its entries', () => {
-    const versionOf = (logs: TermLogs) =>
-      scenarioToJson(scenarioFromRounds({ logs }, answerOf({ logs }).rounds));
-    expect(versionOf(logsOf('112|11|13'))).toMatchObject({ raftarium: 3 });
-    expect(versionOf(logsOf('11|1|'))).toMatchObject({ raftarium: 1 });
+    expect(fileOf(logsOf('112|11|13'))).toMatchObject({ raftarium: 3 });
+    expect(fileOf(logsOf('11|1|'))).toMatchObject({ raftarium: 1 });
   });
 
   it('fits in a link with 7 servers and 30 terms', async () => {
