@@ -4,7 +4,7 @@ import type { Moment } from '../../src/core/history/moment.js';
 import { findDiskProblems } from '../../src/core/safety/disk-problems.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
-import { scenarioFromRounds } from '../../src/i18n/catalogs/witness-scenario.js';
+import { witnessWords } from '../../src/i18n/catalogs/witness.js';
 import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
 import { roundsPhrases } from '../../src/i18n/describe/log-answers.js';
 import { formatHeadline } from '../../src/i18n/phrases.js';
@@ -32,6 +32,7 @@ import {
 } from '../../src/teaching/log-questions/term-logs.js';
 import {
   freePlayFromRounds,
+  scenarioFromRounds,
   type WitnessGoal,
 } from '../../src/teaching/log-questions/witness-scenario.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
@@ -97,7 +98,7 @@ function expectTrueStops({ subject }: ScenarioDocument, { worldAt, facts }: Repl
 }
 
 function expectStoryOf(question: LogQuestion, rounds: readonly Round[]): Replay {
-  const story = scenarioFromRounds(question, rounds);
+  const story = scenarioFromRounds(witnessWords, question, rounds);
   const played = replay(story);
   expect(story.run.origin.disks).toBeUndefined();
   expect(logsIn(played.worldAt(story.subject?.end?.at ?? 0))).toEqual(question.logs);
@@ -140,7 +141,7 @@ function answerOf(question: LogQuestion): PossibleLogs {
 }
 
 const fileOf = (logs: TermLogs) =>
-  scenarioToJson(scenarioFromRounds({ logs }, answerOf({ logs }).rounds));
+  scenarioToJson(scenarioFromRounds(witnessWords, { logs }, answerOf({ logs }).rounds));
 
 const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
   ...Object.entries(EXAMPLE_LOGS),
@@ -155,8 +156,8 @@ describe('the story of a history', () => {
   it('plays any rounds, with true stops', () => {
     fc.assert(
       fc.property(randomHistory, ({ logs, rounds }) => {
- expect(logsIn(expectStoryOf({ logs }, rounds).last)).toEqual(logs);
-}),
+        expect(logsIn(expectStoryOf({ logs }, rounds).last)).toEqual(logs);
+      }),
       { numRuns: 15 },
     );
   });
@@ -197,7 +198,7 @@ describe('the story of a history', () => {
       logs = logsAfterRound(logs, round);
       return round;
     });
-    const story = scenarioFromRounds({ logs }, rounds);
+    const story = scenarioFromRounds(witnessWords, { logs }, rounds);
     const opened = await decodeRunLink((await encodeRunLink(story)) ?? '');
     expect(opened).toMatchObject({ ok: true, value: { subject: story.subject } });
   });
@@ -211,7 +212,10 @@ describe.each<[string, LogQuestion]>([
 
   /** Returns the world at the end. */
   function play(goal: WitnessGoal, rounds: readonly Round[] | null): World {
-    const story = scenarioFromRounds(question, answer.rounds, { goal, rounds: rounds ?? [] });
+    const story = scenarioFromRounds(witnessWords, question, answer.rounds, {
+      goal,
+      rounds: rounds ?? [],
+    });
     const played = replay(story);
     expect(logsIn(played.worldAt(story.from ?? 0))).toEqual(question.logs);
     expectTrueStops(story, played, 1);

@@ -1,14 +1,14 @@
 import type { EntryId } from '../../teaching/log-questions/log-question.js';
-import { serverName } from '../../teaching/log-questions/term-logs.js';
 import type { WitnessWords } from '../../teaching/log-questions/witness-scenario.js';
 
 const entryName = ({ index, term }: EntryId) => `entry at index ${index} from term ${term}`;
 
 export const enWitness: WitnessWords = {
-  title(goal) {
-    if (goal === null) return 'How these logs can occur';
-    if (goal.kind === 'elect') return `How ${serverName(goal.server)} can be elected`;
-    return `How the ${entryName(goal.entry)} can ${goal.kind === 'lose' ? 'be lost' : 'survive'}`;
+  titles: {
+    occur: 'How these logs can occur',
+    elect: (server) => `How ${server} can be elected`,
+    lose: (entry) => `How the ${entryName(entry)} can be lost`,
+    keep: (entry) => `How the ${entryName(entry)} can survive`,
   },
   watch:
     'This is one of many possible runs. The election timers are set to a minute, so that the script decides who starts an election.',

@@ -1,14 +1,14 @@
 import type { EntryId } from '../../teaching/log-questions/log-question.js';
-import { serverName } from '../../teaching/log-questions/term-logs.js';
 import type { WitnessWords } from '../../teaching/log-questions/witness-scenario.js';
 
 const entryName = ({ index, term }: EntryId) => `索引 ${index} 处任期 ${term} 的条目`;
 
 export const zhWitness: WitnessWords = {
-  title(goal) {
-    if (goal === null) return '这些日志是怎样产生的';
-    if (goal.kind === 'elect') return `${serverName(goal.server)} 怎样当选`;
-    return `${entryName(goal.entry)}怎样${goal.kind === 'lose' ? '丢失' : '保留下来'}`;
+  titles: {
+    occur: '这些日志是怎样产生的',
+    elect: (server) => `${server} 怎样当选`,
+    lose: (entry) => `${entryName(entry)}怎样丢失`,
+    keep: (entry) => `${entryName(entry)}怎样保留下来`,
   },
   watch: '这是许多可能的运行之一。选举计时器设为一分钟，因此由脚本决定谁发起选举。',
   roundName: (leader, term) => `${leader} 领导任期 ${term}`,

@@ -1,4 +1,4 @@
-import { scenarioFromRounds } from '../../i18n/catalogs/witness-scenario.js';
+import { witnessWords } from '../../i18n/catalogs/witness.js';
 import {
   electablePhrase,
   entryVerdictPhrases,
@@ -22,6 +22,7 @@ import {
 } from '../../teaching/log-questions/log-question.js';
 import { parseLogs } from '../../teaching/log-questions/parse-logs.js';
 import { serverName } from '../../teaching/log-questions/term-logs.js';
+import { scenarioFromRounds } from '../../teaching/log-questions/witness-scenario.js';
 import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import { formatCliInvocation } from '../http/format-cli-invocation.js';
 import type { CliOutput } from './output.js';
@@ -73,7 +74,7 @@ function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
     safe: answer.entries.flatMap(({ index, term, fate }) =>
       fate === 'safe' ? { index, term } : [],
     ),
-    run: scenarioToJson(scenarioFromRounds(question, answer.rounds)),
+    run: scenarioToJson(scenarioFromRounds(witnessWords, question, answer.rounds)),
   };
 }
 

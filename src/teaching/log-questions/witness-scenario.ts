@@ -25,7 +25,12 @@ interface StopText {
 
 /** The text of a story in one language. */
 export interface WitnessWords {
-  readonly title: (goal: WitnessGoal | null) => string;
+  readonly titles: {
+    readonly occur: string;
+    readonly elect: (server: string) => string;
+    readonly lose: (entry: EntryId) => string;
+    readonly keep: (entry: EntryId) => string;
+  };
   readonly watch: string;
   readonly roundName: (leader: string, term: number) => string;
   /** The moment at which the servers hold the question's logs. */
@@ -45,7 +50,7 @@ export interface WitnessLanguage extends WitnessWords {
  * A scenario that plays `rounds` from empty disks, with a stop after each. With a `future`, it opens where those end,
  * and its stops are the further rounds. `languages` has the words by language code.
  */
-export function buildWitnessScenario(
+export function scenarioFromRounds(
   languages: Readonly<Record<string, WitnessLanguage>>,
   question: LogQuestion,
   rounds: readonly Round[],
@@ -84,13 +89,20 @@ export function buildWitnessScenario(
     ...(future && { from: reachedAt }),
     subject: {
       name: null,
-      title: write((words) => words.title(future?.goal ?? null)),
+      title: write((words) => titleOf(words, future?.goal)),
       watch: write((words) => words.watch),
       expect: null,
       stops: stops.slice(-MAX_STOPS),
       end: { ...end, expect: claimsOfLogs(logs) },
     },
   };
+}
+
+function titleOf({ titles }: WitnessWords, goal: WitnessGoal | undefined): string {
+  if (goal === undefined) return titles.occur;
+  return goal.kind === 'elect'
+    ? titles.elect(serverName(goal.server))
+    : titles[goal.kind](goal.entry);
 }
 
 function describeOutcome(words: WitnessWords, { goal, rounds }: WitnessFuture) {

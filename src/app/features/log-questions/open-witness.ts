@@ -1,4 +1,4 @@
-import { scenarioFromRounds } from '../../../i18n/catalogs/witness-scenario.js';
+import { witnessWords } from '../../../i18n/catalogs/witness.js';
 import {
   roundsToElect,
   roundsToKeep,
@@ -7,6 +7,7 @@ import {
 import type { LogQuestion, PossibleLogs } from '../../../teaching/log-questions/log-question.js';
 import {
   freePlayFromRounds,
+  scenarioFromRounds,
   type WitnessGoal,
 } from '../../../teaching/log-questions/witness-scenario.js';
 import { openRunDocumentWithProgress } from '../../store/run-document.js';
@@ -21,7 +22,7 @@ export async function openWitness(
 ): Promise<void> {
   const { sheet } = raftarium.store.getState();
   const future = goal && { goal, rounds: roundsToReach(question, answer, goal) ?? [] };
-  const scenario = scenarioFromRounds(question, answer.rounds, future);
+  const scenario = scenarioFromRounds(witnessWords, question, answer.rounds, future);
   const problems = await openRunDocumentWithProgress(raftarium, scenario);
   if (problems === null) return;
   raftarium.showProblems(problems);

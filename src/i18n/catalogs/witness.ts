@@ -1,11 +1,7 @@
-import type { LogQuestion, Round } from '../../teaching/log-questions/log-question.js';
-import {
-  buildWitnessScenario,
-  type WitnessFuture,
-  type WitnessLanguage,
-  type WitnessWords,
+import type {
+  WitnessLanguage,
+  WitnessWords,
 } from '../../teaching/log-questions/witness-scenario.js';
-import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { roundsPhrases } from '../describe/log-answers.js';
 import { enWitness } from '../en/witness.js';
 import type { Language } from '../languages.js';
@@ -26,14 +22,8 @@ const withRounds = (language: Language, words: WitnessWords): WitnessLanguage =>
   },
 });
 
-const LANGUAGES: Readonly<Record<Language, WitnessLanguage>> = {
+/** A story carries its text in all languages, so that it can be shared. */
+export const witnessWords: Readonly<Record<Language, WitnessLanguage>> = {
   en: withRounds('en', enWitness),
   zh: withRounds('zh', zhWitness),
 };
-
-/** The story of how a question's logs occur, or of a `future` that follows them. Its text is in all languages. */
-export const scenarioFromRounds = (
-  question: LogQuestion,
-  rounds: readonly Round[],
-  future?: WitnessFuture,
-): ScenarioDocument => buildWitnessScenario(LANGUAGES, question, rounds, future);
