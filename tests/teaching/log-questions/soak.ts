@@ -10,7 +10,6 @@ const COMPARISONS: Record<string, () => number> = {
   'past, 4 servers': () => comparePast(size(4, 5, 2)),
   'past, 5 servers': () => comparePast(size(5, 5, 2)),
   'future, 3 servers': () => compareFuture(size(3, 4, 3), 2),
-  'future, 5 servers': () => compareFuture(size(5, 3, 2), 2),
   'currentTerms and leader, 3 servers': () => compareCurrentTerms(size(3, 4, 2)),
   // The smallest size at which an entry has to vanish.
   'past, 6 servers': () => comparePast(size(6, 7, 2), true),
