@@ -43,17 +43,20 @@ function openPage(sheet?: LogSheet): Raftarium {
   return raftarium;
 }
 
-describe('Typing in a log', () => {
-  /** `<` is Backspace. */
-  function type(keys: string, start: TypedLog = { log: [], caret: 0, mode: 'digits' }) {
-    return keys.split('').reduce(({ log, caret, mode }, key) => {
-      const [before, after] = [fieldTextOf(log.slice(0, caret)), fieldTextOf(log.slice(caret))];
-      return key === '<'
-        ? readTypedLog(before.slice(0, -1), after, '', mode)
-        : readTypedLog(before + key, after, key, mode);
-    }, start).log;
-  }
+/** `<` is Backspace. */
+function type(keys: string, start: TypedLog = { log: [], caret: 0, mode: 'digits' }) {
+  return keys.split('').reduce(({ log, caret, mode }, key) => {
+    const [before, after] = [fieldTextOf(log.slice(0, caret)), fieldTextOf(log.slice(caret))];
+    return key === '<'
+      ? readTypedLog(before.slice(0, -1), after, '', mode)
+      : readTypedLog(before + key, after, key, mode);
+  }, start).log;
+}
 
+const raise = (term: number) =>
+  withRaisedTerm({ logs: [[term], [1], []] }, { server: 0, index: 1 }).logs[0];
+
+describe('Typing in a log', () => {
   it.each([
     ['11322', [1, 1, 3, 2, 2]],
     ['1 1 2', [1, 1, 2]],
@@ -100,8 +103,6 @@ describe('Editing a question', () => {
   });
 
   it('raises a clicked term, and starts again at 1 after the highest', () => {
-    const raise = (term: number) =>
-      withRaisedTerm({ logs: [[term], [1], []] }, { server: 0, index: 1 }).logs[0];
     expect([1, 8, 9].map(raise)).toEqual([[2], [9], [1]]);
   });
 });

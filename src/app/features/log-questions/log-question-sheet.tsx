@@ -45,8 +45,6 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
     onReveal: () =>
       raftarium.showLogSheet({ question, hidden: hidden.filter((one) => one !== name) }),
   });
-  const fatePhrases = ({ answer }: PossibleQuestion) =>
-    entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(answer, range)[0]);
   return (
     <div
       className="log-sheet"
@@ -83,6 +81,9 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
     </div>
   );
 }
+
+const fatePhrases = ({ answer }: PossibleQuestion) =>
+  entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(answer, range)[0]);
 
 /** An entry shows its fate, or that it is at fault, only while that answer is visible. */
 function markOf(

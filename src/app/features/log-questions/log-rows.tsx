@@ -83,19 +83,18 @@ function ServerLabel({
 }) {
   const words = useLogSheetWords();
   const currentTerm = typeof currentTerms === 'object' ? currentTerms[server] : currentTerms;
+  const marks = [
+    { role: 'leader' as const, label: words.leader, applies: leader === server },
+    { role: 'down' as const, label: words.crashed, applies: crashed?.includes(server) === true },
+  ].filter(({ applies }) => applies);
   return (
     <div className="term-log-server">
       <b>{serverName(server)}</b>
-      {leader === server && (
-        <span role="img" aria-label={words.leader} title={words.leader}>
-          <RoleIcon role="leader" />
+      {marks.map(({ role, label }) => (
+        <span key={role} role="img" aria-label={label} title={label}>
+          <RoleIcon role={role} />
         </span>
-      )}
-      {crashed?.includes(server) === true && (
-        <span role="img" aria-label={words.crashed} title={words.crashed}>
-          <RoleIcon role="down" />
-        </span>
-      )}
+      ))}
       {currentTerm !== undefined && <small>{words.term(currentTerm)}</small>}
     </div>
   );

@@ -37,11 +37,12 @@ export function openLogSheetFromHash(raftarium: Raftarium, hash: string): boolea
   return logSheet !== null;
 }
 
+const numbersIn = (text: string | null) =>
+  text === null || text === '-' ? [] : text.split(',').map(Number);
+
 /** The inverse of `formatLogSheetHash`; null for a question that is damaged or beyond the limits. */
 function parseLogSheetHash(hash: string): LogSheet | null {
   const params = new URLSearchParams(hash.slice(1));
-  const numbersIn = (text: string | null) =>
-    text === null || text === '-' ? [] : text.split(',').map(Number);
   const serversIn = (name: string) => numbersIn(params.get(name)).map((number) => number - 1);
   const question = questionOf({
     logs: (params.get('logs') ?? '').split('/').map(numbersIn),
