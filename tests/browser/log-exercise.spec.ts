@@ -32,7 +32,7 @@ test('A teacher shares an exercise, a student answers it once, and the teacherâ€
     // The first answer is wrong.
     const ticks = i > 0 ? correct : [correct[0] === 'yes' ? 'no' : 'yes'];
     for (const option of ticks) {
-      const label = formatTaskOption(exercise, task, option);
+      const label = formatTaskOption(exercise, option);
       await taskViews.nth(i).getByLabel(label, { exact: true }).press('Space');
     }
   }

@@ -1,8 +1,3 @@
-import {
-  distinctEntries,
-  entryOption,
-  type ExerciseTask,
-} from '../../teaching/log-questions/exercise-task.js';
 import { enLogExercise, type LogExerciseWords } from '../en/log-exercise.js';
 import type { Language } from '../languages.js';
 import { zhLogExercise } from '../zh/log-exercise.js';
@@ -13,12 +8,9 @@ export const logExerciseWords: Readonly<Record<Language, LogExerciseWords>> = {
   zh: zhLogExercise,
 };
 
-export function formatTaskOption(
-  words: LogExerciseWords,
-  { logs }: ExerciseTask,
-  option: string,
-): string {
+/** The label of something that a student can tick: see `ExerciseTask.ticked`. */
+export function formatTaskOption(words: LogExerciseWords, option: string): string {
   if (option === 'yes' || option === 'no') return words[option];
-  const entry = distinctEntries(logs).find((one) => entryOption(one) === option);
-  return entry === undefined ? option : words.entry(entry.index, entry.term);
+  const [, index, term] = /^(\d+):(\d+)$/.exec(option) ?? [];
+  return index === undefined ? option : words.entry(Number(index), Number(term));
 }

@@ -104,9 +104,10 @@ function playRandomRounds(roll: Dice, servers: number, flaw: Flaw | null): TermL
   return logs;
 }
 
+const random = (seed: number, value: number): number =>
+  seededRandom(seed, RandomPurpose.exercise, value, 0, 0);
+
 function createDice(text: string): Dice {
-  const random = (seed: number, value: number) =>
-    seededRandom(seed, RandomPurpose.exercise, value, 0, 0);
   let seed = 0;
   for (const character of text) seed = random(seed, character.codePointAt(0) ?? 0) * 2 ** 32;
   let rolls = 0;

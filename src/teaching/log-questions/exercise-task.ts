@@ -31,7 +31,7 @@ export const questionOfTask = ({ logs, term }: ExerciseTask): LogQuestion => ({
   currentTerms: term,
 });
 
-export const entryOption = ({ index, term }: EntryId): string => `${index}:${term}`;
+const entryOption = ({ index, term }: EntryId): string => `${index}:${term}`;
 
 /** Each distinct entry, ordered by index and then by term. */
 export function distinctEntries(logs: TermLogs): EntryId[] {

@@ -89,7 +89,7 @@ describe.each(SERVER_COUNTS)('exercises for %i servers', (servers) => {
   it('defeat the rule of thumb that the solution names', () => {
     for (const task of tasks) {
       const rule = findTemptingRule(task, correctOptions(task)?.[0] !== 'no');
-      expect(rule, formatLogs(task)).toBeDefined();
+      expect(rule).toBeDefined();
       const ticked = BELIEVERS[rule!](task);
       expect(isTaskSolved({ ...task, ticked }), `${rule} ${formatLogs(task)}`).toBe(false);
     }
@@ -109,7 +109,7 @@ describe.each(SERVER_COUNTS)('exercises for %i servers', (servers) => {
       const shared = taskOptions(task).filter(
         (option) => holdersOf({ ...task, logs }, option).length === logs.length,
       );
-      expect(new Set(correctOptions(task)), formatLogs(task)).toEqual(new Set(shared));
+      expect(new Set(correctOptions(task))).toEqual(new Set(shared));
     }
   });
 

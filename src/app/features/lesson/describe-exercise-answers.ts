@@ -11,7 +11,7 @@ export function describeExerciseAnswers(
 ): readonly DescribedAnswer[] {
   return (exercise?.tasks ?? []).map((task, i) => {
     const isRight = first[i] === 1;
-    const ticked = words.list(task.ticked.map((option) => formatTaskOption(words, task, option)));
+    const ticked = words.list(task.ticked.map((option) => formatTaskOption(words, option)));
     const logs = task.logs.map((log) => log.join(' ') || '-').join(' | ');
     const isPossible = task.kind !== 'occur' || task.ticked.includes('yes') === isRight;
     const rule = findTemptingRule(task, isPossible);

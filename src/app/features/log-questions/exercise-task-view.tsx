@@ -58,7 +58,7 @@ export function ExerciseTaskView({
                 checked={ticked.includes(option)}
                 onChange={() => toggle(option)}
               />
-              {formatTaskOption(words, task, option)}
+              {formatTaskOption(words, option)}
             </label>
           ))}
         </fieldset>
@@ -72,7 +72,7 @@ function Solution({ task }: { readonly task: ExerciseTask }) {
   const words = useCatalogWords(logExerciseWords);
   const question = questionOfTask(task);
   const answer = answerLogQuestion(question);
-  const correct = (correctOptions(task) ?? []).map((one) => formatTaskOption(words, task, one));
+  const correct = (correctOptions(task) ?? []).map((one) => formatTaskOption(words, one));
   const rule = findTemptingRule(task, answer.possible);
   const Answer = task.kind === 'elect' ? ElectAnswer : SafeAnswer;
   return (
