@@ -102,6 +102,10 @@ export class NodeDriver implements NodeRoutesBackend {
     return this.#server;
   }
 
+  get peerClient(): PeerClient {
+    return this.#peers;
+  }
+
   get clusterId(): string | undefined {
     return this.#clusterId?.final;
   }

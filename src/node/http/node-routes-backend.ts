@@ -11,6 +11,7 @@ import type { NodeEventBuffer } from './event-buffer.js';
 import type { ActiveFaults } from './event-encoding.js';
 import type { NodeFaultKind } from './fault-injector.js';
 import type { HttpNodeSettings } from './node-settings.js';
+import type { PeerClient } from './peer-client.js';
 
 /** The source of `GET /events`. */
 export interface EventPublisher {
@@ -22,7 +23,7 @@ export interface EventPublisher {
 }
 
 /**
- * A node behind the routes of docs/http.md: one of ours, or an etcd member that is shown like one. A handler resolves
+ * A node behind the routes of docs/http.md: one of ours, or another program's that is shown like one. A handler resolves
  * with null if the caller must get no response.
  */
 export interface NodeRoutesBackend extends EventPublisher {
@@ -37,7 +38,9 @@ export interface NodeRoutesBackend extends EventPublisher {
   readonly clusterId?: string | undefined;
   /** Further fields of `GET /state`. */
   readonly extraStateFields?: object;
-  /** Null if its peers use a protocol of their own. */
+  /** Missing if its peers do not call these routes. */
+  readonly peerClient?: Pick<PeerClient, 'dialects' | 'warnOnce'>;
+  /** Null if its peers do not call these routes. */
   readonly handleRpc:
     | ((
         from: NodeId,

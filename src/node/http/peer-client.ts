@@ -1,14 +1,15 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ConfigurationWithIndex } from '../../core/raft/log.js';
-import type { OutgoingRequest } from '../../core/raft/messages.js';
+import type { OutgoingRequest, ReplyInput } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { postJsonWithTimeout, type HttpResponseOrFailure } from './post-json.js';
+import { postJsonWithTimeout, type HttpRequestFailure, type HttpResponseOrFailure } from './post-json.js';
 import { CLIENT_TIMEOUT_MS } from './client-response-queue.js';
 import { CLUSTER_ID_HEADER } from './cluster-id.js';
 import { epochNowMs } from './clock-and-timer.js';
 import type { FaultInjector } from './fault-injector.js';
 import { splitSnapshotIntoChunks } from './snapshot-chunks.js';
-import { parseRpcReply } from './schemas.js';
+import { PeerDialects } from './peer-dialects.js';
+import { BAD_REPLY, parseRpcReply } from './schemas.js';
 import type { HttpNodeSettings } from './node-settings.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
@@ -18,10 +19,11 @@ export interface PeerRequest {
   readonly body: object;
 }
 
-/** Sends requests to the other nodes, and warns about those with other capabilities or an older release. */
+/** Sends requests to the other nodes, and warns about those that it cannot work with. */
 export class PeerClient {
   /** From the command line and from configurations. Removed members stay, because they may still lead. */
   readonly addresses: Map<NodeId, URL>;
+  readonly dialects = new PeerDialects();
   #lastConfigured: ConfigurationWithIndex | null = null;
   readonly #settings: HttpNodeSettings;
   readonly #gate: FaultInjector;
@@ -58,16 +60,17 @@ export class PeerClient {
     exchange: string,
     send: OutgoingRequest,
     sentAt: number,
-  ): Promise<ReturnType<typeof parseRpcReply>> {
+  ): Promise<ReplyInput | HttpRequestFailure> {
     const [, timeout] = this.#settings.electionTimeout;
     if (send.path !== '/install_snapshot') {
-      return parseRpcReply(send, sentAt, await this.post(exchange, send, timeout));
+      const body = this.dialects.spell(send.to, send.body);
+      return this.#readReply(send, sentAt, await this.post(exchange, { ...send, body }, timeout));
     }
-    let reply: ReturnType<typeof parseRpcReply> = { failure: 'bad-answer' };
+    let reply: ReplyInput | HttpRequestFailure = BAD_REPLY;
     for (const body of splitSnapshotIntoChunks(send.body)) {
       // oxlint-disable-next-line no-await-in-loop
       const result = await this.post(exchange, { ...send, body }, timeout + CLIENT_TIMEOUT_MS);
-      reply = parseRpcReply(send, sentAt, result);
+      reply = this.#readReply(send, sentAt, result);
       if ('failure' in reply || reply.body.term > body.term) break;
     }
     return reply;
@@ -102,23 +105,42 @@ export class PeerClient {
     return { failure: 'timed-out' };
   }
 
+  #readReply(
+    send: OutgoingRequest,
+    sentAt: number,
+    result: HttpResponseOrFailure,
+  ): ReplyInput | HttpRequestFailure {
+    if ('failure' in result) return result;
+    const { to, path } = send;
+    const { status, text } = result;
+    if (status === 200) {
+      const reply = parseRpcReply(send, sentAt, text);
+      if (reply.ok) return reply.value;
+      this.warnOnce(`${to} messages`, httpNodeTexts.invalidReply(to, path, reply.error));
+    } else if (status !== 404 && status !== 421) {
+      if (status === 400 && this.dialects.tryNumericIds(to, this.#settings.id)) return BAD_REPLY;
+      this.warnOnce(`${to} status`, httpNodeTexts.requestRejectedByPeer(to, path, status, text));
+    }
+    return BAD_REPLY;
+  }
+
   #warnIfIncompatible(peer: NodeId, path: string, result: HttpResponseOrFailure): void {
     if ('failure' in result) return;
     const { id, capabilities } = this.#settings;
     const ownCapabilities = capabilities.join();
     if (result.status === 404) {
-      this.#warnOnce(`${peer} ${path}`, httpNodeTexts.unknownCall(peer, path));
+      this.warnOnce(`${peer} ${path}`, httpNodeTexts.unknownCall(peer, path));
     } else if (result.status === 421) {
-      this.#warnOnce(`${peer} address`, httpNodeTexts.wrongNodeAtAddress(peer));
+      this.warnOnce(`${peer} address`, httpNodeTexts.wrongNodeAtAddress(peer));
     } else if (result.status === 200 && result.capabilities !== ownCapabilities) {
-      this.#warnOnce(
+      this.warnOnce(
         peer,
         httpNodeTexts.capabilityMismatch(id, ownCapabilities, peer, result.capabilities),
       );
     }
   }
 
-  #warnOnce(subject: string, message: string): void {
+  warnOnce(subject: string, message: string): void {
     if (!this.#warned.has(subject)) this.#warn(message);
     this.#warned.add(subject);
   }

@@ -1,6 +1,6 @@
 import { Hono, type Context } from 'hono';
 import { stream } from 'hono/streaming';
-import { lazy, type GenericSchema } from 'valibot';
+import { lazy, looseObject, type GenericSchema } from 'valibot';
 import type { RaftRequest, RpcPath } from '../../core/raft/messages.js';
 import { hasFixedMembers, type NodeId } from '../../core/raft/node.js';
 import {
@@ -14,6 +14,8 @@ import { badRequestResponse, type JsonResponse } from './client-response-queue.j
 import { CLUSTER_ID_HEADER } from './cluster-id.js';
 import { streamNodeEvents } from './stream-events.js';
 import { anyNodeIdSchema, isValidNodeId, knownNodeIdSchema } from './field-schemas.js';
+import { senderNamedIn } from './peer-dialects.js';
+import type { JsonObject } from '../check/dialect.js';
 import { SnapshotAssembler, type SnapshotChunk } from './snapshot-chunks.js';
 import {
   compactRequestSchema,
@@ -58,6 +60,14 @@ export function createNodeRoutes(
   const headers =
     capabilities.length === 0 ? undefined : { [CAPABILITIES_HEADER]: capabilities.join() };
 
+  const warnAboutRequest = (path: string, text: string, error: string) => {
+    const body = parseJsonBody(looseObject({}), text);
+    const name = body.ok ? String(senderNamedIn(body.value)) : '';
+    const peer = servedNode.settings.peers.has(name) ? name : null;
+    const warning = httpNodeTexts.rejectedRequest(peer, path, error);
+    servedNode.peerClient?.warnOnce(`${peer ?? ''} messages`, warning);
+  };
+
   const route = (method: 'GET' | 'POST', path: string, handler: Handler) => {
     const rejectMethod: Handler = (c) =>
       c.json({ error: httpNodeTexts.methodNotAllowed(method) }, 405, { Allow: method });
@@ -78,25 +88,37 @@ export function createNodeRoutes(
       const [own, callers] = [servedNode.clusterId, nameInHeader(c, CLUSTER_ID_HEADER)];
       if (own !== undefined && callers !== undefined && own !== callers)
         return c.json({ error: httpNodeTexts.otherCluster(own, callers) }, 421);
-      const body = parseJsonBody(schema, await c.req.text(), hasQuery ? c.req.query() : null);
-      if (!body.ok) return c.json({ error: body.error }, 400);
+      const text = await c.req.text();
+      const body = parseJsonBody(schema, text, hasQuery ? c.req.query() : null);
+      if (!body.ok) {
+        if (path in rpcSchemas) warnAboutRequest(path, text, body.error);
+        return c.json({ error: body.error }, 400);
+      }
       const response = await handle(body.value, c);
       return response === null
         ? neverRespond(c)
         : c.json(response.body, response.status as 200, headers);
     });
 
-  const handleRpc = <Path extends RpcPath>(
+  const handleRpc = async <Path extends RpcPath>(
     path: Path,
     body: RaftRequest<Path>['body'],
     c: Context<HonoEnv>,
-  ) =>
-    servedNode.handleRpc?.(
-      rpcSchemas[path].senderOf(body),
+  ) => {
+    const from = rpcSchemas[path].senderOf(body);
+    const dialects = servedNode.peerClient?.dialects;
+    // Our own nodes send this header.
+    const isForeign = !('x-from' in c.env.incoming.headers) && servedNode.settings.peers.has(from);
+    if (isForeign) dialects?.learn(from, JSON.parse(await c.req.text()) as JsonObject);
+    const response = await servedNode.handleRpc?.(
+      from,
       { path, body } as RaftRequest,
       exchangeIdOf(c, servedNode),
       nameInHeader(c, CLUSTER_ID_HEADER),
-    ) ?? null;
+    );
+    if (!response) return null;
+    return isForeign && dialects ? { ...response, body: dialects.spell(from, response.body) } : response;
+  };
   const assembler = new SnapshotAssembler();
   const handleSnapshotChunk: PostHandler<SnapshotChunk> = (chunk, c) => {
     if (servedNode.faults.cut.includes(chunk.leaderId)) return null;

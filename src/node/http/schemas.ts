@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { ReplyInput, RpcPath, RpcBodies, OutgoingRequest } from '../../core/raft/messages.js';
+import type { AppendEntries, ReplyInput, RpcPath, RpcBodies, OutgoingRequest } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { formatKvCommand, parseKvCommand } from '../../core/kv/command.js';
 import { READ_MODES } from '../../core/server/read-modes.js';
@@ -27,6 +27,7 @@ import {
   integerSchema,
   type NodeIdSchema,
 } from './field-schemas.js';
+import { toOwnSpelling } from './peer-dialects.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
 /* Schemas for all data from the network. The error message of each says what the field must be. */
@@ -40,6 +41,24 @@ const STRICT_FIELDS: RpcFieldSchemas = {
 };
 
 const replies = rpcReplySchemas(STRICT_FIELDS);
+
+/** For the RPCs of Figure 2, which other implementations also send. */
+const inAnySpelling = <T>(schema: v.GenericSchema<unknown, T>): v.GenericSchema<unknown, T> =>
+  v.pipe(v.unknown(), v.transform(toOwnSpelling), schema);
+
+/** Figure 2 has no `matchIndex` in this reply. Without one, hints may mean something else too, and are dropped. */
+const appendReplySchema = ({ prevLogIndex, entries }: AppendEntries) =>
+  v.lazy((body) =>
+    isJsonObject(body) && 'matchIndex' in body
+      ? replies['/append_entries']
+      : v.pipe(
+          v.object({ term: STRICT_FIELDS.term, success: booleanSchema }),
+          v.transform((reply) => ({
+            ...reply,
+            matchIndex: reply.success ? prevLogIndex + entries.length : 0,
+          })),
+        ),
+  );
 
 const snapshotFields = (peer: NodeIdSchema) => ({
   ...termAndLeaderIdSchema(STRICT_FIELDS, peer).entries,
@@ -69,23 +88,21 @@ const snapshotRequestSchema = (peer: NodeIdSchema) => {
   );
 };
 
-/** The schemas of both bodies of each RPC, and the sender that a request names. */
+/** The schema of each RPC's request, and the sender that it names. */
 export const rpcSchemas: {
   readonly [Path in RpcPath]: {
     readonly request: (peer: NodeIdSchema) => v.GenericSchema<unknown, RpcBodies[Path]['request']>;
     readonly senderOf: (request: RpcBodies[Path]['request']) => NodeId;
-    readonly reply: v.GenericSchema<unknown, RpcBodies[Path]['reply']>;
   };
 } = {
   '/request_vote': {
-    request: (peer) => voteRequestSchema(STRICT_FIELDS, peer),
+    request: (peer) => inAnySpelling(voteRequestSchema(STRICT_FIELDS, peer)),
     senderOf: ({ candidateId }) => candidateId,
-    reply: replies['/request_vote'],
   },
   '/append_entries': {
     request: (peer) =>
       v.pipe(
-        appendEntriesSchema(STRICT_FIELDS, peer),
+        inAnySpelling(appendEntriesSchema(STRICT_FIELDS, peer)),
         v.forward(
           v.check(
             (request) => request.entries.every((logEntry) => logEntry.term <= request.term),
@@ -95,22 +112,18 @@ export const rpcSchemas: {
         ),
       ),
     senderOf: ({ leaderId }) => leaderId,
-    reply: replies['/append_entries'],
   },
   '/pre_vote': {
     request: (peer) => voteRequestSchema(STRICT_FIELDS, peer),
     senderOf: ({ candidateId }) => candidateId,
-    reply: replies['/pre_vote'],
   },
   '/timeout_now': {
     request: (peer) => termAndLeaderIdSchema(STRICT_FIELDS, peer),
     senderOf: ({ leaderId }) => leaderId,
-    reply: replies['/timeout_now'],
   },
   '/install_snapshot': {
     request: snapshotRequestSchema,
     senderOf: ({ leaderId }) => leaderId,
-    reply: replies['/install_snapshot'],
   },
 };
 
@@ -182,17 +195,17 @@ const clientReplySchema = v.union([
   v.object({ error: v.string(), leader: v.exactOptional(v.string()) }),
 ]);
 
-/** A peer's reply as input for the node; a failure if it is invalid. */
+/** A peer's reply as input for the node, or a sentence that says what is wrong with it. */
 export function parseRpcReply(
   { to: from, path, body: request }: OutgoingRequest,
   sentAt: number,
-  outcome: HttpResponseOrFailure,
-): ReplyInput | HttpRequestFailure {
-  if ('failure' in outcome) return outcome;
-  if (outcome.status !== 200) return BAD_REPLY;
-  const reply = parseJsonBody<RpcBodies[RpcPath]['reply']>(rpcSchemas[path].reply, outcome.text);
-  if (!reply.ok) return BAD_REPLY;
-  return { kind: 'reply', from, path, request, sentAt, body: reply.value } as ReplyInput;
+  text: string,
+): ParsedJsonBody<ReplyInput> {
+  const schema = path === '/append_entries' ? appendReplySchema(request) : replies[path];
+  const reply = parseJsonBody(inAnySpelling<RpcBodies[RpcPath]['reply']>(schema), text);
+  if (!reply.ok) return reply;
+  const input = { kind: 'reply', from, path, request, sentAt, body: reply.value } as ReplyInput;
+  return { ok: true, value: input };
 }
 
 /** A leader's reply to a forwarded command. */
@@ -217,7 +230,7 @@ export function parseAdminReply(outcome: HttpResponseOrFailure): JsonResponse | 
 
 const FORWARDED_STATUSES = new Set([200, 400, 503]);
 
-const BAD_REPLY: HttpRequestFailure = { failure: 'bad-answer' };
+export const BAD_REPLY: HttpRequestFailure = { failure: 'bad-answer' };
 
 export type ParsedJsonBody<T> =
   | { readonly ok: true; readonly value: T }

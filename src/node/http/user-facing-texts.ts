@@ -120,7 +120,13 @@ export const httpNodeTexts = {
   capabilityMismatch: (id: string, own: string, peer: string, others: string) =>
     `Warning: ${id} runs with ${own || 'no capabilities'}, but ${peer} with ${others.slice(0, 200) || 'none'}. Start all nodes with the same --capabilities.`,
   unknownCall: (peer: string, path: string) =>
-    `Warning: ${peer} does not support ${path} (404), which counts as no reply. It may be running an older release.`,
+    `Warning: ${peer} has no route ${path} (404), so calls to it fail.`,
+  rejectedRequest: (peer: string | null, path: string, error: string) =>
+    `Warning: rejected a request to ${path} from ${peer ?? 'an unknown sender'}: ${error}`,
+  requestRejectedByPeer: (peer: string, path: string, status: number, text: string) =>
+    `Warning: ${peer} replied to ${path} with status ${status}: ${text.replaceAll(/\s+/g, ' ').trim().slice(0, 200)}`,
+  invalidReply: (peer: string, path: string, error: string) =>
+    `Warning: ignored ${peer}’s reply to ${path}: ${error}`,
   disk: {
     noName: '--data needs the name of a folder.',
     failed: (folder: string, error: unknown) =>
@@ -194,7 +200,8 @@ Ctrl-C stops it.`,
 
 ${capabilityList}
 
-Type a node’s name to kill its process, and type it again to restart it. Ctrl-C stops them all.`,
+Type a node’s name to kill its process, and type it again to restart it. Ctrl-C stops them all.
+To watch your own nodes instead, add -- and their command. “--help --” lists the options for that.`,
   clusterStarted: (
     endpoints: readonly Endpoint[],
     folder: string,

@@ -66,7 +66,7 @@ describe('POST /transfer', () => {
   });
 });
 
-it('a node warns once about each peer with other capabilities or an older release', async () => {
+it('a node warns once about each peer with other capabilities or without a route', async () => {
   const warnings: unknown[] = [];
   const stderr = vi
     .spyOn(process.stderr, 'write')

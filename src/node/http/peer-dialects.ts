@@ -1,0 +1,95 @@
+import type { NodeId } from '../../core/raft/node.js';
+import { isJsonObject } from '../../external/observed/rpc-schemas.js';
+import {
+  DEFAULT_DIALECT,
+  namingOf,
+  normalizeName,
+  spellFields,
+  type Dialect,
+  type JsonObject,
+} from '../check/dialect.js';
+
+/* Other implementations of Figure 2 spell its fields in their own way, and may use numbers as ids. */
+
+const ID_FIELDS = ['candidateId', 'leaderId'];
+
+const FIELD_BY_NORMALIZED_NAME = new Map(
+  [
+    ...ID_FIELDS,
+    'term',
+    'lastLogIndex',
+    'lastLogTerm',
+    'voteGranted',
+    'prevLogIndex',
+    'prevLogTerm',
+    'entries',
+    'command',
+    'leaderCommit',
+    'success',
+  ].map((name) => [normalizeName(name), name]),
+);
+
+/** A body of Figure 2 with our names and kinds of values. Anything else stays as it is, for a schema to reject. */
+export function toOwnSpelling(body: unknown): unknown {
+  if (!isJsonObject(body)) return body;
+  const own = withOwnNames(body);
+  for (const field of ID_FIELDS) if (typeof own[field] === 'number') own[field] = `${own[field]}`;
+  const { entries } = own;
+  // Go writes an empty slice as null.
+  if (entries === null) own['entries'] = [];
+  else if (Array.isArray(entries))
+    own['entries'] = entries.map((entry: unknown) =>
+      isJsonObject(entry) ? withOwnNames(entry) : entry,
+    );
+  return own;
+}
+
+const withOwnNames = (body: JsonObject): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(body).map(([name, value]) => [
+      FIELD_BY_NORMALIZED_NAME.get(normalizeName(name)) ?? name,
+      value,
+    ]),
+  );
+
+/** The sender that a request names, in any spelling. */
+export function senderNamedIn(body: JsonObject): unknown {
+  const { candidateId, leaderId } = withOwnNames(body);
+  return candidateId ?? leaderId;
+}
+
+/** Remembers how each peer writes its requests, so that it gets messages that it can read. */
+export class PeerDialects {
+  readonly #dialects = new Map<NodeId, Dialect>();
+
+  learn(peer: NodeId, request: JsonObject): void {
+    this.#dialects.set(peer, {
+      ...DEFAULT_DIALECT,
+      naming: namingOf(request),
+      hasCapitalId: Object.keys(request).some((name) => name.endsWith('ID')),
+      hasNumericIds: typeof senderNamedIn(request) === 'number',
+    });
+  }
+
+  /** For a peer that has rejected a request before sending any. Returns false if there is nothing left to try. */
+  tryNumericIds(peer: NodeId, ownId: NodeId): boolean {
+    if (this.#dialects.has(peer) || !isNumeral(ownId)) return false;
+    this.#dialects.set(peer, { ...DEFAULT_DIALECT, hasNumericIds: true });
+    return true;
+  }
+
+  /** A request or a reply, as this peer would write it. */
+  spell(peer: NodeId, body: object): object {
+    const dialect = this.#dialects.get(peer);
+    if (dialect === undefined) return body;
+    const spellValue = (name: string, value: unknown) => {
+      if (name === 'entries') return (value as object[]).map((one) => spellFields(one, dialect));
+      const isNumber = dialect.hasNumericIds && ID_FIELDS.includes(name) && isNumeral(value);
+      return isNumber ? Number(value) : value;
+    };
+    const fields = Object.entries(body).map(([name, value]) => [name, spellValue(name, value)]);
+    return spellFields(Object.fromEntries(fields) as object, dialect);
+  }
+}
+
+const isNumeral = (id: unknown) => String(Number(id)) === id && /^\d+$/.test(id);
