@@ -4,6 +4,8 @@ import type { SimulationCommand } from '../../core/simulation/command.js';
 /** Real processes that the page shows instead of its own run. */
 export interface LiveClusterSource {
   readonly run: RunSource;
+  /** True if the servers' state is inferred from their messages, and so must not be judged. */
+  readonly isInferred?: boolean;
   /** The time in ms up to which all events are known. */
   readonly latestTime: () => number;
   /** Carries out a command, or tells the user why that is not possible. */

@@ -124,12 +124,14 @@ export function useSimulatedSince(): number | null {
 /** The fields that a recorded run does not contain. The page marks them as unknown. */
 export function useUnrecordedFields(): ReadonlySet<string> {
   const { raftarium } = useApp();
-  return useAppState(({ liveSource, branch }) =>
-    liveSource === null ? raftarium.run().unknownFieldsOn(branch.id) : NO_FIELDS,
-  );
+  return useAppState(({ liveSource, branch }) => {
+    if (liveSource === null) return raftarium.run().unknownFieldsOn(branch.id);
+    return liveSource.isInferred ? FIELDS_THAT_CANNOT_BE_INFERRED : NO_FIELDS;
+  });
 }
 
 const NO_FIELDS: ReadonlySet<string> = new Set();
+const FIELDS_THAT_CANNOT_BE_INFERRED: ReadonlySet<string> = new Set(['promises', 'lastApplied']);
 
 /** The active tool's name, if that tool has a tab in the panel. */
 export function useActiveToolTab(): ReturnType<typeof activeToolTab> {

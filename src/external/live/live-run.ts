@@ -1,5 +1,10 @@
 import type { UserCommandAtEvent, Branch, RunSource } from '../../core/history/run-source.js';
-import { firstMomentOfWorld, momentFromNextWorld, type Moment } from '../../core/history/moment.js';
+import {
+  firstMomentOfWorld,
+  momentFromNextWorld,
+  momentFromWorldAndSafety,
+  type Moment,
+} from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { binarySearch } from '../../core/util/binary-search.js';
 import type { RulePresetName, SimulationSettings } from '../../core/simulation/settings.js';
@@ -39,6 +44,7 @@ export class LiveRun implements RunSource {
   readonly #lastOldEventAt = new Map<NodeId, number>();
   #advancedAt = -Infinity;
   #liveEdge = 0;
+  #isInferred = false;
 
   /** `preset` says whether the processes save their state. */
   constructor(
@@ -64,10 +70,11 @@ export class LiveRun implements RunSource {
   /** Records a connection to a process, with its boot ID and its clock. */
   recordConnection(
     node: NodeId,
-    info: Pick<LiveNodeInfo, 'boot' | 'now'> & LiveNodeSetup,
+    info: Pick<LiveNodeInfo, 'boot' | 'now' | 'inferred'> & LiveNodeSetup,
     now: number,
   ): void {
     this.#clocks.recordArrival(info.boot, info.now, now);
+    this.#isInferred ||= info.inferred === true;
     this.#builder.recordSetup(node, info);
     this.#connectedAt.set(node, now);
   }
@@ -210,8 +217,11 @@ export class LiveRun implements RunSource {
 
   #appendMoment(world: World): void {
     const { tip } = this;
-    const moment = momentFromNextWorld(tip, world);
-    if (moment === tip) return;
+    if (world === tip.world) return;
+    // An inferred state can break a safety property although the nodes are correct.
+    const moment = this.#isInferred
+      ? momentFromWorldAndSafety(tip, world, tip.safety)
+      : momentFromNextWorld(tip, world);
     this.#moments.push(moment);
     if (this.#moments.length > this.#maxMoments)
       this.#moments = this.#moments.slice(this.#maxMoments / 4);

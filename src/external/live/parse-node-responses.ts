@@ -53,6 +53,8 @@ export interface LiveNodeInfo {
   readonly configuration?: Configuration;
   /** For a member of etcd: its version, its ID, and the address for its clients. */
   readonly etcd?: EtcdMemberInfo;
+  /** True if a proxy infers its state from its messages. Such a state proves nothing about the node. */
+  readonly inferred?: boolean;
 }
 
 export interface EtcdMemberInfo {
@@ -99,6 +101,7 @@ const nodeInfoSchema: SchemaOf<LiveNodeInfo> = objectSchema({
   disk: v.optional(v.nullable(v.string())),
   snapshotAfter: v.optional(naturalNumberSchema),
   configuration: v.optional(lenientConfigurationSchema),
+  inferred: v.optional(v.boolean()),
   etcd: v.optional(
     objectSchema<EtcdMemberInfo>({
       version: v.string(),

@@ -39,6 +39,10 @@ export const basicSituationPhrases = {
     phrase('one-vote-each'),
   ],
   'no-leader': () => [phrase('leaderless'), phrase('timer-starts-election')],
+  'unseen-leader': (situation: SituationOf<'unseen-leader'>) => [
+    phrase('leads-by-report', situation),
+    phrase('known-by-messages', situation),
+  ],
   replicating: (situation: SituationOf<'replicating'>) => [
     phrase('replicating', { ...situation, command: commandInSentence(situation.command) }),
     ...(situation.isUnheard ? [phrase('too-few-reached')] : []),

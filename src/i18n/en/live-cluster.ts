@@ -60,7 +60,17 @@ export const enLiveCluster = {
     snapshotsNote:
       'To see snapshots, pass --snapshot-count 10 at startup. After a snapshot, a member still keeps up to 5,000 of the old entries until it restarts. So a lagging follower often gets entries instead of InstallSnapshot.',
   },
+  inferred: {
+    label: 'Inferred from messages',
+    title: 'The page sees only your servers’ messages',
+    seen: 'Your servers run on this computer, unmodified. Their messages pass through a proxy, which shows them here.',
+    assumed:
+      'Roles, terms, votes, logs, values and the reasons for each step are inferred. Where no message shows something, the page assumes that the server follows Figure 2. An entry appears once a message contains it, and “?” stands for an entry that no message has contained. Timers are not shown.',
+    notJudged:
+      'These guesses can be wrong, so the page does not say whether your servers are correct. To test them, run “raftarium check”.',
+  },
   share: {
+    notSaved: 'This run cannot be saved, because the servers’ state is only inferred.',
     link: 'Link to these servers',
     note: 'Anyone who can reach these addresses sees the same servers.',
     save: 'Save this run',

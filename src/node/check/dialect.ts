@@ -61,7 +61,14 @@ export function learnDialect(request: JsonObject, id: number, listen: string): D
 
 /** The naming that explains the most fields of a request, or of the reply to a RequestVote. */
 export function namingOf(body: JsonObject): Naming {
-  const names = ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm', 'voteGranted', 'prevLogIndex'];
+  const names = [
+    'term',
+    'candidateId',
+    'lastLogIndex',
+    'lastLogTerm',
+    'voteGranted',
+    'prevLogIndex',
+  ];
   const score = (naming: Naming) => names.filter((name) => NAMINGS[naming](name) in body).length;
   return (Object.keys(NAMINGS) as Naming[]).reduce((a, b) => (score(b) > score(a) ? b : a));
 }

@@ -25,6 +25,12 @@ type Subcommand = (args: readonly string[]) => Promise<number>;
 /** Each is loaded on demand, so that a node starts without the simulator and its texts. */
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   async cluster(args) {
+    const separator = args.indexOf('--');
+    if (separator !== -1) {
+      const { runWatchCommand } = await import('./watch-command.js');
+      const flags = await servePageFor(args.slice(0, separator));
+      return runWatchCommand(flags, args.slice(separator + 1));
+    }
     const { runClusterCommand } = await import('./cluster-command.js');
     return runClusterCommand(await servePageFor(args), CLI_FILE);
   },
@@ -63,6 +69,8 @@ const help = `Raft, live in your browser.
   raftarium [--port ${PAGE_PORT}] [--no-open]
                          serves the page on this machine and opens it
   raftarium cluster      starts real nodes and serves the page that shows them
+  raftarium cluster -- COMMAND
+                         does the same with three of your own nodes
   raftarium etcd         does the same with real members of etcd
   raftarium node         starts one node
   raftarium demo         runs through an election, a crash and a restart with real nodes

@@ -1,8 +1,8 @@
 import type { Server } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { NodeFaultKind } from '../http/node-driver.js';
-import { serveNodeRoutes, openHttpServer } from '../http/start-node.js';
+import { openHttpServer } from '../http/start-node.js';
+import { serveObservedNode } from '../observed/serve-observed-node.js';
 import { UsageError } from '../http/cli-options.js';
 import { membersOf } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../core/raft/node.js';
@@ -39,8 +39,6 @@ const ATTACH_DELAY_MS = 2000;
 
 /** The page has no room for more. */
 export const MAX_ETCD_SERVERS = 9;
-
-const FAULTS: readonly NodeFaultKind[] = ['pause', 'resume', 'cut', 'heal', 'stop', 'start'];
 
 /** Real etcd members on this machine, connected through a proxy that sees all their messages. */
 export class EtcdCluster implements EtcdClusterContext {
@@ -200,12 +198,7 @@ export class EtcdCluster implements EtcdClusterContext {
     this.members.push(member);
     this.observer.trackers.set(id, tracker);
     this.#endpoints.set(member, { server, url });
-    serveNodeRoutes(
-      server,
-      member,
-      { origins, hostnames: ['localhost'], faults: FAULTS },
-      () => undefined,
-    );
+    serveObservedNode(server, member, origins);
     return (await this.proxy.open(id, roster.urlOf(id), peerUrl)) ? member : null;
   }
 }

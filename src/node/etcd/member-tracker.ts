@@ -21,9 +21,13 @@ import type {
 } from '../../core/server/node-step-event.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import type { TraceNodeState } from '../../external/traces/trace.js';
-import { MemberStepBuffer, lastSentEntryIndex, type UnpublishedMemberStep } from './step-buffer.js';
+import {
+  MemberStepBuffer,
+  lastSentEntryIndex,
+  type UnpublishedMemberStep,
+} from '../observed/step-buffer.js';
 import type { EtcdMemberDiskReader } from './member-disk-reader.js';
-import { replayEtcdMemberStep, type ObservedMemberStep } from './replay-member-step.js';
+import { replayMemberStep, type ObservedMemberStep } from '../observed/replay-member-step.js';
 import { EtcdTimerEstimator, type EtcdTimerSettings } from './timer-estimator.js';
 
 /** Number of heartbeat intervals after which a leader considers a silent follower unreachable. */
@@ -107,7 +111,7 @@ export class EtcdMemberTracker {
     this.#steps.finish();
     const at = epochNowMs();
     const before = this.#node;
-    const { node, facts } = replayEtcdMemberStep(before, observed, at, at - this.timers.resetAt);
+    const { node, facts } = replayMemberStep(before, observed, at, at - this.timers.resetAt);
     const plausibleFacts = facts.filter((fact) => this.timers.isPlausible(fact, before, at));
     this.#node = node;
     // etcd also resets it in every new term and role.

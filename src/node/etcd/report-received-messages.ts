@@ -8,7 +8,7 @@ import type { TraceNodeState } from '../../external/traces/trace.js';
 import type { EtcdMemberTracker } from './member-tracker.js';
 import { nextIndexAfterRejection, toRaftReply } from './to-raft-rpcs.js';
 import type { PendingEtcdRpc } from './reply-matcher.js';
-import type { UnpublishedMemberStep } from './step-buffer.js';
+import type { UnpublishedMemberStep } from '../observed/step-buffer.js';
 import type { EtcdMessage } from './decode-messages.js';
 import { reportAppliedEntries, reportLostElection } from './report-local-steps.js';
 

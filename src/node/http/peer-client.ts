@@ -2,7 +2,11 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { ConfigurationWithIndex } from '../../core/raft/log.js';
 import type { OutgoingRequest, ReplyInput } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { postJsonWithTimeout, type HttpRequestFailure, type HttpResponseOrFailure } from './post-json.js';
+import {
+  postJsonWithTimeout,
+  type HttpRequestFailure,
+  type HttpResponseOrFailure,
+} from './post-json.js';
 import { CLIENT_TIMEOUT_MS } from './client-response-queue.js';
 import { CLUSTER_ID_HEADER } from './cluster-id.js';
 import { epochNowMs } from './clock-and-timer.js';

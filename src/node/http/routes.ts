@@ -117,7 +117,9 @@ export function createNodeRoutes(
       nameInHeader(c, CLUSTER_ID_HEADER),
     );
     if (!response) return null;
-    return isForeign && dialects ? { ...response, body: dialects.spell(from, response.body) } : response;
+    return isForeign && dialects
+      ? { ...response, body: dialects.spell(from, response.body) }
+      : response;
   };
   const assembler = new SnapshotAssembler();
   const handleSnapshotChunk: PostHandler<SnapshotChunk> = (chunk, c) => {

@@ -1,5 +1,11 @@
 import * as v from 'valibot';
-import type { AppendEntries, ReplyInput, RpcPath, RpcBodies, OutgoingRequest } from '../../core/raft/messages.js';
+import type {
+  AppendEntries,
+  ReplyInput,
+  RpcPath,
+  RpcBodies,
+  OutgoingRequest,
+} from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { formatKvCommand, parseKvCommand } from '../../core/kv/command.js';
 import { READ_MODES } from '../../core/server/read-modes.js';

@@ -5,6 +5,7 @@ import { findLeader, rulesOf, type World } from '../../core/simulation/world.js'
 import { findCapabilitySituation } from './capability-situations.js';
 import { isConnectedToMajority, nodesReachableFrom } from './reachable-nodes.js';
 import type { ClusterSituation } from './situation-types.js';
+import { findUnseenLeader } from './unseen-leader.js';
 
 /**
  * Describes a world in which nothing new has happened. `wasCommitted` tells whether any leader has committed an entry,
@@ -14,6 +15,8 @@ export function classifySituation(
   world: World,
   wasCommitted: (index: number, entry: Entry) => boolean = () => false,
 ): ClusterSituation {
+  const unseen = findUnseenLeader(world);
+  if (unseen !== null) return { kind: 'unseen-leader', ...unseen };
   const capabilitySituation = findCapabilitySituation(world);
   if (capabilitySituation !== null) return capabilitySituation;
   const nodes = world.servers.length;

@@ -1,5 +1,6 @@
 import type { RuleId } from '../../core/raft/facts.js';
 import type { NodeId } from '../../core/raft/node.js';
+import type { UnseenLeader } from './unseen-leader.js';
 import type { PendingEntryTally, VoterSetTally } from './voter-tallies.js';
 
 export interface HasTerm {
@@ -67,6 +68,7 @@ export type ClusterSituation =
       readonly nodes: number;
     })
   | { readonly kind: 'no-leader' }
+  | (UnseenLeader & { readonly kind: 'unseen-leader' })
   | {
       readonly kind: 'replicating';
       readonly command: string;

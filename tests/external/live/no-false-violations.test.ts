@@ -1,5 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
+import { LiveRun } from '../../../src/external/live/live-run.js';
 import type { NodeId } from '../../../src/core/raft/node.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { SimulatedProcesses, type EventArrival } from '../../support/simulated-processes.js';
@@ -53,5 +55,31 @@ describe('A live run of a correct cluster', () => {
       }),
       { numRuns: 60 },
     );
+  });
+});
+
+describe('A state that is inferred from messages', () => {
+  /** Every server reports that it leads the same term. */
+  function violationsOfThreeLeaders(inferred: boolean) {
+    const processes = new SimulatedProcesses({ seed: 1 }).advanceBy(1000);
+    const steps = processes.arrivals.flatMap(({ heard }) =>
+      heard.kind === 'step' ? [heard.step] : [],
+    );
+    const leadership = { nextIndex: {}, matchIndex: {}, heartbeatTimer: null };
+    const run = new LiveRun(['S1', 'S2', 'S3'], DEFAULT_SETTINGS);
+    for (const { node, boot, at, seq } of steps)
+      if (seq === 1) run.recordConnection(node, { boot, now: at, inferred }, at);
+    for (const step of steps) {
+      const state = { ...step.state, ...(step.state.leaderId !== null && { leadership }) };
+      run.enqueue({ kind: 'step', step: { ...step, state } }, step.at);
+    }
+    const end = steps.at(-1)?.at ?? 0;
+    for (let wait = 0; wait < 3000; wait += 100) run.processEvents(end + wait);
+    return run.tip.safety.violations;
+  }
+
+  it('is never judged', () => {
+    expect(violationsOfThreeLeaders(false)).not.toEqual([]);
+    expect(violationsOfThreeLeaders(true)).toEqual([]);
   });
 });

@@ -47,7 +47,10 @@ it('writes requests as each peer does', () => {
   const request = { leaderId: '1', entries: [{ term: 1 }] };
   expect(dialects.spell('0', request)).toEqual({ leader_id: 1, entries: [{ term: 1 }] });
   expect(dialects.spell('2', request)).toEqual(request);
-  expect([dialects.tryNumericIds('2', '1'), dialects.tryNumericIds('2', '1')]).toEqual([true, false]);
+  expect([dialects.tryNumericIds('2', '1'), dialects.tryNumericIds('2', '1')]).toEqual([
+    true,
+    false,
+  ]);
   expect(dialects.spell('2', request)).toEqual({ ...request, leaderId: 1 });
 });
 
@@ -59,7 +62,8 @@ it('warns once for each peer whose requests it rejects', () =>
     await Promise.all(senders.map((candidateId) => node.post('/request_vote', { candidateId })));
     expect(stderr.mock.calls.map(([text]) => String(text)).toSorted()).toEqual(
       ['S2', 'S3', 'an unknown sender'].map(
-        (sender) => `Warning: rejected a request to /request_vote from ${sender}: term is missing.\n`,
+        (sender) =>
+          `Warning: rejected a request to /request_vote from ${sender}: term is missing.\n`,
       ),
     );
   }));

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { classifySituation } from '../../../src/teaching/explain/classify-cluster-situation.js';
 import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
+import { neverReachedServer } from '../../../src/external/observed/unreachable-servers.js';
 import { TestRun } from '../../support/test-run.js';
 
 const runWithLeader = (nodes = 3) => new TestRun({ seed: 1, nodes }).untilLeader().pass(150);
@@ -11,6 +13,22 @@ describe('The situation of a cluster', () => {
       kind: 'not-begun',
       nodes: 5,
     });
+  });
+
+  it('names a leader that was never reached, until its followers have moved to a later term', () => {
+    const run = runWithLeader();
+    const leader = findLeader(run.world)?.id ?? '';
+    const followers = run.world.servers.map(({ id }) => id).filter((id) => id !== leader);
+    const situation = () =>
+      classifySituation({
+        ...run.world,
+        servers: run.world.servers.map((server) =>
+          server.id === leader ? neverReachedServer(leader, followers) : server,
+        ),
+      });
+    expect(situation()).toEqual({ kind: 'unseen-leader', leader, term: 1, followers });
+    run.do({ do: 'time-out', node: followers[0] ?? '' });
+    expect(situation()).toMatchObject({ kind: 'campaign', term: 2 });
   });
 
   it('is a campaign while a candidate can still win', () => {

@@ -6,6 +6,7 @@ import {
   roleOrStatusOf,
   type RaftServer,
 } from '../../../core/server/raft-server.js';
+import { findUnseenLeader } from '../../../teaching/explain/unseen-leader.js';
 import {
   partsHiddenByLesson,
   useAppState,
@@ -50,7 +51,8 @@ interface Props extends NodeDecoration {
 
 /** A node's disc, and its role in the label. The frame loop draws its countdown. */
 export const SelectableNode = memo(function SelectableNode(props: Props) {
-  const { server, spot, selected, words, className = '', roleName, ariaDetails, onSelect } = props;
+  const { server, spot, selected, words, className = '', ariaDetails, onSelect } = props;
+  const roleName = useIsUnseenLeader(server) ? words.roles.leader : props.roleName;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
@@ -78,6 +80,11 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
     </g>
   );
 }, arePropsEqualIgnoringTimers);
+
+const useIsUnseenLeader = (server: RaftServer): boolean =>
+  useAppState(
+    ({ moment }) => wasNeverReached(server) && findUnseenLeader(moment.world)?.leader === server.id,
+  );
 
 const boxOf = ({ x, y, width, height }: NonNullable<NodePlacement['labelBox']>) => ({
   x,
@@ -116,7 +123,8 @@ function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' |
   const role = roleOrStatusOf(server);
   const { disc, em, outerRadius } = geometry;
   const dash = (2 * Math.PI * disc) / CANDIDATE_DASH_COUNT;
-  const hasCrown = hasRole && role === 'leader' && disc > 1.65 * em;
+  const leads = useIsUnseenLeader(server) || role === 'leader';
+  const hasCrown = hasRole && leads && disc > 1.65 * em;
   const idSize = clamp(0.56 * disc, 0.95 * em, 1.85 * em);
   const termSize = clamp(0.32 * disc, 0.88 * em, 1.1 * em);
   // A tiny disc has room only for the name. The term is in the server's row.
@@ -183,19 +191,23 @@ function RoleLabel({
   note,
 }: Omit<Props, 'onSelect' | 'selected'>) {
   const isSimulated = useSimulatedSince() !== null;
-  // A recording does not show what a crashed server has on its disk.
-  const isDiskUnknown = useIsRecorded() && !isSimulated && server.status === 'down';
+  // Neither a recording nor messages show what a crashed server has on its disk.
+  const isInferred = useAppState(({ liveSource }) => liveSource?.isInferred === true);
+  const isDiskUnknown =
+    ((useIsRecorded() && !isSimulated) || isInferred) && server.status === 'down';
+  const isUnseenLeader = useIsUnseenLeader(server);
   const lines = layOutNodeLabel(spot, geometry);
   if (lines === null) return null;
   const isNarrow = lines.secondLineY !== null;
   // Without a box of its own, a client takes the end of the role's line.
   const hasRoomForDetail = !isNarrow && spot.noteBox !== undefined;
-  const status =
-    note ?? (server.status === 'up' || isDiskUnknown ? null : stoppedStatusText(server, words));
+  const stopped = isUnseenLeader ? words.stage.leadsByReport : stoppedStatusText(server, words);
+  const status = note ?? (server.status === 'up' || isDiskUnknown ? null : stopped);
+  const role = isUnseenLeader ? 'leader' : roleOrStatusOf(server);
   return (
     <g className={`words ${isNarrow ? 'narrow' : ''}`}>
       <text {...lines.role}>
-        <tspan className="role">{roleName ?? words.roles[roleOrStatusOf(server)]}</tspan>
+        <tspan className="role">{roleName ?? words.roles[role]}</tspan>
         {roleDetail && hasRoomForDetail && <tspan className="role-detail"> {roleDetail}</tspan>}
       </text>
       {status && (

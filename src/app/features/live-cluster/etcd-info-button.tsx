@@ -32,7 +32,7 @@ export function EtcdInfoButton({
         <ModalDialog
           title={words.title(version)}
           closeLabel={close}
-          className="attach etcd"
+          className="attach explained"
           onClose={() => setOpen(false)}
         >
           <p>{words.intro}</p>

@@ -2,6 +2,7 @@ import { Radio } from 'lucide-react';
 import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { EtcdInfoButton } from './etcd-info-button.js';
+import { InferredInfoButton } from './inferred-info-button.js';
 import { useClusterAttachment, useAttachmentState } from './use-cluster-attachment.js';
 import { useLiveClusterWords } from './words.js';
 import './live-cluster.css';
@@ -24,6 +25,7 @@ function Buttons({ attachment }: { readonly attachment: ClusterAttachment }) {
   return (
     <div className="headline-actions">
       {version !== undefined && <EtcdInfoButton attachment={attachment} version={version} />}
+      {attachment.isInferred && <InferredInfoButton />}
       <button
         type="button"
         className={follows ? 'live' : 'live primary'}

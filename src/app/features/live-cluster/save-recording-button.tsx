@@ -7,6 +7,8 @@ export function SaveRecordingButton() {
   const { share } = useLiveClusterWords();
   const attachment = useClusterAttachment();
   if (attachment === null) return null;
+  // The page judges every file that it opens.
+  if (attachment.isInferred) return <p className="note">{share.notSaved}</p>;
 
   function save(): void {
     if (attachment === null) return;

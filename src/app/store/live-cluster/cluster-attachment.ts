@@ -55,6 +55,7 @@ export class ClusterAttachment implements LiveClusterSource {
   readonly run: LiveRun;
   readonly recording = new LiveEventRecorder();
   readonly settings: SimulationSettings;
+  readonly isInferred: boolean;
   readonly store;
   readonly #raftarium: Raftarium;
   readonly #connections: NodeConnection[];
@@ -67,6 +68,7 @@ export class ClusterAttachment implements LiveClusterSource {
   constructor(raftarium: Raftarium, nodes: readonly LiveNode[], settings: SimulationSettings) {
     this.#raftarium = raftarium;
     this.settings = settings;
+    this.isInferred = nodes.some(isInferred);
     this.store = createStore<AttachmentState>()(() => ({ nodes, notice: null }));
     const ids = nodes.map(({ id }) => id);
     const preset = nodes.some(isEtcd) ? 'figure-2' : 'memory-only';
@@ -162,7 +164,7 @@ export class ClusterAttachment implements LiveClusterSource {
     else if (command.do === 'compact')
       void this.#postAdminRequest(command.node, '/compact', { index: command.index });
     else if (command.do === 'reconfigure') this.#reconfigure(command);
-    else if (command.do === 'restart' && !this.store.getState().nodes.some(isEtcd))
+    else if (command.do === 'restart' && !this.store.getState().nodes.some(isBehindProxy))
       this.showNotice({ kind: 'no-restart', node: command.node });
     else {
       const faults = faultRequestsFor(command, this.store.getState().nodes);
@@ -172,9 +174,9 @@ export class ClusterAttachment implements LiveClusterSource {
     this.run.recordAction({ at: this.run.liveEdge, command });
   }
 
-  /** False for a command that these nodes never take: etcd decides for itself when to take a snapshot. */
+  /** False for a command that these nodes never take: other programs decide for themselves when to take a snapshot. */
   supportsCommand(command: SimulationCommand): boolean {
-    return command.do !== 'compact' || !this.store.getState().nodes.some(isEtcd);
+    return command.do !== 'compact' || !this.store.getState().nodes.some(isBehindProxy);
   }
 
   /** The reason why these nodes will not take a fault, if that is known beforehand. */
@@ -187,7 +189,7 @@ export class ClusterAttachment implements LiveClusterSource {
       case 'reconfigure':
         return undefined;
       case 'restart':
-        return nodes.some(isEtcd) ? undefined : 'noRestart';
+        return nodes.some(isBehindProxy) ? undefined : 'noRestart';
       default: {
         const faults = faultRequestsFor(command, nodes);
         if (faults === null) return 'onlySimulated';
@@ -295,8 +297,12 @@ export class ClusterAttachment implements LiveClusterSource {
 /** The page's own request has no exchange number in the run. */
 const NO_EXCHANGE_ID = -1;
 
-/** An etcd member's address outlives its process, so the page can also restart it. */
 const isEtcd = ({ info }: LiveNode) => info?.etcd !== undefined;
+
+const isInferred = ({ info }: LiveNode) => info?.inferred === true;
+
+/** Such a node's address outlives its process, so the page can also restart it. */
+const isBehindProxy = (node: LiveNode) => isEtcd(node) || isInferred(node);
 
 function noticeForFailure(
   response: Awaited<ReturnType<typeof postToLiveNode>>,

@@ -27,6 +27,8 @@ export const enSituationHeadlines = {
   needs: 'It needs {needed} of {nodes} votes, including its own.',
   'one-vote-each': 'Each server has one vote per term.',
   leaderless: 'There is no leader.',
+  'leads-by-report': 'According to {followers}, {leader} leads term {term}.',
+  'known-by-messages': 'The page cannot read {leader}’s state, and sees only its messages.',
 
   replicating: '{command} must be on {needed} of {nodes} servers.',
   'too-few-reached': 'The write has to wait, because the leader cannot reach a majority.',

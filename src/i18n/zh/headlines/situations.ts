@@ -25,6 +25,8 @@ export const zhSituationHeadlines = {
   needs: '共 {nodes} 票，它需要 {needed} 票，包括自己的一票。',
   'one-vote-each': '每台服务器在一个任期内只能投一票。',
   leaderless: '当前没有领导者',
+  'leads-by-report': '据 {followers} 所知，{leader} 是任期 {term} 的领导者',
+  'known-by-messages': '页面读不到 {leader} 的状态，只能看到它的消息。',
 
   replicating: '共 {nodes} 台服务器，{command} 需要存到其中 {needed} 个',
   'too-few-reached': '领导者的消息到不了多数派，所以这次写入只能等待。',

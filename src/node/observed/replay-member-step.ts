@@ -27,7 +27,7 @@ export interface ObservedMemberStep {
  * The state of a member after a step, and the facts to report. Our own node replays the step with the member's
  * decisions, so that the same code explains both. `waitedMs` is how long its election timer has run.
  */
-export function replayEtcdMemberStep(
+export function replayMemberStep(
   before: RaftNode,
   { event, peer, request, reply, state, isHeartbeat, facts: ownFacts }: ObservedMemberStep,
   at: number,

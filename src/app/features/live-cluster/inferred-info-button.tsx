@@ -1,0 +1,30 @@
+import { useState } from 'react';
+import { useWords } from '../../ui/app-context.js';
+import { ModalDialog } from '../../ui/dialog.js';
+import { useLiveClusterWords } from './words.js';
+
+/** Says that the servers' state is inferred from their messages. A click explains what that means. */
+export function InferredInfoButton() {
+  const words = useLiveClusterWords().inferred;
+  const { close } = useWords();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button type="button" className="inferred" onClick={() => setOpen(true)}>
+        {words.label}
+      </button>
+      {isOpen && (
+        <ModalDialog
+          title={words.title}
+          closeLabel={close}
+          className="attach explained"
+          onClose={() => setOpen(false)}
+        >
+          <p>{words.seen}</p>
+          <p>{words.assumed}</p>
+          <p>{words.notJudged}</p>
+        </ModalDialog>
+      )}
+    </>
+  );
+}

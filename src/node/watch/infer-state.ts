@@ -1,0 +1,135 @@
+import type { RaftFact } from '../../core/raft/facts.js';
+import type { Log } from '../../core/raft/log.js';
+import type {
+  AppendEntries,
+  RequestVote,
+  VoteOrAppendReply,
+  VoteOrAppendRequest,
+} from '../../core/raft/messages.js';
+import { roleOf, termAt, type NodeId, type RaftNode } from '../../core/raft/node.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
+import { replayMemberStep, type ObservedMemberStep } from '../observed/replay-member-step.js';
+
+/*
+ * Infers a node's state from its messages. Its term, its role and a leader's commitIndex change only when one of its
+ * own messages shows the change. A follower that accepts entries is assumed to handle them as Figure 2 says. Messages
+ * overtake each other on their way to the proxy, so one from an earlier term changes nothing.
+ */
+
+export interface Inference {
+  readonly node: RaftNode;
+  readonly facts: readonly RaftFact[];
+}
+
+/** A request and its reply. `peer` is the node at the other end. */
+export interface AnsweredRequest {
+  readonly peer: NodeId;
+  readonly request: VoteOrAppendRequest;
+  readonly reply: VoteOrAppendReply;
+}
+
+/** Stands for a command that no message has contained. */
+const UNSEEN_COMMAND = '?';
+const MAX_UNSEEN_ENTRIES = 10_000;
+
+/** The node has sent a request to `peer`. `knownLogs` may hold entries that the request only refers to. */
+export function afterSendingRequest(
+  node: RaftNode,
+  peer: NodeId,
+  { path, body }: VoteOrAppendRequest,
+  knownLogs: readonly Log[],
+): Inference {
+  if (body.term < node.currentTerm) return { node, facts: [] };
+  return path === '/request_vote'
+    ? afterRequestingVote(node, body, knownLogs)
+    : afterSendingEntries(node, peer, body, knownLogs);
+}
+
+function afterRequestingVote(
+  node: RaftNode,
+  { term, lastLogIndex, lastLogTerm }: RequestVote,
+  knownLogs: readonly Log[],
+): Inference {
+  // One of its replies may have shown the new term first.
+  const isNewElection = term > node.currentTerm || (node.votedFor ?? node.leaderId) === null;
+  if (!isNewElection) return { node, facts: [] };
+  const log = logContaining(node.log, lastLogIndex, lastLogTerm, knownLogs).truncate(lastLogIndex);
+  const currentTerm = Math.max(0, Math.min(node.currentTerm, term - 1));
+  return replay(withLog({ ...node, currentTerm }, log), {
+    event: 'timeout',
+    state: { currentTerm: term, role: 'candidate', votedFor: node.id },
+  });
+}
+
+function afterSendingEntries(
+  node: RaftNode,
+  peer: NodeId,
+  { term, prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries,
+  knownLogs: readonly Log[],
+): Inference {
+  const start = logContaining(node.log, prevLogIndex, prevLogTerm, knownLogs);
+  const log =
+    start.length < prevLogIndex ? start : FIGURE_2_RULES.store(start, prevLogIndex, entries);
+  const isSameTerm = term === node.currentTerm;
+  const before = withLog(
+    isSameTerm ? node : { ...node, currentTerm: term, candidacy: null, leadership: null },
+    start,
+  );
+  const commitIndex = Math.min(Math.max(before.commitIndex, leaderCommit), log.length);
+  const nextIndex = { ...before.leadership?.nextIndex, [peer]: prevLogIndex + 1 };
+  return replay(
+    { ...before, leaderId: node.id },
+    { event: 'other', state: { role: 'leader', votedFor: node.id, log, commitIndex, nextIndex } },
+  );
+}
+
+/** The node has replied to a request. */
+export function afterReplying(
+  node: RaftNode,
+  answered: AnsweredRequest,
+  knownLogs: readonly Log[],
+): Inference {
+  const { peer, request, reply } = answered;
+  const { term } = reply;
+  if (term < node.currentTerm) return { node, facts: [] };
+  const entered = term > node.currentTerm && ({ role: 'follower', votedFor: null } as const);
+  const voted = 'voteGranted' in reply && reply.voteGranted && { votedFor: peer };
+  const state = { currentTerm: term, ...entered, ...voted };
+  // The request cannot have caused a term above its own.
+  if (entered && term > request.body.term)
+    return replay({ ...node, leaderId: null }, { event: 'other', state, facts: [] });
+  const log =
+    request.path === '/append_entries' && 'success' in reply && reply.success
+      ? logContaining(node.log, request.body.prevLogIndex, request.body.prevLogTerm, knownLogs)
+      : node.log;
+  const before = withLog(entered ? { ...node, leaderId: null } : node, log);
+  return replay(before, { event: 'request', ...answered, state });
+}
+
+/** A reply is on its way to the node. Only the node's later messages can show what it makes of it. */
+export function afterReceivingReply(node: RaftNode, answered: AnsweredRequest): Inference {
+  const { currentTerm, commitIndex } = node;
+  if (answered.reply.term > currentTerm) return { node, facts: [] };
+  const state = { currentTerm, commitIndex, role: roleOf(node) };
+  return replay(node, { event: 'reply', ...answered, state });
+}
+
+/** Leaves out the facts that would accuse the node of breaking a rule. */
+function replay(before: RaftNode, step: ObservedMemberStep): Inference {
+  const { node, facts } = replayMemberStep(before, step, 0, 0);
+  return { node: withLog(node, node.log), facts: facts.filter((fact) => !('despite' in fact)) };
+}
+
+function withLog(node: RaftNode, log: Log): RaftNode {
+  const commitIndex = Math.min(node.commitIndex, log.length);
+  return { ...node, log, commitIndex, lastApplied: commitIndex };
+}
+
+/** A log with an entry from this term at this index. By Log Matching (§5.3), any such log has the right entries. */
+function logContaining(own: Log, index: number, term: number, knownLogs: readonly Log[]): Log {
+  const contains = (log: Log) => index === 0 || (log.has(index) && termAt(log, index) === term);
+  if (contains(own) || index > own.length + MAX_UNSEEN_ENTRIES) return own;
+  let log = knownLogs.find(contains)?.truncate(index) ?? own.truncate(index - 1);
+  while (log.length < index) log = log.append({ term, command: UNSEEN_COMMAND });
+  return log;
+}

@@ -1,0 +1,78 @@
+import { request, type IncomingMessage, type ServerResponse } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import type { HttpRequestFailure } from '../http/post-json.js';
+
+/** Learns how a call ends. */
+export interface CallListener {
+  /** The receiver has replied. A cut can still keep the reply from the caller. */
+  readonly onReply: (status: number, text: string) => void;
+  readonly onReplyDelivered: () => void;
+  readonly onFailure: (failure: HttpRequestFailure['failure']) => void;
+}
+
+/** One direction between two of the user's nodes. */
+export interface ProxiedLink {
+  /** The receiver's port on 127.0.0.1. */
+  readonly port: number;
+  readonly isCut: () => boolean;
+  /** Returns null for a call that is of no interest. */
+  readonly onCall: (path: string, text: string) => CallListener | null;
+}
+
+/** A call on a cut link is closed after this many ms, so that a node without a timeout does not run out of sockets. */
+const CUT_CALL_TIMEOUT_MS = 2000;
+
+/** Passes a call of any kind on to the link's receiver, unchanged, and passes its reply back. */
+export async function forwardCall(
+  link: ProxiedLink,
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+): Promise<void> {
+  const body = await buffer(incoming).catch(() => null);
+  if (body === null) return;
+  const listener = link.onCall(incoming.url ?? '', String(body));
+  const lose = () => {
+    const timer = setTimeout(() => outgoing.destroy(), CUT_CALL_TIMEOUT_MS);
+    outgoing.on('close', () => clearTimeout(timer));
+  };
+  let failure: HttpRequestFailure['failure'] = 'timed-out';
+  outgoing.on('close', () => {
+    if (!outgoing.writableEnded) listener?.onFailure(failure);
+  });
+  if (link.isCut()) return lose();
+  try {
+    const response = await sendToReceiver(link.port, incoming, body);
+    const replyBody = await buffer(response);
+    const { statusCode = 502 } = response;
+    listener?.onReply(statusCode, String(replyBody));
+    if (link.isCut()) return lose();
+    if (outgoing.destroyed) return;
+    listener?.onReplyDelivered();
+    outgoing.writeHead(statusCode, headersFor(response, replyBody)).end(replyBody);
+  } catch (error) {
+    const isRefused = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED';
+    failure = isRefused ? 'connection-refused' : 'connection-reset';
+    outgoing.destroy();
+  }
+}
+
+/** Uses a connection of its own, because the receiver may close an idle one at any time. */
+function sendToReceiver(
+  port: number,
+  incoming: IncomingMessage,
+  body: Buffer,
+): Promise<IncomingMessage> {
+  const { method, url: path } = incoming;
+  const headers = headersFor(incoming, body);
+  return new Promise((resolve, reject) => {
+    request({ host: '127.0.0.1', port, method, path, headers, agent: false }, resolve)
+      .on('error', reject)
+      .end(body);
+  });
+}
+
+/** A message's headers, except those about its own connection. */
+function headersFor({ headers }: IncomingMessage, body: Buffer) {
+  const { connection: _a, 'keep-alive': _b, 'transfer-encoding': _c, ...rest } = headers;
+  return { ...rest, 'content-length': body.length };
+}

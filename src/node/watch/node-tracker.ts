@@ -1,0 +1,165 @@
+import { randomBytes } from 'node:crypto';
+import type { RaftFact } from '../../core/raft/facts.js';
+import { Log } from '../../core/raft/log.js';
+import type { VoteOrAppendRequest } from '../../core/raft/messages.js';
+import {
+  createEmptyNode,
+  keepPersistentState,
+  resetToEmptyNode,
+  type NodeId,
+  type RaftNode,
+} from '../../core/raft/node.js';
+import type { NodeStepEvent, NodeStepEventInput } from '../../core/server/node-step-event.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
+import { epochNowMs } from '../http/clock-and-timer.js';
+import type { NodeEventBuffer } from '../http/event-buffer.js';
+import { encodeNodeState, type ActiveFaults } from '../http/event-encoding.js';
+import type { EventPublisher } from '../http/node-routes-backend.js';
+import { MemberStepBuffer, type UnpublishedMemberStep } from '../observed/step-buffer.js';
+import {
+  afterReceivingReply,
+  afterReplying,
+  afterSendingRequest,
+  type AnsweredRequest,
+  type Inference,
+} from './infer-state.js';
+
+/** The page shows no timer whose duration is 0. */
+const UNKNOWN_TIMER = { deadline: 0, duration: 0 };
+
+/** Keeps the inferred state of one of the user's nodes, and reports its changes as steps. */
+export class InferredNodeTracker implements EventPublisher {
+  /** Identifies this run of the command; the events continue when the node is started again. */
+  readonly boot = randomBytes(3).toString('hex');
+  readonly #steps = new MemberStepBuffer(this.boot, () => this.server);
+  readonly #knownLogs: () => readonly Log[];
+  #node: RaftNode;
+  #exchangeCount = 0;
+  #logBeforeCrash = Log.empty;
+  #faults: ActiveFaults = { paused: false, cut: [], down: false };
+
+  /** `knownLogs` returns the `logs` of all nodes. */
+  constructor(id: NodeId, peers: readonly NodeId[], knownLogs: () => readonly Log[]) {
+    this.#node = createEmptyNode(id, peers);
+    this.#knownLogs = knownLogs;
+    this.recordInput({ kind: 'start' });
+  }
+
+  get id(): NodeId {
+    return this.#node.id;
+  }
+
+  get eventBuffer(): NodeEventBuffer {
+    return this.#steps.past;
+  }
+
+  get faults(): ActiveFaults {
+    return this.#faults;
+  }
+
+  get logs(): readonly Log[] {
+    return [this.#node.log, this.#logBeforeCrash];
+  }
+
+  get server(): RaftServer {
+    const { id, log, lastApplied, candidacy, leadership } = this.#node;
+    const { down, paused } = this.#faults;
+    const node = {
+      ...this.#node,
+      electionTimer: down || leadership ? null : UNKNOWN_TIMER,
+      candidacy: candidacy && { ...candidacy, retryTimer: UNKNOWN_TIMER },
+      leadership: leadership && { ...leadership, heartbeatTimer: UNKNOWN_TIMER },
+      leaderHeardAt: null,
+    };
+    const status = down ? 'down' : paused ? 'paused' : 'up';
+    return { id, status, node, ...stateMachineStateAt(log, lastApplied), waiting: [], panic: null };
+  }
+
+  newExchangeId(): string {
+    return `${this.id}-${this.boot}-${++this.#exchangeCount}`;
+  }
+
+  fullStateEvent(): NodeStepEvent {
+    this.#steps.flush();
+    return {
+      seq: this.eventBuffer.lastSeq,
+      boot: this.boot,
+      node: this.#node.id,
+      at: epochNowMs(),
+      input: { kind: 'snapshot' },
+      sends: [],
+      answers: [],
+      facts: [],
+      state: encodeNodeState(this.server, 1, this.#faults),
+    };
+  }
+
+  /** Requests of one kind that leave together for different peers are one step. */
+  recordSentRequest(exchange: string, to: NodeId, request: VoteOrAppendRequest): void {
+    const { path, body } = request;
+    const { node, facts } = afterSendingRequest(this.#node, to, request, this.#knownLogs());
+    const latest = this.#steps.find(() => true);
+    const joinsLatest =
+      facts.length === 0 &&
+      latest?.after === null &&
+      latest.sends.some((sent) => sent.path === path) &&
+      latest.sends.every((sent) => sent.to !== to);
+    if (joinsLatest) this.#node = node;
+    const isHeartbeat = path === '/append_entries' && body.entries.length === 0;
+    const heartbeat: readonly RaftFact[] = isHeartbeat
+      ? [{ kind: 'heartbeat-sent', rule: 'leaders-1', node: node.id, term: body.term }]
+      : [];
+    const step = joinsLatest
+      ? latest
+      : this.#record({ kind: 'deadline' }, { node, facts: facts.length > 0 ? facts : heartbeat });
+    step.sends.push({ exchange, to, ...request });
+  }
+
+  recordSentReply(exchange: string, answered: AnsweredRequest): void {
+    const { peer: from, request, reply } = answered;
+    this.#record(
+      { kind: 'request', exchange, from, ...request },
+      afterReplying(this.#node, answered, this.#knownLogs()),
+    ).answers.push({ exchange, status: 200, body: reply });
+  }
+
+  recordReceivedReply(exchange: string, answered: AnsweredRequest): void {
+    this.#record(
+      { kind: 'reply', exchange, from: answered.peer, status: 200, body: answered.reply },
+      afterReceivingReply(this.#node, answered),
+    );
+  }
+
+  /** Records an input that does not change the Raft state, such as a fault or a client's command. */
+  recordInput(
+    input: NodeStepEventInput,
+    faults: Partial<ActiveFaults> = {},
+  ): UnpublishedMemberStep {
+    return this.#record(input, { node: this.#node, facts: [] }, faults);
+  }
+
+  /** Its process has ended. After a restart, its messages correct a wrong assumption about its disk. */
+  recordExit(wasKilled: boolean, isDurable: boolean): void {
+    this.#logBeforeCrash = this.#node.log;
+    const node = isDurable ? keepPersistentState(this.#node) : resetToEmptyNode(this.#node);
+    this.#record(
+      wasKilled ? { kind: 'fault', fault: 'stop', peer: null } : { kind: 'deadline' },
+      { node, facts: [] },
+      { down: true, paused: false },
+    );
+  }
+
+  #record(
+    input: NodeStepEventInput,
+    { node, facts }: Inference,
+    faults: Partial<ActiveFaults> = {},
+  ): UnpublishedMemberStep {
+    this.#steps.finish();
+    const before = this.#node;
+    this.#node = node;
+    this.#faults = { ...this.#faults, ...faults };
+    const step = { at: epochNowMs(), input, facts, before, commitIndex: node.commitIndex };
+    return this.#steps.begin({ ...step, faults: this.#faults, followers: [] });
+  }
+}

@@ -1,0 +1,115 @@
+import type { VoteOrAppendReply, VoteOrAppendRequest } from '../../core/raft/messages.js';
+import type { NodeId } from '../../core/raft/node.js';
+import {
+  DEFAULT_DIALECT,
+  UnreadableBodyError,
+  learnDialect,
+  parseBody,
+  readAppendEntries,
+  readAppendReply,
+  readRequestVote,
+  readVoteReply,
+  type Dialect,
+} from '../check/dialect.js';
+import { watchCliTexts } from './cli-texts.js';
+import type { CallListener } from './link-proxy.js';
+import type { InferredNodeTracker } from './node-tracker.js';
+
+/** Reads the RPCs that pass through the proxies, and reports each to the trackers of its two ends. */
+export class RpcObserver {
+  readonly #warn: (message: string) => void;
+  readonly #warned = new Set<NodeId>();
+  #dialect: Dialect | null = null;
+
+  constructor(warn: (message: string) => void) {
+    this.#warn = warn;
+  }
+
+  get dialect(): Dialect {
+    return this.#dialect ?? DEFAULT_DIALECT;
+  }
+
+  /** Returns null for a call that is not a readable RPC of Figure 2. */
+  observeCall(
+    caller: InferredNodeTracker,
+    receiver: InferredNodeTracker,
+    path: string,
+    text: string,
+  ): CallListener | null {
+    if (path !== '/request_vote' && path !== '/append_entries') return null;
+    // The message has outlived its sender.
+    if (caller.faults.down) return null;
+    const [from, to] = [caller.id, receiver.id];
+    const request = this.#read(from, `request to ${path}`, () =>
+      this.#readRequest(from, path, text),
+    );
+    if (request === null) return null;
+    const exchange = caller.newExchangeId();
+    caller.recordSentRequest(exchange, to, request);
+    let reply: VoteOrAppendReply | null = null;
+    const onFailure: CallListener['onFailure'] = (failure) => {
+      if (!caller.faults.down) caller.recordInput({ kind: 'failure', exchange, from: to, failure });
+    };
+    return {
+      onFailure,
+      onReply: (status, replyText) => {
+        if (receiver.faults.down) return;
+        reply = this.#read(to, `reply to ${path}`, () => readReply(request, status, replyText));
+        if (reply !== null) receiver.recordSentReply(exchange, { peer: from, request, reply });
+      },
+      onReplyDelivered: () => {
+        if (reply === null) onFailure('bad-answer');
+        else if (!caller.faults.down)
+          caller.recordReceivedReply(exchange, { peer: to, request, reply });
+      },
+    };
+  }
+
+  #readRequest(from: NodeId, path: VoteOrAppendRequest['path'], text: string): VoteOrAppendRequest {
+    const json = parseBody(text);
+    if (path === '/request_vote') {
+      // Only the spelling and the first index matter here, because the link shows who the sender is.
+      this.#dialect ??= learnDialect(json, 0, '');
+      return { path, body: withoutNegatives(readRequestVote(json, from, this.dialect)) };
+    }
+    const body = withoutNegatives(readAppendEntries(json, from, this.dialect));
+    const entries = body.entries.map(({ term, command }) =>
+      withoutNegatives({ term, command: unwrapCommand(command) }),
+    );
+    return { path, body: { ...body, entries } };
+  }
+
+  /** Warns once for each node whose messages cannot be read. */
+  #read<T>(sender: NodeId, what: string, read: () => T): T | null {
+    try {
+      return read();
+    } catch (error) {
+      if (!(error instanceof UnreadableBodyError)) throw error;
+      if (!this.#warned.has(sender))
+        this.#warn(watchCliTexts.unreadable(sender, what, error.message));
+      this.#warned.add(sender);
+      return null;
+    }
+  }
+}
+
+function readReply(
+  { path, body }: VoteOrAppendRequest,
+  status: number,
+  text: string,
+): VoteOrAppendReply {
+  if (status !== 200) throw new UnreadableBodyError(watchCliTexts.status(status));
+  if (path === '/request_vote') return withoutNegatives(readVoteReply(parseBody(text)));
+  const { term, success } = withoutNegatives(readAppendReply(parseBody(text)));
+  return { term, success, matchIndex: success ? body.prevLogIndex + body.entries.length : 0 };
+}
+
+function withoutNegatives<Body extends object>(body: Body): Body {
+  if (Object.values(body).some((value) => typeof value === 'number' && value < 0))
+    throw new UnreadableBodyError(watchCliTexts.negative);
+  return body;
+}
+
+/** Some nodes store the whole body of a client's request as the command. */
+const unwrapCommand = (command: string): string =>
+  /^\{"command":"([^"\\]*)"\}$/i.exec(command)?.[1] ?? command;

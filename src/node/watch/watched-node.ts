@@ -1,0 +1,188 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { parseKvCommand } from '../../core/kv/command.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { NodeStepEvent, NodeStepEventReply } from '../../core/server/node-step-event.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
+import { DEFAULT_SETTINGS } from '../../core/simulation/settings.js';
+import { spellFields } from '../check/dialect.js';
+import {
+  CLIENT_TIMEOUT_MS,
+  badRequestResponse,
+  type JsonResponse,
+} from '../http/client-response-queue.js';
+import { epochNowMs } from '../http/clock-and-timer.js';
+import type { NodeEventBuffer } from '../http/event-buffer.js';
+import type { NodeFaultKind } from '../http/fault-injector.js';
+import type { NodeRoutesBackend } from '../http/node-routes-backend.js';
+import { postJsonWithTimeout } from '../http/post-json.js';
+import { UserProgram, type ProgramPlace } from '../user-program.js';
+import { watchCliTexts } from './cli-texts.js';
+import type { InferredNodeTracker } from './node-tracker.js';
+import type { RpcObserver } from './rpc-observer.js';
+
+/** The user's program, and what the user has said about it. */
+export interface WatchedProgram {
+  readonly command: readonly string[];
+  /** The route for a client's command; null if there is none. */
+  readonly submit: string | null;
+  readonly isDurable: boolean;
+  readonly print: (line: string) => void;
+}
+
+const COMMIT_POLL_MS = 5;
+const MAX_LINE_CHARS = 10_000;
+
+/** One of the user's nodes behind the HTTP interface of ours (docs/http.md). It also responds while the node is down. */
+export class WatchedNode implements NodeRoutesBackend {
+  readonly tracker: InferredNodeTracker;
+  readonly settings: NodeRoutesBackend['settings'];
+  /** Its peers call it through their proxies. */
+  readonly handleRpc = null;
+  readonly extraStateFields: object;
+  /** `127.0.0.1:PORT`, where the user's node listens. */
+  readonly address: string;
+  readonly #program: WatchedProgram;
+  readonly #place: ProgramPlace;
+  readonly #observer: RpcObserver;
+  #process: UserProgram | null = null;
+  /** Starts and stops happen one after another, because a new process needs the old one's port. */
+  #lastChange: Promise<void> = Promise.resolve();
+
+  /** `peers` has the addresses at which the page finds the others. */
+  constructor(
+    tracker: InferredNodeTracker,
+    program: WatchedProgram,
+    place: ProgramPlace,
+    peers: ReadonlyMap<NodeId, URL>,
+    observer: RpcObserver,
+  ) {
+    this.tracker = tracker;
+    this.address = place.addresses[place.id] ?? '';
+    this.#program = program;
+    this.#place = place;
+    this.#observer = observer;
+    // The page needs timer settings to choose its time scale. The node's own are unknown.
+    const { heartbeatInterval, electionTimeout } = DEFAULT_SETTINGS;
+    this.settings = { id: tracker.id, peers, heartbeatInterval, electionTimeout };
+    this.extraStateFields = { inferred: true, disk: program.isDurable ? tracker.boot : null };
+  }
+
+  get boot(): string {
+    return this.tracker.boot;
+  }
+
+  get eventBuffer(): NodeEventBuffer {
+    return this.tracker.eventBuffer;
+  }
+
+  get server(): RaftServer {
+    return this.tracker.server;
+  }
+
+  get faults(): NodeRoutesBackend['faults'] {
+    return this.tracker.faults;
+  }
+
+  fullStateEvent(): NodeStepEvent {
+    return this.tracker.fullStateEvent();
+  }
+
+  newExchangeId(): string {
+    return this.tracker.newExchangeId();
+  }
+
+  /** Starts the program, and prints its output under the node's name. */
+  start(): UserProgram {
+    const { command, print } = this.#program;
+    const { id } = this.tracker;
+    const process = new UserProgram(command, this.#place);
+    this.#process = process;
+    let unfinished = '';
+    process.onOutput = (text) => {
+      const lines = (unfinished + text).split(/\r?\n/);
+      unfinished = (lines.pop() ?? '').slice(0, MAX_LINE_CHARS);
+      for (const line of lines) print(`${id} | ${line}`);
+    };
+    void process.ended.then((how) => {
+      if (unfinished !== '') print(`${id} | ${unfinished}`);
+      if (this.#process !== process) return;
+      this.#process = null;
+      print(watchCliTexts.ended(id, how));
+      this.tracker.recordExit(false, this.#program.isDurable);
+    });
+    return process;
+  }
+
+  stop(): Promise<void> {
+    this.#lastChange = this.#lastChange.then(async () => {
+      const process = this.#process;
+      if (process === null) return;
+      this.#process = null;
+      this.tracker.recordExit(true, this.#program.isDurable);
+      await process.kill();
+    });
+    return this.#lastChange;
+  }
+
+  applyFault(fault: NodeFaultKind, peer: NodeId | null): void {
+    const input = { kind: 'fault', fault, peer } as const;
+    if (fault === 'stop') {
+      void this.stop();
+    } else if (fault === 'start') {
+      this.#lastChange = this.#lastChange.then(() => {
+        if (this.#process !== null) return;
+        this.start();
+        this.tracker.recordInput(input, { down: false });
+      });
+    } else if (fault === 'cut' || fault === 'heal') {
+      const peers = peer === null ? [...this.settings.peers.keys()] : [peer];
+      const others = this.faults.cut.filter((id) => !peers.includes(id));
+      this.tracker.recordInput(input, { cut: fault === 'cut' ? [...others, ...peers] : others });
+    } else if (this.#process !== null) {
+      this.#process[fault]();
+      this.tracker.recordInput(input, { paused: fault === 'pause' });
+    }
+  }
+
+  /** Every node replies to clients in its own way, so the outcome is taken from the inferred log. */
+  async handleCommand(from: NodeId, command: string, exchange: string): Promise<JsonResponse> {
+    const { submit } = this.#program;
+    if (submit === null) return badRequestResponse(watchCliTexts.noSubmitRoute);
+    const parsed = parseKvCommand(command);
+    if (!parsed.ok || parsed.command.do === 'GET') return badRequestResponse(watchCliTexts.noReads);
+    if (this.faults.down) return { status: 503, body: { error: 'unreachable' } };
+    this.tracker.recordInput({ kind: 'command', exchange, from, command });
+    const body = JSON.stringify(spellFields({ command }, this.#observer.dialect));
+    void postJsonWithTimeout(
+      new URL(`http://${this.address}${submit}`),
+      body,
+      {},
+      CLIENT_TIMEOUT_MS,
+    );
+    const response = await this.#waitForCommit(command, parsed.command.key);
+    if (!this.faults.down)
+      this.tracker.recordInput({ kind: 'deadline' }).answers.push({ exchange, ...response });
+    return response;
+  }
+
+  async #waitForCommit(
+    command: string,
+    key: string,
+  ): Promise<Omit<NodeStepEventReply, 'exchange'>> {
+    const first = this.server.node.log.length + 1;
+    const deadline = epochNowMs() + CLIENT_TIMEOUT_MS;
+    while (epochNowMs() < deadline) {
+      const { log, commitIndex } = this.server.node;
+      for (let index = first; index <= commitIndex; index++) {
+        const entry = log.at(index);
+        if (entry.command !== command) continue;
+        const result = stateMachineStateAt(log, index).machine.get(key) ?? null;
+        return { status: 200, body: { index, term: entry.term, result } };
+      }
+      // oxlint-disable-next-line no-await-in-loop
+      await delay(COMMIT_POLL_MS);
+    }
+    return { status: 503, body: { error: 'timed-out' } };
+  }
+}

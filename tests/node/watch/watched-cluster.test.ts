@@ -1,0 +1,57 @@
+import { execPath } from 'node:process';
+import { expect, it, onTestFinished } from 'vitest';
+import { parseStepEvent } from '../../../src/external/live/parse-node-responses.js';
+import { pollUntil } from '../../../src/node/http/local-cluster.js';
+import { WatchedCluster } from '../../../src/node/watch/watched-cluster.js';
+import { readEvents } from '../../support/event-stream-reader.js';
+import { createNodeClient, type NodeClient } from '../../support/real-processes.js';
+
+function createCluster(command: readonly string[]) {
+  const lines: string[] = [];
+  const print = (line: string) => void lines.push(line);
+  const cluster = new WatchedCluster({ command, submit: '/submit', isDurable: true, print });
+  onTestFinished(() => cluster.end());
+  return { cluster, lines };
+}
+
+/** Sends a command to the leader among these nodes until one has committed it, and returns that node. */
+const commit = (nodes: readonly NodeClient[], command: string) =>
+  pollUntil(command, async () => {
+    const states = await Promise.all(nodes.map((node) => node.state()));
+    const leader = nodes[states.findIndex(({ role }) => role === 'leader')];
+    return leader && (await leader.post('/request', { command })).status === 200 ? leader : null;
+  });
+
+const waitForValue = (node: NodeClient, x: string) =>
+  pollUntil(`x = ${x}`, async () => (await node.state()).machine['x'] === x || null);
+
+it('shows the example node through a cut, a crash and a restart', { timeout: 60_000 }, async () => {
+  const { cluster } = createCluster([execPath, 'examples/node.mjs']);
+  const nodes = (await cluster.start([])).map(createNodeClient);
+  const first = await commit(nodes, 'SET x = 1');
+  expect(await first.state()).toMatchObject({ inferred: true });
+  const reader = await readEvents(first.url);
+
+  await first.post('/fault/cut', {});
+  const others = nodes.filter((node) => node !== first);
+  await commit(others, 'SET x = 2');
+  expect((await first.state()).machine).toEqual({ x: '1' });
+
+  await first.post('/fault/stop', {});
+  await first.post('/fault/heal', {});
+  await commit(others, 'SET x = 3');
+  expect(await first.state()).toMatchObject({ down: true, commitIndex: 0 });
+
+  await first.post('/fault/start', {});
+  await waitForValue(first, '3');
+  await pollUntil('the event', () => reader.events.at(-1)?.state.machine['x'] === '3' || null);
+  reader.end();
+  const unreadable = reader.events.filter((event) => !parseStepEvent(JSON.stringify(event)));
+  expect(unreadable).toEqual([]);
+});
+
+it('says so if the program ends before it listens', async () => {
+  const { cluster, lines } = createCluster(['sh', '-c', 'printf oops; exit 3']);
+  await expect(cluster.start([])).rejects.toThrow(/^S\d did not listen on 127\.0\.0\.1:\d+\.$/);
+  expect(lines.join('\n')).toMatch(/(S\d) \| oops\n\1 exited with code 3\./);
+});
