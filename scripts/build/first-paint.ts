@@ -46,8 +46,10 @@ const preloadWordsPlugin: Plugin = {
     handler: (html, { bundle = {} }) =>
       html.replaceAll(/data-words="(\w+)"/g, (_, language: string) => {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
-        const wordsChunk = chunks.find(({ moduleIds }) =>
-          moduleIds.some((id) => id.endsWith(`/src/i18n/${language}/words.ts`)),
+        // In the single file, the words are part of the entry.
+        const wordsChunk = chunks.find(
+          ({ isEntry, moduleIds }) =>
+            !isEntry && moduleIds.some((id) => id.endsWith(`/src/i18n/${language}/words.ts`)),
         );
         return `data-words="${wordsChunk === undefined ? '' : filesToPreload(wordsChunk, chunks).join(' ')}"`;
       }),
