@@ -21,6 +21,7 @@ const NEVER_SINGULAR = [
   /\bfacts\.(?:nodes|split|no-winner|needs|replicating|copies|hearers)$/,
   /\bgreeting\.now\./,
   /\btop\.bugCount$/,
+  /\blogSheet\.(?:task|votes)$/,
   /\bplayback\.marks\.(?:requests|elections)$/,
   /\blesson\.check\.attempts$/,
   /\btoo-?(?:many|long|far|manyServers)\b/i,

@@ -3,6 +3,7 @@ import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
 import * as describeLogs from '../../src/i18n/describe/log-answers.js';
 import { formatPhrase, type Phrase } from '../../src/i18n/phrases.js';
 import { answerLogQuestion } from '../../src/teaching/log-questions/answer-log-question.js';
+import { withLogsBefore } from '../../src/teaching/log-questions/term-logs.js';
 import { entryRangesOf } from '../../src/teaching/log-questions/entry-ranges.js';
 import { roundsToElect } from '../../src/teaching/log-questions/future-rounds.js';
 import type { LogAnswer, LogQuestion } from '../../src/teaching/log-questions/log-question.js';
@@ -210,7 +211,8 @@ it('The sentences about a range of entries are true of each entry in it', () => 
 it('Following the sentences about the rounds leads to the logs', () => {
   for (const { question, answer } of POSSIBLE) {
     const empty = question.logs.map(() => []);
-    const rounds = describeLogs.roundsPhrases(empty, answer.rounds).map((sentences) => {
+    const rounds = withLogsBefore(empty.length, answer.rounds).map(([before, round]) => {
+      const sentences = describeLogs.roundPhrases(before, round);
       const [won, appends, ...sends] = sentences.map(partsOf);
       const [[leader = 0, ...voters], [term = 0]] = won!;
       const indexes = appends![1];

@@ -6,7 +6,7 @@ import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { witnessWords } from '../../src/i18n/catalogs/witness.js';
 import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
-import { roundsPhrases } from '../../src/i18n/describe/log-answers.js';
+import { roundPhrases } from '../../src/i18n/describe/log-answers.js';
 import { formatHeadline } from '../../src/i18n/phrases.js';
 import { answerLogQuestion } from '../../src/teaching/log-questions/answer-log-question.js';
 import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';
@@ -86,7 +86,7 @@ function expectTrueStops({ subject }: ScenarioDocument, { worldAt, facts }: Repl
           : commonPrefixLength(log, after[leader]!),
       ),
     };
-    const phrases = roundsPhrases(before, [round]).flat();
+    const phrases = roundPhrases(before, round);
     const en = formatHeadline(logAnswerWords.en, phrases);
     const zh = formatHeadline(logAnswerWords.zh, phrases);
     expect(stop).toMatchObject({

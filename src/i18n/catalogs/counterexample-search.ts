@@ -1,4 +1,3 @@
-import { STALL_SECONDS } from '../../teaching/model-check/confirm-stall.js';
 import type { ModelCheckResult } from '../../teaching/model-check/find-counterexample.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
 import type { CounterexampleStep } from '../../teaching/model-check/counterexample-steps.js';
@@ -24,7 +23,7 @@ export function formatFinding(
   { broken, stall }: ModelCheckResult,
   words: CounterexampleSearchWords,
 ): readonly [answer: string, ...notes: string[]] | null {
-  if (broken === null) return stall && [words.stuck(stall), words.stallNote(stall, STALL_SECONDS)];
+  if (broken === null) return stall && [words.stuck(stall), words.stallNote(stall)];
   const {
     violation,
     steps,

@@ -2,7 +2,7 @@ import type {
   WitnessLanguage,
   WitnessWords,
 } from '../../teaching/log-questions/witness-scenario.js';
-import { roundsPhrases } from '../describe/log-answers.js';
+import { roundPhrases } from '../describe/log-answers.js';
 import { enWitness } from '../en/witness.js';
 import type { Language } from '../languages.js';
 import { formatPhrases } from '../phrases.js';
@@ -14,7 +14,7 @@ const withRounds = (language: Language, words: WitnessWords): WitnessLanguage =>
   ...words,
   round(round) {
     const table = logAnswerWords[language];
-    const phrases = roundsPhrases(round.logsBefore, [round]).flat();
+    const phrases = roundPhrases(round.logsBefore, round);
     return {
       title: formatPhrases(table, phrases.slice(0, 1)),
       why: formatPhrases(table, phrases.slice(1)),

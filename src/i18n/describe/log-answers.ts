@@ -1,30 +1,27 @@
-import {
+import type {
+  EntryVerdict,
+  ImpossibleLogs,
+  ImpossibleReason,
   LOG_QUESTION_LIMITS,
-  type EntryVerdict,
-  type ImpossibleLogs,
-  type ImpossibleReason,
-  type LogAnswer,
-  type LogElection,
-  type LogNote,
-  type LogPair,
-  type LogProblem,
-  type LogQuestion,
-  type LogVote,
-  type PossibleLogs,
-  type Round,
-  type TermLog,
+  LogAnswer,
+  LogElection,
+  LogNote,
+  LogPair,
+  LogProblem,
+  LogQuestion,
+  LogVote,
+  PossibleLogs,
+  Round,
+  TermLog,
 } from '../../teaching/log-questions/log-question.js';
-import {
-  lastTermOf,
-  logOf,
-  logsAfterRound,
-  majorityOf,
-  serverName,
-  type TermLogs,
-} from '../../teaching/log-questions/term-logs.js';
+import type { TermLogs } from '../../teaching/log-questions/term-logs.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 
 /* Each function returns phrases for `logAnswerWords`. Of several, the first is the answer and the others are reasons. */
+
+const serverName = (server: number) => `S${server + 1}`;
+
+const majorityOf = (logs: TermLogs) => Math.floor(logs.length / 2) + 1;
 
 const logPhrase = (log: TermLog) =>
   log.length === 0 ? phrase('empty-log') : phrase('log', { terms: log.join(' ') });
@@ -103,10 +100,10 @@ export function logPairPhrases(question: LogQuestion, { servers, reason }: LogPa
     : [phrase('pair-possible', names)];
 }
 
-function phrasesOfRound(before: TermLogs, round: Round) {
+export function roundPhrases(before: TermLogs, round: Round) {
   const { term, appended, sentUpTo } = round;
   const leader = serverName(round.leader);
-  const { length } = logOf(before, round.leader);
+  const { length } = before[round.leader] ?? [];
   const lastIndexes = [...new Set(sentUpTo)].filter((index) => index > 0);
   const receiversOf = (index: number) =>
     sentUpTo.flatMap((sent, server) => (sent === index ? [serverName(server)] : []));
@@ -119,18 +116,8 @@ function phrasesOfRound(before: TermLogs, round: Round) {
   ];
 }
 
-/** The phrases of each round. `start` has the logs before the first: empty ones for `answer.rounds`. */
-export function roundsPhrases(start: TermLogs, rounds: readonly Round[]) {
-  let logs = start;
-  return rounds.map((round) => {
-    const phrases = phrasesOfRound(logs, round);
-    logs = logsAfterRound(logs, round);
-    return phrases;
-  });
-}
-
 export function logVotePhrase({ logs }: LogQuestion, vote: LogVote) {
-  const [offered, own] = [logOf(logs, vote.candidate), logOf(logs, vote.voter)];
+  const [offered, own] = [logs[vote.candidate] ?? [], logs[vote.voter] ?? []];
   const names = { candidate: serverName(vote.candidate), voter: serverName(vote.voter) };
   // An empty log has no last entry whose term could be named.
   if (vote.reason === 'later-term' && own.length === 0) return phrase('vote-empty-voter', names);
@@ -138,8 +125,8 @@ export function logVotePhrase({ logs }: LogQuestion, vote: LogVote) {
     return phrase('vote-empty-candidate', names);
   return phrase(`vote-${vote.reason}`, {
     ...names,
-    candidateTerm: lastTermOf(offered),
-    voterTerm: lastTermOf(own),
+    candidateTerm: offered.at(-1) ?? 0,
+    voterTerm: own.at(-1) ?? 0,
     candidateLength: offered.length,
     voterLength: own.length,
   });
@@ -200,10 +187,10 @@ export function logHeadlinePhrases(question: LogQuestion, answer: LogAnswer) {
   ];
 }
 
-export function logProblemPhrase(problem: LogProblem) {
+export function logProblemPhrase(problem: LogProblem, limits: typeof LOG_QUESTION_LIMITS) {
   const server = 'server' in problem ? serverName(problem.server) : '';
   return phrase(problem.kind, {
-    ...LOG_QUESTION_LIMITS,
+    ...limits,
     server,
     index: 'index' in problem ? problem.index : 0,
     count: 'count' in problem ? problem.count : 0,
@@ -226,7 +213,7 @@ const shorten = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` 
 export type LogAnswerPhrase = PhrasesReturnedBy<{
   possibility: typeof possibilityPhrases;
   pair: typeof logPairPhrases;
-  rounds: typeof roundsPhrases;
+  rounds: typeof roundPhrases;
   vote: typeof logVotePhrase;
   election: typeof logElectionPhrase;
   verdict: typeof entryVerdictPhrases;

@@ -65,7 +65,7 @@ export const enCounterexampleSearch = {
   crashNote: 'Up to the crash, this run breaks no safety property. Other runs might.',
   stuck: ({ kind }: Stall): string =>
     `It gets stuck. A majority is up and connected, but ${kind === 'no-leader' ? 'elects no leader' : 'commits nothing'}.`,
-  stallNote: ({ majority, crashed }: Stall, seconds: number) =>
+  stallNote: ({ majority, crashed, seconds }: Stall) =>
     `In this run, ${majority.length} of ${servers(majority.length + crashed.length)} can communicate, but nothing is committed for ${seconds} seconds. With the original rules, the same actions lead to a commit.`,
   lastStallStep: ({ crashed }: Stall) =>
     `${crashed.length === 0 ? '' : `${and(crashed)} ${crashed.length === 1 ? 'crashes and stays' : 'crash and stay'} down. `}From here on, all links work, and a client keeps trying to write.`,

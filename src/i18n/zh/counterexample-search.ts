@@ -46,7 +46,7 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   crashNote: '到崩溃为止，这次运行没有违反安全性质，但其他运行过程仍有可能违反。',
   stuck: ({ kind }) =>
     `集群会停滞。多数派正常运行且能互相通信，却${kind === 'no-leader' ? '选不出领导者' : '提交不了任何条目'}。`,
-  stallNote: ({ majority, crashed }, seconds) =>
+  stallNote: ({ majority, crashed, seconds }) =>
     `在这次运行中，${majority.length + crashed.length} 台服务器中有 ${majority.length} 台能互相通信，但 ${seconds} 秒内没有提交任何条目。按原来的规则，同样的操作之后可以提交。`,
   lastStallStep: ({ crashed }) =>
     `${crashed.length === 0 ? '' : `${crashed.join('、')} 宕机，不再重启。`}此后所有链路正常，客户端不断尝试写入。`,

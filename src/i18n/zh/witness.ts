@@ -11,7 +11,7 @@ export const zhWitness: WitnessWords = {
     keep: (entry) => `${entryName(entry)}怎样保留下来`,
   },
   watch: '这是许多可能的运行之一。选举计时器设为一分钟，因此由脚本决定谁发起选举。',
-  roundName: (leader, term) => `${leader} 领导任期 ${term}`,
+  roundName: (leader, term) => `${leader} 在任期 ${term} 当选`,
   logs: (elections) => ({
     name: '给定的日志',
     title: '各服务器的日志与给定的完全一致',

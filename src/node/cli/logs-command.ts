@@ -9,7 +9,7 @@ import {
   logProblemPhrase,
   logVotePhrase,
   possibilityPhrases,
-  roundsPhrases,
+  roundPhrases,
 } from '../../i18n/describe/log-answers.js';
 import { enLogAnswers } from '../../i18n/en/log-answers.js';
 import { formatPhrases, type Phrase } from '../../i18n/phrases.js';
@@ -21,7 +21,7 @@ import {
   type LogQuestion,
 } from '../../teaching/log-questions/log-question.js';
 import { parseLogs } from '../../teaching/log-questions/parse-logs.js';
-import { serverName } from '../../teaching/log-questions/term-logs.js';
+import { serverName, withLogsBefore } from '../../teaching/log-questions/term-logs.js';
 import { scenarioFromRounds } from '../../teaching/log-questions/witness-scenario.js';
 import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import { formatCliInvocation } from '../http/format-cli-invocation.js';
@@ -51,7 +51,8 @@ export function runLogsCommand(args: readonly string[], { out, err }: CliOutput)
   const [text = '', ...others] = args.filter((arg) => !isOption(arg));
   if (others.length > 0) return refuse(words.oneArgument);
   const parsed = parseLogs(text);
-  if ('problem' in parsed) return refuse(say(logProblemPhrase(parsed.problem)));
+  if ('problem' in parsed)
+    return refuse(say(logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)));
 
   const { question, notes } = parsed;
   for (const note of notes) err(say(logNotePhrase(note)));
@@ -87,8 +88,9 @@ function formatReport(question: LogQuestion, answer: LogAnswer): readonly string
       ...answer.pairs.map((pair) => `  ${say(...logPairPhrases(question, pair))}`),
     ];
 
-  const emptyLogs = question.logs.map(() => []);
-  const rounds = roundsPhrases(emptyLogs, answer.rounds).map((phrases) => `  ${say(...phrases)}`);
+  const rounds = withLogsBefore(question.logs.length, answer.rounds).map(
+    ([before, round]) => `  ${say(...roundPhrases(before, round))}`,
+  );
   const elections = answer.elections.flatMap((election) => [
     `  ${say(logElectionPhrase(question, election))}`,
     ...election.votes

@@ -93,3 +93,16 @@ export function logsAfterRound(logs: TermLogs, round: Round): TermLogs {
     return isPrefixOf(received, log) ? log : received;
   });
 }
+
+/** Each round of a history from empty logs, with the logs before it. */
+export function withLogsBefore(
+  servers: number,
+  rounds: readonly Round[],
+): readonly (readonly [TermLogs, Round])[] {
+  let logs: TermLogs = Array.from({ length: servers }, () => []);
+  return rounds.map((round) => {
+    const before = logs;
+    logs = logsAfterRound(logs, round);
+    return [before, round];
+  });
+}

@@ -7,7 +7,7 @@ import { annotateMovesWithResults, type CounterexampleStep } from './counterexam
 import { STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
 import type { ModelMove } from './model-move.js';
 
-/** A run after whose steps a majority is up and connected, but commits nothing for `STALL_SECONDS`. */
+/** A run after whose steps a majority is up and connected, but commits nothing for some `seconds`. */
 export interface Stall {
   readonly origin: Origin;
   readonly steps: readonly CounterexampleStep[];
@@ -17,6 +17,7 @@ export interface Stall {
   readonly crashed: readonly NodeId[];
   /** The number of the event with which the stall begins. */
   readonly event: number;
+  readonly seconds: number;
 }
 
 /** At least 25 of the election timeouts that apply after the steps. */
@@ -56,7 +57,7 @@ export function* confirmStall(
   if (kind === 'commit' || kind === 'crash') return null;
   if ((yield* observeFrom({ ...origin, edits: {} }, from)) !== 'commit') return null;
   const steps = annotateMovesWithResults(origin, played.steps);
-  return { origin, steps, kind, majority, crashed, event: world.events };
+  return { origin, steps, kind, majority, crashed, event: world.events, seconds: STALL_SECONDS };
 }
 
 /** Plays a run, and reports what happens in the `STALL_SECONDS` after a time in ms. */

@@ -156,7 +156,9 @@ function EditRemarks({ edit }: { readonly edit: ParsedLogs | null }) {
   return (
     <div>
       <p role="status">
-        {problem !== null && <span className="refused">{say(logProblemPhrase(problem))}</span>}
+        {problem !== null && (
+          <span className="refused">{say(logProblemPhrase(problem, LOG_QUESTION_LIMITS))}</span>
+        )}
         {say(...notes.map(logNotePhrase))}
       </p>
       {problem === null && notes.length === 0 && <p className="note how-to">{words.howTo}</p>}

@@ -1,9 +1,9 @@
 import {
   logPairPhrases,
   possibilityPhrases,
-  roundsPhrases,
+  roundPhrases,
 } from '../../../i18n/describe/log-answers.js';
-import { serverName } from '../../../teaching/log-questions/term-logs.js';
+import { serverName, withLogsBefore } from '../../../teaching/log-questions/term-logs.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
@@ -41,9 +41,8 @@ export function OccurAnswer({ question, answer }: AnsweredQuestion) {
 function Rounds({ question, answer: { rounds } }: PossibleQuestion) {
   const words = useLogSheetWords();
   const say = useLogSentences();
-  const phrases = roundsPhrases(
-    question.logs.map(() => []),
-    rounds,
+  const phrases = withLogsBefore(question.logs.length, rounds).map(([before, round]) =>
+    roundPhrases(before, round),
   );
   return (
     <ol className="log-rounds">
