@@ -1,0 +1,200 @@
+import type { NodeId } from '../../../core/raft/node.js';
+import { Disturbed, Undecided, type Case } from './case.js';
+import { startWithEntries } from './log-cases.js';
+import { lastIndexOf, type Fate, type SentAppend } from './node-link.js';
+import type { OtherServers } from './other-servers.js';
+import type { TestedNode } from './tested-node.js';
+
+const onlyTo =
+  (follower: NodeId) =>
+  ({ to }: SentAppend): Fate =>
+    to === follower ? 'deliver' : 'drop';
+
+/** Waits until a follower has confirmed the log up to `index`. */
+async function awaitAcknowledgement(node: TestedNode, term: number, index: number): Promise<void> {
+  const isAcknowledged = (sent: SentAppend) => sent.reply?.success && lastIndexOf(sent) >= index;
+  if (!(await node.waitFor(() => node.sent.appends(term).some(isAcknowledged))))
+    throw new Disturbed('Your node did not replicate the entries that this case needs.');
+}
+
+/** Elects the node, delays its first AppendEntries to S2, and drops all others. */
+async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppend> {
+  let delayed: SentAppend | undefined;
+  await node.lead((sent) => {
+    if (sent.to !== 'S2' || delayed !== undefined) return 'drop';
+    delayed = sent;
+    return 'delay';
+  });
+  const sent = await node.waitFor(() => delayed);
+  if (sent === undefined) throw new Disturbed('Your node sent no AppendEntries to S2.');
+  return sent;
+}
+
+/**
+ * S3 replaces the node's log. The node then leads again, and gets a second entry that only S3 stores. S2 hears nothing
+ * of all this. Resolves with the new term.
+ */
+async function leadAgainWithNewLog(node: TestedNode, others: OtherServers): Promise<number> {
+  node.sent.fateOf = () => 'drop';
+  others.elect('S3', node.freshTerm(), ['S4', 'S5']);
+  others.write('S3', 1);
+  await node.store('S3');
+  const term = await node.lead(onlyTo('S3'), ['S3', 'S4', 'S5']);
+  await node.submit(term, 1);
+  await awaitAcknowledgement(node, term, 2);
+  return term;
+}
+
+/** A node shows its commitIndex only as a leader, so the follower's rule is checked here too. */
+export const COMMIT_CASES: readonly Case[] = [
+  {
+    name: 'follower-commit',
+    stage: 'leader',
+    title: 'As a follower, commits only entries that match the leader’s',
+    rule: 'AppendEntries 5',
+    servers: 5,
+    needs: ['wins-election', 'conflict'],
+    async play(node, others) {
+      await startWithEntries(node, others, 2);
+      others.elect('S3', node.freshTerm());
+      others.write('S3', 2);
+      const late = others.delay(others.entries('S3'));
+      others.replicate('S3', ['S4', 'S5']);
+      await node.receive(others.heartbeat('S3'));
+      // It cannot be elected without the committed entries. This request was sent before they were committed.
+      await node.receive(late);
+      const term = await node.lead(() => 'drop');
+      const [first] = node.sent.appends(term) as [SentAppend];
+      node.sent.show(first);
+      node.expect(
+        first.request.leaderCommit === 0,
+        'Your node took leaderCommit from a heartbeat that confirmed none of its entries. They differed from the leader’s.',
+        'A follower commits at most up to prevLogIndex plus the number of entries in the request, not to the end of its log. This does harm only if a leader sends less than the follower lacks.',
+      );
+    },
+  },
+  {
+    name: 'old-term-commit',
+    stage: 'leader',
+    title: 'Does not commit an older term’s entries by counting',
+    rule: 'Leaders 4; §5.4.2',
+    servers: 3,
+    needs: ['wins-election', 'stores-entries', 'follower-commit'],
+    async play(node, others) {
+      await startWithEntries(node, others, 2);
+      const term = await node.lead((sent) =>
+        lastIndexOf(sent) <= 2 ? onlyTo('S2')(sent) : 'drop',
+      );
+      if (node.sent.appends(term).every((sent) => lastIndexOf(sent) > 2))
+        throw new Undecided(
+          'Your node starts its term with an entry of its own, which hides this rule.',
+        );
+      await awaitAcknowledgement(node, term, 2);
+      node.expect(
+        (await node.announcedCommit(term)) === 0,
+        'Your node committed entries from an older term because 2 of 3 servers have them.',
+        'A leader counts replicas only for entries from its own term. Older ones could still be overwritten, as in Figure 8.',
+      );
+    },
+  },
+  {
+    name: 'commits',
+    stage: 'leader',
+    title: 'Commits a command that a majority has stored',
+    rule: 'Leaders 2 and 4',
+    servers: 3,
+    needs: ['repairs-follower'],
+    option: '--submit',
+    dependsOnTiming: true,
+    async play(node) {
+      const term = await node.lead(onlyTo('S2'));
+      const index = lastIndexOf(await node.submit(term, 0));
+      await awaitAcknowledgement(node, term, index);
+      node.expect(
+        await node.reaches(term, 'S2', () =>
+          node.sent.appends(term).some(({ request }) => request.leaderCommit >= index),
+        ),
+        'Your node did not commit an entry from its own term that 2 of 3 servers have.',
+        'A leader commits an entry from its term once a majority has it, counting itself, and announces that in leaderCommit.',
+      );
+    },
+  },
+  {
+    name: 'minority-commit',
+    stage: 'leader',
+    title: 'Does not commit with 2 of 5 servers',
+    rule: 'Leaders 4',
+    servers: 5,
+    needs: ['repairs-follower'],
+    option: '--submit',
+    async play(node) {
+      const term = await node.lead(onlyTo('S2'));
+      await awaitAcknowledgement(node, term, lastIndexOf(await node.submit(term, 0)));
+      node.expect(
+        (await node.announcedCommit(term)) === 0,
+        'Your node committed an entry that only 2 of 5 servers have.',
+        'A leader commits an entry only when a majority of all servers has it: 3 of 5.',
+      );
+    },
+  },
+  {
+    name: 'match-index',
+    stage: 'leader',
+    title: 'Counts a reply only for the entries in its request',
+    rule: 'Leaders 3',
+    servers: 3,
+    needs: ['minority-commit'],
+    option: '--submit',
+    async play(node) {
+      const late = await leadWithDelayedRequest(node);
+      const { term } = late.request;
+      await node.submit(term, lastIndexOf(late));
+      node.release(late);
+      node.expect(
+        (await node.announcedCommit(term)) <= lastIndexOf(late),
+        'Your node committed an entry that no follower has, after a reply to a request from before that entry.',
+        'A leader sets matchIndex from the request: prevLogIndex plus the number of entries. Its log may have grown since.',
+      );
+    },
+  },
+  {
+    name: 'match-index-reset',
+    stage: 'leader',
+    title: 'Resets matchIndex after each election',
+    rule: 'Volatile state on leaders',
+    servers: 5,
+    needs: ['minority-commit', 'conflict', 'leads-again'],
+    option: '--submit',
+    async play(node, others) {
+      await startWithEntries(node, others, 2);
+      await awaitAcknowledgement(node, await node.lead(onlyTo('S2')), 2);
+      await node.sleep(node.shortestTimeout / 4);
+      const term = await leadAgainWithNewLog(node, others);
+      node.expect(
+        (await node.announcedCommit(term)) === 0,
+        'Your node committed an entry that only 2 of 5 servers have. S2 had confirmed that index in an earlier term.',
+        'A new leader sets every matchIndex to 0, because logs may have changed since it last led.',
+      );
+    },
+  },
+  {
+    name: 'late-acknowledgement',
+    stage: 'leader',
+    title: 'Ignores a reply from its earlier term as leader',
+    rule: 'Leaders 3; §5.1',
+    servers: 5,
+    needs: ['match-index-reset'],
+    option: '--submit',
+    async play(node, others) {
+      await startWithEntries(node, others, 2);
+      const late = await leadWithDelayedRequest(node);
+      const term = await leadAgainWithNewLog(node, others);
+      node.release(late);
+      node.expect(
+        (await node.announcedCommit(term)) === 0,
+        'Your node committed an entry that only 2 of 5 servers have, after S2 replied to a request from an earlier term.',
+        'A leader ignores the reply to a request that it sent in an earlier term.',
+      );
+    },
+  },
+];

@@ -1,0 +1,23 @@
+import type { CaseExchange } from '../case-result.js';
+
+/** The name and the headline of a story's stop, for a request that S1 has replied to. */
+export function describeExchange(exchange: CaseExchange): [name: string, title: string] {
+  const { from } = exchange;
+  const { term } = exchange.request;
+  if (exchange.path === '/request_vote') {
+    const answer = exchange.reply?.voteGranted ? 'grants' : 'refuses';
+    return [
+      `${from} asks for a vote`,
+      `${from} asks for a vote in term ${term}, and S1 ${answer} it.`,
+    ];
+  }
+  const { prevLogIndex, entries } = exchange.request;
+  const answer = exchange.reply?.success ? 'accepts' : 'rejects';
+  const [first, last] = [prevLogIndex + 1, prevLogIndex + entries.length];
+  const range = first === last ? `entry ${first}` : `entries ${first} to ${last}`;
+  const content = entries.length === 0 ? 'a heartbeat' : range;
+  return [
+    `${from} sends ${content}`,
+    `S1 ${answer} ${content} from ${from}, with term ${term} and prevLogIndex ${prevLogIndex}.`,
+  ];
+}

@@ -1,0 +1,187 @@
+import { Disturbed, gapsBetween, quantile, type Case } from './case.js';
+import { startWithEntries } from './log-cases.js';
+import { isVoteRequest, lastIndexOf, type SentAppend } from './node-link.js';
+import type { TestedNode } from './tested-node.js';
+
+/** Expects AppendEntries from a node whose elections reach all servers. */
+async function expectToLead(node: TestedNode, observed: string): Promise<void> {
+  const { term } = node;
+  const first = await node.runForLeader(() => 'drop');
+  const hasVote = node.sent.all
+    .filter(isVoteRequest)
+    .some(({ request, reply }) => request.term > term && reply?.voteGranted);
+  if (first === undefined && !hasVote) throw new Disturbed('Your node did not wait for any vote.');
+  node.expect(
+    first !== undefined,
+    observed,
+    'A candidate with votes from a majority becomes leader, and sends AppendEntries to every server at once.',
+  );
+}
+
+/** The chance that a follower with the node's own election timeouts gives up before the next heartbeat. */
+function chanceOfTimeout(node: TestedNode, heartbeatGaps: readonly number[]): number {
+  const races = heartbeatGaps.flatMap((gap) =>
+    node.electionTimeouts.map((timeout) => gap > timeout),
+  );
+  return races.filter(Boolean).length / races.length;
+}
+
+export const LEADER_CASES: readonly Case[] = [
+  {
+    name: 'wins-election',
+    stage: 'leader',
+    title: 'Becomes leader with a majority of votes',
+    rule: 'Candidates 2; Leaders 1',
+    servers: 3,
+    dependsOnTiming: true,
+    play: (node) =>
+      expectToLead(node, 'Your node got a majority of votes, but sent no AppendEntries.'),
+  },
+  {
+    name: 'heartbeats',
+    stage: 'leader',
+    title: 'Sends heartbeats before followers time out',
+    rule: 'Leaders 1; §5.6',
+    servers: 3,
+    needs: ['wins-election'],
+    dependsOnTiming: true,
+    async play(node) {
+      const term = await node.lead(() => 'deliver');
+      const heartbeats = () => node.sent.appends(term).filter(({ to }) => to === 'S2');
+      const election = () => node.sent.firstAfter(term, isVoteRequest);
+      const usualTimeout = quantile(node.electionTimeouts, 0.5);
+      const until = node.now + 2 * node.longestTimeout;
+      while ((heartbeats().length <= 16 || node.now < until) && election() === undefined) {
+        const before = node.sent.all.length;
+        node.expect(
+          (await node.waitFor(() => node.sent.all.length > before)) === true,
+          'Your node became leader, but then stopped sending heartbeats.',
+          'A leader repeats its AppendEntries while it is idle, so that followers do not time out.',
+        );
+      }
+      const silence = (election()?.at ?? Infinity) - (heartbeats().at(-1)?.at ?? 0);
+      // A leader may step down if replies are late (D§6.2), but it then waits for a whole timeout.
+      if (election() !== undefined && silence > 0.6 * usualTimeout)
+        throw new Disturbed('Your node stopped leading in the middle of the case.');
+      node.expect(
+        election() === undefined,
+        'Your node started an election while it was leader and all followers replied.',
+        'A leader has no election timer. It leads until it sees a higher term.',
+      );
+      const gaps = gapsBetween(heartbeats());
+      // A busy machine stretches some gaps, but not the shortest ones.
+      const isSlow = quantile(gaps, 0.25) > 0.6 * usualTimeout;
+      node.expect(
+        !isSlow || chanceOfTimeout(node, gaps) < 0.2,
+        `Your node’s heartbeats are about ${Math.round(quantile(gaps, 0.5))} ms apart, and its election timeout is about ${Math.round(usualTimeout)} ms.`,
+        'Heartbeats have their own interval, well below the shortest election timeout. Otherwise followers depose a healthy leader.',
+      );
+      if (isSlow && chanceOfTimeout(node, gaps) > 0.05)
+        throw new Disturbed('Some heartbeats were late, which could be due to this machine.');
+    },
+  },
+  {
+    name: 'steps-down',
+    stage: 'leader',
+    title: 'Steps down when a reply has a higher term',
+    rule: 'All servers 2',
+    servers: 3,
+    needs: ['wins-election'],
+    dependsOnTiming: true,
+    async play(node, others) {
+      const term = await node.lead(() => 'deliver');
+      others.startElection('S3', node.freshTerm());
+      node.expect(
+        await node.reaches(term, 'S3', () => node.term > term),
+        'Your node kept leading, although S3’s replies had a higher term.',
+        'A server that sees a higher term becomes a follower in that term. This applies to replies as well as requests.',
+      );
+    },
+  },
+  {
+    name: 'leads-again',
+    stage: 'leader',
+    title: 'Sends heartbeats when it is elected a second time',
+    rule: 'Leaders 1',
+    servers: 3,
+    needs: ['wins-election', 'accepts-heartbeat'],
+    dependsOnTiming: true,
+    async play(node, others) {
+      await node.lead(() => 'drop');
+      others.elect('S2', node.freshTerm());
+      await node.receive(others.heartbeat('S2'));
+      await expectToLead(
+        node,
+        'Your node won a second election, but sent no AppendEntries in that term.',
+      );
+    },
+  },
+  {
+    name: 'keeps-log',
+    stage: 'leader',
+    title: 'Keeps its log when it steps down',
+    rule: 'AppendEntries 3; §5.3',
+    servers: 3,
+    needs: ['wins-election', 'late-request'],
+    async play(node, others) {
+      await startWithEntries(node, others, 2);
+      await node.lead(() => 'drop');
+      others.elect('S2', node.freshTerm());
+      await node.receive(others.heartbeat('S2'));
+      const { lastLogIndex } = (await node.timeOut()).request;
+      node.expect(
+        lastLogIndex >= 2,
+        `Your node had 2 entries as leader. After it stepped down, it had ${lastLogIndex}.`,
+        'A server deletes entries only if they conflict with a leader’s. They may be committed without its knowledge.',
+      );
+    },
+  },
+  {
+    name: 'repairs-follower',
+    stage: 'leader',
+    title: 'Brings a follower’s log up to date',
+    rule: 'Leaders 3',
+    servers: 3,
+    needs: ['wins-election', 'stores-entries', 'gap'],
+    dependsOnTiming: true,
+    async play(node, others) {
+      const oldTerm = await startWithEntries(node, others, 3);
+      const term = await node.lead(() => 'deliver');
+      const isRepaired = await node.reaches(term, 'S3', () => others.stateOf('S3').log.length >= 3);
+
+      // Entries after the third can only be its own no-ops.
+      const termAt = (index: number) => [0, oldTerm, oldTerm, oldTerm][index] ?? term;
+      const wrong = node.sent
+        .appends(term)
+        .find(
+          ({ request: { prevLogIndex, prevLogTerm, entries } }) =>
+            prevLogTerm !== termAt(prevLogIndex) ||
+            entries.some((entry, i) => entry.term !== termAt(prevLogIndex + 1 + i)),
+        );
+      if (wrong !== undefined) node.sent.show(wrong);
+      node.expect(
+        wrong === undefined,
+        'Your node sent an AppendEntries whose terms do not match its own log.',
+        'A leader sends its entries after prevLogIndex unchanged, and prevLogTerm is the term of its entry at that index.',
+      );
+      node.expect(
+        isRepaired,
+        'S3’s log is empty, but your node never sent it all the entries that it lacks.',
+        'After a rejection, a leader decrements nextIndex and retries until the logs match.',
+      );
+
+      const hasThirdEntry = (sent: SentAppend) =>
+        sent.request.prevLogIndex < 3 && lastIndexOf(sent) >= 3;
+      const latest = () =>
+        node.sent
+          .appends(term)
+          .filter(({ to }) => to === 'S3')
+          .slice(-3);
+      node.expect(
+        await node.reaches(term, 'S3', () => !latest().some(hasThirdEntry)),
+        'Your node keeps sending an entry that S3 has acknowledged.',
+        'After a success, matchIndex is prevLogIndex plus the number of entries sent, and nextIndex is one more.',
+      );
+    },
+  },
+];

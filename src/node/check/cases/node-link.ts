@@ -1,0 +1,44 @@
+import type { RequestVoteReply } from '../../../core/raft/messages.js';
+import type { AppendExchange, VoteExchange } from '../../../core/simulation/exchange.js';
+import type { CaseExchange } from '../case-result.js';
+import type { AppendReply, NodeUnderTest } from '../node-under-test.js';
+
+export type RequestToNode = VoteExchange | AppendExchange;
+
+/**
+ * Connects the other servers to the node that a case is played on: the user's (`real-link.ts`), or the simulator's own
+ * S1 for a story (`simulated-link.ts`).
+ */
+export interface NodeLink extends Omit<NodeUnderTest, 'requestVote' | 'appendEntries'> {
+  /** The distance from the highest term so far to one that the node's own timeouts will not reach first. */
+  readonly termGap: number;
+  deliver(request: RequestToNode, isReplyLost: boolean): Promise<RequestVoteReply | AppendReply>;
+}
+
+/** A delayed request can be delivered later. */
+export type Fate = 'deliver' | 'drop' | 'delay';
+
+/** A request from the node. `reply` is set when a reply is on its way back. */
+export type SentRequest = CaseExchange & {
+  readonly at: number;
+  route(fate: Fate): void;
+};
+
+export type SentVoteRequest = Extract<SentRequest, { path: '/request_vote' }>;
+export type SentAppend = Extract<SentRequest, { path: '/append_entries' }>;
+
+export const isVoteRequest = (sent: SentRequest): sent is SentVoteRequest =>
+  sent.path === '/request_vote';
+
+export const isAppend = (sent: SentRequest): sent is SentAppend => sent.path === '/append_entries';
+
+/** The last index that an AppendEntries covers. */
+export const lastIndexOf = ({ request }: SentAppend): number =>
+  request.prevLogIndex + request.entries.length;
+
+/** A reply of our own servers, without the fields that Figure 2 lacks. */
+export function toFigure2Reply(
+  reply: RequestVoteReply | AppendReply,
+): RequestVoteReply | AppendReply {
+  return 'success' in reply ? { term: reply.term, success: reply.success } : reply;
+}

@@ -1,0 +1,189 @@
+import type { RaftInput, RaftReply } from '../../../core/raft/messages.js';
+import type { NodeId, RaftNode } from '../../../core/raft/node.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import {
+  isInFlight,
+  type AppendExchange,
+  type Exchange,
+  type VoteExchange,
+} from '../../../core/simulation/exchange.js';
+import { WorldDraft } from '../../../core/simulation/world-draft.js';
+import { findServer } from '../../../core/simulation/world.js';
+import { ScriptRecorder } from '../../../teaching/log-questions/script-recorder.js';
+import { TESTED_SERVER } from '../node-under-test.js';
+import { Disturbed, Undecided } from './case.js';
+
+/* Times in ms. */
+const TICK = 5;
+const LATENCY = 3 * TICK;
+/** Longer than any case. */
+const FOREVER = 60_000;
+export const SIMULATED_ELECTION_TIMEOUT = [400, 500] as const;
+
+/** Each term takes a simulated timeout, so a node's terms must stay within reach. */
+const MAX_TIMEOUTS = 500;
+
+/** Something that has just happened, for the story of a case. */
+export interface StoryNote {
+  readonly at: number;
+  readonly name: string;
+  readonly title: string;
+}
+
+/**
+ * The correct servers around the tested node, in the simulator. Their clocks are slow, so they act only when a case
+ * tells them to, and their requests are lost unless the case delivers them. S1 is down until a story starts it.
+ */
+export class OtherServers {
+  readonly script: ScriptRecorder;
+  readonly ids: readonly NodeId[];
+  readonly notes: StoryNote[] = [];
+  /** The exchanges whose fate is decided. */
+  private readonly routed = new Set<number>();
+  private readonly onNodeRequest: (exchange: Exchange) => void;
+
+  /** `onNodeRequest` decides the fate of a simulated S1's requests. */
+  constructor(servers: number, onNodeRequest: (exchange: Exchange) => void = () => {}) {
+    this.onNodeRequest = onNodeRequest;
+    this.script = new ScriptRecorder({
+      seed: 1,
+      nodes: servers,
+      settings: { latency: [LATENCY, LATENCY], electionTimeout: [FOREVER, FOREVER] },
+    });
+    this.ids = this.script.world.servers.map(({ id }) => id).filter((id) => id !== TESTED_SERVER);
+    this.script.do({ do: 'configure', settings: { electionTimeout: SIMULATED_ELECTION_TIMEOUT } });
+    for (const node of this.ids) this.script.do({ do: 'clock', node, rate: 0.1 });
+    this.script.do({ do: 'kill', node: TESTED_SERVER });
+  }
+
+  // Events that the tested node does not notice
+
+  /** Lets a server time out until it is a candidate in `term`. Returns its requests for that term. */
+  startElection(id: NodeId, term: number): readonly Exchange[] {
+    const { currentTerm, leadership } = this.stateOf(id);
+    if (currentTerm >= term) throw new Disturbed('Your node’s elections interrupted the case.');
+    if (term - currentTerm > MAX_TIMEOUTS) throw new Undecided('Your node’s term rises too fast.');
+    if (leadership !== null) {
+      this.script.do({ do: 'kill', node: id });
+      this.script.do({ do: 'restart', node: id });
+    }
+    while (this.stateOf(id).currentTerm < term - 1) this.script.do({ do: 'time-out', node: id });
+    return this.requestsAfter({ do: 'time-out', node: id });
+  }
+
+  elect(id: NodeId, term: number, voters: readonly NodeId[] = this.ids): void {
+    this.exchange(this.startElection(id, term).filter(({ to }) => voters.includes(to)));
+    if (this.stateOf(id).leadership === null) throw new Disturbed(`${id} could not be elected.`);
+    this.note(`${id} is elected`, `${id} wins term ${term} without S1’s vote.`);
+  }
+
+  /** Gives a leader new entries, which no other server has yet. */
+  write(leader: NodeId, count: number): void {
+    for (let i = 0; i < count; i++) {
+      const { log, currentTerm } = this.stateOf(leader);
+      const command = `SET k${log.length + 1} = ${currentTerm}`;
+      this.script.do({ do: 'request', to: leader, command });
+    }
+  }
+
+  /** Copies a leader's new entries to followers that have all its earlier ones. */
+  replicate(leader: NodeId, followers: readonly NodeId[]): void {
+    const upTo = this.stateOf(leader).log.length;
+    this.exchange(
+      followers.flatMap((to) => this.requestsAfter({ do: 'send', from: leader, to, upTo })),
+    );
+    this.note(
+      `${leader} replicates`,
+      `${leader} copies its log up to index ${upTo} to ${new Intl.ListFormat('en').format(followers)}.`,
+    );
+  }
+
+  // Requests to the tested node. Each is lost unless it is received or delayed at once.
+
+  /** A server that is already a candidate in `term` asks again. */
+  voteRequest(candidate: NodeId, term: number): VoteExchange {
+    const requests =
+      this.stateOf(candidate).candidacy?.term === term
+        ? this.requestsAfter({ do: 'beat', node: candidate })
+        : this.startElection(candidate, term);
+    return requestToNode(requests) as VoteExchange;
+  }
+
+  heartbeat(leader: NodeId): AppendExchange {
+    return requestToNode(this.requestsAfter({ do: 'beat', node: leader })) as AppendExchange;
+  }
+
+  /** The entries from the leader's nextIndex on. */
+  entries(leader: NodeId, upTo: number = this.stateOf(leader).log.length): AppendExchange {
+    const command = { do: 'send', from: leader, to: TESTED_SERVER, upTo } as const;
+    return requestToNode(this.requestsAfter(command)) as AppendExchange;
+  }
+
+  /** Keeps a request in the network, so that it can be received later. */
+  delay<Request extends Exchange>(request: Request): Request {
+    this.routed.add(request.id);
+    this.script.do({ do: 'delay', exchange: request.id, by: FOREVER });
+    return request;
+  }
+
+  // The simulation
+
+  stateOf(id: NodeId): RaftNode {
+    return (findServer(this.script.world, id) as RaftServer).node;
+  }
+
+  /** The present state of an exchange whose request or reply is on its way. */
+  inFlight(id: number): Exchange | undefined {
+    return this.script.world.exchanges.find((one) => one.id === id && isInFlight(one));
+  }
+
+  /** Lets a request arrive, also a delayed one. */
+  admit({ id }: Exchange): void {
+    if (this.routed.has(id)) this.script.do({ do: 'deliver', exchange: id });
+    this.routed.add(id);
+  }
+
+  /** Lets a few ms pass. */
+  tick(): void {
+    for (const exchange of this.script.world.exchanges) {
+      if (exchange.phase !== 'request' || this.routed.has(exchange.id)) continue;
+      if (exchange.from === TESTED_SERVER) this.onNodeRequest(exchange);
+      else this.script.do({ do: 'drop', exchange: exchange.id });
+      this.routed.add(exchange.id);
+    }
+    this.script.wait(TICK);
+  }
+
+  /** Passes a message from outside the simulation to a server. Returns its reply, if it has one. */
+  inject(id: NodeId, input: Extract<RaftInput, { kind: 'request' | 'reply' }>): RaftReply | null {
+    const draft = new WorldDraft(this.script.world, this.script.now);
+    const result = draft.stepServer(draft.indexOf(id), input);
+    this.script.world = draft.toWorld({ kind: 'timer', node: id, facts: draft.facts });
+    return result?.reply ?? null;
+  }
+
+  /** Describes the last millisecond that is over. */
+  note(name: string, title: string): void {
+    this.notes.push({ at: this.script.now - 1, name, title });
+  }
+
+  private requestsAfter(command: SimulationCommand): readonly Exchange[] {
+    const firstId = this.script.world.nextExchangeId;
+    this.script.do(command);
+    return this.script.world.exchanges.filter(({ id }) => id >= firstId);
+  }
+
+  /** Delivers requests among these servers, and the replies. */
+  private exchange(requests: readonly Exchange[]): void {
+    for (const request of requests) this.admit(request);
+    while (requests.some(({ id }) => this.inFlight(id))) this.tick();
+  }
+}
+
+function requestToNode(requests: readonly Exchange[]): Exchange {
+  const request = requests.find(({ to }) => to === TESTED_SERVER);
+  if (request === undefined)
+    throw new Disturbed('Your node’s replies changed the course of the case.');
+  return request;
+}

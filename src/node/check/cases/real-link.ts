@@ -1,0 +1,52 @@
+import type { RaftRequest, ReplyInput, RequestVoteReply } from '../../../core/raft/messages.js';
+import {
+  TESTED_SERVER,
+  type AppendReply,
+  type NodeCall,
+  type StartNode,
+} from '../node-under-test.js';
+import { toFigure2Reply, type Fate, type NodeLink, type SentRequest } from './node-link.js';
+import type { OtherServers } from './other-servers.js';
+
+/** Starts a node outside the simulation, and carries messages between it and the simulated servers. */
+export async function startRealLink(
+  start: StartNode,
+  servers: 3 | 5,
+  others: OtherServers,
+  onRequest: (sent: SentRequest) => void,
+): Promise<NodeLink> {
+  const node = await start(servers, (call) => onRequest(toSentRequest(call, others)));
+  return {
+    termGap: 10,
+    now: () => node.now(),
+    waitForCall: (ms) => node.waitForCall(ms),
+    submit: (command) => node.submit(command),
+    restart: () => node.restart(),
+    stop: () => node.stop(),
+    async deliver({ path, from, request, sentAt }, isReplyLost) {
+      const body = await (path === '/request_vote'
+        ? node.requestVote(request)
+        : node.appendEntries(request));
+      const reply = { kind: 'reply', from: TESTED_SERVER, path, request, sentAt, body };
+      if (!isReplyLost) others.inject(from, reply as ReplyInput);
+      return body;
+    },
+  };
+}
+
+function toSentRequest(call: NodeCall, others: OtherServers): SentRequest {
+  const { path, to, request, at } = call;
+  const sent = { path, from: TESTED_SERVER, to, request, at, reply: null as unknown, route };
+
+  function route(fate: Fate): void {
+    if (fate === 'delay') return;
+    const input = { kind: 'request' as const, ...({ path, body: request } as RaftRequest) };
+    const reply = fate === 'deliver' ? others.inject(to, input) : null;
+    if (reply === null) return call.drop();
+    // The reply has the type that belongs to the call's path.
+    const body = toFigure2Reply(reply as AppendReply) as AppendReply & RequestVoteReply;
+    if (call.reply(body)) sent.reply = body;
+  }
+
+  return sent as SentRequest;
+}

@@ -1,0 +1,47 @@
+import type { CaseExchange } from '../case-result.js';
+import { isAppend, type Fate, type SentAppend, type SentRequest } from './node-link.js';
+
+const EXCHANGES_IN_REPORT = 8;
+
+/** The requests that the tested node has sent, and the network's way of treating the next ones. */
+export class SentRequests {
+  readonly all: SentRequest[] = [];
+  highestTerm = 0;
+  fateOf: (sent: SentRequest) => Fate = () => 'drop';
+  private readonly shown = new Set<CaseExchange>();
+
+  add(sent: SentRequest): void {
+    this.all.push(sent);
+    this.highestTerm = Math.max(this.highestTerm, sent.request.term);
+    const fate = this.fateOf(sent);
+    sent.route(fate);
+    if (fate === 'deliver') this.show(sent);
+  }
+
+  /** The first request of a kind in a term after `term`. */
+  firstAfter<Sent extends SentRequest>(
+    term: number,
+    isOfKind: (sent: SentRequest) => sent is Sent,
+  ): Sent | undefined {
+    return this.all.find((sent): sent is Sent => sent.request.term > term && isOfKind(sent));
+  }
+
+  appends(term: number): SentAppend[] {
+    return this.all.filter(isAppend).filter(({ request }) => request.term === term);
+  }
+
+  /** Puts an exchange in either direction at the end of the evidence. */
+  show(exchange: CaseExchange): void {
+    this.shown.delete(exchange);
+    this.shown.add(exchange);
+  }
+
+  /** The last exchanges that matter. Of identical ones, only the first is kept. */
+  evidence(): CaseExchange[] {
+    const exchanges = [...this.shown].map(
+      ({ from, to, path, request, reply }) => ({ from, to, path, request, reply }) as CaseExchange,
+    );
+    const distinct = new Map(exchanges.map((exchange) => [JSON.stringify(exchange), exchange]));
+    return [...distinct.values()].slice(-EXCHANGES_IN_REPORT);
+  }
+}

@@ -1,0 +1,81 @@
+import type { Exchange } from '../../../core/simulation/exchange.js';
+import { TESTED_SERVER, type AppendReply } from '../node-under-test.js';
+import { toFigure2Reply, type Fate, type NodeLink, type SentRequest } from './node-link.js';
+import { OtherServers } from './other-servers.js';
+
+/** Runs a correct S1 in the same simulation as the other servers, so that their script is the whole run. */
+export class SimulatedLink implements NodeLink {
+  readonly termGap = 1;
+  readonly others: OtherServers;
+  /** S1's requests, by the number of their exchange. */
+  private readonly sent = new Map<number, { reply: unknown }>();
+
+  constructor(servers: number, onRequest: (sent: SentRequest) => void) {
+    this.others = new OtherServers(servers, (exchange) => onRequest(this.track(exchange)));
+    this.others.script.do({ do: 'restart', node: TESTED_SERVER });
+    this.others.tick();
+  }
+
+  now(): number {
+    return this.others.script.now;
+  }
+
+  waitForCall(): Promise<void> {
+    this.tick();
+    return Promise.resolve();
+  }
+
+  deliver(request: Exchange, isReplyLost: boolean): ReturnType<NodeLink['deliver']> {
+    const { others } = this;
+    others.admit(request);
+    while (others.inFlight(request.id)?.phase === 'request') this.tick();
+    const reply = this.replyTo(request.id);
+    if (reply === null) throw new Error(`${request.from} no longer waits for S1’s reply`);
+    if (isReplyLost) others.script.do({ do: 'drop', exchange: request.id });
+    while (others.inFlight(request.id)) this.tick();
+    return Promise.resolve(reply);
+  }
+
+  submit(command: string): void {
+    this.others.script.do({ do: 'request', to: TESTED_SERVER, command });
+  }
+
+  restart(): Promise<void> {
+    this.others.script.do({ do: 'kill', node: TESTED_SERVER });
+    this.tick();
+    this.others.script.do({ do: 'restart', node: TESTED_SERVER });
+    this.tick();
+    return Promise.resolve();
+  }
+
+  stop(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  private tick(): void {
+    this.others.tick();
+    for (const { id } of this.others.script.world.exchanges) {
+      const sent = this.sent.get(id);
+      if (sent !== undefined) sent.reply ??= this.replyTo(id);
+    }
+  }
+
+  private replyTo(id: number): ReturnType<typeof toFigure2Reply> | null {
+    const body = this.others.inFlight(id)?.reply?.body;
+    return body == null ? null : toFigure2Reply(body as AppendReply);
+  }
+
+  private track(exchange: Exchange): SentRequest {
+    const { others } = this;
+    const { id, path, from, to, request, sentAt: at } = exchange;
+    const route = (fate: Fate): void => {
+      if (fate === 'drop') others.script.do({ do: 'drop', exchange: id });
+      else if (fate === 'delay') others.delay(exchange);
+      else others.admit(exchange);
+      sent.reply = this.replyTo(id);
+    };
+    const sent = { path, from, to, request, at, reply: null as unknown, route };
+    this.sent.set(id, sent);
+    return sent as SentRequest;
+  }
+}

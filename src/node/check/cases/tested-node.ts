@@ -1,0 +1,228 @@
+import type { RequestVoteReply } from '../../../core/raft/messages.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import type { VoteExchange } from '../../../core/simulation/exchange.js';
+import type { CaseExchange } from '../case-result.js';
+import type { AppendReply } from '../node-under-test.js';
+import { BrokenRule, Disturbed, quantile, Undecided } from './case.js';
+import { describeExchange } from './describe-exchange.js';
+import {
+  isAppend,
+  isVoteRequest,
+  lastIndexOf,
+  type Fate,
+  type NodeLink,
+  type RequestToNode,
+  type SentAppend,
+  type SentRequest,
+  type SentVoteRequest,
+} from './node-link.js';
+import type { OtherServers } from './other-servers.js';
+import type { SentRequests } from './sent-requests.js';
+
+type ReplyTo<Request> = Request extends VoteExchange ? RequestVoteReply : AppendReply;
+
+/** The exchanges with a follower after which a leader has had every chance to act. */
+const ROUNDS = 20;
+
+/** The node under test, with the steps that cases have in common. Times are in ms. */
+export class TestedNode {
+  readonly sent: SentRequests;
+  /** The times between its elections when nobody replies. The first case measures them for all others. */
+  electionTimeouts: readonly number[];
+  /** Called before each expectation, with its sentence about correct Raft. */
+  onExpectation: (correct: string) => void = () => {};
+  private readonly link: NodeLink;
+  private readonly others: OtherServers;
+  /** The highest term of a request that it has received. */
+  private toldTerm = 0;
+
+  constructor(
+    link: NodeLink,
+    others: OtherServers,
+    sent: SentRequests,
+    electionTimeouts: readonly number[],
+  ) {
+    this.link = link;
+    this.others = others;
+    this.sent = sent;
+    this.electionTimeouts = electionTimeouts;
+  }
+
+  expect(isMet: boolean, observed: string, correct: string): void {
+    this.onExpectation(correct);
+    if (!isMet) throw new BrokenRule(observed, correct);
+  }
+
+  // Time
+
+  get now(): number {
+    return this.link.now();
+  }
+
+  get shortestTimeout(): number {
+    return quantile(this.electionTimeouts, 0);
+  }
+
+  get longestTimeout(): number {
+    return quantile(this.electionTimeouts, 1);
+  }
+
+  /** Enough time for anything that a node does by itself. */
+  get patience(): number {
+    return 4 * this.longestTimeout + 1000;
+  }
+
+  /** Resolves with the first result of `find` that is neither undefined nor false. */
+  async waitFor<T>(find: () => T | undefined | false, ms = this.patience): Promise<T | undefined> {
+    const until = this.now + ms;
+    for (;;) {
+      const found = find();
+      if (found !== undefined && found !== false) return found;
+      if (this.now >= until) return undefined;
+      await this.link.waitForCall(until - this.now);
+    }
+  }
+
+  async sleep(ms: number): Promise<void> {
+    await this.waitFor(() => false, ms);
+  }
+
+  // Requests to the node
+
+  /** The highest term that it is known to have seen. */
+  get term(): number {
+    return Math.max(this.toldTerm, this.sent.highestTerm);
+  }
+
+  /** A term that no server has reached. */
+  freshTerm(): number {
+    const terms = this.others.ids.map((id) => this.others.stateOf(id).currentTerm);
+    return Math.max(this.term, ...terms) + this.link.termGap;
+  }
+
+  /** Delivers a request. Gives up if the reply shows that the node has started an election of its own. */
+  async receive<Request extends RequestToNode>(
+    request: Request,
+    { isReplyLost = false, mayTimeOut = false } = {},
+  ): Promise<ReplyTo<Request>> {
+    const { path, from, to } = request;
+    const exchange = { path, from, to, request: request.request, reply: null as unknown };
+    this.sent.show(exchange as CaseExchange);
+    this.toldTerm = Math.max(this.toldTerm, request.request.term);
+    const reply = await this.link.deliver(request, isReplyLost);
+    exchange.reply = reply;
+    this.others.note(...describeExchange(exchange as CaseExchange));
+    if (reply.term > this.toldTerm && !mayTimeOut)
+      throw new Disturbed('Your node kept moving to a later term in the middle of the case.');
+    return reply as ReplyTo<Request>;
+  }
+
+  /** Gives it a new leader's first entries. */
+  async store(leader: NodeId): Promise<void> {
+    const { success } = await this.receive(this.others.entries(leader));
+    if (!success) throw new Undecided('Your node rejected the entries that this case starts with.');
+  }
+
+  async restart(): Promise<void> {
+    await this.link.restart();
+    this.others.note('S1 restarts', 'S1 crashes and restarts with what it has on its disk.');
+  }
+
+  // The node as a candidate
+
+  /** Its next election. The request shows where its log ends, and that it no longer waits for a leader (§6). */
+  async timeOut(): Promise<SentVoteRequest> {
+    const { term } = this;
+    const sent = await this.waitFor(() => this.sent.firstAfter(term, isVoteRequest));
+    if (sent === undefined) throw new Disturbed('Your node did not start another election.');
+    this.sent.show(sent);
+    const { request } = sent;
+    this.others.note(
+      'S1 times out',
+      `S1 starts an election for term ${request.term}, with lastLogIndex ${request.lastLogIndex}.`,
+    );
+    return sent;
+  }
+
+  /** Delivers a request that was delayed. */
+  release(sent: SentRequest): void {
+    sent.route('deliver');
+    if (sent.reply === null) throw new Disturbed('Your node hangs up before a late reply arrives.');
+    this.sent.show(sent);
+  }
+
+  /** Lets its next elections reach `voters`. Resolves with its first AppendEntries, if there is one. */
+  async runForLeader(
+    fateOf: (sent: SentAppend) => Fate,
+    voters: readonly NodeId[] = this.others.ids,
+  ): Promise<SentAppend | undefined> {
+    const { term } = this;
+    this.sent.fateOf = (sent) => {
+      if (sent.request.term <= term) return 'drop';
+      if (isAppend(sent)) return fateOf(sent);
+      return voters.includes(sent.to) ? 'deliver' : 'drop';
+    };
+    const first = await this.waitFor(() => this.sent.firstAfter(term, isAppend));
+    const won = first?.request.term;
+    this.sent.fateOf = (sent) =>
+      isAppend(sent) && sent.request.term === won ? fateOf(sent) : 'drop';
+    if (first !== undefined) this.others.note('S1 is elected', `S1 wins term ${won}.`);
+    return first;
+  }
+
+  // The node as a leader
+
+  /** Elects it, and resolves with its term. `fateOf` decides about its AppendEntries in that term. */
+  async lead(fateOf: (sent: SentAppend) => Fate, voters?: readonly NodeId[]): Promise<number> {
+    const first = await this.runForLeader(fateOf, voters);
+    if (first === undefined) throw new Disturbed('Your node did not become leader.');
+    return first.request.term;
+  }
+
+  /** Sends a client's command. Resolves when the leader sends an entry after `index`. */
+  async submit(term: number, index: number): Promise<SentAppend> {
+    this.link.submit('SET x = 1');
+    const sent = await this.waitFor(() =>
+      this.sent
+        .appends(term)
+        .find((one) => one.request.entries.length > 0 && lastIndexOf(one) > index),
+    );
+    if (sent === undefined)
+      throw new Disturbed('Your node sent no new entry after a command to the --submit route.');
+    this.sent.show(sent);
+    this.others.note('S1 gets a command', 'S1 appends a client’s command and sends it out.');
+    return sent;
+  }
+
+  /**
+   * False if the leader goes on and on without reaching a goal. It counts replies from `follower` as well as time, so a
+   * slow machine does not change the result.
+   */
+  async reaches(term: number, follower: NodeId, isReached: () => boolean): Promise<boolean> {
+    const replies = () =>
+      this.sent.appends(term).filter(({ to, reply }) => to === follower && reply !== null).length;
+    const until = this.now + 3 * this.longestTimeout;
+    for (let round = 0; round < ROUNDS || this.now < until; round++) {
+      const before = replies();
+      if (!(await this.waitFor(() => isReached() || replies() > before)))
+        throw new Disturbed('Your node stopped leading in the middle of the case.');
+      // Requests that arrive in a burst count as one round.
+      if (await this.waitFor(isReached, this.shortestTimeout / 8)) return true;
+    }
+    return false;
+  }
+
+  /** The highest leaderCommit of its term, after it has had time to announce a new one. */
+  async announcedCommit(term: number): Promise<number> {
+    const before = this.sent.appends(term).length;
+    await this.sleep(this.longestTimeout);
+    const appends = this.sent.appends(term);
+    if (appends.length === before)
+      throw new Disturbed('Your node stopped leading in the middle of the case.');
+    const highest = appends.reduce((a, b) =>
+      b.request.leaderCommit >= a.request.leaderCommit ? b : a,
+    );
+    this.sent.show(highest);
+    return highest.request.leaderCommit;
+  }
+}

@@ -1,0 +1,281 @@
+import { Disturbed, gapsBetween, quantile, Undecided, type Case } from './case.js';
+import { isAppend, isVoteRequest, type RequestToNode, type SentRequest } from './node-link.js';
+import type { TestedNode } from './tested-node.js';
+
+/** In ms. */
+const WAIT_FOR_FIRST_ELECTION = 15_000;
+
+/** Runs first, because it measures the election timeouts for all other cases. */
+export const FIRST_CASE: Case = {
+  name: 'starts-elections',
+  stage: 'votes',
+  title: 'Starts elections until it gets votes',
+  rule: 'Followers 2; Candidates 1 and 4',
+  servers: 3,
+  dependsOnTiming: true,
+  async play(node) {
+    const startedAt = node.now;
+    const first = await node.waitFor(() => node.sent.all[0], WAIT_FOR_FIRST_ELECTION);
+    if (first === undefined)
+      throw new Undecided(
+        'Your node sent no request in 15 seconds. When its election timer runs out, it must POST /request_vote to the other servers.',
+      );
+    const patience = 5000 + 10 * (node.now - startedAt);
+    node.sent.show(first);
+    node.expect(
+      first.request.term > 0,
+      'Your node sent a request in term 0.',
+      'A server increments currentTerm before it asks for votes, so the first election is for term 1.',
+    );
+    // A candidate may repeat its requests, so only a new term marks a timeout.
+    const elections = [first];
+    while (elections.length <= 10) {
+      const { term } = node;
+      const next = await node.waitFor(
+        () => node.sent.all.find(isAppend) ?? node.sent.firstAfter(term, isVoteRequest),
+        patience,
+      );
+      if (next !== undefined && isAppend(next)) node.sent.show(next);
+      node.expect(
+        next === undefined || isVoteRequest(next),
+        'Your node sent AppendEntries although no other server had voted for it.',
+        'A candidate becomes leader only with votes from a majority: 2 of 3 servers.',
+      );
+      node.expect(
+        next !== undefined,
+        'Your node got no replies, but did not start an election in a new term.',
+        'A candidate whose election timer runs out increments its term and asks again.',
+      );
+      elections.push(next as SentRequest);
+    }
+    node.electionTimeouts = gapsBetween(elections);
+  },
+};
+
+/** True if the node times out while it keeps getting, and rejecting, the same request. */
+export async function timesOutDespite(
+  node: TestedNode,
+  nextRequest: () => RequestToNode,
+): Promise<boolean> {
+  const { term } = node;
+  const interval = node.shortestTimeout / 4;
+  // Counting requests instead of time gives a stalled node as long as it needs.
+  for (let waited = 0; waited < 5 * node.longestTimeout; waited += interval) {
+    const reply = await node.receive(nextRequest(), { isReplyLost: true, mayTimeOut: true });
+    if (reply.term > term || node.term > term) return true;
+    await node.sleep(interval);
+  }
+  return false;
+}
+
+export const VOTE_CASES: readonly Case[] = [
+  FIRST_CASE,
+  {
+    name: 'grants-vote',
+    stage: 'votes',
+    title: 'Votes for a candidate in a new term',
+    rule: 'RequestVote 2; All servers 2',
+    servers: 3,
+    dependsOnTiming: true,
+    async play(node, others) {
+      await node.timeOut();
+      const term = node.freshTerm();
+      const reply = await node.receive(others.voteRequest('S2', term));
+      node.expect(
+        reply.voteGranted,
+        'Your node refused the first candidate of a new term, although both logs are empty.',
+        'A server that sees a higher term adopts it and clears votedFor, so it can vote again.',
+      );
+      node.expect(
+        reply.term === term,
+        'Your node granted its vote, but replied with an older term than the candidate’s.',
+        'A server adopts a higher term first, and then replies with its currentTerm.',
+      );
+    },
+  },
+  {
+    name: 'one-vote',
+    stage: 'votes',
+    title: 'Votes for only one candidate per term',
+    rule: 'RequestVote 2',
+    servers: 3,
+    needs: ['grants-vote'],
+    async play(node, others) {
+      await node.timeOut();
+      const term = node.freshTerm();
+      const first = await node.receive(others.voteRequest('S2', term));
+      const second = await node.receive(others.voteRequest('S3', term));
+      node.expect(
+        !(first.voteGranted && second.voteGranted),
+        'Your node voted for both S2 and S3 in the same term.',
+        'A server remembers its vote in votedFor and refuses other candidates. Otherwise a term could have two leaders.',
+      );
+    },
+  },
+  {
+    name: 'old-candidate',
+    stage: 'votes',
+    title: 'Refuses a candidate from an older term',
+    rule: 'RequestVote 1',
+    servers: 3,
+    needs: ['grants-vote'],
+    async play(node, others) {
+      await node.timeOut();
+      const late = others.delay(others.voteRequest('S2', node.freshTerm()));
+      const { term } = await node.receive(others.voteRequest('S2', node.freshTerm()));
+      if (term <= late.request.term) throw new Disturbed('Your node ignored a candidate.');
+      const reply = await node.receive(late);
+      node.expect(
+        !reply.voteGranted,
+        'Your node granted a vote for a term that it had already left.',
+        'A server refuses every request whose term is less than its currentTerm.',
+      );
+      node.expect(
+        reply.term >= term,
+        'Your node refused an outdated candidate, but did not reply with its current term.',
+        'Every reply contains currentTerm, so that an outdated sender can update itself.',
+      );
+    },
+  },
+  {
+    name: 'majority',
+    stage: 'votes',
+    title: 'Does not lead with 2 of 5 votes',
+    rule: 'Candidates 2',
+    servers: 5,
+    async play(node) {
+      node.sent.fateOf = ({ to }) => (to === 'S2' ? 'deliver' : 'drop');
+      const vote = await node.waitFor(() =>
+        node.sent.all.filter(isVoteRequest).find(({ reply }) => reply?.voteGranted),
+      );
+      if (vote === undefined) throw new Disturbed('Your node did not wait for S2’s vote.');
+      node.expect(
+        !(await leadsAfter(node, 0)),
+        'Your node became leader of five servers with only its own vote and S2’s.',
+        'A candidate needs votes from a majority of all servers: 3 of 5.',
+      );
+    },
+  },
+  {
+    name: 'repeated-vote',
+    stage: 'votes',
+    title: 'Counts each voter once',
+    rule: 'Candidates 2',
+    servers: 5,
+    needs: ['majority'],
+    async play(node) {
+      node.sent.fateOf = ({ to }) => (to === 'S2' ? 'delay' : 'drop');
+      const { term } = (await node.timeOut()).request;
+      const requests = () =>
+        node.sent.all.filter(({ to, request }) => to === 'S2' && request.term === term);
+      await node.waitFor(() => requests().length > 1 || node.term > term);
+      // A node that asks only once per term cannot get a vote twice.
+      if (requests().length < 2) return;
+      for (const sent of requests()) node.release(sent);
+      node.expect(
+        !(await leadsAfter(node, 0)),
+        'Your node asked S2 twice, got its vote twice, and became leader of five servers.',
+        'A candidate counts the servers that voted for it, not the replies.',
+      );
+    },
+  },
+  {
+    name: 'late-vote',
+    stage: 'votes',
+    title: 'Ignores a vote from an earlier election',
+    rule: 'Candidates 2; §5.1',
+    servers: 3,
+    async play(node) {
+      const late = await delayElection(node);
+      await node.timeOut();
+      node.release(late);
+      node.expect(
+        !(await leadsAfter(node, late.request.term)),
+        'Your node became leader with a vote that was cast in an earlier term.',
+        'A candidate ignores the reply to a request that it sent in an earlier term.',
+      );
+    },
+  },
+  {
+    name: 'lost-election',
+    stage: 'votes',
+    title: 'Keeps its own vote after losing an election',
+    rule: 'Candidates 1; RequestVote 2',
+    servers: 3,
+    needs: ['one-vote'],
+    async play(node, others) {
+      node.sent.fateOf = () => 'delay';
+      const { term } = (await node.timeOut()).request;
+      for (const id of others.ids) others.startElection(id, term);
+      node.sent.fateOf = ({ request }) => (request.term === term ? 'deliver' : 'drop');
+      for (const sent of node.sent.all) if (sent.request.term === term) sent.route('deliver');
+      await node.sleep(node.shortestTimeout / 4);
+      const reply = await node.receive(others.voteRequest('S2', term));
+      node.expect(
+        !reply.voteGranted,
+        'Your node voted for S2 in a term in which it was a candidate itself.',
+        'A candidate votes for itself, and that vote stands for the whole term, even if it loses.',
+      );
+    },
+  },
+  {
+    name: 'refusal-keeps-timer',
+    stage: 'votes',
+    title: 'Does not reset its timer when it refuses a vote',
+    rule: 'Followers 2',
+    servers: 3,
+    needs: ['one-vote'],
+    dependsOnTiming: true,
+    async play(node, others) {
+      await node.timeOut();
+      const term = node.freshTerm();
+      await node.receive(others.voteRequest('S2', term));
+      node.expect(
+        await timesOutDespite(node, () => others.voteRequest('S3', term)),
+        'Your node started no election for as long as it kept refusing S3’s requests.',
+        'Only a granted vote or the current leader resets the timer. Otherwise a candidate that cannot win delays those that can.',
+      );
+    },
+  },
+  {
+    name: 'random-timeouts',
+    stage: 'votes',
+    title: 'Draws a new random timeout for each election',
+    rule: '§5.2',
+    servers: 3,
+    dependsOnTiming: true,
+    async play(node) {
+      const elections = [await node.timeOut()];
+      while (elections.length <= 12) elections.push(await node.timeOut());
+      const timeouts = gapsBetween(elections);
+      const usual = quantile(timeouts, 0.5);
+      const deviations = timeouts.map((timeout) => Math.abs(timeout - usual));
+      node.expect(
+        quantile(deviations, 0.8) > 2,
+        `Your node’s election timeouts are nearly all ${Math.round(usual)} ms.`,
+        'A server draws a random timeout for each election, so that split votes do not repeat.',
+      );
+      if (quantile(deviations, 0.5) < 0.03 * usual)
+        throw new Disturbed(
+          'Your node’s timeouts vary so little that it could be this machine’s noise.',
+        );
+    },
+  },
+];
+
+/** Delays a request to S2 in the node's next election, and drops all others. */
+async function delayElection(node: TestedNode): Promise<SentRequest> {
+  const { term } = node;
+  const find = () => node.sent.all.find(({ to, request }) => to === 'S2' && request.term > term);
+  node.sent.fateOf = (sent) => (sent === find() ? 'delay' : 'drop');
+  const delayed = await node.waitFor(find);
+  if (delayed === undefined) throw new Disturbed('Your node did not ask S2 for its vote.');
+  return delayed;
+}
+
+/** True if the node soon sends AppendEntries in a term after `term`. */
+async function leadsAfter(node: TestedNode, term: number): Promise<boolean> {
+  const sent = await node.waitFor(() => node.sent.firstAfter(term, isAppend), node.longestTimeout);
+  if (sent !== undefined) node.sent.show(sent);
+  return sent !== undefined;
+}

@@ -1,0 +1,74 @@
+import type { CaseOutcome, CaseResult, CheckOptions } from './case-result.js';
+import { CASES } from './cases.js';
+import type { Case } from './cases/case.js';
+import { FIRST_CASE } from './cases/vote-cases.js';
+import { decideCase, type LearnedTimers } from './decide-case.js';
+import type { StartNode } from './node-under-test.js';
+
+interface Decision {
+  readonly outcome: CaseOutcome;
+  /** The case that must be fixed before those that need this one can run. */
+  readonly obstacle: string | null;
+}
+
+/** Decides all cases. If a node cannot be started, it rejects with that error once all other nodes have stopped. */
+export async function checkNode(start: StartNode, options: CheckOptions): Promise<CaseResult[]> {
+  const timers: LearnedTimers = { electionTimeouts: [] };
+  const decisions = new Map<string, Promise<Decision>>();
+  const inTurn = limitConcurrency(options.concurrency);
+
+  async function decide(testCase: Case): Promise<Decision> {
+    const { name, needs = [], option } = testCase;
+    const given = { '--submit': options.canSubmit, '--durable': options.isDurable };
+    if (option !== undefined && !given[option]) return skip(`Needs ${option}.`, null);
+    for (const needed of [FIRST_CASE.name, ...needs]) {
+      const obstacle = (await decisions.get(needed))?.obstacle;
+      if (obstacle) return skip(`Needs ${obstacle} to pass first.`, obstacle);
+    }
+    const outcome = await inTurn(() => decideCase(testCase, start, timers));
+    const isObstacle = outcome.verdict === 'broken' || timers.electionTimeouts.length === 0;
+    return { outcome, obstacle: isObstacle ? name : null };
+  }
+
+  for (const testCase of CASES) decisions.set(testCase.name, decide(testCase));
+  const allStopped = Promise.allSettled(decisions.values());
+  const results: CaseResult[] = [];
+  try {
+    for (const { name, stage, title, rule } of CASES) {
+      const { outcome } = (await decisions.get(name)) as Decision;
+      const result = { name, stage, title, rule, ...outcome };
+      results.push(result);
+      options.onResult?.(result);
+    }
+  } finally {
+    await allStopped;
+  }
+  return results;
+}
+
+const skip = (reason: string, obstacle: string | null): Decision => ({
+  outcome: { verdict: 'undecided', reason },
+  obstacle,
+});
+
+/** Runs at most `limit` tasks at once. After one has failed, those that are waiting fail with the same error. */
+function limitConcurrency(limit: number): <T>(task: () => Promise<T>) => Promise<T> {
+  const waiting: (() => void)[] = [];
+  let free = limit;
+  let failure: { readonly error: unknown } | null = null;
+  return async (task) => {
+    if (free > 0) free--;
+    else await new Promise<void>((resolve) => waiting.push(resolve));
+    try {
+      if (failure !== null) throw failure.error;
+      return await task();
+    } catch (error) {
+      failure ??= { error };
+      throw error;
+    } finally {
+      const next = waiting.shift();
+      if (next === undefined) free++;
+      else next();
+    }
+  };
+}

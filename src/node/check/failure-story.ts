@@ -1,0 +1,68 @@
+import { RUN_FILE_DEFAULTS } from '../../core/history/run-schema.js';
+import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
+import type { CaseResult } from './case-result.js';
+import { CASES } from './cases.js';
+import type { Case } from './cases/case.js';
+import { SIMULATED_ELECTION_TIMEOUT, type StoryNote } from './cases/other-servers.js';
+import { SentRequests } from './cases/sent-requests.js';
+import { SimulatedLink } from './cases/simulated-link.js';
+import { TestedNode } from './cases/tested-node.js';
+
+const MAX_STORY_STOPS = 6;
+/** The limit for a stop's title in a scenario file. */
+const MAX_TITLE_LENGTH = 150;
+
+/** Plays a case in the simulator, with a correct S1. Rejects if that does not pass. */
+export async function simulateCase(testCase: Case) {
+  const sent = new SentRequests();
+  const link = new SimulatedLink(testCase.servers, (request) => sent.add(request));
+  const { others } = link;
+  const node = new TestedNode(link, others, sent, SIMULATED_ELECTION_TIMEOUT);
+  /** The first time in ms at which each sentence about correct Raft was checked. */
+  const checkedAt = new Map<string, number>();
+  node.onExpectation = (correct) => checkedAt.set(correct, checkedAt.get(correct) ?? node.now);
+  await testCase.play(node, others);
+  return { origin: others.script.origin, notes: others.notes, checkedAt, endsAt: node.now };
+}
+
+/** The run of a broken case with a correct server in the node's place. It ends where the node did something else. */
+export async function buildFailureStory(
+  failure: Extract<CaseResult, { verdict: 'broken' }>,
+): Promise<ScenarioDocument> {
+  const testCase = CASES.find(({ name }) => name === failure.name) as Case;
+  const { origin, notes, checkedAt, endsAt } = await simulateCase(testCase);
+  const at = checkedAt.get(failure.correct) ?? endsAt;
+  const agenda = (origin.agenda ?? []).filter((command) => command.at <= at);
+  return {
+    run: { origin: { ...origin, agenda }, branches: [RUN_FILE_DEFAULTS.branch] },
+    view: RUN_FILE_DEFAULTS.view,
+    // The commands at 0 ms only set the clocks.
+    from: 1,
+    subject: {
+      name: null,
+      title: `${failure.title} (${failure.rule})`,
+      watch:
+        'S1 is a correct server in your node’s place. It gets the same messages, but with lower terms. The last stop says what your node did instead.',
+      expect: null,
+      stops: selectStops(notes.filter((note) => note.at < at)),
+      end: {
+        at,
+        title: shorten(failure.observed),
+        why: `Correct Raft, as S1 shows: ${failure.correct}`,
+      },
+    },
+  };
+}
+
+/** Leaves out repetitions, and notes that the next one replaces at once. */
+function selectStops(notes: readonly StoryNote[]): StoryNote[] {
+  return notes
+    .filter(({ name }, i) => name !== notes[i - 1]?.name || name !== notes[i - 2]?.name)
+    .filter(({ at }, i, kept) => at !== kept[i + 1]?.at)
+    .slice(-MAX_STORY_STOPS);
+}
+
+function shorten(text: string): string {
+  const [line = ''] = text.split('\n');
+  return line.length <= MAX_TITLE_LENGTH ? line : `${line.slice(0, MAX_TITLE_LENGTH - 1)}…`;
+}

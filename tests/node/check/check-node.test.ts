@@ -1,0 +1,138 @@
+import { describe, expect, it } from 'vitest';
+import { FIGURE_2_BUG_NAMES, withBug, type BugName } from '../../../src/core/edits/bugs.js';
+import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
+import { FIGURE_2_RULES, MEMORY_ONLY_RULES } from '../../../src/core/raft/rules.js';
+import { STAGES, type CaseResult, type CheckOptions } from '../../../src/node/check/case-result.js';
+import { CASES } from '../../../src/node/check/cases.js';
+import { checkNode } from '../../../src/node/check/check-node.js';
+import { NoReplyError, type StartNode } from '../../../src/node/check/node-under-test.js';
+import { simulatedNodes, type SimulatedNodeOptions } from './simulated-node.js';
+
+const check = (start: StartNode, options: Partial<CheckOptions> = {}) =>
+  checkNode(start, { canSubmit: true, isDurable: true, concurrency: 1, ...options });
+
+const namesOf = (results: readonly CaseResult[], verdict: CaseResult['verdict']) =>
+  results.filter((result) => result.verdict === verdict).map(({ name }) => name);
+
+const FIRST_FAILURE_BY_BUG: Partial<Record<BugName, string>> = {
+  'one-timer': 'heartbeats',
+  'log-from-zero': 'repairs-follower',
+  'reply-term-ignored': 'steps-down',
+  'reply-success-ignored': 'repairs-follower',
+  'no-bounds-check': 'gap',
+  'votes-for-anyone': 'one-vote',
+  'vote-forgotten': 'saves-vote',
+  'term-forgotten': 'saves-term',
+  'half-is-majority': 'starts-elections',
+  'no-up-to-date-check': 'shorter-log',
+  'longer-log-wins': 'older-log',
+  'later-term-wins': 'shorter-log',
+  'late-votes-counted': 'late-vote',
+  'votes-counted-twice': 'repeated-vote',
+  'vote-freed-on-yielding': 'yields',
+  'candidate-keeps-term': 'starts-elections',
+  'timeouts-not-random': 'random-timeouts',
+  'heartbeats-do-not-count': 'heartbeat-resets-timer',
+  'old-terms-restart-timer': 'old-leader-keeps-timer',
+  'refusals-restart-timer': 'refusal-keeps-timer',
+  'log-forgotten': 'saves-log',
+  'log-cut-on-stepping-down': 'keeps-log',
+  'heartbeats-unchecked': 'gap',
+  'always-truncates': 'late-request',
+  'tail-kept': 'conflict',
+  'appends-blindly': 'late-request',
+  'commits-old-terms': 'old-term-commit',
+  'commits-own-tail': 'follower-commit',
+  'commits-blindly': 'follower-commit',
+  'late-acks-counted': 'late-acknowledgement',
+  'match-is-last-index': 'match-index',
+  'match-not-reset': 'match-index-reset',
+};
+
+const CORRECT_NODES: Record<string, SimulatedNodeOptions> = {
+  'the default timers': {},
+  'fast timers': { electionTimeout: [60, 120], heartbeatInterval: 20 },
+  'slow timers': { electionTimeout: [1000, 2000], heartbeatInterval: 300 },
+  'heartbeats just in time': { electionTimeout: [150, 200], heartbeatInterval: 130 },
+  'a short RPC timeout': { rpcTimeout: 50 },
+  'etcd’s capabilities': { capabilities: ETCD_CAPABILITIES },
+  leases: { capabilities: ['check-quorum', 'read-index', 'lease-reads'] },
+};
+
+/** More seeds: `SEEDS=50 npx vitest run tests/node/check/check-node`. */
+const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 1) }, (_, i) => 7919 * (i + 1));
+
+describe('checkNode', () => {
+  it('passes a correct node in every case', async () => {
+    const results = await check(simulatedNodes());
+    expect(results.filter(({ verdict }) => verdict !== 'passed')).toEqual([]);
+  });
+
+  it.each(FIGURE_2_BUG_NAMES)('reports %s in one case, and nothing else', async (bug) => {
+    const results = await check(simulatedNodes({ rules: withBug(FIGURE_2_RULES, bug) }));
+    expect(namesOf(results, 'broken')).toEqual([FIRST_FAILURE_BY_BUG[bug]]);
+  });
+
+  describe.each(Object.entries(CORRECT_NODES))('with %s', (_, options) => {
+    const machines = [
+      [0, 0],
+      [0.05, 1000],
+      [0.3, 150],
+    ] as const;
+    const runs = SEEDS.flatMap((seed) => machines.map((stalls) => ({ seed, stalls })));
+    it.each(runs)('accuses no correct node (stalls $stalls, seed $seed)', async (run) => {
+      const results = await check(simulatedNodes({ ...options, ...run }));
+      expect(results.filter(({ verdict }) => verdict === 'broken')).toEqual([]);
+      expect(namesOf(results, 'passed').length).toBeGreaterThan(CASES.length / 2);
+    });
+  });
+
+  it('leaves out the cases whose option is missing', async () => {
+    const start = simulatedNodes({ rules: MEMORY_ONLY_RULES });
+    const results = await check(start, { canSubmit: false, isDurable: false });
+    expect(namesOf(results, 'passed')).toEqual(
+      CASES.filter((one) => !one.option).map(({ name }) => name),
+    );
+    expect(results.at(-1)).toMatchObject({ verdict: 'undecided', reason: 'Needs --durable.' });
+  });
+
+  it('checks the votes of a node that has no AppendEntries yet, and names one failure', async () => {
+    const startWhole = simulatedNodes();
+    const results = await check(async (servers, onCall) => {
+      const node = await startWhole(servers, onCall);
+      node.appendEntries = () => Promise.reject(new NoReplyError('failed', 'It replied with 404.'));
+      return node;
+    });
+    expect(
+      results.filter(({ stage, verdict }) => stage === 'votes' && verdict !== 'passed'),
+    ).toEqual([]);
+    expect(namesOf(results, 'broken')).toEqual(['accepts-heartbeat']);
+  });
+
+  it('keeps to the concurrency, and stops every node before it reports a failed start', async () => {
+    const startNode = simulatedNodes();
+    let [started, running, most] = [0, 0, 0];
+    const start: StartNode = async (servers, onCall) => {
+      if (++started === 10) throw new Error('no port');
+      most = Math.max(most, ++running);
+      const node = await startNode(servers, onCall);
+      node.stop = () => Promise.resolve(void running--);
+      return node;
+    };
+    await expect(check(start, { concurrency: 3 })).rejects.toThrow('no port');
+    expect({ running, most }).toEqual({ running: 0, most: 3 });
+  });
+});
+
+describe('the list of cases', () => {
+  it('is in the order of the stages', () => {
+    const stages = CASES.map(({ stage }) => STAGES.indexOf(stage));
+    expect(stages).toEqual(stages.toSorted((a, b) => a - b));
+  });
+
+  it('has each case after those that it needs', () => {
+    CASES.forEach(({ needs = [] }, i) => {
+      expect(CASES.slice(0, i).map(({ name }) => name)).toEqual(expect.arrayContaining([...needs]));
+    });
+  });
+});
