@@ -160,8 +160,8 @@ test.describe('Prediction mode', () => {
     await app.open('/scenario/figure-8/?play=no');
     const stops = app.feed.getByRole('listitem');
     await stops.first().click();
-    // The start, four stops and the end.
-    await expect(stops).toHaveCount(6);
+    // The start, five stops and the end.
+    await expect(stops).toHaveCount(7);
     await predictSwitch(page).click();
     await expect(stops).toHaveCount(1);
   });

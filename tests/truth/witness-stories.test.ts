@@ -90,7 +90,7 @@ function expectTrueStops({ subject }: ScenarioDocument, { worldAt, facts }: Repl
     const en = formatHeadline(logAnswerWords.en, phrases);
     const zh = formatHeadline(logAnswerWords.zh, phrases);
     expect(stop).toMatchObject({
-      name: { en: `${id} leads term ${term}`, zh: `${id} 领导任期 ${term}` },
+      name: { en: `${id} leads term ${term}`, zh: `${id} 在任期 ${term} 当选` },
       title: { en: en.title, zh: zh.title },
       why: { en: en.why, zh: zh.why },
     });
