@@ -40,7 +40,9 @@ export const portOfAddress = (address: string): number => Number(address.split('
 const WATCHDOG_SCRIPT = 'read -r word || kill -9 "-$1"';
 
 const KEPT_OUTPUT_CHARS = 8000;
-const SHOWN_OUTPUT_LINES = 20;
+/** The first line of a crash in Go, Rust, Node.js or Java. Python prints it last. */
+const ERROR_LINE = /\bpanic(?:ked)?[: ]|(?:Error|Exception)[: ]/;
+const SHOWN_OUTPUT_LINES = 16;
 const SHOWN_LINE_CHARS = 200;
 const POLL_MS = 10;
 /** The longest wait for the output and the port to close, which a process that has left the group can hold open. */
@@ -83,13 +85,15 @@ export class UserProgram {
     return this.#isRunning;
   }
 
-  /** The last lines that it printed, safe for a terminal. */
+  /** The last lines that it printed, safe for a terminal. An error above a long stack trace is kept too. */
   get outputTail(): readonly string[] {
-    return stripVTControlCharacters(this.#output)
+    const lines = stripVTControlCharacters(this.#output)
       .split(/\r?\n/)
-      .filter((line) => line.trim() !== '')
-      .slice(-SHOWN_OUTPUT_LINES)
-      .map((line) => escapeControlCharacters(line.slice(0, SHOWN_LINE_CHARS)));
+      .filter((line) => line.trim() !== '');
+    const tail = lines.slice(-SHOWN_OUTPUT_LINES);
+    const error = lines.findLast((line) => ERROR_LINE.test(line));
+    const shown = error === undefined || tail.includes(error) ? tail : [error, '…', ...tail];
+    return shown.map((line) => escapeControlCharacters(line.slice(0, SHOWN_LINE_CHARS)));
   }
 
   /** Resolves with false if the program ends, or `shouldGiveUp` returns true, before it accepts connections. */

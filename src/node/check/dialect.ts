@@ -83,12 +83,12 @@ function idPatternOf(text: string, id: number, listen: string): string {
 
 // Writing
 
-export function spellName(name: string, { naming, hasCapitalId }: Dialect): string {
+function spellName(name: string, { naming, hasCapitalId }: Dialect): string {
   return NAMINGS[naming](name).replace(/Id$/, hasCapitalId ? 'ID' : 'Id');
 }
 
 /** `addresses` are those that the node was given, by id. */
-function spellId(server: NodeId, dialect: Dialect, addresses: readonly string[]): string | number {
+export function spellId(server: NodeId, dialect: Dialect, addresses: readonly string[]): string | number {
   const id = idOfServer(server);
   const listen = addresses[id] ?? '';
   const text = dialect.idPattern

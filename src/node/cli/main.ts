@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 import { existsSync } from 'node:fs';
+import { constants } from 'node:os';
 import { join } from 'node:path';
 import { argv, stderr, stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
@@ -46,6 +47,13 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     const { runDemoCommand } = await import('./demo-command.js');
     return runDemoCommand(args, CLI_FILE);
   },
+  async check(args) {
+    const { runCheckCommand } = await import('./check-command.js');
+    // The user's program is ended by a watchdog. A handler keeps a signal from arriving before that has started.
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+      process.on(signal, () => process.exit(128 + constants.signals[signal]));
+    return runCheckCommand(args, openOutput());
+  },
   async judge(args) {
     const { runJudgeCommand } = await import('./judge-command.js');
     return runJudgeCommand(args, openOutput());
@@ -74,6 +82,8 @@ const help = `Raft, live in your browser.
   raftarium etcd         does the same with real members of etcd
   raftarium node         starts one node
   raftarium demo         runs through an election, a crash and a restart with real nodes
+  raftarium check -- COMMAND
+                         tests your own Raft node against each rule of Figure 2
   raftarium judge FILE   finds the first wrong step in a run of your own Raft
   raftarium scenario FILE
                          plays a scenario without the page

@@ -1,0 +1,90 @@
+import { formatCliInvocation } from '../http/format-cli-invocation.js';
+import type { Stage } from './case-result.js';
+
+/* The text of `raftarium check`, apart from that of the cases. */
+
+const invocation = formatCliInvocation('check');
+const MAX_QUOTED_CHARS = 200;
+
+/** A body on one line. */
+function quote(text: string): string {
+  const line = text.trim().replaceAll(/\s+/g, ' ');
+  if (line === '') return '(empty)';
+  return line.length > MAX_QUOTED_CHARS ? `${line.slice(0, MAX_QUOTED_CHARS)}…` : line;
+}
+
+export const checkTexts = {
+  help: `Starts your Raft node, plays the other servers against it, and names each rule of Figure 2 that it breaks.
+
+  ${invocation} [--submit ROUTE] [--durable] [--json] -- COMMAND
+  ${invocation} --submit /submit -- ./node -id {id} -peers {all}
+
+Your program serves and calls POST /request_vote and POST /append_entries, with Figure 2's fields as JSON.
+It gets its place from these placeholders in the command, or from these environment variables:
+
+  {id}      RAFT_ID       0
+  {listen}  RAFT_LISTEN   127.0.0.1:8000
+  {port}    RAFT_PORT     8000
+  {peers}   RAFT_PEERS    1=http://127.0.0.1:8001,2=http://127.0.0.1:8002
+  {all}     RAFT_ALL      127.0.0.1:8000,127.0.0.1:8001,127.0.0.1:8002
+  {data}    RAFT_DATA     an empty folder
+
+  --submit ROUTE   the route at which a leader takes {"command": "SET x = 1"}; adds cases
+  --durable        the node keeps its state in the data folder; adds cases with a restart
+  --json           prints the report as JSON
+
+The exit code is 0 if no rule is broken, 1 if one is, and 2 if the check could not be done.
+docs/your-own-run.md shows the requests and replies.`,
+  noCommand: `Put the command that starts your node after "--": ${invocation} -- ./node -id {id} -peers {all}`,
+  badRoute: '--submit needs a route that starts with a slash, such as /submit.',
+  needsUnix: 'This command needs Linux or macOS. On Windows, run it in WSL.',
+
+  doesNotStart: (how: string) => `Your program ${how}, so it never listened for requests.`,
+  doesNotListen: (address: string) =>
+    `Your program is running, but does not listen at ${address}. It must take its address from RAFT_LISTEN, or from {listen}, {port} or {all} in the command.`,
+  stopped: 'The check has ended.',
+  speaksNoRaft: 'Your program sends no RequestVote, and gives no usable reply to one.',
+  crashed: (how: string) => `Your program ${how} in the middle of the case.`,
+  crashedInHandler: (path: string, how: string) =>
+    `Your program ${how} instead of replying to POST ${path}.`,
+  noReplyInTime: (path: string, ms: number) =>
+    `Your program did not reply to POST ${path} within ${ms / 1000} seconds.`,
+  failures: {
+    'connection-refused': (path: string) =>
+      `Your program had stopped listening when POST ${path} arrived.`,
+    'connection-reset': (path: string) =>
+      `Your program closed the connection instead of replying to POST ${path}.`,
+    'bad-answer': (path: string) =>
+      `Your program's reply to POST ${path} is not valid HTTP, or is too large.`,
+  },
+  badStatus: (path: string, status: number, body: string) =>
+    `Your program replied to POST ${path} with status ${status}: ${quote(body)}`,
+  unreadableReply: (path: string, problem: string, body: string) =>
+    `Your program's reply to POST ${path} ${problem}: ${quote(body)}`,
+  unreadableRequest: (path: string, problem: string, body: string) =>
+    `Your program sent a request to ${path} that ${problem}: ${quote(body)}`,
+  unknownRoute: (method: string, path: string) =>
+    `Your program called ${method} ${quote(path)}, but its peers serve only POST /request_vote and POST /append_entries.`,
+  withOutput: (sentence: string, lines: readonly string[]) =>
+    lines.length === 0
+      ? sentence
+      : [sentence, 'Its output ends with:', ...lines.map((line) => `  | ${line}`)].join('\n'),
+
+  starting: 'Starting your program and waiting for its elections…',
+  stages: { votes: 'Votes', log: 'Log', leader: 'Leader', disk: 'Disk' } satisfies Record<
+    Stage,
+    string
+  >,
+  verdicts: { passed: 'passed', broken: 'BROKEN', undecided: 'undecided' },
+  firstFailure: (heading: string) => `First failure: ${heading}`,
+  otherFailures: 'Also broken, perhaps by the same bug:',
+  undecided: 'Undecided:',
+  exchanges: 'The last messages (your node is S1):',
+  noReply: 'no reply',
+  countsFromOne: 'Your log starts at index 0. The sentences count from 1, as the paper does.',
+  story: (file: string) => `Story: ${file}`,
+  openStory: `To watch a story, run \`${invocation.startsWith('npm') ? 'npm start' : 'raftarium'}\` and drop the file on the page.`,
+  note: (sentence: string) => `Note: ${sentence}`,
+  nothingBroken: 'No rule is broken.',
+  nothingDecided: 'No case could be decided.',
+};

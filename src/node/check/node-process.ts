@@ -1,0 +1,153 @@
+import { once } from 'node:events';
+import { mkdtempSync } from 'node:fs';
+import { createServer, type Server, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { text as readText } from 'node:stream/consumers';
+import { setTimeout as delay } from 'node:timers/promises';
+import { postJsonWithTimeout } from '../http/post-json.js';
+import { reserveAddress, UserProgram, type ReservedAddress } from '../user-program.js';
+import { checkTexts } from './check-texts.js';
+import { parseBody, UnreadableBodyError, type JsonObject } from './dialect.js';
+import { NoReplyError } from './node-under-test.js';
+
+/** Ends the check, because the program does not keep to the contract. The message says how. */
+export class ProgramError extends Error {}
+
+/** A request from the node to the server with the id `peer`. */
+export interface PeerRequest {
+  readonly peer: number;
+  readonly method: string;
+  readonly path: string;
+  readonly text: string;
+  readonly response: ServerResponse;
+}
+
+/** Leaves time to compile, as `go run` does. */
+const START_TIMEOUT_MS = 60_000;
+/** A node that calls its peers has started, so its port must open soon. */
+const LISTEN_AFTER_CALL_MS = 5000;
+const REPLY_TIMEOUT_MS = 5000;
+/** The time for a crash's output and exit code to arrive after its connection has closed. */
+const CRASH_OUTPUT_MS = 250;
+
+/** The user's program as the server with id 0, and a listener on loopback for each of the other servers. */
+export class NodeProcess {
+  /** By id. */
+  readonly addresses: readonly string[];
+  onRequest: (request: PeerRequest) => void = ({ response }) => void response.destroy();
+  /** Called when the program ends by itself. */
+  onCrash: (error: NoReplyError) => void = () => undefined;
+  readonly #command: readonly string[];
+  readonly #data: string;
+  readonly #own: ReservedAddress;
+  readonly #peers: readonly Server[];
+  #program: UserProgram | null = null;
+  #listenDeadline = 0;
+  #isClosed = false;
+
+  /** Its data folder is a new one inside `folder`. */
+  static async create(command: readonly string[], servers: number, folder: string) {
+    const peers = Array.from({ length: servers - 1 }, () =>
+      createServer({ keepAliveTimeout: 0, noDelay: true }).listen(0, '127.0.0.1'),
+    );
+    await Promise.all(peers.map((peer) => once(peer, 'listening')));
+    const data = mkdtempSync(join(folder, 'data-'));
+    return new NodeProcess(command, data, await reserveAddress(), peers);
+  }
+
+  private constructor(
+    command: readonly string[],
+    data: string,
+    own: ReservedAddress,
+    peers: readonly Server[],
+  ) {
+    this.#command = command;
+    this.#data = data;
+    this.#own = own;
+    this.#peers = peers;
+    const ports = peers.map((peer) => (peer.address() as AddressInfo).port);
+    this.addresses = [own.address, ...ports.map((port) => `127.0.0.1:${port}`)];
+    peers.forEach((server, i) =>
+      server.on('request', (incoming, response) => {
+        const { method = '', url: path = '' } = incoming;
+        this.#listenDeadline = Math.min(
+          this.#listenDeadline,
+          performance.now() + LISTEN_AFTER_CALL_MS,
+        );
+        readText(incoming).then(
+          (text) => this.onRequest({ peer: i + 1, method, path, text, response }),
+          () => response.destroy(),
+        );
+      }),
+    );
+  }
+
+  /** Resolves when the program listens, or rejects with a `ProgramError`. */
+  async start(): Promise<void> {
+    if (this.#isClosed) throw new ProgramError(checkTexts.stopped);
+    const place = { id: 0, addresses: this.addresses, data: this.#data };
+    const program = new UserProgram(this.#command, place);
+    this.#program = program;
+    this.#listenDeadline = performance.now() + START_TIMEOUT_MS;
+    if (!(await program.waitUntilListening(() => performance.now() > this.#listenDeadline))) {
+      const sentence = program.isRunning
+        ? checkTexts.doesNotListen(this.#own.address)
+        : checkTexts.doesNotStart(await program.ended);
+      throw new ProgramError(this.withOutput(sentence));
+    }
+    void program.ended.then((how) => {
+      if (this.#program !== program) return undefined;
+      return this.onCrash(new NoReplyError('failed', this.withOutput(checkTexts.crashed(how))));
+    });
+  }
+
+  async kill(): Promise<void> {
+    const program = this.#program;
+    this.#program = null;
+    await program?.kill();
+    // A request from the dead process must not count as one from the next.
+    for (const peer of this.#peers) peer.closeAllConnections();
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.kill();
+    for (const peer of this.#peers) peer.close();
+    this.#own.release();
+  }
+
+  /** Each request has its own connection, because a node may close an idle one at any time. */
+  post(path: string, body: string) {
+    const url = new URL(`http://${this.#own.address}${path}`);
+    return postJsonWithTimeout(url, body, { Connection: 'close' }, REPLY_TIMEOUT_MS);
+  }
+
+  /** Sends an RPC and returns what `read` makes of the reply. Rejects with a `NoReplyError`. */
+  async call<T>(path: string, body: JsonObject, read: (reply: JsonObject) => T): Promise<T> {
+    const result = await this.post(path, JSON.stringify(body));
+    if ('failure' in result) {
+      if (result.failure === 'timed-out')
+        throw new NoReplyError('timed-out', checkTexts.noReplyInTime(path, REPLY_TIMEOUT_MS));
+      return this.#fail(path, checkTexts.failures[result.failure](path));
+    }
+    if (result.status !== 200)
+      return this.#fail(path, checkTexts.badStatus(path, result.status, result.text));
+    try {
+      return read(parseBody(result.text));
+    } catch (error) {
+      if (!(error instanceof UnreadableBodyError)) throw error;
+      return this.#fail(path, checkTexts.unreadableReply(path, error.message, result.text));
+    }
+  }
+
+  withOutput(sentence: string): string {
+    return checkTexts.withOutput(sentence, this.#program?.outputTail ?? []);
+  }
+
+  async #fail(path: string, sentence: string): Promise<never> {
+    const how = await Promise.race([delay(CRASH_OUTPUT_MS, null), this.#program?.ended ?? null]);
+    const cause = how === null ? sentence : checkTexts.crashedInHandler(path, how);
+    throw new NoReplyError('failed', this.withOutput(cause));
+  }
+}

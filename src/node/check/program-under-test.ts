@@ -1,0 +1,71 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { deleteFolderOnExit } from '../etcd/process.js';
+import { checkTexts } from './check-texts.js';
+import { HttpNode, type HttpNodeContext } from './http-node.js';
+import { NodeProcess, ProgramError } from './node-process.js';
+import type { StartNode } from './node-under-test.js';
+import type { WithFreshNode } from './probe-node.js';
+import { Translator } from './translator.js';
+
+/** Starts the user's program once for each case. A fresh process is the only reset that every program has. */
+export class ProgramUnderTest implements HttpNodeContext {
+  readonly translator = new Translator();
+  readonly notes = new Set<string>();
+  readonly submitRoute: string | null;
+  readonly #command: readonly string[];
+  readonly #folder = mkdtempSync(join(tmpdir(), 'raftarium-check-'));
+  readonly #processes: NodeProcess[] = [];
+  #lastStart: Promise<unknown> = Promise.resolve();
+  #probing: Promise<void> | null = null;
+  #isClosed = false;
+
+  constructor(command: readonly string[], submitRoute: string | null) {
+    this.#command = command;
+    this.submitRoute = submitRoute;
+    deleteFolderOnExit(this.#folder);
+  }
+
+  /** The first case only listens, which shows the node's dialect. The probes use that dialect, so they come next. */
+  readonly startNode: StartNode = async (servers, onCall) => {
+    if (this.#processes.length > 0)
+      await (this.#probing ??= this.translator.learnFromReplies(this.#withFreshNode));
+    return this.#start(servers, (process) => new HttpNode(process, this, onCall));
+  };
+
+  /** Stops every process, and deletes their data. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(this.#processes.map((process) => process.close()));
+    await this.#lastStart;
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  readonly #withFreshNode: WithFreshNode = async (use) => {
+    const process = await this.#start(3, (created) => created);
+    return use(process).finally(() => process.close());
+  };
+
+  /**
+   * Starts one process at a time: starting takes the most CPU, and would delay the timers of the running nodes. `wrap` is
+   * called before the program starts, so that it misses no request.
+   */
+  #start<T>(servers: number, wrap: (process: NodeProcess) => T): Promise<T> {
+    const started = this.#lastStart.then(async () => {
+      const process = await NodeProcess.create(this.#command, servers, this.#folder);
+      this.#processes.push(process);
+      try {
+        if (this.#isClosed) throw new ProgramError(checkTexts.stopped);
+        const wrapped = wrap(process);
+        await process.start();
+        return wrapped;
+      } catch (error) {
+        await process.close();
+        throw error;
+      }
+    });
+    this.#lastStart = started.catch(() => undefined);
+    return started;
+  }
+}

@@ -1,0 +1,53 @@
+import type { AppendEntries, RequestVote } from '../../core/raft/messages.js';
+import { normalizeName, type JsonObject } from './dialect.js';
+
+/*
+ * Many nodes add fields to their replies, such as matchIndex or ConflictIndex, and depend on them as leaders. The
+ * checker's servers imitate the node's own replies.
+ */
+
+/** The fields beyond Figure 2 in the reply to `request` from the server with this id. */
+export type ReplyExtras = (request: RequestVote | AppendEntries, id: unknown) => JsonObject;
+
+export const NO_EXTRAS: ReplyExtras = () => ({});
+
+export interface ReplySample {
+  readonly request: RequestVote | AppendEntries;
+  readonly reply: JsonObject;
+}
+
+const FIGURE_2_FIELDS = new Set(['term', 'success', 'votegranted']);
+const SENDER_FIELD = /id$|^(?:from|src|sender|node|server|peer|follower|voter)$/;
+
+/** The numbers of a request that a field of its reply may follow. */
+function numbersOf(request: RequestVote | AppendEntries): readonly number[] {
+  if (!('entries' in request)) return [request.term];
+  const { term, prevLogIndex, entries } = request;
+  return [term, prevLogIndex, entries.length, prevLogIndex + entries.length];
+}
+
+/**
+ * Each number of `numbersOf` must change by a different amount between the two samples. A field that changes by the same
+ * amount follows that number, and any other field is constant. `ownId` is the id of the node that replied.
+ */
+export function learnReplyExtras(
+  first: ReplySample,
+  second: ReplySample,
+  ownId: unknown,
+): ReplyExtras {
+  const [before, after] = [numbersOf(first.request), numbersOf(second.request)];
+  const extras = Object.entries(first.reply).filter(
+    ([name]) => !FIGURE_2_FIELDS.has(normalizeName(name)),
+  );
+  return (request, id) => {
+    const numbers = numbersOf(request);
+    const valueOf = (name: string, value: unknown) => {
+      if (value === ownId && SENDER_FIELD.test(normalizeName(name))) return id;
+      if (typeof value !== 'number') return value;
+      const change = Number(second.reply[name]) - value;
+      const followed = before.findIndex((number, i) => (after[i] ?? 0) - number === change);
+      return value + (numbers[followed] ?? 0) - (before[followed] ?? 0);
+    };
+    return Object.fromEntries(extras.map(([name, value]) => [name, valueOf(name, value)]));
+  };
+}

@@ -1,0 +1,131 @@
+import { STAGES, type CaseExchange, type CaseResult } from './case-result.js';
+import { checkTexts } from './check-texts.js';
+import type { Translator } from './translator.js';
+
+export interface CheckReport {
+  readonly results: readonly CaseResult[];
+  /** The reason why the check could not be done, or null. */
+  readonly problem: string | null;
+  readonly notes: readonly string[];
+  readonly translator: Pick<Translator, 'bodyOf' | 'dialect'>;
+}
+
+export type BrokenCase = Extract<CaseResult, { verdict: 'broken' }>;
+
+export const brokenCasesOf = ({ results }: CheckReport): readonly BrokenCase[] =>
+  results.filter((result) => result.verdict === 'broken');
+
+export function verdictOf(report: CheckReport): 'passed' | 'broken' | 'unchecked' {
+  if (report.problem !== null) return 'unchecked';
+  return brokenCasesOf(report).length > 0 ? 'broken' : 'passed';
+}
+
+/** The line for a finished case, after a heading if it starts a stage. */
+export function formatProgress(
+  result: CaseResult,
+  previous: CaseResult | undefined,
+): readonly string[] {
+  const line = `  ${checkTexts.verdicts[result.verdict].padEnd(9)}  ${result.title}`;
+  return result.stage === previous?.stage ? [line] : [checkTexts.stages[result.stage], line];
+}
+
+/** `storyFiles` are by the name of the case. */
+export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string, string>): string {
+  const [first, ...others] = brokenCasesOf(report);
+  const story = ({ name }: BrokenCase) => {
+    const file = storyFiles.get(name);
+    return file === undefined ? [] : [checkTexts.story(file)];
+  };
+  const paragraphs: (readonly string[])[] = [
+    report.problem === null ? [] : [report.problem],
+    first === undefined
+      ? []
+      : [
+          checkTexts.firstFailure(headingOf(first)),
+          ...indent([first.observed, first.correct, ...formatExchanges(first, report)]),
+          ...indent(story(first)),
+        ],
+    headed(
+      checkTexts.otherFailures,
+      others.flatMap((other) => [
+        headingOf(other),
+        ...indent([firstLineOf(other.observed), other.correct, ...story(other)]),
+      ]),
+    ),
+    headed(checkTexts.undecided, formatUndecided(report.results)),
+    [
+      ...report.notes.map(checkTexts.note),
+      ...(first && report.translator.dialect.firstIndex === 0 ? [checkTexts.countsFromOne] : []),
+      ...(storyFiles.size > 0 ? [checkTexts.openStory] : []),
+    ],
+    [
+      ...formatTotals(report.results),
+      ...(verdictOf(report) === 'passed' ? [checkTexts.nothingBroken] : []),
+    ],
+  ];
+  return paragraphs.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
+}
+
+/** Undecided cases refer to a broken one by its name. */
+const headingOf = ({ name, title, rule }: BrokenCase) => `${title} (${rule}) [${name}]`;
+
+const indent = (texts: readonly string[]) => texts.map((text) => text.replaceAll(/^/gm, '  '));
+const headed = (heading: string, lines: readonly string[]) =>
+  lines.length === 0 ? [] : [heading, ...indent(lines)];
+
+/** Leaves out the program's output, which is long. */
+const firstLineOf = (text: string) => text.split('\n')[0] ?? '';
+
+function formatExchanges({ exchanges }: BrokenCase, { translator }: CheckReport) {
+  const json = (message: object) => JSON.stringify(translator.bodyOf(message));
+  const format = ({ from, to, path, request, reply }: CaseExchange) => [
+    `${from} → ${to}  ${path} ${json(request)}`,
+    `${from} ← ${to}  ${reply === null ? checkTexts.noReply : json(reply)}`,
+  ];
+  return headed(checkTexts.exchanges, exchanges.flatMap(format));
+}
+
+/** Cases with the same reason share it. */
+function formatUndecided(results: readonly CaseResult[]): readonly string[] {
+  const undecided = results.filter((result) => result.verdict === 'undecided');
+  return [...new Set(undecided.map(({ reason }) => reason))].flatMap((reason) => [
+    ...undecided.filter((result) => result.reason === reason).map(({ title }) => title),
+    ...indent([reason]),
+  ]);
+}
+
+function formatTotals(results: readonly CaseResult[]): readonly string[] {
+  return STAGES.flatMap((stage) => {
+    const counts = (['passed', 'broken', 'undecided'] as const).flatMap((verdict) => {
+      const { length } = results.filter((r) => r.stage === stage && r.verdict === verdict);
+      return length === 0 ? [] : `${length} ${verdict}`;
+    });
+    return counts.length === 0 ? [] : `${checkTexts.stages[stage].padEnd(7)} ${counts.join(', ')}`;
+  });
+}
+
+/** Scripts read this, so each field is named here, and pinned in tests/compat. */
+export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, object>): object {
+  const { results, problem, notes, translator } = report;
+  const detailsOf = (result: CaseResult) => {
+    if (result.verdict === 'passed') return {};
+    if (result.verdict === 'undecided') return { reason: result.reason };
+    return {
+      observed: result.observed,
+      correct: result.correct,
+      exchanges: result.exchanges.map(({ from, to, path, request, reply }) => ({
+        from,
+        to,
+        path,
+        request: translator.bodyOf(request),
+        reply: reply && translator.bodyOf(reply),
+      })),
+      story: stories.get(result.name) ?? null,
+    };
+  };
+  const cases = results.map((result) => {
+    const { name, stage, title, rule, verdict } = result;
+    return { name, stage, title, rule, verdict, ...detailsOf(result) };
+  });
+  return { verdict: verdictOf(report), problem, notes, cases };
+}

@@ -1,0 +1,137 @@
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
+import type { CaseResult } from '../check/case-result.js';
+import { checkNode } from '../check/check-node.js';
+import { checkTexts } from '../check/check-texts.js';
+import { buildFailureStory } from '../check/failure-story.js';
+import { ProgramError } from '../check/node-process.js';
+import { ProgramUnderTest } from '../check/program-under-test.js';
+import {
+  brokenCasesOf,
+  formatProgress,
+  formatReport,
+  toJsonReport,
+  verdictOf,
+  type CheckReport,
+} from '../check/report.js';
+import { rethrowAsUsageError, UsageError } from '../http/cli-options.js';
+import type { CliOutput } from './output.js';
+
+/* `raftarium check -- COMMAND`: which rules of Figure 2 does the user's node break? */
+
+const EXIT_CODES = { passed: 0, broken: 1, unchecked: 2 };
+
+/** The cases mostly wait for the node's timers, so this does not depend on the number of cores. */
+const CONCURRENT_NODES = 4;
+
+const options = {
+  submit: { type: 'string' },
+  durable: { type: 'boolean', default: false },
+  json: { type: 'boolean', default: false },
+  help: { type: 'boolean', short: 'h', default: false },
+} as const;
+
+interface CheckArguments {
+  readonly command: readonly string[];
+  readonly submitRoute: string | null;
+  readonly isDurable: boolean;
+  readonly isJson: boolean;
+}
+
+/** Returns the exit code. Progress goes to standard error, and the report to standard output. */
+export async function runCheckCommand(
+  args: readonly string[],
+  { out, err }: CliOutput,
+): Promise<number> {
+  let parsed: CheckArguments | null;
+  try {
+    parsed = parseCheckArguments(args);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    err(error.message);
+    return EXIT_CODES.unchecked;
+  }
+  if (parsed === null) {
+    out(checkTexts.help);
+    return 0;
+  }
+  const report = await checkProgram(parsed, err);
+  const stories = await storiesOf(report);
+  if (parsed.isJson) out(JSON.stringify(toJsonReport(report, stories)));
+  else out(formatReport(report, saveStories(stories)));
+  return EXIT_CODES[verdictOf(report)];
+}
+
+/** Returns null for `--help`. */
+function parseCheckArguments(args: readonly string[]): CheckArguments | null {
+  const end = args.includes('--') ? args.indexOf('--') : args.length;
+  const command = args.slice(end + 1);
+  const own = args.slice(0, end);
+  if (own.includes('--help') || own.includes('-h')) return null;
+  if (!command[0]) throw new UsageError(checkTexts.noCommand);
+  const { values } = rethrowAsUsageError(() => parseArgs({ args: own, options }));
+  if (values.submit?.startsWith('/') === false) throw new UsageError(checkTexts.badRoute);
+  if (process.platform === 'win32') throw new UsageError(checkTexts.needsUnix);
+  return {
+    command,
+    submitRoute: values.submit ?? null,
+    isDurable: values.durable,
+    isJson: values.json,
+  };
+}
+
+async function checkProgram(
+  { command, submitRoute, isDurable }: CheckArguments,
+  showProgress: (line: string) => void,
+): Promise<CheckReport> {
+  const program = new ProgramUnderTest(command, submitRoute);
+  const results: CaseResult[] = [];
+  let problem: string | null = null;
+  showProgress(checkTexts.starting);
+  try {
+    await checkNode(program.startNode, {
+      canSubmit: submitRoute !== null,
+      isDurable,
+      concurrency: CONCURRENT_NODES,
+      onResult(result) {
+        // Cases that were still running fail when their nodes are stopped.
+        if (problem !== null) return;
+        for (const line of formatProgress(result, results.at(-1))) showProgress(line);
+        results.push(result);
+      },
+    });
+    if (results.every(({ verdict }) => verdict === 'undecided'))
+      problem = checkTexts.nothingDecided;
+  } catch (error) {
+    if (!(error instanceof ProgramError)) throw error;
+    problem = error.message;
+  } finally {
+    await program.close();
+  }
+  showProgress('');
+  return { results, problem, notes: [...program.notes], translator: program.translator };
+}
+
+/** Scenario files, by the name of the case. */
+async function storiesOf(report: CheckReport): Promise<ReadonlyMap<string, object>> {
+  const stories = new Map<string, object>();
+  for (const failure of brokenCasesOf(report))
+    stories.set(failure.name, scenarioToJson(await buildFailureStory(failure)));
+  return stories;
+}
+
+/** Returns the files' paths. They outlast the command, in a temporary folder. */
+function saveStories(stories: ReadonlyMap<string, object>): ReadonlyMap<string, string> {
+  const files = new Map<string, string>();
+  if (stories.size === 0) return files;
+  const folder = mkdtempSync(join(tmpdir(), 'raftarium-stories-'));
+  for (const [name, story] of stories) {
+    const file = join(folder, `${name}.json`);
+    writeFileSync(file, JSON.stringify(story));
+    files.set(name, file);
+  }
+  return files;
+}

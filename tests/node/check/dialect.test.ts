@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest';
+import type { AppendEntries } from '../../../src/core/raft/messages.js';
+import {
+  DEFAULT_DIALECT,
+  learnDialect,
+  parseBody,
+  readAppendEntries,
+  readAppendReply,
+  readRequestVote,
+  readVoteReply,
+  writeAppendEntries,
+  writeRequestVote,
+} from '../../../src/node/check/dialect.js';
+import { learnReplyExtras } from '../../../src/node/check/reply-extras.js';
+
+const ADDRESSES = ['127.0.0.1:21000', '127.0.0.1:40001', '127.0.0.1:40002'] as const;
+const learn = (request: object) => learnDialect({ ...request }, 0, ADDRESSES[0]);
+const EMPTY_LOG_VOTE = { term: 1, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 };
+
+const append = (term: number, prevLogIndex: number, count: number): AppendEntries => ({
+  term,
+  leaderId: 'S3',
+  prevLogIndex,
+  prevLogTerm: prevLogIndex === 0 ? 0 : 1,
+  entries: Array.from({ length: count }, () => ({ term, command: 'a' })),
+  leaderCommit: 0,
+});
+
+describe('a dialect', () => {
+  it.each([
+    { term: 1, candidateId: 0, lastLogIndex: 0, lastLogTerm: 0 },
+    { Term: 1, CandidateId: 0, LastLogIndex: -1, LastLogTerm: -1 },
+    { Term: 1, CandidateID: '0', LastLogIndex: 0, LastLogTerm: 0 },
+    { term: 1, candidate_id: 'n0', last_log_index: -1, last_log_term: 0 },
+    { term: 1, 'candidate-id': 0, 'last-log-index': 0, 'last-log-term': 0 },
+    { term: 1, candidateid: 0, lastlogindex: 0, lastlogterm: 0 },
+  ])('reads %j as a vote request with an empty log, and writes it back', (request) => {
+    const dialect = learn(request);
+    expect(readRequestVote(request, 'S1', dialect)).toEqual(EMPTY_LOG_VOTE);
+    expect(writeRequestVote(EMPTY_LOG_VOTE, dialect, ADDRESSES)).toEqual(request);
+  });
+
+  it.each([
+    [0, 2],
+    [1, 3],
+    ['0', '2'],
+    ['node-0', 'node-2'],
+    ['S1', 'S3'],
+    [21_000, 40_002],
+    ['localhost:21000', 'localhost:40002'],
+    ['http://127.0.0.1:21000', 'http://127.0.0.1:40002'],
+  ])('calls the first server %j and the third %j', (own, third) => {
+    const dialect = learn({ ...EMPTY_LOG_VOTE, candidateId: own });
+    expect(writeAppendEntries(append(1, 0, 0), dialect, ADDRESSES, true)['leaderId']).toBe(third);
+  });
+
+  it('shifts every index of AppendEntries for a log that starts at 0', () => {
+    const dialect = learn({ term: 1, candidate_id: 0, last_log_index: -1, last_log_term: -1 });
+    const body = writeAppendEntries(append(2, 0, 1), dialect, ADDRESSES, true);
+    expect(body).toEqual({
+      term: 2,
+      leader_id: 2,
+      prev_log_index: -1,
+      prev_log_term: -1,
+      entries: [{ term: 2, command: 'a', index: 0 }],
+      leader_commit: -1,
+    });
+    expect(readAppendEntries(body, 'S3', dialect)).toEqual(append(2, 0, 1));
+  });
+
+  it('reads null and omitted fields as zeros, as Go writes them', () => {
+    const heartbeat = readAppendEntries({ Term: 2, Entries: null }, 'S3', DEFAULT_DIALECT);
+    expect(heartbeat).toEqual(append(2, 0, 0));
+    expect(readAppendReply({ term: 2 })).toEqual({ term: 2, success: false });
+  });
+
+  it.each([
+    ['{"term":1,"granted":true}', 'has no field "voteGranted"'],
+    ['{}', 'has no field "term"'],
+    ['{"term":"1","voteGranted":true}', '"term" that is not a whole number'],
+    ['{"term":1,"voteGranted":"false"}', '"voteGranted" that is not true or false'],
+    ['[1,true]', 'is not a JSON object'],
+    ["{'term': 1}", 'is not JSON'],
+  ])('does not take %s for a refusal', (text, problem) => {
+    expect(() => readVoteReply(parseBody(text))).toThrow(problem);
+  });
+});
+
+describe('extra fields of replies', () => {
+  it('follow the request, name the sender, or stay constant, as in the samples', () => {
+    const fixed = { Success: true, From: 0, XTerm: -1, XLen: 0, Why: 'ok' };
+    const extras = learnReplyExtras(
+      { request: append(10, 0, 2), reply: { ...fixed, Term: 10, Next: 3, Count: 2, Asked: 10 } },
+      { request: append(20, 2, 5), reply: { ...fixed, Term: 20, Next: 8, Count: 5, Asked: 20 } },
+      0,
+    );
+    expect(extras(append(7, 30, 1), 2)).toEqual({
+      From: 2,
+      XTerm: -1,
+      XLen: 0,
+      Why: 'ok',
+      Next: 32,
+      Count: 1,
+      Asked: 7,
+    });
+  });
+});

@@ -1,0 +1,96 @@
+import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { checkTexts } from '../../../src/node/check/check-texts.js';
+import { runCheckCommand } from '../../../src/node/cli/check-command.js';
+import { buildCli } from '../../support/real-processes.js';
+import { editedExampleCommand } from '../check/example-node.js';
+import { createTempFolder } from '../http/in-process-cluster.js';
+
+async function check(...args: readonly string[]) {
+  vi.stubEnv('TMPDIR', createTempFolder());
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const [out, err]: [string[], string[]] = [[], []];
+  const code = await runCheckCommand(args, { out: (t) => out.push(t), err: (t) => err.push(t) });
+  return { code, out: out.join('\n'), err: err.join('\n') };
+}
+
+describe('raftarium check', () => {
+  it('finds no broken rule in the example node', async () => {
+    const command = editedExampleCommand();
+    const { code, out } = await check('--submit', '/submit', '--durable', '--', ...command);
+    expect(out).toContain(checkTexts.nothingBroken);
+    expect(code).toBe(0);
+  });
+
+  it("reports a second vote first, in the node's own spelling, with a story", async () => {
+    const command = editedExampleCommand(
+      ['votedFor === null || votedFor === candidateId', 'true'],
+      ['candidateId', 'candidate_id'],
+      ['voteGranted', 'vote_granted'],
+      ['lastLogIndex', 'last_log_index'],
+      ['lastLogTerm', 'last_log_term'],
+      ['prevLogIndex', 'prev_log_index'],
+      ['prevLogTerm', 'prev_log_term'],
+      ['leaderId', 'leader_id'],
+      ['leaderCommit', 'leader_commit'],
+    );
+    const { code, out } = await check('--', ...command);
+    expect(out).toMatch(/^First failure: .*RequestVote 2/);
+    expect(out).toMatch(/S3 → S1 .*"candidate_id":2.*\n.*"vote_granted":true/);
+    expect(existsSync(/Story: (.*)/.exec(out)?.[1] ?? '')).toBe(true);
+    expect(code).toBe(1);
+  });
+
+  it.each([
+    [['./node'], checkTexts.noCommand],
+    [['--'], checkTexts.noCommand],
+    [['--submit', 'submit', '--', './node'], checkTexts.badRoute],
+    [['--fast', '--', './node'], '--fast'],
+  ])('exits with 2 for the arguments %j', async (args, sentence) => {
+    expect(await check(...args)).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringContaining(sentence),
+    });
+  });
+
+  it('says so when the program does not exist', async () => {
+    const { code, out } = await check('--', './no-such-node');
+    expect(out).toContain('"./no-such-node" was not found');
+    expect(code).toBe(2);
+  });
+
+  it('shows the exit code and the harmless end of the output when the program does not start', async () => {
+    const script = String.raw`printf '\033[31mid {id}=%s\033[0m\r!\n' "$RAFT_ID"; exit 3`;
+    const { code, out } = await check('--', 'sh', '-c', script);
+    expect(out).toContain('exited with code 3');
+    expect(out).toContain(String.raw`| id 0=0\u000d!`);
+    expect(code).toBe(2);
+  });
+
+  it('names the missing field when the program sends something unreadable', async () => {
+    const command = editedExampleCommand(['lastLogIndex: lastIndex()', 'last: lastIndex()']);
+    const { code, out } = await check('--', ...command);
+    expect(out).toContain('has no field "lastLogIndex"');
+    expect(code).toBe(2);
+  });
+
+  it.each(['SIGINT', 'SIGKILL'] as const)("ends a wrapper's child after %s", async (signal) => {
+    const folder = createTempFolder();
+    // The pipe stays open as long as the wrapper's child lives. Unlike a pid, it does not count zombies.
+    const pipe = join(folder, 'pipe');
+    const started = join(folder, 'started');
+    const wrapper = `(touch "${started}"; exec sleep 600) > "${pipe}" & wait`;
+    const reader = spawn('sh', ['-c', `mkfifo "${pipe}" && exec cat "${pipe}"`]);
+    onTestFinished(() => void reader.kill());
+    await expect.poll(() => existsSync(pipe)).toBe(true);
+    const cli = spawn(process.execPath, [await buildCli(), 'check', '--', 'sh', '-c', wrapper]);
+    onTestFinished(() => void cli.kill());
+    await expect.poll(() => existsSync(started)).toBe(true);
+    expect(reader.exitCode).toBeNull();
+    cli.kill(signal);
+    await expect.poll(() => reader.exitCode).toBe(0);
+  });
+});
