@@ -23,10 +23,12 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
     if (option !== undefined && !given[option]) return skip(`Needs ${option}.`, null);
     for (const needed of [FIRST_CASE.name, ...needs]) {
       const obstacle = (await decisions.get(needed))?.obstacle;
+      if (needed === FIRST_CASE.name && testCase.needsOnlyReplies) continue;
       if (obstacle) return skip(`Needs ${obstacle} to pass first.`, obstacle);
     }
     const outcome = await inTurn(() => decideCase(testCase, start, timers));
-    const isObstacle = outcome.verdict === 'broken' || timers.electionTimeouts.length === 0;
+    const isObstacle =
+      testCase === FIRST_CASE ? outcome.verdict !== 'passed' : outcome.verdict === 'broken';
     return { outcome, obstacle: isObstacle ? name : null };
   }
 

@@ -13,6 +13,8 @@ export interface Case extends CaseDescription {
   readonly option?: '--submit' | '--durable';
   /** True if a slow machine could cause a single failure. Such a case must fail several times, and never pass. */
   readonly dependsOnTiming?: true;
+  /** True if the case also helps with a node that does not start elections yet. */
+  readonly needsOnlyReplies?: true;
   play(node: TestedNode, others: OtherServers): Promise<void>;
 }
 

@@ -32,6 +32,7 @@ export const LOG_CASES: readonly Case[] = [
     title: 'Accepts a new leader’s heartbeat',
     rule: 'AppendEntries 2; All servers 2',
     servers: 3,
+    needsOnlyReplies: true,
     async play(node, others) {
       const term = node.freshTerm();
       others.elect('S2', term);
@@ -55,6 +56,7 @@ export const LOG_CASES: readonly Case[] = [
     rule: 'AppendEntries 2 and 4',
     servers: 3,
     needs: ['accepts-heartbeat'],
+    needsOnlyReplies: true,
     async play(node, others) {
       const term = node.freshTerm();
       others.elect('S2', term);
@@ -84,6 +86,7 @@ export const LOG_CASES: readonly Case[] = [
     rule: 'AppendEntries 2',
     servers: 3,
     needs: ['accepts-heartbeat'],
+    needsOnlyReplies: true,
     async play(node, others) {
       others.elect('S2', node.freshTerm());
       others.write('S2', 3);
@@ -109,6 +112,7 @@ export const LOG_CASES: readonly Case[] = [
     rule: 'AppendEntries 2',
     servers: 5,
     needs: ['stores-entries', 'gap'],
+    needsOnlyReplies: true,
     async play(node, others) {
       await startWithEntries(node, others, 1);
       others.elect('S3', node.freshTerm());
@@ -172,6 +176,7 @@ export const LOG_CASES: readonly Case[] = [
     rule: 'AppendEntries 1',
     servers: 5,
     needs: ['accepts-heartbeat'],
+    needsOnlyReplies: true,
     async play(node, others) {
       const term = await replaceLeader(node, others);
       const reply = await node.receive(others.heartbeat('S2'));

@@ -132,6 +132,8 @@ export class TestedNode {
 
   /** Its next election. The request shows where its log ends, and that it no longer waits for a leader (§6). */
   async timeOut(): Promise<SentVoteRequest> {
+    if (this.electionTimeouts.length === 0)
+      throw new Undecided('Its replies were right, but the rest of the case needs elections.');
     const { term } = this;
     const sent = await this.waitFor(() => this.sent.firstAfter(term, isVoteRequest));
     if (sent === undefined) throw new Disturbed('Your node did not start another election.');
@@ -142,6 +144,10 @@ export class TestedNode {
       `S1 starts an election for term ${request.term}, with lastLogIndex ${request.lastLogIndex}.`,
     );
     return sent;
+  }
+
+  async timeOutIfAble(): Promise<void> {
+    if (this.electionTimeouts.length > 0) await this.timeOut();
   }
 
   /** Delivers a request that was delayed. */

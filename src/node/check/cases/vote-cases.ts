@@ -77,8 +77,9 @@ export const VOTE_CASES: readonly Case[] = [
     rule: 'RequestVote 2; All servers 2',
     servers: 3,
     dependsOnTiming: true,
+    needsOnlyReplies: true,
     async play(node, others) {
-      await node.timeOut();
+      await node.timeOutIfAble();
       const term = node.freshTerm();
       const reply = await node.receive(others.voteRequest('S2', term));
       node.expect(
@@ -100,8 +101,9 @@ export const VOTE_CASES: readonly Case[] = [
     rule: 'RequestVote 2',
     servers: 3,
     needs: ['grants-vote'],
+    needsOnlyReplies: true,
     async play(node, others) {
-      await node.timeOut();
+      await node.timeOutIfAble();
       const term = node.freshTerm();
       const first = await node.receive(others.voteRequest('S2', term));
       const second = await node.receive(others.voteRequest('S3', term));
@@ -119,8 +121,9 @@ export const VOTE_CASES: readonly Case[] = [
     rule: 'RequestVote 1',
     servers: 3,
     needs: ['grants-vote'],
+    needsOnlyReplies: true,
     async play(node, others) {
-      await node.timeOut();
+      await node.timeOutIfAble();
       const late = others.delay(others.voteRequest('S2', node.freshTerm()));
       const { term } = await node.receive(others.voteRequest('S2', node.freshTerm()));
       if (term <= late.request.term) throw new Disturbed('Your node ignored a candidate.');
