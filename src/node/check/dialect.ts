@@ -88,7 +88,11 @@ function spellName(name: string, { naming, hasCapitalId }: Dialect): string {
 }
 
 /** `addresses` are those that the node was given, by id. */
-export function spellId(server: NodeId, dialect: Dialect, addresses: readonly string[]): string | number {
+export function spellId(
+  server: NodeId,
+  dialect: Dialect,
+  addresses: readonly string[],
+): string | number {
   const id = idOfServer(server);
   const listen = addresses[id] ?? '';
   const text = dialect.idPattern

@@ -105,7 +105,7 @@ function formatTotals(results: readonly CaseResult[]): readonly string[] {
 }
 
 /** Scripts read this, so each field is named here, and pinned in tests/compat. */
-export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, object>): object {
+export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, unknown>): object {
   const { results, problem, notes, translator } = report;
   const detailsOf = (result: CaseResult) => {
     if (result.verdict === 'passed') return {};

@@ -116,15 +116,15 @@ async function checkProgram(
 }
 
 /** Scenario files, by the name of the case. */
-async function storiesOf(report: CheckReport): Promise<ReadonlyMap<string, object>> {
-  const stories = new Map<string, object>();
+async function storiesOf(report: CheckReport): Promise<ReadonlyMap<string, unknown>> {
+  const stories = new Map<string, unknown>();
   for (const failure of brokenCasesOf(report))
     stories.set(failure.name, scenarioToJson(await buildFailureStory(failure)));
   return stories;
 }
 
 /** Returns the files' paths. They outlast the command, in a temporary folder. */
-function saveStories(stories: ReadonlyMap<string, object>): ReadonlyMap<string, string> {
+function saveStories(stories: ReadonlyMap<string, unknown>): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
   if (stories.size === 0) return files;
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-stories-'));
