@@ -1,7 +1,7 @@
 import type { CaseOutcome, CaseResult, CheckOptions } from './case-result.js';
 import { CASES } from './cases.js';
 import type { Case } from './cases/case.js';
-import { FIRST_CASE } from './cases/vote-cases.js';
+import { FIRST_CASE } from './cases/first-case.js';
 import { decideCase, type LearnedTimers } from './decide-case.js';
 import type { StartNode } from './node-under-test.js';
 

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { FIGURE_2_BUG_NAMES, withBug, type BugName } from '../../../src/core/edits/bugs.js';
+import type { LineEdits } from '../../../src/core/edits/editable-lines.js';
+import { withEdits } from '../../../src/core/edits/with-edits.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { FIGURE_2_RULES, MEMORY_ONLY_RULES } from '../../../src/core/raft/rules.js';
 import { STAGES, type CaseResult, type CheckOptions } from '../../../src/node/check/case-result.js';
@@ -17,7 +19,7 @@ const namesOf = (results: readonly CaseResult[], verdict: CaseResult['verdict'])
 const FIRST_FAILURE_BY_BUG: Partial<Record<BugName, string>> = {
   'one-timer': 'heartbeats',
   'log-from-zero': 'repairs-follower',
-  'reply-term-ignored': 'steps-down',
+  'reply-term-ignored': 'adopts-reply-term',
   'reply-success-ignored': 'repairs-follower',
   'no-bounds-check': 'gap',
   'votes-for-anyone': 'one-vote',
@@ -49,6 +51,21 @@ const FIRST_FAILURE_BY_BUG: Partial<Record<BugName, string>> = {
   'match-not-reset': 'match-index-reset',
 };
 
+/** Mistakes that the lab does not have, for the cases that none of its bugs reaches first. */
+const EDITS_BY_CASE: Record<string, LineEdits> = {
+  'grants-vote': { vote: 'false' },
+  'old-candidate': { stale: 'false' },
+  majority: { majority: '2' },
+  'accepts-heartbeat': { 'log-matches': 'false' },
+  'stores-entries': { append: 'false' },
+  'wrong-previous-term': { 'log-matches': 'prevLogIndex ≤ lastLogIndex' },
+  'up-to-date-log': { 'up-to-date': 'lastLogTerm ≥ myLastTerm and lastLogIndex ≥ myLastIndex' },
+  'wins-election': { majority: '9' },
+  'learns-commit': { 'follower-commit': 'commitIndex' },
+  commits: { commit: 'false' },
+  'minority-commit': { commit: 'count(matchIndex[i] ≥ N) ≥ 2 and log[N].term = currentTerm' },
+};
+
 const CORRECT_NODES: Record<string, SimulatedNodeOptions> = {
   'the default timers': {},
   'fast timers': { electionTimeout: [60, 120], heartbeatInterval: 20 },
@@ -71,6 +88,11 @@ describe('checkNode', () => {
   it.each(FIGURE_2_BUG_NAMES)('reports %s in one case, and nothing else', async (bug) => {
     const results = await check(simulatedNodes({ rules: withBug(FIGURE_2_RULES, bug) }));
     expect(namesOf(results, 'broken')).toEqual([FIRST_FAILURE_BY_BUG[bug]]);
+  });
+
+  it.each(Object.entries(EDITS_BY_CASE))('fails %s first with %o', async (name, edits) => {
+    const results = await check(simulatedNodes({ rules: withEdits(FIGURE_2_RULES, edits) }));
+    expect(namesOf(results, 'broken')[0]).toBe(name);
   });
 
   describe.each(Object.entries(CORRECT_NODES))('with %s', (_, options) => {

@@ -17,6 +17,13 @@ async function awaitAcknowledgement(node: TestedNode, term: number, index: numbe
     throw new Disturbed('Your node did not replicate the entries that this case needs.');
 }
 
+/** True if the leader's leaderCommit reaches `index` while S2 keeps replying. */
+function announces(node: TestedNode, term: number, index: number): Promise<boolean> {
+  return node.reaches(term, 'S2', () =>
+    node.sent.appends(term).some(({ request }) => request.leaderCommit >= index),
+  );
+}
+
 /** Elects the node, delays its first AppendEntries to S2, and drops all others. */
 async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppend> {
   let delayed: SentAppend | undefined;
@@ -47,6 +54,27 @@ async function leadAgainWithNewLog(node: TestedNode, others: OtherServers): Prom
 
 /** A node shows its commitIndex only as a leader, so the follower's rule is checked here too. */
 export const COMMIT_CASES: readonly Case[] = [
+  {
+    name: 'learns-commit',
+    stage: 'leader',
+    title: 'As a follower, adopts the leader’s commitIndex',
+    rule: 'AppendEntries 5',
+    servers: 3,
+    needs: ['wins-election', 'stores-entries'],
+    dependsOnTiming: true,
+    async play(node, others) {
+      others.elect('S2', node.freshTerm());
+      others.write('S2', 2);
+      others.replicate('S2', ['S3']);
+      await node.store('S2');
+      const term = await node.lead(() => 'deliver');
+      node.expect(
+        await announces(node, term, 2),
+        'Your node was told that its 2 entries are committed, but as leader it sends a lower leaderCommit.',
+        'A follower raises commitIndex to leaderCommit, up to the last entry of the request. It never lowers it.',
+      );
+    },
+  },
   {
     name: 'follower-commit',
     stage: 'leader',
@@ -111,9 +139,7 @@ export const COMMIT_CASES: readonly Case[] = [
       const index = lastIndexOf(await node.submit(term, 0));
       await awaitAcknowledgement(node, term, index);
       node.expect(
-        await node.reaches(term, 'S2', () =>
-          node.sent.appends(term).some(({ request }) => request.leaderCommit >= index),
-        ),
+        await announces(node, term, index),
         'Your node did not commit an entry from its own term that 2 of 3 servers have.',
         'A leader commits an entry from its term once a majority has it, counting itself, and announces that in leaderCommit.',
       );

@@ -26,6 +26,9 @@ function chanceOfTimeout(node: TestedNode, heartbeatGaps: readonly number[]): nu
   return races.filter(Boolean).length / races.length;
 }
 
+const hasThirdEntry = (sent: SentAppend): boolean =>
+  sent.request.prevLogIndex < 3 && lastIndexOf(sent) >= 3;
+
 export const LEADER_CASES: readonly Case[] = [
   {
     name: 'wins-election',
@@ -86,15 +89,48 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Steps down when a reply has a higher term',
     rule: 'All servers 2',
     servers: 3,
-    needs: ['wins-election'],
+    needs: ['wins-election', 'adopts-reply-term'],
     dependsOnTiming: true,
     async play(node, others) {
       const term = await node.lead(() => 'deliver');
-      others.startElection('S3', node.freshTerm());
+      others.timeOut('S3', node.freshTerm());
       node.expect(
         await node.reaches(term, 'S3', () => node.term > term),
         'Your node kept leading, although S3’s replies had a higher term.',
         'A server that sees a higher term becomes a follower in that term. This applies to replies as well as requests.',
+      );
+    },
+  },
+  {
+    name: 'follows-successor',
+    stage: 'leader',
+    title: 'Steps down when it hears from a newer leader',
+    rule: 'All servers 2',
+    servers: 3,
+    needs: ['wins-election', 'accepts-heartbeat'],
+    dependsOnTiming: true,
+    async play(node, others) {
+      await node.lead(() => 'drop');
+      const term = node.freshTerm();
+      others.elect('S2', term);
+      node.expect(
+        (await node.receive(others.heartbeat('S2'))).success,
+        'As leader, your node rejected a heartbeat from the leader of a later term.',
+        'A leader that sees a higher term becomes a follower, and then handles the request like any follower.',
+      );
+      const next = await node.waitFor(() =>
+        node.sent.all.find(({ request }) => request.term >= term),
+      );
+      if (next !== undefined) node.sent.show(next);
+      node.expect(
+        next === undefined || isVoteRequest(next),
+        'Your node adopted a newer leader’s term, and went on sending AppendEntries in that term.',
+        'A leader that sees a higher term stops sending heartbeats. It must win an election before it leads again.',
+      );
+      node.expect(
+        next !== undefined,
+        'Your node was replaced as leader, and then started no election although the new leader fell silent.',
+        'A leader that steps down starts its election timer again.',
       );
     },
   },
@@ -104,7 +140,7 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Sends heartbeats when it is elected a second time',
     rule: 'Leaders 1',
     servers: 3,
-    needs: ['wins-election', 'accepts-heartbeat'],
+    needs: ['follows-successor'],
     dependsOnTiming: true,
     async play(node, others) {
       await node.lead(() => 'drop');
@@ -122,7 +158,7 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Keeps its log when it steps down',
     rule: 'AppendEntries 3; §5.3',
     servers: 3,
-    needs: ['wins-election', 'late-request'],
+    needs: ['follows-successor', 'late-request'],
     async play(node, others) {
       await startWithEntries(node, others, 2);
       await node.lead(() => 'drop');
@@ -170,8 +206,6 @@ export const LEADER_CASES: readonly Case[] = [
         'After a rejection, a leader decrements nextIndex and retries until the logs match.',
       );
 
-      const hasThirdEntry = (sent: SentAppend) =>
-        sent.request.prevLogIndex < 3 && lastIndexOf(sent) >= 3;
       const latest = () =>
         node.sent
           .appends(term)

@@ -59,17 +59,14 @@ export class OtherServers {
 
   // Events that the tested node does not notice
 
-  /** Lets a server time out until it is a candidate in `term`. Returns its requests for that term. */
-  startElection(id: NodeId, term: number): readonly Exchange[] {
-    const { currentTerm, leadership } = this.stateOf(id);
-    if (currentTerm >= term) throw new Disturbed('Your node’s elections interrupted the case.');
-    if (term - currentTerm > MAX_TIMEOUTS) throw new Undecided('Your node’s term rises too fast.');
-    if (leadership !== null) {
-      this.script.do({ do: 'kill', node: id });
-      this.script.do({ do: 'restart', node: id });
-    }
-    while (this.stateOf(id).currentTerm < term - 1) this.script.do({ do: 'time-out', node: id });
-    return this.requestsAfter({ do: 'time-out', node: id });
+  /** Lets a server time out until it is a candidate in `term`, without reaching anyone. */
+  timeOut(id: NodeId, term: number): void {
+    this.startElection(id, term);
+    this.tick();
+    this.note(
+      `${id} times out`,
+      `${id} becomes a candidate in term ${term}. Its requests are lost.`,
+    );
   }
 
   elect(id: NodeId, term: number, voters: readonly NodeId[] = this.ids): void {
@@ -122,8 +119,12 @@ export class OtherServers {
 
   /** Keeps a request in the network, so that it can be received later. */
   delay<Request extends Exchange>(request: Request): Request {
-    this.routed.add(request.id);
-    this.script.do({ do: 'delay', exchange: request.id, by: FOREVER });
+    this.hold(request);
+    this.tick();
+    this.note(
+      'A request is delayed',
+      `A request from ${request.from} to S1 gets stuck in the network.`,
+    );
     return request;
   }
 
@@ -136,6 +137,12 @@ export class OtherServers {
   /** The present state of an exchange whose request or reply is on its way. */
   inFlight(id: number): Exchange | undefined {
     return this.script.world.exchanges.find((one) => one.id === id && isInFlight(one));
+  }
+
+  /** Keeps a request from arriving until it is admitted. */
+  hold({ id }: Exchange): void {
+    this.routed.add(id);
+    this.script.do({ do: 'delay', exchange: id, by: FOREVER });
   }
 
   /** Lets a request arrive, also a delayed one. */
@@ -166,6 +173,19 @@ export class OtherServers {
   /** Describes the last millisecond that is over. */
   note(name: string, title: string): void {
     this.notes.push({ at: this.script.now - 1, name, title });
+  }
+
+  /** Returns the requests for `term`. A leader must restart first, because it has no election timer. */
+  private startElection(id: NodeId, term: number): readonly Exchange[] {
+    const { currentTerm, leadership } = this.stateOf(id);
+    if (currentTerm >= term) throw new Disturbed('Your node’s elections interrupted the case.');
+    if (term - currentTerm > MAX_TIMEOUTS) throw new Undecided('Your node’s term rises too fast.');
+    if (leadership !== null) {
+      this.script.do({ do: 'kill', node: id });
+      this.script.do({ do: 'restart', node: id });
+    }
+    while (this.stateOf(id).currentTerm < term - 1) this.script.do({ do: 'time-out', node: id });
+    return this.requestsAfter({ do: 'time-out', node: id });
   }
 
   private requestsAfter(command: SimulationCommand): readonly Exchange[] {

@@ -70,7 +70,7 @@ export class SimulatedLink implements NodeLink {
     const { id, path, from, to, request, sentAt: at } = exchange;
     const route = (fate: Fate): void => {
       if (fate === 'drop') others.script.do({ do: 'drop', exchange: id });
-      else if (fate === 'delay') others.delay(exchange);
+      else if (fate === 'delay') others.hold(exchange);
       else others.admit(exchange);
       sent.reply = this.replyTo(id);
     };

@@ -155,6 +155,11 @@ export class TestedNode {
     sent.route('deliver');
     if (sent.reply === null) throw new Disturbed('Your node hangs up before a late reply arrives.');
     this.sent.show(sent);
+    this.others.tick();
+    this.others.note(
+      'A late reply',
+      `${sent.to} finally gets a request that S1 sent in term ${sent.request.term}, and replies.`,
+    );
   }
 
   /** Lets its next elections reach `voters`. Resolves with its first AppendEntries, if there is one. */

@@ -1,56 +1,6 @@
-import { Disturbed, gapsBetween, quantile, Undecided, type Case } from './case.js';
+import { Disturbed, gapsBetween, quantile, type Case } from './case.js';
 import { isAppend, isVoteRequest, type RequestToNode, type SentRequest } from './node-link.js';
 import type { TestedNode } from './tested-node.js';
-
-/** In ms. */
-const WAIT_FOR_FIRST_ELECTION = 15_000;
-
-/** Runs first, because it measures the election timeouts for all other cases. */
-export const FIRST_CASE: Case = {
-  name: 'starts-elections',
-  stage: 'votes',
-  title: 'Starts elections until it gets votes',
-  rule: 'Followers 2; Candidates 1 and 4',
-  servers: 3,
-  dependsOnTiming: true,
-  async play(node) {
-    const startedAt = node.now;
-    const first = await node.waitFor(() => node.sent.all[0], WAIT_FOR_FIRST_ELECTION);
-    if (first === undefined)
-      throw new Undecided(
-        'Your node sent no request in 15 seconds. When its election timer runs out, it must POST /request_vote to the other servers.',
-      );
-    const patience = 5000 + 10 * (node.now - startedAt);
-    node.sent.show(first);
-    node.expect(
-      first.request.term > 0,
-      'Your node sent a request in term 0.',
-      'A server increments currentTerm before it asks for votes, so the first election is for term 1.',
-    );
-    // A candidate may repeat its requests, so only a new term marks a timeout.
-    const elections = [first];
-    while (elections.length <= 10) {
-      const { term } = node;
-      const next = await node.waitFor(
-        () => node.sent.all.find(isAppend) ?? node.sent.firstAfter(term, isVoteRequest),
-        patience,
-      );
-      if (next !== undefined && isAppend(next)) node.sent.show(next);
-      node.expect(
-        next === undefined || isVoteRequest(next),
-        'Your node sent AppendEntries although no other server had voted for it.',
-        'A candidate becomes leader only with votes from a majority: 2 of 3 servers.',
-      );
-      node.expect(
-        next !== undefined,
-        'Your node got no replies, but did not start an election in a new term.',
-        'A candidate whose election timer runs out increments its term and asks again.',
-      );
-      elections.push(next as SentRequest);
-    }
-    node.electionTimeouts = gapsBetween(elections);
-  },
-};
 
 /** True if the node times out while it keeps getting, and rejecting, the same request. */
 export async function timesOutDespite(
@@ -69,7 +19,6 @@ export async function timesOutDespite(
 }
 
 export const VOTE_CASES: readonly Case[] = [
-  FIRST_CASE,
   {
     name: 'grants-vote',
     stage: 'votes',
@@ -137,6 +86,30 @@ export const VOTE_CASES: readonly Case[] = [
         reply.term >= term,
         'Your node refused an outdated candidate, but did not reply with its current term.',
         'Every reply contains currentTerm, so that an outdated sender can update itself.',
+      );
+    },
+  },
+  {
+    name: 'adopts-reply-term',
+    stage: 'votes',
+    title: 'Adopts a higher term from a voter’s reply',
+    rule: 'All servers 2',
+    servers: 3,
+    dependsOnTiming: true,
+    async play(node, others) {
+      const term = node.freshTerm() + 5;
+      others.timeOut('S2', term);
+      node.sent.fateOf = ({ to }) => (to === 'S2' ? 'deliver' : 'drop');
+      const refusedTerms = () =>
+        new Set(node.sent.all.flatMap(({ request, reply }) => (reply ? request.term : [])));
+      if (
+        !(await node.waitFor(() => node.term > term || refusedTerms().size > 4, 2 * node.patience))
+      )
+        throw new Disturbed('Your node did not wait for S2’s replies.');
+      node.expect(
+        node.term > term,
+        'Your node kept counting up its own term, although S2’s replies had a much higher one.',
+        'A server that sees a higher term becomes a follower in that term. This applies to replies as well as requests.',
       );
     },
   },
@@ -209,7 +182,7 @@ export const VOTE_CASES: readonly Case[] = [
     async play(node, others) {
       node.sent.fateOf = () => 'delay';
       const { term } = (await node.timeOut()).request;
-      for (const id of others.ids) others.startElection(id, term);
+      for (const id of others.ids) others.timeOut(id, term);
       node.sent.fateOf = ({ request }) => (request.term === term ? 'deliver' : 'drop');
       for (const sent of node.sent.all) if (sent.request.term === term) sent.route('deliver');
       await node.sleep(node.shortestTimeout / 4);

@@ -1,0 +1,52 @@
+import { gapsBetween, Undecided, type Case } from './case.js';
+import { isAppend, isVoteRequest, type SentRequest } from './node-link.js';
+
+/** In ms. */
+const WAIT_FOR_FIRST_ELECTION = 15_000;
+
+/** Runs first, because it measures the election timeouts for all other cases. */
+export const FIRST_CASE: Case = {
+  name: 'starts-elections',
+  stage: 'votes',
+  title: 'Starts elections until it gets votes',
+  rule: 'Followers 2; Candidates 1 and 4',
+  servers: 3,
+  dependsOnTiming: true,
+  async play(node) {
+    const startedAt = node.now;
+    const first = await node.waitFor(() => node.sent.all[0], WAIT_FOR_FIRST_ELECTION);
+    if (first === undefined)
+      throw new Undecided(
+        'Your node sent no request in 15 seconds. When its election timer runs out, it must POST /request_vote to the other servers.',
+      );
+    const patience = 5000 + 10 * (node.now - startedAt);
+    node.sent.show(first);
+    node.expect(
+      first.request.term > 0,
+      'Your node sent a request in term 0.',
+      'A server increments currentTerm before it asks for votes, so the first election is for term 1.',
+    );
+    // A candidate may repeat its requests, so only a new term marks a timeout.
+    const elections = [first];
+    while (elections.length <= 10) {
+      const { term } = node;
+      const next = await node.waitFor(
+        () => node.sent.all.find(isAppend) ?? node.sent.firstAfter(term, isVoteRequest),
+        patience,
+      );
+      if (next !== undefined && isAppend(next)) node.sent.show(next);
+      node.expect(
+        next === undefined || isVoteRequest(next),
+        'Your node sent AppendEntries although no other server had voted for it.',
+        'A candidate becomes leader only with votes from a majority: 2 of 3 servers.',
+      );
+      node.expect(
+        next !== undefined,
+        'Your node got no replies, but did not start an election in a new term.',
+        'A candidate whose election timer runs out increments its term and asks again.',
+      );
+      elections.push(next as SentRequest);
+    }
+    node.electionTimeouts = gapsBetween(elections);
+  },
+};
