@@ -61,7 +61,7 @@ export const enLiveCluster = {
       'To see snapshots, pass --snapshot-count 10 at startup. After a snapshot, a member still keeps up to 5,000 of the old entries until it restarts. So a lagging follower often gets entries instead of InstallSnapshot.',
   },
   inferred: {
-    label: 'Inferred from messages',
+    label: 'Inferred',
     title: 'The page sees only your servers’ messages',
     seen: 'Your servers run on this computer, unmodified. Their messages pass through a proxy, which shows them here.',
     assumed:

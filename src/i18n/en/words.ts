@@ -106,7 +106,7 @@ export const en = {
     noLog: 'no log on disk',
     nothingKept: 'nothing on disk',
     lastSeen: 'as last seen',
-    leadsByReport: 'say its followers',
+    leadsByReport: 'as others report',
     neverSeen: 'never connected',
     nobody: 'none',
     ballots: (votes: number, of: number) => `${votes} of ${of} ${of === 1 ? 'vote' : 'votes'}`,

@@ -60,7 +60,7 @@ export const zhLiveCluster: LiveClusterWords = {
       '启动时加上 --snapshot-count 10 就能看到快照。生成快照后，成员在重启前仍保留最多 5000 个旧条目。所以落后的跟随者往往收到这些条目，而不是 InstallSnapshot。',
   },
   inferred: {
-    label: '根据消息推断',
+    label: '推断',
     title: '页面只能看到服务器之间的消息',
     seen: '你的服务器在这台电脑上运行，代码未经修改。它们的消息经过一个代理，再显示在这里。',
     assumed:

@@ -104,7 +104,7 @@ export const zh: Words = {
     noLog: '磁盘上没有日志',
     nothingKept: '磁盘上什么都没有',
     lastSeen: '最后一次看到的状态',
-    leadsByReport: '据跟随者所知',
+    leadsByReport: '据其他服务器所知',
     neverSeen: '从未连上',
     nobody: '无',
     ballots: (votes, of) => `${votes}/${of} 票`,

@@ -25,13 +25,15 @@ import {
   type Inference,
 } from './infer-state.js';
 
+/** Identifies this run of the command. The page aligns clocks by it, so a shared one keeps all events in order. */
+const BOOT = randomBytes(3).toString('hex');
+
 /** The page shows no timer whose duration is 0. */
 const UNKNOWN_TIMER = { deadline: 0, duration: 0 };
 
 /** Keeps the inferred state of one of the user's nodes, and reports its changes as steps. */
 export class InferredNodeTracker implements EventPublisher {
-  /** Identifies this run of the command; the events continue when the node is started again. */
-  readonly boot = randomBytes(3).toString('hex');
+  readonly boot = BOOT;
   readonly #steps = new MemberStepBuffer(this.boot, () => this.server);
   readonly #knownLogs: () => readonly Log[];
   #node: RaftNode;

@@ -39,7 +39,7 @@ export class WatchedNode implements NodeRoutesBackend {
   readonly settings: NodeRoutesBackend['settings'];
   /** Its peers call it through their proxies. */
   readonly handleRpc = null;
-  readonly extraStateFields: object;
+  readonly extraStateFields = { inferred: true };
   /** `127.0.0.1:PORT`, where the user's node listens. */
   readonly address: string;
   readonly #program: WatchedProgram;
@@ -65,7 +65,6 @@ export class WatchedNode implements NodeRoutesBackend {
     // The page needs timer settings to choose its time scale. The node's own are unknown.
     const { heartbeatInterval, electionTimeout } = DEFAULT_SETTINGS;
     this.settings = { id: tracker.id, peers, heartbeatInterval, electionTimeout };
-    this.extraStateFields = { inferred: true, disk: program.isDurable ? tracker.boot : null };
   }
 
   get boot(): string {

@@ -2,7 +2,7 @@ import { max } from 'd3';
 import { Suspense, useCallback, useState } from 'react';
 import { mostImportantFact } from '../../../core/history/fact-priority.js';
 import { factTrait } from '../../../core/history/fact-traits.js';
-import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
+import { isServerRunning, wasNeverReached, type RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, findServer } from '../../../core/simulation/world.js';
 import type { AppState } from '../../store/app-state.js';
 import {
@@ -61,6 +61,7 @@ export function LogPanel() {
   // Without a leader, the longest log may be the wrong one, so only committed entries count.
   const fullLength = leader?.node.log.length ?? max(servers, ({ node }) => node.commitIndex) ?? 0;
   function entriesBehind(server: RaftServer): number {
+    if (wasNeverReached(server)) return 0;
     const behind = fullLength - server.node.log.length;
     // Every running follower is one entry behind after each request.
     return nodeView === null && behind > (isServerRunning(server) ? 1 : 0) ? behind : 0;

@@ -3,6 +3,7 @@ import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import {
   isServerRunning,
   roleOrStatusOf,
+  wasNeverReached,
   type RaftServer,
 } from '../../../core/server/raft-server.js';
 import { useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
@@ -59,8 +60,8 @@ export const LogRow = memo(function LogRow(props: Props) {
     >
       <RowHeading
         server={server}
-        isTermKnown={!unrecorded.has('currentTerm')}
-        isVoteKnown={!unrecorded.has('votedFor')}
+        isTermKnown={!unrecorded.has('currentTerm') && !wasNeverReached(server)}
+        isVoteKnown={!unrecorded.has('votedFor') && !wasNeverReached(server)}
       />
       <div className="log-cells">
         <Suspense>

@@ -1,5 +1,6 @@
 import { group } from 'd3';
 import { memo, useCallback, useId } from 'react';
+import { wasNeverReached } from '../../../core/server/raft-server.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { SEGMENT_PADDING_EM, fittingTermLabel, type TermSegment } from './term-segments.js';
@@ -70,10 +71,13 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
   );
   const violationAt = useAppState(({ branch }) => branch.tip.safety.violations[0]?.at ?? null);
   const flag = violationFlagEdges(violationAt, words.playback.stopped, scale, fontSize);
+  // A server that the page has never reached may have led at any time.
+  const seesAll = useAppState(({ branch }) => !branch.tip.world.servers.some(wasNeverReached));
   const text = { y: bandTop + bandHeight / 2 - 1, dy: '0.36em' };
   return (
     <g className="term-labels">
       {segments.map((segment) => {
+        if (segment.kind === 'leaderless' && !seesAll) return null;
         const meetsFlag = flag !== null && flag[0] < segment.until && flag[1] > segment.x;
         const label = fittingTermLabel(
           segment,

@@ -71,7 +71,7 @@ export class ClusterAttachment implements LiveClusterSource {
     this.isInferred = nodes.some(isInferred);
     this.store = createStore<AttachmentState>()(() => ({ nodes, notice: null }));
     const ids = nodes.map(({ id }) => id);
-    const preset = nodes.some(isEtcd) ? 'figure-2' : 'memory-only';
+    const preset = nodes.some(isBehindProxy) ? 'figure-2' : 'memory-only';
     this.run = new LiveRun(ids, settings, undefined, preset);
     this.#publishedTip = this.run.tip;
     this.#connections = nodes.map((node) => this.#connect(node));
