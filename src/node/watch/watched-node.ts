@@ -103,25 +103,34 @@ export class WatchedNode implements NodeRoutesBackend {
       unfinished = (lines.pop() ?? '').slice(0, MAX_LINE_CHARS);
       for (const line of lines) print(`${id} | ${line}`);
     };
-    void process.ended.then((how) => {
+    const onEnded = (how: string) => {
       if (unfinished !== '') print(`${id} | ${unfinished}`);
       if (this.#process !== process) return;
       this.#process = null;
       print(watchCliTexts.ended(id, how));
       this.tracker.recordExit(false, this.#program.isDurable);
-    });
+    };
+    void process.ended.then(onEnded);
     return process;
   }
 
   stop(): Promise<void> {
-    this.#lastChange = this.#lastChange.then(async () => {
-      const process = this.#process;
-      if (process === null) return;
-      this.#process = null;
-      this.tracker.recordExit(true, this.#program.isDurable);
-      await process.kill();
-    });
+    this.#lastChange = this.#lastChange.then(() => this.#kill());
     return this.#lastChange;
+  }
+
+  async #kill(): Promise<void> {
+    const process = this.#process;
+    if (process === null) return;
+    this.#process = null;
+    this.tracker.recordExit(true, this.#program.isDurable);
+    await process.kill();
+  }
+
+  #restart(): void {
+    if (this.#process !== null) return;
+    this.start();
+    this.tracker.recordInput({ kind: 'fault', fault: 'start', peer: null }, { down: false });
   }
 
   applyFault(fault: NodeFaultKind, peer: NodeId | null): void {
@@ -129,11 +138,7 @@ export class WatchedNode implements NodeRoutesBackend {
     if (fault === 'stop') {
       void this.stop();
     } else if (fault === 'start') {
-      this.#lastChange = this.#lastChange.then(() => {
-        if (this.#process !== null) return;
-        this.start();
-        this.tracker.recordInput(input, { down: false });
-      });
+      this.#lastChange = this.#lastChange.then(() => this.#restart());
     } else if (fault === 'cut' || fault === 'heal') {
       const peers = peer === null ? [...this.settings.peers.keys()] : [peer];
       const others = this.faults.cut.filter((id) => !peers.includes(id));

@@ -58,26 +58,26 @@ describe('A live run of a correct cluster', () => {
   });
 });
 
-describe('A state that is inferred from messages', () => {
-  /** Every server reports that it leads the same term. */
-  function violationsOfThreeLeaders(inferred: boolean) {
-    const processes = new SimulatedProcesses({ seed: 1 }).advanceBy(1000);
-    const steps = processes.arrivals.flatMap(({ heard }) =>
-      heard.kind === 'step' ? [heard.step] : [],
-    );
-    const leadership = { nextIndex: {}, matchIndex: {}, heartbeatTimer: null };
-    const run = new LiveRun(['S1', 'S2', 'S3'], DEFAULT_SETTINGS);
-    for (const { node, boot, at, seq } of steps)
-      if (seq === 1) run.recordConnection(node, { boot, now: at, inferred }, at);
-    for (const step of steps) {
-      const state = { ...step.state, ...(step.state.leaderId !== null && { leadership }) };
-      run.enqueue({ kind: 'step', step: { ...step, state } }, step.at);
-    }
-    const end = steps.at(-1)?.at ?? 0;
-    for (let wait = 0; wait < 3000; wait += 100) run.processEvents(end + wait);
-    return run.tip.safety.violations;
+/** Every server reports that it leads the same term. */
+function violationsOfThreeLeaders(inferred: boolean) {
+  const processes = new SimulatedProcesses({ seed: 1 }).advanceBy(1000);
+  const steps = processes.arrivals.flatMap(({ heard }) =>
+    heard.kind === 'step' ? [heard.step] : [],
+  );
+  const leadership = { nextIndex: {}, matchIndex: {}, heartbeatTimer: null };
+  const run = new LiveRun(['S1', 'S2', 'S3'], DEFAULT_SETTINGS);
+  for (const { node, boot, at, seq } of steps)
+    if (seq === 1) run.recordConnection(node, { boot, now: at, inferred }, at);
+  for (const step of steps) {
+    const state = { ...step.state, ...(step.state.leaderId !== null && { leadership }) };
+    run.enqueue({ kind: 'step', step: { ...step, state } }, step.at);
   }
+  const end = steps.at(-1)?.at ?? 0;
+  for (let wait = 0; wait < 3000; wait += 100) run.processEvents(end + wait);
+  return run.tip.safety.violations;
+}
 
+describe('A state that is inferred from messages', () => {
   it('is never judged', () => {
     expect(violationsOfThreeLeaders(false)).not.toEqual([]);
     expect(violationsOfThreeLeaders(true)).toEqual([]);

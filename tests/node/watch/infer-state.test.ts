@@ -24,6 +24,10 @@ const candidate = afterSendingRequest(S1, 'S2', vote(1), []).node;
 const leader = afterSendingRequest(candidate, 'S2', append({ entries: [X] }), []).node;
 const stored = { term: 1, success: true, matchIndex: 1 };
 
+const logAfter = (known: readonly Log[]) => [
+  ...afterSendingRequest(S1, 'S2', vote(2, 'S1', 1, 1), known).node.log,
+];
+
 describe('The inferred state of a sender', () => {
   it('starts one election for the requests of one term', () => {
     expect(afterSendingRequest(S1, 'S2', vote(1), []).facts).toMatchObject([
@@ -63,9 +67,6 @@ describe('The inferred state of a sender', () => {
   });
 
   it('gets the entries that it refers to from other logs, or else as placeholders', () => {
-    const logAfter = (known: readonly Log[]) => [
-      ...afterSendingRequest(S1, 'S2', vote(2, 'S1', 1, 1), known).node.log,
-    ];
     expect(logAfter([Log.of([X, X])])).toEqual([X]);
     expect(logAfter([])).toEqual([{ term: 1, command: '?' }]);
   });

@@ -2,7 +2,11 @@ import { max } from 'd3';
 import { Suspense, useCallback, useState } from 'react';
 import { mostImportantFact } from '../../../core/history/fact-priority.js';
 import { factTrait } from '../../../core/history/fact-traits.js';
-import { isServerRunning, wasNeverReached, type RaftServer } from '../../../core/server/raft-server.js';
+import {
+  isServerRunning,
+  wasNeverReached,
+  type RaftServer,
+} from '../../../core/server/raft-server.js';
 import { findLeader, findServer } from '../../../core/simulation/world.js';
 import type { AppState } from '../../store/app-state.js';
 import {
