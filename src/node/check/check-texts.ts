@@ -4,6 +4,8 @@ import type { Stage } from './case-result.js';
 /* The text of `raftarium check`, apart from that of the cases. */
 
 const invocation = formatCliInvocation('check');
+const ADDRESS_ADVICE =
+  'It must take its address from RAFT_LISTEN, or from {listen}, {port} or {all} in the command.';
 const MAX_QUOTED_CHARS = 200;
 
 /** A body on one line. */
@@ -41,7 +43,7 @@ docs/your-own-run.md shows the requests and replies.`,
 
   doesNotStart: (how: string) => `Your program ${how}, so it never listened for requests.`,
   doesNotListen: (address: string) =>
-    `Your program is running, but does not listen at ${address}. It must take its address from RAFT_LISTEN, or from {listen}, {port} or {all} in the command.`,
+    `Your program is running, but does not listen at ${address}. ${ADDRESS_ADVICE}`,
   stopped: 'The check has ended.',
   speaksNoRaft: 'Your program sends no RequestVote, and gives no usable reply to one.',
   crashed: (how: string) => `Your program ${how} in the middle of the case.`,
@@ -71,6 +73,7 @@ docs/your-own-run.md shows the requests and replies.`,
       : [sentence, 'Its output ends with:', ...lines.map((line) => `  | ${line}`)].join('\n'),
 
   starting: 'Starting your program and waiting for its elections…',
+  slowStart: `It does not listen at its address yet. ${ADDRESS_ADVICE} Waiting up to a minute…`,
   stages: { votes: 'Votes', log: 'Log', leader: 'Leader', disk: 'Disk' } satisfies Record<
     Stage,
     string
@@ -85,6 +88,10 @@ docs/your-own-run.md shows the requests and replies.`,
   story: (file: string) => `Story: ${file}`,
   openStory: `To watch a story, run \`${invocation.startsWith('npm') ? 'npm start' : 'raftarium'}\` and drop the file on the page.`,
   note: (sentence: string) => `Note: ${sentence}`,
-  nothingBroken: 'No rule is broken.',
+  caseCount: (count: number) => `${count} cases`,
+  nothingBroken: (decided: number, all: number) =>
+    decided === all
+      ? 'No rule is broken.'
+      : `No rule is broken so far, but only ${decided} of ${all} cases were decided.`,
   nothingDecided: 'No case could be decided.',
 };

@@ -14,6 +14,8 @@ export class ProgramUnderTest implements HttpNodeContext {
   readonly translator = new Translator();
   readonly notes = new Set<string>();
   readonly submitRoute: string | null;
+  /** True once any of its processes has listened. */
+  hasStarted = false;
   readonly #command: readonly string[];
   readonly #folder = mkdtempSync(join(tmpdir(), 'raftarium-check-'));
   readonly #processes: NodeProcess[] = [];
@@ -59,6 +61,7 @@ export class ProgramUnderTest implements HttpNodeContext {
         if (this.#isClosed) throw new ProgramError(checkTexts.stopped);
         const wrapped = wrap(process);
         await process.start();
+        this.hasStarted = true;
         return wrapped;
       } catch (error) {
         await process.close();

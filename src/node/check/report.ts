@@ -32,6 +32,7 @@ export function formatProgress(
 /** `storyFiles` are by the name of the case. */
 export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string, string>): string {
   const [first, ...others] = brokenCasesOf(report);
+  const decided = report.results.filter(({ verdict }) => verdict !== 'undecided').length;
   const story = ({ name }: BrokenCase) => {
     const file = storyFiles.get(name);
     return file === undefined ? [] : [checkTexts.story(file)];
@@ -60,7 +61,9 @@ export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string
     ],
     [
       ...formatTotals(report.results),
-      ...(verdictOf(report) === 'passed' ? [checkTexts.nothingBroken] : []),
+      ...(verdictOf(report) === 'passed'
+        ? [checkTexts.nothingBroken(decided, report.results.length)]
+        : []),
     ],
   ];
   return paragraphs.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
@@ -85,13 +88,16 @@ function formatExchanges({ exchanges }: BrokenCase, { translator }: CheckReport)
   return headed(checkTexts.exchanges, exchanges.flatMap(format));
 }
 
+const MAX_TITLES_PER_REASON = 4;
+
 /** Cases with the same reason share it. */
 function formatUndecided(results: readonly CaseResult[]): readonly string[] {
   const undecided = results.filter((result) => result.verdict === 'undecided');
-  return [...new Set(undecided.map(({ reason }) => reason))].flatMap((reason) => [
-    ...undecided.filter((result) => result.reason === reason).map(({ title }) => title),
-    ...indent([reason]),
-  ]);
+  return [...new Set(undecided.map(({ reason }) => reason))].flatMap((reason) => {
+    const titles = undecided.filter((result) => result.reason === reason).map(({ title }) => title);
+    const isLong = titles.length > MAX_TITLES_PER_REASON;
+    return [...(isLong ? [checkTexts.caseCount(titles.length)] : titles), ...indent([reason])];
+  });
 }
 
 function formatTotals(results: readonly CaseResult[]): readonly string[] {

@@ -27,6 +27,8 @@ const EXIT_CODES = { passed: 0, broken: 1, unchecked: 2 };
 /** The cases mostly wait for the node's timers, so this does not depend on the number of cores. */
 const CONCURRENT_NODES = 4;
 
+const SLOW_START_MS = 5000;
+
 const options = {
   submit: { type: 'string' },
   durable: { type: 'boolean', default: false },
@@ -91,6 +93,9 @@ async function checkProgram(
   const results: CaseResult[] = [];
   let problem: string | null = null;
   showProgress(checkTexts.starting);
+  const slowStart = setTimeout(() => {
+    if (!program.hasStarted) showProgress(checkTexts.slowStart);
+  }, SLOW_START_MS);
   try {
     await checkNode(program.startNode, {
       canSubmit: submitRoute !== null,
@@ -109,6 +114,7 @@ async function checkProgram(
     if (!(error instanceof ProgramError)) throw error;
     problem = error.message;
   } finally {
+    clearTimeout(slowStart);
     await program.close();
   }
   showProgress('');

@@ -131,6 +131,16 @@ describe('checkNode', () => {
     expect(namesOf(results, 'broken')).toEqual(['accepts-heartbeat']);
   });
 
+  it('checks the replies of a node that sends no requests yet', async () => {
+    const startWhole = simulatedNodes({
+      rules: withBug(FIGURE_2_RULES, 'votes-for-anyone'),
+      electionTimeout: [1e6, 2e6],
+    });
+    const results = await check(startWhole);
+    expect(namesOf(results, 'broken')).toEqual(['one-vote']);
+    expect(namesOf(results, 'passed')).toEqual(expect.arrayContaining(['grants-vote', 'gap']));
+  });
+
   it('keeps to the concurrency, and stops every node before it reports a failed start', async () => {
     const startNode = simulatedNodes();
     let [started, running, most] = [0, 0, 0];

@@ -20,7 +20,7 @@ describe('raftarium check', () => {
   it('finds no broken rule in the example node', async () => {
     const command = editedExampleCommand();
     const { code, out } = await check('--submit', '/submit', '--durable', '--', ...command);
-    expect(out).toContain(checkTexts.nothingBroken);
+    expect(out).toContain('No rule is broken');
     expect(code).toBe(0);
   });
 
@@ -67,6 +67,12 @@ describe('raftarium check', () => {
     const { code, out } = await check('--', 'sh', '-c', script);
     expect(out).toContain('exited with code 3');
     expect(out).toContain(String.raw`| id 0=0\u000d!`);
+    expect(code).toBe(2);
+  });
+
+  it('says so when the program calls its peers but listens elsewhere', async () => {
+    const { code, out } = await check('--', ...editedExampleCommand(['Number(port)', '0']));
+    expect(out).toContain('does not listen at 127.0.0.1:');
     expect(code).toBe(2);
   });
 
