@@ -82,7 +82,7 @@ test.describe('In a large window', () => {
     await sheet.getByRole('navigation').getByRole('button', { name: topics.members }).click();
     await expect(sheet.getByRole('heading', { name: topics.members })).toBeInViewport();
     await sheet.getByRole('button', { name: gallery.real.own.title }).click();
-    await expect(sheet.locator('a[download]')).toHaveCount(2);
+    await expect(sheet.locator('a[download]')).toHaveCount(7);
     await sheet.getByRole('searchbox').fill('paxos');
     await expect(sheet.getByText(gallery.found(0))).toBeVisible();
     await sheet.getByRole('searchbox').fill('etcd');

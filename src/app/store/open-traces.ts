@@ -64,6 +64,13 @@ export async function goToTraceStep(
   raftarium.seekEvent(event);
 }
 
+/** Judges the open files again, for servers with or without a disk. */
+export async function setTraceNoDisk(raftarium: Raftarium, { report }: RecordedRun, noDisk: boolean): Promise<void> {
+  const run = await loadWithProgress(raftarium, judgeAndReplay(report, noDisk));
+  const step = run !== null && 'report' in run ? run.worstFinding?.step : undefined;
+  raftarium.showProblems(showRecordedRun(raftarium, run, step));
+}
+
 /** Goes to the beginning of another cluster in the recorded files. */
 export async function goToTraceCluster(
   raftarium: Raftarium,
@@ -96,11 +103,18 @@ function* loadTraceFiles(
   const parsed = yield* scaleProgress(parseTraceWithProgress(files), 0, 0.4);
   if (!parsed.ok) return { kind: 'no-trace', ...parsed.problem };
   const { trace, names } = shortenServerNames(parsed.trace);
-  const verdict = yield* scaleProgress(judgeTraceWithProgress(trace), 0.4, 0.6);
-  const report = { files: files.map(({ name }) => name), names, trace, verdict };
+  const opened = { files: files.map(({ name }) => name), names, trace };
+  return yield* scaleProgress(judgeAndReplay(opened, false), 0.4, 1);
+}
+
+function* judgeAndReplay(
+  opened: Omit<TraceFilesAndVerdict, 'verdict'>,
+  noDisk: boolean,
+): Generator<number, RecordedRun | ValidationProblem> {
+  const verdict = yield* scaleProgress(judgeTraceWithProgress(opened.trace, { noDisk }), 0, 0.3);
   return yield* scaleProgress(
-    buildRecordedRun(report, mostSevereFinding(verdict.findings)?.step),
-    0.6,
+    buildRecordedRun({ ...opened, verdict }, mostSevereFinding(verdict.findings)?.step),
+    0.3,
     1,
   );
 }

@@ -102,6 +102,8 @@ export const checkElectionTimer: StepCheck = ({
   const shouldReset = expected.electionTimer !== previous.electionTimer;
   if (wasReset === shouldReset) return null;
   if (wasReset) {
+    // An expired timer is reset for the election, which some programs do after they have recorded it.
+    if (previousDeadline <= step.at) return null;
     const { currentTerm: term } = previous;
     return event === 'request' && term === actual.currentTerm && peer !== null
       ? { kind: 'timer-restarted', by: peer, term: request?.body.term ?? term }

@@ -9,7 +9,7 @@ import {
 } from './election-checks.js';
 import type { Divergence } from './finding.js';
 import { checkLastApplied, checkCommitIndex, checkLog, checkMatchIndex } from './log-checks.js';
-import { checkOwnSnapshot, checkInstalledSnapshot } from './snapshot-checks.js';
+import { checkOwnSnapshot, checkInstalledSnapshot, checkSnapshotAgainstApplied } from './snapshot-checks.js';
 
 const NONE: readonly never[] = [];
 
@@ -50,6 +50,7 @@ const CHECKS: readonly { readonly check: StepCheck; readonly needs: readonly Tra
     { check: checkRole, needs: TERM_CHANGING_EVENTS },
     { check: checkLog, needs: ['request', 'log'] },
     { check: checkInstalledSnapshot, needs: ['log'] },
+    { check: checkSnapshotAgainstApplied, needs: ['log'] },
     { check: checkOwnSnapshot, needs: ['request'] },
     { check: checkMatchIndex, needs: ['reply'] },
     { check: checkCommitIndex, needs: ['request', 'reply'] },

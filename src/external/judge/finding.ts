@@ -12,8 +12,13 @@ export const FINDING_SEVERITIES = ['promise', 'time', 'remark'] as const;
 
 export type FindingSeverity = (typeof FINDING_SEVERITIES)[number];
 
-/** A rule of Figure 2, or its box about persistent state. */
-export type JudgedRuleId = RuleId | 'persistent-state';
+/** Parts of Figure 2 that are not numbered rules: its box about persistent state, and the results of the RPCs. */
+export type UnnumberedRuleId = 'persistent-state' | 'rpc-results';
+
+export type JudgedRuleId = RuleId | UnnumberedRuleId;
+
+export const isUnnumberedRule = (rule: JudgedRuleId): rule is UnnumberedRuleId =>
+  rule === 'persistent-state' || rule === 'rpc-results';
 
 /** A rejection by the rules of Figure 2. */
 type RejectionFact<Kind extends RaftFact['kind']> = Exclude<
@@ -29,6 +34,11 @@ export type Divergence =
   | { readonly kind: 'entries-accepted'; readonly refusal: RejectionFact<'append-refused'> }
   /** It rejected the candidate that it had voted for. */
   | { readonly kind: 'vote-withheld'; readonly candidate: NodeId; readonly term: number }
+  /** Its reply has a term that it had left by then. */
+  | { readonly kind: 'reply-term-outdated'; readonly said: number; readonly term: number }
+  /** `missingIndex` is the request's prevLogIndex if the log ends before it, a likely reason for a panic. */
+  | { readonly kind: 'reply-empty'; readonly term: number; readonly missingIndex: number | null }
+  | { readonly kind: 'panicked'; readonly missingIndex: number | null }
   // Terms and votes
   | { readonly kind: 'term-lowered'; readonly from: number; readonly to: number }
   | { readonly kind: 'term-ignored'; readonly heard: number; readonly term: number }
@@ -92,6 +102,7 @@ export type Divergence =
     }
   | { readonly kind: 'snapshot-keeps'; readonly index: number }
   | { readonly kind: 'snapshot-uncommitted'; readonly index: number; readonly commitIndex: number }
+  | { readonly kind: 'snapshot-behind-applied'; readonly index: number; readonly lastApplied: number }
   // Commitment
   | { readonly kind: 'committed-beyond'; readonly to: number; readonly allowed: number }
   | {
@@ -128,6 +139,20 @@ export type Divergence =
       readonly follower: NodeId;
       readonly from: number;
       readonly to: number;
+    }
+  | {
+      readonly kind: 'next-index-low';
+      readonly follower: NodeId;
+      readonly nextIndex: number;
+      readonly confirmed: number;
+    }
+  /** After this step, it sends the follower nothing until that starts an election. */
+  | {
+      readonly kind: 'heartbeats-missing';
+      readonly follower: NodeId;
+      readonly term: number;
+      readonly silenceMs: number;
+      readonly timeout: TraceStep;
     }
   /** It repeats the same request although it is rejected. */
   | { readonly kind: 'refused-again'; readonly follower: NodeId; readonly prevLogIndex: number }
@@ -194,6 +219,12 @@ const LOWER_SEVERITIES: { readonly [Kind in Divergence['kind']]?: FindingSeverit
   'vote-withheld': 'time',
   'match-lowered': 'time',
   'entries-skipped': 'time',
+  'reply-term-outdated': 'time',
+  'reply-empty': 'time',
+  panicked: 'time',
+  'next-index-low': 'time',
+  'heartbeats-missing': 'time',
+  'snapshot-behind-applied': 'remark',
   'commit-lowered': 'remark',
 };
 
@@ -207,6 +238,9 @@ function brokenRuleOf(divergence: Divergence): JudgedRuleId {
       return divergence.late === null ? 'candidates-2' : 'stale-reply';
     case 'matched-beyond':
       return divergence.late === null ? 'leaders-3' : 'stale-reply';
+    case 'reply-empty':
+    case 'panicked':
+      return divergence.missingIndex === null ? 'rpc-results' : 'append-entries-2';
     case 'promise-broken':
       return RULE_BY_PROPERTY[divergence.violation.property];
     default:
@@ -229,11 +263,17 @@ type KindWithSeveralRules =
   | 'entries-accepted'
   | 'elected-by-few'
   | 'matched-beyond'
+  | 'reply-empty'
+  | 'panicked'
   | 'promise-broken';
 
 const RULE_BY_KIND: Readonly<
   Record<Exclude<Divergence['kind'], KindWithSeveralRules>, JudgedRuleId>
 > = {
+  'reply-term-outdated': 'rpc-results',
+  'next-index-low': 'leaders-3',
+  'heartbeats-missing': 'leaders-1',
+  'snapshot-behind-applied': 'snapshots',
   'term-lowered': 'all-servers-2',
   'term-ignored': 'all-servers-2',
   'role-kept': 'all-servers-2',
@@ -278,7 +318,7 @@ const RULE_BY_KIND: Readonly<
 
 export function createFinding(step: TraceStep, divergence: Divergence): JudgeFinding {
   const rule = brokenRuleOf(divergence);
-  const sections = rule === 'persistent-state' ? 'Figure 2' : PAPER_SECTION_BY_RULE[rule];
+  const sections = isUnnumberedRule(rule) ? 'Figure 2' : PAPER_SECTION_BY_RULE[rule];
   return {
     step,
     rule,

@@ -16,11 +16,20 @@ export interface TraceVerdict {
   /** Known bugs that explain the most severe finding; usually one at most. */
   readonly matchingBugs: readonly BugName[];
   readonly gaps: readonly TraceCoverageGap[];
+  /** The number of steps that were compared with correct Raft. */
+  readonly comparedSteps: number;
+  readonly noDisk: boolean;
+}
+
+/** Facts about the servers that a trace does not show. */
+export interface JudgeOptions {
+  /** True if the servers are meant to keep everything in memory. */
+  readonly noDisk?: boolean | undefined;
 }
 
 /** Compares every step of a trace with correct Raft. */
-export function judgeTrace(trace: Trace): TraceVerdict {
-  return runGeneratorToEnd(judgeTraceWithProgress(trace));
+export function judgeTrace(trace: Trace, options: JudgeOptions = {}): TraceVerdict {
+  return runGeneratorToEnd(judgeTraceWithProgress(trace, options));
 }
 
 /** Like `judgeTrace`, but yields the progress from 0 to 1 after each step. */
@@ -28,11 +37,14 @@ export function* judgeTraceWithProgress({
   recordings,
   recordedFields,
   sources,
-}: Trace): Generator<number, TraceVerdict> {
+}: Trace, { noDisk = false }: JudgeOptions = {}): Generator<number, TraceVerdict> {
   const options = {
     recordedFields,
     logsBeforeSaving: sources.includes('etcd'),
     isJudgeable: isTraceJudgeable(recordedFields),
+    hasExactMessages:
+      !recordedFields.has('estimates') && sources.every((source) => source === 'own' || source === 'events'),
+    noDisk,
   };
   const stepCount = recordings.reduce((sum, { steps }) => sum + steps.length, 0);
   const checkers: TraceStepChecker[] = [];
@@ -56,6 +68,8 @@ export function* judgeTraceWithProgress({
         ? []
         : findMatchingBugs(mostSevere, failedChecker, recordedFields),
     gaps: findCoverageGaps(recordedFields),
+    comparedSteps: checkers.reduce((sum, { comparedSteps }) => sum + comparedSteps.length, 0),
+    noDisk,
   };
 }
 

@@ -20,7 +20,7 @@ export function findMatchingBugs(
   recordedFields: ReadonlySet<TraceFieldName>,
 ): readonly BugName[] {
   const { kind } = first.divergence;
-  const directMatch = names.find((name) => name === kind) ?? bugFromEarlierStep(first);
+  const directMatch = names.find((name) => name === kind) ?? bugFromSymptom(first);
   if (directMatch !== undefined) return [directMatch];
   const wrongSteps = new Set(
     findings.filter(({ divergence }) => divergence.kind === kind).map(({ step }) => step),
@@ -56,12 +56,14 @@ function behavesLike(
   return isJudged && divergences.length === 0;
 }
 
-/** Recognizes bugs that take effect in an earlier step than the one that shows them. */
-function bugFromEarlierStep({ divergence, step }: JudgeFinding): BugName | undefined {
+/** Recognizes bugs that the comparison of a single step does not show. */
+function bugFromSymptom({ divergence, step }: JudgeFinding): BugName | undefined {
   if (divergence.kind === 'elected-by-few' && divergence.late !== null) return 'late-votes-counted';
   if (divergence.kind === 'matched-short' && divergence.matchIndex === divergence.confirmed - 1) {
     return 'log-from-zero';
   }
+  if (divergence.kind === 'heartbeats-missing') return 'one-timer';
+  if ('missingIndex' in divergence && divergence.missingIndex !== null) return 'no-bounds-check';
   if (divergence.kind !== 'matched-beyond') return undefined;
   // The leader has only just been elected.
   if (step.request?.path === '/request_vote') return 'match-not-reset';

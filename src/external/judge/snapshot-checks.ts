@@ -56,3 +56,13 @@ export const checkOwnSnapshot: StepCheck = ({
   log.start > Math.max(commitIndex, before.maxCommitIndex)
     ? { kind: 'snapshot-uncommitted', index: log.start, commitIndex }
     : null;
+
+/** A snapshot that ends before lastApplied is harmless for the log, but not for the state machine. */
+export const checkSnapshotAgainstApplied: StepCheck = ({ before, step, recordedState: { log } }) => {
+  const index = snapshotReceivedIn(step)?.lastIncludedIndex;
+  const { lastApplied = 0, log: previousLog } = before.state;
+  if (index === undefined || previousLog === undefined) return null;
+  return log?.start === index && previousLog.start < index && index < lastApplied
+    ? { kind: 'snapshot-behind-applied', index, lastApplied }
+    : null;
+};

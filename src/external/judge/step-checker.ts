@@ -1,5 +1,5 @@
 import { createEmptyNode, type NodeId } from '../../core/raft/node.js';
-import type { TraceFieldName, SingleClusterTrace, TraceStep } from '../traces/trace.js';
+import { indexBeyondLog, type TraceFieldName, type SingleClusterTrace, type TraceStep } from '../traces/trace.js';
 import { buildStepComparison, type TraceStepWithPriorState } from './build-step-comparison.js';
 import { findLostPersistentState, AcknowledgementTracker } from './durability-checks.js';
 import { createFinding, type Divergence, type JudgeFinding } from './finding.js';
@@ -14,6 +14,8 @@ import { TraceSafetyMonitor } from './safety-monitor.js';
 import { StalledReplicationDetector } from './stalled-replication-detector.js';
 import { checkSentRequest } from './sent-request-checks.js';
 import { MissedTimerResetDetector } from './missed-timer-reset-detector.js';
+import { findMissingHeartbeats } from './missing-heartbeats.js';
+import { checkNextIndex, checkReplyTerm } from './reply-checks.js';
 
 /** Properties shared by all recordings of a trace. */
 export interface TraceStepCheckerOptions {
@@ -22,6 +24,10 @@ export interface TraceStepCheckerOptions {
   readonly logsBeforeSaving: boolean;
   /** True if there is enough to compare steps. Otherwise, only leaders and their terms are checked. */
   readonly isJudgeable: boolean;
+  /** True if the servers wrote down their own messages. Otherwise, some are reconstructed, and heartbeats are missing. */
+  readonly hasExactMessages: boolean;
+  /** True if the servers are meant to forget everything when they restart. */
+  readonly noDisk: boolean;
 }
 
 /**
@@ -44,6 +50,8 @@ export class TraceStepChecker {
   #repetitions = new StalledReplicationDetector();
   readonly #timers = new MissedTimerResetDetector();
   readonly #found: JudgeFinding[] = [];
+  /** True once a server without a disk has forgotten something. From then on, Raft guarantees no safety. */
+  #hasLostState = false;
 
   private constructor({ servers }: SingleClusterTrace, options: TraceStepCheckerOptions) {
     this.#servers = servers;
@@ -78,7 +86,16 @@ export class TraceStepChecker {
     const found = this.#found.filter(
       ({ divergence }) => !isObservedFromOutside || divergence.kind !== 'refused-again',
     );
-    this.findings = sortByStep(this.#timers.withoutCoincidences(found), steps);
+    const certain = this.#timers.withoutCoincidences(found);
+    this.findings = sortByStep([...certain, ...this.#checkHeartbeats(steps, certain)], steps);
+  }
+
+  #checkHeartbeats(steps: readonly TraceStep[], found: readonly JudgeFinding[]): readonly JudgeFinding[] {
+    const { recordedFields, hasExactMessages } = this.#options;
+    const isRecorded = hasExactMessages && recordedFields.has('send') && recordedFields.has('time');
+    // A follower that does not reset its timer starts elections whatever its leader does.
+    const isFollowersFault = found.some(({ divergence }) => divergence.kind === 'timer-not-restarted');
+    return isRecorded && !isFollowersFault ? findMissingHeartbeats(steps) : [];
   }
 
   /** Broken properties, each at its first occurrence. */
@@ -93,6 +110,7 @@ export class TraceStepChecker {
     const before = this.#known.get(node);
     const { isJudgeable } = this.#options;
     const { isAfterGap } = step;
+    if (step.hasPanicked) this.#report(step, { kind: 'panicked', missingIndex: indexBeyondLog(step) });
     if (isAfterGap) this.#repetitions = new StalledReplicationDetector();
     const isKnown =
       isJudgeable &&
@@ -100,16 +118,7 @@ export class TraceStepChecker {
       before !== undefined &&
       isStateFullyKnown(before, this.#options.recordedFields);
     if (!isKnown || stepsSinceStart.at(-1)?.incarnation !== step.incarnation) {
-      if (event === 'start' && !isAfterGap && isJudgeable)
-        this.#report(
-          step,
-          findLostPersistentState(
-            stepsSinceStart,
-            step,
-            this.#acknowledged,
-            this.#options.logsBeforeSaving,
-          ),
-        );
+      if (event === 'start' && !isAfterGap && isJudgeable) this.#checkRestart(step, stepsSinceStart);
       this.#stepsSinceStart.set(node, [step]);
       this.#remember(initialKnownState(step, this.#peersOf(node)));
       return;
@@ -123,17 +132,33 @@ export class TraceStepChecker {
     } else this.#remember(this.#compare({ before, step }));
   }
 
+  #checkRestart(step: TraceStep, stepsBeforeCrash: readonly TraceStep[]): void {
+    const { logsBeforeSaving, noDisk } = this.#options;
+    if (noDisk) this.#hasLostState ||= stepsBeforeCrash.some(({ state }) => (state.currentTerm ?? 0) > 0);
+    else this.#report(step, findLostPersistentState(stepsBeforeCrash, step, this.#acknowledged, logsBeforeSaving));
+  }
+
   /** Compares a step with correct Raft, and returns the known state after it. */
   #compare(context: TraceStepWithPriorState): KnownTraceNodeState {
     const { before, step } = context;
     const { divergences, after } = buildStepComparison(context, this.#options.recordedFields);
-    for (const divergence of divergences) this.#report(step, divergence);
+    this.comparedSteps.push(context);
+    // The rest of the step is missing.
+    if (step.hasPanicked) return after;
+    for (const divergence of divergences) {
+      // A follower without a disk does lose entries.
+      if (!this.#hasLostState || divergence.kind !== 'match-lowered') this.#report(step, divergence);
+    }
+    if (this.#options.hasExactMessages) {
+      if (!this.#options.recordedFields.has('replyWithoutTerm'))
+        this.#report(step, checkReplyTerm(step, before.state));
+      this.#report(step, checkNextIndex(step, before.state));
+    }
     this.#found.push(
       ...this.#repetitions.checkLeader(step, after),
       ...this.#repetitions.checkFollower(step, () => wouldReferenceNodeAccept(before, step)),
     );
     if (step.state.deadline !== before.state.deadline) this.#timers.recordReset(step);
-    this.comparedSteps.push(context);
     return after;
   }
 
@@ -143,7 +168,7 @@ export class TraceStepChecker {
     const mayHaveLed = node.leadership !== null || firstSeenTerm === node.currentTerm;
     if (mayHaveLed) this.#ledTerms.add(`${node.id} ${node.currentTerm}`);
     this.#known.set(known.node.id, known);
-    this.#safety.observeStep(known.step, known.node);
+    if (!this.#hasLostState) this.#safety.observeStep(known.step, known.node);
   }
 
   #peersOf(id: NodeId): readonly NodeId[] {

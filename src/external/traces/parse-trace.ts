@@ -15,7 +15,7 @@ import { raftariumTraceFormat } from './parsers/raftarium.js';
 import { renameServersInStep, resolveRenameChains } from './rename-servers.js';
 import { splitOutputByProgram } from './split-output-by-program.js';
 import type { TraceParseOptions, TraceFormat } from './trace-format.js';
-import type { TraceFieldName, TraceRpcReply, TraceFormatName, TraceStep, Trace } from './trace.js';
+import { indexBeyondLog, isBlankReply, type TraceFieldName, type TraceFormatName, type TraceStep, type Trace } from './trace.js';
 
 /** The supported formats, the most reliably recognized first. */
 const FORMATS: readonly TraceFormat[] = [
@@ -90,6 +90,8 @@ export function* parseTraceWithProgress(
   const steps = withInferredCrashes(
     mergeTraceFiles(withUnifiedNames(builders).flatMap(splitIntoOrderedStreams)),
   );
+  if (hasOnlyBlankReplies(steps))
+    return { ok: false, problem: { file: files[0]?.name ?? '', why: 'unanswered' } };
   return {
     ok: true,
     trace: {
@@ -107,8 +109,7 @@ function findProblem(
   fileBuilders: readonly TraceBuilder[],
 ): UnreadableTraceFile['why'] | null {
   if (fileBuilders.length === 0) return text.trim() === '' ? 'empty' : 'unknown';
-  if (fileBuilders.every(({ steps }) => steps.length === 0)) return 'damaged';
-  return fileBuilders.some(({ steps }) => hasOnlyBlankReplies(steps)) ? 'unanswered' : null;
+  return fileBuilders.every(({ steps }) => steps.length === 0) ? 'damaged' : null;
 }
 
 /** The steps of each builder. Server names learned from one file apply to all. */
@@ -123,19 +124,15 @@ const MIN_BLANK_REPLIES = 10;
 
 /**
  * True if all replies were recorded before the request was handled, which would make every server look wrong. With
- * terms that are always 0, such replies are correct.
+ * terms that are always 0, such replies are correct. After a request beyond the end of the log, they suggest a panic.
  */
 function hasOnlyBlankReplies(steps: readonly TraceStep[]): boolean {
-  const replies = steps.flatMap(({ event, reply }) =>
-    event === 'request' && reply !== null ? reply : [],
+  const replies = steps.flatMap((step) =>
+    step.event === 'request' && indexBeyondLog(step) === null ? (step.reply ?? []) : [],
   );
   const hasTerms = steps.some(({ state }) => (state.currentTerm ?? 0) > 0);
-  return hasTerms && replies.length >= MIN_BLANK_REPLIES && replies.every(isBlank);
+  return hasTerms && replies.length >= MIN_BLANK_REPLIES && replies.every(isBlankReply);
 }
-
-const isBlank = (reply: TraceRpcReply) =>
-  reply.term === 0 &&
-  !('success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted);
 
 const DETECTION_CHARS = 1_000_000;
 

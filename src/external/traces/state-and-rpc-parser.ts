@@ -49,6 +49,10 @@ export class TraceStateAndRpcParser {
     this.#recordedFields = recordedFields;
   }
 
+  get countsFromZero(): boolean {
+    return this.#shift === 1;
+  }
+
   /** A log index, counted as in the paper. */
   index(value: unknown): number | undefined {
     const index = parseJsonInteger(value);
@@ -257,14 +261,16 @@ export class TraceStateAndRpcParser {
   reply(raw: unknown, { path, body }: TraceRpcRequest): TraceRpcReply | null {
     if (!isJsonObjectFields(raw)) return null;
     const value = unwrapTypeName(raw);
-    let term = 0;
+    let recordedTerm: number | undefined;
     let accepted: unknown;
     for (const key in value) {
       const name = normalizeFieldName(key);
-      if (name === 'term') term = parseNonNegativeInteger(value[key]) ?? 0;
+      if (name === 'term') recordedTerm = parseNonNegativeInteger(value[key]);
       else if (name === 'votegranted' || name === 'success') accepted = value[key];
     }
+    const term = recordedTerm ?? 0;
     if (path === '/install_snapshot' || path === '/timeout_now') return { term };
+    if (recordedTerm === undefined && accepted !== undefined) this.#recordedFields.add('replyWithoutTerm');
     if (typeof accepted === 'boolean') this.#markRecorded('answer');
     // Some programs omit false values.
     else if (accepted !== undefined || !this.#recordedFields.has('answer')) return null;

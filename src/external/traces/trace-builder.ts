@@ -23,6 +23,8 @@ export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event'> {
   readonly request?: TraceStep['request'];
   readonly reply?: TraceStep['reply'];
   readonly command?: TraceStep['command'];
+  readonly hasPanicked?: boolean;
+  readonly countsFromZero?: boolean;
   /** The trace's ID for this incarnation of the server. Without IDs, each `start` begins a new one. */
   readonly boot?: string | undefined;
   readonly changes?: TraceNodeStateChanges | undefined;
@@ -100,6 +102,7 @@ export class TraceBuilder {
       line,
     });
     if (isComplete(parsed)) this.recordedFields.add(event);
+    if (parsed.at !== undefined) this.recordedFields.add('time');
     this.steps.push({
       place: this.#placeOf(line),
       at: parsed.at ?? line,
@@ -112,6 +115,8 @@ export class TraceBuilder {
       reply: parsed.reply ?? null,
       command: parsed.command ?? null,
       state,
+      ...(parsed.hasPanicked === true && { hasPanicked: true }),
+      ...(parsed.countsFromZero === true && { countsFromZero: true }),
     });
   }
 

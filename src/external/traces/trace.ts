@@ -101,8 +101,23 @@ export interface TraceStep {
   /** The reply to the request; null if unknown. */
   readonly reply: TraceRpcReply | null;
   readonly command: string | null;
+  /** True if the line was written during a panic, so that the step is incomplete. */
+  readonly hasPanicked?: true;
+  /** True if the file counts entries from 0. All indexes here are then one higher than in the file. */
+  readonly countsFromZero?: true;
   readonly state: TraceNodeState;
 }
+
+/** The prevLogIndex of a received request, if the server's log ends before it; otherwise null. */
+export function indexBeyondLog({ event, request, state: { log } }: TraceStep): number | null {
+  if (event !== 'request' || request?.path !== '/append_entries' || log === undefined) return null;
+  return request.body.prevLogIndex > log.length ? request.body.prevLogIndex : null;
+}
+
+/** True if a reply has only Go's zero values. */
+export const isBlankReply = (reply: TraceRpcReply): boolean =>
+  reply.term === 0 &&
+  !('success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted);
 
 /** A cluster from its beginning to its end. The file of a test run can contain several in a row. */
 export interface SingleClusterTrace {
@@ -113,13 +128,15 @@ export interface SingleClusterTrace {
 
 /**
  * Anything that a trace can record: kinds of lines, fields of a state, fields of a message. `estimates` marks a system
- * that was observed from outside.
+ * that was observed from outside, and `replyWithoutTerm` one whose replies do not all have a term.
  */
 export type TraceFieldName =
   | TraceEventName
   | Exclude<keyof TraceNodeState, 'unknownUpTo'>
   | OptionalMessageField
   | 'lastIncludedIndex'
+  | 'time'
+  | 'replyWithoutTerm'
   | 'estimates';
 
 /** Message fields that some programs omit. */

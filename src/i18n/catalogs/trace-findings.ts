@@ -1,4 +1,6 @@
-import type { Divergence, JudgeFinding } from '../../external/judge/finding.js';
+import { divergenceWithFileIndexes, violationWithFileIndexes } from '../../external/judge/file-indexes.js';
+import { isUnnumberedRule, type Divergence, type JudgeFinding } from '../../external/judge/finding.js';
+import type { TraceViolation } from '../../external/judge/violation.js';
 import {
   enTraceFindings,
   type TraceFindingWords,
@@ -31,20 +33,27 @@ export function formatFindingWithRule(
 export function formatFindingRule({ rule, sections }: JudgeFinding, language: Language): string {
   const words = traceFindingWords[language];
   const name =
-    rule === 'persistent-state' ? words.persistentState : storyWords[language].rules[rule];
+    isUnnumberedRule(rule) ? words.unnumberedRules[rule] : storyWords[language].rules[rule];
   return words.rule(name, sections);
 }
 
 /** A finding with the deciding values. */
 export function formatFinding(
-  { divergence, step }: JudgeFinding,
+  finding: JudgeFinding,
   language: Language,
   formatPlace: FormatTraceLocation,
 ): string {
+  const divergence = divergenceWithFileIndexes(finding);
   const sentence = traceFindingWords[language].findings[divergence.kind] as (
     what: Divergence,
     node: string,
     formatPlace: FormatTraceLocation,
   ) => string;
-  return sentence(divergence, step.node, formatPlace);
+  return sentence(divergence, finding.step.node, formatPlace);
 }
+
+export const formatTraceViolation = (
+  violation: TraceViolation,
+  language: Language,
+  formatPlace: FormatTraceLocation,
+): string => traceFindingWords[language].violation(violationWithFileIndexes(violation), formatPlace);

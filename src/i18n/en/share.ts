@@ -51,12 +51,14 @@ export const enShare = {
   save: 'Save as file',
   openNote:
     'Open a recording of your own Raft, or a saved run. You can also drop it on the page, or paste it.',
-  recorder: 'Download recorder for Go',
-  recorderNote:
-    'Put the recorder next to your raft.go. It saves your servers’ activity in a file you can open here.',
-  guide: 'Download guide: how to record a run',
-  guideNote:
-    'It takes five minutes to get your failing test onto this page. The guide is a text file with code for Go, Rust, Java, Python and TypeScript.',
+  ownRaft: {
+    check: 'Check one server against Figure 2, over HTTP:',
+    watch: 'Watch three of your servers live on this page:',
+    record: 'Record a run of your own tests, then drop the file or folder here to find the wrong step.',
+  },
+  recorders: 'Recorders:',
+  guide: 'Guide',
+  recordingFormat: 'Recording format',
 };
 
 export type ShareWords = typeof enShare;

@@ -1,4 +1,4 @@
-import type { Divergence, FindingSeverity } from '../../external/judge/finding.js';
+import type { Divergence, FindingSeverity, UnnumberedRuleId } from '../../external/judge/finding.js';
 import type { UncheckedAspect } from '../../external/judge/coverage-gaps.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 import type { Entry } from '../../core/raft/node.js';
@@ -24,8 +24,7 @@ export type DivergenceWords = {
 /** Text about a recorded run. */
 export interface TraceFindingWords {
   readonly findings: DivergenceWords;
-  /** Figure 2's name for everything that must be on disk. */
-  readonly persistentState: string;
+  readonly unnumberedRules: Readonly<Record<UnnumberedRuleId, string>>;
   /** A rule with the sections that explain it. */
   readonly rule: (rule: string, sections: string) => string;
   /** A sentence with its rule. */
@@ -49,6 +48,10 @@ export interface TraceFindingWords {
     sources: readonly TraceFormatName[],
   ) => string;
   readonly unread: (lines: number, first: string) => string;
+  /** A likely reason for a recording with unreadable lines in which nothing can be checked. */
+  readonly overwritten: string;
+  readonly noDisk: string;
+  readonly suggestNoDisk: string;
 }
 
 const formatEntryRange = (from: number, to: number) =>
@@ -65,7 +68,21 @@ const formatEntry = (entry: Entry | null) =>
 const UNEXPLAINED =
   'Either the lock was released in between and a step went unlogged, or the state was changed without the lock.';
 
+const formatMissingIndex = (index: number | null, node: string) =>
+  index === null ? '' : ` The request’s prevLogIndex is ${index}, which is beyond the end of ${node}’s log.`;
+
 const findings: DivergenceWords = {
+  'reply-term-outdated': ({ said, term }, node) =>
+    `${node} replies with term ${said}, but it is in term ${term}. A reply must carry currentTerm, after any higher term in the request has been adopted.`,
+  'reply-empty': ({ term, missingIndex }, node) =>
+    `${node} leaves its reply empty, although it is in term ${term}. Either its handler panicked, or it returned without setting the reply’s term.${formatMissingIndex(missingIndex, node)}`,
+  panicked: ({ missingIndex }, node) => `${node} panics during this step.${formatMissingIndex(missingIndex, node)}`,
+  'next-index-low': ({ follower, nextIndex, confirmed }, node) =>
+    `${follower} confirms all entries up to ${confirmed}, but ${node}’s nextIndex for that follower is still ${nextIndex}. So ${node} sends entries that ${follower} already has.`,
+  'heartbeats-missing': ({ follower, term, silenceMs, timeout }, node, formatPlace) =>
+    `${node} leads term ${term}, but sends ${follower} nothing for the next ${silenceMs.toLocaleString('en')} ms. So ${follower} starts an election (${formatPlace(timeout)}). The time between heartbeats must be well below the election timeout.`,
+  'snapshot-behind-applied': ({ index, lastApplied }, node) =>
+    `${node} installs a snapshot up to index ${index}, but has already applied its entries up to ${lastApplied}. If it passes that snapshot to its state machine, the state machine goes back in time.`,
   'promise-broken': ({ violation: one }, _, formatPlace) => formatSafetyViolation(one, formatPlace),
   'vote-given': ({ refusal: f }, node) => {
     const votes = `${node} votes for ${f.candidate} in term ${f.term}`;
@@ -156,7 +173,7 @@ const findings: DivergenceWords = {
   'matched-short': ({ follower, matchIndex, confirmed }, node) =>
     `${follower} keeps confirming all entries up to ${confirmed}, but ${node} leaves that follower’s matchIndex at ${matchIndex}. So those entries may never be committed.`,
   'refused-again': ({ follower, prevLogIndex }, node) =>
-    `${follower} keeps rejecting ${node}’s requests, but ${node} keeps sending the entries after index ${prevLogIndex}. After a rejection, nextIndex must go down, or ${follower} never catches up.`,
+    `${follower} keeps rejecting ${node}’s requests, but ${node} keeps sending the entries after index ${prevLogIndex}. After a rejection, nextIndex must go down, or ${follower} never catches up. If nextIndex comes from a hint in the reply, check that hint.`,
   'refused-needlessly': ({ leader, prevLogIndex }, node) =>
     `${node} keeps rejecting ${leader}’s requests, although its log matches at index ${prevLogIndex}.`,
   'vote-withheld': ({ candidate, term }, node) =>
@@ -221,14 +238,15 @@ const UNCHECKED: Readonly<Record<UncheckedAspect, string>> = {
 
 export const enTraceFindings: TraceFindingWords = {
   findings,
-  persistentState: 'Persistent state',
+  unnumberedRules: { 'persistent-state': 'Persistent state', 'rpc-results': 'Results of the RPCs' },
   rule: (rule, sections) => `${rule}, ${sections}`,
   cited: (sentence, rule) => `${sentence} (${rule})`,
   place({ line, item }, file) {
     const at = item === undefined ? `line ${line}` : `line ${line}, object ${item}`;
     return file === null ? at : `${file}, ${at}`;
   },
-  at: (place) => `${place.charAt(0).toUpperCase()}${place.slice(1)}: `,
+  // A file's name keeps its spelling.
+  at: (place) => `${place.replace(/^line(?= \d+(?:, object \d+)?$)/, 'Line')}: `,
   heading: {
     promise: 'Breaks safety:',
     time: 'Only costs time:',
@@ -248,4 +266,7 @@ export const enTraceFindings: TraceFindingWords = {
     lines === 1
       ? `One line could not be read and was skipped: ${first}.`
       : `${lines} lines could not be read and were skipped, starting with ${first}.`,
+  overwritten: 'If several processes wrote this file, they may have overwritten each other’s lines. Give each process its own file.',
+  suggestNoDisk: 'If your servers are not meant to have a disk, add --no-disk.',
+  noDisk: 'Not checked: what survives a crash, and the safety properties after a server has lost its state. Raft cannot guarantee them without a disk.',
 };

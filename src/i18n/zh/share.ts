@@ -45,9 +45,12 @@ export const zhShare: ShareWords = {
   save: '保存为文件',
   openNote:
     '可以打开你的 Raft 程序生成的记录，或之前保存的运行记录。也可以把文件拖到页面上，或直接粘贴内容。',
-  recorder: '下载 Go 记录器',
-  recorderNote: '把记录器放到 raft.go 所在的目录。它会把服务器的每一步写入文件，供本页打开。',
-  guide: '下载指南：怎样记录一次运行',
-  guideNote:
-    '只需五分钟，就能把你没通过的测试导入本页查看。指南是英文文本文件，附 Go、Rust、Java、Python 和 TypeScript 代码。',
+  ownRaft: {
+    check: '通过 HTTP，对照图 2 检查一台服务器：',
+    watch: '在本页实时观察你的三台服务器：',
+    record: '记录你自己的测试的一次运行，再把文件或文件夹拖到这里，找出错误的步骤。',
+  },
+  recorders: '记录器：',
+  guide: '指南（英文）',
+  recordingFormat: '记录格式（英文）',
 };

@@ -18,7 +18,21 @@ const formatEntry = (entry: Entry | null) =>
 /** A change without a known reason has two possible explanations. */
 const UNEXPLAINED = '要么代码中途释放过锁却没有记录，要么没加锁就修改了状态。';
 
+const formatMissingIndex = (index: number | null, node: string) =>
+  index === null ? '' : `请求的 prevLogIndex 是 ${index}，超出了 ${node} 的日志末尾。`;
+
 const findings: DivergenceWords = {
+  'reply-term-outdated': ({ said, term }, node) =>
+    `${node} 的应答带的是任期 ${said}，但它已在任期 ${term}。服务器应先采用请求中更高的任期，再把 currentTerm 写入应答。`,
+  'reply-empty': ({ term, missingIndex }, node) =>
+    `${node} 已在任期 ${term}，应答却是空的。要么处理函数发生了 panic，要么它没有填写应答的任期就返回了。${formatMissingIndex(missingIndex, node)}`,
+  panicked: ({ missingIndex }, node) => `${node} 在这一步发生了 panic。${formatMissingIndex(missingIndex, node)}`,
+  'next-index-low': ({ follower, nextIndex, confirmed }, node) =>
+    `${follower} 确认了直到索引 ${confirmed} 的所有条目，但 ${node} 为它记录的 nextIndex 仍是 ${nextIndex}。因此 ${node} 会重复发送 ${follower} 已有的条目。`,
+  'heartbeats-missing': ({ follower, term, silenceMs, timeout }, node, formatPlace) =>
+    `${node} 是任期 ${term} 的领导者，但此后 ${silenceMs.toLocaleString('en')} 毫秒内没有向 ${follower} 发送任何请求。于是 ${follower} 发起了选举（${formatPlace(timeout)}）。心跳间隔必须远小于选举超时。`,
+  'snapshot-behind-applied': ({ index, lastApplied }, node) =>
+    `${node} 安装了止于索引 ${index} 的快照，但它已经应用到索引 ${lastApplied}。如果把这个快照交给状态机，状态机就会倒退。`,
   'promise-broken': ({ violation: one }, _, formatPlace) => formatSafetyViolation(one, formatPlace),
   'vote-given': ({ refusal: f }, node) => {
     const votes = `${node} 在任期 ${f.term} 投票给 ${f.candidate}`;
@@ -107,7 +121,7 @@ const findings: DivergenceWords = {
   'matched-short': ({ follower, matchIndex, confirmed }, node) =>
     `${follower} 多次确认索引 ${confirmed} 及之前的条目，${node} 为 ${follower} 记录的 matchIndex 却一直是 ${matchIndex}。因此，这些条目可能永远不会提交。`,
   'refused-again': ({ follower, prevLogIndex }, node) =>
-    `${node} 被 ${follower} 拒绝后，仍然发送索引 ${prevLogIndex} 之后的条目。被拒绝后必须减小 nextIndex，否则 ${follower} 永远跟不上。`,
+    `${node} 被 ${follower} 拒绝后，仍然发送索引 ${prevLogIndex} 之后的条目。被拒绝后必须减小 nextIndex，否则 ${follower} 永远跟不上。如果 nextIndex 取自应答中的提示，请检查该提示。`,
   'refused-needlessly': ({ leader, prevLogIndex }, node) =>
     `${node} 一再拒绝 ${leader} 的请求，但两者的日志在索引 ${prevLogIndex} 处其实匹配。`,
   'vote-withheld': ({ candidate, term }, node) =>
@@ -172,7 +186,7 @@ const UNJUDGED: Readonly<Record<UncheckedAspect, string>> = {
 
 export const zhTraceFindings: TraceFindingWords = {
   findings,
-  persistentState: '持久状态',
+  unnumberedRules: { 'persistent-state': '持久状态', 'rpc-results': 'RPC 的返回值' },
   rule: (rule, sections) => `${rule}，${sections.replaceAll(', ', '、').replace('Figure', '图')}`,
   cited: (sentence, rule) => `${sentence}（${rule}）`,
   place({ line, item }, file) {
@@ -197,4 +211,7 @@ export const zhTraceFindings: TraceFindingWords = {
   gap: (of, record, sources) =>
     `未检查：${UNJUDGED[of]}。${sources.includes('own') ? `要检查这一项，请记录 ${list(record)}。` : '这类日志不包含相关信息。'}`,
   unread: (lines, first) => `有 ${lines} 行无法读取，已跳过。第一处：${first}。`,
+  overwritten: '如果有多个进程写入这个文件，它们可能覆盖了彼此的内容。请让每个进程写入各自的文件。',
+  suggestNoDisk: '如果你的服务器本来就不使用磁盘，请加上 --no-disk。',
+  noDisk: '未检查：宕机后保留了什么，以及服务器丢失状态之后的安全性。没有磁盘，Raft 无法保证这些。',
 };

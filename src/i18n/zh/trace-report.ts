@@ -19,6 +19,8 @@ export const zhTraceReport: TraceReportWords = {
       remark: '没有错误，但这是第一个反常的步骤',
     },
     called: (short, name) => `${short} 是 ${name}。`,
+    countsFromZero: '运行记录和这份报告的条目索引从 0 开始，页面其他部分从 1 开始。',
+    noDisk: '我的服务器不使用磁盘',
     cluster: '集群',
     clusterFrom: (number, line) => `${number}，从第 ${line} 行起`,
     right: '本应发生什么',

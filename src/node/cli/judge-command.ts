@@ -3,7 +3,7 @@ import { findEtcdDataDirectories } from '../etcd/compare-logs.js';
 import { formatCliInvocation } from '../http/format-cli-invocation.js';
 import { LANGUAGE_NAMES, loadLanguage, loadedWords, type Language } from '../../i18n/languages.js';
 import type { FormatTraceLocation } from '../../i18n/en/trace-findings.js';
-import { formatFindingWithRule, traceFindingWords } from '../../i18n/catalogs/trace-findings.js';
+import { formatFindingWithRule, formatTraceViolation, traceFindingWords } from '../../i18n/catalogs/trace-findings.js';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { FINDING_SEVERITIES } from '../../external/judge/finding.js';
 import {
@@ -14,7 +14,7 @@ import {
 } from '../../external/judge/judge-trace.js';
 import { parseTrace, type TraceInputFile } from '../../external/traces/parse-trace.js';
 import type { TraceFileLocation, Trace } from '../../external/traces/trace.js';
-import { readInputFile } from './read-input-file.js';
+import { listRecordingsInFolder, readInputFile } from './read-input-file.js';
 import { judgeEtcdDataFolders } from './judge-etcd-data.js';
 import type { CliOutput } from './output.js';
 import { resolveUserPath } from '../user-path.js';
@@ -29,6 +29,7 @@ const EXIT_UNREADABLE = 2;
 const options = {
   help: { type: 'boolean', short: 'h' },
   json: { type: 'boolean' },
+  'no-disk': { type: 'boolean' },
   values: { type: 'boolean' },
   language: { type: 'string' },
 } as const;
@@ -68,7 +69,7 @@ async function judgeArguments(args: readonly string[], { out, err }: CliOutput):
       for (const line of lines) out(line.replaceAll('\n', '\\n'));
       return isConsistent ? EXIT_CORRECT : EXIT_INCORRECT;
     }
-    return judgeFiles(names, values.json === true, language, { out, err });
+    return judgeFiles(names, values, language, { out, err });
   }
   return values.help === true ? EXIT_CORRECT : EXIT_UNREADABLE;
 }
@@ -77,11 +78,20 @@ const parseLanguage = (name = 'en'): Language | null =>
   Object.hasOwn(LANGUAGE_NAMES, name) ? (name as Language) : null;
 
 async function judgeFiles(
-  names: readonly string[],
-  asJson: boolean,
+  paths: readonly string[],
+  { json: asJson = false, 'no-disk': noDisk }: { readonly json?: boolean; readonly 'no-disk'?: boolean },
   language: Language,
   { out, err }: CliOutput,
 ): Promise<number> {
+  const names: string[] = [];
+  for (const path of paths) {
+    const recordings = listRecordingsInFolder(path) ?? [path];
+    if (recordings.length === 0) {
+      err(`${path}: ${usage.emptyFolder}`);
+      return EXIT_UNREADABLE;
+    }
+    names.push(...recordings);
+  }
   const files: TraceInputFile[] = [];
   for (const name of names) {
     // oxlint-disable-next-line no-await-in-loop
@@ -99,14 +109,20 @@ async function judgeFiles(
     return EXIT_UNREADABLE;
   }
   const { trace } = parsedTrace;
-  const verdict = judgeTrace(trace);
+  const verdict = judgeTrace(trace, { noDisk });
   if (asJson) out(JSON.stringify(toJsonReport(trace, verdict, names)));
   // A name in the file must not look like a line of the report.
   else
     for (const line of formatReport(trace, verdict, names, language))
       out(line.replaceAll('\n', '\\n'));
-  return verdict.findings.some(({ weight }) => weight !== 'remark') ? EXIT_INCORRECT : EXIT_CORRECT;
+  if (verdict.findings.some(({ weight }) => weight !== 'remark')) return EXIT_INCORRECT;
+  return verdict.comparedSteps > 0 || showsOnlyLeaders(trace) ? EXIT_CORRECT : EXIT_UNREADABLE;
 }
+
+/** True for another program's log that names leaders. Such a log is meant to be checked for two leaders in a term. */
+const showsOnlyLeaders = ({ sources, recordings }: Trace): boolean =>
+  !sources.includes('own') &&
+  recordings.some(({ steps }) => steps.some(({ state }) => state.role === 'leader'));
 
 /**
  * Lists every wrong step by its line, and the number of unreadable lines. With several files, each
@@ -134,7 +150,7 @@ const MAX_REPEATS_LISTED = 5;
 /** Lists the first problem of each kind, starting with those that can break a safety property. */
 function formatReport(
   { lines: steps, sources, unread }: Trace,
-  { findings, violations, matchingBugs, gaps }: TraceVerdict,
+  { findings, violations, matchingBugs, gaps, comparedSteps, noDisk }: TraceVerdict,
   names: readonly string[],
   language: Language,
 ): readonly string[] {
@@ -163,14 +179,18 @@ function formatReport(
   if (violations.length > 0) lines.push(words.consequences);
   for (const violation of violations)
     lines.push(
-      `  ${words.at(locateStep(violation.step))}${words.violation(violation, locateStep)}`,
+      `  ${words.at(locateStep(violation.step))}${formatTraceViolation(violation, language, locateStep)}`,
     );
 
-  const wasNotChecked = gaps.some(({ aspect }) => aspect === 'everything');
+  const wasNotChecked = comparedSteps === 0;
   if (findings.length === 0)
     lines.push(wasNotChecked ? words.tooLittleDetail(steps) : words.nothing(steps));
   const [first] = unread;
   if (first !== undefined) lines.push(words.unread(unread.length, formatLocation(first)));
+  if (first !== undefined && wasNotChecked && sources.includes('own')) lines.push(words.overwritten);
+  if (noDisk) lines.push(words.noDisk);
+  else if (findings.some(({ divergence }) => divergence.kind === 'term-forgotten' && divergence.is === 0))
+    lines.push(words.suggestNoDisk);
   for (const { aspect, record } of gaps) lines.push(words.gap(aspect, record, sources));
   return lines;
 }
@@ -178,10 +198,12 @@ function formatReport(
 const usage = {
   help: `Checks a run of your own Raft against the paper, and shows where it goes wrong.
 
-  ${formatCliInvocation('judge')} FILE…  [--json] [--language zh]
+  ${formatCliInvocation('judge')} FILE…  [--json] [--language zh] [--no-disk]
   ${formatCliInvocation('judge')} DIR…   [--json] [--language zh] [--values]
 
-FILE is a trace of the run (docs/recordings.md), or - for standard input. If each machine wrote its own, name them all.
+FILE is a trace of the run (docs/recordings.md), or - for standard input. If each process wrote its own, name them all,
+or their folder.
+--no-disk is for servers that are meant to forget everything when they restart.
 --json prints one object: the number of steps, the number of lines that could not be read, and the line, node, rule and
 weight of each wrong step. The weight is "promise" if the step can break a safety property, "time" if it only costs time,
 and "remark" if it is allowed but odd.
@@ -189,7 +211,8 @@ and "remark" if it is allowed but odd.
 DIR is the data directory of an etcd member, running or stopped, or a copy. The report says whether the logs of all named
 members agree, where they first differ, and what each member lacks. Values can be secret: they appear only with --values.
 
-The exit code is 0 if nothing is wrong, 1 if something is, and 2 if a file cannot be read.`,
+The exit code is 0 if nothing is wrong, 1 if something is, and 2 if nothing could be checked.`,
+  emptyFolder: 'this folder has no recordings. Their names must end with .ndjson, .jsonl or .log.',
   seeHelp: 'See --help.',
   noFile: 'Which run? Name one or more trace files. See --help.',
   language: `--language must be one of ${Object.keys(LANGUAGE_NAMES).join(', ')}.`,

@@ -1,8 +1,10 @@
 import { constants } from 'node:buffer';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { stdin } from 'node:process';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { decodeTextFile } from '../../formats/decode-text-file.js';
+import { selectRecordings } from '../../external/traces/folder-files.js';
 import { resolveUserPath } from '../user-path.js';
 
 /** A file's text and its size in bytes, or a sentence that explains why it cannot be read. */
@@ -23,6 +25,22 @@ export async function readInputFile(name: string): Promise<InputFileResult> {
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
     return { error: OPEN_ERRORS[code] ?? 'this file cannot be opened.' };
+  }
+}
+
+/** The paths of the recordings in a folder; null if the name is not that of a readable folder. */
+export function listRecordingsInFolder(folder: string): readonly string[] | null {
+  if (folder === STDIN_FILE_NAME) return null;
+  const path = resolveUserPath(folder);
+  try {
+    const files = readdirSync(path).flatMap((name) => {
+      const stats = statSync(join(path, name), { throwIfNoEntry: false });
+      return stats?.isFile() === true ? { name, size: stats.size } : [];
+    });
+    return selectRecordings(files).map(({ name }) => join(folder, name));
+  } catch {
+    // Reading it as a file gives the reason.
+    return null;
   }
 }
 

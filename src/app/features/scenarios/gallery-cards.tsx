@@ -6,7 +6,7 @@ import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { capitalizeName, termColorClass } from '../../ui/formatting.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import { OpenFileButton } from '../share/open-file-button.js';
-import { TraceRecorderDownloads } from '../share/trace-recorder-downloads.js';
+import { OwnRaftGuideDownloads, TraceRecorderDownloads } from '../share/trace-recorder-downloads.js';
 import type {
   StarterScenarioName,
   RealSystem,
@@ -190,10 +190,17 @@ export function RealSystemCards({ names }: { readonly names: readonly RealSystem
       </ul>
       {showsGuide && names.includes('own') && (
         <div className="own-raft" ref={reveal}>
-          <p>{share.guideNote}</p>
+          <p>
+            {share.ownRaft.check} <code>raftarium check -- ./your-server</code>
+          </p>
+          <p>
+            {share.ownRaft.watch} <code>raftarium cluster -- ./your-server</code>
+          </p>
+          <p>{share.ownRaft.record}</p>
+          <TraceRecorderDownloads />
           <div className="row">
             <OpenFileButton>{gallery.openRecording}</OpenFileButton>
-            <TraceRecorderDownloads />
+            <OwnRaftGuideDownloads />
           </div>
         </div>
       )}

@@ -1,7 +1,8 @@
+import { selectRecordings } from '../../../external/traces/folder-files.js';
 import type { Raftarium } from '../../store/store.js';
 import { openUserFiles } from './open-files.js';
 
-/** Opens files that are dropped on the page, and text that is pasted outside a text field. */
+/** Opens files and folders that are dropped on the page, and text that is pasted outside a text field. */
 export function listenForDropAndPaste(raftarium: Raftarium): void {
   window.addEventListener('dragover', (event) => {
     if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
@@ -10,7 +11,11 @@ export function listenForDropAndPaste(raftarium: Raftarium): void {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    void openUserFiles(raftarium, files);
+    // Entries are available only during the event.
+    const entries = [...(event.dataTransfer?.items ?? [])]
+      .filter(({ kind }) => kind === 'file')
+      .map((item) => item.webkitGetAsEntry());
+    void openDropped(raftarium, files, entries);
   });
   window.addEventListener('paste', ({ target, clipboardData }) => {
     if (clipboardData === null || isTextInput(target)) return;
@@ -21,6 +26,43 @@ export function listenForDropAndPaste(raftarium: Raftarium): void {
       void openUserFiles(raftarium, [new File([text], PASTED_FILE_NAME)]);
   });
 }
+
+async function openDropped(
+  raftarium: Raftarium,
+  files: readonly File[],
+  entries: readonly (FileSystemEntry | null)[],
+): Promise<void> {
+  const lists = await Promise.all(
+    files.map(async (file, i) => {
+      const entry = entries[i];
+      if (entry?.isDirectory !== true) return [file];
+      const recordings = selectRecordings(await readFolder(entry as FileSystemDirectoryEntry).catch(() => []));
+      // A folder without recordings is reported like an empty file.
+      return recordings.length > 0 ? recordings : [new File([], file.name)];
+    }),
+  );
+  await openUserFiles(raftarium, lists.flat());
+}
+
+async function readFolder(folder: FileSystemDirectoryEntry): Promise<readonly File[]> {
+  const reader = folder.createReader();
+  const entries: FileSystemEntry[] = [];
+  // Chrome returns 100 entries at a time.
+  for (;;) {
+    // oxlint-disable-next-line no-await-in-loop
+    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => {
+      reader.readEntries(resolve, reject);
+    });
+    if (batch.length === 0) break;
+    entries.push(...batch);
+  }
+  return Promise.all(entries.filter(({ isFile }) => isFile).map(readFile));
+}
+
+const readFile = (entry: FileSystemEntry): Promise<File> =>
+  new Promise((resolve, reject) => {
+    (entry as FileSystemFileEntry).file(resolve, reject);
+  });
 
 const PASTED_FILE_NAME = '📋';
 

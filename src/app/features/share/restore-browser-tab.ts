@@ -38,7 +38,7 @@ export async function restoreSavedBrowserTab(
  */
 async function restoreTraceFiles(
   raftarium: Raftarium,
-  { names, packed, cluster, branches, branch, events }: StoredTraceFiles,
+  { names, packed, cluster, branches, branch, events, noDisk }: StoredTraceFiles,
   detour: SavedBrowserTab['detour'],
 ): Promise<boolean> {
   const texts = await Promise.all(
@@ -53,9 +53,12 @@ async function restoreTraceFiles(
     return false;
   }
   if (!(await openUserFiles(raftarium, files))) return false;
+  const { goToTraceCluster, setTraceNoDisk } = await import('../../store/open-traces.js');
+  const withDisk = raftarium.run();
+  if (noDisk && isRecordedRun(withDisk)) await setTraceNoDisk(raftarium, withDisk, true);
   const opened = raftarium.run();
   if (!isRecordedRun(opened)) return false;
-  await (await import('../../store/open-traces.js')).goToTraceCluster(raftarium, opened, cluster);
+  await goToTraceCluster(raftarium, opened, cluster);
   const run = raftarium.run();
   // Repeats the user's actions.
   await loadWithProgress(raftarium, new SavedRunReplayer(run).play(branches));

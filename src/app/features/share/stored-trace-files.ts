@@ -1,8 +1,6 @@
 import type { BranchData, Run } from '../../../core/history/run.js';
-import type {
-  RecordedRun,
-  TraceFilesAndVerdict,
-} from '../../../external/trace-replay/recorded-run.js';
+import type { Trace } from '../../../external/traces/trace.js';
+import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import { deflateToBase64Url } from '../../../formats/deflate-base64url.js';
 import { yieldToBrowser } from '../../store/time-slicing.js';
 import type { Raftarium } from '../../store/store.js';
@@ -19,12 +17,14 @@ export interface StoredTraceFiles {
   readonly branches: readonly BranchData[];
   readonly branch: number;
   readonly events: number;
+  /** Present if the user has said that the servers have no disk. */
+  readonly noDisk?: true;
 }
 
 /** Fits into a tab's storage in any browser. */
 const MAX_STORED_CHARS = 2_500_000;
 
-const packedByReport = new WeakMap<TraceFilesAndVerdict, readonly string[] | null>();
+const packedByTrace = new WeakMap<Trace, readonly string[] | null>();
 
 export const isRecordedRun = (run: Run): run is RecordedRun => run.isRecorded;
 
@@ -35,13 +35,13 @@ export async function precompressTraceFiles(
 ): Promise<void> {
   const run = raftarium.run();
   // The run is still visible while an earlier one is being opened.
-  if (!isRecordedRun(run) || packedByReport.has(run.report)) return;
-  packedByReport.set(run.report, null);
+  if (!isRecordedRun(run) || packedByTrace.has(run.report.trace)) return;
+  packedByTrace.set(run.report.trace, null);
   // Drawing the page comes first.
   await yieldToBrowser();
   const maxPerFile = MAX_STORED_CHARS / files.length;
   const texts = await Promise.all(files.map(({ text }) => deflateToBase64Url(text, maxPerFile)));
-  if (texts.every((text) => text !== null)) packedByReport.set(run.report, texts);
+  if (texts.every((text) => text !== null)) packedByTrace.set(run.report.trace, texts);
 }
 
 /** The files of the current run; null if it did not come from files. */
@@ -51,10 +51,11 @@ export function traceFilesToStore(raftarium: Raftarium): StoredTraceFiles | null
   const { report, recording } = run;
   return {
     names: report.files,
-    packed: packedByReport.get(report) ?? null,
+    packed: packedByTrace.get(report.trace) ?? null,
     cluster: report.trace.recordings.indexOf(recording),
     branches: run.toData().branches,
     branch: run.branches.findIndex(({ id }) => id === branchId),
     events: playhead.moment.world.events,
+    ...(report.verdict.noDisk && { noDisk: true }),
   };
 }

@@ -1,29 +1,49 @@
 import { Download } from 'lucide-react';
+// As an address, the development server would compile this file.
+import typeScriptRecorder from '../../../../docs/recorder.ts?raw';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import './share-form.css';
 
-/** Downloads: a recorder for Raft implementations in Go, and a guide for other languages. */
-export function TraceRecorderDownloads() {
+const GUIDE = new URL('../../../../docs/your-own-run.md', import.meta.url).href;
+const FORMAT = new URL('../../../../docs/recordings.md', import.meta.url).href;
+
+const RECORDERS = [
+  ['Go', 'recorder.go', new URL('../../../../docs/recorder.go', import.meta.url).href],
+  ['Python', 'recorder.py', new URL('../../../../docs/recorder.py', import.meta.url).href],
+  ['TypeScript', 'recorder.ts', `data:application/octet-stream,${encodeURIComponent(typeScriptRecorder)}`],
+  ['Rust', 'recorder.rs', new URL('../../../../docs/recorder.rs', import.meta.url).href],
+  ['Java', 'Recorder.java', new URL('../../../../docs/Recorder.java', import.meta.url).href],
+] as const;
+
+/** Downloads: the guide for people who write a Raft, and the format of recordings. */
+export function OwnRaftGuideDownloads() {
   const words = useCatalogWords(shareWords);
   return (
     <>
-      <a
-        className="file-button"
-        href={new URL('../../../../docs/your-own-run.md', import.meta.url).href}
-        download="your-own-run.md"
-        title={words.guideNote}
-      >
-        <Download size={16} aria-hidden="true" /> {words.guide}
-      </a>
-      <a
-        className="file-button"
-        href={new URL('../../../../docs/recorder.go', import.meta.url).href}
-        download="recorder.go"
-        title={words.recorderNote}
-      >
-        <Download size={16} aria-hidden="true" /> {words.recorder}
-      </a>
+      <DownloadLink name="your-own-run.md" href={GUIDE} label={words.guide} />
+      <DownloadLink name="recordings.md" href={FORMAT} label={words.recordingFormat} />
     </>
+  );
+}
+
+/** Downloads: a recorder for each language. */
+export function TraceRecorderDownloads() {
+  const words = useCatalogWords(shareWords);
+  return (
+    <div className="row" role="group" aria-label={words.recorders}>
+      <span aria-hidden="true">{words.recorders}</span>
+      {RECORDERS.map(([language, name, href]) => (
+        <DownloadLink key={name} name={name} href={href} label={language} />
+      ))}
+    </div>
+  );
+}
+
+function DownloadLink({ name, href, label }: Readonly<Record<'name' | 'href' | 'label', string>>) {
+  return (
+    <a className="file-button" href={href} download={name}>
+      <Download size={16} aria-hidden="true" /> {label}
+    </a>
   );
 }

@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode } from 'react';
 import type { FormatTraceLocation } from '../../../i18n/en/trace-findings.js';
-import { formatFindingWithRule, traceFindingWords } from '../../../i18n/catalogs/trace-findings.js';
+import { formatFindingWithRule, formatTraceViolation, traceFindingWords } from '../../../i18n/catalogs/trace-findings.js';
 import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
 import {
   FINDING_SEVERITIES,
@@ -10,9 +10,10 @@ import {
 import { groupFindingsByKind } from '../../../external/judge/judge-trace.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import type { TraceFileLocation, TraceStep } from '../../../external/traces/trace.js';
-import { goToTraceCluster, goToTraceStep } from '../../store/open-traces.js';
+import { goToTraceCluster, goToTraceStep, setTraceNoDisk } from '../../store/open-traces.js';
 import { useApp, useAppState, useCatalogWords, useSimulatedSince } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
+import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { openCorrectedBranch } from './open-corrected-branch.js';
 import { useTraceLocationFormatter, useRecordedRun } from './use-recorded-run.js';
 import { MatchingKnownBugs } from './matching-bugs.js';
@@ -49,11 +50,12 @@ function TraceReport({ run }: RunProps) {
   const { verdict, trace } = report;
   const formatLocation = useTraceLocationFormatter(run);
   const [unread] = trace.unread;
-  const isUnjudged = verdict.gaps.some(({ aspect }) => aspect === 'everything');
+  const isUnjudged = verdict.comparedSteps === 0;
   return (
     <section className="judged">
       <Introduction />
       <ClusterPicker run={run} />
+      <NoDiskSwitch run={run} />
       {worstFinding !== null && <FirstFinding run={run} finding={worstFinding} />}
       {worstFinding === null && (
         <p>{isUnjudged ? words.tooLittleDetail(trace.lines) : words.nothing(trace.lines)}</p>
@@ -65,8 +67,12 @@ function TraceReport({ run }: RunProps) {
       {unread !== undefined && (
         <p className="note">{words.unread(trace.unread.length, formatLocation(unread))}</p>
       )}
+      {unread !== undefined && isUnjudged && trace.sources.includes('own') && (
+        <p className="note">{words.overwritten}</p>
+      )}
+      {verdict.noDisk && <p className="note">{words.noDisk}</p>}
       <UncheckedList run={run} />
-      <RenamedServers run={run} />
+      <DifferencesFromFile run={run} />
     </section>
   );
 }
@@ -108,6 +114,19 @@ function ClusterPicker({ run }: RunProps) {
   );
 }
 
+/** Offered if a server has lost something in a restart. */
+function NoDiskSwitch({ run }: RunProps) {
+  const words = useCatalogWords(traceReportWords).verdict;
+  const { raftarium } = useApp();
+  const { noDisk, findings } = run.report.verdict;
+  if (!noDisk && !findings.some(({ rule }) => rule === 'persistent-state')) return null;
+  return (
+    <ToggleSwitch checked={noDisk} onChange={(checked) => void setTraceNoDisk(raftarium, run, checked)}>
+      {words.noDisk}
+    </ToggleSwitch>
+  );
+}
+
 /** The first of the most serious findings, and the bug from the lab that resembles it. */
 function FirstFinding({ run, finding }: RunProps & { readonly finding: JudgeFinding }) {
   const words = useCatalogWords(traceReportWords).verdict;
@@ -134,6 +153,7 @@ function ViolationList({ run }: RunProps) {
   const words = useCatalogWords(traceFindingWords);
   const formatLocation = useTraceLocationFormatter(run);
   const where: FormatTraceLocation = ({ place }) => formatLocation(place);
+  const language = useAppState((state) => state.preferences.language);
   const { violations } = run.report.verdict;
   if (violations.length === 0) return null;
   return (
@@ -143,7 +163,7 @@ function ViolationList({ run }: RunProps) {
         {violations.map((violation) => (
           <li key={`${violation.property} ${violation.step.place.line}`}>
             <StepLink run={run} step={violation.step}>
-              {words.violation(violation, where)}
+              {formatTraceViolation(violation, language, where)}
             </StepLink>
           </li>
         ))}
@@ -244,9 +264,10 @@ function UncheckedList({ run }: RunProps) {
   );
 }
 
-/** Lists the servers whose names on the page differ from those in the file. */
-function RenamedServers({ run }: RunProps) {
-  const { called } = useCatalogWords(traceReportWords).verdict;
-  const names = [...run.report.names].map(([name, short]) => called(short, name));
-  return names.length > 0 && <p className="note">{names.join(' ')}</p>;
+/** Lists the names and numbers in the drawings that differ from those in the file. */
+function DifferencesFromFile({ run }: RunProps) {
+  const { called, countsFromZero } = useCatalogWords(traceReportWords).verdict;
+  const notes = [...run.report.names].map(([name, short]) => called(short, name));
+  if (run.recording.steps.some((step) => step.countsFromZero)) notes.push(countsFromZero);
+  return notes.length > 0 && <p className="note">{notes.join(' ')}</p>;
 }

@@ -39,7 +39,7 @@ function parseLine(
   fields: JsonObjectFields,
   structs: TraceStateAndRpcParser,
 ): ParsedTraceLine | null {
-  const { t, node: id, boot, ev, peer: peerName, path, req, res, state } = fields;
+  const { t, node: id, boot, ev, peer: peerName, path, req, res, state, panic } = fields;
   const event = TRACE_EVENT_NAMES.find((name) => name === stringifyValue(ev).toLowerCase());
   const node = parseServerName(id);
   if (node === undefined || event === undefined) return null;
@@ -59,7 +59,10 @@ function parseLine(
     boot: boot === undefined ? undefined : stringifyValue(boot),
     peer,
     request,
-    reply: request === null ? null : structs.reply(res, request),
+    // A handler that panics sends no reply.
+    reply: request === null || (panic === true && event === 'request') ? null : structs.reply(res, request),
+    hasPanicked: panic === true,
+    countsFromZero: structs.countsFromZero,
     command: event === 'command' ? stringifyValue(req) : null,
     changes: finalState.changes,
     snapshot: finalState.snapshot,

@@ -1,0 +1,158 @@
+import type { NodeId } from '../../core/raft/node.js';
+import type { TraceRpcRequest, TraceStep } from '../traces/trace.js';
+import { createFinding, type JudgeFinding } from './finding.js';
+
+/*
+ * Leaders 1: a leader sends heartbeats to prevent election timeouts. A recording also falls silent when a leader is
+ * paused, or when lines are left out. So a silence counts only if it made a follower start an election, the leader
+ * handled that follower's request at once, and the recording looks complete.
+ */
+
+/** A pause can begin right after an election and end right at the next one, but not in this many terms. */
+const MIN_SILENT_TERMS = 3;
+
+/** The steps of a leader in one term, from its election to the step that ends its leadership. */
+interface Leadership {
+  readonly term: number;
+  readonly steps: [elected: TraceStep, ...TraceStep[]];
+}
+
+/** A time in which a leader sent a follower nothing. */
+interface Silence {
+  readonly term: number;
+  /** The leader's last request to the follower, or its election. */
+  readonly start: TraceStep;
+  readonly timeout: TraceStep;
+  /** True if the leader took a step in the middle of it, and so was not paused. */
+  readonly wasRunning: boolean;
+}
+
+/** A server's step, with its previous one since it started. */
+type StepPair = readonly [before: TraceStep, step: TraceStep];
+
+/** Finds leaders that lose their followers because they send too few heartbeats. Needs times and sent requests. */
+export function findMissingHeartbeats(steps: readonly TraceStep[]): readonly JudgeFinding[] {
+  const pairs = consecutiveSteps(steps);
+  const timeoutMs = shortestElectionTimeout(pairs);
+  const timeouts = new Map<string, TraceStep>();
+  for (const pair of pairs) {
+    const [before, step] = pair;
+    const { currentTerm, role, deadline = step.at } = before.state;
+    // A test can make a timer expire early.
+    const isOnTime = deadline <= step.at + 1 && !isOverdue(pair, timeoutMs);
+    if (step.event === 'timeout' && role === 'follower' && isOnTime)
+      timeouts.set(`${step.node} ${currentTerm}`, step);
+  }
+  const leaderships = findLeaderships(pairs);
+  const silences = leaderships.flatMap((one) => finalSilence(one, timeouts, timeoutMs) ?? []);
+  if (silences.length === 0 || hasUnrecordedSends(leaderships, steps)) return [];
+  // Followers that outlast their timers show that heartbeats arrive without being recorded.
+  if (pairs.filter((pair) => isOverdue(pair, timeoutMs)).length >= silences.length) return [];
+  const isCertain =
+    silences.length >= MIN_SILENT_TERMS ||
+    (silences.some(({ wasRunning }) => wasRunning) && steps.some(isHeartbeat));
+  if (!isCertain) return [];
+  return silences.map(({ term, start, timeout }) =>
+    createFinding(start, {
+      kind: 'heartbeats-missing',
+      follower: timeout.node,
+      term,
+      silenceMs: Math.round(timeout.at - start.at),
+      timeout,
+    }),
+  );
+}
+
+function consecutiveSteps(steps: readonly TraceStep[]): readonly StepPair[] {
+  const last = new Map<NodeId, TraceStep>();
+  const pairs: StepPair[] = [];
+  for (const step of steps) {
+    const before = last.get(step.node);
+    if (before?.incarnation === step.incarnation && !step.isAfterGap) pairs.push([before, step]);
+    last.set(step.node, step);
+  }
+  return pairs;
+}
+
+/** In ms, from new deadlines, or else from the time until a server's next election. Infinity if it is unknown. */
+function shortestElectionTimeout(pairs: readonly StepPair[]): number {
+  const startedAt = new Map<NodeId, number>();
+  let byDeadline = Infinity;
+  let byElection = Infinity;
+  for (const [before, { node, event, at, state }] of pairs) {
+    const { deadline = at } = state;
+    if (deadline > at && deadline !== before.state.deadline)
+      byDeadline = Math.min(byDeadline, deadline - at);
+    if (before.event === 'start' || before.event === 'timeout') startedAt.set(node, before.at);
+    if (event === 'timeout') byElection = Math.min(byElection, at - (startedAt.get(node) ?? -Infinity));
+  }
+  return byDeadline < Infinity ? byDeadline : byElection;
+}
+
+/** True if a follower recorded nothing until long after its timer must have expired. */
+function isOverdue([{ at, state }, step]: StepPair, timeoutMs: number): boolean {
+  return state.role === 'follower' && step.at > (state.deadline ?? at + 2 * timeoutMs) + timeoutMs;
+}
+
+/** Leaderships that are recorded without a gap since their election. */
+function findLeaderships(pairs: readonly StepPair[]): readonly Leadership[] {
+  const all: Leadership[] = [];
+  const latest = new Map<NodeId, Leadership>();
+  for (const [before, step] of pairs) {
+    const { role, currentTerm: term } = step.state;
+    if (before.state.role === 'leader') {
+      const steps = latest.get(step.node)?.steps;
+      if (steps?.at(-1) === before) steps.push(step);
+    } else if (role === 'leader' && term !== undefined) {
+      const leadership: Leadership = { term, steps: [step] };
+      all.push(leadership);
+      latest.set(step.node, leadership);
+    }
+  }
+  return all;
+}
+
+/** The silence that ended a leadership; null if it may have ended for another reason. */
+function finalSilence(
+  { term, steps }: Leadership,
+  timeouts: ReadonlyMap<string, TraceStep>,
+  timeoutMs: number,
+): Silence | null {
+  const end = steps.at(-1);
+  if (end?.event !== 'request' || end.request?.path !== '/request_vote') return null;
+  const timeout = timeouts.get(`${end.peer} ${term}`);
+  if (timeout === undefined || end.request.body.term !== term + 1) return null;
+  const sent = steps.filter(
+    ({ event, peer, request }) => event === 'send' && peer === end.peer && request?.path !== '/request_vote',
+  );
+  const start = sent.at(-1) ?? steps[0];
+  const silenceMs = timeout.at - start.at;
+  // The estimate of the timeout can be too high, and the timer may have started with a vote.
+  if (silenceMs < 0.6 * timeoutMs || end.at - timeout.at > silenceMs / 4) return null;
+  const middle = start.at + silenceMs / 2;
+  const wasRunning = steps.some(({ at }) => Math.abs(at - middle) < silenceMs / 4);
+  const hadFrequentHeartbeats = sent.some(
+    (step, i) => isHeartbeat(step) && step.at - (sent[i - 1]?.at ?? -Infinity) < silenceMs / 2,
+  );
+  return hadFrequentHeartbeats && !wasRunning ? null : { term, start, timeout, wasRunning };
+}
+
+const isHeartbeat = ({ event, request }: TraceStep): boolean =>
+  event === 'send' && request?.path === '/append_entries' && request.body.entries.length === 0;
+
+/** True if one of these leaders' requests arrived more often than its sending was recorded. */
+function hasUnrecordedSends(leaderships: readonly Leadership[], steps: readonly TraceStep[]): boolean {
+  const terms = new Set(leaderships.map(({ term }) => term));
+  const surplus = new Map<string, number>();
+  for (const { event, node, peer, request } of steps) {
+    if (event === 'reply' || request === null || !terms.has(request.body.term)) continue;
+    const key = event === 'send' ? requestKey(node, peer, request) : requestKey(peer, node, request);
+    surplus.set(key, (surplus.get(key) ?? 0) + (event === 'send' ? 1 : -1));
+  }
+  return [...surplus.values()].some((count) => count < 0);
+}
+
+function requestKey(from: NodeId | null, to: NodeId | null, { path, body }: TraceRpcRequest): string {
+  const content = path === '/append_entries' ? [body.prevLogIndex, body.entries.length, body.leaderCommit] : [];
+  return [from, to, path, body.term, ...content].join(' ');
+}

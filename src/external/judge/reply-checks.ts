@@ -1,0 +1,31 @@
+import { indexBeyondLog, isBlankReply, type TraceNodeState, type TraceStep } from '../traces/trace.js';
+import type { Divergence } from './finding.js';
+import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
+
+/** Figure 2, results of both RPCs: a reply carries currentTerm, after the request's term has been adopted. */
+export function checkReplyTerm(step: TraceStep, before: TraceNodeState): Divergence | null {
+  const { event, request, reply, state } = step;
+  if (event !== 'request' || reply === null || state.currentTerm === undefined) return null;
+  if (request?.path !== '/request_vote' && request?.path !== '/append_entries') return null;
+  // The line may have been written after a later step had raised the term again.
+  const term = Math.min(state.currentTerm, Math.max(before.currentTerm ?? 0, request.body.term));
+  if (reply.term >= term) return null;
+  // A handler that fills in the reply first, and then adopts the term, gives term 0 to the first request.
+  const missingIndex = indexBeyondLog(step);
+  return isBlankReply(reply) && (before.currentTerm !== 0 || missingIndex !== null)
+    ? { kind: 'reply-empty', term, missingIndex }
+    : { kind: 'reply-term-outdated', said: reply.term, term };
+}
+
+/** Leaders 3: a success moves nextIndex past the confirmed entries. Replies to earlier attempts may be ignored. */
+export function checkNextIndex(step: TraceStep, before: TraceNodeState): Divergence | null {
+  const { event, peer: follower, request, reply, state } = step;
+  if (event !== 'reply' || follower === null || request?.path !== '/append_entries') return null;
+  const { term, prevLogIndex, entries } = request.body;
+  if (reply === null || !isSuccessOrVoteGranted(reply)) return null;
+  if (state.role !== 'leader' || state.currentTerm !== term) return null;
+  if (before.nextIndex?.[follower] !== prevLogIndex + 1) return null;
+  const nextIndex = state.nextIndex?.[follower] ?? Infinity;
+  const confirmed = Math.min(prevLogIndex + entries.length, state.matchIndex?.[follower] ?? -1);
+  return nextIndex <= confirmed ? { kind: 'next-index-low', follower, nextIndex, confirmed } : null;
+}
