@@ -3,7 +3,7 @@ package raft
 // Records each step of your Raft as a line of JSON, so that Raftarium can find the first wrong step
 // (docs/your-own-run.md).
 //
-//  1. Put this file beside your raft.go and adapt the first two functions to your fields.
+//  1. Put this file beside your raft.go and adapt its first part to the names in your code.
 //  2. Call rf.record wherever your code has handled a message or changed the state, as the last thing before
 //     the lock is released:
 //
@@ -21,24 +21,36 @@ package raft
 //
 //	defer func() { rf.record("request", args.CandidateId, args, reply) }()
 //
-//  3. RAFT_TRACE=run.ndjson go test -run TestInitialElection3A
-//  4. Drop run.ndjson on Raftarium's page.
+//  3. rm -rf run; RAFT_TRACE=run go test -run TestInitialElection3A
+//  4. Drop the folder `run` on Raftarium's page. It has one file for each process. If the name has an extension, as
+//     in run.ndjson, all processes append to that one file instead.
 
 import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
 	"reflect"
+	"runtime"
 	"sync"
 	"time"
 	"unsafe"
 )
 
+// Your types for a server and for an entry of its log.
+type (
+	recordedServer = Raft
+	recordedEntry  = LogEntry
+)
+
+// recordedID returns the server's number or name.
+func (rf *recordedServer) recordedID() interface{} { return rf.me }
+
 // recordedState returns the server's state with the names of Figure 2. Leave out values that you don't have.
-func (rf *Raft) recordedState() map[string]any {
+func (rf *recordedServer) recordedState() map[string]interface{} {
 	// "follower", "candidate" or "leader". If your role is a number: []string{"follower", ...}[rf.role], in your order.
 	var role string = rf.role
-	state := map[string]any{
+	state := map[string]interface{}{
 		"role":        role,
 		"currentTerm": rf.currentTerm,
 		"votedFor":    rf.votedFor, // -1: nobody
@@ -55,28 +67,29 @@ func (rf *Raft) recordedState() map[string]any {
 }
 
 // recordedLog returns the log and the index of its first entry. A dummy entry at the beginning is left out.
-// With snapshots, first is rf.lastIncludedIndex + 1.
-func (rf *Raft) recordedLog() (first int, entries []LogEntry) { return 1, rf.log[1:] }
+// With snapshots, first is rf.lastIncludedIndex + 1. If your first real entry has index 0, return 0, rf.log.
+func (rf *recordedServer) recordedLog() (first int, entries []recordedEntry) { return 1, rf.log[1:] }
 
 // Nothing below needs to be changed.
 
 type recordedLine struct {
-	T     float64        `json:"t"` // ms
-	Node  int            `json:"node"`
-	Boot  int            `json:"boot"` // different after a restart, because the killed server may keep running for a while
-	Ev    string         `json:"ev"`
-	Peer  *int           `json:"peer,omitempty"`
-	Req   any            `json:"req,omitempty"`
-	Res   any            `json:"res,omitempty"`
-	State map[string]any `json:"state,omitempty"` // only what has changed since this server's last line
+	T     float64                `json:"t"` // ms since 1970
+	Node  interface{}            `json:"node"`
+	Boot  int64                  `json:"boot"` // different after a restart, because the killed server may keep running for a while
+	Ev    string                 `json:"ev"`
+	Peer  interface{}            `json:"peer,omitempty"`
+	Req   interface{}            `json:"req,omitempty"`
+	Res   interface{}            `json:"res,omitempty"`
+	Panic bool                   `json:"panic,omitempty"`
+	State map[string]interface{} `json:"state,omitempty"` // only what has changed since this server's last line
 }
 
 // recordedLife contains the values written since a server was started.
 type recordedLife struct {
-	boot    int
-	state   map[string]any
+	boot    int64
+	state   map[string]interface{}
 	first   int
-	entries []LogEntry
+	entries []recordedEntry
 }
 
 var recording = struct {
@@ -84,20 +97,42 @@ var recording = struct {
 	file  *os.File
 	now   func() time.Time
 	begun time.Time
-	lives map[*Raft]*recordedLife
-}{now: time.Now, begun: time.Now(), lives: map[*Raft]*recordedLife{}}
+	lives map[*recordedServer]*recordedLife
+}{now: time.Now, begun: time.Now(), lives: map[*recordedServer]*recordedLife{}}
 
 func init() {
-	if name := os.Getenv("RAFT_TRACE"); name != "" {
-		recording.file, _ = os.Create(name)
+	name := os.Getenv("RAFT_TRACE")
+	if name == "" {
+		return
+	}
+	var err error
+	if recording.file, err = openRecording(name); err != nil {
+		fmt.Fprintf(os.Stderr, "RAFT_TRACE: nothing is recorded: %v\n", err)
 	}
 }
 
-func recordedTime(at time.Time) float64 {
-	return float64(at.Sub(recording.begun).Microseconds()) / 1000
+// openRecording never overwrites a file, because another server or an earlier process may have written it.
+func openRecording(name string) (*os.File, error) {
+	if info, err := os.Stat(name); filepath.Ext(name) == "" || err == nil && info.IsDir() {
+		name = filepath.Join(name, fmt.Sprintf("%s-%d.ndjson", time.Now().Format("150405.000"), os.Getpid()))
+	}
+	if err := os.MkdirAll(filepath.Dir(name), 0777); err != nil {
+		return nil, err
+	}
+	return os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0666)
 }
 
-func (rf *Raft) record(event string, peer int, request, reply any) {
+// recordedMicroseconds counts from 1970, so that the lines of all processes can be put in order.
+func recordedMicroseconds(at time.Time) int64 {
+	return recording.begun.UnixNano()/1000 + at.Sub(recording.begun).Microseconds()
+}
+
+func recordedTime(at time.Time) float64 {
+	return float64(recordedMicroseconds(at)) / 1000
+}
+
+// record writes one line. The peer is a number or name, or -1 if there is none.
+func (rf *recordedServer) record(event string, peer, request, reply interface{}) {
 	recording.Lock()
 	defer recording.Unlock()
 	if recording.file == nil {
@@ -105,15 +140,16 @@ func (rf *Raft) record(event string, peer int, request, reply any) {
 	}
 	life := recording.lives[rf]
 	if life == nil {
-		life = &recordedLife{boot: len(recording.lives) + 1, state: map[string]any{}}
+		boot := recordedMicroseconds(recording.begun) + int64(len(recording.lives)) + 1
+		life = &recordedLife{boot: boot, state: map[string]interface{}{}, first: -1}
 		recording.lives[rf] = life
 	}
 	line := recordedLine{
-		T: recordedTime(recording.now()), Node: rf.me, Boot: life.boot, Ev: event,
-		Req: request, Res: reply, State: map[string]any{},
+		T: recordedTime(recording.now()), Node: rf.recordedID(), Boot: life.boot, Ev: event,
+		Req: request, Res: reply, Panic: isRecordingPanic(), State: map[string]interface{}{},
 	}
-	if peer >= 0 {
-		line.Peer = &peer
+	if peer != -1 {
+		line.Peer = peer
 	}
 	for field, value := range rf.recordedState() {
 		text, _ := json.Marshal(value) // also makes a copy, because the server keeps changing its slices
@@ -125,20 +161,31 @@ func (rf *Raft) record(event string, peer int, request, reply any) {
 	first, entries := rf.recordedLog()
 	same := 0
 	for first == life.first && same < len(entries) && same < len(life.entries) &&
-		isSame(&entries[same], &life.entries[same]) {
+		isSameRecordedEntry(&entries[same], &life.entries[same]) {
 		same++
 	}
 	if first != life.first || same < len(entries) || same < len(life.entries) {
 		line.State["from"], line.State["log"] = first+same, entries[same:]
-		life.first, life.entries = first, append([]LogEntry{}, entries...)
+		life.first, life.entries = first, append([]recordedEntry{}, entries...)
 	}
 	if err := json.NewEncoder(recording.file).Encode(line); err != nil {
-		fmt.Fprintf(os.Stderr, "%s of server %d is not recorded: %v\n", event, rf.me, err)
+		fmt.Fprintf(os.Stderr, "%s of server %v is not recorded: %v\n", event, line.Node, err)
 	}
 }
 
-// isSame compares two entries. Nearly all have identical bytes, so these are compared first to keep tests fast.
-func isSame(a, b *LogEntry) bool {
+// isRecordingPanic reports whether a deferred call runs because of a panic. Calling recover would end that panic.
+func isRecordingPanic() bool {
+	var callers [8]uintptr
+	for _, caller := range callers[:runtime.Callers(2, callers[:])] {
+		if function := runtime.FuncForPC(caller - 1); function != nil && function.Name() == "runtime.gopanic" {
+			return true
+		}
+	}
+	return false
+}
+
+// isSameRecordedEntry compares two entries. Nearly all have identical bytes, so these are compared first to keep tests fast.
+func isSameRecordedEntry(a, b *recordedEntry) bool {
 	type bits = [unsafe.Sizeof(*a)]byte
 	return *(*bits)(unsafe.Pointer(a)) == *(*bits)(unsafe.Pointer(b)) || reflect.DeepEqual(*a, *b)
 }

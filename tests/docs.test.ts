@@ -15,8 +15,7 @@ const sources = [
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)),
   ),
   ...readdirSync('.'),
-  // A file in the reader's own project
-  'recorder.ts',
+  'docs/recorder.ts',
 ].map((path) => `/${path.replaceAll(sep, '/')}`);
 
 /** True if a source file's path ends with this name or partial path, such as `zh/lesson-ui.ts`. */

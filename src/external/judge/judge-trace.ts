@@ -19,6 +19,8 @@ export interface TraceVerdict {
   /** The number of steps that were compared with correct Raft. */
   readonly comparedSteps: number;
   readonly noDisk: boolean;
+  /** True if a server restarted with nothing, which suggests that it has no disk. */
+  readonly hasEmptyRestart: boolean;
 }
 
 /** Facts about the servers that a trace does not show. */
@@ -70,6 +72,7 @@ export function* judgeTraceWithProgress({
     gaps: findCoverageGaps(recordedFields),
     comparedSteps: checkers.reduce((sum, { comparedSteps }) => sum + comparedSteps.length, 0),
     noDisk,
+    hasEmptyRestart: checkers.some((checker) => checker.hasEmptyRestart),
   };
 }
 

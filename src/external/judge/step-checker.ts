@@ -37,6 +37,8 @@ export interface TraceStepCheckerOptions {
 export class TraceStepChecker {
   /** In the order of the steps. */
   findings: readonly JudgeFinding[] = [];
+  /** True once a server has restarted with nothing, as it does without a disk. */
+  hasEmptyRestart = false;
   /** Comparable steps, with the state known before each. */
   readonly comparedSteps: TraceStepWithPriorState[] = [];
   readonly #options: TraceStepCheckerOptions;
@@ -50,8 +52,6 @@ export class TraceStepChecker {
   #repetitions = new StalledReplicationDetector();
   readonly #timers = new MissedTimerResetDetector();
   readonly #found: JudgeFinding[] = [];
-  /** True once a server without a disk has forgotten something. From then on, Raft guarantees no safety. */
-  #hasLostState = false;
 
   private constructor({ servers }: SingleClusterTrace, options: TraceStepCheckerOptions) {
     this.#servers = servers;
@@ -132,10 +132,16 @@ export class TraceStepChecker {
     } else this.#remember(this.#compare({ before, step }));
   }
 
+  /** True once a server has forgotten its state by design. From then on, Raft guarantees no safety. */
+  get #hasLostState(): boolean {
+    return this.#options.noDisk && this.hasEmptyRestart;
+  }
+
   #checkRestart(step: TraceStep, stepsBeforeCrash: readonly TraceStep[]): void {
     const { logsBeforeSaving, noDisk } = this.#options;
-    if (noDisk) this.#hasLostState ||= stepsBeforeCrash.some(({ state }) => (state.currentTerm ?? 0) > 0);
-    else this.#report(step, findLostPersistentState(stepsBeforeCrash, step, this.#acknowledged, logsBeforeSaving));
+    const termBefore = stepsBeforeCrash.at(-1)?.state.currentTerm ?? 0;
+    this.hasEmptyRestart ||= termBefore > 0 && (step.state.currentTerm ?? 0) === 0;
+    if (!noDisk) this.#report(step, findLostPersistentState(stepsBeforeCrash, step, this.#acknowledged, logsBeforeSaving));
   }
 
   /** Compares a step with correct Raft, and returns the known state after it. */

@@ -150,7 +150,7 @@ const MAX_REPEATS_LISTED = 5;
 /** Lists the first problem of each kind, starting with those that can break a safety property. */
 function formatReport(
   { lines: steps, sources, unread }: Trace,
-  { findings, violations, matchingBugs, gaps, comparedSteps, noDisk }: TraceVerdict,
+  { findings, violations, matchingBugs, gaps, comparedSteps, noDisk, hasEmptyRestart }: TraceVerdict,
   names: readonly string[],
   language: Language,
 ): readonly string[] {
@@ -189,7 +189,7 @@ function formatReport(
   if (first !== undefined) lines.push(words.unread(unread.length, formatLocation(first)));
   if (first !== undefined && wasNotChecked && sources.includes('own')) lines.push(words.overwritten);
   if (noDisk) lines.push(words.noDisk);
-  else if (findings.some(({ divergence }) => divergence.kind === 'term-forgotten' && divergence.is === 0))
+  else if (hasEmptyRestart && findings.length > 0)
     lines.push(words.suggestNoDisk);
   for (const { aspect, record } of gaps) lines.push(words.gap(aspect, record, sources));
   return lines;

@@ -6,6 +6,7 @@ import {
   goToTraceCluster,
   goToTraceStep,
   openTraceFiles,
+  setTraceNoDisk,
 } from '../../../src/app/store/open-traces.js';
 import { openCorrectedBranch } from '../../../src/app/features/trace-report/open-corrected-branch.js';
 import { traceFilesToStore } from '../../../src/app/features/share/stored-trace-files.js';
@@ -86,6 +87,15 @@ describe('A trace of another Raft implementation', () => {
     // The second time, it is the same branch.
     openCorrectedBranch(raftarium, run, step, 'right');
     expect(run.branches).toHaveLength(2);
+  });
+
+  it('judges the run again when the user says whether the servers have a disk', async () => {
+    const { raftarium, run } = await openTexts(sample('vote-forgotten'));
+    const worstRule = () => (raftarium.run() as typeof run).worstFinding?.rule;
+    await setTraceNoDisk(raftarium, run, true);
+    expect(worstRule()).toBeUndefined();
+    await setTraceNoDisk(raftarium, run, false);
+    expect(worstRule()).toBe('persistent-state');
   });
 
   it('delivers that message in the corrected replay even when its sending was not recorded', async () => {

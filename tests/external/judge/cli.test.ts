@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -73,6 +73,43 @@ describe('npm run judge', () => {
     expect(JSON.parse(lines[0] ?? '')).toMatchObject({ wrong: [{ file: names[1], line: 6 }] });
   });
 
+  it('reads the recordings in a folder, and ignores its other files', async () => {
+    mkdirSync(join(folder, 'run'));
+    const [first = '', ...rest] = example.trim().split('\n');
+    writeTrace(first, 'run/a.ndjson');
+    const file = writeTrace(rest.join('\n'), 'run/b.ndjson');
+    writeTrace('', 'run/idle.ndjson');
+    writeTrace('Remember the milk.', 'run/notes.md');
+    const { lines } = await runJudge(join(folder, 'run'), '--json');
+    expect(JSON.parse(lines[0] ?? '')).toMatchObject({ steps: 9, wrong: [{ file, line: 6 }] });
+  });
+
+  it('keeps the spelling of a file’s name at the start of a sentence', async () => {
+    const { lines } = await runJudge(sample('half'), writeTrace('{"node":0,"ev":"other","t":1e6}'));
+    expect(lines[1]).toContain(`  ${sample('half')}, line 25: `);
+  });
+
+  it.each([
+    ['no state', '{"node":1,"ev":"start"}\n{"node":1,"ev":"timeout"}'],
+    ['one line', '{"node":1,"ev":"timeout","state":{"role":"candidate","currentTerm":1}}'],
+  ])('exits with 2 when a recording with %s allows no check', async (_, text) => {
+    const { status, lines } = await runJudge(writeTrace(text));
+    expect(status).toBe(2);
+    expect(lines[0]).toContain('too little detail');
+  });
+
+  it('excuses a restart, and its consequences, only with --no-disk', async () => {
+    const lines = example.trim().split('\n');
+    const restart = lines[2]?.replace('"t":2', '"t":183') ?? '';
+    const text = lines.toSpliced(6, 0, restart).with(7, lines[6]?.replace('"state":{', '"state":{"currentTerm":1,') ?? '');
+    const file = writeTrace(text.join('\n'));
+    const withDisk = await runJudge(file);
+    expect([withDisk.status, withDisk.lines.join('')]).toEqual([1, expect.stringContaining('--no-disk')]);
+    const withoutDisk = await runJudge(file, '--no-disk');
+    expect([withoutDisk.status, withoutDisk.lines[1]]).toEqual([0, expect.stringContaining('without a disk')]);
+    expect(await runJudge(writeTrace(example), '--no-disk')).toMatchObject({ status: 1 });
+  });
+
   it('prints the report in Chinese with --language zh', async () => {
     const { lines } = await runJudge(sample('half'), '--language', 'zh');
     expect(lines[1]).toMatch(/^ {2}第 25 行：S0 .*（候选人规则 2，§5\.2）$/);
@@ -81,7 +118,7 @@ describe('npm run judge', () => {
   it.each([
     [[], /^Which run\?/],
     [['nowhere.ndjson'], /^nowhere\.ndjson: there is no such file\.$/],
-    [['src'], /^src: this is a folder/],
+    [['src'], /^src: this folder has no recordings/],
     [['README.md'], /^README\.md: This is neither a saved run nor a known kind/],
     [['--fast'], /--fast/],
     [['--language', 'tlh', 'x'], /^--language must be one of en, zh\.$/],

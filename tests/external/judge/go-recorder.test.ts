@@ -1,8 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
 import { judgeTexts, summarizeFindings } from '../../support/traces.js';
 
 /*
@@ -46,6 +47,7 @@ const BUGS = [
   ['blind-commit', '-seed 11', 'append-entries-5'],
   ['candidate-goes-on', '-seed 2', 'candidates-3'],
   ['few-copies', '-seed 19', 'leaders-4'],
+  ['few-heartbeats', '-seed 1 -calm', 'leaders-1'],
   ['half', '-seed 6 -nodes 5', 'candidates-2'],
   ['heartbeat-unchecked', '-seed 8', 'append-entries-2'],
   ['last-term', '-seed 6', 'request-vote-2'],
@@ -96,6 +98,7 @@ describe.runIf(hasGo)('the recorder for Go', () => {
 
   /** The recording of a run. */
   function record(args: string): string {
+    rmSync(trace, { force: true });
     execFileSync(program, args.split(' '), { env: { RAFT_TRACE: trace } });
     return readFileSync(trace, 'utf8');
   }
@@ -107,6 +110,36 @@ describe.runIf(hasGo)('the recorder for Go', () => {
   it.each(BUGS)('records enough to find the rule broken by the bug %s', (bug, args, rule) => {
     const { findings } = judgeTexts(record(`${args} -mistake ${bug}`));
     expect(findings[0]?.rule).toBe(rule);
+  });
+
+  it.each([
+    ['processes', 3],
+    ['processes.ndjson', 1],
+  ])('keeps the lines of several processes and restarts in %s', async (name, fileCount) => {
+    const parent = mkdtempSync(join(folder, 'run-'));
+    const path = join(parent, name);
+    for (const args of ['-alone 0 -candidate 2', '-alone 1 -candidate 2', '-alone 0 -candidate 1'])
+      execFileSync(program, args.split(' '), { env: { RAFT_TRACE: path } });
+    const files = readdirSync(parent, { recursive: true, encoding: 'utf8' });
+    expect(files.filter((file) => file.endsWith('.ndjson'))).toHaveLength(fileCount);
+    const lines: string[] = [];
+    const print = (line: string) => lines.push(line);
+    await runJudgeCommand([path, '--json'], { out: print, err: print });
+    // S0 votes once in each of its two lives.
+    expect(JSON.parse(lines.join(''))).toMatchObject({
+      steps: 6,
+      unread: 0,
+      wrong: [{ node: 'S0', rule: 'request-vote-2' }],
+    });
+  });
+
+  it('marks the step in which a handler panics', () => {
+    const { findings } = judgeTexts(record('-alone 0'));
+    expect(findings.map(({ divergence }) => divergence.kind)).toEqual(['panicked']);
+  });
+
+  it('records a correct run that loses most heartbeats without findings', () => {
+    expect(summarizeFindings(judgeTexts(record('-calm -loss 0.6 -for 10s')))).toEqual([]);
   });
 
   it.each([1, 2, 3, 4, 5])('records a correct run without findings (seed %i)', (seed) => {

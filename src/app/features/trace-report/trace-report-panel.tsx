@@ -118,8 +118,8 @@ function ClusterPicker({ run }: RunProps) {
 function NoDiskSwitch({ run }: RunProps) {
   const words = useCatalogWords(traceReportWords).verdict;
   const { raftarium } = useApp();
-  const { noDisk, findings } = run.report.verdict;
-  if (!noDisk && !findings.some(({ rule }) => rule === 'persistent-state')) return null;
+  const { noDisk, hasEmptyRestart, findings } = run.report.verdict;
+  if (!noDisk && !hasEmptyRestart && !findings.some(({ rule }) => rule === 'persistent-state')) return null;
   return (
     <ToggleSwitch checked={noDisk} onChange={(checked) => void setTraceNoDisk(raftarium, run, checked)}>
       {words.noDisk}

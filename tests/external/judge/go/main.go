@@ -24,9 +24,9 @@ func (e events) Len() int { return len(e) }
 func (e events) Less(i, j int) bool {
 	return e[i].at < e[j].at || e[i].at == e[j].at && e[i].turn < e[j].turn
 }
-func (e events) Swap(i, j int) { e[i], e[j] = e[j], e[i] }
-func (e *events) Push(x any)   { *e = append(*e, x.(event)) }
-func (e *events) Pop() any {
+func (e events) Swap(i, j int)       { e[i], e[j] = e[j], e[i] }
+func (e *events) Push(x interface{}) { *e = append(*e, x.(event)) }
+func (e *events) Pop() interface{} {
 	last := len(*e) - 1
 	one := (*e)[last]
 	*e = (*e)[:last]
@@ -66,7 +66,7 @@ func (c *cluster) carry(from, to int, do func()) {
 	})
 }
 
-func (c *cluster) send(from, to int, args any) {
+func (c *cluster) send(from, to int, args interface{}) {
 	asked := c.servers[from]
 	c.carry(from, to, func() {
 		server := c.servers[to]
@@ -104,7 +104,14 @@ func main() {
 	mistake := flag.String("mistake", "", "what is wrong with them")
 	length := flag.Duration("for", 3*time.Second, "how long, in simulated time")
 	loss := flag.Float64("loss", 0.05, "the share of messages that get lost")
+	calm := flag.Bool("calm", false, "no commands, crashes or partitions")
+	alone := flag.Int("alone", -1, "run only this server, on the real clock")
+	candidate := flag.Int("candidate", -1, "with -alone: who asks for its vote; without one, its handler panics")
 	flag.Parse()
+	if *alone >= 0 {
+		runAlone(*alone, *candidate)
+		return
+	}
 
 	c := &cluster{
 		rand: rand.New(rand.NewSource(*seed)), loss: *loss,
@@ -153,8 +160,10 @@ func main() {
 		c.after(time.Duration(50+c.rand.Intn(300))*time.Millisecond, trouble)
 	}
 	c.after(0, tick)
-	c.after(300*time.Millisecond, ask)
-	c.after(500*time.Millisecond, trouble)
+	if !*calm {
+		c.after(300*time.Millisecond, ask)
+		c.after(500*time.Millisecond, trouble)
+	}
 	for c.now < *length {
 		next := heap.Pop(&c.queue).(event)
 		c.now = next.at

@@ -9,7 +9,7 @@ import (
 
 type LogEntry struct {
 	Term    int
-	Command any
+	Command interface{}
 }
 
 type RequestVoteArgs struct{ Term, CandidateId, LastLogIndex, LastLogTerm int }
@@ -41,7 +41,7 @@ type World struct {
 	Begun   time.Time
 	Now     func() time.Time
 	Rand    *rand.Rand
-	Send    func(from, to int, args any)
+	Send    func(from, to int, args interface{})
 	Mistake string
 }
 
@@ -101,6 +101,9 @@ func (rf *Raft) Tick() {
 	now := rf.world.Now()
 	if rf.role == "leader" && !now.Before(rf.heartbeat) {
 		rf.heartbeat = now.Add(50 * time.Millisecond)
+		if rf.wrong("few-heartbeats") {
+			rf.heartbeat = now.Add(400 * time.Millisecond)
+		}
 		rf.broadcast(false)
 	}
 	if rf.role != "leader" && !now.Before(rf.deadline) {
@@ -128,7 +131,7 @@ func (rf *Raft) stand() {
 	}
 }
 
-func (rf *Raft) send(peer int, args any) {
+func (rf *Raft) send(peer int, args interface{}) {
 	rf.record("send", peer, args, nil)
 	rf.world.Send(rf.me, peer, args)
 }
@@ -347,7 +350,7 @@ func (rf *Raft) commit() {
 }
 
 // Start takes a client's command, if this server leads.
-func (rf *Raft) Start(command any) bool {
+func (rf *Raft) Start(command interface{}) bool {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	if rf.role != "leader" {
