@@ -11,6 +11,9 @@ import { createFinding, type JudgeFinding } from './finding.js';
 /** A pause can begin right after an election and end right at the next one, but not in this many terms. */
 const MIN_SILENT_TERMS = 3;
 
+/** The longest usable heartbeat interval, as a share of the election timeout. */
+const MAX_HEARTBEAT_SHARE = 2 / 3;
+
 /** The steps of a leader in one term, from its election to the step that ends its leadership. */
 interface Leadership {
   readonly term: number;
@@ -23,7 +26,7 @@ interface Silence {
   /** The leader's last request to the follower, or its election. */
   readonly start: TraceStep;
   readonly timeout: TraceStep;
-  /** True if the leader took a step in the middle of it, and so was not paused. */
+  /** True if the leader took a step after a heartbeat was due, and so was not paused. */
   readonly wasRunning: boolean;
 }
 
@@ -48,9 +51,11 @@ export function findMissingHeartbeats(steps: readonly TraceStep[]): readonly Jud
   if (silences.length === 0 || hasUnrecordedSends(leaderships, steps)) return [];
   // Followers that outlast their timers show that heartbeats arrive without being recorded.
   if (pairs.filter((pair) => isOverdue(pair, timeoutMs)).length >= silences.length) return [];
-  const isCertain =
-    silences.length >= MIN_SILENT_TERMS ||
-    (silences.some(({ wasRunning }) => wasRunning) && steps.some(isHeartbeat));
+  const isRepeated = silences.length >= MIN_SILENT_TERMS;
+  // A recording without any heartbeat may just leave them out. If there really are none, few leaders last.
+  const isCertain = steps.some(isHeartbeat)
+    ? isRepeated || silences.some(({ wasRunning }) => wasRunning)
+    : isRepeated && silences.length > leaderships.length / 2;
   if (!isCertain) return [];
   return silences.map(({ term, start, timeout }) =>
     createFinding(start, {
@@ -129,10 +134,11 @@ function finalSilence(
   const silenceMs = timeout.at - start.at;
   // The estimate of the timeout can be too high, and the timer may have started with a vote.
   if (silenceMs < 0.6 * timeoutMs || end.at - timeout.at > silenceMs / 4) return null;
-  const middle = start.at + silenceMs / 2;
-  const wasRunning = steps.some(({ at }) => Math.abs(at - middle) < silenceMs / 4);
+  const intervalMs = silenceMs * MAX_HEARTBEAT_SHARE;
+  // At the very end, it may just have resumed.
+  const wasRunning = steps.some(({ at }) => at > start.at + intervalMs && at < start.at + 0.9 * silenceMs);
   const hadFrequentHeartbeats = sent.some(
-    (step, i) => isHeartbeat(step) && step.at - (sent[i - 1]?.at ?? -Infinity) < silenceMs / 2,
+    (step, i) => isHeartbeat(step) && step.at - (sent[i - 1]?.at ?? -Infinity) < intervalMs,
   );
   return hadFrequentHeartbeats && !wasRunning ? null : { term, start, timeout, wasRunning };
 }

@@ -19,7 +19,7 @@ interface Story {
   readonly arriving?: number;
   /** The time in ms that a leader takes to handle the next candidate's request. */
   readonly delay?: number;
-  /** True if a leader records a step 100 ms after its last heartbeat. */
+  /** True if a leader records a step 150 ms after its last heartbeat. */
   readonly isBusy?: boolean;
 }
 
@@ -48,7 +48,7 @@ function tell({ terms = 4, heartbeats = [0], arriving, delay = 2, isBusy }: Stor
       lines.push({ t: elected + ms, node: peer, ev: 'request', peer: node, req: heartbeat, res: { term, success: true } });
       t = elected + ms + 200;
     }
-    if (isBusy === true) lines.push({ t: t - 100, node, ev: 'other' });
+    if (isBusy === true) lines.push({ t: t - 50, node, ev: 'other' });
   }
   return lines;
 }
