@@ -65,7 +65,11 @@ export async function goToTraceStep(
 }
 
 /** Judges the open files again, for servers with or without a disk. */
-export async function setTraceNoDisk(raftarium: Raftarium, { report }: RecordedRun, noDisk: boolean): Promise<void> {
+export async function setTraceNoDisk(
+  raftarium: Raftarium,
+  { report }: RecordedRun,
+  noDisk: boolean,
+): Promise<void> {
   const run = await loadWithProgress(raftarium, judgeAndReplay(report, noDisk));
   const step = run !== null && 'report' in run ? run.worstFinding?.step : undefined;
   raftarium.showProblems(showRecordedRun(raftarium, run, step));

@@ -9,7 +9,11 @@ import {
 } from './election-checks.js';
 import type { Divergence } from './finding.js';
 import { checkLastApplied, checkCommitIndex, checkLog, checkMatchIndex } from './log-checks.js';
-import { checkOwnSnapshot, checkInstalledSnapshot, checkSnapshotAgainstApplied } from './snapshot-checks.js';
+import {
+  checkOwnSnapshot,
+  checkInstalledSnapshot,
+  checkSnapshotAgainstApplied,
+} from './snapshot-checks.js';
 
 const NONE: readonly never[] = [];
 

@@ -102,7 +102,11 @@ export type Divergence =
     }
   | { readonly kind: 'snapshot-keeps'; readonly index: number }
   | { readonly kind: 'snapshot-uncommitted'; readonly index: number; readonly commitIndex: number }
-  | { readonly kind: 'snapshot-behind-applied'; readonly index: number; readonly lastApplied: number }
+  | {
+      readonly kind: 'snapshot-behind-applied';
+      readonly index: number;
+      readonly lastApplied: number;
+    }
   // Commitment
   | { readonly kind: 'committed-beyond'; readonly to: number; readonly allowed: number }
   | {

@@ -35,17 +35,17 @@ export function judgeTrace(trace: Trace, options: JudgeOptions = {}): TraceVerdi
 }
 
 /** Like `judgeTrace`, but yields the progress from 0 to 1 after each step. */
-export function* judgeTraceWithProgress({
-  recordings,
-  recordedFields,
-  sources,
-}: Trace, { noDisk = false }: JudgeOptions = {}): Generator<number, TraceVerdict> {
+export function* judgeTraceWithProgress(
+  { recordings, recordedFields, sources }: Trace,
+  { noDisk = false }: JudgeOptions = {},
+): Generator<number, TraceVerdict> {
   const options = {
     recordedFields,
     logsBeforeSaving: sources.includes('etcd'),
     isJudgeable: isTraceJudgeable(recordedFields),
     hasExactMessages:
-      !recordedFields.has('estimates') && sources.every((source) => source === 'own' || source === 'events'),
+      !recordedFields.has('estimates') &&
+      sources.every((source) => source === 'own' || source === 'events'),
     noDisk,
   };
   const stepCount = recordings.reduce((sum, { steps }) => sum + steps.length, 0);

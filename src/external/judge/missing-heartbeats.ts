@@ -89,7 +89,8 @@ function shortestElectionTimeout(pairs: readonly StepPair[]): number {
     if (deadline > at && deadline !== before.state.deadline)
       byDeadline = Math.min(byDeadline, deadline - at);
     if (before.event === 'start' || before.event === 'timeout') startedAt.set(node, before.at);
-    if (event === 'timeout') byElection = Math.min(byElection, at - (startedAt.get(node) ?? -Infinity));
+    if (event === 'timeout')
+      byElection = Math.min(byElection, at - (startedAt.get(node) ?? -Infinity));
   }
   return byDeadline < Infinity ? byDeadline : byElection;
 }
@@ -128,7 +129,8 @@ function finalSilence(
   const timeout = timeouts.get(`${end.peer} ${term}`);
   if (timeout === undefined || end.request.body.term !== term + 1) return null;
   const sent = steps.filter(
-    ({ event, peer, request }) => event === 'send' && peer === end.peer && request?.path !== '/request_vote',
+    ({ event, peer, request }) =>
+      event === 'send' && peer === end.peer && request?.path !== '/request_vote',
   );
   const start = sent.at(-1) ?? steps[0];
   const silenceMs = timeout.at - start.at;
@@ -136,7 +138,9 @@ function finalSilence(
   if (silenceMs < 0.6 * timeoutMs || end.at - timeout.at > silenceMs / 4) return null;
   const intervalMs = silenceMs * MAX_HEARTBEAT_SHARE;
   // At the very end, it may just have resumed.
-  const wasRunning = steps.some(({ at }) => at > start.at + intervalMs && at < start.at + 0.9 * silenceMs);
+  const wasRunning = steps.some(
+    ({ at }) => at > start.at + intervalMs && at < start.at + 0.9 * silenceMs,
+  );
   const hadFrequentHeartbeats = sent.some(
     (step, i) => isHeartbeat(step) && step.at - (sent[i - 1]?.at ?? -Infinity) < intervalMs,
   );
@@ -147,18 +151,27 @@ const isHeartbeat = ({ event, request }: TraceStep): boolean =>
   event === 'send' && request?.path === '/append_entries' && request.body.entries.length === 0;
 
 /** True if one of these leaders' requests arrived more often than its sending was recorded. */
-function hasUnrecordedSends(leaderships: readonly Leadership[], steps: readonly TraceStep[]): boolean {
+function hasUnrecordedSends(
+  leaderships: readonly Leadership[],
+  steps: readonly TraceStep[],
+): boolean {
   const terms = new Set(leaderships.map(({ term }) => term));
   const surplus = new Map<string, number>();
   for (const { event, node, peer, request } of steps) {
     if (event === 'reply' || request === null || !terms.has(request.body.term)) continue;
-    const key = event === 'send' ? requestKey(node, peer, request) : requestKey(peer, node, request);
+    const key =
+      event === 'send' ? requestKey(node, peer, request) : requestKey(peer, node, request);
     surplus.set(key, (surplus.get(key) ?? 0) + (event === 'send' ? 1 : -1));
   }
   return [...surplus.values()].some((count) => count < 0);
 }
 
-function requestKey(from: NodeId | null, to: NodeId | null, { path, body }: TraceRpcRequest): string {
-  const content = path === '/append_entries' ? [body.prevLogIndex, body.entries.length, body.leaderCommit] : [];
+function requestKey(
+  from: NodeId | null,
+  to: NodeId | null,
+  { path, body }: TraceRpcRequest,
+): string {
+  const content =
+    path === '/append_entries' ? [body.prevLogIndex, body.entries.length, body.leaderCommit] : [];
   return [from, to, path, body.term, ...content].join(' ');
 }

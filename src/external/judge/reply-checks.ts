@@ -1,4 +1,9 @@
-import { indexBeyondLog, isBlankReply, type TraceNodeState, type TraceStep } from '../traces/trace.js';
+import {
+  indexBeyondLog,
+  isBlankReply,
+  type TraceNodeState,
+  type TraceStep,
+} from '../traces/trace.js';
 import type { Divergence } from './finding.js';
 import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 

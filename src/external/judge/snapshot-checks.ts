@@ -58,7 +58,11 @@ export const checkOwnSnapshot: StepCheck = ({
     : null;
 
 /** A snapshot that ends before lastApplied is harmless for the log, but not for the state machine. */
-export const checkSnapshotAgainstApplied: StepCheck = ({ before, step, recordedState: { log } }) => {
+export const checkSnapshotAgainstApplied: StepCheck = ({
+  before,
+  step,
+  recordedState: { log },
+}) => {
   const index = snapshotReceivedIn(step)?.lastIncludedIndex;
   const { lastApplied = 0, log: previousLog } = before.state;
   if (index === undefined || previousLog === undefined) return null;

@@ -1,5 +1,10 @@
 import { createEmptyNode, type NodeId } from '../../core/raft/node.js';
-import { indexBeyondLog, type TraceFieldName, type SingleClusterTrace, type TraceStep } from '../traces/trace.js';
+import {
+  indexBeyondLog,
+  type TraceFieldName,
+  type SingleClusterTrace,
+  type TraceStep,
+} from '../traces/trace.js';
 import { buildStepComparison, type TraceStepWithPriorState } from './build-step-comparison.js';
 import { findLostPersistentState, AcknowledgementTracker } from './durability-checks.js';
 import { createFinding, type Divergence, type JudgeFinding } from './finding.js';
@@ -90,11 +95,16 @@ export class TraceStepChecker {
     this.findings = sortByStep([...certain, ...this.#checkHeartbeats(steps, certain)], steps);
   }
 
-  #checkHeartbeats(steps: readonly TraceStep[], found: readonly JudgeFinding[]): readonly JudgeFinding[] {
+  #checkHeartbeats(
+    steps: readonly TraceStep[],
+    found: readonly JudgeFinding[],
+  ): readonly JudgeFinding[] {
     const { recordedFields, hasExactMessages } = this.#options;
     const isRecorded = hasExactMessages && recordedFields.has('send') && recordedFields.has('time');
     // A follower that does not reset its timer starts elections whatever its leader does.
-    const isFollowersFault = found.some(({ divergence }) => divergence.kind === 'timer-not-restarted');
+    const isFollowersFault = found.some(
+      ({ divergence }) => divergence.kind === 'timer-not-restarted',
+    );
     return isRecorded && !isFollowersFault ? findMissingHeartbeats(steps) : [];
   }
 
@@ -110,7 +120,8 @@ export class TraceStepChecker {
     const before = this.#known.get(node);
     const { isJudgeable } = this.#options;
     const { isAfterGap } = step;
-    if (step.hasPanicked) this.#report(step, { kind: 'panicked', missingIndex: indexBeyondLog(step) });
+    if (step.hasPanicked)
+      this.#report(step, { kind: 'panicked', missingIndex: indexBeyondLog(step) });
     if (isAfterGap) this.#repetitions = new StalledReplicationDetector();
     const isKnown =
       isJudgeable &&
@@ -118,7 +129,8 @@ export class TraceStepChecker {
       before !== undefined &&
       isStateFullyKnown(before, this.#options.recordedFields);
     if (!isKnown || stepsSinceStart.at(-1)?.incarnation !== step.incarnation) {
-      if (event === 'start' && !isAfterGap && isJudgeable) this.#checkRestart(step, stepsSinceStart);
+      if (event === 'start' && !isAfterGap && isJudgeable)
+        this.#checkRestart(step, stepsSinceStart);
       this.#stepsSinceStart.set(node, [step]);
       this.#remember(initialKnownState(step, this.#peersOf(node)));
       return;
@@ -141,7 +153,11 @@ export class TraceStepChecker {
     const { logsBeforeSaving, noDisk } = this.#options;
     const termBefore = stepsBeforeCrash.at(-1)?.state.currentTerm ?? 0;
     this.hasEmptyRestart ||= termBefore > 0 && (step.state.currentTerm ?? 0) === 0;
-    if (!noDisk) this.#report(step, findLostPersistentState(stepsBeforeCrash, step, this.#acknowledged, logsBeforeSaving));
+    if (!noDisk)
+      this.#report(
+        step,
+        findLostPersistentState(stepsBeforeCrash, step, this.#acknowledged, logsBeforeSaving),
+      );
   }
 
   /** Compares a step with correct Raft, and returns the known state after it. */
@@ -153,7 +169,8 @@ export class TraceStepChecker {
     if (step.hasPanicked) return after;
     for (const divergence of divergences) {
       // A follower without a disk does lose entries.
-      if (!this.#hasLostState || divergence.kind !== 'match-lowered') this.#report(step, divergence);
+      if (!this.#hasLostState || divergence.kind !== 'match-lowered')
+        this.#report(step, divergence);
     }
     if (this.#options.hasExactMessages) {
       if (!this.#options.recordedFields.has('replyWithoutTerm'))

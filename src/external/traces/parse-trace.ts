@@ -15,7 +15,14 @@ import { raftariumTraceFormat } from './parsers/raftarium.js';
 import { renameServersInStep, resolveRenameChains } from './rename-servers.js';
 import { splitOutputByProgram } from './split-output-by-program.js';
 import type { TraceParseOptions, TraceFormat } from './trace-format.js';
-import { indexBeyondLog, isBlankReply, type TraceFieldName, type TraceFormatName, type TraceStep, type Trace } from './trace.js';
+import {
+  indexBeyondLog,
+  isBlankReply,
+  type TraceFieldName,
+  type TraceFormatName,
+  type TraceStep,
+  type Trace,
+} from './trace.js';
 
 /** The supported formats, the most reliably recognized first. */
 const FORMATS: readonly TraceFormat[] = [

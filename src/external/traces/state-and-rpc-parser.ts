@@ -270,7 +270,8 @@ export class TraceStateAndRpcParser {
     }
     const term = recordedTerm ?? 0;
     if (path === '/install_snapshot' || path === '/timeout_now') return { term };
-    if (recordedTerm === undefined && accepted !== undefined) this.#recordedFields.add('replyWithoutTerm');
+    if (recordedTerm === undefined && accepted !== undefined)
+      this.#recordedFields.add('replyWithoutTerm');
     if (typeof accepted === 'boolean') this.#markRecorded('answer');
     // Some programs omit false values.
     else if (accepted !== undefined || !this.#recordedFields.has('answer')) return null;

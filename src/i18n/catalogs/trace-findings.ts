@@ -1,5 +1,12 @@
-import { divergenceWithFileIndexes, violationWithFileIndexes } from '../../external/judge/file-indexes.js';
-import { isUnnumberedRule, type Divergence, type JudgeFinding } from '../../external/judge/finding.js';
+import {
+  divergenceWithFileIndexes,
+  violationWithFileIndexes,
+} from '../../external/judge/file-indexes.js';
+import {
+  isUnnumberedRule,
+  type Divergence,
+  type JudgeFinding,
+} from '../../external/judge/finding.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 import {
   enTraceFindings,
@@ -32,8 +39,9 @@ export function formatFindingWithRule(
 /** The broken rule, with the sections that explain it. */
 export function formatFindingRule({ rule, sections }: JudgeFinding, language: Language): string {
   const words = traceFindingWords[language];
-  const name =
-    isUnnumberedRule(rule) ? words.unnumberedRules[rule] : storyWords[language].rules[rule];
+  const name = isUnnumberedRule(rule)
+    ? words.unnumberedRules[rule]
+    : storyWords[language].rules[rule];
   return words.rule(name, sections);
 }
 
@@ -56,4 +64,5 @@ export const formatTraceViolation = (
   violation: TraceViolation,
   language: Language,
   formatPlace: FormatTraceLocation,
-): string => traceFindingWords[language].violation(violationWithFileIndexes(violation), formatPlace);
+): string =>
+  traceFindingWords[language].violation(violationWithFileIndexes(violation), formatPlace);

@@ -55,7 +55,7 @@ export const enScenarios = {
     real: {
       own: {
         title: 'Check your own Raft',
-        about: 'Open a recording, and see whether it breaks a rule.',
+        about: 'Test your server, watch your cluster, or open a recording.',
       },
       connect: {
         title: 'Connect to running servers',

@@ -54,7 +54,8 @@ export const enShare = {
   ownRaft: {
     check: 'Check one server against Figure 2, over HTTP:',
     watch: 'Watch three of your servers live on this page:',
-    record: 'Record a run of your own tests, then drop the file or folder here to find the wrong step.',
+    record:
+      'Record a run of your own tests, then drop the file or folder here to find the wrong step.',
   },
   recorders: 'Recorders:',
   guide: 'Guide',

@@ -1,4 +1,8 @@
-import type { Divergence, FindingSeverity, UnnumberedRuleId } from '../../external/judge/finding.js';
+import type {
+  Divergence,
+  FindingSeverity,
+  UnnumberedRuleId,
+} from '../../external/judge/finding.js';
 import type { UncheckedAspect } from '../../external/judge/coverage-gaps.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 import type { Entry } from '../../core/raft/node.js';
@@ -69,14 +73,17 @@ const UNEXPLAINED =
   'Either the lock was released in between and a step went unlogged, or the state was changed without the lock.';
 
 const formatMissingIndex = (index: number | null, node: string) =>
-  index === null ? '' : ` The request’s prevLogIndex is ${index}, which is beyond the end of ${node}’s log.`;
+  index === null
+    ? ''
+    : ` The request’s prevLogIndex is ${index}, which is beyond the end of ${node}’s log.`;
 
 const findings: DivergenceWords = {
   'reply-term-outdated': ({ said, term }, node) =>
     `${node} replies with term ${said}, but it is in term ${term}. A reply must carry currentTerm, after any higher term in the request has been adopted.`,
   'reply-empty': ({ term, missingIndex }, node) =>
     `${node} leaves its reply empty, although it is in term ${term}. Either its handler panicked, or it returned without setting the reply’s term.${formatMissingIndex(missingIndex, node)}`,
-  panicked: ({ missingIndex }, node) => `${node} panics during this step.${formatMissingIndex(missingIndex, node)}`,
+  panicked: ({ missingIndex }, node) =>
+    `${node} panics during this step.${formatMissingIndex(missingIndex, node)}`,
   'next-index-low': ({ follower, nextIndex, confirmed }, node) =>
     `${follower} confirms all entries up to ${confirmed}, but ${node}’s nextIndex for that follower is still ${nextIndex}. So ${node} sends entries that ${follower} already has.`,
   'heartbeats-missing': ({ follower, term, silenceMs, timeout }, node, formatPlace) =>
@@ -266,7 +273,9 @@ export const enTraceFindings: TraceFindingWords = {
     lines === 1
       ? `One line could not be read and was skipped: ${first}.`
       : `${lines} lines could not be read and were skipped, starting with ${first}.`,
-  overwritten: 'If several processes wrote this file, they may have overwritten each other’s lines. Give each process its own file.',
+  overwritten:
+    'If several processes wrote this file, they may have overwritten each other’s lines. Give each process its own file.',
   suggestNoDisk: 'If your servers are not meant to have a disk, add --no-disk.',
-  noDisk: 'Not checked: what survives a crash, and the safety properties after a server has lost its state. Raft cannot guarantee them without a disk.',
+  noDisk:
+    'Not checked: what survives a crash, and the safety properties after a server has lost its state. Raft cannot guarantee them without a disk.',
 };

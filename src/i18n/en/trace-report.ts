@@ -21,7 +21,8 @@ export const enTraceReport = {
     },
     /** For servers whose name in the file is too long for the drawings. */
     called: (short: string, name: string) => `${short} is ${name}.`,
-    countsFromZero: 'The recording and this report count entries from 0. The rest of the page counts them from 1.',
+    countsFromZero:
+      'The recording and this report count entries from 0. The rest of the page counts them from 1.',
     noDisk: 'My servers have no disk',
     cluster: 'Cluster',
     clusterFrom: (number: number, line: number) => `${number}, from line ${line}`,

@@ -40,7 +40,7 @@ export const zhScenarios: ScenarioWords = {
     },
     snapshot: '快照',
     real: {
-      own: { title: '检查你自己的 Raft', about: '打开一份运行记录，看它是否违反规则。' },
+      own: { title: '检查你自己的 Raft', about: '测试你的服务器，观察你的集群，或打开运行记录。' },
       connect: { title: '连接运行中的服务器', about: '实时观察和控制真实进程。' },
     },
   },

@@ -26,7 +26,8 @@ const findings: DivergenceWords = {
     `${node} 的应答带的是任期 ${said}，但它已在任期 ${term}。服务器应先采用请求中更高的任期，再把 currentTerm 写入应答。`,
   'reply-empty': ({ term, missingIndex }, node) =>
     `${node} 已在任期 ${term}，应答却是空的。要么处理函数发生了 panic，要么它没有填写应答的任期就返回了。${formatMissingIndex(missingIndex, node)}`,
-  panicked: ({ missingIndex }, node) => `${node} 在这一步发生了 panic。${formatMissingIndex(missingIndex, node)}`,
+  panicked: ({ missingIndex }, node) =>
+    `${node} 在这一步发生了 panic。${formatMissingIndex(missingIndex, node)}`,
   'next-index-low': ({ follower, nextIndex, confirmed }, node) =>
     `${follower} 确认了直到索引 ${confirmed} 的所有条目，但 ${node} 为它记录的 nextIndex 仍是 ${nextIndex}。因此 ${node} 会重复发送 ${follower} 已有的条目。`,
   'heartbeats-missing': ({ follower, term, silenceMs, timeout }, node, formatPlace) =>

@@ -3,7 +3,11 @@ import { findEtcdDataDirectories } from '../etcd/compare-logs.js';
 import { formatCliInvocation } from '../http/format-cli-invocation.js';
 import { LANGUAGE_NAMES, loadLanguage, loadedWords, type Language } from '../../i18n/languages.js';
 import type { FormatTraceLocation } from '../../i18n/en/trace-findings.js';
-import { formatFindingWithRule, formatTraceViolation, traceFindingWords } from '../../i18n/catalogs/trace-findings.js';
+import {
+  formatFindingWithRule,
+  formatTraceViolation,
+  traceFindingWords,
+} from '../../i18n/catalogs/trace-findings.js';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { FINDING_SEVERITIES } from '../../external/judge/finding.js';
 import {
@@ -79,7 +83,10 @@ const parseLanguage = (name = 'en'): Language | null =>
 
 async function judgeFiles(
   paths: readonly string[],
-  { json: asJson = false, 'no-disk': noDisk }: { readonly json?: boolean; readonly 'no-disk'?: boolean },
+  {
+    json: asJson = false,
+    'no-disk': noDisk,
+  }: { readonly json?: boolean; readonly 'no-disk'?: boolean },
   language: Language,
   { out, err }: CliOutput,
 ): Promise<number> {
@@ -150,7 +157,15 @@ const MAX_REPEATS_LISTED = 5;
 /** Lists the first problem of each kind, starting with those that can break a safety property. */
 function formatReport(
   { lines: steps, sources, unread }: Trace,
-  { findings, violations, matchingBugs, gaps, comparedSteps, noDisk, hasEmptyRestart }: TraceVerdict,
+  {
+    findings,
+    violations,
+    matchingBugs,
+    gaps,
+    comparedSteps,
+    noDisk,
+    hasEmptyRestart,
+  }: TraceVerdict,
   names: readonly string[],
   language: Language,
 ): readonly string[] {
@@ -187,10 +202,10 @@ function formatReport(
     lines.push(wasNotChecked ? words.tooLittleDetail(steps) : words.nothing(steps));
   const [first] = unread;
   if (first !== undefined) lines.push(words.unread(unread.length, formatLocation(first)));
-  if (first !== undefined && wasNotChecked && sources.includes('own')) lines.push(words.overwritten);
+  if (first !== undefined && wasNotChecked && sources.includes('own'))
+    lines.push(words.overwritten);
   if (noDisk) lines.push(words.noDisk);
-  else if (hasEmptyRestart && findings.length > 0)
-    lines.push(words.suggestNoDisk);
+  else if (hasEmptyRestart && findings.length > 0) lines.push(words.suggestNoDisk);
   for (const { aspect, record } of gaps) lines.push(words.gap(aspect, record, sources));
   return lines;
 }

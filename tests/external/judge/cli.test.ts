@@ -101,12 +101,20 @@ describe('npm run judge', () => {
   it('excuses a restart, and its consequences, only with --no-disk', async () => {
     const lines = example.trim().split('\n');
     const restart = lines[2]?.replace('"t":2', '"t":183') ?? '';
-    const text = lines.toSpliced(6, 0, restart).with(7, lines[6]?.replace('"state":{', '"state":{"currentTerm":1,') ?? '');
+    const text = lines
+      .toSpliced(6, 0, restart)
+      .with(7, lines[6]?.replace('"state":{', '"state":{"currentTerm":1,') ?? '');
     const file = writeTrace(text.join('\n'));
     const withDisk = await runJudge(file);
-    expect([withDisk.status, withDisk.lines.join('')]).toEqual([1, expect.stringContaining('--no-disk')]);
+    expect([withDisk.status, withDisk.lines.join('')]).toEqual([
+      1,
+      expect.stringContaining('--no-disk'),
+    ]);
     const withoutDisk = await runJudge(file, '--no-disk');
-    expect([withoutDisk.status, withoutDisk.lines[1]]).toEqual([0, expect.stringContaining('without a disk')]);
+    expect([withoutDisk.status, withoutDisk.lines[1]]).toEqual([
+      0,
+      expect.stringContaining('without a disk'),
+    ]);
     expect(await runJudge(writeTrace(example), '--no-disk')).toMatchObject({ status: 1 });
   });
 

@@ -24,7 +24,13 @@ interface Story {
 }
 
 /** Two servers take turns to lead. Each starts an election 200 ms after the last heartbeat that it received. */
-function tell({ terms = 4, heartbeats = [0], arriving, delay = 2, isBusy }: Story): readonly Line[] {
+function tell({
+  terms = 4,
+  heartbeats = [0],
+  arriving,
+  delay = 2,
+  isBusy,
+}: Story): readonly Line[] {
   const initial = { role: 'follower', currentTerm: 0, votedFor: -1, log: [] };
   const lines: Line[] = [0, 1].map((node) => ({ t: 0, node, ev: 'start', state: initial }));
   let t = 200;
@@ -37,7 +43,15 @@ function tell({ terms = 4, heartbeats = [0], arriving, delay = 2, isBusy }: Stor
     lines.push(
       { t, node, ev: 'timeout', state: { ...voted, role: 'candidate' } },
       { t, node, ev: 'send', peer, req },
-      { t: t + delay, node: peer, ev: 'request', peer: node, req, res, state: { ...voted, role: 'follower' } },
+      {
+        t: t + delay,
+        node: peer,
+        ev: 'request',
+        peer: node,
+        req,
+        res,
+        state: { ...voted, role: 'follower' },
+      },
       { t: elected, node, ev: 'reply', peer, req, res, state: { role: 'leader' } },
     );
     t = elected + 200;
@@ -45,7 +59,14 @@ function tell({ terms = 4, heartbeats = [0], arriving, delay = 2, isBusy }: Stor
     for (const [i, ms] of heartbeats.entries()) {
       lines.push({ t: elected + ms, node, ev: 'send', peer, req: heartbeat });
       if (i >= (arriving ?? Infinity)) continue;
-      lines.push({ t: elected + ms, node: peer, ev: 'request', peer: node, req: heartbeat, res: { term, success: true } });
+      lines.push({
+        t: elected + ms,
+        node: peer,
+        ev: 'request',
+        peer: node,
+        req: heartbeat,
+        res: { term, success: true },
+      });
       t = elected + ms + 200;
     }
     if (isBusy === true) lines.push({ t: t - 50, node, ev: 'other' });
@@ -54,8 +75,8 @@ function tell({ terms = 4, heartbeats = [0], arriving, delay = 2, isBusy }: Stor
 }
 
 const findingsOf = (lines: readonly Line[]) =>
-  judgeTexts(lines.map((line) => JSON.stringify(line)).join('\n')).findings.map(
-    ({ divergence }) => (divergence.kind === 'heartbeats-missing' ? divergence.silenceMs : divergence.kind),
+  judgeTexts(lines.map((line) => JSON.stringify(line)).join('\n')).findings.map(({ divergence }) =>
+    divergence.kind === 'heartbeats-missing' ? divergence.silenceMs : divergence.kind,
   );
 
 describe('a leader whose follower starts an election', () => {
@@ -84,7 +105,9 @@ describe('a leader whose follower starts an election', () => {
 
   it('is not reported if the recording leaves out all heartbeats', () => {
     const heartbeats = Array.from({ length: 20 }, (_, i) => i * 50);
-    expect(findingsOf(tell({ heartbeats }).filter(({ req = {} }) => !('entries' in req)))).toEqual([]);
+    expect(findingsOf(tell({ heartbeats }).filter(({ req = {} }) => !('entries' in req)))).toEqual(
+      [],
+    );
   });
 
   it('is not reported if the recording has no times', () => {

@@ -16,7 +16,15 @@ const start = (state: object = {}) => ({
 });
 const append = { term: 2, leaderId: 2, prevLogIndex: 2, prevLogTerm: 2, entries: [] };
 const vote = { term: 3, candidateId: 2, lastLogIndex: 2, lastLogTerm: 2 };
-const handles = (req: object, res: object, state?: object) => ({ t: 200, node: 1, ev: 'request', peer: 2, req, res, state });
+const handles = (req: object, res: object, state?: object) => ({
+  t: 200,
+  node: 1,
+  ev: 'request',
+  peer: 2,
+  req,
+  res,
+  state,
+});
 
 describe('the term in a reply', () => {
   const voted = { currentTerm: 3, votedFor: 2 };
@@ -26,7 +34,9 @@ describe('the term in a reply', () => {
     ['is right if it is the new one', { term: 3 }, []],
     ['is not checked if it is not recorded', {}, []],
   ])('%s', (_, term, expected) => {
-    expect(findingsOf(start(), handles(vote, { ...term, voteGranted: true }, voted))).toEqual(expected);
+    expect(findingsOf(start(), handles(vote, { ...term, voteGranted: true }, voted))).toEqual(
+      expected,
+    );
   });
 
   it('may stay low if the server ignores the candidate', () => {
@@ -38,7 +48,10 @@ describe('a handler that panics', () => {
   const beyondLog = handles({ ...append, prevLogIndex: 5 }, { term: 0, success: false });
 
   it('is recognized by its empty replies, even if there are no others', () => {
-    const { findings, matchingBugs } = judge(start(), ...Array.from({ length: 12 }, () => beyondLog));
+    const { findings, matchingBugs } = judge(
+      start(),
+      ...Array.from({ length: 12 }, () => beyondLog),
+    );
     expect(findings[0]?.divergence).toEqual({ kind: 'reply-empty', term: 2, missingIndex: 5 });
     expect(matchingBugs).toEqual(['no-bounds-check']);
   });
@@ -86,13 +99,19 @@ it.each([
   [1, []],
 ])('remarks on a snapshot up to index 1 only if more was applied (%i)', (lastApplied, expected) => {
   const snapshot = { lastIncludedIndex: 1, lastIncludedTerm: 1 };
-  const installs = handles({ term: 2, leaderId: 2, ...snapshot }, { term: 2 }, { ...snapshot, log: [2] });
+  const installs = handles(
+    { term: 2, leaderId: 2, ...snapshot },
+    { term: 2 },
+    { ...snapshot, log: [2] },
+  );
   expect(findingsOf(start({ commitIndex: 2, lastApplied }), installs)).toEqual(expected);
 });
 
 describe('a recording that counts entries from 0', () => {
   const sentenceOf = (line: object) =>
-    judge(start({ commitIndex: -1 }), line).findings.map((finding) => formatFinding(finding, 'en', () => ''))[0];
+    judge(start({ commitIndex: -1 }), line).findings.map((finding) =>
+      formatFinding(finding, 'en', () => ''),
+    )[0];
 
   it('is described with its own indexes', () => {
     const accepted = handles({ ...append, prevLogIndex: 7 }, { term: 2, success: true });
@@ -100,6 +119,8 @@ describe('a recording that counts entries from 0', () => {
   });
 
   it('keeps its terms', () => {
-    expect(sentenceOf(handles(append, { success: false }, { currentTerm: 1 }))).toContain('from term 2 to term 1');
+    expect(sentenceOf(handles(append, { success: false }, { currentTerm: 1 }))).toContain(
+      'from term 2 to term 1',
+    );
   });
 });

@@ -6,7 +6,10 @@ import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { capitalizeName, termColorClass } from '../../ui/formatting.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
 import { OpenFileButton } from '../share/open-file-button.js';
-import { OwnRaftGuideDownloads, TraceRecorderDownloads } from '../share/trace-recorder-downloads.js';
+import {
+  OwnRaftGuideDownloads,
+  TraceRecorderDownloads,
+} from '../share/trace-recorder-downloads.js';
 import type {
   StarterScenarioName,
   RealSystem,

@@ -36,7 +36,9 @@ async function openDropped(
     files.map(async (file, i) => {
       const entry = entries[i];
       if (entry?.isDirectory !== true) return [file];
-      const recordings = selectRecordings(await readFolder(entry as FileSystemDirectoryEntry).catch(() => []));
+      const recordings = selectRecordings(
+        await readFolder(entry as FileSystemDirectoryEntry).catch(() => []),
+      );
       // A folder without recordings is reported like an empty file.
       return recordings.length > 0 ? recordings : [new File([], file.name)];
     }),

@@ -11,7 +11,11 @@ const FORMAT = new URL('../../../../docs/recordings.md', import.meta.url).href;
 const RECORDERS = [
   ['Go', 'recorder.go', new URL('../../../../docs/recorder.go', import.meta.url).href],
   ['Python', 'recorder.py', new URL('../../../../docs/recorder.py', import.meta.url).href],
-  ['TypeScript', 'recorder.ts', `data:application/octet-stream,${encodeURIComponent(typeScriptRecorder)}`],
+  [
+    'TypeScript',
+    'recorder.ts',
+    `data:application/octet-stream,${encodeURIComponent(typeScriptRecorder)}`,
+  ],
   ['Rust', 'recorder.rs', new URL('../../../../docs/recorder.rs', import.meta.url).href],
   ['Java', 'Recorder.java', new URL('../../../../docs/Recorder.java', import.meta.url).href],
 ] as const;

@@ -1,6 +1,10 @@
 import { Suspense, type ReactNode } from 'react';
 import type { FormatTraceLocation } from '../../../i18n/en/trace-findings.js';
-import { formatFindingWithRule, formatTraceViolation, traceFindingWords } from '../../../i18n/catalogs/trace-findings.js';
+import {
+  formatFindingWithRule,
+  formatTraceViolation,
+  traceFindingWords,
+} from '../../../i18n/catalogs/trace-findings.js';
 import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
 import {
   FINDING_SEVERITIES,
@@ -119,9 +123,13 @@ function NoDiskSwitch({ run }: RunProps) {
   const words = useCatalogWords(traceReportWords).verdict;
   const { raftarium } = useApp();
   const { noDisk, hasEmptyRestart, findings } = run.report.verdict;
-  if (!noDisk && !hasEmptyRestart && !findings.some(({ rule }) => rule === 'persistent-state')) return null;
+  if (!noDisk && !hasEmptyRestart && !findings.some(({ rule }) => rule === 'persistent-state'))
+    return null;
   return (
-    <ToggleSwitch checked={noDisk} onChange={(checked) => void setTraceNoDisk(raftarium, run, checked)}>
+    <ToggleSwitch
+      checked={noDisk}
+      onChange={(checked) => void setTraceNoDisk(raftarium, run, checked)}
+    >
       {words.noDisk}
     </ToggleSwitch>
   );

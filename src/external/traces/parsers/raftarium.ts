@@ -60,7 +60,10 @@ function parseLine(
     peer,
     request,
     // A handler that panics sends no reply.
-    reply: request === null || (panic === true && event === 'request') ? null : structs.reply(res, request),
+    reply:
+      request === null || (panic === true && event === 'request')
+        ? null
+        : structs.reply(res, request),
     hasPanicked: panic === true,
     countsFromZero: structs.countsFromZero,
     command: event === 'command' ? stringifyValue(req) : null,
