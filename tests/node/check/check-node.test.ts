@@ -141,6 +141,31 @@ describe('checkNode', () => {
     expect(namesOf(results, 'passed')).toEqual(expect.arrayContaining(['grants-vote', 'gap']));
   });
 
+  it.each([
+    ['goes silent after winning', '/append_entries'],
+    ['ignores its votes', '/request_vote'],
+  ] as const)('reports a node that %s', async (_, path) => {
+    const startWhole = simulatedNodes();
+    const results = await check((servers, onCall) =>
+      startWhole(servers, (call) => {
+        if (call.path !== path) return onCall(call);
+        if (call.path === '/request_vote') onCall({ ...call, reply: () => true });
+      }),
+    );
+    expect(namesOf(results, 'broken')).toContain('wins-election');
+  });
+
+  it('does not blame a node that gets only the votes of its tenth election in time', async () => {
+    const startWhole = simulatedNodes({ electionTimeout: [300, 400] });
+    const results = await check((servers, onCall) =>
+      startWhole(servers, (call) => {
+        const isLate = call.path === '/request_vote' && call.request.term < 10;
+        onCall(isLate ? { ...call, reply: () => true } : call);
+      }),
+    );
+    expect(namesOf(results, 'passed')).toContain('wins-election');
+  });
+
   it('keeps to the concurrency, and stops every node before it reports a failed start', async () => {
     const startNode = simulatedNodes();
     let [started, running, most] = [0, 0, 0];

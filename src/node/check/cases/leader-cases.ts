@@ -1,18 +1,35 @@
 import { Disturbed, gapsBetween, quantile, type Case } from './case.js';
 import { startWithEntries } from './log-cases.js';
-import { isVoteRequest, lastIndexOf, type SentAppend } from './node-link.js';
+import { isAppend, isVoteRequest, lastIndexOf, type SentAppend } from './node-link.js';
 import type { TestedNode } from './tested-node.js';
+
+/** A node that keeps starting elections must have ignored this many timely votes. */
+const IGNORED_VOTES_FOR_PROOF = 6;
+
+/** Counts its elections after `term` in which it got a vote well before it started the next one. */
+function countTimelyVotes(node: TestedNode, term: number): number {
+  const timely = node.sent.all.filter(isVoteRequest).filter(({ request, reply, at }) => {
+    const next = node.sent.firstAfter(request.term, isVoteRequest)?.at ?? Infinity;
+    return request.term > term && reply?.voteGranted && next - at > node.shortestTimeout / 2;
+  });
+  return new Set(timely.map(({ request }) => request.term)).size;
+}
 
 /** Expects AppendEntries from a node whose elections reach all servers. */
 async function expectToLead(node: TestedNode, observed: string): Promise<void> {
   const { term } = node;
-  const first = await node.runForLeader(() => 'drop');
-  const hasVote = node.sent.all
-    .filter(isVoteRequest)
-    .some(({ request, reply }) => request.term > term && reply?.voteGranted);
-  if (first === undefined && !hasVote) throw new Disturbed('Your node did not wait for any vote.');
+  const hasLed = () => node.sent.firstAfter(term, isAppend) !== undefined;
+  await node.runForLeader(() => 'drop');
+  // On a busy machine, the votes can arrive after the node's next timeout, several times in a row.
+  if (!hasLed()) {
+    const termBefore = node.term;
+    await node.runForLeader(() => 'drop');
+    const needed = node.term === termBefore ? 1 : IGNORED_VOTES_FOR_PROOF;
+    if (!hasLed() && countTimelyVotes(node, term) < needed)
+      throw new Disturbed('Your node did not get its votes in time.');
+  }
   node.expect(
-    first !== undefined,
+    hasLed(),
     observed,
     'A candidate with votes from a majority becomes leader, and sends AppendEntries to every server at once.',
   );
