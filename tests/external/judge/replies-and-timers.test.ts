@@ -62,18 +62,18 @@ describe('a handler that panics', () => {
   });
 });
 
-describe('nextIndex after a success', () => {
-  const leader = (nextIndex: number) =>
-    start({ role: 'leader', votedFor: 1, nextIndex: { 2: nextIndex }, matchIndex: { 2: 0 } });
-  const success = (nextIndex: number) => ({
-    ...handles(
-      { ...append, leaderId: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [2] },
-      { term: 2, success: true },
-      { nextIndex: { 2: nextIndex }, matchIndex: { 2: 2 } },
-    ),
-    ev: 'reply',
-  });
+const leader = (nextIndex: number) =>
+  start({ role: 'leader', votedFor: 1, nextIndex: { 2: nextIndex }, matchIndex: { 2: 0 } });
+const success = (nextIndex: number) => ({
+  ...handles(
+    { ...append, leaderId: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [2] },
+    { term: 2, success: true },
+    { nextIndex: { 2: nextIndex }, matchIndex: { 2: 2 } },
+  ),
+  ev: 'reply',
+});
 
+describe('nextIndex after a success', () => {
   it('must be above the confirmed entries', () => {
     expect(findingsOf(leader(2), success(2))).toEqual(['2 next-index-low']);
     expect(findingsOf(leader(2), success(3))).toEqual([]);
@@ -107,12 +107,12 @@ it.each([
   expect(findingsOf(start({ commitIndex: 2, lastApplied }), installs)).toEqual(expected);
 });
 
-describe('a recording that counts entries from 0', () => {
-  const sentenceOf = (line: object) =>
-    judge(start({ commitIndex: -1 }), line).findings.map((finding) =>
-      formatFinding(finding, 'en', () => ''),
-    )[0];
+const sentenceOf = (line: object) =>
+  judge(start({ commitIndex: -1 }), line).findings.map((finding) =>
+    formatFinding(finding, 'en', () => ''),
+  )[0];
 
+describe('a recording that counts entries from 0', () => {
   it('is described with its own indexes', () => {
     const accepted = handles({ ...append, prevLogIndex: 7 }, { term: 2, success: true });
     expect(sentenceOf(accepted)).toMatch(/after index 7\..* ends at index 1\./);

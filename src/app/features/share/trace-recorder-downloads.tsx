@@ -1,5 +1,6 @@
 import { Download } from 'lucide-react';
 // As an address, the development server would compile this file.
+// oxlint-disable-next-line import/default
 import typeScriptRecorder from '../../../../docs/recorder.ts?raw';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { useCatalogWords } from '../../ui/app-context.js';
