@@ -1,5 +1,5 @@
 import type { RaftFact } from '../../core/raft/facts.js';
-import type { Log } from '../../core/raft/log.js';
+import type { Entry, Log } from '../../core/raft/log.js';
 import type {
   AppendEntries,
   RequestVote,
@@ -67,7 +67,10 @@ function afterSendingEntries(
   { term, prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries,
   knownLogs: readonly Log[],
 ): Inference {
-  const start = logContaining(node.log, prevLogIndex, prevLogTerm, knownLogs);
+  const start = entries.reduce(
+    (known, entry, i) => withPlaceholderFilled(known, prevLogIndex + 1 + i, entry),
+    logContaining(node.log, prevLogIndex, prevLogTerm, knownLogs),
+  );
   const log =
     start.length < prevLogIndex ? start : FIGURE_2_RULES.store(start, prevLogIndex, entries);
   const isSameTerm = term === node.currentTerm;
@@ -118,6 +121,10 @@ export function afterReceivingReply(node: RaftNode, answered: AnsweredRequest): 
 function replay(before: RaftNode, step: ObservedMemberStep): Inference {
   const { node, facts } = replayMemberStep(before, step, 0, 0);
   return { node: withLog(node, node.log), facts: facts.filter((fact) => !('despite' in fact)) };
+}
+
+function withPlaceholderFilled(log: Log, index: number, entry: Entry): Log {
+  return log.has(index) && log.at(index).command === UNSEEN_COMMAND ? log.with(index, entry) : log;
 }
 
 function withLog(node: RaftNode, log: Log): RaftNode {

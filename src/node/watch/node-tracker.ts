@@ -104,6 +104,7 @@ export class InferredNodeTracker implements EventPublisher {
     const latest = this.#steps.find(() => true);
     const joinsLatest =
       facts.length === 0 &&
+      node.log === this.#node.log &&
       latest?.after === null &&
       latest.sends.some((sent) => sent.path === path) &&
       latest.sends.every((sent) => sent.to !== to);
@@ -158,7 +159,10 @@ export class InferredNodeTracker implements EventPublisher {
     faults: Partial<ActiveFaults> = {},
   ): UnpublishedMemberStep {
     this.#steps.finish();
-    const before = this.#node;
+    // An inferred entry can change without its term. Comparing with an empty log makes the event contain all entries.
+    const before = node.log.extends(this.#node.log)
+      ? this.#node
+      : { ...this.#node, log: Log.empty };
     this.#node = node;
     this.#faults = { ...this.#faults, ...faults };
     const step = { at: epochNowMs(), input, facts, before, commitIndex: node.commitIndex };

@@ -70,6 +70,12 @@ describe('The inferred state of a sender', () => {
     expect(logAfter([Log.of([X, X])])).toEqual([X]);
     expect(logAfter([])).toEqual([{ term: 1, command: '?' }]);
   });
+
+  it('replaces a placeholder once it sends the entry', () => {
+    const { node } = afterSendingRequest(S1, 'S2', vote(2, 'S1', 1, 1), []);
+    const request = append({ term: 2, entries: [X] });
+    expect([...afterSendingRequest(node, 'S2', request, []).node.log]).toEqual([X]);
+  });
 });
 
 describe('The inferred state of a receiver', () => {
