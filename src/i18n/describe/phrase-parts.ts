@@ -46,14 +46,20 @@ export const entryRangePhrase = (first: number, last: number) =>
 export const lastLogEntryPhrase = (index: number, term: number) =>
   index === 0 ? phrase('was-empty') : phrase('ended', { index, term });
 
-/** With leases, a node treats its own start like a message from a leader that it has forgotten. */
+/**
+ * With leases, a node treats its own start like a message from a leader that it has forgotten. `ago` is
+ * infinite if it has heard from none, which only an edited rule counts as recent.
+ */
 export const lastHeardPhrase = ({
   leader,
   ago,
 }: {
   readonly leader: string | null;
   readonly ago: number;
-}) => phrase(leader === null ? 'heard-or-started' : 'heard-leader', { ago: Math.round(ago) });
+}) =>
+  !Number.isFinite(ago)
+    ? phrase('heard-by-edit')
+    : phrase(leader === null ? 'heard-or-started' : 'heard-leader', { ago: Math.round(ago) });
 
 /** The half of §5.4.1 that decided between two logs. */
 export const logComparisonPhrase = (logs: {

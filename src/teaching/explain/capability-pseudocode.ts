@@ -10,6 +10,9 @@ import {
   type PseudocodeProcedure,
 } from './pseudocode-line.js';
 
+/** An edited rule can count a leader as heard although none was. */
+const formatAgo = (ms: number): string => (Number.isFinite(ms) ? `${Math.round(ms)} ms ago` : '');
+
 /** The procedures that Figure 2 does not have. Each belongs to a capability. */
 export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
   {
@@ -51,7 +54,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
           'if a leader was heard lately: return no',
           'pre-vote',
           'pre-vote-refused',
-          (f) => (f.reason === 'has-leader' ? `${Math.round(f.ago)} ms ago` : null),
+          (f) => (f.reason === 'has-leader' ? formatAgo(f.ago) : null),
         ),
       ),
       codeLine(2, 'if own log is more up to date: return no', 'pre-vote', 'pre-vote-refused', (f) =>
@@ -92,7 +95,7 @@ export const CAPABILITY_PROCEDURES: readonly PseudocodeProcedure[] = [
           'vote-refused',
           (f) =>
             f.reason === 'has-leader'
-              ? lineExecution(f.despite === undefined, `${Math.round(f.ago)} ms ago`)
+              ? lineExecution(f.despite === undefined, formatAgo(f.ago))
               : null,
         ),
       ),

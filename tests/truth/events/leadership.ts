@@ -61,11 +61,14 @@ const incomingCommand = (scene: Scene) => {
 };
 
 /** Checks the time since a leader's message, which a restart can stand in for. */
-const hasHeard = (scene: Scene, id: string, { text, values }: ReturnType<typeof lastHeardPhrase>) =>
-  Math.abs(
-    (text === 'heard-leader' ? scene.now - scene.history.contactOf(id) : msSinceLeader(scene, id)) -
-      values.ago,
-  ) <= 0.5;
+const hasHeard = (scene: Scene, id: string, heard: ReturnType<typeof lastHeardPhrase>) => {
+  if (heard.text === 'heard-by-edit') return msSinceLeader(scene, id) === Infinity;
+  const ago =
+    heard.text === 'heard-leader'
+      ? scene.now - scene.history.contactOf(id)
+      : msSinceLeader(scene, id);
+  return Math.abs(ago - heard.values.ago) <= 0.5;
+};
 
 const isSupport =
   (yes: boolean) =>

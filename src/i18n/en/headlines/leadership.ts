@@ -30,6 +30,7 @@ export const enLeadershipHeadlines = {
   'no-longer-asks': '{node} no longer needs {from}’s reply to its pre-vote.',
   'answer-is-no-vote': 'A pre-vote reply never counts as a vote.',
   'heard-leader': 'it heard from a leader {ago} ms ago',
+  'heard-by-edit': 'an edited rule makes it act as if it had just heard from a leader',
   'heard-or-started': 'it started up, or heard from a leader, only {ago} ms ago',
   'support-as-vote-wrong':
     'The election has already started: correct Raft would not count a pre-vote reply.',

@@ -26,6 +26,7 @@ export const zhLeadershipHeadlines = {
   'no-longer-asks': '{node} 不再需要 {from} 对预投票的应答',
   'answer-is-no-vote': '预投票的应答不算选票。',
   'heard-leader': '在 {ago} 毫秒前还收到过领导者的消息',
+  'heard-by-edit': '按修改后的规则，当作刚收到过领导者的消息',
   'heard-or-started': '在 {ago} 毫秒前刚启动，或刚收到领导者的消息',
   'support-as-vote-wrong': '正式选举已经开始；正确的 Raft 不会计入预投票的应答。',
   'has-support': '它在预投票中得到了足够的支持。',
