@@ -16,6 +16,7 @@ import {
   roundsToLose,
 } from '../../src/teaching/log-questions/future-rounds.js';
 import type {
+  EntryId,
   LogQuestion,
   PossibleLogs,
   Round,
@@ -66,7 +67,12 @@ function replay(story: ScenarioDocument) {
 type Replay = ReturnType<typeof replay>;
 
 /** Reads each round from the engine's state at its stop, and compares its sentences with those of the stop. */
-function expectTrueStops({ subject }: ScenarioDocument, { worldAt, facts }: Replay, first = 0) {
+function expectTrueStops(
+  { subject }: ScenarioDocument,
+  { worldAt, facts }: Replay,
+  first = 0,
+  lost?: EntryId,
+) {
   const stops = subject?.stops ?? [];
   for (const [i, stop] of [...stops.entries()].slice(first)) {
     const [before, after] = [logsIn(worldAt(stops[i - 1]?.at ?? 0)), logsIn(worldAt(stop.at))];
@@ -89,10 +95,15 @@ function expectTrueStops({ subject }: ScenarioDocument, { worldAt, facts }: Repl
     const phrases = roundPhrases(before, round);
     const en = formatHeadline(logAnswerWords.en, phrases);
     const zh = formatHeadline(logAnswerWords.zh, phrases);
+    const losers = serversOf(after)
+      .filter((one) => lost && hasEntry(before[one]!, lost) && !hasEntry(after[one]!, lost))
+      .map(serverName);
+    const loss = (language: 'en' | 'zh') =>
+      lost && losers.length > 0 ? witnessWords[language].overwritten(lost, losers) : '';
     expect(stop).toMatchObject({
       name: { en: `${id} leads term ${term}`, zh: `${id} 在任期 ${term} 当选` },
       title: { en: en.title, zh: zh.title },
-      why: { en: en.why, zh: zh.why },
+      why: { en: `${en.why} ${loss('en')}`.trim(), zh: zh.why + loss('zh') },
     });
   }
 }
@@ -218,7 +229,10 @@ describe.each<[string, LogQuestion]>([
     });
     const played = replay(story);
     expect(logsIn(played.worldAt(story.from ?? 0))).toEqual(question.logs);
-    expectTrueStops(story, played, 1);
+    expectTrueStops(story, played, 1, goal.kind === 'lose' ? goal.entry : undefined);
+    expect(story.subject?.stops?.[0]?.why).toMatchObject({
+      en: expect.stringContaining('set to a minute'),
+    });
     return played.worldAt(story.subject?.end?.at ?? 0);
   }
 

@@ -10,8 +10,11 @@ export const enWitness: WitnessWords = {
     lose: (entry) => `How the ${entryName(entry)} can be lost`,
     keep: (entry) => `How the ${entryName(entry)} can survive`,
   },
-  watch:
-    'This is one of many possible runs. The election timers are set to a minute, so that the script decides who starts an election.',
+  watch: 'This is one of many possible runs.',
+  timers: 'A script starts the elections, so the timers are set to a minute.',
+  overwritten: (entry, servers) =>
+    `This overwrites the ${entryName(entry)} on ${new Intl.ListFormat('en-GB').format(servers)}.`,
+  join: (first, second) => `${first} ${second}`,
   roundName: (leader, term) => `${leader} leads term ${term}`,
   logs: (elections) => ({
     name: 'The given logs',

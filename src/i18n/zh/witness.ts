@@ -10,7 +10,10 @@ export const zhWitness: WitnessWords = {
     lose: (entry) => `${entryName(entry)}怎样丢失`,
     keep: (entry) => `${entryName(entry)}怎样保留下来`,
   },
-  watch: '这是许多可能的运行之一。选举计时器设为一分钟，因此由脚本决定谁发起选举。',
+  watch: '这是许多可能的运行之一。',
+  timers: '选举计时器设为一分钟，因此由脚本决定谁发起选举。',
+  overwritten: (entry, servers) => `这覆盖了 ${servers.join('、')} 上${entryName(entry)}。`,
+  join: (first, second) => first + second,
   roundName: (leader, term) => `${leader} 在任期 ${term} 当选`,
   logs: (elections) => ({
     name: '给定的日志',

@@ -4,7 +4,7 @@ import type { RunClaim } from '../scenarios/claim.js';
 import type { ScenarioDocument } from '../scenarios/scenario-document.js';
 import { MAX_STOPS, type ScenarioStop } from '../scenarios/scenario-stops.js';
 import type { EntryId, LogQuestion, Round } from './log-question.js';
-import { serverName, serversOf, type TermLogs } from './term-logs.js';
+import { hasEntry, logsAfterRound, serverName, serversOf, type TermLogs } from './term-logs.js';
 import { WitnessPlayer, type PlayedRound } from './witness-player.js';
 
 /** The point of a story that goes on from the question's logs. */
@@ -32,6 +32,10 @@ export interface WitnessWords {
     readonly keep: (entry: EntryId) => string;
   };
   readonly watch: string;
+  readonly timers: string;
+  readonly overwritten: (entry: EntryId, servers: readonly string[]) => string;
+  /** Puts one sentence after another. */
+  readonly join: (first: string, second: string) => string;
   readonly roundName: (leader: string, term: number) => string;
   /** The moment at which the servers hold the question's logs. */
   readonly logs: (elections: number) => StopText;
@@ -70,15 +74,19 @@ export function scenarioFromRounds(
   const stopAfter = (round: PlayedRound) =>
     stopOf(round.at, (words) => ({
       name: words.roundName(serverName(round.leader), round.term),
-      ...words.round(round),
+      ...describeRound(words, round, future?.goal),
     }));
 
   const player = new WitnessPlayer(question);
   const past = player.playPast(rounds);
   const reachedAt = player.pause();
   const describeLogs = (words: WitnessLanguage) => words.logs(rounds.length);
+  const describeOpening = (words: WitnessLanguage) => {
+    const text = describeLogs(words);
+    return { ...text, why: words.join(text.why, words.timers) };
+  };
   const stops = future
-    ? [stopOf(reachedAt, describeLogs), ...player.playFuture(future.rounds).map(stopAfter)]
+    ? [stopOf(reachedAt, describeOpening), ...player.playFuture(future.rounds).map(stopAfter)]
     : past.map(stopAfter);
   const logs = future ? player.logs : question.logs;
   const end = future
@@ -90,7 +98,7 @@ export function scenarioFromRounds(
     subject: {
       name: null,
       title: write((words) => titleOf(words, future?.goal)),
-      watch: write((words) => words.watch),
+      watch: write((words) => words.join(words.watch, words.timers)),
       expect: null,
       stops: stops.slice(-MAX_STOPS),
       end: { ...end, expect: claimsOfLogs(logs) },
@@ -103,6 +111,18 @@ function titleOf({ titles }: WitnessWords, goal: WitnessGoal | undefined): strin
   return goal.kind === 'elect'
     ? titles.elect(serverName(goal.server))
     : titles[goal.kind](goal.entry);
+}
+
+/** The story of a loss also names the servers that lose the entry in this round. */
+function describeRound(words: WitnessLanguage, round: PlayedRound, goal: WitnessGoal | undefined) {
+  const text = words.round(round);
+  if (goal?.kind !== 'lose') return text;
+  const holders = (logs: TermLogs) =>
+    logs.flatMap((log, server) => (hasEntry(log, goal.entry) ? [serverName(server)] : []));
+  const remaining = holders(logsAfterRound(round.logsBefore, round));
+  const losers = holders(round.logsBefore).filter((server) => !remaining.includes(server));
+  if (losers.length === 0) return text;
+  return { ...text, why: words.join(text.why, words.overwritten(goal.entry, losers)) };
 }
 
 function describeOutcome(words: WitnessWords, { goal, rounds }: WitnessFuture) {
