@@ -25,7 +25,7 @@ test('Logs are answered while they are typed, clicked or pasted', async ({ app, 
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('1 99');
   await expect(sheet.getByRole('status')).toContainText('99');
-  await expect(field('S1')).toHaveValue('1 9 ');
+  await expect(field('S1')).toHaveValue('1 99');
 
   await sheet.evaluate((element) => {
     const clipboardData = new DataTransfer();

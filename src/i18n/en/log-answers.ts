@@ -39,8 +39,9 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'low-term': 'Some server must have voted or received entries in a term above its currentTerm.',
   'low-term-with-leader':
     'The logs alone can occur, but not with these currentTerms and {leader} as the leader of its term.',
-  'pair-possible': 'On its own, {server}’s log can occur beside {other}’s.',
-  'pair-impossible': '{server}’s log cannot occur beside {other}’s.',
+  'pair-possible':
+    '{server}’s log can occur together with {other}’s, if the other logs are ignored.',
+  'pair-impossible': '{server}’s log cannot occur together with {other}’s.',
 
   'round-won': '{leader} wins term {term} with votes from {voters}.',
   appends: 'It appends {entries}.',
@@ -86,7 +87,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'too-many-entries': '{server}’s log has {count} entries, and the limit is {maxEntries}.',
   'not-a-term':
     '{server}’s log has “{written}” at index {index}. A term must be a whole number from 1 to {maxTerm}.',
-  hole: '{server}’s log has a hole at index {index}. That cannot occur: a server stores an entry only if it has all earlier ones.',
+  hole: '{server}’s log has a gap at index {index}. That cannot occur: a server stores an entry only if it has all earlier ones.',
   'bad-current-terms':
     'Give one currentTerm for all servers, or one for each, from 0 to {maxTerm}.',
   'unknown-server': 'There is no log for {written}.',

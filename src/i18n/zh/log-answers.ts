@@ -37,7 +37,7 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'low-term': '必定有服务器在高于自己 currentTerm 的任期里投过票或收到过条目。',
   'low-term-with-leader':
     '这些日志本身可能出现，但在给定的 currentTerm 下，{leader} 不可能是它所在任期的领导者。',
-  'pair-possible': '单独来看，{server} 的日志可以与 {other} 的日志同时出现。',
+  'pair-possible': '不考虑其他日志时，{server} 的日志可以与 {other} 的日志同时出现。',
   'pair-impossible': '{server} 的日志不可能与 {other} 的日志同时出现。',
 
   'round-won': '{leader} 得到 {voters} 的选票，在任期 {term} 当选。',

@@ -4,6 +4,16 @@ import {
   withPastedText,
   withRaisedTerm,
 } from '../../../src/app/features/log-questions/edit-question.js';
+import {
+  findInputProblem,
+  inputOf,
+  withEmptyRow,
+  withFinishedRow,
+  withoutRow,
+  withPaste,
+  withQuestion,
+  withRowText,
+} from '../../../src/app/features/log-questions/log-input.js';
 import { formatLogSheetHash } from '../../../src/app/features/share/log-sheet-hash.js';
 import {
   openLogSheetForRun,
@@ -47,9 +57,12 @@ function openPage(sheet?: LogSheet): Raftarium {
 function type(keys: string, start: TypedLog = { log: [], caret: 0, mode: 'digits' }) {
   return keys.split('').reduce(({ log, caret, mode }, key) => {
     const [before, after] = [fieldTextOf(log.slice(0, caret)), fieldTextOf(log.slice(caret))];
-    return key === '<'
-      ? readTypedLog(before.slice(0, -1), after, '', mode)
-      : readTypedLog(before + key, after, key, mode);
+    const typed =
+      key === '<'
+        ? readTypedLog(before.slice(0, -1), after, '', mode)
+        : readTypedLog(before + key, after, key, mode);
+    if (typeof typed === 'string') throw new Error(`Not a log: ${typed}`);
+    return typed;
   }, start).log;
 }
 
@@ -71,6 +84,48 @@ describe('Typing in a log', () => {
 
   it('edits at the caret', () => {
     expect(type('<23', { log: [1, 1, 4], caret: 2, mode: 'digits' })).toEqual([1, 2, 3, 4]);
+  });
+});
+
+describe('Input that is not a log', () => {
+  const start = inputOf(FIGURE_8);
+  const gap = { kind: 'hole', server: 1, index: 3 };
+
+  it.each(['_', '-', '.', '?', 'x'])('keeps a typed %s', (key) => {
+    expect(readTypedLog(`1 1 ${key}`, '2 ', key, 'after-space')).toBe(`1 1 ${key}2 `);
+  });
+
+  it('keeps the second of two commas, and does not join a lone 0 to the term before it', () => {
+    expect(readTypedLog('1 1 ,', '', ',', 'after-comma')).toBe('1 1 ,,');
+    expect(type('1 0')).toEqual([1, 0]);
+  });
+
+  it.each(['1 1 _ 2 2', '1 1 - 2 2', '1 1 ,,2'])(
+    'reports the gap in %s, typed or pasted',
+    (text) => {
+      for (const input of [withRowText(start, 1, text), withPaste(start, text, 1)]) {
+        expect(findInputProblem(input)).toEqual(gap);
+        expect(input.drafts[1]).toBe(text);
+      }
+    },
+  );
+
+  it.each(['x 1', 'leader', '1 ?', '1 99'])('refuses the typed text %s', (text) => {
+    expect(findInputProblem(withRowText(start, 1, text))).toMatchObject({ kind: 'not-a-term' });
+  });
+
+  it('keeps a dash at the end until the row is left', () => {
+    const input = withRowText(start, 1, '1 1 -');
+    expect([input.drafts[1], input.question.logs[1]]).toEqual(['1 1 -', [1, 1]]);
+    expect(withFinishedRow(input, 1).drafts[1]).toBeUndefined();
+  });
+
+  it('keeps a gap while other rows change, until its row is corrected or cleared', () => {
+    const input = withFinishedRow(withRowText(start, 1, '1 1 _22'), 1);
+    expect(findInputProblem(withQuestion(input, FIGURE_8))).toEqual(gap);
+    expect(findInputProblem(withoutRow(input, 0))).toEqual({ ...gap, server: 0 });
+    for (const cleared of [withRowText(input, 1, ''), withEmptyRow(input, 1)])
+      expect([findInputProblem(cleared), cleared.question.logs[1]]).toEqual([null, []]);
   });
 });
 

@@ -1,18 +1,27 @@
 import { Plus, X } from 'lucide-react';
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { logNotePhrase, logProblemPhrase } from '../../../i18n/describe/log-answers.js';
 import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
 import {
   LOG_QUESTION_LIMITS,
   type LogQuestion,
-  type ParsedLogs,
 } from '../../../teaching/log-questions/log-question.js';
-import { findLogProblem } from '../../../teaching/log-questions/parse-logs.js';
 import { serverName } from '../../../teaching/log-questions/term-logs.js';
 import { MenuButton } from '../../ui/menu.js';
-import { withNewServer, withoutServer, withPastedText } from './edit-question.js';
+import { withNewServer } from './edit-question.js';
 import { LogField } from './log-field.js';
+import {
+  findInputProblem,
+  inputOf,
+  withEmptyRow,
+  withFinishedRow,
+  withoutRow,
+  withPaste,
+  withQuestion,
+  withRowText,
+  type LogInput,
+} from './log-input.js';
 import { LogRows, type CellMarker } from './log-rows.js';
 import { QuestionOptions } from './question-options.js';
 import { useLogSentences, useLogSheetWords } from './words.js';
@@ -23,28 +32,30 @@ const EXAMPLE_NAMES = Object.keys(EXAMPLE_LOGS) as readonly (keyof typeof EXAMPL
 
 /** The question, to type, paste or click. A change beyond the limits is refused with a sentence. */
 export function LogEditor({
-  question,
+  input,
   markCell,
   onChange,
 }: {
-  readonly question: LogQuestion;
+  readonly input: LogInput;
   readonly markCell: CellMarker;
-  readonly onChange: (question: LogQuestion) => void;
+  readonly onChange: (input: LogInput) => void;
 }) {
   const words = useLogSheetWords();
   const section = useRef<HTMLElement>(null);
-  const [lastEdit, setLastEdit] = useState<ParsedLogs | null>(null);
+  const { question } = input;
   const { logs } = question;
-
-  function apply(edit: ParsedLogs): boolean {
-    setLastEdit(edit);
-    if ('question' in edit) onChange(edit.question);
-    return 'question' in edit;
-  }
+  const canRemove = logs.length > minServers;
 
   function change(next: LogQuestion): boolean {
-    const problem = findLogProblem(next);
-    return apply(problem === null ? { question: next, notes: [] } : { problem });
+    const changed = withQuestion(input, next);
+    onChange(changed);
+    return changed.refusal === null;
+  }
+
+  /** Focuses a row after it is drawn, so that the caret is at its new end. */
+  function changeAndFocus(next: LogInput, server: number): void {
+    flushSync(() => onChange(next));
+    focusLog(server);
   }
 
   function focusLog(server: number, addsLog = false): void {
@@ -60,7 +71,7 @@ export function LogEditor({
     event.preventDefault();
     // The page would try to open the text as a run.
     event.stopPropagation();
-    apply(withPastedText(question, text, server === undefined ? null : Number(server)));
+    onChange(withPaste(input, text, server === undefined ? null : Number(server)));
   });
   useEffect(() => {
     const page = section.current?.ownerDocument;
@@ -72,7 +83,13 @@ export function LogEditor({
     <section className="log-editor" ref={section}>
       <header>
         <h2>{words.logs}</h2>
-        <ExampleMenu emptyLogs={logs.map(() => [])} onChoose={change} />
+        <button
+          type="button"
+          onClick={() => changeAndFocus(inputOf({ logs: logs.map(() => []) }), 0)}
+        >
+          {words.clear}
+        </button>
+        <ExampleMenu onChoose={(example) => onChange(inputOf(example))} />
         <MenuButton label={words.options} button={words.options}>
           {() => <QuestionOptions question={question} onChange={change} />}
         </MenuButton>
@@ -94,52 +111,48 @@ export function LogEditor({
               server={server}
               markCell={markCell}
               onChange={change}
-              onText={(text) => apply(withPastedText(question, text, server))}
+              draft={input.drafts[server]}
+              onDraft={(text) => onChange(withRowText(input, server, text))}
+              onText={(text) => onChange(withPaste(input, text, server))}
+              onFinish={() => onChange(withFinishedRow(input, server))}
               onLeave={(direction, addsLog) => focusLog(server + direction, addsLog)}
             />
             <button
               type="button"
               className="icon"
-              aria-label={words.removeServer(serverName(server))}
-              disabled={logs.length <= minServers}
-              onClick={() => change(withoutServer(question, server))}
+              aria-label={(canRemove ? words.removeServer : words.clearLog)(serverName(server))}
+              onClick={() =>
+                canRemove
+                  ? onChange(withoutRow(input, server))
+                  : changeAndFocus(withEmptyRow(input, server), server)
+              }
             >
               <X size="1em" aria-hidden="true" />
             </button>
           </>
         )}
       />
-      <EditRemarks edit={lastEdit} />
+      <EditRemarks input={input} onDiscard={() => changeAndFocus(inputOf(question), 0)} />
     </section>
   );
 }
 
-function ExampleMenu({
-  emptyLogs,
-  onChoose,
-}: {
-  readonly emptyLogs: LogQuestion['logs'];
-  readonly onChoose: (question: LogQuestion) => void;
-}) {
+function ExampleMenu({ onChoose }: { readonly onChoose: (question: LogQuestion) => void }) {
   const words = useLogSheetWords();
-  const choices = [
-    ...EXAMPLE_NAMES.map((name) => [words.exampleNames[name], EXAMPLE_LOGS[name]] as const),
-    [words.clear, { logs: emptyLogs }] as const,
-  ];
   return (
     <MenuButton label={words.examples} button={words.examples}>
       {(close) =>
-        choices.map(([label, example]) => (
+        EXAMPLE_NAMES.map((name) => (
           <button
-            key={label}
+            key={name}
             type="button"
             className="menu-item"
             onClick={() => {
-              onChoose(example);
+              onChoose(EXAMPLE_LOGS[name]);
               close();
             }}
           >
-            {label}
+            {words.exampleNames[name]}
           </button>
         ))
       }
@@ -148,11 +161,17 @@ function ExampleMenu({
 }
 
 /** Why the last edit was refused, or how its text was read. Otherwise, how to edit. */
-function EditRemarks({ edit }: { readonly edit: ParsedLogs | null }) {
+function EditRemarks({
+  input,
+  onDiscard,
+}: {
+  readonly input: LogInput;
+  readonly onDiscard: () => void;
+}) {
   const words = useLogSheetWords();
   const say = useLogSentences();
-  const notes = edit !== null && 'notes' in edit ? edit.notes : [];
-  const problem = edit !== null && 'problem' in edit ? edit.problem : null;
+  const { notes } = input;
+  const problem = findInputProblem(input);
   return (
     <div>
       <p role="status">
@@ -161,6 +180,11 @@ function EditRemarks({ edit }: { readonly edit: ParsedLogs | null }) {
         )}
         {say(...notes.map(logNotePhrase))}
       </p>
+      {problem !== null && (
+        <button type="button" onClick={onDiscard}>
+          {words.discard}
+        </button>
+      )}
       {problem === null && notes.length === 0 && <p className="note how-to">{words.howTo}</p>}
     </div>
   );

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, useState, type ChangeEvent, type KeyboardEvent } from 'react';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
+import { findLogProblem } from '../../../teaching/log-questions/parse-logs.js';
 import { logOf, serverName } from '../../../teaching/log-questions/term-logs.js';
 import { withLog, withRaisedTerm } from './edit-question.js';
 import { TermCells, type CellMarker } from './log-rows.js';
@@ -19,22 +20,28 @@ const caretAt = (at: number, mode: TypingMode = 'digits'): Selection => ({
   mode,
 });
 
-/** One log as a text field. Its text is invisible, and the entries and the caret are drawn over it. */
+/** One log as a text field. Its text is invisible, and the entries and the caret are drawn over it. A draft is plain text. */
 export function LogField({
   question,
   server,
+  draft,
   markCell,
   onChange,
+  onDraft,
   onText,
+  onFinish,
   onLeave,
 }: {
   readonly question: LogQuestion;
   readonly server: number;
+  readonly draft: string | undefined;
   readonly markCell: CellMarker;
-  /** Returns false if the change is refused. */
-  readonly onChange: (question: LogQuestion) => boolean;
-  /** Takes a letter, or a text that a phone's keyboard inserts at once. */
+  readonly onChange: (question: LogQuestion) => void;
+  /** Takes the field's whole text, if that cannot be drawn as entries. */
+  readonly onDraft: (text: string) => void;
+  /** Takes a text that a phone's keyboard inserts at once. */
   readonly onText: (text: string) => void;
+  readonly onFinish: () => void;
   /** Moves the focus to the next or previous log. A bar also asks for a new log after the last one. */
   readonly onLeave: (direction: 1 | -1, addsLog?: boolean) => void;
 }) {
@@ -44,7 +51,7 @@ export function LogField({
   const [selection, setSelection] = useState<Selection | null>(null);
   const offsetOf = (entries: number) => fieldTextOf(log.slice(0, entries)).length;
   useLayoutEffect(() => {
-    if (selection !== null)
+    if (selection !== null && draft === undefined)
       input.current?.setSelectionRange(offsetOf(selection.from), offsetOf(selection.to));
   });
 
@@ -52,15 +59,30 @@ export function LogField({
     const { value, selectionStart } = target;
     const at = selectionStart ?? value.length;
     const typed = (nativeEvent as InputEvent).data ?? '';
-    if (/\p{L}|../su.test(typed)) return onText(typed);
+    if (draft !== undefined) return editDraft(value);
+    if (/../su.test(typed)) return onText(typed);
     const result = readTypedLog(
       value.slice(0, at),
       value.slice(at),
       typed,
       selection?.mode ?? 'digits',
     );
-    const isAccepted = onChange(withLog(question, server, result.log));
-    setSelection(isAccepted ? caretAt(result.caret, result.mode) : caretAt(selection?.to ?? 0));
+    if (typeof result === 'string') return editDraft(result);
+    const next = withLog(question, server, result.log);
+    if (findLogProblem(next) !== null) return editDraft(result.log.join(' '));
+    onChange(next);
+    setSelection(caretAt(result.caret, result.mode));
+  }
+
+  function editDraft(text: string): void {
+    onDraft(text);
+    setSelection(caretAt(termsIn(text).length));
+  }
+
+  function addEntry(): void {
+    input.current?.focus();
+    onChange(withLog(question, server, [...log, log.at(-1) ?? 1]));
+    setSelection(caretAt(log.length + 1));
   }
 
   function onKeyDown(event: KeyboardEvent<HTMLInputElement>): void {
@@ -69,12 +91,14 @@ export function LogField({
       setSelection({ from: Math.max(0, start), to: Math.min(log.length, end), mode: 'digits' });
     const left = Math.max(0, from - 1);
     const right = Math.min(log.length, to + 1);
-    if (event.key === 'ArrowLeft') select(left, event.shiftKey ? to : left);
+    const endsLog = ['|', ';'].includes(event.key);
+    if (event.key === 'ArrowUp') onLeave(-1);
+    else if (endsLog || ['ArrowDown', 'Enter'].includes(event.key)) onLeave(1, endsLog);
+    else if (draft !== undefined) return;
+    else if (event.key === 'ArrowLeft') select(left, event.shiftKey ? to : left);
     else if (event.key === 'ArrowRight') select(event.shiftKey ? from : right, right);
     else if (event.key === 'Home') select(0, event.shiftKey ? to : 0);
     else if (event.key === 'End') select(event.shiftKey ? from : log.length, log.length);
-    else if (event.key === 'ArrowUp') onLeave(-1);
-    else if (['ArrowDown', 'Enter', '|'].includes(event.key)) onLeave(1, event.key === '|');
     else return;
     event.preventDefault();
   }
@@ -99,13 +123,17 @@ export function LogField({
         enterKeyHint="next"
         autoComplete="off"
         data-server={server}
-        value={fieldTextOf(log)}
+        className={draft === undefined ? undefined : 'draft'}
+        value={draft ?? fieldTextOf(log)}
         onChange={onInput}
         onKeyDown={onKeyDown}
         onSelect={onSelect}
         onFocus={toEnd}
         onClick={toEnd}
-        onBlur={() => setSelection(null)}
+        onBlur={() => {
+          setSelection(null);
+          if (draft !== undefined) onFinish();
+        }}
       />
       <TermCells
         question={question}
@@ -113,11 +141,7 @@ export function LogField({
         markCell={markCell}
         onPress={(cell) => onChange(withRaisedTerm(question, cell))}
       />
-      <span
-        className="term-cell new-entry"
-        aria-hidden="true"
-        onClick={() => onChange(withLog(question, server, [...log, log.at(-1) ?? 1]))}
-      >
+      <span className="term-cell new-entry" aria-hidden="true" onClick={addEntry}>
         +
       </span>
       {selection !== null && (

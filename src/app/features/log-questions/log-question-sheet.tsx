@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import {
   electablePhrase,
   entryVerdictPhrases,
@@ -6,7 +6,7 @@ import {
   possibilityPhrases,
 } from '../../../i18n/describe/log-answers.js';
 import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
-import type { LogCell } from '../../../teaching/log-questions/log-question.js';
+import type { LogCell, LogProblem } from '../../../teaching/log-questions/log-question.js';
 import { logOf } from '../../../teaching/log-questions/term-logs.js';
 import { LOG_ANSWER_NAMES, type LogAnswerName, type LogSheet } from '../../store/log-sheet.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
@@ -16,6 +16,7 @@ import { AnswerSection } from './answer-section.js';
 import { BlankVoteTable, ElectAnswer } from './elect-answer.js';
 import { ExerciseButtons } from './exercise-buttons.js';
 import { LogEditor } from './log-editor.js';
+import { findInputProblem, inputOf } from './log-input.js';
 import { OccurAnswer } from './occur-answer.js';
 import { continueFromLogs } from './open-witness.js';
 import { SafeAnswer } from './safe-answer.js';
@@ -35,10 +36,17 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const words = useLogSheetWords();
   const say = useLogSentences();
   const { raftarium } = useApp();
-  const answered = useLogAnswer(question);
+  const [lastInput, setInput] = useState(() => inputOf(question));
+  // A link can replace the question, and with it the drafts.
+  const input = lastInput.question === question ? lastInput : inputOf(question);
+  const problem = findInputProblem(input);
+  const latest = useLogAnswer(question);
+  const answered = problem === null ? latest : null;
   const possible: PossibleQuestion | null =
     answered?.answer.possible === true ? { ...answered, answer: answered.answer } : null;
-  const withheld = answered !== null && <p>{words.withheld}</p>;
+  const pending = problem === null ? words.working : words.correctFirst;
+  const noAnswer = answered === null ? pending : words.withheld;
+  const withheld = <p>{noAnswer}</p>;
   const section = (name: LogAnswerName) => ({
     name,
     isHidden: hidden.includes(name),
@@ -49,30 +57,36 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
     <div
       className="log-sheet"
       style={{ '--servers': question.logs.length }}
-      aria-busy={answered?.question !== question}
+      aria-busy={latest?.question !== question}
     >
-      <SheetHeadline sheet={sheet} answered={answered} />
+      <SheetHeadline sheet={sheet} answered={answered} problem={problem} />
       <LogEditor
-        question={question}
+        input={input}
         markCell={(cell) => (answered === null ? '' : markOf(cell, sheet, answered))}
-        onChange={(next) => raftarium.showLogSheet({ question: next, hidden })}
+        onChange={(next) => {
+          setInput(next);
+          if (next.question !== question)
+            raftarium.showLogSheet({ question: next.question, hidden });
+        }}
       />
       <AnswerSection
         {...section('occur')}
-        summary={answered ? say(...possibilityPhrases(answered.question, answered.answer)) : ''}
+        summary={
+          answered ? say(...possibilityPhrases(answered.question, answered.answer)) : noAnswer
+        }
       >
-        {answered && <OccurAnswer {...answered} />}
+        {answered ? <OccurAnswer {...answered} /> : withheld}
       </AnswerSection>
       <AnswerSection
         {...section('elect')}
-        summary={possible ? say(electablePhrase(possible.answer)) : words.withheld}
+        summary={possible ? say(electablePhrase(possible.answer)) : noAnswer}
         placeholder={<BlankVoteTable question={question} />}
       >
         {possible ? <ElectAnswer {...possible} /> : withheld}
       </AnswerSection>
       <AnswerSection
         {...section('safe')}
-        summary={possible ? say(...fatePhrases(possible)) : words.withheld}
+        summary={possible ? say(...fatePhrases(possible)) : noAnswer}
       >
         {possible ? <SafeAnswer {...possible} /> : withheld}
       </AnswerSection>
@@ -103,18 +117,21 @@ function markOf(
 function SheetHeadline({
   sheet,
   answered,
+  problem,
 }: {
   readonly sheet: LogSheet;
   readonly answered: AnsweredQuestion | null;
+  readonly problem: LogProblem | null;
 }) {
   const words = useLogSheetWords();
   const say = useLogSentences();
   const { announcer } = useApp();
   const phrases = answered === null ? [] : logHeadlinePhrases(answered.question, answered.answer);
+  const refusal = problem?.kind === 'hole' ? words.hasGap : words.refused;
   const [title, why] =
     sheet.hidden.length > 0
       ? [words.task(sheet.question.logs.length), words.taskHint]
-      : [say(...phrases.slice(0, 1)), say(...phrases.slice(1))];
+      : [problem === null ? say(...phrases.slice(0, 1)) : refusal, say(...phrases.slice(1))];
   useEffect(() => announcer.announceNow(`${title} ${why}`.trim(), 'logs'), [announcer, title, why]);
   return (
     <header>

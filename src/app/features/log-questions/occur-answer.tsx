@@ -28,11 +28,15 @@ export function OccurAnswer({ question, answer }: AnsweredQuestion) {
       {answer.possible ? (
         <Rounds question={question} answer={answer} />
       ) : (
-        answer.pairs.map((pair) => (
-          <p key={pair.servers.join()} className="note">
-            {say(...logPairPhrases(question, pair))}
-          </p>
-        ))
+        answer.pairs.map((pair) => {
+          const pairPhrases = logPairPhrases(question, pair);
+          return (
+            <p key={pair.servers.join()} className="log-pair">
+              <b className={pair.reason ? 'no' : undefined}>{say(...pairPhrases.slice(0, 1))}</b>{' '}
+              {say(...pairPhrases.slice(1))}
+            </p>
+          );
+        })
       )}
     </>
   );

@@ -4,7 +4,7 @@ import type { TermLog } from '../../../teaching/log-questions/log-question.js';
  * Each digit is an entry, as in `112`, until the user types a separator. From then on, digits that follow each other
  * form one term, as in `9 11 12`.
  */
-export type TypingMode = 'digits' | 'after-separator' | 'in-number';
+export type TypingMode = 'digits' | 'after-space' | 'after-comma' | 'in-number';
 
 export interface TypedLog {
   readonly log: TermLog;
@@ -18,27 +18,36 @@ export const fieldTextOf = (log: TermLog): string => log.map((term) => `${term} 
 
 export const termsIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 
-/** Reads a field after the browser has edited it. `typed` is the inserted text, and is empty after a deletion. */
+/**
+ * Reads a field after the browser has edited it. `typed` is one character, and is empty after a deletion. A character
+ * that is neither a digit nor a separator gives the field's text instead, so that it is not lost.
+ */
 export function readTypedLog(
   beforeCaret: string,
   afterCaret: string,
   typed: string,
   mode: TypingMode,
-): TypedLog {
+): TypedLog | string {
   const terms = termsIn(beforeCaret.slice(0, beforeCaret.length - typed.length));
-  // Backspace has deleted the space after a term, and means the whole term.
-  if (typed === '' && /\d$/.test(beforeCaret)) terms.pop();
-  let next: TypingMode = typed === '' ? 'digits' : mode;
-  // A Chinese keyboard can send wide digits.
-  for (const character of typed.normalize('NFKC')) {
-    if (!/\d/.test(character)) {
-      next = 'after-separator';
-      continue;
-    }
-    // No term begins with 0.
-    const continuesTerm = next === 'in-number' || character === '0';
-    terms.push(10 * (continuesTerm ? (terms.pop() ?? 0) : 0) + Number(character));
-    if (next === 'after-separator') next = 'in-number';
+  const result = (next: TypingMode): TypedLog => ({
+    log: [...terms, ...termsIn(afterCaret)],
+    caret: terms.length,
+    mode: next,
+  });
+  // A Chinese keyboard can send wide characters.
+  const character = typed.normalize('NFKC').replace('、', ',');
+  if (character === '') {
+    // Backspace has deleted the space after a term, and means the whole term.
+    if (/\d$/.test(beforeCaret)) terms.pop();
+    return result('digits');
   }
-  return { log: [...terms, ...termsIn(afterCaret)], caret: terms.length, mode: next };
+  if (character === ' ') return result(mode === 'after-comma' ? mode : 'after-space');
+  // Two commas enclose a gap.
+  if (character === ',')
+    return mode === 'after-comma' ? `${beforeCaret},${afterCaret}` : result('after-comma');
+  if (!/^\d$/.test(character)) return beforeCaret + afterCaret;
+  // No term begins with 0.
+  const continuesTerm = mode === 'in-number' || (mode === 'digits' && character === '0');
+  terms.push(10 * (continuesTerm ? (terms.pop() ?? 0) : 0) + Number(character));
+  return result(mode === 'digits' ? mode : 'in-number');
 }

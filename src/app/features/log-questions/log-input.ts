@@ -1,0 +1,85 @@
+import type {
+  LogNote,
+  LogProblem,
+  LogQuestion,
+  ParsedLogs,
+} from '../../../teaching/log-questions/log-question.js';
+import { findLogProblem } from '../../../teaching/log-questions/parse-logs.js';
+import { withLog, withoutServer, withPastedText } from './edit-question.js';
+
+/** The last accepted question, and the user's input that is not part of it. */
+export interface LogInput {
+  readonly question: LogQuestion;
+  /** By server, the text of a row that cannot be drawn as entries. It stays in view until it is corrected. */
+  readonly drafts: readonly (string | undefined)[];
+  /** Why the last edit was refused, unless it left a draft. */
+  readonly refusal: LogProblem | null;
+  readonly notes: readonly LogNote[];
+}
+
+export const inputOf = (question: LogQuestion): LogInput => ({
+  question,
+  drafts: [],
+  refusal: null,
+  notes: [],
+});
+
+/** While there is a problem, the answers to `question` do not apply to what the user has entered. */
+export function findInputProblem({ question, drafts, refusal }: LogInput): LogProblem | null {
+  const problems = drafts.flatMap((text, server) => {
+    const parsed = text === undefined ? null : parseDraft(question, server, text);
+    return parsed !== null && 'problem' in parsed ? [parsed.problem] : [];
+  });
+  return refusal ?? problems[0] ?? null;
+}
+
+/** The fixed label keeps a typed word from being skipped as a label or a title. */
+function parseDraft(question: LogQuestion, server: number, text: string): ParsedLogs {
+  const terms = text.replace(/^\s*S\d\s*[:：]/i, '').replaceAll(/[-_]+/g, ' $& ');
+  return withPastedText(question, `S1: ${terms}`, server);
+}
+
+const withParsed = (input: LogInput, parsed: ParsedLogs): LogInput =>
+  'problem' in parsed
+    ? { ...input, refusal: parsed.problem, notes: [] }
+    : { ...input, ...parsed, refusal: null };
+
+const withDraft = (input: LogInput, server: number, text?: string): LogInput => ({
+  ...input,
+  drafts: input.question.logs.map((_, other) => (other === server ? text : input.drafts[other])),
+});
+
+export function withQuestion(input: LogInput, question: LogQuestion): LogInput {
+  const problem = findLogProblem(question);
+  return withParsed(input, problem === null ? { question, notes: [] } : { problem });
+}
+
+/** The row turns back into entries once its text is only valid terms. */
+export function withRowText(input: LogInput, server: number, text: string): LogInput {
+  const parsed = parseDraft(input.question, server, text);
+  if ('problem' in parsed) return withDraft({ ...input, refusal: null, notes: [] }, server, text);
+  return withDraft(withParsed(input, parsed), server, /^[\d ]*$/.test(text) ? undefined : text);
+}
+
+/** Draws a valid draft, such as `1 1 -`, as entries. */
+export function withFinishedRow(input: LogInput, server: number): LogInput {
+  const text = input.drafts[server];
+  const isValid = text !== undefined && 'question' in parseDraft(input.question, server, text);
+  return isValid ? withDraft(input, server) : input;
+}
+
+export function withPaste(input: LogInput, text: string, server: number | null): LogInput {
+  const parsed = withPastedText(input.question, text, server);
+  const isOneRow = server !== null && !/[\n|;]/.test(text.trim());
+  if ('question' in parsed)
+    return withParsed(isOneRow ? withDraft(input, server) : inputOf(input.question), parsed);
+  return isOneRow ? withRowText(input, server, text.trim()) : withParsed(input, parsed);
+}
+
+export const withEmptyRow = (input: LogInput, server: number): LogInput =>
+  withQuestion(withDraft(input, server), withLog(input.question, server, []));
+
+export const withoutRow = ({ question, drafts }: LogInput, server: number): LogInput => ({
+  ...inputOf(withoutServer(question, server)),
+  drafts: drafts.toSpliced(server, 1),
+});
