@@ -14,7 +14,7 @@ export type PartitionWall = readonly Point[];
 const NODE_CLEARANCE_EM = 0.8;
 const OVERHANG_EM = 0.8;
 /** Positions to try for the control point: 0 is a straight wall, and 1 is the centre of the ring. */
-const BEND_FACTORS = range(0, 2, 0.1);
+const BEND_FACTORS = range(0, 4, 0.1);
 const CURVE_SEGMENTS = 16;
 
 /**
