@@ -1,3 +1,4 @@
+import { AttemptQueue } from './attempt-queue.js';
 import type { CaseOutcome, CaseResult, CheckOptions } from './case-result.js';
 import { CASES } from './cases.js';
 import type { Case } from './cases/case.js';
@@ -15,7 +16,7 @@ interface Decision {
 export async function checkNode(start: StartNode, options: CheckOptions): Promise<CaseResult[]> {
   const timers: LearnedTimers = { electionTimeouts: [] };
   const decisions = new Map<string, Promise<Decision>>();
-  const inTurn = limitConcurrency(options.concurrency);
+  const queue = new AttemptQueue(options.concurrency);
 
   async function decide(testCase: Case): Promise<Decision> {
     const { name, needs = [], option } = testCase;
@@ -26,7 +27,7 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
       if (needed === FIRST_CASE.name && testCase.needsOnlyReplies) continue;
       if (obstacle) return skip(`Needs ${obstacle} to pass first.`, obstacle);
     }
-    const outcome = await inTurn(() => decideCase(testCase, start, timers));
+    const outcome = await decideCase(testCase, start, timers, queue);
     const isObstacle =
       testCase === FIRST_CASE ? outcome.verdict !== 'passed' : outcome.verdict === 'broken';
     return { outcome, obstacle: isObstacle ? name : null };
@@ -52,25 +53,3 @@ const skip = (reason: string, obstacle: string | null): Decision => ({
   outcome: { verdict: 'undecided', reason },
   obstacle,
 });
-
-/** Runs at most `limit` tasks at once. After one has failed, those that are waiting fail with the same error. */
-function limitConcurrency(limit: number): <T>(task: () => Promise<T>) => Promise<T> {
-  const waiting: (() => void)[] = [];
-  let free = limit;
-  let failure: { readonly error: unknown } | null = null;
-  return async (task) => {
-    if (free > 0) free--;
-    else await new Promise<void>((resolve) => waiting.push(resolve));
-    try {
-      if (failure !== null) throw failure.error;
-      return await task();
-    } catch (error) {
-      failure ??= { error };
-      throw error;
-    } finally {
-      const next = waiting.shift();
-      if (next === undefined) free++;
-      else next();
-    }
-  };
-}

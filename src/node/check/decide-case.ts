@@ -1,3 +1,4 @@
+import type { AttemptQueue } from './attempt-queue.js';
 import type { CaseOutcome } from './case-result.js';
 import { BrokenRule, Disturbed, Undecided, type Case } from './cases/case.js';
 import { OtherServers } from './cases/other-servers.js';
@@ -6,7 +7,7 @@ import { SentRequests } from './cases/sent-requests.js';
 import { TestedNode } from './cases/tested-node.js';
 import { NoReplyError, type StartNode } from './node-under-test.js';
 
-const MAX_ATTEMPTS = 5;
+const MAX_ATTEMPTS = 6;
 /** For a failure that the machine could have caused. */
 const FAILURES_FOR_PROOF = 3;
 
@@ -26,11 +27,16 @@ export async function decideCase(
   testCase: Case,
   start: StartNode,
   timers: LearnedTimers,
+  queue: AttemptQueue,
 ): Promise<CaseOutcome> {
   let failures = 0;
   let reason = '';
   for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
-    const { outcome, isFinal } = await attemptCase(testCase, start, timers);
+    // On a busy machine, starting the other cases' nodes takes long enough to disturb a case.
+    const isAlone = attempts > failures;
+    const { outcome, isFinal } = await queue.run(() => attemptCase(testCase, start, timers), {
+      isAlone,
+    });
     if (outcome.verdict === 'broken') failures++;
     if (isFinal || failures === FAILURES_FOR_PROOF) return outcome;
     if (outcome.verdict === 'undecided') reason = outcome.reason;

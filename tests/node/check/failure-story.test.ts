@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RequestVote } from '../../../src/core/raft/messages.js';
+import { AttemptQueue } from '../../../src/node/check/attempt-queue.js';
 import { CASES } from '../../../src/node/check/cases.js';
 import type { Case } from '../../../src/node/check/cases/case.js';
 import { decideCase } from '../../../src/node/check/decide-case.js';
@@ -43,6 +44,7 @@ async function requestsInCheck(testCase: Case): Promise<Request[]> {
       return node;
     },
     { electionTimeouts: [150, 225, 300] },
+    new AttemptQueue(1),
   );
   return requests;
 }

@@ -35,6 +35,9 @@ async function expectToLead(node: TestedNode, observed: string): Promise<void> {
   );
 }
 
+const mean = (values: readonly number[]): number =>
+  values.reduce((sum, value) => sum + value, 0) / values.length;
+
 /** The chance that a follower with the node's own election timeouts gives up before the next heartbeat. */
 function chanceOfTimeout(node: TestedNode, heartbeatGaps: readonly number[]): number {
   const races = heartbeatGaps.flatMap((gap) =>
@@ -96,7 +99,8 @@ export const LEADER_CASES: readonly Case[] = [
         `Your node’s heartbeats are about ${Math.round(quantile(gaps, 0.5))} ms apart, and its election timeout is about ${Math.round(usualTimeout)} ms.`,
         'Heartbeats have their own interval, well below the shortest election timeout. Otherwise followers depose a healthy leader.',
       );
-      if (isSlow && chanceOfTimeout(node, gaps) > 0.05)
+      // Late readings move single gaps, but not their mean.
+      if (mean(gaps) > 0.75 * mean(node.electionTimeouts) && chanceOfTimeout(node, gaps) > 0.05)
         throw new Disturbed('Some heartbeats were late, which could be due to this machine.');
     },
   },

@@ -113,7 +113,9 @@ export class TestedNode {
     exchange.reply = reply;
     this.others.note(...describeExchange(exchange as CaseExchange));
     if (reply.term > this.toldTerm && !mayTimeOut)
-      throw new Disturbed('Your node kept moving to a later term in the middle of the case.');
+      throw new Disturbed(
+        'Your node kept starting elections in the middle of the case. This machine may be too busy.',
+      );
     return reply as ReplyTo<Request>;
   }
 

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { AttemptQueue } from '../../../src/node/check/attempt-queue.js';
+
+it('runs nothing beside an attempt that must be alone', async () => {
+  const queue = new AttemptQueue(2);
+  let running = 0;
+  const countRunning = async () => {
+    running++;
+    await Promise.resolve();
+    const seen = running;
+    await Promise.resolve();
+    running--;
+    return seen;
+  };
+  const attempts = [false, false, true, false].map((isAlone) =>
+    queue.run(countRunning, { isAlone }),
+  );
+  expect(await Promise.all(attempts)).toEqual([2, 2, 1, 1]);
+});
