@@ -17,7 +17,7 @@ export type UnnumberedRuleId = 'persistent-state' | 'rpc-results';
 
 export type JudgedRuleId = RuleId | UnnumberedRuleId;
 
-export const isUnnumberedRule = (rule: JudgedRuleId): rule is UnnumberedRuleId =>
+const isUnnumberedRule = (rule: JudgedRuleId): rule is UnnumberedRuleId =>
   rule === 'persistent-state' || rule === 'rpc-results';
 
 /** A rejection by the rules of Figure 2. */

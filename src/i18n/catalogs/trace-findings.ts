@@ -1,7 +1,7 @@
 import {
   divergenceWithFileIndexes,
   violationWithFileIndexes,
-} from '../../external/judge/file-indexes.js';
+} from '../describe/trace-file-indexes.js';
 import {
   isUnnumberedRule,
   type Divergence,
@@ -39,9 +39,10 @@ export function formatFindingWithRule(
 /** The broken rule, with the sections that explain it. */
 export function formatFindingRule({ rule, sections }: JudgeFinding, language: Language): string {
   const words = traceFindingWords[language];
-  const name = isUnnumberedRule(rule)
-    ? words.unnumberedRules[rule]
-    : storyWords[language].rules[rule];
+  const name =
+    rule === 'persistent-state' || rule === 'rpc-results'
+      ? words.unnumberedRules[rule]
+      : storyWords[language].rules[rule];
   return words.rule(name, sections);
 }
 

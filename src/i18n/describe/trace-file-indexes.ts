@@ -1,5 +1,5 @@
-import type { Divergence, JudgeFinding } from './finding.js';
-import type { TraceViolation } from './violation.js';
+import type { Divergence, JudgeFinding } from '../../external/judge/finding.js';
+import type { TraceViolation } from '../../external/judge/violation.js';
 
 /* The judge counts entries from 1, as the paper does. Its sentences use the numbers in the file. */
 
