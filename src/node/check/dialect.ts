@@ -42,7 +42,7 @@ export const DEFAULT_DIALECT: Dialect = {
 export class UnreadableBodyError extends Error {}
 
 export const serverOfId = (id: number): NodeId => `S${id + 1}`;
-export const idOfServer = (server: NodeId): number => Number(server.slice(1)) - 1;
+const idOfServer = (server: NodeId): number => Number(server.slice(1)) - 1;
 
 // Learning
 
