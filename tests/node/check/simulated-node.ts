@@ -81,7 +81,7 @@ class SimulatedNode implements NodeUnderTest {
     this.serve({ kind: 'request', path: '/append_entries', body });
 
   submit(command: string): void {
-    this.later(() => this.step({ kind: 'command', call: this.time, command }));
+    this.later(() => this.step({ kind: 'command', call: this.time, command, forwarded: false }));
   }
 
   restart(): Promise<void> {
