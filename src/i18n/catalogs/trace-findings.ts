@@ -2,11 +2,7 @@ import {
   divergenceWithFileIndexes,
   violationWithFileIndexes,
 } from '../describe/trace-file-indexes.js';
-import {
-  isUnnumberedRule,
-  type Divergence,
-  type JudgeFinding,
-} from '../../external/judge/finding.js';
+import type { Divergence, JudgeFinding } from '../../external/judge/finding.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 import {
   enTraceFindings,
