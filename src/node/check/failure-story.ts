@@ -32,7 +32,7 @@ export async function buildFailureStory(
   const testCase = CASES.find(({ name }) => name === failure.name) as Case;
   const { origin, notes, checkedAt, endsAt } = await simulateCase(testCase);
   const at = checkedAt.get(failure.correct) ?? endsAt;
-  const agenda = (origin.agenda ?? []).filter((command) => command.at <= at);
+  const agenda = (origin.agenda ?? []).filter((command) => command.at < at);
   return {
     run: { origin: { ...origin, agenda }, branches: [RUN_FILE_DEFAULTS.branch] },
     view: RUN_FILE_DEFAULTS.view,
