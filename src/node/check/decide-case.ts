@@ -1,6 +1,7 @@
 import type { AttemptQueue } from './attempt-queue.js';
 import type { CaseOutcome } from './case-result.js';
-import { BrokenRule, Disturbed, Undecided, type Case } from './cases/case.js';
+import { BrokenRule, Disturbed, Undecided } from './cases/case-errors.js';
+import type { Case } from './cases/case.js';
 import { OtherServers } from './cases/other-servers.js';
 import { startRealLink } from './cases/real-link.js';
 import { SentRequests } from './cases/sent-requests.js';

@@ -17,28 +17,3 @@ export interface Case extends CaseDescription {
   readonly needsOnlyReplies?: true;
   play(node: TestedNode, others: OtherServers): Promise<void>;
 }
-
-/** Ends a case in which the node broke a rule. The message says what it did. */
-export class BrokenRule extends Error {
-  readonly correct: string;
-
-  constructor(observed: string, correct: string) {
-    super(observed);
-    this.correct = correct;
-  }
-}
-
-/** Ends a case that cannot show anything about this node. */
-export class Undecided extends Error {}
-
-/** Ends a case that may work on another attempt. */
-export class Disturbed extends Undecided {}
-
-/** `fraction` is from 0 (the least value) to 1 (the greatest). */
-export function quantile(values: readonly number[], fraction: number): number {
-  return values.toSorted((a, b) => a - b)[Math.round(fraction * (values.length - 1))] ?? 0;
-}
-
-export function gapsBetween(calls: readonly { readonly at: number }[]): number[] {
-  return calls.slice(1).map(({ at }, i) => at - (calls[i]?.at ?? at));
-}

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { Disturbed, Undecided, type Case } from './case.js';
+import { Disturbed, Undecided } from './case-errors.js';
+import type { Case } from './case.js';
 import { startWithEntries } from './log-cases.js';
 import { lastIndexOf, type Fate, type SentAppend } from './node-link.js';
 import type { OtherServers } from './other-servers.js';

@@ -1,4 +1,5 @@
-import { Disturbed, type Case } from './case.js';
+import { Disturbed } from './case-errors.js';
+import type { Case } from './case.js';
 import { startWithEntries } from './log-cases.js';
 
 export const DISK_CASES: readonly Case[] = [

@@ -1,4 +1,6 @@
-import { gapsBetween, Undecided, type Case } from './case.js';
+import { Undecided } from './case-errors.js';
+import type { Case } from './case.js';
+import { gapsBetween } from './timing.js';
 import { isAppend, isVoteRequest, type SentRequest } from './node-link.js';
 
 /** In ms. */

@@ -1,4 +1,6 @@
-import { Disturbed, gapsBetween, quantile, type Case } from './case.js';
+import { Disturbed } from './case-errors.js';
+import type { Case } from './case.js';
+import { gapsBetween, quantile } from './timing.js';
 import { startWithEntries } from './log-cases.js';
 import { isAppend, isVoteRequest, lastIndexOf, type SentAppend } from './node-link.js';
 import type { TestedNode } from './tested-node.js';

@@ -1,4 +1,5 @@
-import { Disturbed, type Case } from './case.js';
+import { Disturbed } from './case-errors.js';
+import type { Case } from './case.js';
 import type { OtherServers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 import { timesOutDespite } from './vote-cases.js';

@@ -12,7 +12,7 @@ import { WorldDraft } from '../../../core/simulation/world-draft.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { ScriptRecorder } from '../../../teaching/log-questions/script-recorder.js';
 import { TESTED_SERVER } from '../node-under-test.js';
-import { Disturbed, Undecided } from './case.js';
+import { Disturbed, Undecided } from './case-errors.js';
 
 /* Times in ms. */
 const TICK = 5;

@@ -3,7 +3,8 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { VoteExchange } from '../../../core/simulation/exchange.js';
 import type { CaseExchange } from '../case-result.js';
 import type { AppendReply } from '../node-under-test.js';
-import { BrokenRule, Disturbed, quantile, Undecided } from './case.js';
+import { BrokenRule, Disturbed, Undecided } from './case-errors.js';
+import { quantile } from './timing.js';
 import { describeExchange } from './describe-exchange.js';
 import {
   isAppend,
