@@ -41,7 +41,7 @@ function persist() {
   renameSync(`${stateFile}.new`, stateFile);
 }
 
-function setTimer(action, ms) {
+function setTimer(/** @type {() => void} */ action, ms) {
   clearTimeout(timer);
   timer = setTimeout(action, ms);
 }

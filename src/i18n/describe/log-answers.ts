@@ -29,7 +29,7 @@ const logPhrase = (log: TermLog) =>
 const indexesPhrase = (first: number, last: number) =>
   first === last ? phrase('one-entry', { first }) : phrase('entries', { first, last });
 
-export function impossibleReasonPhrase(question: LogQuestion, reason: ImpossibleReason) {
+function impossibleReasonPhrase(question: LogQuestion, reason: ImpossibleReason) {
   const [server = '', other = ''] = reason.servers.map(serverName);
   const [index = 0, otherIndex = 0] = reason.cells.map((cell) => cell.index);
   const votes = { needed: majorityOf(question.logs), size: question.logs.length };

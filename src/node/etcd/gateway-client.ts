@@ -38,10 +38,7 @@ export async function callEtcdGateway(
 const REFUSAL_CODES = new Set([3, 7, 16]);
 
 /** The response to an error that shows that a command was not carried out. Null if it may have been. */
-export function responseToRefusal({
-  code = 0,
-  message = '',
-}: EtcdGatewayReply): {
+export function responseToRefusal({ code = 0, message = '' }: EtcdGatewayReply): {
   readonly status: number;
   readonly body: { readonly error: string };
 } | null {

@@ -363,18 +363,18 @@ describe('beat', () => {
   });
 });
 
-describe('send', () => {
-  /** The leader has three entries, and the requests that carried them were lost. */
-  function leaderAhead() {
-    const run = clusterWithLeader();
-    const { leader: from } = run;
-    const [to = ''] = run.others;
-    run.do({ do: 'partition', groups: [[from]] });
-    for (const value of [1, 2, 3]) sendRequest(run, from, `SET x = ${value}`);
-    run.do({ do: 'heal-all' });
-    return { run, from, to };
-  }
+/** The leader has three entries, and the requests that carried them were lost. */
+function leaderAhead() {
+  const run = clusterWithLeader();
+  const { leader: from } = run;
+  const [to = ''] = run.others;
+  run.do({ do: 'partition', groups: [[from]] });
+  for (const value of [1, 2, 3]) sendRequest(run, from, `SET x = ${value}`);
+  run.do({ do: 'heal-all' });
+  return { run, from, to };
+}
 
+describe('send', () => {
   it('makes a leader send only the entries up to an index', () => {
     const { run, from, to } = leaderAhead();
     run.do({ do: 'send', from, to, upTo: 2 });

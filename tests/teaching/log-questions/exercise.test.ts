@@ -34,7 +34,7 @@ function holdersOf({ logs }: ExerciseTask, option: string) {
 const obeysLogMatching = ({ logs }: ExerciseTask) =>
   logs.every((a) =>
     logs.every((b) =>
-      a.every((term, i) => term !== b[i] || `${a.slice(0, i)}` === `${b.slice(0, i)}`),
+      a.every((term, i) => term !== b[i] || a.slice(0, i).join() === b.slice(0, i).join()),
     ),
   );
 
