@@ -8,6 +8,8 @@ import { buildProgram, CLI_ENTRY } from './bundle.mjs';
 const PAGE_PORT = 5173;
 
 const [entry = '', ...args] = argv.slice(2);
+// After `--` comes the command of the user's own node, which must stay as it is.
+const userCommand = args.includes('--') ? args.splice(args.indexOf('--')) : [];
 const file = await buildProgram(entry);
 
 // A checkout has no built page, so the link that `cluster` and `etcd` print opens one that is served from the sources.
@@ -17,9 +19,10 @@ const needsPage =
   !args.some((arg) => /^(?:--page\b.*|--help|-h)$/.test(arg));
 if (needsPage) args.push('--page', await startDevServer());
 // If `npm start` has the usual port, its page can watch the cluster too.
-if (needsPage && args[0] === 'cluster') args.push('--cors', `http://localhost:${PAGE_PORT}`);
+if (needsPage && args[0] === 'cluster' && userCommand.length === 0)
+  args.push('--cors', `http://localhost:${PAGE_PORT}`);
 
-const program = spawn(execPath, [...execArgv, file, ...args], { stdio: 'inherit' });
+const program = spawn(execPath, [...execArgv, file, ...args, ...userCommand], { stdio: 'inherit' });
 for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
   process.on(signal, () => program.kill(signal));
 }

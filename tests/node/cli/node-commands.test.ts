@@ -252,6 +252,20 @@ describe('raftarium cluster', () => {
     await ended;
   });
 
+  it('adds nothing to the command of the user’s own node when run from a checkout', async () => {
+    const printArguments = 'console.log("arguments: [" + process.argv.slice(1) + "]")';
+    const command = [process.execPath, '-e', printArguments, 'mine'];
+    const { said, ended } = await start([
+      'scripts/program.mjs',
+      'src/node/cli/main.ts',
+      'cluster',
+      '--',
+      ...command,
+    ]);
+    await ended;
+    expect(said.out + said.err).toContain('arguments: [mine]');
+  });
+
   it('leaves no node running when it is killed', async () => {
     const endpoints = await reserveEndpoints(3);
     const port = new URL(endpoints[0]?.url as string).port;
