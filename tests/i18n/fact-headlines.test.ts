@@ -354,6 +354,7 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
     { ...call, answer: { error: 'no-leader' } },
     { ...call, answer: { error: 'not-leader', leader: 'S1' } },
     { ...call, answer: { error: 'overwritten' } },
+    { ...call, answer: { error: 'rejected' } },
     { ...call, answer: { error: 'unreachable' } },
     { ...call, answer: { error: 'transferring', leader: 'S3' } },
     { ...call, answer: { error: 'outcome-unknown' } },

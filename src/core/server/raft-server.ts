@@ -61,6 +61,11 @@ export function isServerRunning({ status }: RaftServer): boolean {
   return status === 'up' || status === 'paused';
 }
 
+/** True also for a real process that the page cannot reach, because its peers may still reach it. */
+export function mayBeUp(server: RaftServer | undefined): boolean {
+  return server?.status === 'up' || server?.status === 'unreachable';
+}
+
 export function wasNeverReached({ status, node }: RaftServer): boolean {
   return status === 'unreachable' && node.currentTerm === 0;
 }
@@ -79,6 +84,8 @@ export type ClientError =
   | 'transferring'
   /** The node cannot tell if the command is committed: it has stepped down, or a snapshot replaced the entry. */
   | 'outcome-unknown'
+  /** A real server has rejected the command for a reason of its own, with 409. */
+  | 'rejected'
   /** The client has used a higher number since, so the command is skipped, and its reply is not known. */
   | 'old-sequence';
 

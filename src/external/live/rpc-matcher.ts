@@ -260,7 +260,7 @@ export class RpcMatcher {
     const outcome = this.#lookahead.outcomeOf(name);
     if (call.from === CLIENT_SENDER_ID && 'command' in call.request) {
       const { command } = call.request;
-      const answer = toClientReply(body);
+      const answer = toClientReply(status, body);
       this.#facts.push({ kind: 'client-answered', call: call.id, node, command, answer });
     } else if (outcome !== null || arrives !== undefined || this.#isReachable(call.from)) {
       const arrivesAt = outcome?.at ?? this.#expectedArrival(arrives);
@@ -318,7 +318,7 @@ function clientRequestOf(input: Extract<NodeStepEventInput, { kind: 'command' }>
   return { command, ...(read !== undefined && { read }), ...(hasSession && { client, sequence }) };
 }
 
-const CLIENT_ERRORS: Readonly<Record<ClientError, true>> = {
+const CLIENT_ERRORS: Readonly<Record<Exclude<ClientError, 'rejected'>, true>> = {
   'no-leader': true,
   'not-leader': true,
   overwritten: true,
@@ -330,8 +330,10 @@ const CLIENT_ERRORS: Readonly<Record<ClientError, true>> = {
 
 /** The reply to a client. If a process says anything unexpected, the result of the command is unknown. */
 export function toClientReply(
+  status: number,
   body: NodeStepEventReply['body'] | null,
 ): ClientReply | { readonly failure: ExchangeFailure } {
+  if (status === 409) return { error: 'rejected' };
   if (body === null) return { failure: 'timed-out' };
   if ('index' in body) return body;
   return 'error' in body && Object.hasOwn(CLIENT_ERRORS, body.error)

@@ -43,6 +43,11 @@ export const basicSituationPhrases = {
     phrase('leads-by-report', situation),
     phrase('known-by-messages', situation),
   ],
+  'partly-seen': ({ leading, unseen }: SituationOf<'partly-seen'>) => [
+    leading === null ? phrase('partly-seen') : phrase('is-leading', leading),
+    phrase('state-unknown', { unseen }),
+    phrase('progress-needs-majority'),
+  ],
   replicating: (situation: SituationOf<'replicating'>) => [
     phrase('replicating', { ...situation, command: commandInSentence(situation.command) }),
     ...(situation.isUnheard ? [phrase('too-few-reached')] : []),

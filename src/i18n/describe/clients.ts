@@ -52,6 +52,8 @@ export const clientPhrases = {
         return [phrase('answers-unknown', fact), phrase('may-have-happened', fact)];
       case 'transferring':
         return [phrase('answers-transferring', fact)];
+      case 'rejected':
+        return [phrase('answers-rejected', fact)];
       case 'old-sequence':
         return [phrase('answers-old-sequence', fact)];
     }

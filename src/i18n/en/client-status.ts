@@ -8,6 +8,7 @@ export const enClientStatus = {
   'not-leader': (leader: string | undefined) =>
     leader === undefined ? 'rejected' : `ask ${leader}`,
   'no-leader': 'no leader',
+  rejected: 'rejected',
   overwritten: 'overwritten',
   unreachable: 'leader unreachable',
   transferring: 'handing over',

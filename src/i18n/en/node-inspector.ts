@@ -7,6 +7,7 @@ export const enNodeInspector = {
     alone: (id: string) => `${id} knows of no leader`,
     asks: (id: string) => `${id} is trying to get elected`,
     down: (id: string) => `${id} is down`,
+    unreachable: (id: string) => `The page cannot reach ${id}`,
     frozen: (id: string) => `${id} is frozen`,
   },
   heardAgo: (ms: number) => `It last heard from its leader ${formatMs(ms)} ms ago.`,

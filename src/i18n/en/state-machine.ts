@@ -30,6 +30,7 @@ export const enStateMachine = {
   takeUpTo: (index: number) => `Take a snapshot up to entry ${index}`,
   nothing: (node: string) => `${node} has no applied entries in its log. Send a request first.`,
   notRunning: (node: string) => `${node} is not running.`,
+  unreachable: (node: string) => `The page cannot reach ${node}.`,
 };
 
 export type StateMachineWords = typeof enStateMachine;

@@ -7,6 +7,7 @@ export const zhClientStatus: ClientStatusWords = {
   done: '已得到应答',
   'not-leader': (leader) => (leader === undefined ? '被拒绝' : `请改发给 ${leader}`),
   'no-leader': '没有领导者',
+  rejected: '被拒绝',
   overwritten: '已被覆盖',
   unreachable: '连不上领导者',
   transferring: '正在转移领导权',

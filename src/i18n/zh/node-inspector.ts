@@ -8,6 +8,7 @@ export const zhNodeInspector: NodeInspectorWords = {
     alone: (id) => `${id} 不知道谁是领导者`,
     asks: (id) => `${id} 正在争取当选`,
     down: (id) => `${id} 已宕机`,
+    unreachable: (id) => `页面连不上 ${id}`,
     frozen: (id) => `${id} 已冻结`,
   },
   heardAgo: (ms) => `上次收到领导者的消息是在 ${formatMs(ms)} 毫秒前。`,

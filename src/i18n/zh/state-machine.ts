@@ -28,4 +28,5 @@ export const zhStateMachine: StateMachineWords = {
   takeUpTo: (index) => `生成快照，到条目 ${index}`,
   nothing: (node) => `${node} 的日志中没有已应用的条目。请先发送一个请求。`,
   notRunning: (node) => `${node} 没有在运行。`,
+  unreachable: (node) => `页面连不上 ${node}。`,
 };

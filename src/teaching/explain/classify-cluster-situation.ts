@@ -17,8 +17,8 @@ export function classifySituation(
 ): ClusterSituation {
   const unseen = findUnseenLeader(world);
   if (unseen !== null) return { kind: 'unseen-leader', ...unseen };
-  const capabilitySituation = findCapabilitySituation(world);
-  if (capabilitySituation !== null) return capabilitySituation;
+  const special = partlySeenSituation(world) ?? findCapabilitySituation(world);
+  if (special !== null) return special;
   const nodes = world.servers.length;
   const needed = rulesOf(world).majority(nodes);
   const up = world.servers.filter(({ status }) => status === 'up').length;
@@ -61,6 +61,17 @@ export function classifySituation(
     term,
     isCommitted: wasCommitted(last, entry),
   };
+}
+
+/** A real server that the page cannot reach may be running. Null if there is a majority without such servers. */
+function partlySeenSituation(world: World): ClusterSituation | null {
+  const unseen = world.servers.filter(({ status }) => status === 'unreachable').map(({ id }) => id);
+  if (unseen.length === 0) return null;
+  const leader = findLeader(world);
+  const contenders = leader === null ? world.servers : [leader];
+  if (contenders.some(({ id }) => isConnectedToMajority(world, id))) return null;
+  const leading = leader && { leader: leader.id, term: leader.node.currentTerm };
+  return { kind: 'partly-seen', unseen, leading };
 }
 
 function activeFollowersOf({ servers }: World, leader: NodeId, term: number): readonly NodeId[] {

@@ -69,6 +69,12 @@ export type ClusterSituation =
     })
   | { readonly kind: 'no-leader' }
   | (UnseenLeader & { readonly kind: 'unseen-leader' })
+  /** A majority depends on real servers that the page cannot reach. */
+  | {
+      readonly kind: 'partly-seen';
+      readonly unseen: readonly NodeId[];
+      readonly leading: (HasTerm & { readonly leader: NodeId }) | null;
+    }
   | {
       readonly kind: 'replicating';
       readonly command: string;

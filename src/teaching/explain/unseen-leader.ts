@@ -1,5 +1,4 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { wasNeverReached } from '../../core/server/raft-server.js';
 import type { World } from '../../core/simulation/world.js';
 
 export interface UnseenLeader {
@@ -8,10 +7,10 @@ export interface UnseenLeader {
   readonly followers: readonly NodeId[];
 }
 
-/** A real server that the page has never reached, and that running servers follow in the highest term. */
+/** A real server that the page cannot reach, and that running servers follow in the highest term. */
 export function findUnseenLeader({ servers }: World): UnseenLeader | null {
   const term = Math.max(...servers.map(({ node }) => node.currentTerm));
-  for (const { id: leader } of servers.filter(wasNeverReached)) {
+  for (const { id: leader } of servers.filter(({ status }) => status === 'unreachable')) {
     const followers = servers
       .filter(({ status }) => status === 'up')
       .filter(({ node }) => node.currentTerm === term && node.leaderId === leader)

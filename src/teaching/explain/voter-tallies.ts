@@ -5,6 +5,7 @@ import {
   voterSetsOf,
   type QuorumTally,
 } from '../../core/raft/quorum.js';
+import { mayBeUp } from '../../core/server/raft-server.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 
 /** A tally in one set of voters, with the voters that it does not include. */
@@ -28,7 +29,7 @@ export function downVotersNeededForQuorum(
   counts: readonly VoterSetTally[],
 ): readonly NodeId[] {
   const down = counts.flatMap(({ lacking, size, needed }) => {
-    const stopped = lacking.filter((id) => findServer(world, id)?.status !== 'up');
+    const stopped = lacking.filter((id) => !mayBeUp(findServer(world, id)));
     return size - stopped.length < needed ? stopped : [];
   });
   return [...new Set(down)];

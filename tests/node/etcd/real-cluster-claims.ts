@@ -2,12 +2,18 @@ import { isDeepStrictEqual } from 'node:util';
 import { binarySearch } from '../../../src/core/util/binary-search.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import { linkName, findServer, type World } from '../../../src/core/simulation/world.js';
+import type { SituationPhrase } from '../../../src/i18n/format-headlines.js';
 import { endedCalls } from '../../truth/client-calls.js';
 import { claimSentence as line, type Claim } from '../../truth/claims.js';
 import { timerRan } from '../../truth/events/elections.js';
 import { configurationIn, isLogBehind, isQuorum, termIn } from '../../truth/paper-rules.js';
-import { claim } from '../../truth/phrase-claims.js';
+import { claim, createPhraseClaimer } from '../../truth/phrase-claims.js';
 import type { Scene } from '../../truth/scene.js';
+
+const situationClaim = createPhraseClaimer<SituationPhrase>();
+
+const unreachableIn = ({ servers }: World) =>
+  servers.filter(({ status }) => status === 'unreachable').map(({ id }) => id);
 
 /** Time in ms within which the messages of one step leave, on a busy machine. */
 const SEND_WINDOW_MS = 1000;
@@ -194,6 +200,14 @@ export function realClusterClaims(
     ),
 
     // Sentences that the simulation never says
+    claim('answers-rejected', (scene, { node }) =>
+      endedCalls(scene).some((call) => call.node === node),
+    ),
+    situationClaim('partly-seen', ({ after }) => unreachableIn(after).length > 0),
+    situationClaim('state-unknown', ({ after }, { unseen }) =>
+      isDeepStrictEqual(unreachableIn(after), unseen),
+    ),
+    situationClaim('progress-needs-majority', ({ after }) => unreachableIn(after).length > 0),
     claim('seen', ({ is }, { node, term }) => is(node).currentTerm === term),
     claim(
       'starts-with',

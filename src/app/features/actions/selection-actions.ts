@@ -1,7 +1,7 @@
 import { membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../../core/raft/node.js';
 import { otherVotersOf } from '../../../core/raft/quorum.js';
-import type { RaftServer } from '../../../core/server/raft-server.js';
+import { mayBeUp, type RaftServer } from '../../../core/server/raft-server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { findLeader, linkName, type World } from '../../../core/simulation/world.js';
 import type { Action, ImpossibleReason } from './action.js';
@@ -9,7 +9,7 @@ import type { Action, ImpossibleReason } from './action.js';
 /** The faults of a server. An action and its opposite have the same position. */
 export function serverFaultActions(world: World, server: RaftServer): readonly Action[] {
   const { id: node, status } = server;
-  const notRunning = status === 'up' ? undefined : 'notRunning';
+  const notRunning = mayBeUp(server) ? undefined : 'notRunning';
   return [
     status === 'down'
       ? { name: 'restart', command: { do: 'restart', node } }

@@ -98,7 +98,7 @@ function NodeHeader({ server, isViewpoint }: ServerProps & { readonly isViewpoin
 
 function describeServer(server: RaftServer, titles: NodeInspectorWords['titles']): string {
   const { id, node } = server;
-  if (!isServerRunning(server)) return titles.down(id);
+  if (server.status === 'down' || server.status === 'unreachable') return titles[server.status](id);
   if (server.status === 'paused') return titles.frozen(id);
   if (node.leadership !== null) return titles.leads(id, node.currentTerm);
   if (node.candidacy !== null) return titles.asks(id);

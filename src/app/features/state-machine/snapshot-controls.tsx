@@ -128,7 +128,11 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
         </>
       ) : (
         <p role="status">
-          {server.status === 'up' ? words.nothing(server.id) : words.notRunning(server.id)}
+          {server.status === 'up'
+            ? words.nothing(server.id)
+            : server.status === 'unreachable'
+              ? words.unreachable(server.id)
+              : words.notRunning(server.id)}
         </p>
       )}
     </div>

@@ -266,7 +266,7 @@ export class ClusterAttachment implements LiveClusterSource {
     const outcome =
       response === null
         ? ({ failure: 'connection-reset' } as const)
-        : toClientReply(parseClientReplyBody(response.body));
+        : toClientReply(response.status, parseClientReplyBody(response.body));
     // The live view lags by this delay, so the reply must not appear earlier.
     await new Promise((resolve) => {
       setTimeout(resolve, MIN_DISPLAY_DELAY_MS);

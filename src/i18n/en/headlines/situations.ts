@@ -29,6 +29,9 @@ export const enSituationHeadlines = {
   leaderless: 'There is no leader.',
   'leads-by-report': 'According to {followers}, {leader} leads term {term}.',
   'known-by-messages': 'The page cannot read {leader}’s state, and sees only its messages.',
+  'partly-seen': 'The page cannot see the whole cluster.',
+  'state-unknown': 'The current state of {unseen} is unknown.',
+  'progress-needs-majority': 'Raft makes progress only while a majority is running and connected.',
 
   replicating: '{command} must be on {needed} of {nodes} servers.',
   'too-few-reached': 'The write has to wait, because the leader cannot reach a majority.',

@@ -27,6 +27,9 @@ export const zhSituationHeadlines = {
   leaderless: '当前没有领导者',
   'leads-by-report': '据 {followers} 所知，{leader} 是任期 {term} 的领导者',
   'known-by-messages': '页面读不到 {leader} 的状态，只能看到它的消息。',
+  'partly-seen': '页面看不到整个集群',
+  'state-unknown': '{unseen} 的当前状态未知。',
+  'progress-needs-majority': '只有多数派在运行且互相连通，Raft 才能继续工作。',
 
   replicating: '共 {nodes} 台服务器，{command} 需要存到其中 {needed} 个',
   'too-few-reached': '领导者的消息到不了多数派，所以这次写入只能等待。',

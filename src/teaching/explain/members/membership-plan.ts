@@ -6,6 +6,7 @@ import {
 } from '../../../core/raft/configuration.js';
 import { configurationOf, type RaftNode } from '../../../core/raft/node.js';
 import { hasQuorum } from '../../../core/raft/quorum.js';
+import { mayBeUp } from '../../../core/server/raft-server.js';
 import { linkName, rulesOf, type World } from '../../../core/simulation/world.js';
 import { isSameNodeSet, withoutNodes, type NodeIds } from './voter-change.js';
 
@@ -31,10 +32,8 @@ export interface MembershipPlan {
 /** The servers that can reply to a node now, with the node itself. */
 function findResponsiveServers({ servers, cuts }: World, to: NodeId): NodeIds {
   return servers
-    .filter(
-      ({ id, status }) =>
-        status === 'up' && !cuts.includes(linkName(id, to)) && !cuts.includes(linkName(to, id)),
-    )
+    .filter(mayBeUp)
+    .filter(({ id }) => !cuts.includes(linkName(id, to)) && !cuts.includes(linkName(to, id)))
     .map(({ id }) => id);
 }
 
