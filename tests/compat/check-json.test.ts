@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CaseResult } from '../../src/node/check/case-result.js';
+import { CASES } from '../../src/node/check/cases.js';
 import { toJsonReport } from '../../src/node/check/report.js';
 import { Translator } from '../../src/node/check/translator.js';
 import { listFieldPaths } from './field-paths.js';
@@ -18,6 +19,18 @@ const broken: CaseResult = {
   exchanges: [{ from: 'S2', to: 'S1', path: '/request_vote', request, reply: null }],
 };
 
+const CASE_NAMES = `
+  starts-elections grants-vote one-vote old-candidate adopts-reply-term majority repeated-vote
+  late-vote lost-election refusal-keeps-timer random-timeouts accepts-heartbeat stores-entries gap
+  wrong-previous-term late-request conflict old-leader yields heartbeat-resets-timer
+  old-leader-keeps-timer shorter-log older-log up-to-date-log wins-election heartbeats steps-down
+  follows-successor leads-again keeps-log repairs-follower learns-commit follower-commit
+  old-term-commit commits minority-commit match-index match-index-reset late-acknowledgement
+  saves-term saves-vote saves-log saves-own-vote saves-command
+`
+  .trim()
+  .split(/\s+/);
+
 const reportOf = (results: readonly CaseResult[], problem: string | null = null) =>
   toJsonReport({ results, problem, notes: [], translator: new Translator() }, new Map());
 
@@ -31,6 +44,10 @@ describe('raftarium check --json', () => {
         '$: cases notes problem verdict\n',
       ].join(''),
     );
+  });
+
+  it('keeps the name of every case', () => {
+    expect(CASES.map(({ name }) => name)).toEqual(expect.arrayContaining(CASE_NAMES));
   });
 
   it('reports with the released verdicts', () => {

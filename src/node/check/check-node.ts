@@ -8,7 +8,7 @@ import type { StartNode } from './node-under-test.js';
 
 interface Decision {
   readonly outcome: CaseOutcome;
-  /** The case that must be fixed before those that need this one can run. */
+  /** The title of the case that must be fixed before those that need this one can run. */
   readonly obstacle: string | null;
 }
 
@@ -19,18 +19,18 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
   const queue = new AttemptQueue(options.concurrency);
 
   async function decide(testCase: Case): Promise<Decision> {
-    const { name, needs = [], option } = testCase;
+    const { title, needs = [], mustPass } = testCase;
     const given = { '--submit': options.canSubmit, '--durable': options.isDurable };
-    if (option !== undefined && !given[option]) return skip(`Needs ${option}.`, null);
+    const missing = testCase.options?.filter((option) => !given[option]) ?? [];
+    if (missing.length > 0) return skip(`Needs ${missing.join(' and ')}.`, null);
     for (const needed of [FIRST_CASE.name, ...needs]) {
       const obstacle = (await decisions.get(needed))?.obstacle;
       if (needed === FIRST_CASE.name && testCase.needsOnlyReplies) continue;
-      if (obstacle) return skip(`Needs ${obstacle} to pass first.`, obstacle);
+      if (obstacle) return skip(`Needs “${obstacle}” to pass first.`, obstacle);
     }
     const outcome = await decideCase(testCase, start, timers, queue);
-    const isObstacle =
-      testCase === FIRST_CASE ? outcome.verdict !== 'passed' : outcome.verdict === 'broken';
-    return { outcome, obstacle: isObstacle ? name : null };
+    const isObstacle = mustPass ? outcome.verdict !== 'passed' : outcome.verdict === 'broken';
+    return { outcome, obstacle: isObstacle ? title : null };
   }
 
   for (const testCase of CASES) decisions.set(testCase.name, decide(testCase));

@@ -15,6 +15,9 @@ function quote(text: string): string {
   return line.length > MAX_QUOTED_CHARS ? `${line.slice(0, MAX_QUOTED_CHARS)}…` : line;
 }
 
+/** A web framework's error page starts with markup, which is not worth quoting. */
+const isHtml = (body: string) => body.trimStart().startsWith('<');
+
 export const checkTexts = {
   help: `Starts your Raft node, plays the other servers against it, and names each rule of Figure 2 that it breaks.
 
@@ -59,8 +62,10 @@ docs/your-own-run.md shows the requests and replies.`,
     'bad-answer': (path: string) =>
       `Your program's reply to POST ${path} is not valid HTTP, or is too large.`,
   },
+  noRoute: (path: string) =>
+    `Your program replied to POST ${path} with status 404, so that route is not written yet.`,
   badStatus: (path: string, status: number, body: string) =>
-    `Your program replied to POST ${path} with status ${status}: ${quote(body)}`,
+    `Your program replied to POST ${path} with status ${status}${isHtml(body) ? '.' : `: ${quote(body)}`}`,
   unreadableReply: (path: string, problem: string, body: string) =>
     `Your program's reply to POST ${path} ${problem}: ${quote(body)}`,
   unreadableRequest: (path: string, problem: string, body: string) =>
@@ -80,10 +85,11 @@ docs/your-own-run.md shows the requests and replies.`,
   >,
   verdicts: { passed: 'passed', broken: 'BROKEN', undecided: 'undecided' },
   firstFailure: (heading: string) => `First failure: ${heading}`,
-  otherFailures: 'Also broken, perhaps by the same bug:',
+  otherFailures: 'Also broken:',
   undecided: 'Undecided:',
   exchanges: 'The last messages (your node is S1):',
   noReply: 'no reply',
+  noUsableReply: 'no usable reply',
   countsFromOne: 'Your log starts at index 0. The sentences count from 1, as the paper does.',
   story: (file: string) => `Story: ${file}`,
   openStory: `To watch a story, run \`${invocation.startsWith('npm') ? 'npm start' : 'raftarium'}\` and drop the file on the page.`,

@@ -72,7 +72,8 @@ async function attemptCase(
       return { outcome: broken(error.message, correct), isFinal: false };
     }
     if (!(error instanceof Undecided || error instanceof NoReplyError)) throw error;
-    const isFinal = error instanceof Undecided && !(error instanceof Disturbed);
+    const isFinal =
+      error instanceof NoReplyError ? error.reason === 'no-route' : !(error instanceof Disturbed);
     return { outcome: { verdict: 'undecided', reason: error.message }, isFinal };
   } finally {
     await link.stop();

@@ -131,6 +131,7 @@ export class NodeProcess {
         throw new NoReplyError('timed-out', checkTexts.noReplyInTime(path, REPLY_TIMEOUT_MS));
       return this.#fail(path, checkTexts.failures[result.failure](path));
     }
+    if (result.status === 404) throw new NoReplyError('no-route', checkTexts.noRoute(path));
     if (result.status !== 200)
       return this.#fail(path, checkTexts.badStatus(path, result.status, result.text));
     try {

@@ -57,10 +57,13 @@ export type NodeCall = VoteCall | AppendCall;
 
 /** The node gave no usable reply. The message is a whole sentence. Any other error ends the check. */
 export class NoReplyError extends Error {
-  /** `failed` is a crash, an error status or an unreadable reply. A timeout proves nothing on a busy machine. */
-  readonly reason: 'failed' | 'timed-out';
+  /**
+   * `failed` is a crash, an error status or an unreadable reply. The others break no rule: `no-route` is status 404 from
+   * a half-written node, and a timeout proves nothing on a busy machine.
+   */
+  readonly reason: 'failed' | 'no-route' | 'timed-out';
 
-  constructor(reason: 'failed' | 'timed-out', message: string) {
+  constructor(reason: NoReplyError['reason'], message: string) {
     super(message);
     this.reason = reason;
   }

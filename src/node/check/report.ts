@@ -1,5 +1,6 @@
 import { STAGES, type CaseExchange, type CaseResult } from './case-result.js';
 import { checkTexts } from './check-texts.js';
+import { TESTED_SERVER } from './node-under-test.js';
 import type { Translator } from './translator.js';
 
 export interface CheckReport {
@@ -69,8 +70,7 @@ export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string
   return paragraphs.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
 }
 
-/** Undecided cases refer to a broken one by its name. */
-const headingOf = ({ name, title, rule }: BrokenCase) => `${title} (${rule}) [${name}]`;
+const headingOf = ({ title, rule }: BrokenCase) => `${title} (${rule})`;
 
 const indent = (texts: readonly string[]) => texts.map((text) => text.replaceAll(/^/gm, '  '));
 const headed = (heading: string, lines: readonly string[]) =>
@@ -79,11 +79,14 @@ const headed = (heading: string, lines: readonly string[]) =>
 /** Leaves out the program's output, which is long. */
 const firstLineOf = (text: string) => text.split('\n')[0] ?? '';
 
+const missingReply = (to: string) =>
+  to === TESTED_SERVER ? checkTexts.noUsableReply : checkTexts.noReply;
+
 function formatExchanges({ exchanges }: BrokenCase, { translator }: CheckReport) {
   const json = (message: object) => JSON.stringify(translator.bodyOf(message));
   const format = ({ from, to, path, request, reply }: CaseExchange) => [
     `${from} → ${to}  ${path} ${json(request)}`,
-    `${from} ← ${to}  ${reply === null ? checkTexts.noReply : json(reply)}`,
+    `${from} ← ${to}  ${reply === null ? missingReply(to) : json(reply)}`,
   ];
   return headed(checkTexts.exchanges, exchanges.flatMap(format));
 }

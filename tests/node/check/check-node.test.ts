@@ -3,7 +3,8 @@ import { FIGURE_2_BUG_NAMES, withBug, type BugName } from '../../../src/core/edi
 import type { LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { withEdits } from '../../../src/core/edits/with-edits.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
-import { FIGURE_2_RULES, MEMORY_ONLY_RULES } from '../../../src/core/raft/rules.js';
+import { keepPersistentState, type RaftNode } from '../../../src/core/raft/node.js';
+import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../../../src/core/raft/rules.js';
 import { STAGES, type CaseResult, type CheckOptions } from '../../../src/node/check/case-result.js';
 import { CASES } from '../../../src/node/check/cases.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
@@ -66,6 +67,17 @@ const EDITS_BY_CASE: Record<string, LineEdits> = {
   'minority-commit': { commit: 'count(matchIndex[i] ≥ N) ≥ 2 and log[N].term = currentTerm' },
 };
 
+/** Correct Raft, except that a crash loses what `lose` overwrites. */
+const losing = (lose: (node: RaftNode) => Partial<RaftNode>): Rules => ({
+  ...FIGURE_2_RULES,
+  stateAfterCrash: (node) => keepPersistentState({ ...node, ...lose(node) }),
+});
+
+const DISK_BUGS_BY_CASE: Record<string, Rules> = {
+  'saves-own-vote': losing(({ id, votedFor }) => (votedFor === id ? { votedFor: null } : {})),
+  'saves-command': losing(({ leadership, log }) => (leadership ? { log: log.truncate(0) } : {})),
+};
+
 const CORRECT_NODES: Record<string, SimulatedNodeOptions> = {
   'the default timers': {},
   'fast timers': { electionTimeout: [60, 120], heartbeatInterval: 20 },
@@ -83,6 +95,37 @@ describe('checkNode', () => {
   it('passes a correct node in every case', async () => {
     const results = await check(simulatedNodes());
     expect(results.filter(({ verdict }) => verdict !== 'passed')).toEqual([]);
+  });
+
+  it('passes a node that saves its own vote and entries only when it counts them', async () => {
+    const rules = losing(({ candidacy, leadership, log, commitIndex }) => {
+      if (candidacy) return { votedFor: null };
+      return leadership ? { log: log.truncate(commitIndex) } : {};
+    });
+    const results = await check(simulatedNodes({ rules }));
+    expect(results.filter(({ verdict }) => verdict !== 'passed')).toEqual([]);
+  });
+
+  it.each(Object.entries(DISK_BUGS_BY_CASE))('fails only %s with its bug', async (name, rules) => {
+    expect(namesOf(await check(simulatedNodes({ rules })), 'broken')).toEqual([name]);
+  });
+
+  it('does not accuse a follower that remembers leaderCommit until its log matches', async () => {
+    const results = await check((servers, onCall) => {
+      let heard = 0;
+      const followerCommit: Rules['followerCommit'] = (commitIndex, request, log) => {
+        heard = Math.max(heard, request.leaderCommit);
+        return FIGURE_2_RULES.followerCommit(commitIndex, { ...request, leaderCommit: heard }, log);
+      };
+      return simulatedNodes({ rules: { ...FIGURE_2_RULES, followerCommit } })(servers, onCall);
+    });
+    expect(results.filter(({ verdict }) => verdict !== 'passed')).toMatchObject([
+      {
+        name: 'follower-commit',
+        verdict: 'undecided',
+        reason: expect.stringContaining('safe only if'),
+      },
+    ]);
   });
 
   it.each(FIGURE_2_BUG_NAMES)('reports %s in one case, and nothing else', async (bug) => {
@@ -113,22 +156,31 @@ describe('checkNode', () => {
     const start = simulatedNodes({ rules: MEMORY_ONLY_RULES });
     const results = await check(start, { canSubmit: false, isDurable: false });
     expect(namesOf(results, 'passed')).toEqual(
-      CASES.filter((one) => !one.option).map(({ name }) => name),
+      CASES.filter((one) => !one.options).map(({ name }) => name),
     );
-    expect(results.at(-1)).toMatchObject({ verdict: 'undecided', reason: 'Needs --durable.' });
+    expect(results.at(-1)).toMatchObject({
+      verdict: 'undecided',
+      reason: 'Needs --submit and --durable.',
+    });
   });
 
-  it('checks the votes of a node that has no AppendEntries yet, and names one failure', async () => {
+  it('checks the votes of a node that has no AppendEntries yet, and accuses it of nothing', async () => {
     const startWhole = simulatedNodes();
     const results = await check(async (servers, onCall) => {
-      const node = await startWhole(servers, onCall);
-      node.appendEntries = () => Promise.reject(new NoReplyError('failed', 'It replied with 404.'));
+      const node = await startWhole(servers, (call) => {
+        if (call.path === '/request_vote') onCall(call);
+      });
+      node.appendEntries = () =>
+        Promise.reject(new NoReplyError('no-route', 'It replied with 404.'));
       return node;
     });
     expect(
       results.filter(({ stage, verdict }) => stage === 'votes' && verdict !== 'passed'),
     ).toEqual([]);
-    expect(namesOf(results, 'broken')).toEqual(['accepts-heartbeat']);
+    expect(namesOf(results, 'broken')).toEqual([]);
+    expect(results.find(({ name }) => name === 'wins-election')).toMatchObject({
+      reason: 'Needs “Accepts a new leader’s heartbeat” to pass first.',
+    });
   });
 
   it('checks the replies of a node that sends no requests yet', async () => {

@@ -36,6 +36,22 @@ describe("a user's program", () => {
     });
   });
 
+  it('is not blamed for a route that it does not have yet', async () => {
+    const node = await startSecondNode(editedExampleCommand(["['/append_entries'", "['/later'"]));
+    const heartbeat = {
+      term: 100,
+      leaderId: 'S2',
+      prevLogIndex: 0,
+      prevLogTerm: 0,
+      entries: [],
+      leaderCommit: 0,
+    };
+    await expect(node.appendEntries(heartbeat)).rejects.toMatchObject({
+      reason: 'no-route',
+      message: expect.stringMatching(/not written yet\.$/),
+    });
+  });
+
   it('ends the check when it neither sends nor serves RequestVote', async () => {
     const command = editedExampleCommand(SILENT, ["['/request_vote'", "['/vote'"]);
     await expect(startSecondNode(command)).rejects.toThrow('/request_vote with status 404');

@@ -10,7 +10,9 @@ export interface Case extends CaseDescription {
   readonly servers: 3 | 5;
   /** Earlier cases. If one of them is broken, this one would only show its consequences. */
   readonly needs?: readonly string[];
-  readonly option?: '--submit' | '--durable';
+  /** True if the cases that need this one are also left out when it is undecided. */
+  readonly mustPass?: true;
+  readonly options?: readonly ('--submit' | '--durable')[];
   /** True if a slow machine could cause a single failure. Such a case must fail several times, and never pass. */
   readonly dependsOnTiming?: true;
   /** True if the case also helps with a node that does not start elections yet. */

@@ -6,7 +6,7 @@ import { lastIndexOf, type Fate, type SentAppend } from './node-link.js';
 import type { OtherServers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
-const onlyTo =
+export const onlyTo =
   (follower: NodeId) =>
   ({ to }: SentAppend): Fate =>
     to === follower ? 'deliver' : 'drop';
@@ -19,7 +19,7 @@ async function awaitAcknowledgement(node: TestedNode, term: number, index: numbe
 }
 
 /** True if the leader's leaderCommit reaches `index` while S2 keeps replying. */
-function announces(node: TestedNode, term: number, index: number): Promise<boolean> {
+export function announces(node: TestedNode, term: number, index: number): Promise<boolean> {
   return node.reaches(term, 'S2', () =>
     node.sent.appends(term).some(({ request }) => request.leaderCommit >= index),
   );
@@ -84,7 +84,7 @@ export const COMMIT_CASES: readonly Case[] = [
     servers: 5,
     needs: ['wins-election', 'conflict'],
     async play(node, others) {
-      await startWithEntries(node, others, 2);
+      await startWithEntries(node, others, 1);
       others.elect('S3', node.freshTerm());
       others.write('S3', 2);
       const late = others.delay(others.entries('S3'));
@@ -95,11 +95,17 @@ export const COMMIT_CASES: readonly Case[] = [
       const term = await node.lead(() => 'drop');
       const [first] = node.sent.appends(term) as [SentAppend];
       node.sent.show(first);
+      const { leaderCommit } = first.request;
+      // Only the end of its old log is at index 1. Index 2 can also come from a node that waited until its log matched.
       node.expect(
-        first.request.leaderCommit === 0,
-        'Your node took leaderCommit from a heartbeat that confirmed none of its entries. They differed from the leader’s.',
+        leaderCommit !== 1,
+        'Your node committed an entry that differed from the leader’s. The check then elected it, because only a leader’s requests show commitIndex.',
         'A follower commits at most up to prevLogIndex plus the number of entries in the request, not to the end of its log. This does harm only if a leader sends less than the follower lacks.',
       );
+      if (leaderCommit > 1)
+        throw new Undecided(
+          'Your node took leaderCommit from a heartbeat that confirmed none of its entries. That is safe only if it waits until its log matches, which its messages cannot show. Figure 2 commits at most up to prevLogIndex plus the number of entries in the request.',
+        );
     },
   },
   {
@@ -133,7 +139,7 @@ export const COMMIT_CASES: readonly Case[] = [
     rule: 'Leaders 2 and 4',
     servers: 3,
     needs: ['repairs-follower'],
-    option: '--submit',
+    options: ['--submit'],
     dependsOnTiming: true,
     async play(node) {
       const term = await node.lead(onlyTo('S2'));
@@ -153,7 +159,7 @@ export const COMMIT_CASES: readonly Case[] = [
     rule: 'Leaders 4',
     servers: 5,
     needs: ['repairs-follower'],
-    option: '--submit',
+    options: ['--submit'],
     async play(node) {
       const term = await node.lead(onlyTo('S2'));
       await awaitAcknowledgement(node, term, lastIndexOf(await node.submit(term, 0)));
@@ -171,7 +177,7 @@ export const COMMIT_CASES: readonly Case[] = [
     rule: 'Leaders 3',
     servers: 3,
     needs: ['minority-commit'],
-    option: '--submit',
+    options: ['--submit'],
     async play(node) {
       const late = await leadWithDelayedRequest(node);
       const { term } = late.request;
@@ -191,7 +197,7 @@ export const COMMIT_CASES: readonly Case[] = [
     rule: 'Volatile state on leaders',
     servers: 5,
     needs: ['minority-commit', 'conflict', 'leads-again'],
-    option: '--submit',
+    options: ['--submit'],
     async play(node, others) {
       await startWithEntries(node, others, 2);
       await awaitAcknowledgement(node, await node.lead(onlyTo('S2')), 2);
@@ -211,7 +217,7 @@ export const COMMIT_CASES: readonly Case[] = [
     rule: 'Leaders 3; §5.1',
     servers: 5,
     needs: ['match-index-reset'],
-    option: '--submit',
+    options: ['--submit'],
     async play(node, others) {
       await startWithEntries(node, others, 2);
       const late = await leadWithDelayedRequest(node);

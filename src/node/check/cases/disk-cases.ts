@@ -1,6 +1,8 @@
 import { Disturbed } from './case-errors.js';
 import type { Case } from './case.js';
+import { announces, onlyTo } from './commit-cases.js';
 import { startWithEntries } from './log-cases.js';
+import { lastIndexOf, type SentAppend } from './node-link.js';
 
 export const DISK_CASES: readonly Case[] = [
   {
@@ -10,7 +12,7 @@ export const DISK_CASES: readonly Case[] = [
     rule: 'Persistent state',
     servers: 3,
     needs: ['old-candidate'],
-    option: '--durable',
+    options: ['--durable'],
     async play(node, others) {
       await node.timeOut();
       const late = others.delay(others.voteRequest('S3', node.freshTerm()));
@@ -30,7 +32,7 @@ export const DISK_CASES: readonly Case[] = [
     rule: 'Persistent state',
     servers: 3,
     needs: ['saves-term', 'one-vote'],
-    option: '--durable',
+    options: ['--durable'],
     async play(node, others) {
       await node.timeOut();
       const term = node.freshTerm();
@@ -52,7 +54,7 @@ export const DISK_CASES: readonly Case[] = [
     rule: 'Persistent state',
     servers: 3,
     needs: ['saves-term', 'stores-entries'],
-    option: '--durable',
+    options: ['--durable'],
     async play(node, others) {
       await startWithEntries(node, others, 2);
       await node.restart();
@@ -61,6 +63,52 @@ export const DISK_CASES: readonly Case[] = [
         lastLogIndex === 2,
         `Your node acknowledged 2 entries. After a restart, it had ${lastLogIndex}.`,
         'A server writes new entries to its disk before it replies.',
+      );
+    },
+  },
+  {
+    name: 'saves-own-vote',
+    stage: 'disk',
+    title: 'Remembers its vote for itself after a crash',
+    rule: 'Persistent state; Candidates 1',
+    servers: 3,
+    needs: ['saves-vote', 'wins-election'],
+    options: ['--durable'],
+    async play(node, others) {
+      // In an early term, a node that forgot everything would vote for itself again with its first timeout.
+      for (let i = 0; i < 3; i++) await node.timeOut();
+      // Losing its own vote does no harm until it has counted that vote, so it must win with S2's alone.
+      const term = await node.lead(() => 'drop', ['S2']);
+      node.sent.show(node.sent.appends(term)[0] as SentAppend);
+      await node.restart();
+      node.expect(
+        !(await node.receive(others.voteRequest('S3', term))).voteGranted,
+        'Your node won an election with its own vote and S2’s, restarted, and voted for S3 in the same term.',
+        'A candidate writes its new term and its own vote to its disk before it asks for votes. Otherwise a term could have two leaders.',
+      );
+    },
+  },
+  {
+    name: 'saves-command',
+    stage: 'disk',
+    title: 'Remembers a command that it committed as leader',
+    rule: 'Persistent state; Leaders 2 and 4',
+    servers: 3,
+    needs: ['saves-log', 'commits'],
+    options: ['--submit', '--durable'],
+    async play(node) {
+      const term = await node.lead(onlyTo('S2'));
+      const [first] = node.sent.appends(term) as [SentAppend];
+      const index = lastIndexOf(await node.submit(term, lastIndexOf(first)));
+      // A leader may send an entry before it saves it (D§10.2.1). To commit it with S2 alone, it must count its own copy.
+      if (!(await announces(node, term, index)))
+        throw new Disturbed('Your node did not commit the command that this case starts with.');
+      node.sent.show(node.sent.appends(term).at(-1) as SentAppend);
+      await node.restart();
+      node.expect(
+        (await node.timeOut()).request.lastLogIndex >= index,
+        'Your node committed an entry that only it and S2 had. After a restart, it no longer had that entry.',
+        'A leader writes a new entry to its disk before it counts itself toward the majority.',
       );
     },
   },

@@ -13,6 +13,7 @@ export const FIRST_CASE: Case = {
   title: 'Starts elections until it gets votes',
   rule: 'Followers 2; Candidates 1 and 4',
   servers: 3,
+  mustPass: true,
   dependsOnTiming: true,
   async play(node) {
     const startedAt = node.now;

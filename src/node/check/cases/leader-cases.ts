@@ -58,6 +58,7 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Becomes leader with a majority of votes',
     rule: 'Candidates 2; Leaders 1',
     servers: 3,
+    needs: ['accepts-heartbeat'],
     dependsOnTiming: true,
     play: (node) =>
       expectToLead(node, 'Your node got a majority of votes, but sent no AppendEntries.'),
@@ -130,7 +131,7 @@ export const LEADER_CASES: readonly Case[] = [
     title: 'Steps down when it hears from a newer leader',
     rule: 'All servers 2',
     servers: 3,
-    needs: ['wins-election', 'accepts-heartbeat'],
+    needs: ['wins-election'],
     dependsOnTiming: true,
     async play(node, others) {
       await node.lead(() => 'drop');

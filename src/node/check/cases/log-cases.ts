@@ -33,6 +33,7 @@ export const LOG_CASES: readonly Case[] = [
     title: 'Accepts a new leader’s heartbeat',
     rule: 'AppendEntries 2; All servers 2',
     servers: 3,
+    mustPass: true,
     needsOnlyReplies: true,
     async play(node, others) {
       const term = node.freshTerm();
