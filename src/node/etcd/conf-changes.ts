@@ -1,4 +1,10 @@
-import { newestVoterSet, type Configuration, type NodeId } from '../../core/raft/configuration.js';
+import {
+  EMPTY_CONFIGURATION,
+  membersOf,
+  newestVoterSet,
+  type Configuration,
+  type NodeId,
+} from '../../core/raft/configuration.js';
 import { parseJsonLine } from '../../external/traces/parse-json-fields.js';
 import { ProtobufFields } from './protobuf.js';
 import type { RawEtcdEntry } from './wal-reader.js';
@@ -37,15 +43,18 @@ export function parseConfChange({ type, data }: RawEtcdEntry): EtcdConfChange | 
 /** etcd 3.4 and 3.5 allow no more, and later versions not by default. */
 const MAX_LEARNERS = 1;
 
-/** etcd checks a change only when it applies the entry, so rejected ones are in the log too. */
+/** etcd checks a change only when it applies the entry, so rejected ones are in the log too. `earlier` is in log order. */
 export function isConfChangeRejected(
   { kind, url }: EtcdConfChange,
   id: NodeId,
-  configuration: Configuration,
+  earlier: readonly Configuration[],
   urlOf: (id: NodeId) => string,
 ): boolean {
+  const configuration = earlier.at(-1) ?? EMPTY_CONFIGURATION;
   const { learners } = configuration;
-  const members = [...newestVoterSet(configuration), ...learners];
+  const members = membersOf(configuration);
+  // A removed ID never returns. IDs come from the address and the time in seconds, so a quick re-add repeats one.
+  if (!members.includes(id) && earlier.some((old) => membersOf(old).includes(id))) return true;
   if (kind === 'becomes a voter') return !learners.includes(id);
   if (kind === 'leaves' || kind === 'changes its address') return !members.includes(id);
   if (kind === 'joins as a learner' && learners.length >= MAX_LEARNERS) return true;

@@ -102,13 +102,14 @@ export class EtcdMemberDiskReader {
     const { term } = raw;
     const change = parseConfChange(raw);
     if (change === null) return { term, command: describeEtcdEntry(raw, names) };
-    const before = this.log.configured?.configuration ?? EMPTY_CONFIGURATION;
+    const earlier = this.log.slice(1).flatMap(({ configuration }) => configuration ?? []);
     if (
-      isConfChangeRejected(change, names.nameOf(change.member), before, (id) => roster.urlOf(id))
+      isConfChangeRejected(change, names.nameOf(change.member), earlier, (id) => roster.urlOf(id))
     ) {
       return { term, command: 'refused change' };
     }
     names.learn(change.member, change.name);
+    const before = earlier.at(-1) ?? EMPTY_CONFIGURATION;
     const configuration = applyConfChange(change, roster.admit(change.member, change.url), before);
     return { term, command: describeEtcdEntry(raw, names), configuration };
   }

@@ -188,7 +188,10 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
 
   const membersAt = (id: NodeId) => live.shown(id) && configurationOf(live.shown(id)!.node);
 
-  /** etcd drops a change that comes right after another, and its request times out. Returns the learner's address. */
+  /**
+   * Returns the learner's address. etcd drops a change that comes right after another, and rejects an address that was
+   * added and removed within the current second.
+   */
   async function addLearner(address?: string): Promise<string> {
     const [url = ''] = address === undefined ? await findFreeAddresses(1) : [address];
     return pollUntil('the learner to be added', async () => {
