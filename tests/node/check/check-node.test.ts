@@ -192,6 +192,19 @@ describe('checkNode', () => {
     expect(namesOf(results, 'broken')).toEqual(['random-timeouts']);
   });
 
+  it.each([1, 2, 3, 4, 5])('does not take stalls for random timeouts (seed %i)', async (seed) => {
+    const outcome = await decideCase(
+      CASES.find(({ name }) => name === 'random-timeouts') as Case,
+      simulatedNodes({ electionTimeout: [200, 200], stalls: [1, 30], seed: 7919 * seed }),
+      { electionTimeouts: [200, 200] },
+      new AttemptQueue(1),
+    );
+    expect(outcome).toMatchObject({
+      verdict: 'undecided',
+      reason: expect.stringContaining('noise'),
+    });
+  });
+
   it('leaves out the cases whose option is missing', async () => {
     const start = simulatedNodes({ rules: MEMORY_ONLY_RULES });
     const results = await check(start, { canSubmit: false, isDurable: false });

@@ -2,6 +2,7 @@ import { Disturbed } from './case-errors.js';
 import type { Case } from './case.js';
 import { gapsBetween, quantile } from './timing.js';
 import { isAppend, isVoteRequest, type RequestToNode, type SentRequest } from './node-link.js';
+import type { OtherServers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
 /** True if the node times out while it keeps getting, and rejecting, the same request. */
@@ -222,7 +223,7 @@ export const VOTE_CASES: readonly Case[] = [
     rule: '§5.2',
     servers: 3,
     dependsOnTiming: true,
-    async play(node) {
+    async play(node, others) {
       const elections = [await node.timeOut()];
       while (elections.length <= 12) elections.push(await node.timeOut());
       const timeouts = gapsBetween(elections);
@@ -233,13 +234,27 @@ export const VOTE_CASES: readonly Case[] = [
         `As a candidate, your node nearly always starts the next election after ${Math.round(usual)} ms.`,
         'A server draws a random timeout for each election, so that split votes do not repeat.',
       );
-      if (quantile(deviations, 0.5) < 0.03 * usual)
+      const noise = Math.max(0.03 * usual, await measureJitter(node, others));
+      if (quantile(deviations, 0.5) < noise)
         throw new Disturbed(
           'Your node’s timeouts vary so little that it could be this machine’s noise.',
         );
     },
   },
 ];
+
+/** In ms: how much the node's time to reply varies. A busy machine makes its timers vary about as much. */
+async function measureJitter(node: TestedNode, others: OtherServers): Promise<number> {
+  const replyTimes: number[] = [];
+  while (replyTimes.length < 12) {
+    // An outdated request, because refusing it needs no disk.
+    const request = others.voteRequest('S2', 1);
+    const sentAt = node.now;
+    await node.receive(request, { isReplyLost: true, mayTimeOut: true });
+    replyTimes.push(node.now - sentAt);
+  }
+  return quantile(replyTimes, 0.9) - quantile(replyTimes, 0.1);
+}
 
 /** Delays a request to S2 in the node's next election, and drops all others. */
 async function delayElection(node: TestedNode): Promise<SentRequest> {
