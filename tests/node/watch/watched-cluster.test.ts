@@ -4,16 +4,24 @@ import {
   parseLiveNodeInfo,
   parseStepEvent,
 } from '../../../src/external/live/parse-node-responses.js';
+import type { NamedRoutes } from '../../../src/node/dialect/routes.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
+import { watchCliTexts } from '../../../src/node/watch/cli-texts.js';
 import { WatchedCluster } from '../../../src/node/watch/watched-cluster.js';
 import { readEvents } from '../../support/event-stream-reader.js';
 import { createNodeClient, type NodeClient } from '../../support/real-processes.js';
 import { editedExampleCommand, OTHER_LANGUAGES } from '../check/example-node.js';
 
-function createCluster(command: readonly string[]) {
+function createCluster(command: readonly string[], routes: NamedRoutes = {}) {
   const lines: string[] = [];
   const print = (line: string) => void lines.push(line);
-  const cluster = new WatchedCluster({ command, submit: '/submit', isDurable: true, print });
+  const cluster = new WatchedCluster({
+    command,
+    routes,
+    submit: '/submit',
+    isDurable: true,
+    print,
+  });
   onTestFinished(() => cluster.end());
   return { cluster, lines };
 }
@@ -64,6 +72,26 @@ it.each(Object.entries(OTHER_LANGUAGES).filter(([name]) => !name.includes('pre-v
     expect((await leader.state()).machine).toEqual({ x: '1' });
   },
 );
+
+/** Neither the route nor the fields say which RPC this is. */
+const asksOnlyWithTerm = () =>
+  editedExampleCommand([
+    "call(peer, '/request_vote', body)",
+    "call(peer, '/a', { term: body.term })",
+  ]);
+
+it('warns about a call that it does not recognise', async () => {
+  const { cluster, lines } = createCluster(asksOnlyWithTerm());
+  await cluster.start([]);
+  const warnings = ['S1', 'S2', 'S3'].map((name) => watchCliTexts.unknownRoute(name, 'POST', '/a'));
+  await expect.poll(() => lines.filter((line) => warnings.includes(line))).toHaveLength(1);
+});
+
+it('reads such a call as the RPC that an option names', async () => {
+  const { cluster } = createCluster(asksOnlyWithTerm(), { vote: '/a' });
+  const node = createNodeClient((await cluster.start([]))[0] ?? '');
+  await expect.poll(async () => (await node.state()).role).toBe('candidate');
+});
 
 it('says so if the program ends before it listens', async () => {
   const { cluster, lines } = createCluster(['sh', '-c', 'printf oops; exit 3']);
