@@ -6,7 +6,7 @@ import {
 } from '../core/history/json-validators.js';
 import { fileProblemWords } from '../i18n/catalogs/file-problems.js';
 import { formatFinding, traceFindingWords } from '../i18n/catalogs/trace-findings.js';
-import { judgeTrace } from '../external/judge/judge-trace.js';
+import { isAnythingChecked, judgeTrace } from '../external/judge/judge-trace.js';
 import { parseTrace } from '../external/traces/parse-trace.js';
 import type { TraceFileLocation } from '../external/traces/trace.js';
 import { parseArgument } from './parse-argument.js';
@@ -38,6 +38,8 @@ export interface Report {
   readonly unread: number;
   /** The wrong steps, in the order in which they happened. */
   readonly wrong: readonly WrongStep[];
+  /** False if the run has too little detail for any check. `wrong` is then empty, and proves nothing. */
+  readonly checked: boolean;
 }
 
 const anyText = boundedStringValidator(Infinity);
@@ -63,7 +65,8 @@ export function judge(trace: string | readonly TraceFile[]): Report {
   const fileNameOf = ({ file }: TraceFileLocation) => traceFiles[file - 1]?.name ?? '';
   const formatLocation = ({ place }: { readonly place: TraceFileLocation }) =>
     traceFindingWords.en.place(place, traceFiles.length > 1 ? fileNameOf(place) : null);
-  const wrong = judgeTrace(parsed.trace).findings.map((finding) => ({
+  const verdict = judgeTrace(parsed.trace);
+  const wrong = verdict.findings.map((finding) => ({
     file: fileNameOf(finding.step.place),
     line: finding.step.place.line,
     node: finding.step.node,
@@ -71,5 +74,5 @@ export function judge(trace: string | readonly TraceFile[]): Report {
     weight: finding.weight,
     sentence: formatFinding(finding, 'en', formatLocation),
   }));
-  return { steps, unread: unread.length, wrong };
+  return { steps, unread: unread.length, wrong, checked: isAnythingChecked(parsed.trace, verdict) };
 }

@@ -88,7 +88,7 @@ describe('The npm package', () => {
       formatOwnTrace(simulateWorlds({ seed: 1, agenda: [{ at: 0, command }] }, 500)),
     );
     expect(String(new FieldNames().add('report', report))).toBe(
-      'report.wrong[]: file line node rule sentence weight\nreport: steps unread wrong\n',
+      'report.wrong[]: file line node rule sentence weight\nreport: checked steps unread wrong\n',
     );
   });
 

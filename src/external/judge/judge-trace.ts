@@ -76,6 +76,19 @@ export function* judgeTraceWithProgress(
   };
 }
 
+/** False if the trace has too little detail for any check, so that an empty list of findings proves nothing. */
+export function isAnythingChecked(trace: Trace, verdict: TraceVerdict): boolean {
+  return hasWrongStep(verdict) || verdict.comparedSteps > 0 || showsOnlyLeaders(trace);
+}
+
+export const hasWrongStep = ({ findings }: TraceVerdict): boolean =>
+  findings.some(({ weight }) => weight !== 'remark');
+
+/** True for another program's log that names leaders. Such a log is meant to be checked for two leaders in a term. */
+const showsOnlyLeaders = ({ sources, recordings }: Trace): boolean =>
+  !sources.includes('own') &&
+  recordings.some(({ steps }) => steps.some(({ state }) => state.role === 'leader'));
+
 /** The first finding of the highest severity; null if there is none. */
 export function mostSevereFinding(findings: readonly JudgeFinding[]): JudgeFinding | null {
   for (const weight of FINDING_SEVERITIES) {

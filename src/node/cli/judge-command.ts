@@ -11,6 +11,8 @@ import {
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { FINDING_SEVERITIES } from '../../external/judge/finding.js';
 import {
+  hasWrongStep,
+  isAnythingChecked,
   mostSevereFinding,
   judgeTrace,
   groupFindingsByKind,
@@ -117,22 +119,16 @@ async function judgeFiles(
   }
   const { trace } = parsedTrace;
   const verdict = judgeTrace(trace, { noDisk });
-  const isIncorrect = verdict.findings.some(({ weight }) => weight !== 'remark');
-  const checked = isIncorrect || verdict.comparedSteps > 0 || showsOnlyLeaders(trace);
+  const checked = isAnythingChecked(trace, verdict);
   if (asJson) out(JSON.stringify({ ...toJsonReport(trace, verdict, names), checked }));
   // A name in the file must not look like a line of the report.
   else
     for (const line of formatReport(trace, verdict, names, language))
       out(line.replaceAll('\n', '\\n'));
-  if (checked) return isIncorrect ? EXIT_INCORRECT : EXIT_CORRECT;
+  if (checked) return hasWrongStep(verdict) ? EXIT_INCORRECT : EXIT_CORRECT;
   err(traceFindingWords[language].tooLittleDetail(trace.lines));
   return EXIT_UNREADABLE;
 }
-
-/** True for another program's log that names leaders. Such a log is meant to be checked for two leaders in a term. */
-const showsOnlyLeaders = ({ sources, recordings }: Trace): boolean =>
-  !sources.includes('own') &&
-  recordings.some(({ steps }) => steps.some(({ state }) => state.role === 'leader'));
 
 /**
  * Lists every wrong step by its line, and the number of unreadable lines. With several files, each

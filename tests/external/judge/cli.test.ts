@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { judge } from '../../../src/api/judge.js';
 import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
 
 const page = readFileSync('docs/recordings.md', 'utf8');
@@ -101,6 +102,7 @@ describe('npm run judge', () => {
       lines: [expect.stringContaining('"wrong":[],"checked":false')],
       errors: [expect.stringContaining('too little detail')],
     });
+    expect(judge(text)).toMatchObject({ wrong: [], checked: false });
   });
 
   it('excuses a restart, and its consequences, only with --no-disk', async () => {
