@@ -18,6 +18,15 @@ const sources = [
   'docs/recorder.ts',
 ].map((path) => `/${path.replaceAll(sep, '/')}`);
 
+const codeFiles = [
+  ...sources
+    .map((path) => path.slice(1))
+    .filter((path) => /^(?:src|scripts)\/.*\.(?:tsx?|mjs|json)$|\.html$/.test(path)),
+  ...readdirSync('examples', { recursive: true, withFileTypes: true }).flatMap((entry) =>
+    entry.isFile() ? [join(entry.parentPath, entry.name)] : [],
+  ),
+];
+
 /** True if a source file's path ends with this name or partial path, such as `zh/lesson-ui.ts`. */
 const isSourceFile = (ending: string): boolean =>
   sources.some((path) => path.endsWith(`/${ending}`));
@@ -35,6 +44,9 @@ const anchorsIn = (page: string) =>
     anchorOf(heading),
   );
 
+const leadsSomewhere = (file: string, heading: string | undefined): boolean =>
+  existsSync(file) && (heading === undefined || anchorsIn(file).includes(heading));
+
 const { scripts, engines } = JSON.parse(readFileSync('package.json', 'utf8')) as {
   readonly scripts: object;
   readonly engines: object;
@@ -45,10 +57,7 @@ const FETCH_BY_NAME =
   /(?:\b(?:npx|bunx|(?:npm|pnpm|yarn|bun) (?:i|install|add|exec|dlx))(?:\s+-[\w-]+)*\s+|(?:unpkg\.com|jsdelivr\.net\/npm|esm\.sh|esm\.run)\/|npm:)raftarium(?![\w-])/;
 
 it('No text tells people to fetch the package from npm, where it is not published', () => {
-  const texts = sources
-    .map((path) => path.slice(1))
-    .filter((path) => /^(?:src|scripts)\/.*\.(?:tsx?|mjs|json)$|\.html$/.test(path));
-  const found = [...pages, ...texts].filter((path) =>
+  const found = [...pages, ...codeFiles].filter((path) =>
     FETCH_BY_NAME.test(readFileSync(path, 'utf8')),
   );
   expect(found).toEqual([]);
@@ -58,6 +67,40 @@ it('package.json asks for the same versions of Node.js as Vite', () => {
   expect(JSON.parse(readFileSync('node_modules/vite/package.json', 'utf8'))).toMatchObject({
     engines,
   });
+});
+
+/** Addresses that a release has printed or linked to. */
+const RELEASED_ADDRESSES = [
+  'README.md',
+  'docs/capabilities.md',
+  'docs/edit-figure-2.md',
+  'docs/embed.md',
+  'docs/http.md#replacing-a-damaged-disk',
+  'docs/lessons.md',
+  'docs/log-questions.md',
+  'docs/recordings.md',
+  'docs/run-file.md',
+  'docs/scenarios.md',
+  'docs/your-own-run.md#watch-it',
+  'docs/recorder.go',
+  'docs/recorder.py',
+  'docs/recorder.rs',
+  'docs/recorder.ts',
+  'docs/Recorder.java',
+];
+
+it.each(RELEASED_ADDRESSES)('The released address %s still leads somewhere', (address) => {
+  const [file = '', heading] = address.split('#');
+  expect(leadsSomewhere(file, heading)).toBe(true);
+});
+
+it('The code names only docs that exist', () => {
+  const missing = codeFiles.flatMap((file) =>
+    (readFileSync(file, 'utf8').match(/\bdocs\/[\w/-]+\.md/g) ?? [])
+      .filter((path) => !existsSync(path))
+      .map((path) => `${file}: ${path}`),
+  );
+  expect(missing).toEqual([]);
 });
 
 describe.each(pages)('%s', (page) => {
@@ -87,7 +130,7 @@ describe.each(pages)('%s', (page) => {
     const links = text.matchAll(/\]\((?!\w+:)([^)#]*)(?:#([^)]*))?\)/g);
     const broken = [...links].filter(([, path = '', heading]) => {
       const file = path === '' ? page : join(dirname(page), path);
-      return !existsSync(file) || (heading !== undefined && !anchorsIn(file).includes(heading));
+      return !leadsSomewhere(file, heading);
     });
     expect(broken.map(([link]) => link)).toEqual([]);
   });

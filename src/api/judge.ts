@@ -51,8 +51,9 @@ const traceFilesReader: Validator<readonly TraceFile[]> = (value, path, ctx) => 
 };
 
 /**
- * Compares each step of a recorded run with what Figure 2 would do. It reads the formats of docs/recordings.md, and takes
- * the text of one file or several files of the same run. Throws a TypeError if a file holds no trace.
+ * Compares each step of a recorded run with what Figure 2 would do. It reads the formats of
+ * docs/reference/recordings.md, and takes the text of one file or several files of the same run. Throws a TypeError if
+ * a file holds no trace.
  */
 export function judge(trace: string | readonly TraceFile[]): Report {
   const traceFiles = parseArgument('trace', traceFilesReader, trace);

@@ -5,10 +5,11 @@ import type { Frame, Page } from '@playwright/test';
 import { factPattern, words } from '../support/words.js';
 import { expect, test as base } from './support/fixtures.js';
 
-/** The example page in docs/embed.md, whose frames come from `https://raftarium.example/`. */
+/** The example page in docs/reference/embed.md, whose frames come from `https://raftarium.example/`. */
 const EXAMPLE =
-  /```html\n(?<page><!doctype html>[\s\S]*?)```/.exec(readFileSync('docs/embed.md', 'utf8'))
-    ?.groups?.['page'] ?? '';
+  /```html\n(?<page><!doctype html>[\s\S]*?)```/.exec(
+    readFileSync('docs/reference/embed.md', 'utf8'),
+  )?.groups?.['page'] ?? '';
 
 /** Pages with another origin than the frames in them. */
 const test = base.extend<{ serve: (html: string) => Promise<string> }>({
@@ -33,7 +34,7 @@ const waitForRun = (one: Page | Frame) => one.waitForFunction(() => 'raftarium' 
 
 const timeIn = (frame: Frame): Promise<number> => frame.evaluate('raftarium.world().time');
 
-test('The example in docs/embed.md controls a frame from another origin, and receives its replies', async ({
+test('The example in docs/reference/embed.md controls a frame from another origin, and receives its replies', async ({
   page,
   serve,
 }) => {

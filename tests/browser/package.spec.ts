@@ -56,8 +56,8 @@ test('The package is small and brings nothing else', () => {
   );
 });
 
-test('Each example in docs/api.md prints the output shown below it', () => {
-  const docs = readFileSync('docs/api.md', 'utf8');
+test('Each example in docs/reference/api.md prints the output shown below it', () => {
+  const docs = readFileSync('docs/reference/api.md', 'utf8');
   const examples = [...docs.matchAll(/```js\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/g)];
   expect(examples.length).toBeGreaterThan(3);
   for (const [, program = '', output] of examples) {

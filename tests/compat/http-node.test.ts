@@ -68,7 +68,7 @@ class ObservedNodes {
     const records = states.flatMap(({ id }) => readRecords(join(this.folder, id)));
     return [
       `GET /state\n${listFieldPaths(states)}`,
-      // Which facts and bodies occur depends on timing. `raftarium scenario` and docs/http.md pin their fields.
+      // Which facts and bodies occur depends on timing. `raftarium scenario` and docs/reference/http.md pin their fields.
       `GET /events\n${listFieldPaths(events, ['facts', 'body'])}`,
       `raft.log\n${listFieldPaths(records)}`,
     ].join('\n');

@@ -154,7 +154,7 @@ const firstProblemOf = async (text: string) => {
 
 describe('A link of version 1', () => {
   it('opens the documented run from the documented example', async () => {
-    const page = readFileSync('docs/run-file.md', 'utf8');
+    const page = readFileSync('docs/reference/run-file.md', 'utf8');
     const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
     const link = /#run=([\w-]+)/.exec(page)?.[1] ?? '';
     const result = await decodeRunLink(link);

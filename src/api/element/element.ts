@@ -1,4 +1,4 @@
-/** The state that a frame reports about its run (docs/embed.md). Times in simulated ms. */
+/** The state that a frame reports about its run (docs/reference/embed.md). Times in simulated ms. */
 export interface RunState {
   readonly time: number;
   readonly events: number;
@@ -16,7 +16,7 @@ export interface RunState {
   };
 }
 
-/** Attributes that become parameters of the page's address (docs/embed.md). */
+/** Attributes that become parameters of the page's address (docs/reference/embed.md). */
 const URL_PARAMETERS = ['lang', 'theme', 'speed', 'play', 'present', 'parts'] as const;
 
 const STYLE = `

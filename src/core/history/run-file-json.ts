@@ -53,8 +53,8 @@ function withoutDefaults<T extends object>(
 }
 
 /**
- * A run as JSON that people can read and write (docs/run-file.md). Defaults are left out, and the time of the view has
- * a precision of 0.001 ms.
+ * A run as JSON that people can read and write (docs/reference/run-file.md). Defaults are left out, and the time of the
+ * view has a precision of 0.001 ms.
  */
 export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object {
   const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(run.origin);

@@ -14,7 +14,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { startsNewCluster, findServer, type World } from '../../core/simulation/world.js';
 import type { TraceEventName } from './trace.js';
 
-/** An action of a process in an event, with the names of our own format (docs/recordings.md). */
+/** An action of a process in an event, with the names of our own format (docs/reference/recordings.md). */
 interface Action {
   readonly ev: TraceEventName;
   readonly peer?: NodeId;

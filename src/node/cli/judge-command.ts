@@ -215,8 +215,8 @@ const usage = {
   ${formatCliInvocation('judge')} FILE…  [--json] [--language zh] [--no-disk]
   ${formatCliInvocation('judge')} DIR…   [--json] [--language zh] [--values]
 
-FILE is a trace of the run (docs/recordings.md), or - for standard input. If each process wrote its own, name them all,
-or their folder.
+FILE is a trace of the run (docs/reference/recordings.md), or - for standard input. If each process wrote its own,
+name them all, or their folder.
 --no-disk is for servers that are meant to forget everything when they restart.
 --json prints one object: the number of steps, the number of lines that could not be read, and the line, node, rule and
 weight of each wrong step. The weight is "promise" if the step can break a safety property, "time" if it only costs time,

@@ -246,12 +246,13 @@ const words = {
   ${formatCliInvocation('scenario')} FILE [--until MS] [--trace]
   ${formatCliInvocation('scenario')} --list
 
-FILE is a scenario file (docs/scenarios.md), - for standard input, or the name of a scenario or lesson that comes with
-Raftarium; --list lists the scenarios.
-Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson (docs/lessons.md), each
-run is played and each step is checked. The run ends after its last action or expectation, or at MS, whichever is later.
+FILE is a scenario file (docs/reference/scenarios.md), - for standard input, or the name of a scenario or lesson
+that comes with Raftarium; --list lists the scenarios.
+Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson
+(docs/reference/lessons.md), each run is played and each step is checked.
+The run ends after its last action or expectation, or at MS, whichever is later.
 The expectations of a scenario's stops are checked too; those that fail are listed on standard error.
---trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/recordings.md).
+--trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/reference/recordings.md).
 
 The exit code is 0 if everything is as expected, 1 if not, and 2 if there was nothing to play.`,
   seeHelp: 'See --help.',

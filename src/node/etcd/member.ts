@@ -44,7 +44,10 @@ export interface EtcdClusterContext {
   readonly memberOf: (id: NodeId) => string;
 }
 
-/** One etcd member behind the HTTP interface of a node (docs/http.md). It also responds while its process is down. */
+/**
+ * One etcd member behind the HTTP interface of a node (docs/reference/http.md). It also responds while its process is
+ * down.
+ */
 export class EtcdMember implements NodeRoutesBackend {
   readonly tracker: EtcdMemberTracker;
   readonly settings: NodeRoutesBackend['settings'];

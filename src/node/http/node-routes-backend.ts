@@ -23,8 +23,8 @@ export interface EventPublisher {
 }
 
 /**
- * A node behind the routes of docs/http.md: one of ours, or another program's that is shown like one. A handler resolves
- * with null if the caller must get no response.
+ * A node behind the routes of docs/reference/http.md: one of ours, or another program's that is shown like one. A
+ * handler resolves with null if the caller must get no response.
  */
 export interface NodeRoutesBackend extends EventPublisher {
   readonly server: RaftServer;

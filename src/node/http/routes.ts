@@ -38,7 +38,7 @@ type PostHandler<T> = (
   context: Context<HonoEnv>,
 ) => JsonResponse | null | Promise<JsonResponse | null>;
 
-/** A node's HTTP interface, described in docs/http.md. `stop` ends the process. */
+/** A node's HTTP interface, described in docs/reference/http.md. `stop` ends the process. */
 export function createNodeRoutes(
   servedNode: NodeRoutesBackend,
   access: AllowedOriginsAndHosts,

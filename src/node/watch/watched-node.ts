@@ -36,7 +36,10 @@ const COMMIT_POLL_MS = 5;
 const REQUEST_TIMEOUT_STATUS = 408;
 const MAX_LINE_CHARS = 10_000;
 
-/** One of the user's nodes behind the HTTP interface of ours (docs/http.md). It also responds while the node is down. */
+/**
+ * One of the user's nodes behind the HTTP interface of ours (docs/reference/http.md). It also responds while the node
+ * is down.
+ */
 export class WatchedNode implements NodeRoutesBackend {
   readonly tracker: InferredNodeTracker;
   readonly settings: NodeRoutesBackend['settings'];

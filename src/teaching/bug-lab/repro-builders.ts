@@ -24,7 +24,7 @@ export type BugSymptom =
 /** A command with its time in ms, as in a run file. */
 export type ReproCommand = { readonly at: number } & SimulationCommand;
 
-/** The smallest run that shows a bug. Its fields are those of a run file (docs/run-file.md). */
+/** The smallest run that shows a bug. Its fields are those of a run file (docs/reference/run-file.md). */
 export interface BugRepro {
   readonly breaks: BugSymptom;
   readonly seed?: number;

@@ -4,7 +4,10 @@ import { CLAIM_WILDCARD } from './claim.js';
 import type { ScenarioName } from './scenario-names.js';
 import type { LessonStep, StepEndCondition } from './lesson-steps.js';
 
-/* The version of the file format that each part of a scenario needs (docs/run-file.md). These lists never change. */
+/*
+ * The version of the file format that each part of a scenario needs (docs/reference/run-file.md). These lists never
+ * change.
+ */
 
 const VERSION_1_SCENARIO_NAMES: readonly ScenarioName[] = [
   'first-election',

@@ -106,7 +106,7 @@ export interface ScenarioDocument extends RunWithSavedView {
   readonly from?: number;
 }
 
-/** Reads a scenario file (docs/scenarios.md, docs/lessons.md) or a plain run file. Never throws. */
+/** Reads a scenario file (docs/reference/scenarios.md, docs/reference/lessons.md) or a plain run file. Never throws. */
 export function parseScenario(value: unknown): ValidationResult<ScenarioDocument> {
   return tryValidate((ctx) => {
     checkRunFileVersion(value);

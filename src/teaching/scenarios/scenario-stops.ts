@@ -39,7 +39,7 @@ export interface ScenarioStop extends ScenarioEnd {
   readonly name: LocalizedText;
 }
 
-/** The fields `stops` and `end` of a scenario file (docs/scenarios.md). */
+/** The fields `stops` and `end` of a scenario file (docs/reference/scenarios.md). */
 export interface WrittenStops {
   readonly stops?: readonly ScenarioStop[];
   readonly end?: ScenarioEnd;

@@ -100,7 +100,7 @@ describe('A trace of another Raft implementation', () => {
 
   it('delivers that message in the corrected replay even when its sending was not recorded', async () => {
     const [, text = ''] =
-      /```json\n(.*?)```/s.exec(readFileSync('docs/recordings.md', 'utf8')) ?? [];
+      /```json\n(.*?)```/s.exec(readFileSync('docs/reference/recordings.md', 'utf8')) ?? [];
     const { raftarium, run, world } = await openTexts(text);
     openCorrectedBranch(raftarium, run, run.worstFinding!.step, 'right');
     expect(world().event.facts).toContainEqual(

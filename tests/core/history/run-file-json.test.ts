@@ -150,8 +150,8 @@ describe('A run file', () => {
   });
 });
 
-describe('docs/run-file.md', () => {
-  const page = readFileSync('docs/run-file.md', 'utf8');
+describe('docs/reference/run-file.md', () => {
+  const page = readFileSync('docs/reference/run-file.md', 'utf8');
   const example: unknown = JSON.parse(/```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '');
 
   it('has an example that opens at its saved view', () => {

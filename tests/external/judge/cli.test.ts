@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { judge } from '../../../src/api/judge.js';
 import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
 
-const page = readFileSync('docs/recordings.md', 'utf8');
+const page = readFileSync('docs/reference/recordings.md', 'utf8');
 const blocks = (language: string) =>
   [...page.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, 'g'))].map(
     ([, text = '']) => text,

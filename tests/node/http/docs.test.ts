@@ -5,7 +5,9 @@ import { LocalCluster } from '../../../src/node/http/local-cluster.js';
 import { parseNodeArgs } from '../../../src/node/http/cli-options.js';
 import { reserveEndpoints, buildCli } from '../../support/real-processes.js';
 
-const text = readFileSync('docs/http.md', 'utf8');
+const text = ['docs/http.md', 'docs/reference/http.md']
+  .map((page) => readFileSync(page, 'utf8'))
+  .join('\n');
 
 interface Example {
   readonly curl: string;
@@ -76,7 +78,7 @@ function firstEvent(text: string) {
   return { id, data: normalize(data.replace(/^data: /, '')) };
 }
 
-describe('docs/http.md', () => {
+describe('The docs on HTTP', () => {
   const commands = text.match(/(?<=^npm run node -- ).*$/gm) ?? [];
 
   it.each(commands)('starts a node with valid arguments: %s', async (line) => {

@@ -15,7 +15,7 @@ import type { ReadMode } from '../../../src/core/server/read-modes.js';
 import { createNodeClient, buildCli } from '../../support/real-processes.js';
 import { CheckedLoad, pickRandom } from './checked-load.js';
 
-/* Long runs of real processes: `node scripts/program.mjs tests/node/http/soak.ts kills 1000`. See docs/http.md. */
+/* Long runs of real processes: `node scripts/program.mjs tests/node/http/soak.ts kills 1000`. See CONTRIBUTING.md. */
 
 // Each fault follows the one before.
 // oxlint-disable no-await-in-loop

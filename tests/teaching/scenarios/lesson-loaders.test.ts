@@ -51,7 +51,7 @@ function serversAt(run: Run, events: number) {
   }));
 }
 
-const page = readFileSync('docs/lessons.md', 'utf8');
+const page = readFileSync('docs/reference/lessons.md', 'utf8');
 const example = JSON.parse(/```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '') as {
   steps: LessonStep[];
 };

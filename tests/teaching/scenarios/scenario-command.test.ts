@@ -10,7 +10,7 @@ import { words } from '../../support/words.js';
 
 const { wrong, expected, noJson } = words.fileProblems;
 
-const page = readFileSync('docs/scenarios.md', 'utf8');
+const page = readFileSync('docs/reference/scenarios.md', 'utf8');
 const [example = '', printed = ''] = [...page.matchAll(/```json\n([\s\S]*?)```/g)].map(
   ([, text]) => text ?? '',
 );
@@ -166,7 +166,7 @@ describe('npm run scenario', () => {
   }, 120_000);
 });
 
-describe('The stops in docs/scenarios.md', () => {
+describe('The stops in docs/reference/scenarios.md', () => {
   const stops = /```json\n(\{\s*"stops"[\s\S]*?)```/.exec(page)?.[1] ?? '';
   const plain = JSON.parse(example) as object;
   const scenario = { ...plain, ...(JSON.parse(stops) as object) };

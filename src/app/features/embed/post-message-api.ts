@@ -11,8 +11,8 @@ import { createRunEventCounter, type RunEventCounts } from './run-event-counts.j
 const ALLOWED_CALLS = ['play', 'pause', 'advance', 'seek', 'dispatch'] as const;
 
 /**
- * Lets the embedding page, whatever its origin, control the run and follow its events (docs/embed.md). It can do
- * what a user of the frame could do, and nothing else.
+ * Lets the embedding page, whatever its origin, control the run and follow its events (docs/reference/embed.md). It can
+ * do what a user of the frame could do, and nothing else.
  */
 export function servePostMessageApi(
   parentWindow: Window,

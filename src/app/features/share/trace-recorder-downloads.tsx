@@ -7,7 +7,7 @@ import { useCatalogWords } from '../../ui/app-context.js';
 import './share-form.css';
 
 const GUIDE = new URL('../../../../docs/your-own-run.md', import.meta.url).href;
-const FORMAT = new URL('../../../../docs/recordings.md', import.meta.url).href;
+const FORMAT = new URL('../../../../docs/reference/recordings.md', import.meta.url).href;
 
 const RECORDERS = [
   ['Go', 'recorder.go', new URL('../../../../docs/recorder.go', import.meta.url).href],

@@ -12,7 +12,7 @@ import type { TraceFormat } from '../trace-format.js';
 import { TraceStateAndRpcParser, type ParsedStateFields } from '../state-and-rpc-parser.js';
 import type { TraceRpcRequest } from '../trace.js';
 
-/** Saved output of `GET /events` (docs/http.md). */
+/** Saved output of `GET /events` (docs/reference/http.md). */
 export const eventStreamTraceFormat: TraceFormat = {
   name: 'events',
   matchesLine: (line) => /^data: \{.*"seq":/.test(line),

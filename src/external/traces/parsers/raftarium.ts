@@ -11,7 +11,9 @@ import { TraceStateAndRpcParser, type ParsedStateFields } from '../state-and-rpc
 import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
 import { TRACE_EVENT_NAMES, type TraceRpcRequest, type TraceNodeState } from '../trace.js';
 
-/** Our own format (docs/recordings.md): one JSON object per line, for each thing that a server has handled. */
+/**
+ * Our own format (docs/reference/recordings.md): one JSON object per line, for each thing that a server has handled.
+ */
 export const raftariumTraceFormat: TraceFormat = {
   name: 'own',
   matchesLine: (line) => {
