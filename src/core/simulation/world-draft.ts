@@ -39,21 +39,21 @@ export class WorldDraft {
   servers: readonly RaftServer[];
   exchanges: readonly Exchange[];
   facts: readonly Fact[] = [];
-  private readonly base: World;
-  private nextExchangeId: number;
+  readonly #base: World;
+  #nextExchangeId: number;
 
   constructor(base: World, now: number, by: CommandSource = 'you') {
-    this.base = base;
+    this.#base = base;
     this.now = now;
     this.by = by;
     this.servers = base.servers;
     this.exchanges = base.exchanges;
-    this.nextExchangeId = base.nextExchangeId;
+    this.#nextExchangeId = base.nextExchangeId;
   }
 
   /** `changes` are the parts that only commands change. */
   toWorld(event: WorldEvent, changes?: CommandWorldChanges): World {
-    const base = this.base;
+    const base = this.#base;
     return {
       seed: base.seed,
       preset: base.preset,
@@ -64,7 +64,7 @@ export class WorldDraft {
       events: base.events + 1,
       servers: this.servers,
       exchanges: this.exchanges,
-      nextExchangeId: this.nextExchangeId,
+      nextExchangeId: this.#nextExchangeId,
       cuts: changes?.cuts ?? base.cuts,
       oddities: changes?.oddities ?? base.oddities,
       stream: changes?.stream === undefined ? base.stream : changes.stream,
@@ -90,7 +90,7 @@ export class WorldDraft {
 
   /** The clock and random values for a server, by its index. */
   stepTime(index: number): StepClockAndTimeouts {
-    const { seed, settings, oddities } = this.base;
+    const { seed, settings, oddities } = this.#base;
     const { id } = this.servers[index] as RaftServer;
     return stepTimeFor(seed, settings, index, this.now, oddities.clocks[id]);
   }
@@ -100,18 +100,18 @@ export class WorldDraft {
     const server = this.servers[index] as RaftServer;
     let result: ServerStepResult;
     try {
-      result = stepServer(server, input, this.stepTime(index), rulesOf(this.base, server.id));
+      result = stepServer(server, input, this.stepTime(index), rulesOf(this.#base, server.id));
     } catch (error) {
-      this.panic(index, error instanceof Error ? error.message : String(error));
+      this.#panic(index, error instanceof Error ? error.message : String(error));
       return null;
     }
     this.setServer(index, result.server);
     this.facts = this.facts.concat(result.facts);
-    for (const send of result.sends) this.send(server.id, send, null);
+    for (const send of result.sends) this.#send(server.id, send, null);
     for (const { call, status, body } of result.answers) {
       this.replyToCall(call, { status, body, failure: null });
     }
-    if (result.forward !== null) this.forward(server.id, result.forward);
+    if (result.forward !== null) this.#forward(server.id, result.forward);
     return result;
   }
 
@@ -119,7 +119,7 @@ export class WorldDraft {
   kill(index: number, entries: number): void {
     const server = this.servers[index] as RaftServer;
     const { id } = server;
-    const stopped = dropNewestEntries(crashServer(server, rulesOf(this.base, id)), entries);
+    const stopped = dropNewestEntries(crashServer(server, rulesOf(this.#base, id)), entries);
     const loses = findDiskLosses(server.node, stopped.node);
     const { currentTerm: term, log } = stopped.node;
     this.emit({
@@ -135,11 +135,11 @@ export class WorldDraft {
   }
 
   /** Crashes the process through an error in its own code. */
-  private panic(index: number, message: string): void {
+  #panic(index: number, message: string): void {
     const server = this.servers[index] as RaftServer;
     const { id } = server;
     this.emit({ kind: 'panicked', node: id, message });
-    this.stopServer(index, crashServer(server, rulesOf(this.base, id), message));
+    this.stopServer(index, crashServer(server, rulesOf(this.#base, id), message));
   }
 
   /** Ends a process and its connections. */
@@ -147,7 +147,7 @@ export class WorldDraft {
     const { id } = stopped;
     this.setServer(index, stopped);
     for (const exchange of this.exchanges) {
-      if (exchange.from === id) this.abandonCall(exchange);
+      if (exchange.from === id) this.#abandonCall(exchange);
       else if (exchange.to === id && isAwaitingReceiver(exchange)) {
         this.replyWith(exchange, failedExchangeOutcome('connection-reset'));
       }
@@ -156,7 +156,7 @@ export class WorldDraft {
 
   // Messages
 
-  private send(
+  #send(
     from: NodeId,
     { to, path, body }: OutgoingRequest | ForwardedRequest,
     onBehalfOf: number | null,
@@ -168,19 +168,19 @@ export class WorldDraft {
       path,
       request: body,
       sentAt: this.now,
-      arrivesAt: this.now + this.latency(from, to),
+      arrivesAt: this.now + this.#latency(from, to),
       reply: null,
       phase: 'request',
-      lost: this.lossOn(from, to),
+      lost: this.#lossOn(from, to),
       held: false,
       abandoned: false,
       onBehalfOf,
     } as Exchange);
   }
 
-  private forward(node: NodeId, { call, to, ...request }: ForwardedCommand): void {
+  #forward(node: NodeId, { call, to, ...request }: ForwardedCommand): void {
     this.emit({ kind: 'client-forwarded', call, node, leader: to, command: request.command });
-    this.send(node, { to, path: '/request', body: request }, call);
+    this.#send(node, { to, path: '/request', body: request }, call);
   }
 
   /** Sends a reply or a failure to the caller of an exchange. */
@@ -188,12 +188,12 @@ export class WorldDraft {
     this.removeExchange(exchange);
     if (exchange.abandoned) return;
     if (exchange.from === CLIENT_SENDER_ID) {
-      this.replyToClient(exchange, answer);
+      this.#replyToClient(exchange, answer);
       return;
     }
     const { id, from, to, path, request, sentAt, arrivesAt, onBehalfOf } = exchange;
     const { status, body, failure } = answer;
-    const replyArrivesAt = this.now + this.latency(to, from);
+    const replyArrivesAt = this.now + this.#latency(to, from);
     this.addExchange({
       id,
       from,
@@ -204,7 +204,7 @@ export class WorldDraft {
       arrivesAt,
       reply: { status, body, failure, sentAt: this.now, arrivesAt: replyArrivesAt },
       phase: 'reply',
-      lost: this.lossOn(to, from),
+      lost: this.#lossOn(to, from),
       held: false,
       abandoned: false,
       onBehalfOf,
@@ -218,7 +218,7 @@ export class WorldDraft {
   }
 
   /** Replies at once, because there is no network between a client and its node. */
-  private replyToClient(exchange: Exchange, answer: ExchangeOutcome): void {
+  #replyToClient(exchange: Exchange, answer: ExchangeOutcome): void {
     if (exchange.path !== '/request') return;
     this.emit({
       kind: 'client-answered',
@@ -230,14 +230,14 @@ export class WorldDraft {
   }
 
   /** Marks the caller as gone. Messages in flight still arrive, but nobody reads the reply. */
-  private abandonCall(exchange: Exchange): void {
+  #abandonCall(exchange: Exchange): void {
     if (exchange.phase === 'request')
       this.replaceExchange(exchange, { ...exchange, abandoned: true });
     else this.removeExchange(exchange);
   }
 
   newExchangeId(): number {
-    return this.nextExchangeId++;
+    return this.#nextExchangeId++;
   }
 
   /** Inserts an exchange by its due time; at equal times, the older one comes first. */
@@ -257,22 +257,22 @@ export class WorldDraft {
     this.addExchange(replacement);
   }
 
-  private latency(from: NodeId, to: NodeId): number {
-    const { settings, oddities } = this.base;
+  #latency(from: NodeId, to: NodeId): number {
+    const { settings, oddities } = this.#base;
     const latency = oddities.links[linkName(from, to)]?.latency ?? settings.latency;
-    return scaleToIntegerRange(latency, this.randomOnLink(RandomPurpose.latency, from, to));
+    return scaleToIntegerRange(latency, this.#randomOnLink(RandomPurpose.latency, from, to));
   }
 
-  private lossOn(from: NodeId, to: NodeId): MessageLossReason | null {
-    const { settings, cuts, oddities } = this.base;
+  #lossOn(from: NodeId, to: NodeId): MessageLossReason | null {
+    const { settings, cuts, oddities } = this.#base;
     const link = linkName(from, to);
     if (cuts.includes(link)) return 'cut';
     const loss = oddities.links[link]?.loss ?? settings.loss;
-    return loss > 0 && this.randomOnLink(RandomPurpose.loss, from, to) < loss ? 'chance' : null;
+    return loss > 0 && this.#randomOnLink(RandomPurpose.loss, from, to) < loss ? 'chance' : null;
   }
 
-  private randomOnLink(purpose: RandomPurpose, from: NodeId, to: NodeId): number {
-    return seededRandom(this.base.seed, purpose, this.indexOf(from), this.indexOf(to), this.now);
+  #randomOnLink(purpose: RandomPurpose, from: NodeId, to: NodeId): number {
+    return seededRandom(this.#base.seed, purpose, this.indexOf(from), this.indexOf(to), this.now);
   }
 }
 

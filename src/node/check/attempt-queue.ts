@@ -1,39 +1,39 @@
 /** Limits the number of nodes that run at once. After an attempt has thrown, all later ones throw the same error. */
 export class AttemptQueue {
-  private readonly limit: number;
-  private readonly waiting: { readonly places: number; readonly start: () => void }[] = [];
-  private taken = 0;
-  private failure: { readonly error: unknown } | null = null;
+  readonly #limit: number;
+  readonly #waiting: { readonly places: number; readonly start: () => void }[] = [];
+  #taken = 0;
+  #failure: { readonly error: unknown } | null = null;
 
   constructor(limit: number) {
-    this.limit = limit;
+    this.#limit = limit;
   }
 
   async run<T>(attempt: () => Promise<T>, { isAlone }: { isAlone: boolean }): Promise<T> {
-    const places = isAlone ? this.limit : 1;
+    const places = isAlone ? this.#limit : 1;
     await new Promise<void>((start) => {
-      this.waiting.push({ places, start });
+      this.#waiting.push({ places, start });
       // An attempt that runs alone repeats an early case, for which the report is waiting.
-      this.waiting.sort((a, b) => b.places - a.places);
-      this.startWaiting();
+      this.#waiting.sort((a, b) => b.places - a.places);
+      this.#startWaiting();
     });
     try {
-      if (this.failure !== null) throw this.failure.error;
+      if (this.#failure !== null) throw this.#failure.error;
       return await attempt();
     } catch (error) {
-      this.failure ??= { error };
+      this.#failure ??= { error };
       throw error;
     } finally {
-      this.taken -= places;
-      this.startWaiting();
+      this.#taken -= places;
+      this.#startWaiting();
     }
   }
 
-  private startWaiting(): void {
-    for (let next = this.waiting[0]; next; next = this.waiting[0]) {
-      if (this.taken + next.places > this.limit) return;
-      this.taken += next.places;
-      this.waiting.shift();
+  #startWaiting(): void {
+    for (let next = this.#waiting[0]; next; next = this.#waiting[0]) {
+      if (this.#taken + next.places > this.#limit) return;
+      this.#taken += next.places;
+      this.#waiting.shift();
       next.start();
     }
   }

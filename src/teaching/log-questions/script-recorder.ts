@@ -8,21 +8,21 @@ export class ScriptRecorder {
   /** In ms. Commands come first in their millisecond, so its other events have not happened yet. */
   now = 0;
   world: World;
-  private readonly start: Origin;
-  private readonly agenda: TimedCommand[] = [];
+  readonly #start: Origin;
+  readonly #agenda: TimedCommand[] = [];
 
   constructor(start: Origin) {
-    this.start = start;
+    this.#start = start;
     this.world = createWorld(start);
   }
 
   get origin(): Origin {
-    return { ...this.start, agenda: this.agenda };
+    return { ...this.#start, agenda: this.#agenda };
   }
 
   do(command: SimulationCommand): void {
     const timed = { at: this.now, command };
-    this.agenda.push(timed);
+    this.#agenda.push(timed);
     this.world = applyCommand(this.world, timed, 'script');
   }
 

@@ -38,15 +38,15 @@ export interface PlayedRound extends Round {
 /** Plays rounds in the engine, from empty disks, with timeouts, partitions, crashes and short requests. */
 export class WitnessPlayer {
   readonly script: ScriptRecorder;
-  private readonly question: LogQuestion;
-  private readonly servers: readonly number[];
+  readonly #question: LogQuestion;
+  readonly #servers: readonly number[];
 
   constructor(question: LogQuestion) {
-    this.question = question;
-    this.servers = serversOf(question.logs);
+    this.#question = question;
+    this.#servers = serversOf(question.logs);
     this.script = new ScriptRecorder({
       seed: 1,
-      nodes: this.servers.length,
+      nodes: this.#servers.length,
       settings: {
         latency: [LATENCY, LATENCY],
         electionTimeout: [ELECTION_TIMEOUT, ELECTION_TIMEOUT],
@@ -58,14 +58,14 @@ export class WitnessPlayer {
   /** Leads to the question's logs, current terms and crashed servers. */
   playPast(rounds: readonly Round[]): PlayedRound[] {
     const played = rounds.map((round) =>
-      this.playRound(
+      this.#playRound(
         round,
-        this.servers.filter((server) => (this.givenTerm(server) ?? Infinity) >= round.term),
+        this.#servers.filter((server) => (this.#givenTerm(server) ?? Infinity) >= round.term),
       ),
     );
-    this.reachGivenTerms();
-    this.endWithHeartbeat();
-    for (const server of this.question.crashed ?? [])
+    this.#reachGivenTerms();
+    this.#endWithHeartbeat();
+    for (const server of this.#question.crashed ?? [])
       this.script.do({ do: 'kill', node: serverName(server) });
     return played;
   }
@@ -73,12 +73,12 @@ export class WitnessPlayer {
   /** A crashed server returns when a round needs it. */
   playFuture(rounds: readonly Round[]): PlayedRound[] {
     return rounds.map((round) => {
-      const needed = this.servers.filter(
+      const needed = this.#servers.filter(
         (server) => round.voters.includes(server) || round.sentUpTo[server] !== 0,
       );
-      for (const server of needed.filter((one) => this.server(one).status === 'down'))
+      for (const server of needed.filter((one) => this.#server(one).status === 'down'))
         this.script.do({ do: 'restart', node: serverName(server) });
-      return this.playRound(round, this.servers);
+      return this.#playRound(round, this.#servers);
     });
   }
 
@@ -91,92 +91,92 @@ export class WitnessPlayer {
   }
 
   node(server: number): RaftNode {
-    return this.server(server).node;
+    return this.#server(server).node;
   }
 
   get logs(): TermLogs {
-    return this.servers.map((server) => this.termsOf(server));
+    return this.#servers.map((server) => this.#termsOf(server));
   }
 
-  private termsOf(server: number): TermLog {
+  #termsOf(server: number): TermLog {
     const { log } = this.node(server);
     return log.slice(1).map(({ term }) => term);
   }
 
-  private server(server: number): RaftServer {
+  #server(server: number): RaftServer {
     return this.script.world.servers[server] as RaftServer;
   }
 
-  private givenTerm(server: number): number | undefined {
-    const { currentTerms } = this.question;
+  #givenTerm(server: number): number | undefined {
+    const { currentTerms } = this.#question;
     return typeof currentTerms === 'number' ? currentTerms : currentTerms?.[server];
   }
 
   /** Only the `listeners` hear of the election. */
-  private playRound(round: Round, listeners: readonly number[]): PlayedRound {
+  #playRound(round: Round, listeners: readonly number[]): PlayedRound {
     const { term, leader } = round;
     const logsBefore = this.logs;
     const previous = findLeader(this.script.world);
-    if (previous !== null) this.crashAndRestart(previous.id);
+    if (previous !== null) this.#crashAndRestart(previous.id);
     if (this.node(leader).currentTerm < term - 1) {
-      this.connect([leader]);
-      this.timeOutUntil(leader, term - 1);
+      this.#connect([leader]);
+      this.#timeOutUntil(leader, term - 1);
     }
-    this.connect(listeners);
+    this.#connect(listeners);
     this.script.do({ do: 'time-out', node: serverName(leader) });
     // The votes have arrived, and the first heartbeats have not.
     this.script.wait(ROUND_TRIP + 1);
     const wonAt = this.script.now - 1;
-    const voters = this.servers.filter((server) => {
+    const voters = this.#servers.filter((server) => {
       const { currentTerm, votedFor } = this.node(server);
       return currentTerm === term && votedFor === serverName(leader);
     });
-    const overwrites = this.replicate(round);
+    const overwrites = this.#replicate(round);
     return { ...round, voters, logsBefore, wonAt, overwrites, at: this.pause() };
   }
 
   /** The leader appends its entries one by one, and loses each follower that has all that it should get. */
-  private replicate(round: Round): Overwrite[] {
+  #replicate(round: Round): Overwrite[] {
     const overwrites: Overwrite[] = [];
     const { term, leader, appended, sentUpTo } = round;
     const start = this.node(leader).log.length;
     for (let length = start; length <= start + appended; length++) {
       if (length > start) {
-        this.connect([leader, ...this.servers.filter((one) => (sentUpTo[one] ?? 0) >= length)]);
+        this.#connect([leader, ...this.#servers.filter((one) => (sentUpTo[one] ?? 0) >= length)]);
         const command = commandOfBareTerm(length, term);
         this.script.do({ do: 'request', to: serverName(leader), command });
       }
-      overwrites.push(...this.catchUp(round, length));
+      overwrites.push(...this.#catchUp(round, length));
       this.script.wait(length > start ? LATENCY + 10 : LATENCY);
     }
     return overwrites;
   }
 
   /** Waits until each follower has its share of the leader's first `length` entries. */
-  private catchUp({ leader, sentUpTo }: Round, length: number): Overwrite[] {
+  #catchUp({ leader, sentUpTo }: Round, length: number): Overwrite[] {
     const overwrites: Overwrite[] = [];
-    const log = this.termsOf(leader);
+    const log = this.#termsOf(leader);
     const upTo = (server: number) => Math.min(sentUpTo[server] ?? 0, length);
-    const matching = (server: number) => commonPrefixLength(this.termsOf(server), log);
+    const matching = (server: number) => commonPrefixLength(this.#termsOf(server), log);
     const isBehind = (server: number) => matching(server) < upTo(server);
     const getsAll = (server: number) => upTo(server) === length && sentUpTo[server] !== 0;
     for (;;) {
       // A follower with a shorter share is cut off before its reply makes the leader send the rest.
-      this.connect([leader, ...this.servers.filter((one) => getsAll(one) || isBehind(one))]);
-      const behind = this.servers.filter(isBehind);
+      this.#connect([leader, ...this.#servers.filter((one) => getsAll(one) || isBehind(one))]);
+      const behind = this.#servers.filter(isBehind);
       if (behind.length === 0) return overwrites;
       for (const server of behind)
-        this.limitRequest(leader, server, matching(server), upTo(server));
+        this.#limitRequest(leader, server, matching(server), upTo(server));
       const [at, before] = [this.script.now - 1, this.logs];
       this.script.wait(1);
-      const followers = behind.filter((one) => !isPrefixOf(before[one] ?? [], this.termsOf(one)));
+      const followers = behind.filter((one) => !isPrefixOf(before[one] ?? [], this.#termsOf(one)));
       if (followers.length > 0) overwrites.push({ at, followers });
       if (this.script.now > ELECTION_TIMEOUT) throw new Error('These rounds cannot be played.');
     }
   }
 
   /** If a request that the follower would accept goes beyond `upTo`, it is lost, and the leader sends a shorter one. */
-  private limitRequest(leader: number, follower: number, matching: number, upTo: number): void {
+  #limitRequest(leader: number, follower: number, matching: number, upTo: number): void {
     const [from, to] = [serverName(leader), serverName(follower)];
     const tooLong = this.script.world.exchanges.find(
       (exchange) =>
@@ -193,36 +193,36 @@ export class WitnessPlayer {
   }
 
   /** A server gets above the last term that it heard of through elections that nobody else hears of. */
-  private reachGivenTerms(): void {
-    const late = this.servers.filter(
-      (server) => this.node(server).currentTerm < (this.givenTerm(server) ?? 0),
+  #reachGivenTerms(): void {
+    const late = this.#servers.filter(
+      (server) => this.node(server).currentTerm < (this.#givenTerm(server) ?? 0),
     );
     if (late.length === 0) return;
-    this.script.do({ do: 'partition', groups: this.servers.map((one) => [serverName(one)]) });
+    this.script.do({ do: 'partition', groups: this.#servers.map((one) => [serverName(one)]) });
     for (const server of late) {
-      if (this.node(server).leadership !== null) this.crashAndRestart(serverName(server));
-      this.timeOutUntil(server, this.givenTerm(server) ?? 0);
+      if (this.node(server).leadership !== null) this.#crashAndRestart(serverName(server));
+      this.#timeOutUntil(server, this.#givenTerm(server) ?? 0);
       // As a candidate, it would keep asking for votes.
-      this.crashAndRestart(serverName(server));
+      this.#crashAndRestart(serverName(server));
     }
   }
 
   /** Gives the script a command after the last entry has arrived, so that the logs are complete at its last command. */
-  private endWithHeartbeat(): void {
+  #endWithHeartbeat(): void {
     const leader = findLeader(this.script.world);
     if (leader === null) return;
     this.script.do({ do: 'beat', node: leader.id });
     this.script.wait(PAUSE);
   }
 
-  private timeOutUntil(server: number, term: number): void {
+  #timeOutUntil(server: number, term: number): void {
     for (let next = this.node(server).currentTerm; next < term; next++) {
       this.script.do({ do: 'time-out', node: serverName(server) });
       this.script.wait(PAUSE);
     }
   }
 
-  private crashAndRestart(node: string): void {
+  #crashAndRestart(node: string): void {
     this.script.do({ do: 'kill', node });
     this.script.wait(PAUSE);
     this.script.do({ do: 'restart', node });
@@ -230,11 +230,11 @@ export class WitnessPlayer {
   }
 
   /** Separates a group from the other servers, unless the network is like that already. */
-  private connect(group: readonly number[]): void {
-    const inside = this.servers.filter((server) => group.includes(server)).map(serverName);
+  #connect(group: readonly number[]): void {
+    const inside = this.#servers.filter((server) => group.includes(server)).map(serverName);
     const { cuts } = this.script.world;
     const isSeparated = (from: string, to: string) => inside.includes(from) !== inside.includes(to);
-    const names = this.servers.map(serverName);
+    const names = this.#servers.map(serverName);
     const isDone = names.every((from) =>
       names.every((to) => cuts.includes(linkName(from, to)) === isSeparated(from, to)),
     );

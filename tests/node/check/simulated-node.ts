@@ -42,15 +42,15 @@ export function simulatedNodes(options: SimulatedNodeOptions = {}): StartNode {
 }
 
 class SimulatedNode implements NodeUnderTest {
-  private time = 0;
-  private server: RaftServer;
-  private events: { readonly at: number; readonly run: () => void }[] = [];
-  private calls = 0;
-  private timerDelay = 0;
-  private readonly rules: Rules;
-  private readonly options: SimulatedNodeOptions;
-  private readonly random: () => number;
-  private readonly onCall: (call: NodeCall) => void;
+  #time = 0;
+  #server: RaftServer;
+  #events: { readonly at: number; readonly run: () => void }[] = [];
+  #calls = 0;
+  #timerDelay = 0;
+  readonly #rules: Rules;
+  readonly #options: SimulatedNodeOptions;
+  readonly #random: () => number;
+  readonly #onCall: (call: NodeCall) => void;
 
   constructor(
     options: SimulatedNodeOptions,
@@ -58,37 +58,45 @@ class SimulatedNode implements NodeUnderTest {
     servers: number,
     onCall: (call: NodeCall) => void,
   ) {
-    this.options = options;
-    this.random = random;
-    this.onCall = onCall;
-    this.rules = withCapabilities(options.rules ?? FIGURE_2_RULES, options.capabilities ?? []);
+    this.#options = options;
+    this.#random = random;
+    this.#onCall = onCall;
+    this.#rules = withCapabilities(options.rules ?? FIGURE_2_RULES, options.capabilities ?? []);
     const peers = ['S2', 'S3', 'S4', 'S5'].slice(0, servers - 1);
-    this.server = startRaftServer(createRaftServer(TESTED_SERVER, peers), this.clock(), this.rules);
+    this.#server = startRaftServer(
+      createRaftServer(TESTED_SERVER, peers),
+      this.#clock(),
+      this.#rules,
+    );
   }
 
   now(): number {
-    return this.time;
+    return this.#time;
   }
 
   waitForCall(ms: number): Promise<void> {
-    const { calls } = this;
-    this.advance(Math.ceil(ms), () => this.calls > calls);
+    const calls = this.#calls;
+    this.#advance(Math.ceil(ms), () => this.#calls > calls);
     return Promise.resolve();
   }
 
   requestVote: NodeUnderTest['requestVote'] = (body) =>
-    this.serve({ kind: 'request', path: '/request_vote', body });
+    this.#serve({ kind: 'request', path: '/request_vote', body });
 
   appendEntries: NodeUnderTest['appendEntries'] = (body) =>
-    this.serve({ kind: 'request', path: '/append_entries', body });
+    this.#serve({ kind: 'request', path: '/append_entries', body });
 
   submit(command: string): void {
-    this.later(() => this.step({ kind: 'command', call: this.time, command, forwarded: false }));
+    this.#later(() => this.#step({ kind: 'command', call: this.#time, command, forwarded: false }));
   }
 
   restart(): Promise<void> {
-    this.server = startRaftServer(crashServer(this.server, this.rules), this.clock(), this.rules);
-    this.advance(this.delay());
+    this.#server = startRaftServer(
+      crashServer(this.#server, this.#rules),
+      this.#clock(),
+      this.#rules,
+    );
+    this.#advance(this.#delay());
     return Promise.resolve();
   }
 
@@ -100,72 +108,74 @@ class SimulatedNode implements NodeUnderTest {
     return Promise.resolve();
   }
 
-  private serve<Reply>(input: ServerInput): Promise<Reply> {
-    this.advance(this.delay());
-    const reply = this.step(input);
-    this.advance(this.delay());
+  #serve<Reply>(input: ServerInput): Promise<Reply> {
+    this.#advance(this.#delay());
+    const reply = this.#step(input);
+    this.#advance(this.#delay());
     if (reply === null) return Promise.reject(new NoReplyError('failed', 'Your node crashed.'));
     return Promise.resolve(reply as Reply);
   }
 
-  private step(input: ServerInput): RaftReply | null {
-    if (this.server.status === 'down') return null;
+  #step(input: ServerInput): RaftReply | null {
+    if (this.#server.status === 'down') return null;
     try {
-      const clock = this.clock(input.kind === 'deadline' ? this.options.retryTimeout : undefined);
-      const { server, sends, reply } = stepServer(this.server, input, clock, this.rules);
-      this.server = server;
-      for (const request of sends) this.send(request);
+      const clock = this.#clock(input.kind === 'deadline' ? this.#options.retryTimeout : undefined);
+      const { server, sends, reply } = stepServer(this.#server, input, clock, this.#rules);
+      this.#server = server;
+      for (const request of sends) this.#send(request);
       return reply;
     } catch {
-      this.server = crashServer(this.server, this.rules);
+      this.#server = crashServer(this.#server, this.#rules);
       return null;
     }
   }
 
-  private send({ to, path, body: request }: OutgoingRequest): void {
-    const sentAt = this.time;
-    const isOpen = () => this.time <= sentAt + (this.options.rpcTimeout ?? 1000);
+  #send({ to, path, body: request }: OutgoingRequest): void {
+    const sentAt = this.#time;
+    const isOpen = () => this.#time <= sentAt + (this.#options.rpcTimeout ?? 1000);
     const reply = (body: RaftReply): boolean => {
       const input = { kind: 'reply', from: to, path, request, sentAt, body } as ServerInput;
-      this.later(() => isOpen() && this.step(input));
+      this.#later(() => isOpen() && this.#step(input));
       return isOpen();
     };
-    this.later(() => {
+    this.#later(() => {
       if (path === '/pre_vote') return reply({ term: request.term - 1, voteGranted: true });
-      this.calls++;
-      return this.onCall({ path, to, request, at: this.time, reply, drop() {} } as NodeCall);
+      this.#calls++;
+      return this.#onCall({ path, to, request, at: this.#time, reply, drop() {} } as NodeCall);
     });
   }
 
-  private advance(ms: number, isDone = () => false): void {
-    const until = this.time + ms;
+  #advance(ms: number, isDone = () => false): void {
+    const until = this.#time + ms;
     while (!isDone()) {
       const timerAt =
-        this.server.status === 'up' ? nextDeadline(this.server.node) + this.timerDelay : Infinity;
-      const eventAt = this.events[0]?.at ?? Infinity;
-      this.time = Math.max(this.time, Math.min(until, timerAt, eventAt));
-      if (eventAt <= this.time) this.events.shift()?.run();
-      else if (timerAt <= this.time) {
-        this.step({ kind: 'deadline' });
-        this.timerDelay = this.delay() - 1;
+        this.#server.status === 'up'
+          ? nextDeadline(this.#server.node) + this.#timerDelay
+          : Infinity;
+      const eventAt = this.#events[0]?.at ?? Infinity;
+      this.#time = Math.max(this.#time, Math.min(until, timerAt, eventAt));
+      if (eventAt <= this.#time) this.#events.shift()?.run();
+      else if (timerAt <= this.#time) {
+        this.#step({ kind: 'deadline' });
+        this.#timerDelay = this.#delay() - 1;
       } else return;
     }
   }
 
-  private later(run: () => unknown): void {
-    this.events = [...this.events, { at: this.time + this.delay(), run }].toSorted(
+  #later(run: () => unknown): void {
+    this.#events = [...this.#events, { at: this.#time + this.#delay(), run }].toSorted(
       (a, b) => a.at - b.at,
     );
   }
 
-  private delay(): number {
-    const [chance, longest] = this.options.stalls ?? [0, 0];
-    return 1 + (this.random() < chance ? Math.floor(this.random() * longest) : 0);
+  #delay(): number {
+    const [chance, longest] = this.#options.stalls ?? [0, 0];
+    return 1 + (this.#random() < chance ? Math.floor(this.#random() * longest) : 0);
   }
 
-  private clock(range = this.options.electionTimeout ?? ([150, 300] as const)) {
-    const { heartbeatInterval = 100 } = this.options;
-    const electionTimeout = range[0] + Math.floor(this.random() * (range[1] - range[0] + 1));
-    return { now: this.time, electionTimeout, heartbeatInterval, electionTimeouts: range };
+  #clock(range = this.#options.electionTimeout ?? ([150, 300] as const)) {
+    const { heartbeatInterval = 100 } = this.#options;
+    const electionTimeout = range[0] + Math.floor(this.#random() * (range[1] - range[0] + 1));
+    return { now: this.#time, electionTimeout, heartbeatInterval, electionTimeouts: range };
   }
 }

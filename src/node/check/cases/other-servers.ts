@@ -40,12 +40,12 @@ export class OtherServers {
   readonly ids: readonly NodeId[];
   readonly notes: StoryNote[] = [];
   /** The exchanges whose fate is decided. */
-  private readonly routed = new Set<number>();
-  private readonly onNodeRequest: (exchange: Exchange) => void;
+  readonly #routed = new Set<number>();
+  readonly #onNodeRequest: (exchange: Exchange) => void;
 
   /** `onNodeRequest` decides the fate of a simulated S1's requests. */
   constructor(servers: number, onNodeRequest: (exchange: Exchange) => void = () => {}) {
-    this.onNodeRequest = onNodeRequest;
+    this.#onNodeRequest = onNodeRequest;
     this.script = new ScriptRecorder({
       seed: 1,
       nodes: servers,
@@ -61,7 +61,7 @@ export class OtherServers {
 
   /** Lets a server time out until it is a candidate in `term`, without reaching anyone. */
   timeOut(id: NodeId, term: number): void {
-    this.startElection(id, term);
+    this.#startElection(id, term);
     this.tick();
     this.note(
       `${id} times out`,
@@ -70,7 +70,7 @@ export class OtherServers {
   }
 
   elect(id: NodeId, term: number, voters: readonly NodeId[] = this.ids): void {
-    this.exchange(this.startElection(id, term).filter(({ to }) => voters.includes(to)));
+    this.#exchange(this.#startElection(id, term).filter(({ to }) => voters.includes(to)));
     if (this.stateOf(id).leadership === null) throw new Disturbed(`${id} could not be elected.`);
     this.note(`${id} is elected`, `${id} wins term ${term} without S1’s vote.`);
   }
@@ -87,8 +87,8 @@ export class OtherServers {
   /** Copies a leader's new entries to followers that have all its earlier ones. */
   replicate(leader: NodeId, followers: readonly NodeId[]): void {
     const upTo = this.stateOf(leader).log.length;
-    this.exchange(
-      followers.flatMap((to) => this.requestsAfter({ do: 'send', from: leader, to, upTo })),
+    this.#exchange(
+      followers.flatMap((to) => this.#requestsAfter({ do: 'send', from: leader, to, upTo })),
     );
     this.note(
       `${leader} replicates`,
@@ -102,19 +102,19 @@ export class OtherServers {
   voteRequest(candidate: NodeId, term: number): VoteExchange {
     const requests =
       this.stateOf(candidate).candidacy?.term === term
-        ? this.requestsAfter({ do: 'beat', node: candidate })
-        : this.startElection(candidate, term);
+        ? this.#requestsAfter({ do: 'beat', node: candidate })
+        : this.#startElection(candidate, term);
     return requestToNode(requests) as VoteExchange;
   }
 
   heartbeat(leader: NodeId): AppendExchange {
-    return requestToNode(this.requestsAfter({ do: 'beat', node: leader })) as AppendExchange;
+    return requestToNode(this.#requestsAfter({ do: 'beat', node: leader })) as AppendExchange;
   }
 
   /** The entries from the leader's nextIndex on. */
   entries(leader: NodeId, upTo: number = this.stateOf(leader).log.length): AppendExchange {
     const command = { do: 'send', from: leader, to: TESTED_SERVER, upTo } as const;
-    return requestToNode(this.requestsAfter(command)) as AppendExchange;
+    return requestToNode(this.#requestsAfter(command)) as AppendExchange;
   }
 
   /** Keeps a request in the network, so that it can be received later. */
@@ -141,23 +141,23 @@ export class OtherServers {
 
   /** Keeps a request from arriving until it is admitted. */
   hold({ id }: Exchange): void {
-    this.routed.add(id);
+    this.#routed.add(id);
     this.script.do({ do: 'delay', exchange: id, by: FOREVER });
   }
 
   /** Lets a request arrive, also a delayed one. */
   admit({ id }: Exchange): void {
-    if (this.routed.has(id)) this.script.do({ do: 'deliver', exchange: id });
-    this.routed.add(id);
+    if (this.#routed.has(id)) this.script.do({ do: 'deliver', exchange: id });
+    this.#routed.add(id);
   }
 
   /** Lets a few ms pass. */
   tick(): void {
     for (const exchange of this.script.world.exchanges) {
-      if (exchange.phase !== 'request' || this.routed.has(exchange.id)) continue;
-      if (exchange.from === TESTED_SERVER) this.onNodeRequest(exchange);
+      if (exchange.phase !== 'request' || this.#routed.has(exchange.id)) continue;
+      if (exchange.from === TESTED_SERVER) this.#onNodeRequest(exchange);
       else this.script.do({ do: 'drop', exchange: exchange.id });
-      this.routed.add(exchange.id);
+      this.#routed.add(exchange.id);
     }
     this.script.wait(TICK);
   }
@@ -176,7 +176,7 @@ export class OtherServers {
   }
 
   /** Returns the requests for `term`. A leader must restart first, because it has no election timer. */
-  private startElection(id: NodeId, term: number): readonly Exchange[] {
+  #startElection(id: NodeId, term: number): readonly Exchange[] {
     const { currentTerm, leadership } = this.stateOf(id);
     if (currentTerm >= term) throw new Disturbed('Your node’s elections interrupted the case.');
     if (term - currentTerm > MAX_TIMEOUTS) throw new Undecided('Your node’s term rises too fast.');
@@ -185,17 +185,17 @@ export class OtherServers {
       this.script.do({ do: 'restart', node: id });
     }
     while (this.stateOf(id).currentTerm < term - 1) this.script.do({ do: 'time-out', node: id });
-    return this.requestsAfter({ do: 'time-out', node: id });
+    return this.#requestsAfter({ do: 'time-out', node: id });
   }
 
-  private requestsAfter(command: SimulationCommand): readonly Exchange[] {
+  #requestsAfter(command: SimulationCommand): readonly Exchange[] {
     const firstId = this.script.world.nextExchangeId;
     this.script.do(command);
     return this.script.world.exchanges.filter(({ id }) => id >= firstId);
   }
 
   /** Delivers requests among these servers, and the replies. */
-  private exchange(requests: readonly Exchange[]): void {
+  #exchange(requests: readonly Exchange[]): void {
     for (const request of requests) this.admit(request);
     while (requests.some(({ id }) => this.inFlight(id))) this.tick();
   }

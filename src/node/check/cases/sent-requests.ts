@@ -8,8 +8,8 @@ export class SentRequests {
   readonly all: SentRequest[] = [];
   highestTerm = 0;
   fateOf: (sent: SentRequest) => Fate = () => 'drop';
-  private readonly shown = new Set<CaseExchange>();
-  private delayed: SentRequest | undefined;
+  readonly #shown = new Set<CaseExchange>();
+  #delayed: SentRequest | undefined;
 
   add(sent: SentRequest): void {
     this.all.push(sent);
@@ -17,12 +17,12 @@ export class SentRequests {
     const fate = this.fateOf(sent);
     sent.route(fate);
     if (fate === 'deliver') this.show(sent);
-    this.delayed = fate === 'delay' ? sent : undefined;
+    this.#delayed = fate === 'delay' ? sent : undefined;
   }
 
   /** The latest request, if the network still holds it back. */
   get lastIfDelayed(): SentRequest | undefined {
-    return this.delayed?.reply === null ? this.delayed : undefined;
+    return this.#delayed?.reply === null ? this.#delayed : undefined;
   }
 
   /** The first request of a kind in a term after `term`. */
@@ -39,13 +39,13 @@ export class SentRequests {
 
   /** Puts an exchange in either direction at the end of the evidence. */
   show(exchange: CaseExchange): void {
-    this.shown.delete(exchange);
-    this.shown.add(exchange);
+    this.#shown.delete(exchange);
+    this.#shown.add(exchange);
   }
 
   /** The last exchanges that matter. Of identical ones, only the first is kept. */
   evidence(): CaseExchange[] {
-    const exchanges = [...this.shown].map(
+    const exchanges = [...this.#shown].map(
       ({ from, to, path, request, reply }) => ({ from, to, path, request, reply }) as CaseExchange,
     );
     const distinct = new Map(exchanges.map((exchange) => [JSON.stringify(exchange), exchange]));

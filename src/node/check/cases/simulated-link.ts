@@ -9,10 +9,10 @@ export class SimulatedLink implements NodeLink {
   readonly termGap = 1;
   readonly others: OtherServers;
   /** S1's requests, by the number of their exchange. */
-  private readonly sent = new Map<number, { reply: unknown }>();
+  readonly #sent = new Map<number, { reply: unknown }>();
 
   constructor(servers: number, onRequest: (sent: SentRequest) => void) {
-    this.others = new OtherServers(servers, (exchange) => onRequest(this.track(exchange)));
+    this.others = new OtherServers(servers, (exchange) => onRequest(this.#track(exchange)));
     this.others.script.do({ do: 'restart', node: TESTED_SERVER });
     this.others.tick();
   }
@@ -22,18 +22,18 @@ export class SimulatedLink implements NodeLink {
   }
 
   waitForCall(): Promise<void> {
-    this.tick();
+    this.#tick();
     return Promise.resolve();
   }
 
   deliver(request: Exchange, isReplyLost: boolean): ReturnType<NodeLink['deliver']> {
     const { others } = this;
     others.admit(request);
-    while (others.inFlight(request.id)?.phase === 'request') this.tick();
-    const reply = this.replyTo(request.id);
+    while (others.inFlight(request.id)?.phase === 'request') this.#tick();
+    const reply = this.#replyTo(request.id);
     if (reply === null) throw new Error(`${request.from} no longer waits for S1’s reply`);
     if (isReplyLost) others.script.do({ do: 'drop', exchange: request.id });
-    while (others.inFlight(request.id)) this.tick();
+    while (others.inFlight(request.id)) this.#tick();
     return Promise.resolve(reply);
   }
 
@@ -43,9 +43,9 @@ export class SimulatedLink implements NodeLink {
 
   restart(): Promise<void> {
     this.others.script.do({ do: 'kill', node: TESTED_SERVER });
-    this.tick();
+    this.#tick();
     this.others.script.do({ do: 'restart', node: TESTED_SERVER });
-    this.tick();
+    this.#tick();
     return Promise.resolve();
   }
 
@@ -53,30 +53,30 @@ export class SimulatedLink implements NodeLink {
     return Promise.resolve();
   }
 
-  private tick(): void {
+  #tick(): void {
     this.others.tick();
     for (const { id } of this.others.script.world.exchanges) {
-      const sent = this.sent.get(id);
-      if (sent !== undefined) sent.reply ??= this.replyTo(id);
+      const sent = this.#sent.get(id);
+      if (sent !== undefined) sent.reply ??= this.#replyTo(id);
     }
   }
 
-  private replyTo(id: number): ReturnType<typeof toFigure2Reply> | null {
+  #replyTo(id: number): ReturnType<typeof toFigure2Reply> | null {
     const body = this.others.inFlight(id)?.reply?.body;
     return body == null ? null : toFigure2Reply(body as AppendReply);
   }
 
-  private track(exchange: Exchange): SentRequest {
+  #track(exchange: Exchange): SentRequest {
     const { others } = this;
     const { id, path, from, to, request, sentAt: at } = exchange;
     const route = (fate: Fate): void => {
       if (fate === 'drop') others.script.do({ do: 'drop', exchange: id });
       else if (fate === 'delay') others.hold(exchange);
       else others.admit(exchange);
-      sent.reply = this.replyTo(id);
+      sent.reply = this.#replyTo(id);
     };
     const sent = { path, from, to, request, at, reply: null as unknown, route };
-    this.sent.set(id, sent);
+    this.#sent.set(id, sent);
     return sent as SentRequest;
   }
 }

@@ -31,14 +31,14 @@ export class TestedNode {
   /** The times between its elections when nobody replies. The first case measures them for all others. */
   electionTimeouts: readonly number[];
   /** The times from a heartbeat to its next election. Null until they are measured, and empty if that failed. */
-  private readonly followerTimeouts: readonly number[] | null;
+  readonly #followerTimeouts: readonly number[] | null;
   /** Called before each expectation, with its sentence about correct Raft. */
   onExpectation: (correct: string) => void = () => {};
-  private readonly link: NodeLink;
-  private readonly others: OtherServers;
+  readonly #link: NodeLink;
+  readonly #others: OtherServers;
   /** The highest term of a request that it has received. */
-  private toldTerm = 0;
-  private readonly startedAt: number;
+  #toldTerm = 0;
+  readonly #startedAt: number;
 
   constructor(
     link: NodeLink,
@@ -47,12 +47,12 @@ export class TestedNode {
     electionTimeouts: readonly number[],
     followerTimeouts: readonly number[] | null = null,
   ) {
-    this.link = link;
-    this.startedAt = link.now();
-    this.others = others;
+    this.#link = link;
+    this.#startedAt = link.now();
+    this.#others = others;
     this.sent = sent;
     this.electionTimeouts = electionTimeouts;
-    this.followerTimeouts = followerTimeouts;
+    this.#followerTimeouts = followerTimeouts;
   }
 
   expect(isMet: boolean, observed: string, correct: string): void {
@@ -63,26 +63,26 @@ export class TestedNode {
   // Time
 
   get now(): number {
-    return this.link.now();
+    return this.#link.now();
   }
 
-  private get allTimeouts(): readonly number[] {
-    return [...this.electionTimeouts, ...(this.followerTimeouts ?? [])];
+  get #allTimeouts(): readonly number[] {
+    return [...this.electionTimeouts, ...(this.#followerTimeouts ?? [])];
   }
 
   get shortestTimeout(): number {
-    return quantile(this.allTimeouts, 0);
+    return quantile(this.#allTimeouts, 0);
   }
 
   get longestTimeout(): number {
-    return quantile(this.allTimeouts, 1);
+    return quantile(this.#allTimeouts, 1);
   }
 
   /** Gives up if they could not be measured. Until they are, a candidate's timeouts stand in for them. */
   requireFollowerTimeouts(): readonly number[] {
-    if (this.followerTimeouts?.length === 0)
+    if (this.#followerTimeouts?.length === 0)
       throw new Undecided('The checker could not measure how long your node waits as a follower.');
-    return this.followerTimeouts ?? this.electionTimeouts;
+    return this.#followerTimeouts ?? this.electionTimeouts;
   }
 
   /** Enough time for anything that a node does by itself. */
@@ -92,7 +92,7 @@ export class TestedNode {
 
   /** True if it has sent no request for much longer than any of its timers. */
   get isSilent(): boolean {
-    return this.now - (this.sent.all.at(-1)?.at ?? this.startedAt) > this.patience / 2;
+    return this.now - (this.sent.all.at(-1)?.at ?? this.#startedAt) > this.patience / 2;
   }
 
   /** Resolves with the first result of `find` that is neither undefined nor false. */
@@ -102,7 +102,7 @@ export class TestedNode {
       const found = find();
       if (found !== undefined && found !== false) return found;
       if (this.now >= until) return undefined;
-      await this.link.waitForCall(until - this.now);
+      await this.#link.waitForCall(until - this.now);
     }
   }
 
@@ -114,13 +114,13 @@ export class TestedNode {
 
   /** The highest term that it is known to have seen. */
   get term(): number {
-    return Math.max(this.toldTerm, this.sent.highestTerm);
+    return Math.max(this.#toldTerm, this.sent.highestTerm);
   }
 
   /** A term that no server has reached. */
   freshTerm(): number {
-    const terms = this.others.ids.map((id) => this.others.stateOf(id).currentTerm);
-    return Math.max(this.term, ...terms) + this.link.termGap;
+    const terms = this.#others.ids.map((id) => this.#others.stateOf(id).currentTerm);
+    return Math.max(this.term, ...terms) + this.#link.termGap;
   }
 
   /** Delivers a request. Gives up if the reply shows that the node has started an election of its own. */
@@ -131,11 +131,11 @@ export class TestedNode {
     const { path, from, to } = request;
     const exchange = { path, from, to, request: request.request, reply: null as unknown };
     this.sent.show(exchange as CaseExchange);
-    this.toldTerm = Math.max(this.toldTerm, request.request.term);
-    const reply = await this.link.deliver(request, isReplyLost);
+    this.#toldTerm = Math.max(this.#toldTerm, request.request.term);
+    const reply = await this.#link.deliver(request, isReplyLost);
     exchange.reply = reply;
-    this.others.note(...describeExchange(exchange as CaseExchange));
-    if (reply.term > this.toldTerm && !mayTimeOut)
+    this.#others.note(...describeExchange(exchange as CaseExchange));
+    if (reply.term > this.#toldTerm && !mayTimeOut)
       throw new Disturbed(
         'Your node kept starting elections in the middle of the case. This machine may be too busy.',
       );
@@ -144,13 +144,13 @@ export class TestedNode {
 
   /** Gives it a new leader's first entries. */
   async store(leader: NodeId): Promise<void> {
-    const { success } = await this.receive(this.others.entries(leader));
+    const { success } = await this.receive(this.#others.entries(leader));
     if (!success) throw new Undecided('Your node rejected the entries that this case starts with.');
   }
 
   async restart(): Promise<void> {
-    await this.link.restart();
-    this.others.note('S1 restarts', 'S1 crashes and restarts with what it has on its disk.');
+    await this.#link.restart();
+    this.#others.note('S1 restarts', 'S1 crashes and restarts with what it has on its disk.');
   }
 
   // The node as a candidate
@@ -164,7 +164,7 @@ export class TestedNode {
     if (sent === undefined) throw new Disturbed('Your node did not start another election.');
     this.sent.show(sent);
     const { request } = sent;
-    this.others.note(
+    this.#others.note(
       'S1 times out',
       `S1 starts an election for term ${request.term}, with lastLogIndex ${request.lastLogIndex}.`,
     );
@@ -183,8 +183,8 @@ export class TestedNode {
         'Your node hangs up before a late reply arrives. This case needs a node that waits for twice its longest election timeout, and goes on with its elections and heartbeats meanwhile.',
       );
     this.sent.show(sent);
-    this.others.tick();
-    this.others.note(
+    this.#others.tick();
+    this.#others.note(
       'A late reply',
       `${sent.to} finally gets a request that S1 sent in term ${sent.request.term}, and replies.`,
     );
@@ -193,7 +193,7 @@ export class TestedNode {
   /** Lets its next elections reach `voters`. Resolves with its first AppendEntries, if there is one. */
   async runForLeader(
     fateOf: (sent: SentAppend) => Fate,
-    voters: readonly NodeId[] = this.others.ids,
+    voters: readonly NodeId[] = this.#others.ids,
   ): Promise<SentAppend | undefined> {
     const { term } = this;
     this.sent.fateOf = (sent) => {
@@ -205,7 +205,7 @@ export class TestedNode {
     const won = first?.request.term;
     this.sent.fateOf = (sent) =>
       isAppend(sent) && sent.request.term === won ? fateOf(sent) : 'drop';
-    if (first !== undefined) this.others.note('S1 is elected', `S1 wins term ${won}.`);
+    if (first !== undefined) this.#others.note('S1 is elected', `S1 wins term ${won}.`);
     return first;
   }
 
@@ -220,7 +220,7 @@ export class TestedNode {
 
   /** Sends a client's command. Resolves when the leader sends an entry after `index`. */
   async submit(term: number, index: number): Promise<SentAppend> {
-    this.link.submit('SET x = 1');
+    this.#link.submit('SET x = 1');
     const sent = await this.waitFor(() =>
       this.sent
         .appends(term)
@@ -229,7 +229,7 @@ export class TestedNode {
     if (sent === undefined)
       throw new Disturbed('Your node sent no new entry after a command to the --submit route.');
     this.sent.show(sent);
-    this.others.note('S1 gets a command', 'S1 appends a client’s command and sends it out.');
+    this.#others.note('S1 gets a command', 'S1 appends a client’s command and sends it out.');
     return sent;
   }
 
