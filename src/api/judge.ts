@@ -43,10 +43,13 @@ export interface Report {
 }
 
 const anyText = boundedStringValidator(Infinity);
-const fileListReader = listValidator(Infinity, objectValidator({ name: anyText, text: anyText }));
-const traceFilesReader: Validator<readonly TraceFile[]> = (value, path, ctx) => {
+const fileListValidator = listValidator(
+  Infinity,
+  objectValidator({ name: anyText, text: anyText }),
+);
+const traceFilesValidator: Validator<readonly TraceFile[]> = (value, path, ctx) => {
   if (typeof value === 'string') return [{ name: path, text: value }];
-  if (Array.isArray(value) && value.length > 0) return fileListReader(value, path, ctx);
+  if (Array.isArray(value) && value.length > 0) return fileListValidator(value, path, ctx);
   throw new TypeError('judge takes the text of a recorded run, or a list of { name, text }.');
 };
 
@@ -56,7 +59,7 @@ const traceFilesReader: Validator<readonly TraceFile[]> = (value, path, ctx) => 
  * a file holds no trace.
  */
 export function judge(trace: string | readonly TraceFile[]): Report {
-  const traceFiles = parseArgument('trace', traceFilesReader, trace);
+  const traceFiles = parseArgument('trace', traceFilesValidator, trace);
   const parsed = parseTrace(traceFiles);
   if (!parsed.ok) {
     const { file, why } = parsed.problem;

@@ -9,7 +9,7 @@ import {
   type RaftServer,
 } from '../core/server/raft-server.js';
 import { parseArgument } from './parse-argument.js';
-import { inputReader, nodeOptionsReader, timeReader } from './node-argument-readers.js';
+import { inputValidator, nodeOptionsValidator, timeValidator } from './node-argument-validators.js';
 import type { Input, NodeOptions, Reply, Send, Time } from './node-input.js';
 import type { Entry, NodeState } from './node-state.js';
 import { toNodeState } from './to-node-state.js';
@@ -38,7 +38,7 @@ export interface Node {
 
 /** A node that has just been started as a follower. Like `step`, it throws a TypeError that names each wrong field. */
 export function createNode(options: NodeOptions, time: Time): Node {
-  const { id, peers, ...disk } = parseArgument('options', nodeOptionsReader, options);
+  const { id, peers, ...disk } = parseArgument('options', nodeOptionsValidator, options);
   if (peers.includes(id)) throw new TypeError(`options.peers: ${id} cannot be its own peer.`);
   return startNode(createRaftServer(id, peers, disk), time);
 }
@@ -61,7 +61,7 @@ function wrapServer(server: RaftServer): Node {
         reply,
       } = step(
         node,
-        toStepInput(parseArgument('input', inputReader, input)),
+        toStepInput(parseArgument('input', inputValidator, input)),
         toStepTiming(time),
         FIGURE_2_RULES,
       );
@@ -81,7 +81,7 @@ const DEFAULT_HEARTBEAT_INTERVAL_MS = 100;
 
 const toStepTiming = (time: Time): StepClockAndTimeouts => ({
   heartbeatInterval: DEFAULT_HEARTBEAT_INTERVAL_MS,
-  ...parseArgument('time', timeReader, time),
+  ...parseArgument('time', timeValidator, time),
 });
 
 function entriesAppliedSince({ lastApplied }: RaftNode, next: RaftNode): readonly Entry[] {

@@ -1,10 +1,10 @@
 import {
   RUN_FILE_LIMITS,
-  capabilitiesSchema,
-  commandSchemaFor,
-  settingsSchema,
+  capabilitiesValidator,
+  commandValidatorFor,
+  settingsValidator,
   withOptionalMembersField,
-} from '../core/history/run-schema.js';
+} from '../core/history/run-validators.js';
 import {
   numberRangeValidator,
   objectValidator,
@@ -115,20 +115,20 @@ export interface World {
   dispatch(command: Command): World;
 }
 
-const worldOptionsReader = rejectUnknownFields(
+const worldOptionsValidator = rejectUnknownFields(
   withOptionalMembersField(
     objectValidator({
       seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
       nodes: validatorWithDefault(3, integerRangeValidator(...SETTING_LIMITS.nodes)),
-      settings: validatorWithDefault({}, settingsSchema),
-      capabilities: validatorWithDefault([], capabilitiesSchema),
+      settings: validatorWithDefault({}, settingsValidator),
+      capabilities: validatorWithDefault([], capabilitiesValidator),
     }),
   ),
 );
 
 /** A cluster whose servers have just been started. Throws a TypeError that names each wrong option. */
 export function createWorld(options: WorldOptions): World {
-  const world = createEngineWorld(parseArgument('options', worldOptionsReader, options));
+  const world = createEngineWorld(parseArgument('options', worldOptionsValidator, options));
   return wrapWorld(world, world.time);
 }
 
@@ -157,7 +157,7 @@ function wrapWorld(world: EngineWorld, time: number): World {
       return wrapWorld(next, until);
     },
     dispatch(command) {
-      const parsed = parseArgument('command', commandSchemaFor(world.servers.length), command);
+      const parsed = parseArgument('command', commandValidatorFor(world.servers.length), command);
       return wrapWorld(applyUserCommand(world, { at: time, command: parsed }), time);
     },
   };

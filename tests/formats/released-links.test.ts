@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-validators.js';
 import type { RaftServer } from '../../src/core/server/raft-server.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { openRunDocument } from '../../src/app/store/run-document.js';

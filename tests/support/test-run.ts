@@ -1,5 +1,5 @@
 import type { RunWithSavedView } from '../../src/core/history/run-file-json.js';
-import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-validators.js';
 import type { UserCommandAtEvent } from '../../src/core/history/run-source.js';
 import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
 import {

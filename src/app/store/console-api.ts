@@ -1,4 +1,4 @@
-import { commandSchemaFor } from '../../core/history/run-schema.js';
+import { commandValidatorFor } from '../../core/history/run-validators.js';
 import { tryValidate } from '../../core/history/json-validators.js';
 import { enFileProblems } from '../../i18n/en/file-problems.js';
 import { formatFileProblem } from '../../i18n/catalogs/file-problems.js';
@@ -110,7 +110,7 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
         );
       }
       const nodes = raftarium.playhead().moment.world.servers.length;
-      const parsed = tryValidate((ctx) => commandSchemaFor(nodes)(command, '', ctx));
+      const parsed = tryValidate((ctx) => commandValidatorFor(nodes)(command, '', ctx));
       const unknown = parsed.ok ? (parsed.ignored ?? []) : [];
       if (!parsed.ok || unknown.length > 0) {
         const problems = parsed.ok

@@ -1,4 +1,4 @@
-import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-validators.js';
 import type { ValidationProblem } from '../../core/history/json-validators.js';
 import type { Moment } from '../../core/history/moment.js';
 import {

@@ -6,12 +6,12 @@ import { DEFAULT_SETTINGS, SETTING_LIMITS } from '../simulation/settings.js';
 import type { Origin } from '../simulation/world.js';
 import {
   RUN_FILE_LIMITS,
-  commandsAndViewSchemaFor,
+  commandsAndViewValidatorFor,
   checkEventLimit,
-  originSchema,
+  originValidator,
   RUN_FILE_DEFAULTS,
   type SavedPlaybackPosition,
-} from './run-schema.js';
+} from './run-validators.js';
 import {
   tryValidate,
   ownField,
@@ -175,17 +175,17 @@ function canonicalOrigin({
  * throws.
  */
 export function parseRunDocument(value: unknown): ValidationResult<RunWithSavedView> {
-  return tryValidate((ctx) => runDocumentSchema(value, '', ctx));
+  return tryValidate((ctx) => runDocumentValidator(value, '', ctx));
 }
 
-const versionSchema = objectValidator({ raftarium: integerRangeValidator(1, RUN_FILE_VERSION) });
+const versionValidator = objectValidator({ raftarium: integerRangeValidator(1, RUN_FILE_VERSION) });
 
 /** The same as a `Validator`, for files that contain a run. */
-export const runDocumentSchema: Validator<RunWithSavedView> = (value, path, ctx) => {
+export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, ctx) => {
   checkRunFileVersion(value);
   const validate = mergeValidators(
-    versionSchema,
-    mergeValidators(originSchema, commandsAndViewSchemaFor(maxClusterSizeIn(value))),
+    versionValidator,
+    mergeValidators(originValidator, commandsAndViewValidatorFor(maxClusterSizeIn(value))),
   );
   const { seed, edits, cluster, agenda, branches, view } = validate(value, path, ctx);
   checkBranches(branches);

@@ -1,6 +1,6 @@
 import { runGeneratorToEnd } from '../util/progress-generators.js';
 import type { UserCommandAtEvent } from './run-source.js';
-import { RUN_FILE_LIMITS, type SavedPlaybackPosition } from './run-schema.js';
+import { RUN_FILE_LIMITS, type SavedPlaybackPosition } from './run-validators.js';
 import type { Moment } from './moment.js';
 import { Run, type BranchData, type RunData } from './run.js';
 

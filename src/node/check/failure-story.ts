@@ -1,4 +1,4 @@
-import { RUN_FILE_DEFAULTS } from '../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import type { CaseResult } from './case-result.js';
 import { CASES } from './cases.js';

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { EDITABLE_LINES, capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
 import { isEditableLineName, validateEditedLine } from '../../core/edits/validate-line.js';
 import { toRunFileJson } from '../../core/history/run-file-json.js';
-import { RUN_FILE_DEFAULTS } from '../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
 import {
   formatUntrustedName,
   suggestNameForError,

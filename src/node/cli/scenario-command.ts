@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { RUN_FILE_DEFAULTS, RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS, RUN_FILE_LIMITS } from '../../core/history/run-validators.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { ValidationProblem, ValidationResult } from '../../core/history/json-validators.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';

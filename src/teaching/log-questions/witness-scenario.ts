@@ -1,4 +1,4 @@
-import { RUN_FILE_DEFAULTS } from '../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
 import type { InitialDisk, Origin } from '../../core/simulation/world.js';
 import type { RunClaim } from '../scenarios/claim.js';
 import type { ScenarioDocument } from '../scenarios/scenario-document.js';

@@ -13,7 +13,11 @@ import {
   type ExpectedValueKind,
   type Validator,
 } from '../../core/history/json-validators.js';
-import { RUN_FILE_LIMITS, kvCommandSchema, nodeIdsForSize } from '../../core/history/run-schema.js';
+import {
+  RUN_FILE_LIMITS,
+  kvCommandValidator,
+  nodeIdsForSize,
+} from '../../core/history/run-validators.js';
 import { formatKvCommand } from '../../core/kv/command.js';
 import { CAPABILITY_NAMES } from '../../core/raft/capabilities.js';
 import { checkedProperties, type SafetyProperty } from '../../core/safety/safety-state.js';
@@ -43,19 +47,19 @@ const time = integerRangeValidator(0, SCENARIO_LIMITS.time);
 const term = integerRangeValidator(0, RUN_FILE_LIMITS.term);
 
 const amount: Validator<CountOrRange> = (value, path, ctx) => {
-  if (!Array.isArray(value)) return countReader(value, path, ctx);
-  const [from, to] = [0, 1].map((i) => countReader(value[i], path, ctx)) as [number, number];
+  if (!Array.isArray(value)) return countValidator(value, path, ctx);
+  const [from, to] = [0, 1].map((i) => countValidator(value[i], path, ctx)) as [number, number];
   return value.length === 2 && from <= to ? [from, to] : throwUnexpectedValue(path, 'amount');
 };
 
-const countReader: Validator<number> = (value, path) =>
+const countValidator: Validator<number> = (value, path) =>
   Number.isSafeInteger(value) && (value as number) >= 0
     ? (value as number)
     : throwUnexpectedValue(path, 'amount');
 
 /** A client's command, converted to its log form. */
 const command: Validator<string> = (value, path, ctx) =>
-  formatKvCommand(kvCommandSchema(value, path, ctx));
+  formatKvCommand(kvCommandValidator(value, path, ctx));
 
 const logEntry: Validator<number | string> = (value, path, ctx) =>
   typeof value === 'number' ? term(value, path, ctx) : command(value, path, ctx);
@@ -83,11 +87,11 @@ const oneOfByField = <T extends object>(
   });
 
 const objectWithOptional = <A extends object, B extends object>(
-  required: Readers<A>,
-  optional: Readers<B>,
+  required: Validators<A>,
+  optional: Validators<B>,
 ) => mergeValidators(objectValidator(required), optionalFieldsValidator(optional));
 
-type Readers<T> = { readonly [Key in keyof T]: Validator<T[Key]> };
+type Validators<T> = { readonly [Key in keyof T]: Validator<T[Key]> };
 
 /** `nodes` is the size of the run's largest cluster. */
 export const expectationsValidator = (nodes: number): Validator<readonly Expectation[]> =>

@@ -3,7 +3,7 @@ import {
   fileVersionOfRun,
   RUN_FILE_VERSION,
   maxClusterSizeIn,
-  runDocumentSchema,
+  runDocumentValidator,
   toRunFileJson,
   type RunWithSavedView,
 } from '../../core/history/run-file-json.js';
@@ -112,8 +112,8 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     checkRunFileVersion(value);
     const nodes = maxClusterSizeIn(value);
     const readers = mergeValidators(
-      mergeValidators(runDocumentSchema, runFieldsReader(nodes)),
-      mergeValidators(descriptionReader, writtenStopsValidator(nodes)),
+      mergeValidators(runDocumentValidator, runFieldsValidator(nodes)),
+      mergeValidators(descriptionValidator, writtenStopsValidator(nodes)),
     );
     const fields = readers(value, '', ctx);
     const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = fields;
@@ -162,17 +162,17 @@ export const MARK_LETTERS: readonly string[] = 'abcdefghi'.split('');
 
 const time = integerRangeValidator(0, SCENARIO_LIMITS.time);
 
-const marksReader = optionalFieldsValidator(
+const marksValidator = optionalFieldsValidator(
   Object.fromEntries(MARK_LETTERS.map((one) => [one, time])),
 ) as Validator<MarkTimes>;
 
 /** The fields of a scenario that depend on its number of nodes. */
-const runFieldsReader = (nodes: number) =>
+const runFieldsValidator = (nodes: number) =>
   objectValidator({
     from: validatorWithDefault(0, time),
     expect: validatorWithDefault(null, nullableValidator(expectationsValidator(nodes))),
     steps: validatorWithDefault([], lessonStepsValidator(nodes)),
-    marks: validatorWithDefault(undefined, marksReader),
+    marks: validatorWithDefault(undefined, marksValidator),
   });
 
 type PartFields = Omit<LessonPart, 'expect'> & { readonly expect: readonly Expectation[] | null };
@@ -180,15 +180,19 @@ type PartFields = Omit<LessonPart, 'expect'> & { readonly expect: readonly Expec
 const toPart = ({ expect, ...rest }: PartFields): LessonPart => ({ ...rest, expect: expect ?? [] });
 
 /** A later run of a lesson: a scenario without its own name. The first run has the version already. */
-const laterPartReader: Validator<LessonPart> = (value, path, ctx) => {
+const laterPartValidator: Validator<LessonPart> = (value, path, ctx) => {
   if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
   const run = { raftarium: RUN_FILE_VERSION, ...value };
   return toPart(
-    mergeValidators(runDocumentSchema, runFieldsReader(maxClusterSizeIn(run)))(run, path, ctx),
+    mergeValidators(runDocumentValidator, runFieldsValidator(maxClusterSizeIn(run)))(
+      run,
+      path,
+      ctx,
+    ),
   );
 };
 
-const challengeReader = objectValidator<Omit<CustomChallenge, 'from'>>({
+const challengeValidator = objectValidator<Omit<CustomChallenge, 'from'>>({
   goal: localizedTextValidator(SCENARIO_LIMITS.watch),
   hint: validatorWithDefault(
     null,
@@ -201,7 +205,7 @@ const challengeReader = objectValidator<Omit<CustomChallenge, 'from'>>({
 });
 
 /** The descriptive fields of a scenario. */
-const descriptionReader = objectValidator({
+const descriptionValidator = objectValidator({
   scenario: validatorWithDefault(
     null,
     nullableValidator(enumValidator(SCENARIO_NAMES, 'scenario')),
@@ -223,9 +227,9 @@ const descriptionReader = objectValidator({
     null,
     nullableValidator(boundedStringValidator(SCENARIO_LIMITS.version)),
   ),
-  challenge: validatorWithDefault(null, nullableValidator(challengeReader)),
+  challenge: validatorWithDefault(null, nullableValidator(challengeValidator)),
   test: validatorWithDefault(false, booleanValidator),
-  next: validatorWithDefault([], lessonPartsValidator(laterPartReader)),
+  next: validatorWithDefault([], lessonPartsValidator(laterPartValidator)),
   part: validatorWithDefault(0, integerRangeValidator(0, SCENARIO_LIMITS.time)),
 });
 

@@ -10,7 +10,7 @@ import {
   optionalFieldsValidator,
   type Validator,
 } from '../../core/history/json-validators.js';
-import { nodeIdsForSize } from '../../core/history/run-schema.js';
+import { nodeIdsForSize } from '../../core/history/run-validators.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { RunClaim } from './claim.js';
 import type { Expectation } from './expectation.js';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { EDITABLE_LINES, type LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { momentAfterCommand, createFirstMoment } from '../../../src/core/history/moment.js';
 import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
-import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
 import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import {

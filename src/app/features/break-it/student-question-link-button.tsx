@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
-import { RUN_FILE_DEFAULTS } from '../../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import { Run } from '../../../core/history/run.js';
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import { counterexampleSearchWords } from '../../../i18n/catalogs/counterexample-search.js';

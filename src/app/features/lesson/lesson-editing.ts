@@ -1,4 +1,4 @@
-import { RUN_FILE_DEFAULTS } from '../../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import type { LessonStepRange } from '../../../teaching/scenarios/lesson-step-ranges.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';

@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react';
 import { useEffect, useMemo, type ComponentType } from 'react';
-import { RUN_FILE_DEFAULTS } from '../../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { CustomChallenge, RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import type { Expectation, ExpectationStatuses } from '../../../teaching/scenarios/expectation.js';

@@ -1,4 +1,4 @@
-import { RUN_FILE_DEFAULTS } from '../../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import { clusterSetupWords } from '../../../i18n/catalogs/cluster-setup.js';
 import { inAllLanguages } from '../../../i18n/catalogs/in-all-languages.js';
 import type { ClusterSetupWords } from '../../../i18n/en/cluster-setup.js';

@@ -107,10 +107,10 @@ export const RUN_FILE_DEFAULTS = {
   view: { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null } as SavedPlaybackPosition,
 };
 
-const nameSchema = boundedStringValidator(RUN_FILE_LIMITS.characters);
+const nameValidator = boundedStringValidator(RUN_FILE_LIMITS.characters);
 
 /** A client's command that the key-value store knows. */
-export const kvCommandSchema: Validator<ClientCommand> = (value, path, ctx) => {
+export const kvCommandValidator: Validator<ClientCommand> = (value, path, ctx) => {
   const written = boundedStringValidator(MAX_TYPED_COMMAND_LENGTH, 'command')(value, path, ctx);
   const parsed = parseKvCommand(written);
   if (parsed.ok) return parsed.command;
@@ -128,15 +128,15 @@ export const kvCommandSchema: Validator<ClientCommand> = (value, path, ctx) => {
 };
 
 /** The same, but as the author wrote it, so that every release can read the run after it is saved again. */
-const commandTextSchema: Validator<string> = (value, path, ctx) => {
-  kvCommandSchema(value, path, ctx);
+const commandTextValidator: Validator<string> = (value, path, ctx) => {
+  kvCommandValidator(value, path, ctx);
   return toBackwardCompatibleKvText(value as string);
 };
 
-const timeSchema = integerRangeValidator(0, RUN_FILE_LIMITS.time);
-const eventNumberSchema = integerRangeValidator(0, RUN_FILE_LIMITS.events);
+const timeValidator = integerRangeValidator(0, RUN_FILE_LIMITS.time);
+const eventNumberValidator = integerRangeValidator(0, RUN_FILE_LIMITS.events);
 
-export const settingsSchema: Validator<Partial<SimulationSettings>> = (value, path, ctx) => {
+export const settingsValidator: Validator<Partial<SimulationSettings>> = (value, path, ctx) => {
   const parsed = optionalFieldsValidator<Required<SimulationSettings>>({
     heartbeatInterval: numberValidator,
     electionTimeout: numberPairValidator,
@@ -156,9 +156,9 @@ export const settingsSchema: Validator<Partial<SimulationSettings>> = (value, pa
   });
 };
 
-const presetSchema = enumValidator(Object.keys(RULE_PRESETS) as RulePresetName[], 'preset');
+const presetValidator = enumValidator(Object.keys(RULE_PRESETS) as RulePresetName[], 'preset');
 
-export const capabilitiesSchema: Validator<readonly CapabilityName[]> = (value, path, ctx) => {
+export const capabilitiesValidator: Validator<readonly CapabilityName[]> = (value, path, ctx) => {
   const names = listValidator(
     CAPABILITY_NAMES.length,
     enumValidator(CAPABILITY_NAMES, 'capability'),
@@ -183,7 +183,7 @@ export const withOptionalMembersField =
   };
 
 /** A client's name and number: both or neither. */
-const clientSequenceSchema: Validator<Partial<ClientIdAndSequence>> = (value, path, ctx) => {
+const clientSequenceValidator: Validator<Partial<ClientIdAndSequence>> = (value, path, ctx) => {
   const fields = {
     client: boundedStringValidator(MAX_CLIENT_NAME_LENGTH, 'client'),
     sequence: integerRangeValidator(0, Number.MAX_SAFE_INTEGER),
@@ -197,14 +197,14 @@ const clientSequenceSchema: Validator<Partial<ClientIdAndSequence>> = (value, pa
 };
 
 /** The initial content of a node's disk, with the number of committed entries. */
-const diskSchema: Validator<InitialDisk> = (value, path, ctx) => {
+const diskValidator: Validator<InitialDisk> = (value, path, ctx) => {
   const onDisk = objectValidator<DiskContents>({
     currentTerm: validatorWithDefault(
       highestBareTermIn(value),
       integerRangeValidator(0, RUN_FILE_LIMITS.term),
     ),
     votedFor: validatorWithDefault(null, nullableValidator(boundedStringValidator(2, 'node'))),
-    log: validatorWithDefault([], logSchema),
+    log: validatorWithDefault([], logValidator),
   });
   const committedField = optionalFieldsValidator({
     committed: integerRangeValidator(0, RUN_FILE_LIMITS.entries),
@@ -223,25 +223,28 @@ function highestBareTermIn(disk: unknown): number {
   );
 }
 
-const entryTermSchema = integerRangeValidator(1, RUN_FILE_LIMITS.term);
-const entrySchema = objectValidator<Entry>({ term: entryTermSchema, command: commandTextSchema });
+const entryTermValidator = integerRangeValidator(1, RUN_FILE_LIMITS.term);
+const entryValidator = objectValidator<Entry>({
+  term: entryTermValidator,
+  command: commandTextValidator,
+});
 
-const entryOrTermSchema: Validator<Entry | number> = (value, path, ctx) =>
-  (typeof value === 'number' ? entryTermSchema : entrySchema)(value, path, ctx);
+const entryOrTermValidator: Validator<Entry | number> = (value, path, ctx) =>
+  (typeof value === 'number' ? entryTermValidator : entryValidator)(value, path, ctx);
 
 /** A bare term gets a command that depends only on it and on its index, as Log Matching requires (§5.3). */
 export const commandOfBareTerm = (index: number, term: number): string => `SET k${index} = ${term}`;
 
-const logSchema: Validator<readonly Entry[]> = (value, path, ctx) => {
-  const items = listValidator(RUN_FILE_LIMITS.entries, entryOrTermSchema)(value, path, ctx);
+const logValidator: Validator<readonly Entry[]> = (value, path, ctx) => {
+  const items = listValidator(RUN_FILE_LIMITS.entries, entryOrTermValidator)(value, path, ctx);
   return items.map((item, i) =>
     typeof item === 'number' ? { term: item, command: commandOfBareTerm(i + 1, item) } : item,
   );
 };
 
 /** The disks of a cluster. They must agree on committed entries. */
-const disksSchema: Validator<readonly InitialDisk[]> = (value, path, ctx) => {
-  const parsed = listValidator(SETTING_LIMITS.nodes[1], diskSchema)(value, path, ctx);
+const disksValidator: Validator<readonly InitialDisk[]> = (value, path, ctx) => {
+  const parsed = listValidator(SETTING_LIMITS.nodes[1], diskValidator)(value, path, ctx);
   const committed: Entry[] = [];
   parsed.forEach(({ log, committed: count = 0 }, i) => {
     log.slice(0, count).forEach((entry, index) => {
@@ -258,7 +261,7 @@ const disksSchema: Validator<readonly InitialDisk[]> = (value, path, ctx) => {
 };
 
 /** Edited lines of Figure 2, in the paper's notation. Lines that equal the paper's are left out. */
-const editsSchema: Validator<LineEdits> = (value, path, ctx) => {
+const editsValidator: Validator<LineEdits> = (value, path, ctx) => {
   if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
   const parsed = Object.entries(value).map(([name, typed]: [string, unknown]) => {
     const linePath = childJsonPath(path, formatUntrustedName(name));
@@ -286,9 +289,9 @@ const editsSchema: Validator<LineEdits> = (value, path, ctx) => {
 };
 
 /** The starting point of a run. */
-export const originSchema = objectValidator({
+export const originValidator = objectValidator({
   seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-  edits: validatorWithDefault({}, editsSchema),
+  edits: validatorWithDefault({}, editsValidator),
   cluster: validatorWithDefault(
     RUN_FILE_DEFAULTS.cluster,
     withOptionalMembersField(
@@ -297,17 +300,17 @@ export const originSchema = objectValidator({
           RUN_FILE_DEFAULTS.cluster.nodes,
           integerRangeValidator(...SETTING_LIMITS.nodes),
         ),
-        preset: validatorWithDefault(RUN_FILE_DEFAULTS.cluster.preset, presetSchema),
-        capabilities: validatorWithDefault([], capabilitiesSchema),
-        settings: validatorWithDefault({}, settingsSchema),
-        disks: validatorWithDefault([], disksSchema),
+        preset: validatorWithDefault(RUN_FILE_DEFAULTS.cluster.preset, presetValidator),
+        capabilities: validatorWithDefault([], capabilitiesValidator),
+        settings: validatorWithDefault({}, settingsValidator),
+        disks: validatorWithDefault([], disksValidator),
       }),
     ),
   ),
 });
 
 /** A validator for the fields of each command. */
-type CommandSchemas = {
+type CommandValidators = {
   readonly [Do in SimulationCommand['do']]: Validator<
     Omit<Extract<SimulationCommand, { do: Do }>, 'do'>
   >;
@@ -317,7 +320,7 @@ export const nodeIdsForSize = (nodes: number): readonly NodeId[] =>
   Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
 
 /** A command in a cluster of at most this size. */
-export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
+export function commandValidatorFor(nodes: number): Validator<SimulationCommand> {
   const ids = nodeIdsForSize(nodes);
   const node = enumValidator(ids, 'node');
   const nodeOrLeader = enumValidator([...ids, CURRENT_LEADER_ALIAS], 'node-or-leader');
@@ -329,15 +332,15 @@ export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
   };
   const none = objectValidator({});
   const exchange = integerRangeValidator(0, RUN_FILE_LIMITS.exchange);
-  const commands: CommandSchemas = {
+  const commands: CommandValidators = {
     request: mergeValidators(
       objectValidator({
         to: validatorWithDefault(CURRENT_LEADER_ALIAS, nodeOrLeader),
-        command: commandTextSchema,
+        command: commandTextValidator,
       }),
       mergeValidators(
         optionalFieldsValidator({ read: enumValidator(READ_MODES, 'way-to-read') }),
-        clientSequenceSchema,
+        clientSequenceValidator,
       ),
     ),
     stream: objectValidator({
@@ -377,27 +380,27 @@ export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
     heal: link,
     partition: objectValidator({ groups: listValidator(nodes, listValidator(nodes, node)) }),
     'heal-all': none,
-    link: linkQualitySchema(ends),
+    link: linkQualityValidator(ends),
     send: mergeValidators(
       ends,
       objectValidator({ upTo: integerRangeValidator(1, RUN_FILE_LIMITS.events) }),
     ),
     drop: objectValidator({ exchange }),
-    delay: objectValidator({ exchange, by: timeSchema }),
+    delay: objectValidator({ exchange, by: timeValidator }),
     duplicate: objectValidator({ exchange }),
     deliver: objectValidator({ exchange }),
     cluster: withOptionalMembersField(
       mergeValidators(
         objectValidator({
           nodes: integerRangeValidator(...SETTING_LIMITS.nodes),
-          preset: presetSchema,
+          preset: presetValidator,
         }),
-        optionalFieldsValidator({ capabilities: capabilitiesSchema }),
+        optionalFieldsValidator({ capabilities: capabilitiesValidator }),
       ),
     ),
-    configure: objectValidator({ settings: settingsSchema }),
+    configure: objectValidator({ settings: settingsValidator }),
     weather: objectValidator({ strength: numberRangeValidator(...SETTING_LIMITS.strength) }),
-    edit: objectValidator({ edits: validatorWithDefault({}, editsSchema) }),
+    edit: objectValidator({ edits: validatorWithDefault({}, editsValidator) }),
     mistake: objectValidator({
       mistake: validatorWithDefault(
         null,
@@ -417,11 +420,11 @@ export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
 }
 
 /** The commands and the view of a run whose clusters have at most this size. */
-export function commandsAndViewSchemaFor(nodes: number) {
-  const command = commandSchemaFor(nodes);
+export function commandsAndViewValidatorFor(nodes: number) {
+  const command = commandValidatorFor(nodes);
   const node = enumValidator(nodeIdsForSize(nodes), 'node');
   const timed: Validator<TimedCommand> = (value, path, ctx) => {
-    const { at, ...rest } = mergeValidators(objectValidator({ at: timeSchema }), command)(
+    const { at, ...rest } = mergeValidators(objectValidator({ at: timeValidator }), command)(
       value,
       path,
       ctx,
@@ -430,19 +433,19 @@ export function commandsAndViewSchemaFor(nodes: number) {
   };
   const action: Validator<UserCommandAtEvent> = (value, path, ctx) => {
     const { after, ...rest } = mergeValidators(
-      objectValidator({ after: eventNumberSchema }),
+      objectValidator({ after: eventNumberValidator }),
       timed,
     )(value, path, ctx);
     return { after, timed: rest };
   };
   const branch = objectValidator<BranchData>({
-    name: validatorWithDefault(null, nullableValidator(nameSchema)),
+    name: validatorWithDefault(null, nullableValidator(nameValidator)),
     parent: validatorWithDefault(
       null,
       nullableValidator(integerRangeValidator(0, RUN_FILE_LIMITS.branches)),
     ),
-    fork: validatorWithDefault(0, eventNumberSchema),
-    events: validatorWithDefault(0, eventCountSchema),
+    fork: validatorWithDefault(0, eventNumberValidator),
+    events: validatorWithDefault(0, eventCountValidator),
     actions: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.actions, action)),
   });
   const view = objectValidator<SavedPlaybackPosition>({
@@ -450,7 +453,7 @@ export function commandsAndViewSchemaFor(nodes: number) {
       RUN_FILE_DEFAULTS.view.branch,
       integerRangeValidator(0, RUN_FILE_LIMITS.branches),
     ),
-    events: validatorWithDefault(RUN_FILE_DEFAULTS.view.events, eventNumberSchema),
+    events: validatorWithDefault(RUN_FILE_DEFAULTS.view.events, eventNumberValidator),
     time: validatorWithDefault(
       RUN_FILE_DEFAULTS.view.time,
       numberRangeValidator(0, RUN_FILE_LIMITS.time),
@@ -472,7 +475,7 @@ export function commandsAndViewSchemaFor(nodes: number) {
 }
 
 /** A link's own latency and loss, with the same limits as the network's. */
-function linkQualitySchema(
+function linkQualityValidator(
   ends: Validator<{ from: NodeId; to: NodeId }>,
 ): Validator<Omit<Extract<SimulationCommand, { do: 'link' }>, 'do'>> {
   const quality = objectValidator({
@@ -481,14 +484,18 @@ function linkQualitySchema(
   });
   return (value, path, ctx) => {
     const { latency, loss, ...link } = mergeValidators(ends, quality)(value, path, ctx);
-    settingsSchema({ ...(latency !== null && { latency }), ...(loss !== null && { loss }) }, path, {
-      ignored: ctx.ignored,
-    });
+    settingsValidator(
+      { ...(latency !== null && { latency }), ...(loss !== null && { loss }) },
+      path,
+      {
+        ignored: ctx.ignored,
+      },
+    );
     return { ...link, latency, loss };
   };
 }
 
-const eventCountSchema: Validator<number> = (value, path, ctx) =>
+const eventCountValidator: Validator<number> = (value, path, ctx) =>
   checkEventLimit(integerRangeValidator(0, Number.MAX_SAFE_INTEGER)(value, path, ctx));
 
 /** Rejects more events than a run can have. */

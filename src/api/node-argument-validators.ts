@@ -26,7 +26,7 @@ const log = listValidator(
 );
 const ms = numberRangeValidator(0, Number.MAX_SAFE_INTEGER);
 
-export const nodeOptionsReader: Validator<Required<NodeOptions>> = rejectUnknownFields(
+export const nodeOptionsValidator: Validator<Required<NodeOptions>> = rejectUnknownFields(
   objectValidator({
     id: anyText,
     peers: anyTexts,
@@ -36,7 +36,7 @@ export const nodeOptionsReader: Validator<Required<NodeOptions>> = rejectUnknown
   }),
 );
 
-export const timeReader: Validator<Time> = mergeValidators(
+export const timeValidator: Validator<Time> = mergeValidators(
   objectValidator({ now: ms, electionTimeout: ms }),
   optionalFieldsValidator({ heartbeatInterval: ms }),
 );
@@ -51,7 +51,7 @@ const literal =
   };
 
 /** The bodies of each RPC. */
-const rpcReaders: {
+const rpcValidators: {
   readonly [Path in Request['path']]: {
     readonly request: Validator<Extract<Request, { path: Path }>['body']>;
     readonly reply: Validator<Reply>;
@@ -79,7 +79,7 @@ const rpcReaders: {
   },
 };
 
-const paths = Object.keys(rpcReaders) as Request['path'][];
+const paths = Object.keys(rpcValidators) as Request['path'][];
 const path = objectValidator({ path: literal(...paths) });
 
 const request = unionValidator<Request>(
@@ -88,7 +88,7 @@ const request = unionValidator<Request>(
       candidate,
       objectValidator({
         path: literal(candidate),
-        body: rpcReaders[candidate].request,
+        body: rpcValidators[candidate].request,
       }) as Validator<Request>,
     ]),
   ),
@@ -107,12 +107,12 @@ const reply: Validator<Input> = (value, fieldPath, ctx) => {
     fieldPath,
     ctx,
   ).send;
-  return objectValidator({ ...parts, body: rpcReaders[sentPath].reply })(value, fieldPath, ctx);
+  return objectValidator({ ...parts, body: rpcValidators[sentPath].reply })(value, fieldPath, ctx);
 };
 
 const kind = objectValidator({ kind: literal('timeout', 'request', 'reply', 'command') });
 
-export const inputReader: Validator<Input> = unionValidator<Input>(
+export const inputValidator: Validator<Input> = unionValidator<Input>(
   {
     timeout: objectValidator({ kind: literal('timeout') }),
     request: mergeValidators(objectValidator({ kind: literal('request') }), request),
