@@ -7,7 +7,7 @@ import { configurationIn, majorityOf, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
-const claim = createPhraseClaimer<ClickedEntryPhrase | Phrase<'fates-come-true', object>>();
+const claim = createPhraseClaimer<ClickedEntryPhrase | Phrase<'risk-holds-later', object>>();
 
 interface Stored {
   readonly node: NodeId;
@@ -29,7 +29,7 @@ const lacks = (scene: Scene, id: NodeId, entry: Stored) =>
 
 const idsOf = ({ after }: Scene) => after.servers.map(({ id }) => id);
 
-/** No server without the entry can win now. `fates-come-true` checks the later elections. */
+/** No server without the entry can win now. `risk-holds-later` checks the later elections. */
 function isSafe(scene: Scene, entry: Stored): boolean {
   scene.history.calledSafe.add(keyOf(scene, entry));
   return idsOf(scene).every((id) => !lacks(scene, id, entry) || !scene.couldWin(id));
@@ -53,14 +53,14 @@ function isAtRisk(scene: Scene, entry: Stored & { readonly rival: NodeId }): boo
 }
 
 /** A promise about an entry lasts as long as the disks keep their data and the servers follow Raft. */
-export function fateChecksOf({ after, history }: Scene): readonly (readonly Phrase[])[] {
+export function riskChecksOf({ after, history }: Scene): readonly (readonly Phrase[])[] {
   const isBroken = after.event.facts.some(
     (fact) =>
       ['wiped', 'mistake-set', 'lines-edited', 'cluster-begun', 'configured'].includes(fact.kind) ||
       (fact.kind === 'killed' && fact.loses.length > 0),
   );
   if (isBroken) for (const called of [history.calledSafe, history.calledLost]) called.clear();
-  return [[{ text: 'fates-come-true', values: {} }]];
+  return [[{ text: 'risk-holds-later', values: {} }]];
 }
 
 const entriesIn = (keys: ReadonlySet<string>) =>
@@ -105,7 +105,7 @@ export const clickedEntryClaims: readonly Claim[] = [
       winners.every((id) => lacks(scene, id, entry) || scene.is(id).log.start >= entry.index)
     );
   }),
-  claim('fates-come-true', (scene) => {
+  claim('risk-holds-later', (scene) => {
     const { calledSafe, calledLost } = scene.history;
     const elected = idsOf(scene).filter(
       (id) => leads(scene, id) && scene.is(id).currentTerm > scene.history.lastLedTerm,

@@ -261,9 +261,9 @@ function claimsAboutEntry(
     'must-reach-term': late,
   } = claimsAbout(question, answer);
   return {
-    safe: () => verdict.fate === 'safe' && winnersHaveIt(),
-    'may-be-lost': () => verdict.fate === 'may-be-lost',
-    'will-be-lost': () => verdict.fate === 'will-be-lost',
+    safe: () => verdict.safety === 'safe' && winnersHaveIt(),
+    'may-be-lost': () => verdict.safety === 'may-be-lost',
+    'will-be-lost': () => verdict.safety === 'will-be-lost',
     'all-servers-have': () => holders.length === logs.length && winnersHaveIt(),
     'all-winners-have': (named) =>
       named.every((s) => has(logs[s]) && roundsToElect(question, answer, s) !== null) &&
@@ -293,7 +293,7 @@ function claimsAboutEntry(
       return own === term && later > term && !has(toText(before[leader]!)) && isUncommitted;
     },
     'others-behind': (others) =>
-      !others.some(winsWithPresentLog) && (verdict.fate !== 'safe' || winnersHaveIt()),
+      !others.some(winsWithPresentLog) && (verdict.safety !== 'safe' || winnersHaveIt()),
     // The futures are made under this assumption.
     assumption: () => true,
   };
@@ -309,7 +309,7 @@ it('The sentences about a range of entries are true of each entry in it', () => 
     const described = entryRangesOf(answer.entries).flatMap((range) => {
       const sentences = [
         ...describeLogs.entryVerdictPhrases(question, answer, range),
-        ...describeLogs.fateNotePhrases(question, answer),
+        ...describeLogs.safetyNotePhrases(question, answer),
       ];
       const [, numbers] = partsOf(sentences[0]!);
       const [first = 0, last = 0, term = 0] = [numbers[0], numbers.at(-2), numbers.at(-1)];

@@ -45,7 +45,7 @@ import { refutationClaims, wrongAnswers } from './refutations.js';
 import type { Scene } from './scene.js';
 import { copyCountClaims, capabilitySituationClaims } from './capability-situations.js';
 import { situationClaims } from './situations.js';
-import { clickedEntryClaims, fateChecksOf } from './clicked-entry.js';
+import { clickedEntryClaims, riskChecksOf } from './clicked-entry.js';
 
 /** A part of the page with text about events, and its claims. */
 export interface TextSource {
@@ -124,7 +124,7 @@ export const TEXT_SOURCES: readonly TextSource[] = [
     claims: [...clickedEntryClaims, ...copyCountClaims],
     texts: enClickedEntry,
     textsOf: (scene) => [
-      ...fateChecksOf(scene),
+      ...riskChecksOf(scene),
       ...scene.after.servers.flatMap(({ id, node }) =>
         [...new Set([node.commitIndex + 1, node.log.length])].flatMap((index) => {
           const entry = scene.moment && explainClickedEntry(scene.moment, id, index);

@@ -311,7 +311,7 @@ describe.each<[string, LogQuestion]>([
     expect(findLeader(world)?.id).toBe(serverName(server));
   });
 
-  const entry = answer.entries.find(({ fate }) => fate === 'may-be-lost')!;
+  const entry = answer.entries.find(({ safety }) => safety === 'may-be-lost')!;
 
   it('ends with the entry in no log when it is lost', () => {
     const world = play({ kind: 'lose', entry }, roundsToLose(question, answer, entry));

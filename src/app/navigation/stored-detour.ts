@@ -14,7 +14,7 @@ export interface StoredDetour {
   /** A `PanelTab`, or a name that an earlier release has stored. */
   readonly tab: string;
   /** The lesson that was left, as a file, and the progress in it. */
-  readonly lesson: readonly [file: string, taking: LessonProgress] | null;
+  readonly lesson: readonly [file: string, progress: LessonProgress] | null;
 }
 
 const TAB_BY_STORED_NAME: ReadonlyMap<string, PanelTab> = new Map([

@@ -23,8 +23,8 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   const says = visibleSenderNote(state);
   const { branch: branchId, subject } = raftarium.simulatedPosition();
   // If the learner left the lesson's run, that branch is saved; otherwise the lesson itself.
-  const taking = lessonProgressOf(tool);
-  const isOffLessonPath = taking !== undefined && taking.path !== branchId;
+  const progress = lessonProgressOf(tool);
+  const isOffLessonPath = progress !== undefined && progress.path !== branchId;
   return {
     ...serializePosition(
       raftarium.simulatedPosition(),

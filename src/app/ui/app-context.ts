@@ -79,9 +79,9 @@ export function useScreenReaderState(): AppState {
 
 /** A lesson hides the parts that it has not explained yet. Another tab, or the lesson editor, shows the whole page. */
 export function partsHiddenByLesson({ subject, tool, tab, sheet }: AppState): readonly PagePart[] {
-  const taking = lessonProgressOf(tool);
-  if (subject?.lesson === undefined || taking === undefined) return [];
-  const parts = hiddenPagePartsAt(subject.lesson, taking.step);
+  const progress = lessonProgressOf(tool);
+  if (subject?.lesson === undefined || progress === undefined) return [];
+  const parts = hiddenPagePartsAt(subject.lesson, progress.step);
   return tab !== 'story' || sheet === 'make' ? [] : parts;
 }
 

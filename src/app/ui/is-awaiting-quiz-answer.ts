@@ -7,13 +7,13 @@ import { lessonProgressOf, predictionStateOf, type AppState } from '../store/app
 export function isAwaitingQuizAnswer(state: AppState): boolean {
   const { tool, subject, moment, presenting } = state;
   if (presenting) return false;
-  const taking = lessonProgressOf(tool);
+  const progress = lessonProgressOf(tool);
   const predicting = predictionStateOf(tool);
   if (predicting)
     return predicting.pending?.answer === null && predicting.pending.moment === moment;
-  if (taking === undefined) return false;
-  const step = subject?.lesson?.parts.flatMap(({ steps }) => steps)[taking.step];
+  if (progress === undefined) return false;
+  const step = subject?.lesson?.parts.flatMap(({ steps }) => steps)[progress.step];
   return (
-    step?.answers !== undefined && taking.said[taking.step] === undefined && !isOnDetour(state)
+    step?.answers !== undefined && progress.said[progress.step] === undefined && !isOnDetour(state)
   );
 }

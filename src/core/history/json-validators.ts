@@ -18,7 +18,7 @@ export type ExpectedValueKind =
   | 'members'
   | 'client'
   | 'way-to-read'
-  | 'deed'
+  | 'action'
   | 'branch'
   | 'node'
   | 'flag'
@@ -90,7 +90,7 @@ export type ValidationProblem =
   | {
       readonly kind: 'line';
       readonly path: string;
-      readonly slip: ExpressionError;
+      readonly error: ExpressionError;
       readonly nearest: string | null;
     }
   /** An unknown name; `nearest` is the one that was probably meant. */

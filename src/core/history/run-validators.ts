@@ -281,7 +281,7 @@ const editsValidator: Validator<LineEdits> = (value, path, ctx) => {
       : throwValidationProblems({
           kind: 'line',
           path: linePath,
-          slip: line.error,
+          error: line.error,
           nearest: suggestNameForError(line.error),
         });
   });
@@ -410,7 +410,7 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
     }),
   };
   const commandKind = objectValidator({
-    do: enumValidator(Object.keys(commands) as SimulationCommand['do'][], 'deed'),
+    do: enumValidator(Object.keys(commands) as SimulationCommand['do'][], 'action'),
   });
   const schemas = Object.entries<Validator<object>>(commands).map(
     ([kind, rest]) =>

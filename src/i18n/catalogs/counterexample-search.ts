@@ -73,7 +73,7 @@ function formatSearchStep(
     (i) => i !== node && (group & (1 << i)) !== 0,
   );
   return [
-    (words.actions[action.what] as (node: string, deed: ModelAction) => string)(
+    (words.actions[action.what] as (node: string, action: ModelAction) => string)(
       nodeIdAt(node),
       action,
     ),

@@ -38,8 +38,8 @@ export function formatFileProblem(problem: ValidationProblem, words: FileProblem
     case 'unknown':
       return words.unknown(problem.path, problem.nearest);
     case 'line': {
-      const { path, slip, nearest } = problem;
-      return words.line(path, slip.from + 1, words.expressionError(slip.reason, nearest));
+      const { path, error, nearest } = problem;
+      return words.line(path, error.from + 1, words.expressionError(error.reason, nearest));
     }
     case 'out-of-range':
       return problem.least === problem.most

@@ -38,7 +38,7 @@ export const bugAndRealNodePhrases = {
   'fault-used': (fact: FactOf<'fault-used'>) => {
     const action = phrase(fact.fault);
     return fact.peer === null
-      ? [phrase('told-to', { ...fact, deed: action })]
-      : [phrase('told-to-peer', { ...fact, deed: action, peer: fact.peer })];
+      ? [phrase('told-to', { ...fact, action })]
+      : [phrase('told-to-peer', { ...fact, action, peer: fact.peer })];
   },
 };

@@ -22,14 +22,14 @@ function titlePhrase(entry: ClickedEntry) {
     : phrase('uncommitted', values);
 }
 
-function fatePhrases({ fate, ...entry }: ClickedEntry) {
-  if (fate === null) return [];
-  if (fate.kind !== 'at-risk') {
-    if (fate.kind === 'lost') return [phrase('will-be-lost', entry)];
+function riskPhrases({ risk, ...entry }: ClickedEntry) {
+  if (risk === null) return [];
+  if (risk.kind !== 'at-risk') {
+    if (risk.kind === 'lost') return [phrase('will-be-lost', entry)];
     return [phrase(entry.isCommitted ? 'safe' : 'safe-already', entry)];
   }
-  const isLeader = 'leader' in entry && entry.leader === fate.rival;
-  return [phrase(isLeader ? 'can-be-lost' : 'can-be-lost-to', { ...entry, rival: fate.rival })];
+  const isLeader = 'leader' in entry && entry.leader === risk.rival;
+  return [phrase(isLeader ? 'can-be-lost' : 'can-be-lost-to', { ...entry, rival: risk.rival })];
 }
 
 /** Why a server has not marked an entry as committed. */
@@ -61,11 +61,11 @@ const byReason = {
 };
 
 export type ClickedEntryPhrase = PhrasesReturnedBy<
-  typeof byReason & { title: typeof titlePhrase; fate: typeof fatePhrases }
+  typeof byReason & { title: typeof titlePhrase; risk: typeof riskPhrases }
 >;
 
 /** A title, whether the entry can still be lost, and the reasons. */
 export function clickedEntryPhrases(entry: ClickedEntry): readonly ClickedEntryPhrase[] {
   const reasons = byReason[entry.kind] as (entry: ClickedEntry) => readonly ClickedEntryPhrase[];
-  return [titlePhrase(entry), ...fatePhrases(entry), ...reasons(entry)];
+  return [titlePhrase(entry), ...riskPhrases(entry), ...reasons(entry)];
 }

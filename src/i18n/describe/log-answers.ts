@@ -220,19 +220,19 @@ function rivalPhrases(
   ];
 }
 
-function fateReasonPhrases(
+function safetyReasonPhrases(
   question: LogQuestion,
   answer: PossibleLogs,
   entry: EntryVerdict,
   count: number,
 ) {
   const { logs } = question;
-  const { fate, holders, index, term } = entry;
+  const { safety, holders, index, term } = entry;
   const lastIndex = index + count - 1;
   const isInEveryLog = logs.every((log) => log[lastIndex - 1] === term);
   const leaders = namesOf(question, answer.futureLeaders);
-  if (fate === 'may-be-lost') return rivalPhrases(question, answer, entry, count);
-  if (fate === 'safe')
+  if (safety === 'may-be-lost') return rivalPhrases(question, answer, entry, count);
+  if (safety === 'safe')
     return isInEveryLog
       ? [phrase('all-servers-have', { count })]
       : [phrase('all-winners-have', { leaders, count })];
@@ -248,23 +248,23 @@ function commitPhrase(logs: TermLogs, entry: EntryVerdict, count: number) {
     : phrase('on-no-majority', { count });
 }
 
-/** The fate of an entry or of a range of entries, its reason, and whether a leader may have marked it as committed. */
+/** The safety of an entry or of a range of entries, its reason, and whether a leader may have marked it as committed. */
 export function entryVerdictPhrases(
   question: LogQuestion,
   answer: PossibleLogs,
   entry: EntryVerdict & { readonly lastIndex?: number },
 ) {
-  const { index, lastIndex = index, term, fate } = entry;
+  const { index, lastIndex = index, term, safety } = entry;
   const count = lastIndex - index + 1;
   return [
-    phrase(fate, { entries: indexesPhrase(index, lastIndex), term, count }),
-    ...fateReasonPhrases(question, answer, entry, count),
+    phrase(safety, { entries: indexesPhrase(index, lastIndex), term, count }),
+    ...safetyReasonPhrases(question, answer, entry, count),
     commitPhrase(question.logs, entry, count),
   ] as const;
 }
 
-/** Show it beside the fates of the entries: why no other server changes them, and what they assume. */
-export function fateNotePhrases(question: LogQuestion, { futureLeaders }: PossibleLogs) {
+/** Show it beside the answers about the entries: why no other server changes them, and what they assume. */
+export function safetyNotePhrases(question: LogQuestion, { futureLeaders }: PossibleLogs) {
   const others = namesOf(
     question,
     [...question.logs.keys()].filter((one) => !futureLeaders.includes(one)),
@@ -279,7 +279,7 @@ export function logHeadlinePhrases(question: LogQuestion, answer: LogAnswer) {
   if (!answer.possible) return impossiblePhrases(question, answer);
   const { logs } = question;
   const entry = answer.entries.find(
-    ({ fate, holders }) => fate !== 'safe' && holders.length >= majorityOf(logs),
+    ({ safety, holders }) => safety !== 'safe' && holders.length >= majorityOf(logs),
   );
   if (!entry) return [phrase('possible'), ...electablePhrases(question, answer)];
   const { index, term, holders } = entry;
@@ -322,7 +322,7 @@ export type LogAnswerPhrase = PhrasesReturnedBy<{
   election: typeof logElectionPhrases;
   electionTerm: typeof electionTermPhrases;
   verdict: typeof entryVerdictPhrases;
-  fateNote: typeof fateNotePhrases;
+  safetyNote: typeof safetyNotePhrases;
   headline: typeof logHeadlinePhrases;
   problem: typeof logProblemPhrase;
   note: typeof logNotePhrase;

@@ -135,7 +135,7 @@ export const enFileProblems = {
     compatible: 'either "joint-consensus" or "single-server", but not both,',
     members: 'a list of distinct servers in this cluster, such as ["S1", "S2"],',
     client: 'the name of a client, such as "C1",',
-    deed: 'a command, such as "request" or "kill",',
+    action: 'a command, such as "request" or "kill",',
     branch: 'at least one branch',
     node: 'a server of this cluster, such as "S1",',
     flag: 'true or false,',

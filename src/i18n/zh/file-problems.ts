@@ -116,7 +116,7 @@ export const zhFileProblems: FileProblemWords = {
     compatible: ' "joint-consensus" 或 "single-server"，两者只能选一个',
     members: '本集群服务器的列表，服务器不能重复，例如 ["S1", "S2"]',
     client: '客户端的名称，例如 "C1"',
-    deed: '一种操作，例如 "request" 或 "kill"',
+    action: '一种操作，例如 "request" 或 "kill"',
     branch: '至少一个分支',
     node: '本集群的一台服务器，例如 "S1"',
     flag: ' true 或 false',

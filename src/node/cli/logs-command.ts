@@ -3,7 +3,7 @@ import {
   electablePhrases,
   electionTermPhrases,
   entryVerdictPhrases,
-  fateNotePhrases,
+  safetyNotePhrases,
   logElectionPhrases,
   logNotePhrase,
   logPairPhrases,
@@ -79,8 +79,8 @@ function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
     ...(question.names && {
       names: Object.fromEntries(question.names.map((name, server) => [serverName(server), name])),
     }),
-    safe: answer.entries.flatMap(({ index, term, fate }) =>
-      fate === 'safe' ? { index, term } : [],
+    safe: answer.entries.flatMap(({ index, term, safety }) =>
+      safety === 'safe' ? { index, term } : [],
     ),
     run: scenarioToJson(scenarioFromRounds(witnessWords, question, answer.rounds)),
   };
@@ -106,7 +106,7 @@ function formatReport(question: LogQuestion, answer: LogAnswer): readonly string
       .filter(({ reason }) => reason !== 'candidate-crashed')
       .map((vote) => `    ${say(logVotePhrase(question, vote))}`),
   ]);
-  const fates = entryRangesOf(answer.entries).map((range) =>
+  const safeties = entryRangesOf(answer.entries).map((range) =>
     say(...entryVerdictPhrases(question, answer, range)),
   );
   return [
@@ -115,7 +115,9 @@ function formatReport(question: LogQuestion, answer: LogAnswer): readonly string
     '',
     say(...electablePhrases(question, answer), ...electionTermPhrases(question, answer)),
     ...elections,
-    ...(fates.length === 0 ? [] : ['', ...fates, say(...fateNotePhrases(question, answer))]),
+    ...(safeties.length === 0
+      ? []
+      : ['', ...safeties, say(...safetyNotePhrases(question, answer))]),
   ];
 }
 

@@ -9,10 +9,10 @@ import { countEntryReplicas } from '../../core/raft/rules.js';
 import { isServerRunning } from '../../core/server/raft-server.js';
 import { findLeader, rulesOf, findServer } from '../../core/simulation/world.js';
 import {
-  findEntryFate,
+  findEntryRisk,
   isEntryCommitted,
   type CommitState,
-  type EntryFate,
+  type EntryRisk,
 } from './entry-status.js';
 import { tallyPendingEntry, type PendingEntryTally } from './voter-tallies.js';
 
@@ -22,7 +22,7 @@ export interface EntryOnServer {
   readonly command: string;
   /** It can be committed although this node does not know it. Null if the page cannot tell. */
   readonly isCommitted: boolean | null;
-  readonly fate: EntryFate | null;
+  readonly risk: EntryRisk | null;
 }
 
 export interface EntryWithLeader extends EntryOnServer {
@@ -71,7 +71,7 @@ export function explainClickedEntry(
     index,
     command: entry.command,
     isCommitted: isEntryCommitted(state, index, entry),
-    fate: findEntryFate(state, index, entry),
+    risk: findEntryRisk(state, index, entry),
   };
   if (!isServerRunning(server)) return { ...common, kind: 'down' };
   if (index <= own.commitIndex) return { ...common, kind: 'known' };

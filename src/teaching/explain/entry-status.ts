@@ -111,13 +111,13 @@ export function conflictsWithCommitted(state: CommitState, index: number, entry:
 }
 
 /** What can still become of an entry. It can be safe before it is committed. */
-export type EntryFate =
+export type EntryRisk =
   | { readonly kind: 'safe' | 'lost' }
   /** `rival` lacks the entry, and leads or can become leader. */
   | { readonly kind: 'at-risk'; readonly rival: NodeId };
 
 /** Null where the logs do not decide it. */
-export function findEntryFate(state: CommitState, index: number, entry: Entry): EntryFate | null {
+export function findEntryRisk(state: CommitState, index: number, entry: Entry): EntryRisk | null {
   const { world } = state;
   if (!isPlainRaft(state)) return null;
   if (isEntryCommitted(state, index, entry) === true) return { kind: 'safe' };

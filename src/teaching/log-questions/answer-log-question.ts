@@ -136,17 +136,17 @@ function entryVerdicts(
   return entries.map((entry) => {
     const holders = holdersOf(entry);
     const rivals = leaders.filter((server) => !holders.includes(server));
-    const unsafeFate = rivals.length < leaders.length ? 'may-be-lost' : 'will-be-lost';
+    const ifUnsafe = rivals.length < leaders.length ? 'may-be-lost' : 'will-be-lost';
     const mayBeCommitted = counted.some(
       (later) =>
         later.index >= entry.index && holdersOf(later).some((server) => holders.includes(server)),
     );
-    const fate = rivals.length === 0 ? 'safe' : unsafeFate;
+    const safety = rivals.length === 0 ? 'safe' : ifUnsafe;
     return {
       ...entry,
       holders,
       rivals,
-      fate,
+      safety,
       mayBeCommitted,
       termWonWithout: termWonWithout(entry),
     };

@@ -11,7 +11,7 @@ export function entryRangesOf(entries: readonly EntryVerdict[]): readonly EntryR
     const last = ranges.at(-1);
     const continuesLast =
       last?.term === entry.term &&
-      last.fate === entry.fate &&
+      last.safety === entry.safety &&
       last.mayBeCommitted === entry.mayBeCommitted;
     if (continuesLast) ranges[ranges.length - 1] = { ...last, lastIndex: entry.index };
     else ranges.push({ ...entry, lastIndex: entry.index });

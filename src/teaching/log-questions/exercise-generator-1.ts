@@ -49,7 +49,7 @@ function drawMisleadingLogs(roll: Dice, servers: number, kind: TaskKind, turn: n
     const answer = answerLogQuestion({ logs, currentTerms: highestTermOf(logs) });
     if (!answer.possible) return false;
     // Some entries must be safe and others not, and partial sends must make no difference.
-    const safe = answer.entries.filter(({ fate }) => fate === 'safe').length;
+    const safe = answer.entries.filter(({ safety }) => safety === 'safe').length;
     return safe > 0 && safe < answer.entries.length && safe === entriesOfAllElectable(logs).length;
   });
 }

@@ -93,7 +93,8 @@ function drawSafety(roll: Dice, servers: number): TermLogs {
     // Partial sends must make no difference.
     const answer = answerLogQuestion({ logs, currentTerms: highestTermOf(logs) });
     return (
-      answer.possible && answer.entries.filter(({ fate }) => fate === 'safe').length === safe.length
+      answer.possible &&
+      answer.entries.filter(({ safety }) => safety === 'safe').length === safe.length
     );
   });
 }

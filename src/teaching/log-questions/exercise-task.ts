@@ -56,7 +56,7 @@ export function correctOptions(task: ExerciseTask): string[] | null {
   if (!answer.possible) return null;
   return task.kind === 'elect'
     ? answer.elections.filter(({ wins }) => wins).map(({ candidate }) => serverName(candidate))
-    : answer.entries.filter(({ fate }) => fate === 'safe').map(entryOption);
+    : answer.entries.filter(({ safety }) => safety === 'safe').map(entryOption);
 }
 
 /** `expected` has no option twice. */

@@ -132,11 +132,11 @@ export interface LogElection {
 }
 
 /** Assumes that no message is in flight, that no deposed leader still acts, and that crashed servers return. */
-export type EntryFate = 'safe' | 'may-be-lost' | 'will-be-lost';
+export type EntrySafety = 'safe' | 'may-be-lost' | 'will-be-lost';
 
 export interface EntryVerdict extends EntryId {
   readonly holders: readonly number[];
-  readonly fate: EntryFate;
+  readonly safety: EntrySafety;
   /** Never certain, because the replies to the leader can be lost. */
   readonly mayBeCommitted: boolean;
   /** A later term whose leader was elected without the entry, if the logs show one. */

@@ -23,7 +23,7 @@ export function addStoryEvent(items: StoryEvent[], added: StoryEvent): void {
 
 function runWith(run: readonly StoryEvent[], added: StoryEvent): readonly StoryEvent[] {
   if (added.kind === 'store') return runWithStore(run, added);
-  // Two leaders count their commits separately, and a request to a deposed leader has a fate of its own.
+  // Two leaders count their commits separately, and a request to a deposed leader may never be committed.
   const isPerServer = added.kind === 'commit' || added.kind === 'request';
   const similar = (added.kind === 'request' ? sinceLastCommit(run) : run).filter(
     ({ kind, nodes }) => kind === added.kind && (!isPerServer || nodes[0] === added.nodes[0]),

@@ -41,7 +41,7 @@ it('Each question opens the stop or the lesson step that shows its answer', asyn
     const state = raftarium.store.getState();
     const step = activeLessonStep(state);
     // The last step would finish the lesson.
-    expect(step && step.taking.step === countLessonSteps(step.lesson) - 1).toBeFalsy();
+    expect(step && step.progress.step === countLessonSteps(step.lesson) - 1).toBeFalsy();
     const shown = state.sheet ?? step?.step.ask ?? step?.step.say ?? currentStop(state)?.title;
     lines.push(`${name}: ${localizeText(shown!, 'en')}`);
   }

@@ -54,7 +54,7 @@ async function openAtLessonStep(): Promise<Raftarium> {
 
 function visibleState({ store }: Raftarium) {
   const { tool, tab, branch } = store.getState();
-  return { tool: tool?.name, taking: lessonProgressOf(tool), tab, branch: branch.id };
+  return { tool: tool?.name, progress: lessonProgressOf(tool), tab, branch: branch.id };
 }
 
 const TOOLS = Object.entries({

@@ -83,7 +83,7 @@ describe('A lesson', () => {
       const steps = countLessonSteps(subject.lesson!);
       const taken: number[] = [];
       for (let presses = 0; presses < 4 * steps; presses++) {
-        const { phase, taking: now } = activeStep(raftarium);
+        const { phase, progress: now } = activeStep(raftarium);
         if (phase === 'over') {
           taken.push(now.step);
           if (now.step === steps - 1) break;
@@ -114,7 +114,7 @@ describe('A lesson', () => {
     const steps = countLessonSteps(subject.lesson!);
     const seen = new Set<string>();
     for (let presses = 0; presses < 4 * steps; presses++) {
-      const { phase, taking: now } = activeStep(raftarium);
+      const { phase, progress: now } = activeStep(raftarium);
       seen.add(`${now.step} ${phase}`);
       raftarium.stepOver(1);
     }
@@ -122,9 +122,9 @@ describe('A lesson', () => {
     expect(seen).toContain(`${steps - 1} over`);
     // First back to the question, and only then to the previous step.
     raftarium.stepOver(-1);
-    expect(activeStep(raftarium)).toMatchObject({ phase: 'asks', taking: { step: steps - 1 } });
+    expect(activeStep(raftarium)).toMatchObject({ phase: 'asks', progress: { step: steps - 1 } });
     raftarium.stepOver(-1);
-    expect(activeStep(raftarium).taking.step).toBe(steps - 2);
+    expect(activeStep(raftarium).progress.step).toBe(steps - 2);
   });
 
   it('steps on to the next lesson, back to the previous one, and from the last one to the list', async () => {
@@ -135,11 +135,11 @@ describe('A lesson', () => {
     raftarium.stepOver(1);
     raftarium.stepOver(1);
     await expect.poll(titleNow).toEqual(second!.title);
-    expect(activeStep(raftarium).taking.step).toBe(0);
+    expect(activeStep(raftarium).progress.step).toBe(0);
     playUntilStopped(raftarium);
     raftarium.stepOver(-1);
     await expect.poll(titleNow).toEqual(first!.title);
-    expect(activeStep(raftarium).taking.step).toBe(countLessonSteps(first!.lesson!) - 1);
+    expect(activeStep(raftarium).progress.step).toBe(countLessonSteps(first!.lesson!) - 1);
     openLessonStep(raftarium, last!, countLessonSteps(last!.lesson!) - 1);
     raftarium.stepOver(1);
     raftarium.stepOver(1);
@@ -190,7 +190,7 @@ describe('A lesson', () => {
     const { tool } = raftarium.store.getState();
     expect(tool?.actionForDigit?.(3)).toBeNull();
     tool?.actionForDigit?.(2)?.();
-    expect(activeStep(raftarium).taking.said).toEqual({ 2: 1 });
+    expect(activeStep(raftarium).progress.said).toEqual({ 2: 1 });
     // A learner who goes back is asked again.
     openLessonStep(raftarium, subject, 2);
     expect(activeStep(raftarium).phase).toBe('asks');
@@ -234,11 +234,11 @@ describe('A course test', () => {
     const last = countLessonSteps(subject.lesson!) - 1;
     answerLessonQuestion(raftarium, 0);
     raftarium.stepOver(-1);
-    expect(activeStep(raftarium)).toMatchObject({ phase: 'asks', taking: { step: 0 } });
+    expect(activeStep(raftarium)).toMatchObject({ phase: 'asks', progress: { step: 0 } });
     for (let step = 0; step <= last; step++) answerLessonQuestion(raftarium, 1);
     expect(loadLessonProgress(subject).answers[0]).toBe(1);
     raftarium.stepOver(-1);
-    expect(activeStep(raftarium)).toMatchObject({ phase: 'over', taking: { step: last } });
+    expect(activeStep(raftarium)).toMatchObject({ phase: 'over', progress: { step: last } });
     openLessonStep(raftarium, subject, 0);
     answerLessonQuestion(raftarium, 0);
     expect(loadLessonProgress(subject).answers[0]).toBe(1);

@@ -253,7 +253,7 @@ describe('window.raftarium', () => {
   });
 
   it.each([
-    [{ do: 'nonsense' }, `do: ${expected.deed}`],
+    [{ do: 'nonsense' }, `do: ${expected.action}`],
     [{ do: 'kill', node: 'S9' }, `node: ${expected.node}`],
     [{ do: 'request', to: 'leader', command: { a: 1 } }, `command: ${expected.command}`],
     ['kill', expected.object],

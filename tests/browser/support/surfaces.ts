@@ -161,7 +161,7 @@ const tourSheets: Tour = async (app, check) => {
     await check(`the sheet ${name}`, '.sheet');
   }
   for (const [name, hash, ready] of [
-    ['with answers', '1,2,4/1,2/1,2/1/1,3&terms=4&leader=1&crashed=4', '.log-fates'],
+    ['with answers', '1,2,4/1,2/1,2/1/1,3&terms=4&leader=1&crashed=4', '.log-safety'],
     ['with entries at fault', '1,2/2/-&hide=elect,safe', '.at-fault'],
   ] as const) {
     await app.page.evaluate((logs) => window.location.assign(`#logs=${logs}`), hash);

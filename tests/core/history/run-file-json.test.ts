@@ -241,14 +241,14 @@ describe('An invalid run file', () => {
     ],
     [{ raftarium: 1, seed: 1, agenda: {} }, wrongType('agenda', 'list')],
     [{ raftarium: 1, seed: 1, agenda: [1] }, wrongType('agenda[0]', 'object')],
-    [{ raftarium: 1, seed: 1, agenda: [{ at: 1 }] }, wrongType('agenda[0].do', 'deed')],
+    [{ raftarium: 1, seed: 1, agenda: [{ at: 1 }] }, wrongType('agenda[0].do', 'action')],
     [
       withAction({ do: 'constructor' }),
-      withSuggestion(wrongType(actionPath('do'), 'deed'), 'configure'),
+      withSuggestion(wrongType(actionPath('do'), 'action'), 'configure'),
     ],
     [
       withAction({ do: 'pauseall' }),
-      withSuggestion(wrongType(actionPath('do'), 'deed'), 'heal-all'),
+      withSuggestion(wrongType(actionPath('do'), 'action'), 'heal-all'),
     ],
     [withAction({ do: 'kill', node: 'S4' }), wrongType(actionPath('node'), 'node')],
     [withAction({ do: 'kill', node: 'leader' }), wrongType(actionPath('node'), 'node')],
@@ -394,7 +394,7 @@ describe('An unknown field', () => {
 
   it('is not reported when the command itself is unknown', () => {
     expect(problemsIn(withAction({ do: 'fly', node: 'S1', to: 'S2' }))).toEqual([
-      wrongType(actionPath('do'), 'deed'),
+      wrongType(actionPath('do'), 'action'),
     ]);
   });
 
@@ -510,7 +510,7 @@ describe('Several problems', () => {
       { kind: 'setting', path: 'cluster.settings.loss', setting: 'loss', least: 0, most: 0.9 },
       wrongType('agenda[0].at', 'whole-number'),
       wrongType('agenda[0].node', 'node'),
-      wrongType('agenda[1].do', 'deed'),
+      wrongType('agenda[1].do', 'action'),
       wrongType('agenda[2]', 'object'),
     ]);
   });

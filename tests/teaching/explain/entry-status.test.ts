@@ -25,7 +25,7 @@ describe('A clicked entry', () => {
   it('can be lost while a server without it can win', () => {
     expect(clicked(withCopies(2, { nodes: 5 }))).toMatchObject({
       isCommitted: false,
-      fate: { kind: 'at-risk' },
+      risk: { kind: 'at-risk' },
     });
   });
 
@@ -33,14 +33,14 @@ describe('A clicked entry', () => {
     expect(clicked(withCopies(3, { nodes: 5 }))).toMatchObject({
       kind: 'few-copies',
       isCommitted: true,
-      fate: { kind: 'safe' },
+      risk: { kind: 'safe' },
     });
   });
 
   it('is safe before it is committed if half of the servers have it', () => {
     expect(clicked(withCopies(2, { nodes: 4 }))).toMatchObject({
       isCommitted: false,
-      fate: { kind: 'safe' },
+      risk: { kind: 'safe' },
     });
   });
 
@@ -49,20 +49,20 @@ describe('A clicked entry', () => {
     const holder = crashed.world.servers.findLast(({ node }) => node.log.length > 0)?.id ?? '';
     const copied = playFor(after(crashed, { do: 'time-out', node: holder }), 400);
     expect([findLeader(copied.world)?.id, countCopies(copied)]).toEqual([holder, 5]);
-    expect(clicked(copied)).toMatchObject({ isCommitted: false, fate: { kind: 'safe' } });
+    expect(clicked(copied)).toMatchObject({ isCommitted: false, risk: { kind: 'safe' } });
   });
 
   it('will be lost once a conflicting entry is committed', () => {
     const cut = playFor(after(withCopies(1), { do: 'partition', groups: [['S1']] }), 800);
     const written = after(cut, { do: 'request', to: 'leader', command: 'SET x = 2' });
-    expect(clicked(cut)?.fate?.kind).toBe('at-risk');
-    expect(clicked(playFor(written, 100))?.fate).toEqual({ kind: 'lost' });
+    expect(clicked(cut)?.risk?.kind).toBe('at-risk');
+    expect(clicked(playFor(written, 100))?.risk).toEqual({ kind: 'lost' });
   });
 
   it('may or may not be committed if a majority had it before the run', () => {
     const disk = { currentTerm: 2, votedFor: null, log: [{ term: 1, command: 'SET x = 1' }] };
     const moment = createFirstMoment({ seed: 1, disks: [disk, disk, disk] });
-    expect(clicked(moment)).toMatchObject({ isCommitted: null, fate: { kind: 'safe' } });
+    expect(clicked(moment)).toMatchObject({ isCommitted: null, risk: { kind: 'safe' } });
   });
 
   it.each([
@@ -81,6 +81,6 @@ describe('A clicked entry', () => {
         withCopies(3, { nodes: 4, members: ['S1', 'S2', 'S3'], capabilities: ['joint-consensus'] }),
     ],
   ])('gets no promise with %s', (_, play) => {
-    expect(clicked(play())?.fate).toBeNull();
+    expect(clicked(play())?.risk).toBeNull();
   });
 });

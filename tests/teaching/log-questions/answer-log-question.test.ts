@@ -16,7 +16,7 @@ const winnersOf = (text: string) =>
   possibleAnswer(text).elections.flatMap(({ candidate, wins }) => (wins ? [candidate + 1] : []));
 const safeTermsOf = (text: string) =>
   possibleAnswer(text)
-    .entries.flatMap(({ fate, term }) => (fate === 'safe' ? [term] : []))
+    .entries.flatMap(({ safety, term }) => (safety === 'safe' ? [term] : []))
     .join('');
 
 describe('The brute force', { timeout: 60_000 }, () => {
@@ -66,24 +66,27 @@ describe('A tempting rule fails:', () => {
   it('an entry that every electable server has can be lost', () => {
     const text = '1|114|114|13|222';
     expect(winnersOf(text)).toEqual([2, 3, 4]);
-    expect(verdictOf(text, 1, 1)).toMatchObject({ fate: 'may-be-lost', rivals: [4] });
+    expect(verdictOf(text, 1, 1)).toMatchObject({ safety: 'may-be-lost', rivals: [4] });
   });
 
   it('an entry that no electable server has can survive', () => {
     const text = '111|112|3|33|-';
     expect(winnersOf(text)).not.toContain(1);
-    expect(verdictOf(text, 3, 1)?.fate).toBe('may-be-lost');
+    expect(verdictOf(text, 3, 1)?.safety).toBe('may-be-lost');
   });
 
   it('the newest entry of a majority can be lost', () => {
     expect(verdictOf('1|1|1|1|2', 1, 1)).toMatchObject({
-      fate: 'may-be-lost',
+      safety: 'may-be-lost',
       mayBeCommitted: false,
     });
   });
 
   it('a safe entry need not have been committed', () => {
-    expect(verdictOf('13|14|14|2|-', 1, 1)).toMatchObject({ fate: 'safe', mayBeCommitted: false });
+    expect(verdictOf('13|14|14|2|-', 1, 1)).toMatchObject({
+      safety: 'safe',
+      mayBeCommitted: false,
+    });
   });
 
   it('a leader need not leave an entry', () => {

@@ -78,8 +78,8 @@ export function checkFutureRounds(question: LogQuestion, answer: PossibleLogs): 
     const [losing, keeping] = [roundsToLose, roundsToKeep].map((find) =>
       find(question, answer, entry),
     );
-    strictEqual(losing === null, entry.fate === 'safe');
-    strictEqual(keeping === null, entry.fate === 'will-be-lost');
+    strictEqual(losing === null, entry.safety === 'safe');
+    strictEqual(keeping === null, entry.safety === 'will-be-lost');
     if (losing) ok(!play(losing).some((log) => holds(log, entry)), 'lost');
     if (keeping)
       ok(
@@ -129,11 +129,11 @@ export function compareFuture(size: BruteForceSize, furtherRounds: number): numb
     const leaders = logsOfFutureLeaders(logs, lowestTerm + 1, furtherRounds);
     for (const entry of answer.entries) {
       strictEqual(
-        entry.fate === 'safe',
+        entry.safety === 'safe',
         leaders.every((log) => holds(log, entry)),
         key,
       );
-      strictEqual(entry.fate === 'will-be-lost', !leaders.some((log) => holds(log, entry)), key);
+      strictEqual(entry.safety === 'will-be-lost', !leaders.some((log) => holds(log, entry)), key);
     }
     checkFutureRounds(question, answer);
   }

@@ -161,7 +161,7 @@ describe.each(['test-a', 'test-b'])('In %s', (name) => {
   it('no run loses the first two entries of the five logs', () => {
     const { figure } = stepWithKey(`${name} 4`, 'The first two');
     const answer = answerLogQuestion({ logs: figure!.map(({ log }) => log as number[]) });
-    const safe = answer.possible ? answer.entries.filter(({ fate }) => fate === 'safe') : [];
+    const safe = answer.possible ? answer.entries.filter(({ safety }) => safety === 'safe') : [];
     expect(safe.map(({ index }) => index)).toEqual([1, 2]);
   });
 });

@@ -35,7 +35,7 @@ export function LessonControls() {
           <MenuButton
             className="step-number"
             label={words.steps}
-            button={words.step(current.taking.step + 1, countLessonSteps(current.lesson))}
+            button={words.step(current.progress.step + 1, countLessonSteps(current.lesson))}
           >
             {(close) => <LessonStepTrack onOpen={close} />}
           </MenuButton>
@@ -47,7 +47,7 @@ export function LessonControls() {
 }
 
 function ForwardButton({
-  current: { step, taking, lesson, phase },
+  current: { step, progress, lesson, phase },
   subject,
 }: {
   readonly current: ActiveLessonStep;
@@ -67,7 +67,7 @@ function ForwardButton({
       </button>
     );
   const isOver = phase === 'over';
-  if (isOver && taking.step === countLessonSteps(lesson) - 1)
+  if (isOver && progress.step === countLessonSteps(lesson) - 1)
     return (
       <Suspense>
         <NextLessonButton subject={subject} />
@@ -80,7 +80,7 @@ function ForwardButton({
       type="button"
       className={isOver && step.bet !== true ? 'primary' : undefined}
       disabled={!isOver}
-      onClick={ignoreDoubleClick(() => openLessonStep(raftarium, subject, taking.step + 1))}
+      onClick={ignoreDoubleClick(() => openLessonStep(raftarium, subject, progress.step + 1))}
     >
       {words.next} <ArrowRight size="1em" aria-hidden="true" />
     </button>

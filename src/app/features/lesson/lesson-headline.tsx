@@ -18,9 +18,10 @@ function useStepHeadline(): StepHeadline | null {
   const current = useActiveStep();
   const canExit = useAppState(isOnDetour);
   if (current === null) return null;
-  const { lesson, phase, step, taking } = current;
+  const { lesson, phase, step, progress } = current;
   if (phase === 'away') return headlineOfText(canExit ? words.away : words.otherBranch);
   // Only a test's last question stays open after its answer.
-  if (lesson.test && taking.said[taking.step] !== undefined) return headlineOfText(words.testOver);
+  if (lesson.test && progress.said[progress.step] !== undefined)
+    return headlineOfText(words.testOver);
   return headlineOfStep(step, localize);
 }

@@ -15,13 +15,13 @@ import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
 /** A question. Once it is answered, the feedback follows and, when the run shows it, the correct answer. */
 export function LessonQuestion({
-  current: { step, taking, phase, lesson },
+  current: { step, progress, phase, lesson },
 }: {
   readonly current: ActiveLessonStep;
 }) {
   const localize = useLocalizer();
   const questionId = useId();
-  const given = taking.said[taking.step];
+  const given = progress.said[progress.step];
   if (lesson.test && given !== undefined) return null;
   return (
     <>
@@ -35,7 +35,7 @@ export function LessonQuestion({
           <AnswerButtons
             answers={step.answers}
             labelledBy={questionId}
-            testStep={lesson.test ? taking.step : null}
+            testStep={lesson.test ? progress.step : null}
           />
         ) : (
           <AnswerFeedback answers={step.answers} given={given} isRevealed={phase === 'over'} />

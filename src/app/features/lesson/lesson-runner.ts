@@ -29,7 +29,7 @@ import { adjacentLesson, loadCourseLessons } from './syllabus.js';
 
 export interface ActiveLessonStep extends LocatedLessonStep {
   readonly lesson: Lesson;
-  readonly taking: LessonProgress;
+  readonly progress: LessonProgress;
   readonly phase: LessonStepPhase;
   /** Number of events so far. */
   readonly events: number;
@@ -38,17 +38,17 @@ export interface ActiveLessonStep extends LocatedLessonStep {
 /** The current step, or null outside a lesson. */
 export function activeLessonStep(state: AppState): ActiveLessonStep | null {
   const lesson = state.subject?.lesson;
-  const taking = lessonProgressOf(state.tool);
-  if (lesson === undefined || taking === undefined) return null;
-  const located = locateLessonStep(lesson, taking.step);
+  const progress = lessonProgressOf(state.tool);
+  if (lesson === undefined || progress === undefined) return null;
+  const located = locateLessonStep(lesson, progress.step);
   const { events } = state.moment.world;
   return (
     located && {
       ...located,
       lesson,
-      taking,
+      progress,
       events,
-      phase: lessonStepPhase(located, taking, state),
+      phase: lessonStepPhase(located, progress, state),
     }
   );
 }
@@ -108,12 +108,15 @@ export function resumeLessonOnDetour(
 export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number | null): void {
   const current = activeStepAtPlayhead(raftarium);
   if (current?.phase !== 'asks') return;
-  const { taking, lesson } = current;
+  const { progress, lesson } = current;
   const { subject } = raftarium.store.getState();
-  if (subject !== null) saveLessonAnswer(subject, taking.step, answerIndex);
-  setLessonTool(raftarium, { ...taking, said: { ...taking.said, [taking.step]: answerIndex } });
+  if (subject !== null) saveLessonAnswer(subject, progress.step, answerIndex);
+  setLessonTool(raftarium, {
+    ...progress,
+    said: { ...progress.said, [progress.step]: answerIndex },
+  });
   // A test continues with the next question.
-  if (lesson.test && subject !== null) openLessonStep(raftarium, subject, taking.step + 1);
+  if (lesson.test && subject !== null) openLessonStep(raftarium, subject, progress.step + 1);
   else playIfStepNeedsIt(raftarium);
 }
 
@@ -121,7 +124,7 @@ export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number |
 export function performLessonAction(raftarium: Raftarium): void {
   const current = activeStepAtPlayhead(raftarium);
   if (current?.phase !== 'acts' || current.range.acts === null) return;
-  seekOnBranch(raftarium, current.taking.path, current.range.acts);
+  seekOnBranch(raftarium, current.progress.path, current.range.acts);
   playIfStepNeedsIt(raftarium);
 }
 
@@ -148,8 +151,8 @@ const isActionNext = ({ phase, range, events }: ActiveLessonStep) =>
   phase === 'acts' && events + 1 === range.acts;
 
 /** True if the step has an answer or an action already. If so, going back leads to its beginning first. */
-const hasStepStarted = ({ taking, range: { acts }, events }: ActiveLessonStep) =>
-  taking.said[taking.step] !== undefined || (acts !== null && events >= acts);
+const hasStepStarted = ({ progress, range: { acts }, events }: ActiveLessonStep) =>
+  progress.said[progress.step] !== undefined || (acts !== null && events >= acts);
 
 /** Only the end of a test is final. */
 export const canGoToPreviousStep = ({ lesson, phase }: ActiveLessonStep) =>
@@ -285,17 +288,17 @@ const comparableJson = (world: World) => JSON.stringify({ ...world, agenda: null
 /** True if a command has the same effect as the one that the step waits for. */
 function isEquivalentToExpectedCommand(
   raftarium: Raftarium,
-  { range, taking }: ActiveLessonStep,
+  { range, progress }: ActiveLessonStep,
   command: SimulationCommand,
 ): boolean {
   if (range.acts === null) return false;
   const run = raftarium.run();
   let before = run.at(
-    taking.path,
-    Math.min(range.acts - 1, run.branch(taking.path).tip.world.events),
+    progress.path,
+    Math.min(range.acts - 1, run.branch(progress.path).tip.world.events),
   );
-  while (before.world.events < range.acts - 1) before = run.peek(taking.path, before);
-  const after = run.peek(taking.path, before);
+  while (before.world.events < range.acts - 1) before = run.peek(progress.path, before);
+  const after = run.peek(progress.path, before);
   const { event, time } = after.world;
   if (event.kind !== 'command') return false;
   const [expected, actual] = [event.command, command].map((one) =>

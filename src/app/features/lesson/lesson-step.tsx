@@ -24,7 +24,7 @@ export function LessonStepContent({
   readonly current: ActiveLessonStep;
   readonly subject: RunSubject;
 }) {
-  const { step, range, taking, phase } = current;
+  const { step, range, progress, phase } = current;
   const words = useLessonWords();
   const localize = useLocalizer();
   const text = useAnnouncedRef<HTMLDivElement>();
@@ -32,17 +32,17 @@ export function LessonStepContent({
   // A step is read from its start. Feedback on an answer, and the conclusion, appear at its end.
   useEffect(() => {
     if (!mayTakeFocus()) return;
-    if (phase === 'over' || taking.said[taking.step] !== undefined)
+    if (phase === 'over' || progress.said[progress.step] !== undefined)
       end.current?.scrollIntoView({ block: 'nearest' });
     else end.current?.closest('.panel')?.scrollTo(0, 0);
     // In a low panel, the tick of the correct answer alone would look like success.
     text.current?.querySelector('.wrong')?.scrollIntoView({ block: 'nearest' });
-  }, [phase, taking, text]);
-  const isDone = phase === 'over' && taking.step === countLessonSteps(current.lesson) - 1;
+  }, [phase, progress, text]);
+  const isDone = phase === 'over' && progress.step === countLessonSteps(current.lesson) - 1;
   return (
     <>
       <div ref={text}>
-        <div key={taking.step} className="step">
+        <div key={progress.step} className="step">
           {step.say !== undefined && (
             <p className="step-text">{withNonBreakingPhrases(localize(step.say))}</p>
           )}
@@ -61,7 +61,7 @@ export function LessonStepContent({
         </div>
       </div>
       {step.points === undefined && <ClientTable />}
-      {taking.step === 0 && <UnsavedProgressWarning />}
+      {progress.step === 0 && <UnsavedProgressWarning />}
       {isDone && <LessonSummary subject={subject} />}
       <div className="step-end" ref={end} />
       {isDone && subject.lesson?.test === true && (

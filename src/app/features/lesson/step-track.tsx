@@ -22,7 +22,7 @@ export function LessonStepTrack({ onOpen }: { readonly onOpen?: () => void }) {
           <button
             type="button"
             aria-label={words.step(i + 1, stepCount)}
-            aria-current={i === current.taking.step ? 'step' : undefined}
+            aria-current={i === current.progress.step ? 'step' : undefined}
             disabled={i > reached || !canGoToPreviousStep(current)}
             onClick={() => {
               onOpen?.();

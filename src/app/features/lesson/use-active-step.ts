@@ -7,6 +7,8 @@ export const useActiveStep = (): ActiveLessonStep | null =>
 
 function looksSame(before: ActiveLessonStep | null, now: ActiveLessonStep | null): boolean {
   return (
-    before?.taking === now?.taking && before?.phase === now?.phase && before?.lesson === now?.lesson
+    before?.progress === now?.progress &&
+    before?.phase === now?.phase &&
+    before?.lesson === now?.lesson
   );
 }

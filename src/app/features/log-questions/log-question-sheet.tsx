@@ -15,7 +15,7 @@ import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { AnswerSection } from './answer-section.js';
 import { BlankVoteTable, ElectAnswer } from './elect-answer.js';
 import { ExerciseButtons } from './exercise-buttons.js';
-import { fateClass } from './fate-class.js';
+import { safetyClass } from './safety-class.js';
 import { LogEditor } from './log-editor.js';
 import { findInputProblem, inputOf } from './log-input.js';
 import { OccurAnswer } from './occur-answer.js';
@@ -87,7 +87,7 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
       </AnswerSection>
       <AnswerSection
         {...section('safe')}
-        summary={possible ? say(...fatePhrases(possible)) : noAnswer}
+        summary={possible ? say(...safetyPhrases(possible)) : noAnswer}
       >
         {possible ? <SafeAnswer {...possible} /> : withheld}
       </AnswerSection>
@@ -97,10 +97,10 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   );
 }
 
-const fatePhrases = ({ question, answer }: PossibleQuestion) =>
+const safetyPhrases = ({ question, answer }: PossibleQuestion) =>
   entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(question, answer, range)[0]);
 
-/** An entry shows its fate, or that it is at fault, only while that answer is visible. */
+/** An entry shows its safety, or that it is at fault, only while that answer is visible. */
 function markOf(
   { server, index }: LogCell,
   { question, hidden }: LogSheet,
@@ -112,8 +112,10 @@ function markOf(
       ? 'at-fault'
       : '';
   const term = logOf(question.logs, server)[index - 1];
-  const fate = answer.entries.find((entry) => entry.index === index && entry.term === term)?.fate;
-  return fate === undefined ? '' : fateClass(fate);
+  const safety = answer.entries.find(
+    (entry) => entry.index === index && entry.term === term,
+  )?.safety;
+  return safety === undefined ? '' : safetyClass(safety);
 }
 
 function SheetHeadline({

@@ -8,7 +8,7 @@ import './log-rows.css';
 
 const MIN_COLUMNS = 8;
 
-/** The classes for an entry: a fate, or `at-fault`. */
+/** The classes for an entry: its safety, or `at-fault`. */
 export type CellMarker = (cell: LogCell) => string;
 
 /** A question's logs below their indexes. `renderLog` replaces a plain row, such as by a field. */

@@ -1,26 +1,26 @@
-import { entryVerdictPhrases, fateNotePhrases } from '../../../i18n/describe/log-answers.js';
+import { entryVerdictPhrases, safetyNotePhrases } from '../../../i18n/describe/log-answers.js';
 import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { fateClass } from './fate-class.js';
+import { safetyClass } from './safety-class.js';
 import { ShowHowButton, type PossibleQuestion } from './show-how-button.js';
 import { useLogSentences, useLogSheetWords } from './words.js';
 
-/** Answers "Which entries are safe?" with one line for neighbouring entries that share their term and their fate. */
+/** Answers "Which entries are safe?" with one line for neighbouring entries that share their term and their safety. */
 export function SafeAnswer({ question, answer }: PossibleQuestion) {
   const words = useLogSheetWords();
   const say = useLogSentences();
   if (answer.entries.length === 0) return <p>{words.noEntries}</p>;
   return (
     <>
-      <ul className="log-fates">
+      <ul className="log-safety">
         {entryRangesOf(answer.entries).map((range) => {
-          const { index, term, fate } = range;
+          const { index, term, safety } = range;
           const [verdict, ...reasons] = entryVerdictPhrases(question, answer, range);
           const goal = { kind: 'lose', entry: { index, term } } as const;
           return (
             <li key={`${index} ${term}`}>
               <span
-                className={`term-cell log-entry ${termColorClass(term)} ${fateClass(fate)}`}
+                className={`term-cell log-entry ${termColorClass(term)} ${safetyClass(safety)}`}
                 aria-hidden="true"
               >
                 {words.term(term)}
@@ -28,7 +28,7 @@ export function SafeAnswer({ question, answer }: PossibleQuestion) {
               <p>
                 <b>{say(verdict)}</b> {say(...reasons)}
               </p>
-              {fate !== 'safe' && (
+              {safety !== 'safe' && (
                 <ShowHowButton
                   question={question}
                   answer={answer}
@@ -40,7 +40,7 @@ export function SafeAnswer({ question, answer }: PossibleQuestion) {
           );
         })}
       </ul>
-      <p className="note">{say(...fateNotePhrases(question, answer))}</p>
+      <p className="note">{say(...safetyNotePhrases(question, answer))}</p>
     </>
   );
 }

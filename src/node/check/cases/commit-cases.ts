@@ -2,13 +2,13 @@ import type { NodeId } from '../../../core/raft/node.js';
 import { Disturbed, Undecided } from './case-errors.js';
 import type { Case } from './case.js';
 import { startWithEntries } from './log-cases.js';
-import { lastIndexOf, type Fate, type SentAppend } from './node-link.js';
+import { lastIndexOf, type NetworkAction, type SentAppend } from './node-link.js';
 import type { OtherServers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
 export const onlyTo =
   (follower: NodeId) =>
-  ({ to }: SentAppend): Fate =>
+  ({ to }: SentAppend): NetworkAction =>
     to === follower ? 'deliver' : 'drop';
 
 /** Waits until a follower has confirmed the log up to `index`. */
@@ -43,7 +43,7 @@ async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppend> {
  * of all this. Resolves with the new term.
  */
 async function leadAgainWithNewLog(node: TestedNode, others: OtherServers): Promise<number> {
-  node.sent.fateOf = () => 'drop';
+  node.sent.actionFor = () => 'drop';
   others.elect('S3', node.freshTerm(), ['S4', 'S5']);
   others.write('S3', 1);
   await node.store('S3');

@@ -20,12 +20,12 @@ export interface NodeLink extends Omit<
 }
 
 /** A delayed request can be delivered later. */
-export type Fate = 'deliver' | 'drop' | 'delay';
+export type NetworkAction = 'deliver' | 'drop' | 'delay';
 
 /** A request from the node. `reply` is set when a reply is on its way back. */
 export type SentRequest = CaseExchange & {
   readonly at: number;
-  route(fate: Fate): void;
+  route(action: NetworkAction): void;
 };
 
 export type SentVoteRequest = Extract<SentRequest, { path: '/request_vote' }>;

@@ -39,11 +39,11 @@ export class OtherServers {
   readonly script: ScriptRecorder;
   readonly ids: readonly NodeId[];
   readonly notes: StoryNote[] = [];
-  /** The exchanges whose fate is decided. */
+  /** The exchanges that have been delivered, dropped or delayed. */
   readonly #routed = new Set<number>();
   readonly #onNodeRequest: (exchange: Exchange) => void;
 
-  /** `onNodeRequest` decides the fate of a simulated S1's requests. */
+  /** `onNodeRequest` decides what happens to a simulated S1's requests. */
   constructor(servers: number, onNodeRequest: (exchange: Exchange) => void = () => {}) {
     this.#onNodeRequest = onNodeRequest;
     this.script = new ScriptRecorder({

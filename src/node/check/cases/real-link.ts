@@ -6,7 +6,12 @@ import {
   type StartNode,
 } from '../node-under-test.js';
 import { type AppendReply } from '../../dialect/dialect.js';
-import { toFigure2Reply, type Fate, type NodeLink, type SentRequest } from './node-link.js';
+import {
+  toFigure2Reply,
+  type NetworkAction,
+  type NodeLink,
+  type SentRequest,
+} from './node-link.js';
 import type { OtherServers } from './other-servers.js';
 
 /** Starts a node outside the simulation, and carries messages between it and the simulated servers. */
@@ -40,10 +45,10 @@ function toSentRequest(call: NodeCall, others: OtherServers): SentRequest {
   const { path, to, request, at } = call;
   const sent = { path, from: TESTED_SERVER, to, request, at, reply: null as unknown, route };
 
-  function route(fate: Fate): void {
-    if (fate === 'delay') return;
+  function route(action: NetworkAction): void {
+    if (action === 'delay') return;
     const input = { kind: 'request' as const, ...({ path, body: request } as RaftRequest) };
-    const reply = fate === 'deliver' ? others.inject(to, input) : null;
+    const reply = action === 'deliver' ? others.inject(to, input) : null;
     if (reply === null) return call.drop();
     // The reply has the type that belongs to the call's path.
     const body = toFigure2Reply(reply as AppendReply) as AppendReply & RequestVoteReply;

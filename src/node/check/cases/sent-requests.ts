@@ -1,5 +1,5 @@
 import type { CaseExchange } from '../case-result.js';
-import { isAppend, type Fate, type SentAppend, type SentRequest } from './node-link.js';
+import { isAppend, type NetworkAction, type SentAppend, type SentRequest } from './node-link.js';
 
 const EXCHANGES_IN_REPORT = 8;
 
@@ -7,17 +7,17 @@ const EXCHANGES_IN_REPORT = 8;
 export class SentRequests {
   readonly all: SentRequest[] = [];
   highestTerm = 0;
-  fateOf: (sent: SentRequest) => Fate = () => 'drop';
+  actionFor: (sent: SentRequest) => NetworkAction = () => 'drop';
   readonly #shown = new Set<CaseExchange>();
   #delayed: SentRequest | undefined;
 
   add(sent: SentRequest): void {
     this.all.push(sent);
     this.highestTerm = Math.max(this.highestTerm, sent.request.term);
-    const fate = this.fateOf(sent);
-    sent.route(fate);
-    if (fate === 'deliver') this.show(sent);
-    this.#delayed = fate === 'delay' ? sent : undefined;
+    const action = this.actionFor(sent);
+    sent.route(action);
+    if (action === 'deliver') this.show(sent);
+    this.#delayed = action === 'delay' ? sent : undefined;
   }
 
   /** The latest request, if the network still holds it back. */

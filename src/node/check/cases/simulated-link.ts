@@ -1,7 +1,12 @@
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { TESTED_SERVER } from '../node-under-test.js';
 import { type AppendReply } from '../../dialect/dialect.js';
-import { toFigure2Reply, type Fate, type NodeLink, type SentRequest } from './node-link.js';
+import {
+  toFigure2Reply,
+  type NetworkAction,
+  type NodeLink,
+  type SentRequest,
+} from './node-link.js';
 import { OtherServers } from './other-servers.js';
 
 /** Runs a correct S1 in the same simulation as the other servers, so that their script is the whole run. */
@@ -69,9 +74,9 @@ export class SimulatedLink implements NodeLink {
   #track(exchange: Exchange): SentRequest {
     const { others } = this;
     const { id, path, from, to, request, sentAt: at } = exchange;
-    const route = (fate: Fate): void => {
-      if (fate === 'drop') others.script.do({ do: 'drop', exchange: id });
-      else if (fate === 'delay') others.hold(exchange);
+    const route = (action: NetworkAction): void => {
+      if (action === 'drop') others.script.do({ do: 'drop', exchange: id });
+      else if (action === 'delay') others.hold(exchange);
       else others.admit(exchange);
       sent.reply = this.#replyTo(id);
     };

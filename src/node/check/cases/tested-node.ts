@@ -10,7 +10,7 @@ import {
   isAppend,
   isVoteRequest,
   lastIndexOf,
-  type Fate,
+  type NetworkAction,
   type NodeLink,
   type RequestToNode,
   type SentAppend,
@@ -192,28 +192,31 @@ export class TestedNode {
 
   /** Lets its next elections reach `voters`. Resolves with its first AppendEntries, if there is one. */
   async runForLeader(
-    fateOf: (sent: SentAppend) => Fate,
+    actionFor: (sent: SentAppend) => NetworkAction,
     voters: readonly NodeId[] = this.#others.ids,
   ): Promise<SentAppend | undefined> {
     const { term } = this;
-    this.sent.fateOf = (sent) => {
+    this.sent.actionFor = (sent) => {
       if (sent.request.term <= term) return 'drop';
-      if (isAppend(sent)) return fateOf(sent);
+      if (isAppend(sent)) return actionFor(sent);
       return voters.includes(sent.to) ? 'deliver' : 'drop';
     };
     const first = await this.waitFor(() => this.sent.firstAfter(term, isAppend));
     const won = first?.request.term;
-    this.sent.fateOf = (sent) =>
-      isAppend(sent) && sent.request.term === won ? fateOf(sent) : 'drop';
+    this.sent.actionFor = (sent) =>
+      isAppend(sent) && sent.request.term === won ? actionFor(sent) : 'drop';
     if (first !== undefined) this.#others.note('S1 is elected', `S1 wins term ${won}.`);
     return first;
   }
 
   // The node as a leader
 
-  /** Elects it, and resolves with its term. `fateOf` decides about its AppendEntries in that term. */
-  async lead(fateOf: (sent: SentAppend) => Fate, voters?: readonly NodeId[]): Promise<number> {
-    const first = await this.runForLeader(fateOf, voters);
+  /** Elects it, and resolves with its term. `actionFor` decides about its AppendEntries in that term. */
+  async lead(
+    actionFor: (sent: SentAppend) => NetworkAction,
+    voters?: readonly NodeId[],
+  ): Promise<number> {
+    const first = await this.runForLeader(actionFor, voters);
     if (first === undefined) throw new Disturbed('Your node did not become leader.');
     return first.request.term;
   }

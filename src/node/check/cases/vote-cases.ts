@@ -102,7 +102,7 @@ export const VOTE_CASES: readonly Case[] = [
     async play(node, others) {
       const term = node.freshTerm() + 5;
       others.timeOut('S2', term);
-      node.sent.fateOf = ({ to }) => (to === 'S2' ? 'deliver' : 'drop');
+      node.sent.actionFor = ({ to }) => (to === 'S2' ? 'deliver' : 'drop');
       const refusedTerms = () =>
         new Set(node.sent.all.flatMap(({ request, reply }) => (reply ? request.term : [])));
       if (
@@ -123,7 +123,7 @@ export const VOTE_CASES: readonly Case[] = [
     rule: 'Candidates 2',
     servers: 5,
     async play(node) {
-      node.sent.fateOf = ({ to }) => (to === 'S2' ? 'deliver' : 'drop');
+      node.sent.actionFor = ({ to }) => (to === 'S2' ? 'deliver' : 'drop');
       const vote = await node.waitFor(() =>
         node.sent.all.filter(isVoteRequest).find(({ reply }) => reply?.voteGranted),
       );
@@ -143,7 +143,7 @@ export const VOTE_CASES: readonly Case[] = [
     servers: 5,
     needs: ['majority'],
     async play(node) {
-      node.sent.fateOf = ({ to }) => (to === 'S2' ? 'delay' : 'drop');
+      node.sent.actionFor = ({ to }) => (to === 'S2' ? 'delay' : 'drop');
       const { term } = (await node.timeOut()).request;
       const requests = () =>
         node.sent.all.filter(({ to, request }) => to === 'S2' && request.term === term);
@@ -183,10 +183,10 @@ export const VOTE_CASES: readonly Case[] = [
     servers: 3,
     needs: ['one-vote'],
     async play(node, others) {
-      node.sent.fateOf = () => 'delay';
+      node.sent.actionFor = () => 'delay';
       const { term } = (await node.timeOut()).request;
       for (const id of others.ids) others.timeOut(id, term);
-      node.sent.fateOf = ({ request }) => (request.term === term ? 'deliver' : 'drop');
+      node.sent.actionFor = ({ request }) => (request.term === term ? 'deliver' : 'drop');
       for (const sent of node.sent.all) if (sent.request.term === term) sent.route('deliver');
       await node.sleep(node.shortestTimeout / 4);
       const reply = await node.receive(others.voteRequest('S2', term));
@@ -260,7 +260,7 @@ async function measureJitter(node: TestedNode, others: OtherServers): Promise<nu
 async function delayElection(node: TestedNode): Promise<SentRequest> {
   const { term } = node;
   const find = () => node.sent.all.find(({ to, request }) => to === 'S2' && request.term > term);
-  node.sent.fateOf = (sent) => (sent === find() ? 'delay' : 'drop');
+  node.sent.actionFor = (sent) => (sent === find() ? 'delay' : 'drop');
   const delayed = await node.waitFor(find);
   if (delayed === undefined) throw new Disturbed('Your node did not ask S2 for its vote.');
   return delayed;
