@@ -28,11 +28,9 @@ export async function measureDamagedInputs(): Promise<readonly Measurement[]> {
     for (let from = 0; from < INPUT_COUNT; from += BATCH_SIZE) {
       if (from % 1000 === 0) reportProgress(`damaged inputs: ${from} of ${INPUT_COUNT}`);
       const batch = Array.from({ length: BATCH_SIZE }, (_, i) => createDamagedInput(from + i));
-      /* oxlint-disable no-await-in-loop */
       await bench.browser.startTracing(page, { categories: ['toplevel'] });
       lost += await page.evaluate(openInputs, batch);
       longest = Math.max(longest, longestTaskMs(await bench.browser.stopTracing()));
-      /* oxlint-enable no-await-in-loop */
     }
     return [
       { name: `strangers.${INPUT_COUNT}.thrown`, value: thrown, unit: '', atMost: 0 },

@@ -70,7 +70,6 @@ async function runLoad(clients: number, duration: number, url: string): Promise<
   const runClient = async (number: number) => {
     for (let i = 0; performance.now() < startedAt + duration; i++) {
       const sentAt = performance.now();
-      // oxlint-disable-next-line no-await-in-loop
       const status = await post(agent, url, JSON.stringify({ command: `SET k${number} = ${i}` }));
       if (status === 200) latencies.push(performance.now() - sentAt);
     }

@@ -39,7 +39,6 @@ for (const [name, measure] of Object.entries(groups)) {
   if (positionals.length > 0 && !positionals.includes(name)) continue;
   reportProgress(name);
   // Groups that ran at the same time would slow each other down.
-  // oxlint-disable-next-line no-await-in-loop
   const measured = await measure();
   console.log(`${formatMeasurements(measured)}\n`);
   measurements.push(...measured);

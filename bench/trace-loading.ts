@@ -24,7 +24,6 @@ export async function measureTraces(): Promise<readonly Measurement[]> {
     const parsed = cpuTimeMicros();
     const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
     // Rounds that ran at the same time would slow each other down.
-    // oxlint-disable-next-line no-await-in-loop
     await openTraceFiles(raftarium, files);
     const shown = cpuTimeMicros();
     raftarium.run().atTime(0, Infinity);

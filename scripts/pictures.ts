@@ -45,7 +45,6 @@ async function takePictures(): Promise<void> {
     const url = server.resolvedUrls?.local[0] ?? '';
     await takePicture(page, url, '', OPENING);
     for (const name of SCENARIO_NAMES) {
-      // oxlint-disable-next-line no-await-in-loop
       await takePicture(page, url, `scenario/${name}/`, telling(name));
     }
   } finally {

@@ -51,7 +51,6 @@ async function readFolder(folder: FileSystemDirectoryEntry): Promise<readonly Fi
   const entries: FileSystemEntry[] = [];
   // Chrome returns 100 entries at a time.
   for (;;) {
-    // oxlint-disable-next-line no-await-in-loop
     const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => {
       reader.readEntries(resolve, reject);
     });

@@ -76,7 +76,6 @@ export async function openUserFiles(
   }
   const files: TraceInputFile[] = [];
   for (const file of inputs) {
-    // oxlint-disable-next-line no-await-in-loop
     const decoded = await decodeTextFile(
       new Uint8Array(await file.arrayBuffer()),
       MAX_OPENED_BYTES,

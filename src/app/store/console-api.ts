@@ -83,7 +83,6 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
         if (raftarium.store.getState().liveSource !== null || hasReached(time)) return;
         if (playhead.moment.world.events > events + MAX_EVENTS_PER_CALL)
           throw new RangeError(`at most ${MAX_EVENTS_PER_CALL} events at once`);
-        // oxlint-disable-next-line no-await-in-loop
         await yieldToBrowser();
         if (raftarium.playhead() !== playhead) return;
       }

@@ -39,7 +39,6 @@ export async function runInTimeSlices<Progress, Result>(
       work.return(null as never);
       return null;
     }
-    // oxlint-disable-next-line no-await-in-loop
     await yieldToBrowser();
     isOutOfTime = startTimeSlice(1);
   }

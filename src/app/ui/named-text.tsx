@@ -67,7 +67,6 @@ function Name({
   }, [isPointed, name, setPointedName]);
   return (
     // A tap fires the mouse events too, and unlike pointer events they last until the next tap.
-    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- Pointing only highlights.
     <span
       className={`object-name ${CLASS_BY_KIND[name.kind]} ${termColorClass(term)} ${state ?? ''}`}
       tabIndex={isTabStop ? 0 : -1}

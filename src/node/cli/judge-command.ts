@@ -103,7 +103,6 @@ async function judgeFiles(
   }
   const files: TraceInputFile[] = [];
   for (const name of names) {
-    // oxlint-disable-next-line no-await-in-loop
     const file = await readInputFile(name);
     if ('error' in file) {
       err(`${name}: ${file.error}`);

@@ -20,7 +20,6 @@ export async function serveBuiltPage(folder: string, port: number) {
   const { fetch } = createPageRoutes(folder);
   for (let candidatePort = port; ; candidatePort++) {
     try {
-      // oxlint-disable-next-line no-await-in-loop
       return {
         server: await listenAt(fetch, candidatePort),
         url: new URL(`http://localhost:${candidatePort}/`),

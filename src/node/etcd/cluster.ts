@@ -81,7 +81,6 @@ export class EtcdCluster implements EtcdClusterContext {
     const roster = cluster.#roster;
     const linked: EtcdMember[] = [];
     for (const id of roster.ids) {
-      // oxlint-disable-next-line no-await-in-loop
       const member = await cluster.#createMember(id);
       if (member !== null) linked.push(member);
       else if (roster.founders.includes(id)) {

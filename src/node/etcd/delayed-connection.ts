@@ -71,7 +71,6 @@ export class DelayedConnection {
           break;
         }
         // One after the other, to keep their order.
-        // oxlint-disable-next-line no-await-in-loop
         await delay(POLL_INTERVAL_MS);
         continue;
       }
@@ -89,7 +88,6 @@ export class DelayedConnection {
     for (let frame = this.#inFlight[0]; frame !== undefined; frame = this.#inFlight[0]) {
       const remainingMs = frame.at - epochNowMs();
       if (remainingMs > 0 || this.#hooks.isReceiverPaused()) {
-        // oxlint-disable-next-line no-await-in-loop
         await delay(Math.max(POLL_INTERVAL_MS, remainingMs));
         continue;
       }

@@ -250,7 +250,6 @@ export class EtcdMember implements NodeRoutesBackend {
       const index = found === -1 ? Math.max(before, node.commitIndex) : before + 1 + found;
       const isShown = index <= node.commitIndex && (found !== -1 || command.do === 'GET');
       if (isShown || epochNowMs() > end) return Math.min(index, disk.log.length);
-      // oxlint-disable-next-line no-await-in-loop
       await delay(2);
     }
   }

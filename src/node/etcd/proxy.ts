@@ -147,7 +147,6 @@ export class EtcdPeerProxy {
     if (id === '') return id;
     for (let tries = 0; !names.has(id) && tries < MAX_NAME_LOOKUPS; tries++) {
       pollDisks();
-      // oxlint-disable-next-line no-await-in-loop
       await delay(RETRY_DELAY_MS);
     }
     return names.nameOf(id);

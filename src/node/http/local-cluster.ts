@@ -142,11 +142,9 @@ export async function pollUntil<T>(
 ): Promise<T> {
   const deadline = performance.now() + 60_000;
   while (performance.now() < deadline) {
-    // oxlint-disable no-await-in-loop
     const result = await check();
     if (result !== null) return result;
     await delay(20);
-    // oxlint-enable no-await-in-loop
   }
   throw new Error(`timed out after a minute, waiting for ${description}`);
 }

@@ -72,7 +72,6 @@ export class PeerClient {
     }
     let reply: ReplyInput | HttpRequestFailure = BAD_REPLY;
     for (const body of splitSnapshotIntoChunks(send.body)) {
-      // oxlint-disable-next-line no-await-in-loop
       const result = await this.post(exchange, { ...send, body }, timeout + CLIENT_TIMEOUT_MS);
       reply = this.#readReply(send, sentAt, result);
       if ('failure' in reply || reply.body.term > body.term) break;

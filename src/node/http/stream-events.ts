@@ -28,7 +28,6 @@ export async function streamNodeEvents(
     const events = eventBuffer.eventsAfter(lastSentSeq, EVENTS_PER_WRITE);
     const latest = events?.at(-1);
     // Backpressure: the next events are looked up only when the reader has taken these.
-    // oxlint-disable no-await-in-loop
     if (events === null) {
       lastSentSeq = await writeFullState(publisher.fullStateEvent(), sink);
     } else if (latest === undefined) {
@@ -37,7 +36,6 @@ export async function streamNodeEvents(
       lastSentSeq = latest.seq;
       await sink.write(events.map(formatServerSentEvent).join(''));
     }
-    // oxlint-enable no-await-in-loop
   }
 }
 
@@ -61,10 +59,8 @@ async function writeFullState(
   let text = `id: ${seq}\ndata: ${JSON.stringify(withoutEntries).slice(0, -CLOSING_BRACKETS.length)}`;
   for (let offset = 0; offset < entries.length && !sink.aborted; offset += ENTRIES_PER_WRITE) {
     if (offset > 0) {
-      // oxlint-disable no-await-in-loop
       await sink.write(`${text},\n`);
       await yieldToEventLoop();
-      // oxlint-enable no-await-in-loop
       text = 'data: ';
     }
     text += JSON.stringify(entries.slice(offset, offset + ENTRIES_PER_WRITE)).slice(1, -1);

@@ -39,7 +39,6 @@ async function stepToAdjacentItem(raftarium: Raftarium, direction: 1 | -1): Prom
   const before = currentItem(raftarium)[0];
   for (let i = 0; i < 300 && currentItem(raftarium)[0] === before; i++) {
     raftarium.stepByStop(direction);
-    // oxlint-disable-next-line no-await-in-loop
     await vi.dynamicImportSettled();
   }
 }
@@ -159,7 +158,6 @@ describe('A lecture', () => {
       steps.add(lessonProgressOf(raftarium.store.getState().tool)?.step);
       if (i % 3 === 0) raftarium.pause();
       raftarium.stepOver(1);
-      // oxlint-disable-next-line no-await-in-loop
       await vi.dynamicImportSettled();
     }
     expect([...steps]).toEqual(Array.from({ length: 12 }, (_, i) => i));

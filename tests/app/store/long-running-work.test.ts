@@ -58,7 +58,6 @@ describe('Opening a long run', () => {
     ]) {
       const text = JSON.stringify({ raftarium: 1, seed: 1, ...rest });
       const document = unwrap(parseRunFile(text, text.length));
-      // oxlint-disable-next-line no-await-in-loop
       const problems = await openRunDocumentWithProgress(raftarium, document, 2000);
       expect(problems).toEqual([{ kind: 'too-far', most: 2000 }]);
       expect(raftarium.run()).toBe(before);
@@ -93,7 +92,6 @@ describe('window.raftarium', () => {
       expect(() => api.dispatch(kill)).toThrow('await');
       api.pause();
       raftarium.seekTime(100);
-      // oxlint-disable-next-line no-await-in-loop
       await advancing;
       // Short work is done at once.
       void advance(200);

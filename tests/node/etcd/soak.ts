@@ -1,4 +1,3 @@
-/* oxlint-disable no-await-in-loop */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -4,9 +4,6 @@ import { postJsonWithTimeout } from '../../../src/node/transport/post-json.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import type { ReadMode } from '../../../src/core/server/read-modes.js';
 
-// Each client has one request at a time.
-// oxlint-disable no-await-in-loop
-
 export const pickRandom = <T>(list: readonly T[]): T => list[randomInt(list.length)] as T;
 
 /**

@@ -95,7 +95,6 @@ describe('a cluster’s ID', () => {
         file.close();
       }
       await Promise.all(IDS.map((id) => nodes.start(id)));
-      // oxlint-disable no-await-in-loop
       for (const leader of ['S2', 'S3', 'S1']) {
         await electLeader(nodes.client(leader));
         await nodes.sendCommand(leader, `SET x = ${leader}`);
@@ -103,7 +102,6 @@ describe('a cluster’s ID', () => {
           IDS.map((id) => nodes.waitForState(id, ({ machine }) => machine['x'] === leader)),
         );
       }
-      // oxlint-enable no-await-in-loop
       const expected = without.includes('S1') ? undefined : original;
       expect(IDS.map((id) => storedId(nodes, id))).toEqual(IDS.map(() => expected));
     },

@@ -233,11 +233,9 @@ describe.concurrent('200 requests from 8 concurrent clients, with the leader kil
         for (let sent = 0, done = 0; done < REQUESTS_PER_CLIENT; sent++) {
           const { id } = cluster.endpoints[(number + sent) % 3] as { id: string };
           const command = `SET c${number} = ${sent}`;
-          // oxlint-disable no-await-in-loop
           if (done === REQUESTS_PER_CLIENT - 1) await killed;
           const response = await post(cluster, id, '/request', { command }).catch(() => null);
           if (response?.status !== 200) await delay(20);
-          // oxlint-enable no-await-in-loop
           if (response?.status !== 200) continue;
           acknowledged.push({ command, ...(response.body as { index: number; term: number }) });
           done++;

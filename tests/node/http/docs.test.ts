@@ -32,7 +32,6 @@ beforeAll(async () => {
   const extraArgs = options.replace(/--id \S+ --peers \S+ /, '').split(' ');
   cluster = new LocalCluster(await buildCli(), await reserveEndpoints(3), extraArgs);
   await cluster.startNode('S1');
-  // oxlint-disable-next-line no-await-in-loop
   for (const example of examples) outputs.set(example, await runCurl(example.curl));
 });
 

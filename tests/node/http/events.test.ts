@@ -80,7 +80,6 @@ describe.concurrent('GET /events of a single node', () => {
   it('resumes after the event in ?after or Last-Event-ID, and prefers the header', async () => {
     await withNode(async (node) => {
       for (const count of [0, 1, 2]) {
-        // oxlint-disable-next-line no-await-in-loop
         await append(node, 1, [0, 0], count);
       }
       const all = await readEvents(node.url, '?after=0');

@@ -41,7 +41,6 @@ describe.concurrent('a peer that is cut off', () => {
     await withNode(async (node) => {
       const error = 'peer must be one of S2, S3.';
       for (const peer of ['S1', 'S9', '']) {
-        // oxlint-disable-next-line no-await-in-loop
         const response = await node.call(`/fault/cut?peer=${peer}`, { method: 'POST' });
         expect(response).toMatchObject({ status: 400, body: { error } });
       }

@@ -256,7 +256,6 @@ describe('a node that gets an unknown route or method', () => {
 
   it('responds with 405 to HEAD instead of treating it as GET', async () => {
     for (const path of ['/state', '/events']) {
-      // oxlint-disable-next-line no-await-in-loop
       expect((await fetch(node.url + path, { method: 'HEAD' })).status).toBe(405);
     }
   });

@@ -195,10 +195,8 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: RpcCase[]
 async function sendInOrder(node: NodeClient, calls: readonly RpcCase[]) {
   const results: { readonly answer: unknown; readonly state: object }[] = [];
   for (const { path, body } of calls) {
-    // oxlint-disable no-await-in-loop
     const response = await node.post(path, body);
     results.push({ answer: response.body, state: await node.state() });
-    // oxlint-enable no-await-in-loop
   }
   return results;
 }

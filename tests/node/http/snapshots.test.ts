@@ -62,7 +62,6 @@ describe('snapshots over HTTP', () => {
   it('are sent in chunks when they are large', async () => {
     const nodes = new InProcessCluster(await reserveEndpoints(3), ['--capabilities', 'snapshots']);
     await Promise.all([nodes.start('S1'), nodes.start('S2')]);
-    // oxlint-disable-next-line no-await-in-loop
     for (const chunk of splitSnapshotIntoChunks(LARGE))
       await nodes.client('S1').post('/install_snapshot', chunk);
     await electLeader(nodes.client('S1'));

@@ -17,9 +17,6 @@ import { CheckedLoad, pickRandom } from './checked-load.js';
 
 /* Long runs of real processes: `node scripts/program.mjs tests/node/http/soak.ts kills 1000`. See CONTRIBUTING.md. */
 
-// Each fault follows the one before.
-// oxlint-disable no-await-in-loop
-
 const [name = '', count = '', ...options] = process.argv.slice(2);
 const folder = mkdtempSync('node_modules/.cache/soak-');
 const urlsOf = (places: readonly NodeEndpoint[]) => places.map(({ url }) => url);

@@ -41,7 +41,6 @@ export function ServerActionButtons({ id, onDone }: Props) {
     .filter((action) => withLiveClusterLimits(action, liveSource).impossible !== 'onlySimulated')
     .filter(({ name }) => !isBeginner || BEGINNER_ACTIONS.has(name))
     .map((action, position) => (
-      // oxlint-disable-next-line react/no-array-index-key -- a button keeps the focus when its opposite replaces it
       <CommandButton key={position} action={action} note={notes[action.name]} onDone={onDone} />
     ));
   if (isBeginner) return faults;

@@ -127,7 +127,6 @@ async function searchInPage(
     if (value !== undefined) onUpdate(value, done === true);
     if (done === true) return;
     if (!isSliceOver()) continue;
-    // oxlint-disable-next-line no-await-in-loop
     await yieldToBrowser();
     isSliceOver = startTimeSlice(1);
   }

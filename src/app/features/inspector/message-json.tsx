@@ -47,7 +47,6 @@ function Entries({ entries }: { readonly entries: readonly Entry[] }) {
       {'['}
       {entries.map((entry, i) => (
         // Entries have no identity besides their position.
-        // oxlint-disable-next-line react/no-array-index-key
         <span key={i} className={`entry ${termColorClass(entry.term)}`}>
           {JSON.stringify(entry)}
           {i < entries.length - 1 ? ', ' : ''}

@@ -104,7 +104,6 @@ function LessonFields() {
       <ol>
         {steps.map((_, i) => (
           // Steps have no identity besides their position.
-          // oxlint-disable-next-line react/no-array-index-key
           <li key={i}>
             <StepFields at={i} />
           </li>
@@ -193,7 +192,6 @@ function StepFields({ at: index }: { readonly at: number }) {
       />
       {[...answers, EMPTY_ANSWER].slice(0, 4).map((answer, i) => (
         // Answers have no identity besides their position.
-        // oxlint-disable-next-line react/no-array-index-key
         <div className="answer" key={i}>
           <input
             type="radio"

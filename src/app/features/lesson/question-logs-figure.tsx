@@ -18,7 +18,6 @@ export function QuestionLogsFigure({ rows }: { readonly rows: readonly LogFigure
             <th scope="row">{name}</th>
             {log.map((term, i) => (
               // The position in a log is its index.
-              // oxlint-disable-next-line react/no-array-index-key
               <td key={i}>
                 {term === null ? (
                   '–'

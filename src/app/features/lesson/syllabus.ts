@@ -19,7 +19,6 @@ let coursePromise: Promise<readonly RunSubject[]> | null = null;
 
 /** All lessons in order, fetched once. */
 // Suspended components need the same promise each time.
-// oxlint-disable-next-line typescript/promise-function-async
 export function loadCourseLessons(): Promise<readonly RunSubject[]> {
   return (coursePromise ??= Promise.all(Object.values(LESSON_LOADERS).map(loadLessonFile)));
 }
@@ -27,7 +26,6 @@ export function loadCourseLessons(): Promise<readonly RunSubject[]> {
 let testsPromise: Promise<readonly RunSubject[]> | null = null;
 
 /** Both tests, fetched once. */
-// oxlint-disable-next-line typescript/promise-function-async
 export function loadCourseTests(): Promise<readonly RunSubject[]> {
   return (testsPromise ??= Promise.all(Object.values(COURSE_EXAM_LOADERS).map(loadLessonFile)));
 }

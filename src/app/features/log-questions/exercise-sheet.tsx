@@ -62,7 +62,6 @@ function Exercise({ code }: { readonly code: string }) {
       {exercise.tasks.map((task, i) => (
         <ExerciseTaskView
           // The tasks of an attempt never move.
-          // oxlint-disable-next-line react/no-array-index-key
           key={i}
           task={task}
           number={i + 1}

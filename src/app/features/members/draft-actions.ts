@@ -129,7 +129,6 @@ async function addServers(
   let { moment } = raftarium.playhead();
   let [run, branch] = [raftarium.run(), raftarium.branch()];
   while (moment.world.servers.length < size) {
-    // oxlint-disable-next-line no-await-in-loop -- each replay starts from the one before
     const grown = await loadWithProgress(raftarium, replayWithSpareServer(run, branch, moment));
     if (grown === null || memberSelectionOf(raftarium) !== draft) return false;
     if (grown === 'differs') {

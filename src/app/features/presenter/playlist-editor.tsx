@@ -62,7 +62,6 @@ function Editor() {
           const title = titleFor(item);
           return (
             // An item can occur twice, and only its position tells them apart.
-            // oxlint-disable-next-line react/no-array-index-key
             <li key={`${i} ${playlistItemName(item)}`}>
               <span>{title}</span>
               <button

@@ -25,7 +25,6 @@ export function LecturePlaylistView({ onOpen }: { readonly onOpen?: () => void }
     <ol className="class-order" aria-label={presenterWindow.order}>
       {titles.map((title, i) => (
         // An item can occur twice.
-        // oxlint-disable-next-line react/no-array-index-key
         <li key={i}>
           <button
             type="button"

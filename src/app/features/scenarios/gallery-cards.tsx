@@ -51,7 +51,6 @@ function ThumbnailStrip({ parts }: { readonly parts: Thumbnail }) {
     <span className="thumbnail" aria-hidden="true">
       {parts.map(({ kind, width, term = 0, label }, i) => (
         <i
-          // oxlint-disable-next-line react/no-array-index-key -- The parts never change.
           key={i}
           className={`${termColorClass(term)} ${kind === 'entry' || kind === 'snapshot' ? 'log-entry committed' : ''}`}
           data-part={kind}

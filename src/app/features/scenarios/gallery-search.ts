@@ -24,7 +24,6 @@ let searchPromise: Promise<GallerySearch> | null = null;
 
 /** Fetches the texts and builds the index, once. A query can be in any language. */
 // Suspended components need the same promise each time.
-// oxlint-disable-next-line typescript/promise-function-async
 export function loadGallerySearch(): Promise<GallerySearch> {
   return (searchPromise ??= createGallerySearch());
 }

@@ -51,7 +51,6 @@ function Items({ items, follows }: Props & { readonly items: readonly StoryItem[
     >
       {items.slice(start, reached + ROWS_PER_PAGE).map((item, i) => (
         // Rows are only added or merged at the end, so their positions last.
-        // oxlint-disable-next-line react/no-array-index-key
         <StoryItemRow key={start + i} item={item} tense={rowPlayheadPosition(start + i, reached)} />
       ))}
     </Rows>

@@ -144,7 +144,6 @@ export class ClusterAttachment implements LiveClusterSource {
   async waitForFirstData(timeoutMs: number): Promise<void> {
     const deadline = performance.now() + timeoutMs;
     while (this.latestTime() === 0 && performance.now() < deadline) {
-      // oxlint-disable-next-line no-await-in-loop
       await new Promise((resolve) => {
         setTimeout(resolve, UPDATE_INTERVAL_MS / 2);
       });

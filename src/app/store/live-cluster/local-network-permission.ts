@@ -34,7 +34,6 @@ export async function queryLocalNetworkPermission(
   for (const name of PERMISSION_NAMES[space]) {
     try {
       // A name that the browser does not know makes it throw; then the next one is tried.
-      // oxlint-disable-next-line no-await-in-loop
       return await navigator.permissions.query({ name: name as PermissionName });
     } catch {
       continue;
