@@ -14,7 +14,7 @@ const files = FOLDERS.flatMap((folder) =>
 );
 
 /** The lines of all text in both languages, without comments. */
-const lines = [...files, 'README.md', 'docs/manual.md'].flatMap((file) =>
+const lines = [...files, 'README.md', 'docs/manual.md', 'docs/lessons.md'].flatMap((file) =>
   readFileSync(file, 'utf8')
     .split('\n')
     .map((text, i) => ({ text, place: `${file}:${i + 1}` }))

@@ -28,7 +28,7 @@ const termsAfterStore = (edits: LineEdits) =>
 
 describe('an editable line', () => {
   it('is listed in the docs with its current text', () => {
-    const page = readFileSync('docs/edit-figure-2.md', 'utf8').replaceAll('\\|', '|');
+    const page = readFileSync('docs/reference/editable-lines.md', 'utf8').replaceAll('\\|', '|');
     const rows = names.map(
       (name) => new RegExp(`^\\| \`${name}\` +\\| \`(.*?)\` `, 'm').exec(page)?.[1],
     );
