@@ -21,7 +21,9 @@ test('A screen reader hears each lesson step, its answers and the feedback, each
   await expect(liveRegion).toContainText(question);
   await expect(liveRegion).toContainText(/ 1: .* 2: /);
   await page.keyboard.press('1');
-  await expect(liveRegion).toContainText(await card.locator('.told p').first().innerText());
+  await expect(liveRegion).toContainText(
+    await card.locator('.answer-feedback p').first().innerText(),
+  );
   await expect(liveRegion).not.toContainText(question);
 });
 

@@ -36,7 +36,7 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
       await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
       await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
       await lesson.locator('.answers button').first().click();
-      await expect(lesson.locator('.told .right')).toBeVisible();
+      await expect(lesson.locator('.answer-feedback .right')).toBeVisible();
       await expect(lesson.locator('.figure td').first()).toHaveText('t1');
       if (viewport.width < 400) await expect(page.locator('.stage')).toBeHidden();
       await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
@@ -222,7 +222,7 @@ test('A quiz ends with the wrong answers, the right ones, and a link to the less
     await expect(page.locator('.step-number')).toContainText(`Step ${question} of 14`);
     await lesson.locator('.answers button').first().click();
   }
-  const wrong = lesson.locator('.mistaken > li');
+  const wrong = lesson.locator('.wrong-answers > li');
   await expect(wrong.first()).toBeVisible();
   await expect(lesson).toContainText(words.lesson.score(14 - (await wrong.count()), 14, true));
   await expect(wrong.first().locator('.right')).toHaveCount(1);

@@ -108,7 +108,7 @@ test('In class, a detour from a lesson stays paused, shows its headline, and sur
   await app.exitButton.click();
   await expect(app.headline).toHaveText(question);
   await page.keyboard.press('PageDown');
-  await expect(card.locator('.told')).toBeVisible();
+  await expect(card.locator('.answer-feedback')).toBeVisible();
   expect(await card.textContent()).not.toContain(words.lesson.skipped);
 });
 

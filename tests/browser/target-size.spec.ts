@@ -18,7 +18,7 @@ for (const device of [
       await card.locator('.answers').waitFor();
       const found = [...(await findSmallTargets(page))];
       await page.keyboard.press('1');
-      await card.locator('.told').waitFor();
+      await card.locator('.answer-feedback').waitFor();
       found.push(...(await findSmallTargets(page)));
       expect(found).toEqual([]);
     });

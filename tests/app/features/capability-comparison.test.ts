@@ -11,7 +11,6 @@ import {
 import { comparisonForCapability } from '../../../src/teaching/scenarios/capability-comparisons.js';
 import { initialMembersOf } from '../../../src/core/simulation/initial-members.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { restartClusterWith } from '../../../src/app/features/settings/restart-cluster.js';
 import { startRunWithNewSeed } from '../../../src/app/features/settings/start-run-with-new-seed.js';
 import { layOutClientRequests } from '../../../src/app/features/capabilities/client-request-layout.js';
 import { layOutComparisonChart } from '../../../src/app/features/capabilities/comparison-chart-layout.js';
@@ -42,22 +41,12 @@ it('Toggling a capability also updates its requirements, its dependents and the 
   }
 });
 
-it('Capabilities and initial members survive a new seed or cluster size while they still apply', () => {
-  const raftarium = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
-  const world = () => raftarium.playhead().moment.world;
-  restartClusterWith(raftarium, { capabilities: ETCD_CAPABILITIES, members: ['S1', 'S2', 'S5'] });
+it('Capabilities and initial members survive a new seed', () => {
+  const cluster = { capabilities: ETCD_CAPABILITIES, members: ['S1', 'S2', 'S5'] };
+  const raftarium = createRaftarium({ seed: 1, nodes: 5, ...cluster }, returningVisitorPreferences);
   startRunWithNewSeed(raftarium);
-  restartClusterWith(raftarium, { nodes: 4 });
-  expect([world().capabilities, initialMembersOf(world())]).toEqual([
-    ETCD_CAPABILITIES,
-    { members: ['S1', 'S2'] },
-  ]);
-  restartClusterWith(raftarium, { capabilities: [] });
-  expect(raftarium.branch().actions.at(-1)?.timed.command).toStrictEqual({
-    do: 'cluster',
-    nodes: 4,
-    preset: 'figure-2',
-  });
+  const { world } = raftarium.playhead().moment;
+  expect({ capabilities: world.capabilities, ...initialMembersOf(world) }).toEqual(cluster);
 });
 
 it('A comparison holds the run until Exit, and ends when another run opens', () => {

@@ -218,9 +218,9 @@ describe('A lecture', () => {
       raftarium,
       '#class=scenario/without-pre-vote,scenario/with-pre-vote,lesson/write,scenario/figure-8',
     );
-    openRelatedScenario(raftarium, 'with-pre-vote', false);
+    openRelatedScenario(raftarium, 'with-pre-vote');
     expect(currentItem(raftarium)).toEqual([1, 'with-pre-vote']);
-    openRelatedScenario(raftarium, 'figure-8', false);
+    openRelatedScenario(raftarium, 'figure-8');
     expect(currentItem(raftarium)).toEqual([1, 'figure-8']);
   });
 

@@ -101,7 +101,7 @@ describe('Progress saved by the first release', () => {
     const savedAnswers = (subject: RunSubject) =>
       page
         .questionsWithSavedAnswers(revised(subject))
-        .flatMap(({ id, said }) => (id === 99 ? [] : [said]));
+        .flatMap(({ id, answerId }) => (id === 99 ? [] : [answerId]));
     expect(savedAnswers(majority)).toEqual([1, 0, 2, 1, 0]);
     expect(savedAnswers(leader)).toEqual([2, 1, 0, 0, 0, ...Array<undefined>(5)]);
     expect(savedAnswers(test)).toEqual([1, 0, 2, 0, 0, 1, 2, 0, 0, 2, 1, 0, 0, 1]);
@@ -116,13 +116,13 @@ describe('Progress saved by the first release', () => {
     const moved = reworked(leader);
     const [open] = page
       .questionsWithSavedAnswers(moved)
-      .filter(({ id, said }) => id !== 99 && said === undefined);
+      .filter(({ id, answerId }) => id !== 99 && answerId === undefined);
     // The answer that is now first was the last one.
     page.saveLessonAnswer(moved, open!.step, 0);
     const again = await loadPageWith(page.stored());
-    const said = again.questionsWithSavedAnswers(leader).find(({ id }) => id === open!.id);
-    expect(said?.said).toBe(said!.answers.length - 1);
-    expect(again.questionsWithSavedAnswers(leader)[0]?.said).toBe(2);
+    const question = again.questionsWithSavedAnswers(leader).find(({ id }) => id === open!.id);
+    expect(question?.answerId).toBe(question!.answers.length - 1);
+    expect(again.questionsWithSavedAnswers(leader)[0]?.answerId).toBe(2);
   });
 
   it('shows the teacher the answers that were given, even after the lesson was revised', async () => {
@@ -139,15 +139,15 @@ describe('Progress saved by the first release', () => {
       const before = [majority, leader, test][i]!.lesson!;
       const subject = page.findLessonOfResult(result, revised);
       expect(subject).toBe(revised[i]);
-      const told = page.describeAnswers(result, subject, english, {
+      const described = page.describeAnswers(result, subject, english, {
         question: String,
         answer: String,
       });
       const answered = listLessonQuestions(before).flatMap(({ answers }, id) => {
-        const said = result.first[id];
-        return said == null ? [] : [english(answers[said]!.say)];
+        const answerId = result.first[id];
+        return answerId == null ? [] : [english(answers[answerId]!.say)];
       });
-      expect(told.flatMap(({ answer }) => answer ?? [])).toEqual(answered);
+      expect(described.flatMap(({ answer }) => answer ?? [])).toEqual(answered);
     }
     // A challenge may have the name of a lesson.
     const challenge = { ...results[0]!, about: 'majority', run: 'x' };
@@ -231,9 +231,12 @@ describe('Lesson 1, which had 13 steps in its first version', () => {
     const { buildLessonResult } = await import('../../../src/app/features/lesson/submit-result.js');
     const { version: _, ...unversioned } = buildLessonResult(subject, english);
     const old = { ...unversioned, about, first: [1, 1, 1, 1], who: 'Ada', word: '', run: null };
-    const told = page.describeAnswers(old, subject, english, { question: String, answer: String });
-    expect(told.map(({ isRight }) => isRight)).toEqual([true, true, false, true]);
-    expect(told[2]?.answer).toBe('x is 2');
+    const described = page.describeAnswers(old, subject, english, {
+      question: String,
+      answer: String,
+    });
+    expect(described.map(({ isRight }) => isRight)).toEqual([true, true, false, true]);
+    expect(described[2]?.answer).toBe('x is 2');
   });
 });
 
@@ -252,8 +255,11 @@ describe.each([
     const page = await loadPageWith('{}');
     const right = Array.from({ length: id + 1 }, (_, i) => (i === id ? key : null));
     const old = { about: name, first: right, right, minutes: 5, who: 'Ada', word: '', run: null };
-    const told = page.describeAnswers(old, subject, english, { question: String, answer: String });
-    expect(told).toMatchObject([{ answer: text, isRight: true }]);
+    const described = page.describeAnswers(old, subject, english, {
+      question: String,
+      answer: String,
+    });
+    expect(described).toMatchObject([{ answer: text, isRight: true }]);
   });
 });
 

@@ -84,12 +84,12 @@ describe('A lesson', () => {
       const taken: number[] = [];
       for (let presses = 0; presses < 4 * steps; presses++) {
         const { phase, progress: now } = activeStep(raftarium);
-        if (phase === 'over') {
+        if (phase === 'complete') {
           taken.push(now.step);
           if (now.step === steps - 1) break;
         }
-        if (phase === 'asks') answerLessonQuestion(raftarium, 0);
-        else if (phase === 'acts') performLessonAction(raftarium);
+        if (phase === 'awaiting-answer') answerLessonQuestion(raftarium, 0);
+        else if (phase === 'awaiting-action') performLessonAction(raftarium);
         // A violation stops the run. Play then continues, as it does between steps.
         else raftarium.play();
         expect(playUntilStopped(raftarium)).toBeLessThan(15_000);
@@ -100,12 +100,12 @@ describe('A lesson', () => {
 
   it('waits for the requested action, and accepts an equivalent command', () => {
     const { raftarium } = startLesson();
-    expect(activeStep(raftarium).phase).toBe('acts');
+    expect(activeStep(raftarium).phase).toBe('awaiting-action');
     expect(worldOf(raftarium).events + 1).toBe(activeStep(raftarium).range.acts);
     // The step says "to S1". A request to the leader is equivalent, since S1 leads.
     raftarium.sendClientRequest('SET x = 1');
     playUntilStopped(raftarium);
-    expect(activeStep(raftarium).phase).toBe('over');
+    expect(activeStep(raftarium).phase).toBe('complete');
     expect(raftarium.run().branches).toHaveLength(1);
   });
 
@@ -118,11 +118,14 @@ describe('A lesson', () => {
       seen.add(`${now.step} ${phase}`);
       raftarium.stepOver(1);
     }
-    expect(seen).toContain('2 asks');
-    expect(seen).toContain(`${steps - 1} over`);
+    expect(seen).toContain('2 awaiting-answer');
+    expect(seen).toContain(`${steps - 1} complete`);
     // First back to the question, and only then to the previous step.
     raftarium.stepOver(-1);
-    expect(activeStep(raftarium)).toMatchObject({ phase: 'asks', progress: { step: steps - 1 } });
+    expect(activeStep(raftarium)).toMatchObject({
+      phase: 'awaiting-answer',
+      progress: { step: steps - 1 },
+    });
     raftarium.stepOver(-1);
     expect(activeStep(raftarium).progress.step).toBe(steps - 2);
   });
@@ -150,7 +153,7 @@ describe('A lesson', () => {
     const { raftarium } = startLesson();
     const left = worldOf(raftarium);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
-    expect(activeStep(raftarium).phase).toBe('away');
+    expect(activeStep(raftarium).phase).toBe('other-branch');
     raftarium.play();
     for (let now = 0; now < 5000; now += 16) raftarium.tick(16, now);
     expect(worldOf(raftarium).time).toBeGreaterThan(left.time);
@@ -158,7 +161,7 @@ describe('A lesson', () => {
     raftarium.endDetour();
     playUntilStopped(raftarium);
     expect(worldOf(raftarium)).toEqual(left);
-    expect(activeStep(raftarium).phase).toBe('acts');
+    expect(activeStep(raftarium).phase).toBe('awaiting-action');
     expect(toRunDocument(raftarium).subject?.lesson).toBeDefined();
   });
 
@@ -166,7 +169,7 @@ describe('A lesson', () => {
     const { raftarium } = startLesson();
     raftarium.dispatch({ do: 'kill', node: 'S1' });
     raftarium.exit();
-    expect(activeStep(raftarium).phase).toBe('acts');
+    expect(activeStep(raftarium).phase).toBe('awaiting-action');
     raftarium.exit();
     expect(raftarium.store.getState()).toMatchObject({ subject: null, tool: null });
   });
@@ -186,14 +189,14 @@ describe('A lesson', () => {
 
   it('waits at a question, accepts a number key as the answer, and asks again when the step is reopened', () => {
     const { raftarium, subject } = startLesson('majority', 2);
-    expect(activeStep(raftarium).phase).toBe('asks');
+    expect(activeStep(raftarium).phase).toBe('awaiting-answer');
     const { tool } = raftarium.store.getState();
     expect(tool?.actionForDigit?.(3)).toBeNull();
     tool?.actionForDigit?.(2)?.();
     expect(activeStep(raftarium).progress.said).toEqual({ 2: 1 });
     // A learner who goes back is asked again.
     openLessonStep(raftarium, subject, 2);
-    expect(activeStep(raftarium).phase).toBe('asks');
+    expect(activeStep(raftarium).phase).toBe('awaiting-answer');
   });
 });
 
@@ -234,11 +237,14 @@ describe('A course test', () => {
     const last = countLessonSteps(subject.lesson!) - 1;
     answerLessonQuestion(raftarium, 0);
     raftarium.stepOver(-1);
-    expect(activeStep(raftarium)).toMatchObject({ phase: 'asks', progress: { step: 0 } });
+    expect(activeStep(raftarium)).toMatchObject({
+      phase: 'awaiting-answer',
+      progress: { step: 0 },
+    });
     for (let step = 0; step <= last; step++) answerLessonQuestion(raftarium, 1);
     expect(loadLessonProgress(subject).answers[0]).toBe(1);
     raftarium.stepOver(-1);
-    expect(activeStep(raftarium)).toMatchObject({ phase: 'over', progress: { step: last } });
+    expect(activeStep(raftarium)).toMatchObject({ phase: 'complete', progress: { step: last } });
     openLessonStep(raftarium, subject, 0);
     answerLessonQuestion(raftarium, 0);
     expect(loadLessonProgress(subject).answers[0]).toBe(1);
@@ -273,7 +279,7 @@ describe('A lesson made from a run', () => {
     const other = createRaftarium({ seed: 2 }, returningVisitorPreferences);
     openLessonStep(other, subject, 1);
     playUntilStopped(other);
-    expect(activeStep(other).phase).toBe('acts');
+    expect(activeStep(other).phase).toBe('awaiting-action');
     performLessonAction(other);
     playUntilStopped(other);
     expect(worldOf(other).servers.map(({ status }) => status)).toEqual(['up', 'up', 'down']);

@@ -10,7 +10,7 @@ import { formatSvg } from '../../../src/app/features/export/format-svg.js';
 
 const ink = { color: '#14171b', opacity: 1 };
 const shape: DrawablePath = {
-  kind: 'shape',
+  kind: 'path',
   path: 'M0.123456,0h10v10Z',
   matrix: [1, 0, 0, 1, 20, 30],
   fill: ink,
@@ -31,7 +31,7 @@ const textRun: StyledTextRun = {
   paint: ink,
 };
 const textLine: DrawableTextLine = {
-  kind: 'writing',
+  kind: 'text',
   x: 5,
   y: 40,
   anchor: 'start',

@@ -22,7 +22,7 @@ const thumbnails = [
 
 it.each(thumbnails)('The picture on the card of %s agrees with its run', (name, parts) => {
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  openScenario(raftarium, name, false);
+  openScenario(raftarium, name);
   raftarium.goToStop(raftarium.store.getState().subject!.outline!.stops.at(-1)!);
   const { timeline, world } = raftarium.playhead().moment;
   const leaders = timeline.lanes

@@ -13,7 +13,7 @@ const [FIRST, SECOND, THIRD] = STARTER_SCENARIOS;
 
 function present(name: ScenarioName): Raftarium {
   const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
-  openScenario(raftarium, name, false);
+  openScenario(raftarium, name);
   raftarium.setPresenting(true);
   return raftarium;
 }
@@ -63,7 +63,7 @@ describe('PageUp at the start of a scenario', () => {
   it('stays in a scenario that was opened in another way', async () => {
     const raftarium = present(FIRST);
     await pageDownAtEnd(raftarium);
-    openScenario(raftarium, THIRD, false);
+    openScenario(raftarium, THIRD);
     await press(raftarium, 'PageUp');
     expect(positionOf(raftarium)).toEqual([THIRD, 'start']);
   });

@@ -18,7 +18,7 @@ const FRAME_MS = 100;
 
 function openNamed(name: ScenarioName, lingersAtStops = true): Raftarium {
   const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences, lingersAtStops);
-  openScenario(page, name, false);
+  openScenario(page, name);
   return page;
 }
 

@@ -20,7 +20,7 @@ const PARTS = [
   ['.beat-note.below p', '.log-view'],
   ['.answers button', '.panel'],
   // Replies scroll in the panel.
-  ['.told :is(b, p), .seen', '.lesson-card'],
+  ['.answer-feedback :is(b, p), .seen', '.lesson-card'],
   ['.panel', '.page > main'],
   ['.acts > button', '.page'],
 ] as const;

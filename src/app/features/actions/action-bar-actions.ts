@@ -52,10 +52,11 @@ export type SuggestedAction = Extract<ActionName, 'crashLeader' | 'restart' | 'h
 export function suggestedAction(state: AppState): SuggestedAction | null {
   const { world, safety } = state.moment;
   const mode = currentPageMode(state);
-  if ((mode !== null && mode !== 'presenting') || safety.violations.length > 0) return null;
+  const isFreePlay = mode === null || mode === 'presenting';
+  if (!isFreePlay || safety.violations.length > 0) return null;
   const greetingStep = state.showsGreeting ? greetingStepIn(world).kind : null;
-  if (greetingStep !== null && greetingStep !== 'answer')
-    return greetingStep === 'question' ? 'crashLeader' : null;
+  if (greetingStep === 'question') return 'crashLeader';
+  if (greetingStep !== null && greetingStep !== 'answer') return null;
   if (findOutcome(state.moment)?.pending != null) return 'send';
   if (world.servers.some(({ status }) => status === 'down')) return 'restart';
   return world.cuts.length > 0 ? 'heal' : null;

@@ -87,7 +87,8 @@ type StrengthName = keyof typeof RANDOM_FAULT_STRENGTHS;
 
 function nameOfStrength(strength: number): StrengthName {
   if (strength === 0) return 'off';
-  return strength <= 0.2 ? 'light' : strength <= 0.7 ? 'rough' : 'storm';
+  if (strength <= 0.2) return 'light';
+  return strength <= 0.7 ? 'rough' : 'storm';
 }
 
 function RandomFaultPicker() {

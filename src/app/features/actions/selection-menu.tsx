@@ -5,6 +5,7 @@ import type { AppState, DiagramSelection } from '../../store/app-state.js';
 import {
   useApp,
   useAppState,
+  useIsLive,
   useNodeIds,
   useWords,
   useWorldIgnoringTimers,
@@ -38,10 +39,8 @@ function actionableSelection(state: AppState): DiagramSelection | null {
   const { selection, tool, viewpoint } = state;
   // The menu would float above the sheet.
   if (state.sheet !== null && state.presenterWindow === null) return null;
-  const isChoosing =
-    tool?.name === 'partition' ||
-    tool?.name === 'members' ||
-    (tool?.name === 'predict' && tool.prediction.pending?.answer === null);
+  const awaitsPrediction = tool?.name === 'predict' && tool.prediction.pending?.answer === null;
+  const isChoosing = tool?.name === 'partition' || tool?.name === 'members' || awaitsPrediction;
   const hasArrived =
     selection?.kind === 'message' && (selection.hasEnded || !isInFlight(selection.exchange));
   return isChoosing || hasArrived || viewpoint !== null ? null : selection;
@@ -130,7 +129,7 @@ interface LinkProps {
 function LinkButtons({ from, to, onDone }: LinkProps) {
   const { names } = useWords().actions;
   const world = useWorldIgnoringTimers();
-  const isLive = useAppState(({ liveSource }) => liveSource !== null);
+  const isLive = useIsLive();
   const directionButton = (sender: NodeId, receiver: NodeId) => {
     const action = toggleOneWayCutAction(world, sender, receiver);
     return (

@@ -44,6 +44,7 @@ export function ServerActionButtons({ id, onDone }: Props) {
       <CommandButton key={position} action={action} note={notes[action.name]} onDone={onDone} />
     ));
   if (isBeginner) return faults;
+  const isRunningCandidate = server.status === 'up' && server.node.candidacy !== null;
 
   function remove(): void {
     void loadMembers().then(({ startRemoveServerDraft }) => startRemoveServerDraft(raftarium, id));
@@ -58,7 +59,7 @@ export function ServerActionButtons({ id, onDone }: Props) {
       <ActionButton impossible={obstacleToRemoval(world, server)} onPress={remove}>
         {names.remove}
       </ActionButton>
-      {liveSource === null && server.status === 'up' && server.node.candidacy !== null && (
+      {liveSource === null && isRunningCandidate && (
         <CommandButton
           className="wide"
           action={{ name: 'askAgain', command: { do: 'beat', node: id } }}

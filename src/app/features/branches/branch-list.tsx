@@ -18,12 +18,13 @@ export function BranchList() {
   const deleted = useAppState((state) => state.lastDeletedBranch);
   const [compared, setCompared] = useState<number | null>(null);
   const [renamed, setRenamed] = useState<number | null>(null);
+  const nameOf = (branch: Branch) => branchDisplayName(branch, pageWords);
   const other = branches.find(({ id }) => id === compared && id !== current);
   return (
     <div className="branch-list">
       {deleted !== null && (
         <p className="row" role="status">
-          {words.deleted(branchDisplayName(deleted, pageWords))}{' '}
+          {words.deleted(nameOf(deleted))}{' '}
           <button type="button" onClick={() => raftarium.restoreBranch()}>
             {words.restore}
           </button>
@@ -38,10 +39,10 @@ export function BranchList() {
               <button
                 type="button"
                 className="branch-name"
-                title={words.goTo(branchDisplayName(branch, pageWords))}
+                title={words.goTo(nameOf(branch))}
                 onClick={() => branch.id !== current && raftarium.goToBranch(branch.id)}
               >
-                <span>{branchDisplayName(branch, pageWords)}</span>
+                <span>{nameOf(branch)}</span>
               </button>
             )}
             <small>
@@ -51,8 +52,8 @@ export function BranchList() {
             <button
               type="button"
               className="icon rename"
-              aria-label={words.rename(branchDisplayName(branch, pageWords))}
-              title={words.rename(branchDisplayName(branch, pageWords))}
+              aria-label={words.rename(nameOf(branch))}
+              title={words.rename(nameOf(branch))}
               onClick={() => setRenamed(branch.id)}
             >
               <Pencil size={18} />
@@ -61,8 +62,8 @@ export function BranchList() {
               <button
                 type="button"
                 className="icon"
-                aria-label={words.compareWith(branchDisplayName(branch, pageWords))}
-                title={words.compareWith(branchDisplayName(branch, pageWords))}
+                aria-label={words.compareWith(nameOf(branch))}
+                title={words.compareWith(nameOf(branch))}
                 aria-expanded={branch === other}
                 onClick={() => setCompared(branch === other ? null : branch.id)}
               >
@@ -73,8 +74,8 @@ export function BranchList() {
               <button
                 type="button"
                 className="icon"
-                aria-label={words.remove(branchDisplayName(branch, pageWords))}
-                title={words.remove(branchDisplayName(branch, pageWords))}
+                aria-label={words.remove(nameOf(branch))}
+                title={words.remove(nameOf(branch))}
                 onClick={() => raftarium.removeBranch(branch.id)}
               >
                 <Trash2 size={18} />

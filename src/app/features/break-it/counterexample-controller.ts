@@ -1,4 +1,4 @@
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
 import type { EditPerformanceComparison } from '../../../teaching/model-check/measure-edit-performance.js';
 import type {
   ModelCheckQuery,
@@ -36,8 +36,7 @@ export function searchControllerFor(raftarium: Raftarium): SearchController {
 }
 
 class SearchController {
-  readonly store: StoreApi<CounterexampleSearchState | null> =
-    createStore<CounterexampleSearchState | null>(() => null);
+  readonly store = createStore<CounterexampleSearchState | null>(() => null);
   readonly #raftarium: Raftarium;
   #cancel: () => void = () => {};
 
@@ -122,7 +121,8 @@ async function searchInPage(
   signal: AbortSignal,
 ): Promise<void> {
   const work = runSearchJob(question);
-  for (let isSliceOver = startTimeSlice(1); !signal.aborted;) {
+  let isSliceOver = startTimeSlice(1);
+  while (!signal.aborted) {
     const { done, value } = work.next();
     if (value !== undefined) onUpdate(value, done === true);
     if (done === true) return;

@@ -26,14 +26,13 @@ export function* runSearchJob(
   for (;;) {
     const { done, value } = search.next();
     const { broken, stall, searched } = value;
-    if (broken !== lastReported?.broken || stall !== lastReported.stall) yield value;
-    else yield searched === lastReported.searched ? undefined : { searched };
+    const hasNewFinding = broken !== lastReported?.broken || stall !== lastReported.stall;
+    if (hasNewFinding) yield value;
+    else yield searched === lastReported?.searched ? undefined : { searched };
     lastReported = value;
-    if (
-      costs === null &&
-      (broken ?? stall) === null &&
-      (done === true || searched.steps >= STEPS_BEFORE_COSTS)
-    ) {
+    const hasFirstResult = done === true || searched.steps >= STEPS_BEFORE_COSTS;
+    const hasCounterexample = (broken ?? stall) !== null;
+    if (costs === null && hasFirstResult && !hasCounterexample) {
       costs = yield* measureEditPerformance(question);
       yield { costs };
     }

@@ -33,6 +33,7 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
   const { showIt } = useBugLabWords();
   const { raftarium } = useApp();
   const counterexample = search?.broken ?? search?.stall ?? null;
+  const isKnownToBreak = counterexample !== null || bug !== null;
 
   function show(): void {
     raftarium.toggleSheet(null);
@@ -55,14 +56,11 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
         )}
       </div>
       {search !== null && (
-        <CounterexampleSearchDetails
-          search={search}
-          isAnswerShown={bug === null && counterexample === null}
-        />
+        <CounterexampleSearchDetails search={search} isAnswerShown={!isKnownToBreak} />
       )}
       {question !== null && (
         <ApplyRuleEditsControls key={bug} edits={question.edits} bug={bug}>
-          {(counterexample !== null || bug !== null) && (
+          {isKnownToBreak && (
             <button type="button" className="primary" onClick={show}>
               <Play size="1em" fill="currentColor" aria-hidden="true" /> {showIt}
             </button>
@@ -71,9 +69,7 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
       )}
       <ActiveBugsAndEditsList />
       {bug !== null && <KnownBugDetails bug={bug} />}
-      {bug === null && counterexample === null && search?.costs != null && (
-        <EditPerformanceBars costs={search.costs} />
-      )}
+      {!isKnownToBreak && search?.costs != null && <EditPerformanceBars costs={search.costs} />}
       {search !== null && (
         <details>
           <summary>{words.whatIsStep}</summary>

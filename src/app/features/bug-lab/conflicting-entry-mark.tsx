@@ -1,6 +1,6 @@
 import { buildViolationProof } from '../../../teaching/explain/violation-proof.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
-import type { NodeId } from '../../../core/raft/node.js';
+import type { Entry, NodeId } from '../../../core/raft/node.js';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useAppState } from '../../ui/app-context.js';
@@ -18,21 +18,21 @@ interface Props {
 /** Width of a character of the label, in em. */
 const CHAR_EM = 0.6;
 
+const formatDifference = (a: Entry, b: Entry) =>
+  a.term === b.term
+    ? `${shortCommand(a.command)} ≠ ${shortCommand(b.command)}`
+    : `t${a.term} ≠ t${b.term}`;
+
 /** Frames two entries that contradict each other, and shows the correct entry on the wrong one. */
 export function ConflictingEntryMark({ node, violation, columns }: Props) {
   const words = useViolationProofWords();
   const em = useRootFontSizePx();
   const moment = useAppState((state) => state.moment);
   const proof = buildViolationProof(moment, violation);
-  if (proof?.kind !== 'entries' || (node !== proof.holder && node !== proof.other)) return null;
+  if (proof?.kind !== 'entries' || ![proof.holder, proof.other].includes(node)) return null;
   const { index, entry, instead, other } = proof;
   const length = findServer(moment.world, node)?.node.log.length ?? 0;
-  const label =
-    instead === null
-      ? words.missing(entry)
-      : entry.term === instead.term
-        ? `${shortCommand(entry.command)} ≠ ${shortCommand(instead.command)}`
-        : `t${entry.term} ≠ t${instead.term}`;
+  const label = instead === null ? words.missing(entry) : formatDifference(entry, instead);
   const box = indexRangeBounds(columns, { from: index, to: index });
   const [end, rowWidth] = [columns.x(Math.max(length, index)), columns.x(Infinity)];
   const labelWidth = (label.length * CHAR_EM + 1) * em;

@@ -24,12 +24,8 @@ export function RerunWithoutBugButton({ violation }: { readonly violation: Safet
   const [activeBug] = activeBugsAt(violationMoment);
   const { branch: branchNameFor, onDisk, unedited } = words.rerun;
   const isEdited = Object.keys(violationMoment.world.edits).length > 0;
-  const branchName =
-    activeBug === undefined
-      ? isEdited
-        ? unedited
-        : onDisk
-      : branchNameFor(bugNames[activeBug.mistake]);
+  const nameWithoutBug = isEdited ? unedited : onDisk;
+  const branchName = activeBug ? branchNameFor(bugNames[activeBug.mistake]) : nameWithoutBug;
   return (
     <button
       type="button"

@@ -22,7 +22,7 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
   }
 
   return (
-    <section className="mended" role="status">
+    <section className="rerun-result" role="status">
       <p>
         <Check size={16} strokeWidth={3} aria-hidden="true" /> {words.title}
       </p>
@@ -58,9 +58,10 @@ function FirstDifference({ originalBranch }: { readonly originalBranch: number }
   );
   if (difference === null) return null;
   const { isInRerun, timedFact } = difference;
+  const time = formatMs(timedFact.at);
   return (
     <p>
-      {(isInRerun ? words.instead : words.not)(formatMs(timedFact.at))}{' '}
+      {isInRerun ? words.instead(time) : words.not(time)}{' '}
       <q>{formatFactHeadline(facts, timedFact.fact).title}</q>
     </p>
   );

@@ -11,6 +11,7 @@ import {
   BUG_DIFFS,
   MEMORY_ONLY_DIFF,
 } from '../../../teaching/bug-lab/bug-diffs.js';
+import type { Moment } from '../../../core/history/moment.js';
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
@@ -52,11 +53,9 @@ export function ViolationEvidencePanel({ violation }: { readonly violation: Safe
           const isWrong = item.wrong && isCause(item);
           const isViolatingStep = item === violatingStep;
           const sentence = words.step(step);
+          const effectClass = isViolatingStep ? 'violating-step' : '';
           return (
-            <li
-              key={`${event} ${sentence}`}
-              className={isWrong ? 'wrong' : isViolatingStep ? 'harm' : ''}
-            >
+            <li key={`${event} ${sentence}`} className={isWrong ? 'wrong' : effectClass}>
               <button
                 type="button"
                 aria-current={event === currentEvent ? 'step' : undefined}
@@ -84,10 +83,8 @@ export function ViolationEvidencePanel({ violation }: { readonly violation: Safe
   );
 }
 
-type ViolationMoment = Parameters<typeof activeBugsAt>[0];
-
 /** The cause of the violation: an active bug, edited lines, or a cluster without a disk. */
-function RootCause({ violationMoment }: { readonly violationMoment: ViolationMoment }) {
+function RootCause({ violationMoment }: { readonly violationMoment: Moment }) {
   const words = useViolationProofWords();
   const labWords = useBugLabWords();
   const bugNames = useWords().bugNames;
@@ -112,20 +109,17 @@ function RootCause({ violationMoment }: { readonly violationMoment: ViolationMom
       </section>
     );
   }
-  return violationMoment.world.preset === 'memory-only' ? (
-    <section>
-      <h3>{words.memoryOnly}</h3>
-      <PseudocodeDiff lines={MEMORY_ONLY_DIFF} />
-    </section>
-  ) : (
-    <p>
-      {violationMoment.safety.hasImpossibleDisks
-        ? words.noBugWithImpossibleDisks
-        : violationMoment.world.capabilities.includes('lease-reads')
-          ? words.noBugWithLeases
-          : words.noBug}
-    </p>
-  );
+  const { world, safety } = violationMoment;
+  if (world.preset === 'memory-only') {
+    return (
+      <section>
+        <h3>{words.memoryOnly}</h3>
+        <PseudocodeDiff lines={MEMORY_ONLY_DIFF} />
+      </section>
+    );
+  }
+  if (safety.hasImpossibleDisks) return <p>{words.noBugWithImpossibleDisks}</p>;
+  return <p>{world.capabilities.includes('lease-reads') ? words.noBugWithLeases : words.noBug}</p>;
 }
 
 interface EvidenceButtonsProps {

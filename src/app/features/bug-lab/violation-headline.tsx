@@ -38,16 +38,13 @@ export function ViolationHeadline() {
   const rerunButton = <RerunWithoutBugButton violation={first} />;
   const { why = '' } = formatViolationHeadline(words.facts, violation);
   const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);
+  const isInFigure3 = PAPER_SAFETY_PROPERTIES.some((one) => one === violation.property);
   return (
     <>
       <HeadlineText
         title={title}
         why={words.headline.broken(name, why)}
-        cite={
-          PAPER_SAFETY_PROPERTIES.some((one) => one === violation.property)
-            ? `${section}, Figure 3`
-            : section
-        }
+        cite={isInFigure3 ? `${section}, Figure 3` : section}
       >
         <WhyButton />
       </HeadlineText>

@@ -35,10 +35,10 @@ export function layOutClientRequests(
 
   /** Labels without room are left out: those of the shortest calls first, and those of stale reads last. */
   function placeLabels(form: 'long' | 'timed' | 'short') {
-    const board = new CollisionMap({ ...layout, x: 0, y: 0 });
-    board.addBox({ x: 0, y: CALL_ROW, width: x(window[0]), height: 1 });
+    const collisions = new CollisionMap({ ...layout, x: 0, y: 0 });
+    collisions.addBox({ x: 0, y: CALL_ROW, width: x(window[0]), height: 1 });
     for (const { left, right } of lines) {
-      board.addBox({ x: left - 1, y: CALL_ROW, width: right - left + 2, height: 1 });
+      collisions.addBox({ x: left - 1, y: CALL_ROW, width: right - left + 2, height: 1 });
     }
     return lines.map(({ left, right, state, [form]: text }) => {
       const width = (textWidthInChars(text) * CHART_CHAR_WIDTH_EM + 0.7) * em;
@@ -47,7 +47,7 @@ export function layOutClientRequests(
       const [end, edge] =
         state === 'waits' ? [left, left - em / 2] : [right, right + em / 2 - width];
       const below = [end - width / 2, edge, (left + right - width) / 2];
-      return board.claimFirstFree([
+      return collisions.claimFirstFree([
         ...below.map(boxInRow(ROW_BELOW)),
         ...[right + 2, left - 2 - width].map(boxInRow(CALL_ROW)),
       ]);
@@ -69,12 +69,8 @@ function describeCall(
   const commandText = shortCommand(command);
   if (answer === null || !('result' in answer)) {
     const state = answer === null ? 'waits' : 'failed';
-    return {
-      state,
-      long: words[state](commandText),
-      timed: words[state](commandText),
-      short: commandText,
-    };
+    const long = words[state](commandText);
+    return { state, long, timed: long, short: commandText };
   }
   const result = command.startsWith('SET') || answer.result === null ? '' : ` → ${answer.result}`;
   const short = result.trim() || commandText;

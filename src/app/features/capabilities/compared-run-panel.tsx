@@ -59,7 +59,7 @@ export function ComparedRunPanel({ runs, name, side }: Props) {
   );
 
   function openAsScenario(): void {
-    openScenario(app.raftarium, `${side}-${name}`, false);
+    openScenario(app.raftarium, `${side}-${name}`);
   }
 
   return (

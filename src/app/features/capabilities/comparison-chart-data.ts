@@ -94,18 +94,11 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
 
 function missesWrite(read: ChartClientRequest, write: ChartClientRequest): boolean {
   const [parsedRead, parsedWrite] = [parseKvCommand(read.command), parseKvCommand(write.command)];
-  if (
-    !parsedRead.ok ||
-    !parsedWrite.ok ||
-    parsedRead.command.do !== 'GET' ||
-    parsedWrite.command.do === 'GET'
-  )
-    return false;
-  return (
-    parsedRead.command.key === parsedWrite.command.key &&
-    write.to <= read.from &&
-    logIndexOf(write) > logIndexOf(read)
-  );
+  if (!parsedRead.ok || !parsedWrite.ok) return false;
+  if (parsedRead.command.do !== 'GET' || parsedWrite.command.do === 'GET') return false;
+  const isSameKey = parsedRead.command.key === parsedWrite.command.key;
+  const endsBeforeRead = write.to <= read.from;
+  return isSameKey && endsBeforeRead && logIndexOf(write) > logIndexOf(read);
 }
 
 const logIndexOf = ({ answer }: ChartClientRequest) =>

@@ -1,5 +1,4 @@
 import { useEffect, useRef } from 'react';
-
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
@@ -129,17 +128,13 @@ function EventMarks({ data, layout }: Props) {
 /** Messages that arrive. Rejections are red and dashed. */
 function MessageLines({ data, layout }: Props) {
   const { x, window } = layout;
-  if (
-    x(window[0] + data.lastMoment.world.settings.latency[0]) - x(window[0]) <
-    MIN_MESSAGE_WIDTH_PX
-  )
-    return null;
+  const [minLatency] = data.lastMoment.world.settings.latency;
+  if (x(window[0] + minLatency) - x(window[0]) < MIN_MESSAGE_WIDTH_PX) return null;
   return data.traffic.flights.map(({ exchange, from, to, sentAt, arrivesAt, endsAt, lost }, i) => {
     const [start, end] = [nodeLaneY(layout, from), nodeLaneY(layout, to)];
-    const isFullyVisible =
-      !lost && endsAt >= arrivesAt && sentAt >= window[0] && arrivesAt <= window[1];
-    if (start === null || end === null || !isFullyVisible || exchange.reply?.failure != null)
-      return null;
+    const arrives = !lost && endsAt >= arrivesAt && exchange.reply?.failure == null;
+    const isInWindow = sentAt >= window[0] && arrivesAt <= window[1];
+    if (start === null || end === null || !arrives || !isInWindow) return null;
     const isRejection = exchange.phase === 'reply' && !hasPositiveReply(exchange);
     return (
       <path
@@ -155,11 +150,11 @@ function MessageLines({ data, layout }: Props) {
 function TermLabels({ data, layout }: Props) {
   const { x, em, pitch, thick, middles, window } = layout;
   const isBelow = pitch - thick >= 0.85 * em;
-  const board = new CollisionMap({ ...layout, x: 0, y: -em, height: Infinity });
+  const collisions = new CollisionMap({ ...layout, x: 0, y: -em, height: Infinity });
   // On a lane, a number must not lie under a mark.
   for (const { at, node, kind } of isBelow ? [] : data.traffic.events) {
     if (!UNMARKED_KINDS.has(kind))
-      board.addBox(boxCenteredAt({ x: x(at), y: nodeLaneY(layout, node) ?? 0 }, em, 2));
+      collisions.addBox(boxCenteredAt({ x: x(at), y: nodeLaneY(layout, node) ?? 0 }, em, 2));
   }
   return data.lastMoment.timeline.lanes.map((lane, i) =>
     roleRangesInWindow(lane, window)
@@ -167,7 +162,7 @@ function TermLabels({ data, layout }: Props) {
       .toReversed()
       .map(({ from, to, term }) => {
         const y = (middles[i] ?? 0) + (isBelow ? thick / 2 + 0.5 * em : 0);
-        const box = board.claimFirstFree(
+        const box = collisions.claimFirstFree(
           (isBelow ? [0] : [0, 0.7, 1.4, 2.1])
             .map((shift) => ({
               x: x(from) + shift * em,

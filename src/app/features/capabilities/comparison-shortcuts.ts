@@ -18,7 +18,8 @@ export function interceptComparisonKeys(
     runs.clock.getState().time === (direction === 1 ? runs.to : runs.from);
   function step(direction: 1 | -1): void {
     const { presenting, lecture, comparison } = raftarium.store.getState();
-    if (!isAtEdge(direction) || !presenting || lecture === null) runs.step(direction);
+    const leavesComparison = isAtEdge(direction) && presenting && lecture !== null;
+    if (!leavesComparison) runs.step(direction);
     else if (lecture.items[lecture.at] === `comparison/${comparison}`)
       lecture.stepToItem(direction);
     // A clicker has no key for Exit.
@@ -35,7 +36,8 @@ export function interceptComparisonKeys(
   function onKeyDown(event: KeyboardEvent): void {
     const { key, target, ctrlKey, metaKey, altKey } = event;
     const isIn = (selector: string) => (target as Partial<Element>).closest?.(selector) != null;
-    if (ctrlKey || metaKey || altKey || PAGE_KEYS.test(key) || event.defaultPrevented) return;
+    const hasModifier = ctrlKey || metaKey || altKey;
+    if (hasModifier || PAGE_KEYS.test(key) || event.defaultPrevented) return;
     if (isScreenBlack() || isIn('dialog, [popover], .sheet')) return;
     event.stopPropagation();
     if (key === ' ' && isIn('button')) return;

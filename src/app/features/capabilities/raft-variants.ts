@@ -17,13 +17,12 @@ export const NAMED_RAFT_VARIANTS = {
 
 export type RaftVariant = keyof typeof NAMED_RAFT_VARIANTS | 'own';
 
+const namesOf = (list: readonly CapabilityName[]) => withRequiredCapabilities(list).join();
+
 export function raftVariantOf({ preset, capabilities: enabled }: RaftSetup): RaftVariant {
   if (preset === 'memory-only') return 'minimal';
   if (enabled.length === 0) return 'figure-2';
-  return withRequiredCapabilities(enabled).join() ===
-    withRequiredCapabilities(ETCD_CAPABILITIES).join()
-    ? 'etcd'
-    : 'own';
+  return namesOf(enabled) === namesOf(ETCD_CAPABILITIES) ? 'etcd' : 'own';
 }
 
 /**

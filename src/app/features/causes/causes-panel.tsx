@@ -38,9 +38,10 @@ interface Props {
 function UntracedEntry({ chain: { entry, effect }, words }: Props) {
   const text = useAnnouncedRef<HTMLParagraphElement>();
   if (entry === undefined) return null;
+  const describe = effect === 0 ? words.initialEntry : words.untracedEntry;
   return (
     <p className="empty" ref={text}>
-      {(effect === 0 ? words.initialEntry : words.untracedEntry)(entry.node, entry.index)}
+      {describe(entry.node, entry.index)}
     </p>
   );
 }
@@ -60,27 +61,17 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
         <p className="why" ref={text}>
           <span>{formatFactHeadline(facts, fact).title}</span>
           <small>
-            {chain.steps.length === 1 && chain.steps[0]?.ends === 'far'
+            {steps.length === 1 && first.ends === 'far'
               ? words.ends.far
               : words.summary(steps.length - 1, formatMs(last.at - first.at))}
           </small>
         </p>
-        <div className="walk" role="group" aria-label={words.previous}>
-          <AdjacentCauseButton
-            chain={chain}
-            direction={-1}
-            words={words}
-            currentEvent={currentEvent}
-          />
+        <div className="cause-buttons" role="group" aria-label={words.previous}>
+          <AdjacentCauseButton {...{ chain, words, currentEvent }} direction={-1} />
           <span className="place">
             {currentIndex >= 0 && words.place(currentIndex + 1, steps.length)}
           </span>
-          <AdjacentCauseButton
-            chain={chain}
-            direction={1}
-            words={words}
-            currentEvent={currentEvent}
-          />
+          <AdjacentCauseButton {...{ chain, words, currentEvent }} direction={1} />
           <button
             type="button"
             className="icon"
@@ -140,9 +131,7 @@ function CauseItem({
   const { raftarium } = useApp();
   const { event, at, leads, ends } = step;
   const button = useRef<HTMLButtonElement>(null);
-
   const wasCurrent = useRef(isCurrent);
-
   // Don't scroll when the panel opens, because a violation above the list must be seen first.
   useEffect(() => {
     if (isCurrent && !wasCurrent.current) button.current?.scrollIntoView({ block: 'nearest' });
@@ -172,13 +161,7 @@ function CauseItem({
   );
 }
 
-function CauseSentence({
-  step,
-  words,
-}: {
-  readonly step: CausalStep;
-  readonly words: CausesWords;
-}) {
+function CauseSentence({ step, words }: Pick<Props, 'words'> & { readonly step: CausalStep }) {
   const { facts } = useWords();
   if (step.facts.length === 0) return words.start;
   return step.facts.map((fact) => formatFactHeadline(facts, fact).title).join(words.between);

@@ -97,10 +97,8 @@ function messagePaths({ steps }: CausalChain, geometry: StageGeometry): readonly
       if (way.by !== 'message') continue;
       const { flight } = way;
       const key = `${flight.from}>${flight.to}`;
-      const [a, b] = [
-        findNodePlacement(geometry, flight.from),
-        findNodePlacement(geometry, flight.to),
-      ];
+      const a = findNodePlacement(geometry, flight.from);
+      const b = findNodePlacement(geometry, flight.to);
       if (a === undefined || b === undefined) continue;
       const lane = paths.get(key)?.lane ?? laneBetween(geometry, a, b);
       paths.set(key, { key, flight, lane });
@@ -121,9 +119,9 @@ function PastMessage({
 }) {
   const group = useRef<SVGGElement>(null);
   const { exchange } = flight;
-  const leg = messageKeyOf(exchange);
+  const messageKey = messageKeyOf(exchange);
   const isInFlight = useAppState(({ moment }) =>
-    moment.world.exchanges.some((one) => messageKeyOf(one) === leg),
+    moment.world.exchanges.some((one) => messageKeyOf(one) === messageKey),
   );
   useLayoutEffect(() => {
     if (group.current === null || isInFlight) return undefined;

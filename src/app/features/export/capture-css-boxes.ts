@@ -11,10 +11,11 @@ const BORDER_DASHES: Readonly<Record<string, readonly number[]>> = {
 export function captureCssBox(
   style: CSSStyleDeclaration,
   box: DOMRect,
-  { opacity, clip }: CaptureContext,
+  context: CaptureContext,
 ): Drawable[] {
-  const visibleClip = clipRectNeededForBox(clip, box);
-  if (visibleClip === undefined || style.visibility === 'hidden') return [];
+  const { opacity } = context;
+  const clip = clipRectNeededForBox(context.clip, box);
+  if (clip === undefined || style.visibility === 'hidden') return [];
   const fill = parsePaint(style.backgroundColor, opacity);
   const sides = (['Top', 'Right', 'Bottom', 'Left'] as const).map((side) => ({
     width:
@@ -31,32 +32,17 @@ export function captureCssBox(
     : box;
   const middle = { x: box.left + box.width / 2, y: box.top + box.height / 2 };
   const angle = isRotated ? (Number.parseFloat(style.rotate) * Math.PI) / 180 : 0;
-  const matrix = [
-    Math.cos(angle),
-    Math.sin(angle),
-    -Math.sin(angle),
-    Math.cos(angle),
-    middle.x,
-    middle.y,
-  ];
-  const dash = (BORDER_DASHES[style.borderTopStyle] ?? []).map((length) => length * width);
-  const marks: Drawable[] = [];
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const matrix = [cos, sin, -sin, cos, middle.x, middle.y];
+  const dashes = (BORDER_DASHES[style.borderTopStyle] ?? []).map((length) => length * width);
+  const drawables: Drawable[] = [];
   if (fill !== null || stroke !== null) {
     const [w, h] = [size.width - width, size.height - width];
     const radius = Math.max(0, cornerRadius(style, size) - width / 2);
     const path = roundedRectPath(-w / 2, -h / 2, w, h, radius);
-    marks.push({
-      ...DEFAULT_PATH_STYLE,
-      matrix,
-      path,
-      fill,
-      stroke,
-      width,
-      dashes: dash,
-      clip: visibleClip,
-    });
+    drawables.push({ ...DEFAULT_PATH_STYLE, matrix, path, fill, stroke, width, dashes, clip });
   }
-  if (hasUniformBorder) return marks;
+  if (hasUniformBorder) return drawables;
   const lines = [
     { side: top!, path: (w: number) => `M${box.left},${box.top + w}H${box.right}` },
     { side: right!, path: (w: number) => `M${box.right - w},${box.top}V${box.bottom}` },
@@ -65,15 +51,15 @@ export function captureCssBox(
   ];
   for (const { side, path } of lines) {
     if (side.width === 0 || side.stroke === null) continue;
-    marks.push({
+    drawables.push({
       ...DEFAULT_PATH_STYLE,
       path: path(side.width / 2),
       stroke: side.stroke,
       width: side.width,
-      clip: visibleClip,
+      clip,
     });
   }
-  return marks;
+  return drawables;
 }
 
 function cornerRadius(
@@ -113,12 +99,8 @@ export function capturePseudoElements(
   return ['::before', '::after'].flatMap((name): Drawable[] => {
     const style = getComputedStyle(element, name);
     const isFirst = name === '::before' && elementStyle.display === 'flex';
-    if (
-      style.content !== '""' ||
-      style.display === 'none' ||
-      !(style.position === 'absolute' || isFirst)
-    )
-      return [];
+    const isPlaced = style.position === 'absolute' || isFirst;
+    if (style.content !== '""' || style.display === 'none' || !isPlaced) return [];
     const [left, top, width, height] = [style.left, style.top, style.width, style.height].map(
       (length) => Number.parseFloat(length) || 0,
     ) as [number, number, number, number];
@@ -126,8 +108,8 @@ export function capturePseudoElements(
     const y = box.top + Number.parseFloat(elementStyle.borderTopWidth) + top;
     const rect = new DOMRect(x, y, width, height);
     const path = polygonPath(style.clipPath, rect);
-    return captureCssBox(style, rect, context).map((mark) =>
-      path === null ? mark : { ...mark, matrix: DEFAULT_PATH_STYLE.matrix, path },
+    return captureCssBox(style, rect, context).map((drawable) =>
+      path === null ? drawable : { ...drawable, matrix: DEFAULT_PATH_STYLE.matrix, path },
     );
   });
 }
@@ -136,7 +118,10 @@ export function capturePseudoElements(
 function polygonPath(value: string, { x, y, width, height }: DOMRect): string | null {
   if (!value.startsWith('polygon(')) return null;
   const lengths = value.match(/calc\(.*?\)|-?[\d.]+(px|%)/g) ?? [];
-  return `M${lengths.map((length, i) => (i % 2 === 0 ? x + resolveLength(length, width) : y + resolveLength(length, height))).join()}Z`;
+  const coordinates = lengths.map((length, i) =>
+    i % 2 === 0 ? x + resolveLength(length, width) : y + resolveLength(length, height),
+  );
+  return `M${coordinates.join()}Z`;
 }
 
 /** A computed length such as `calc(100% - 2px)`. */

@@ -6,9 +6,15 @@ import {
   readFontStyle,
   parsePaint,
 } from './capture-styles.js';
-import type { StyledTextRun, Drawable, PaintColor } from './drawable.js';
+import type { StyledTextRun, Drawable } from './drawable.js';
 
 export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+
+const ANCHOR_BY_TEXT_ALIGN: Readonly<Record<string, 'middle' | 'end'>> = {
+  center: 'middle',
+  right: 'end',
+  end: 'end',
+};
 
 /** Captures the lines of text in an element. A line can contain runs with different styles. */
 export function captureHtmlText(
@@ -21,13 +27,14 @@ export function captureHtmlText(
   for (const node of inlineTextNodes(element)) {
     const nodeStyle = getComputedStyle(node.parentElement as Element);
     const paint = parsePaint(nodeStyle.color, opacity);
+    if (paint === null) continue;
     const font = readFontStyle(nodeStyle, 1);
     measurer.font = toCssFont(font);
     const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } =
       measurer.measureText('x');
-    for (const { text, box } of paint === null ? [] : splitIntoLines(node)) {
+    for (const { text, box } of splitIntoLines(node)) {
       const y = box.top + (box.height + ascent - descent) / 2;
-      const run = { ...font, text, x: box.left, end: box.right, paint: paint as PaintColor };
+      const run = { ...font, text, x: box.left, end: box.right, paint };
       const line = lines.at(-1);
       const last = line?.runs.at(-1);
       if (line === undefined || last === undefined || Math.abs(line.y - y) > 2)
@@ -36,8 +43,7 @@ export function captureHtmlText(
       else line.runs.push({ ...run, text: ` ${text}`, x: last.end });
     }
   }
-  const isRight = style.textAlign === 'right' || style.textAlign === 'end';
-  const anchor = style.textAlign === 'center' ? 'middle' : isRight ? 'end' : 'start';
+  const anchor = ANCHOR_BY_TEXT_ALIGN[style.textAlign] ?? 'start';
   return lines.flatMap(({ y, runs, box }): Drawable[] => {
     const visibleClip = clipRectNeededForBox(clip, box);
     return visibleClip === undefined ? [] : [createTextLine(runs, y, anchor, visibleClip)];
@@ -51,11 +57,9 @@ function inlineTextNodes(element: Element): readonly Text[] {
   return Array.from(element.childNodes).flatMap((node) => {
     if (node.nodeType === Node.TEXT_NODE)
       return node.nodeValue?.trim() === '' ? [] : (node as Text);
-    return node.nodeType === Node.ELEMENT_NODE &&
-      isHtmlNode(node) &&
-      isInlineElement(node as Element)
-      ? inlineTextNodes(node as Element)
-      : [];
+    const isHtmlElement = node.nodeType === Node.ELEMENT_NODE && isHtmlNode(node);
+    const isInline = isHtmlElement && isInlineElement(node as Element);
+    return isInline ? inlineTextNodes(node as Element) : [];
   });
 }
 

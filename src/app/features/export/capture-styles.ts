@@ -39,7 +39,8 @@ export function clipRectNeededForBox(
   { left, top, right, bottom }: Omit<DOMRect, 'toJSON'>,
 ) {
   if (clip === null) return null;
-  if (right <= clip[0] || left >= clip[2] || bottom <= clip[1] || top >= clip[3]) return undefined;
+  const isOutside = right <= clip[0] || left >= clip[2] || bottom <= clip[1] || top >= clip[3];
+  if (isOutside) return undefined;
   const isWithin =
     left >= clip[0] - 1 && top >= clip[1] - 1 && right <= clip[2] + 1 && bottom <= clip[3] + 1;
   return isWithin ? null : clip;
@@ -70,5 +71,5 @@ export function createTextLine(
 ): DrawableTextLine {
   const [left = 0, right = 0] = [runs[0]?.x, runs.at(-1)?.end];
   const x = { start: left, middle: (left + right) / 2, end: right }[anchor];
-  return { kind: 'writing', x, y, anchor, runs, clip };
+  return { kind: 'text', x, y, anchor, runs, clip };
 }

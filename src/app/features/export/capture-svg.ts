@@ -30,7 +30,7 @@ export function captureSvgShape(
   const stroke = parsePaint(style.stroke, context.opacity * Number(style.strokeOpacity));
   const width = Number.parseFloat(style.strokeWidth);
   const drawable: DrawablePath = {
-    kind: 'shape',
+    kind: 'path',
     path,
     matrix,
     fill: parsePaint(style.fill, context.opacity * Number(style.fillOpacity)),

@@ -9,7 +9,8 @@ import { SelectField } from './select-field.js';
 import { recordClip, CLIP_FORMATS, estimateClipBytes, type ClipFormat } from './record-clip.js';
 import { clipFrames, clipRangeAround, MAX_CLIP_SECONDS, type ClipFrame } from './clip-timing.js';
 import type { PictureOptions } from './offscreen-page.js';
-import { exportFileName, downloadFile } from './render-picture-file.js';
+import { exportFileName } from './render-picture-file.js';
+import { downloadFile } from '../share/download-file.js';
 
 const FORMAT_NAMES = Object.keys(CLIP_FORMATS) as readonly ClipFormat[];
 
@@ -20,7 +21,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   const { speed: speedWord, speedName } = useWords().playback;
   const [speed, setSpeed] = useState(() => raftarium.store.getState().speed);
   const [format, setFormat] = useState<ClipFormat>('gif');
-  const { rate, ending } = CLIP_FORMATS[format];
+  const { rate, extension } = CLIP_FORMATS[format];
   const [progress, setProgress] = useState<number | null>(null);
   const [status, setStatus] = useState('');
   const abortController = useRef<AbortController>(null);
@@ -52,7 +53,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
         signal,
         onProgress: setProgress,
       });
-      const name = exportFileName(options, from, ending);
+      const name = exportFileName(options, from, extension);
       downloadFile(file, name);
       setStatus(saved(name));
     } catch {
@@ -138,21 +139,16 @@ function useEstimatedSize(
   const { subject, theme, language } = options;
   // The identity changes with each different clip.
   const clip = useMemo(
-    () => frames && { frames, kind: format, options: { subject, theme, language } },
+    () => frames && { frames, format, options: { subject, theme, language } },
     [format, language, subject, theme, frames],
   );
   useEffect(() => {
     if (clip === null || playing) return undefined;
     const controller = new AbortController();
     const { signal } = controller;
+    const { options, frames, format } = clip;
     const updateEstimate = async () => {
-      const bytes = await estimateClipBytes(
-        raftarium,
-        clip.options,
-        clip.frames,
-        clip.kind,
-        signal,
-      );
+      const bytes = await estimateClipBytes(raftarium, options, frames, format, signal);
       if (!signal.aborted) setEstimate({ of: clip, size: (bytes / 1e6).toFixed(1) });
     };
     const timer = setTimeout(() => void updateEstimate().catch(() => {}), ESTIMATE_DELAY_MS);

@@ -9,7 +9,7 @@ export type ClipRect = readonly [left: number, top: number, right: number, botto
 
 /** SVG path data, and its transform as `a b c d e f` of an SVG matrix. */
 export interface DrawablePath {
-  readonly kind: 'shape';
+  readonly kind: 'path';
   readonly path: string;
   readonly matrix: readonly number[];
   readonly fill: PaintColor | null;
@@ -22,7 +22,7 @@ export interface DrawablePath {
 
 /** A line of text. `x` is its start, middle or end, depending on the anchor; `y` is its baseline. */
 export interface DrawableTextLine {
-  readonly kind: 'writing';
+  readonly kind: 'text';
   readonly x: number;
   readonly y: number;
   readonly anchor: 'start' | 'middle' | 'end';
@@ -46,7 +46,7 @@ export interface StyledTextRun {
 export type Drawable = DrawablePath | DrawableTextLine;
 
 export const DEFAULT_PATH_STYLE = {
-  kind: 'shape',
+  kind: 'path',
   matrix: [1, 0, 0, 1, 0, 0],
   fill: null,
   stroke: null,

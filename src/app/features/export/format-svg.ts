@@ -1,5 +1,4 @@
 import type {
-  ClipRect,
   StyledTextRun,
   Drawable,
   PaintColor,
@@ -19,15 +18,16 @@ export function formatSvg(
     title,
   }: { readonly width: number; readonly height: number; readonly title: string },
 ): string {
-  const clips: NonNullable<ClipRect>[] = [];
+  const clips = new Map(
+    drawables.flatMap(({ clip }) => (clip === null ? [] : [[clip.join(), clip]])),
+  );
+  const clipKeys = [...clips.keys()];
   const body = drawables.map((drawable) => {
-    const markup = drawable.kind === 'shape' ? formatPath(drawable) : formatTextLine(drawable);
+    const markup = drawable.kind === 'path' ? formatPath(drawable) : formatTextLine(drawable);
     if (drawable.clip === null) return markup;
-    const existing = clips.findIndex((clip) => clip.join() === drawable.clip?.join());
-    const clipId = existing < 0 ? clips.push(drawable.clip) - 1 : existing;
-    return `<g clip-path="url(#clip-${clipId})">${markup}</g>`;
+    return `<g clip-path="url(#clip-${clipKeys.indexOf(drawable.clip.join())})">${markup}</g>`;
   });
-  const clipPaths = clips.map(
+  const clipPaths = [...clips.values()].map(
     ([left, top, right, bottom], i) =>
       `<clipPath id="clip-${i}">${formatTag('rect', { x: left, y: top, width: right - left, height: bottom - top })}</clipPath>`,
   );

@@ -18,7 +18,6 @@ declare module 'gifenc' {
     writeFrame(pixels: Uint8Array, width: number, height: number, frame: Frame): void;
     finish(): void;
     bytes(): Uint8Array<ArrayBuffer>;
-    bytesView(): Uint8Array<ArrayBuffer>;
   };
   export function quantize(rgba: Uint8ClampedArray, maxColors: number): Palette;
   export function applyPalette(rgba: Uint8ClampedArray, palette: Palette): Uint8Array;

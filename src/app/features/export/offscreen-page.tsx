@@ -30,7 +30,7 @@ export interface OffscreenPage {
   readonly capture: (frame?: ClipFrame) => Promise<readonly Drawable[]>;
   /** A canvas with the page's fonts and a given width in px, and a function to paint on it. */
   readonly createCanvas: (width: number) => {
-    createCanvas: HTMLCanvasElement;
+    canvas: HTMLCanvasElement;
     draw: (drawables: readonly Drawable[]) => void;
   };
   readonly close: () => void;
@@ -88,20 +88,20 @@ export async function openOffscreenPage(
     createCanvas(width) {
       const scale = width / PICTURE_SIZE_PX.width;
       // Only that window has the fonts, and encoders do not accept a canvas from another window.
-      const [frameCanvas, createCanvas] = [frameDocument, document].map((owner) =>
+      const [frameCanvas, canvas] = [frameDocument, document].map((owner) =>
         Object.assign(owner.createElement('canvas'), {
           width,
           height: PICTURE_SIZE_PX.height * scale,
         }),
       ) as [HTMLCanvasElement, HTMLCanvasElement];
-      const [frameContext, outputContext] = [frameCanvas, createCanvas].map((one) =>
+      const [frameContext, outputContext] = [frameCanvas, canvas].map((one) =>
         one.getContext('2d', { willReadFrequently: true }),
       ) as [CanvasRenderingContext2D, CanvasRenderingContext2D];
       const draw = (drawables: readonly Drawable[]) => {
         paintOnCanvas(frameContext, drawables, scale);
         outputContext.drawImage(frameCanvas, 0, 0);
       };
-      return { createCanvas, draw };
+      return { canvas, draw };
     },
     async capture(clipFrame) {
       if (clipFrame !== undefined) showClipFrame(copy, clipFrame);
@@ -131,7 +131,8 @@ function copyRun(raftarium: Raftarium, { theme, language }: PictureOptions): Raf
   const { run, branch, playhead, subject } = raftarium.simulatedPosition();
   if (liveSource === null) copy.openRun(run, branch, playhead, subject);
   else copy.attachLiveSource({ ...liveSource, close() {} });
-  moveToTime(copy, raftarium.playhead().time);
+  const offsetMs = raftarium.playhead().time - copy.playhead().time;
+  if (offsetMs !== 0) copy.seekBy(offsetMs);
   copy.store.setState({ selection, causalChain, viewpoint, view });
   // The tool's handlers stay behind, because they act on the page.
   if (tool?.name === 'lesson') {
@@ -148,8 +149,10 @@ function shrinkSheetToFit(root: HTMLElement): void {
   const sheet = root.querySelector('.of-sheet');
   let fontPx = Number.parseFloat(getComputedStyle(root).fontSize);
   if (sheet === null) return;
-  while (sheet.scrollHeight > sheet.clientHeight && --fontPx > 0)
+  while (sheet.scrollHeight > sheet.clientHeight && fontPx > 1) {
+    fontPx -= 1;
     root.style.fontSize = `${fontPx}px`;
+  }
 }
 
 /**
@@ -160,12 +163,6 @@ function showClipFrame(copy: Raftarium, { time, speed, beat }: ClipFrame): void 
   if (beat === undefined) copy.seekBy(time - copy.playhead().time);
   else copy.seekBeat(beat.event, beat.progress);
   copy.store.setState({ playing: true, speed, tool: null });
-}
-
-/** Goes to a time, and extends the run if necessary. */
-function moveToTime(raftarium: Raftarium, time: number): void {
-  const ms = time - raftarium.playhead().time;
-  if (ms !== 0) raftarium.seekBy(ms);
 }
 
 /**
@@ -196,7 +193,5 @@ async function waitUntilDrawn(): Promise<void> {
       requestAnimationFrame(resolve);
       setTimeout(resolve, FRAME_TIMEOUT_MS);
     });
-  await new Promise((resolve) => {
-    setTimeout(resolve);
-  });
+  await new Promise((resolve) => setTimeout(resolve));
 }

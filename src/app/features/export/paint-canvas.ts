@@ -7,7 +7,7 @@ type CanvasContext = CanvasRenderingContext2D;
 export function paintOnCanvas(
   context: CanvasContext,
   drawables: readonly Drawable[],
-  scale = 1,
+  scale: number,
 ): void {
   for (const drawable of drawables) {
     context.save();
@@ -18,7 +18,7 @@ export function paintOnCanvas(
       context.rect(left, top, right - left, bottom - top);
       context.clip();
     }
-    if (drawable.kind === 'writing') paintTextLine(context, drawable);
+    if (drawable.kind === 'text') paintTextLine(context, drawable);
     else {
       context.transform(...(drawable.matrix as Parameters<CanvasContext['transform']>));
       const path = new Path2D(drawable.path);

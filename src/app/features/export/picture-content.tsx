@@ -66,7 +66,7 @@ export function PictureContent({
 /** An open question about a figure shows that figure. The run's logs would reveal the answer. */
 function PictureLogs() {
   const current = useActiveStep();
-  const figure = current?.phase === 'asks' ? current.step.figure : undefined;
+  const figure = current?.phase === 'awaiting-answer' ? current.step.figure : undefined;
   return figure === undefined ? <LogPanel /> : <QuestionLogsFigure rows={figure} />;
 }
 

@@ -9,7 +9,8 @@ import { ClipExportForm } from './clip-export-form.js';
 import { PICTURE_VIEWS, type PictureView } from './picture-content.js';
 import type { PictureOptions } from './offscreen-page.js';
 import { PicturePreview } from './picture-preview.js';
-import { exportFileName, downloadFile, renderPictureFile } from './render-picture-file.js';
+import { exportFileName, renderPictureFile } from './render-picture-file.js';
+import { downloadFile } from '../share/download-file.js';
 
 /** Exports a picture of the current moment with the user's note, or a clip. Both have the same options. */
 export function PictureExportForm({

@@ -9,18 +9,18 @@ export const CLIP_FORMATS = {
   gif: {
     rate: 20,
     width: 960,
-    ending: 'gif',
+    extension: 'gif',
     load: async () => (await import('./gif-encoder.js')).createGifEncoder,
   },
   video: {
     rate: 30,
     width: 1280,
-    ending: 'mp4',
+    extension: 'mp4',
     load: async () => (await import('./video-encoder.js')).createVideoEncoder,
   },
 } satisfies Record<
   string,
-  { rate: number; width: number; ending: string; load: () => Promise<ClipEncoderFactory> }
+  { rate: number; width: number; extension: string; load: () => Promise<ClipEncoderFactory> }
 >;
 
 export type ClipFormat = keyof typeof CLIP_FORMATS;
@@ -43,17 +43,17 @@ export async function recordClip(
   const createEncoder = await load();
   const page = await openOffscreenPage(raftarium, options);
   try {
-    const { createCanvas, draw } = page.createCanvas(width);
+    const { canvas, draw } = page.createCanvas(width);
     const drawFrame = async (frame: ClipFrame | undefined) => {
       signal.throwIfAborted();
       draw(await page.capture(frame));
     };
-    const encoder = await createEncoder(createCanvas, rate, (fraction) =>
+    const encoder = await createEncoder(canvas, rate, (fraction) =>
       drawFrame(frames[Math.round(fraction * (frames.length - 1))]),
     );
     for (const [i, frame] of frames.entries()) {
       await drawFrame(frame);
-      await encoder.add(createCanvas);
+      await encoder.add();
       onProgress?.((i + 1) / frames.length);
     }
     return await encoder.finish();

@@ -12,9 +12,9 @@ export async function renderPictureFile(
   try {
     const drawables = await page.capture();
     if (format === 'png') {
-      const { createCanvas, draw } = page.createCanvas(PICTURE_SIZE_PX.width);
+      const { canvas, draw } = page.createCanvas(PICTURE_SIZE_PX.width);
       draw(drawables);
-      return await toPng(createCanvas);
+      return await toPng(canvas);
     }
     return new Blob([formatSvg(drawables, { ...PICTURE_SIZE_PX, title: document.title })], {
       type: 'image/svg+xml',
@@ -37,12 +37,4 @@ export function exportFileName(
   extension: string,
 ): string {
   return `raftarium-${subject}-${Math.floor(time)}.${extension}`;
-}
-
-export function downloadFile(file: Blob, name: string): void {
-  const anchor = document.createElement('a');
-  anchor.href = URL.createObjectURL(file);
-  anchor.download = name;
-  anchor.click();
-  URL.revokeObjectURL(anchor.href);
 }

@@ -1,6 +1,7 @@
 /** Takes frames in order, and returns a file. */
 export interface VideoClipEncoder {
-  readonly add: (picture: HTMLCanvasElement) => void | Promise<void>;
+  /** Adds the frame that is on the canvas. */
+  readonly add: () => void | Promise<void>;
   readonly finish: () => Promise<Blob>;
 }
 

@@ -50,6 +50,7 @@ export function ClickableNetworkLinks(props: NetworkLinksProps) {
           />
         );
         if (isIgnored) return line;
+        const gap = Math.hypot(a.x - b.x, a.y - b.y) - 2 * geometry.outerRadius;
         return (
           <g
             key={`${a.id}${b.id}`}
@@ -71,7 +72,7 @@ export function ClickableNetworkLinks(props: NetworkLinksProps) {
             }}
           >
             <path
-              className={`reach ${Math.hypot(a.x - b.x, a.y - b.y) - 2 * geometry.outerRadius < MIN_TOUCH_GAP_PX ? 'short' : ''}`}
+              className={`reach ${gap < MIN_TOUCH_GAP_PX ? 'short' : ''}`}
               d={lanePathData(linkCurveBetween(geometry, a, b), 1)}
             />
             {line}

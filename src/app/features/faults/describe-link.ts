@@ -17,10 +17,8 @@ export function describeLinkState(
 
 /** The link's own latency and loss in each direction; empty if it uses the network's. */
 export function describeLinkQuality(world: World, a: NodeId, b: NodeId, words: FaultWords): string {
-  const [forward, backward] = [
-    describeDirection(world, a, b, words),
-    describeDirection(world, b, a, words),
-  ];
+  const forward = describeDirection(world, a, b, words);
+  const backward = describeDirection(world, b, a, words);
   if (forward === backward) return forward;
   return [forward && `→ ${b}: ${forward}`, backward && `→ ${a}: ${backward}`]
     .filter(Boolean)

@@ -76,7 +76,7 @@ function TimerTargets({ geometry }: Pick<Props, 'geometry'>) {
     .map(({ id, x, y }) => (
       <circle
         key={id}
-        className="offered-node"
+        className="timer-target"
         cx={x}
         cy={y}
         r={geometry.outerRadius + 0.5 * geometry.em}

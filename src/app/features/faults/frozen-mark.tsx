@@ -13,7 +13,7 @@ export function FrozenNodeMark({
   readonly geometry: StageGeometry;
 }) {
   return (
-    <g className="still-ring" transform={`translate(${spot.x},${spot.y})`} aria-hidden="true">
+    <g className="frozen-ring" transform={`translate(${spot.x},${spot.y})`} aria-hidden="true">
       {server.node.leadership === null ? (
         <circle className="track" r={ring} strokeWidth={ringWidth} />
       ) : (

@@ -20,19 +20,17 @@ export function LinkInspector({ from, to }: LinkEnds) {
     [from, to].every((id) => world.servers.some((server) => server.id === id)),
   );
   if (!nodesExist) return <p className="empty">{gone}</p>;
-  const oneWay = isCutForward ? words.oneWay(from, to) : words.oneWay(to, from);
+  function describeState(): string {
+    if (isCutForward && isCutBackward) return words.cut;
+    if (isCutForward) return words.oneWay(from, to);
+    return isCutBackward ? words.oneWay(to, from) : words.open;
+  }
   return (
     <>
       <header className="inspector-head">
         <h2>{words.title(from, to)}</h2>
       </header>
-      <p className="why">
-        {isCutForward && isCutBackward
-          ? words.cut
-          : isCutForward || isCutBackward
-            ? oneWay
-            : words.open}
-      </p>
+      <p className="why">{describeState()}</p>
       {!isLive && (
         <div className="link-directions">
           <DirectionSettings from={from} to={to} />

@@ -16,7 +16,7 @@ export function ManualModePanel() {
   const world = useAppState((state) => state.moment.world);
   const { messages, timers } = listNextEventChoices(world);
   return (
-    <section className="hand-panel" aria-label={words.title}>
+    <section className="manual-mode-panel" aria-label={words.title}>
       <p className="note">{words.note}</p>
       <h3>{words.messages}</h3>
       {messages.length === 0 && <p className="note">{words.noMessages}</p>}

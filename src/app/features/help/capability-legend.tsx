@@ -25,8 +25,8 @@ const FIGURES: Readonly<Record<CapabilitySymbol, ReactNode>> = {
   install: <LegendMessageFigure exchange={SAMPLE_CAPABILITY_MESSAGES.install} />,
   numbered: <LegendMessageFigure exchange={SAMPLE_CAPABILITY_MESSAGES.numbered} />,
   skipped: <EntryFigure kind="skipped" text="x+=1" />,
-  learner: <LegendNodeFigure server={SAMPLE_NON_VOTER} selected={false} className="learner" />,
-  outsider: <LegendNodeFigure server={SAMPLE_NON_VOTER} selected={false} className="outsider" />,
+  learner: <LegendNodeFigure server={SAMPLE_NON_VOTER} className="learner" />,
+  outsider: <LegendNodeFigure server={SAMPLE_NON_VOTER} className="outsider" />,
   members: <EntryFigure kind="members-entry" text="+S4" />,
   majorities: (
     <VoterSetTallies

@@ -64,9 +64,10 @@ function useTooltipAnchor(initialTarget: Element): Element | null {
     // Only a moving pointer counts, not one that rests while the page changes below it.
     function onPointerMove({ target, pointerType }: PointerEvent): void {
       if (pointerType === 'touch') return;
-      if (termElementAt(target) === null && (target as Element).closest('.meaning') !== null) {
-        clearTimeout(timer);
-      } else showSoon(termElementAt(target) ?? focusedTermElement());
+      const term = termElementAt(target);
+      const isOnTooltip = term === null && (target as Element).closest('.meaning') !== null;
+      if (isOnTooltip) clearTimeout(timer);
+      else showSoon(term ?? focusedTermElement());
     }
     function onFocus({ target }: FocusEvent): void {
       if ((target as Element).matches(':focus-visible')) showNow(termElementAt(target));
@@ -88,22 +89,18 @@ function useTooltipAnchor(initialTarget: Element): Element | null {
     }
 
     showNow(termElementAt(initialTarget));
-    document.addEventListener('pointermove', onPointerMove);
-    document.addEventListener('focusin', onFocus);
-    document.addEventListener('focusout', hide);
-    document.addEventListener('click', onClick);
-    document.addEventListener('keydown', onKeyDown, { capture: true });
-    document.addEventListener('scroll', onScroll, { capture: true });
-    window.addEventListener('resize', hide);
+    const listening = new AbortController();
+    const { signal } = listening;
+    document.addEventListener('pointermove', onPointerMove, { signal });
+    document.addEventListener('focusin', onFocus, { signal });
+    document.addEventListener('focusout', hide, { signal });
+    document.addEventListener('click', onClick, { signal });
+    document.addEventListener('keydown', onKeyDown, { capture: true, signal });
+    document.addEventListener('scroll', onScroll, { capture: true, signal });
+    window.addEventListener('resize', hide, { signal });
     return () => {
       clearTimeout(timer);
-      document.removeEventListener('pointermove', onPointerMove);
-      document.removeEventListener('focusin', onFocus);
-      document.removeEventListener('focusout', hide);
-      document.removeEventListener('click', onClick);
-      document.removeEventListener('keydown', onKeyDown, { capture: true });
-      document.removeEventListener('scroll', onScroll, { capture: true });
-      window.removeEventListener('resize', hide);
+      listening.abort();
     };
   }, [initialTarget]);
   return anchor;

@@ -10,7 +10,6 @@ import type { RolePeriod } from '../../../core/history/timeline.js';
 import type { TermSegment } from '../../diagrams/timeline/term-segments.js';
 import { TermBand } from '../../diagrams/timeline/term-band.js';
 import { NodeLanes } from '../../diagrams/space-time/node-lanes.js';
-
 import { FrozenNodeMark } from '../faults/frozen-mark.js';
 import { ClientQueue } from '../../diagrams/stage/client-queues.js';
 import { drawCountdown } from '../../diagrams/stage/countdown-layer.js';
@@ -37,12 +36,12 @@ function singleNodeGeometry(disc: number, em: number): StageGeometry {
 /** A node as in the cluster diagram, with its timer at time 0; or only its ring. */
 export function LegendNodeFigure({
   server,
-  selected,
+  selected = false,
   ringOnly = false,
   className = '',
 }: {
   readonly server: RaftServer;
-  readonly selected: boolean;
+  readonly selected?: boolean;
   readonly ringOnly?: boolean;
   readonly className?: string;
 }) {

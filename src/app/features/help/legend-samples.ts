@@ -33,13 +33,10 @@ function sampleServer(id: NodeId, changes: Partial<RaftNode>): RaftServer {
 }
 
 /** A timer with this much time left at time 0, in ms. */
-function timerWith(ms: number, duration: number) {
-  return { deadline: ms, duration };
-}
+const timerWith = (deadline: number, duration: number) => ({ deadline, duration });
 
-function followerWithTimer(ms: number): RaftServer {
-  return sampleServer('S2', { electionTimer: timerWith(ms, 240) });
-}
+const followerWithTimer = (ms: number): RaftServer =>
+  sampleServer('S2', { electionTimer: timerWith(ms, 240) });
 
 function leaderWithTimer(ms: number): RaftServer {
   const heartbeatTimer = timerWith(ms, 100);

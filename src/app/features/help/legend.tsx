@@ -69,13 +69,13 @@ function RolesSection({ words }: Props) {
       <ul className="legend-row legend-roles">
         {shown.map((role) => (
           <li key={role}>
-            <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE[role]} selected={false} />
+            <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE[role]} />
             <b>{names[role]} </b>
             {words.roles[role]}
           </li>
         ))}
         <li>
-          <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE.frozen} selected={false} />
+          <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE.frozen} />
           <b>{words.roles.names.frozen} </b>
           {words.roles.frozen}
         </li>
@@ -98,12 +98,7 @@ function TimersSection({ words }: Props) {
           <li key={timer}>
             <span className="rings">
               {SAMPLE_TIMER_SERVERS[timer].map((server, i) => (
-                <LegendNodeFigure
-                  key={[i, timer].join(' ')}
-                  server={server}
-                  selected={false}
-                  ringOnly
-                />
+                <LegendNodeFigure key={i} server={server} ringOnly />
               ))}
             </span>
             {words.timers[timer]}
@@ -264,7 +259,7 @@ function TimelineSection({ words }: Props) {
           </li>
         ))}
       </ul>
-      <p className="fuse-line">
+      <p className="timer-legend">
         <LegendElectionTimerFigure />
         {words.time.fuse}
       </p>

@@ -30,9 +30,8 @@ export function positionTooltip(
     x: clamp(x, window.width - tooltip.width),
     y: clamp(y, window.height - tooltip.height),
   });
-  for (const { x, y } of preferredSide === 'beside'
-    ? [...beside, ...stacked]
-    : [...stacked, ...beside]) {
+  const places = preferredSide === 'beside' ? [...beside, ...stacked] : [...stacked, ...beside];
+  for (const { x, y } of places) {
     const position = clampToWindow(x, y);
     if (!overlap({ ...position, ...tooltip }, box)) return position;
   }

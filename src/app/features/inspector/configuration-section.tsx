@@ -32,18 +32,14 @@ export function NodeConfigurationSection({
       </InspectorSection>
     );
   }
-  const entryIndex = node.log.configured?.index;
+  const entry = node.log.configured;
   const leader = findLeader(world);
   const entriesBehind = (leader?.node.log.length ?? 0) - node.log.length;
   const ids = hasCopies ? nodesWithEntry(node, indexAwaitingCommit(node)) : node.candidacy?.granted;
   return (
     <InspectorSection
       title={words.title}
-      note={
-        entryIndex === undefined
-          ? undefined
-          : words.from(entryIndex, entryIndex <= node.commitIndex)
-      }
+      note={entry ? words.from(entry.index, entry.index <= node.commitIndex) : undefined}
     >
       {ids === undefined ? (
         voters.map((set, i) => (

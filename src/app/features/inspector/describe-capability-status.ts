@@ -19,7 +19,7 @@ export function describeCapabilityStatus(
   node: RaftNode,
   time: number,
 ): CapabilityStatusTexts {
-  const { currentTerm, commitIndex, leadership } = node;
+  const { currentTerm, leadership } = node;
   const transfer = leadership?.beyond?.transfer ?? null;
   const contact = leaderQuorumContact(world, node, time);
   const { majority = null, lease = null } = contact ?? {};
@@ -36,13 +36,14 @@ export function describeCapabilityStatus(
       (hasGivenUpLease(node, rulesOf(world, node.id))
         ? words.contact.leaseGivenUp
         : words.contact.lease(Math.ceil(lease.left))),
-    noOp:
-      leadership && world.capabilities.includes('no-op')
-        ? words.noOp[commitIndex > 0 && termAtCommitIndex(node) === currentTerm ? 'done' : 'open'](
-            commitIndex,
-          )
-        : null,
+    noOp: leadership && world.capabilities.includes('no-op') ? describeNoOp(words, node) : null,
   };
+}
+
+function describeNoOp({ noOp }: NodeInspectorWords, node: RaftNode): string {
+  const { commitIndex, currentTerm } = node;
+  const hasCommittedInTerm = commitIndex > 0 && termAtCommitIndex(node) === currentTerm;
+  return hasCommittedInTerm ? noOp.done(commitIndex) : noOp.open(commitIndex);
 }
 
 export const describePendingRead = (

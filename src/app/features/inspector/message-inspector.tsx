@@ -47,12 +47,12 @@ export function MessageInspector({ exchange }: { readonly exchange: Exchange }) 
   );
 }
 
-/** The receiver's decision and its reason. Until there is one, the purpose of the message. */
-function Decision({
-  progress: { exchange, status, received },
-}: {
+interface ProgressProps {
   readonly progress: ExchangeStatus;
-}) {
+}
+
+/** The receiver's decision and its reason. Until there is one, the purpose of the message. */
+function Decision({ progress: { exchange, status, received } }: ProgressProps) {
   const words = useWords();
   const whyWords = useMessageInspectorWords();
   const decision = received === null ? null : findRpcDecision(received.facts);
@@ -64,19 +64,20 @@ function Decision({
       </p>
     );
   }
+  const outlook = status === 'over' ? '' : whyWords.underWay(exchange.to);
   return (
     <p className="why">
       {senderAndReceiver(exchange)[0]} {messageVerbPhrase(exchange, words)}{' '}
       <small>
         {status === 'not-sent'
           ? whyWords.notSent
-          : `${messageLabelOf(exchange, words).meaning}. ${status === 'over' ? '' : whyWords.underWay(exchange.to)}`}
+          : `${messageLabelOf(exchange, words).meaning}. ${outlook}`}
       </small>
     </p>
   );
 }
 
-function RequestSection({ progress }: { readonly progress: ExchangeStatus }) {
+function RequestSection({ progress }: ProgressProps) {
   const words = useMessageInspectorWords();
   const { exchange, received, before } = progress;
   const changes = diffRequests(exchange, before).map(
@@ -120,25 +121,18 @@ function formatRequestTimes(exchange: Exchange, words: MessageDetailsWords): str
   return words.sent(sentAt, arrivesAt, phase !== 'request');
 }
 
-function ReplySection({ progress: { exchange, status } }: { readonly progress: ExchangeStatus }) {
+function ReplySection({ progress: { exchange, status } }: ProgressProps) {
   const words = useMessageInspectorWords();
   const { reply, phase, lost } = exchange;
-  const over = status === 'over';
+  const isOver = status === 'over';
   if (reply === null) {
-    const { waiting, processing, failures } = words;
-    return (
-      <p className="note">
-        {over ? failures['timed-out'] : phase === 'served' ? processing : waiting}
-      </p>
-    );
+    const pending = phase === 'served' ? words.processing : words.waiting;
+    return <p className="note">{isOver ? words.failures['timed-out'] : pending}</p>;
   }
   if (reply.failure !== null) return <p className="panic">{words.failures[reply.failure]}</p>;
-  const times =
-    lost || phase === 'silent'
-      ? words.sentLost(reply.sentAt)
-      : over
-        ? words.sent(reply.sentAt, reply.arrivesAt, true)
-        : words.inFlight(reply.arrivesAt);
+  const { sentAt, arrivesAt } = reply;
+  const arrival = isOver ? words.sent(sentAt, arrivesAt, true) : words.inFlight(arrivesAt);
+  const times = lost || phase === 'silent' ? words.sentLost(sentAt) : arrival;
   return (
     <>
       <h3>

@@ -46,7 +46,6 @@ function Entries({ entries }: { readonly entries: readonly Entry[] }) {
     <>
       {'['}
       {entries.map((entry, i) => (
-        // Entries have no identity besides their position.
         <span key={i} className={`entry ${termColorClass(entry.term)}`}>
           {JSON.stringify(entry)}
           {i < entries.length - 1 ? ', ' : ''}

@@ -113,14 +113,13 @@ function StateSections({ server }: ServerProps) {
   const heading = (place: string) => (isReal ? words.inFigure2(place) : place);
   const { node, machine } = server;
   const { log, leadership } = node;
+  const showsLastIndex = !memoryOnly && (isLive ? log.length : log.start) > 0;
   const isStopped = !isServerRunning(server);
   return (
     <>
       <InspectorSection
         title={memoryOnly ? words.persistentMemory : heading(words.persistent)}
-        note={
-          !memoryOnly && (isLive ? log.length : log.start) > 0 ? words.upTo(log.length) : undefined
-        }
+        note={showsLastIndex ? words.upTo(log.length) : undefined}
       >
         <InspectorField field="currentTerm">{node.currentTerm}</InspectorField>
         <InspectorField field="votedFor">{node.votedFor ?? words.none}</InspectorField>
@@ -183,14 +182,13 @@ function TimerField({ server: { id, node, status } }: ServerProps) {
   );
   const isLeader = node.leadership !== null;
   const isIdle = !isLeader && node.electionTimer === null && !canLead(node);
+  const timerText = isIdle ? words.offNotVoter : <PlayheadText text={timeLeft} />;
   return (
     <p className="field">
       <GlossaryTerm field={isLeader ? 'heartbeat' : 'electionTimeout'}>
         {isLeader ? words.heartbeat : words.election}
       </GlossaryTerm>
-      <span>
-        {status !== 'up' ? '—' : isIdle ? words.offNotVoter : <PlayheadText text={timeLeft} />}
-      </span>
+      <span>{status === 'up' ? timerText : '—'}</span>
     </p>
   );
 }

@@ -79,7 +79,7 @@ export function SenderReaction({ progress }: { readonly progress: ExchangeStatus
 
 function LabelledLine({ label, children }: { readonly label: string; readonly children: string }) {
   return (
-    <p className="sequel">
+    <p className="sender-reaction">
       <b>{label}</b> {withNonBreakingPhrases(children)}
     </p>
   );

@@ -1,3 +1,4 @@
+import { group } from 'd3';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import type { LogFigureRow, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
@@ -39,7 +40,7 @@ export interface LatestSubmission extends CheckedSubmission {
 export function latestSubmissions(
   submissions: readonly CheckedSubmission[],
 ): readonly LatestSubmission[] {
-  const byStudent = groupByKey(submissions, ({ result: { who, word, about, version = '' } }) =>
+  const byStudent = group(submissions, ({ result: { who, word, about, version = '' } }) =>
     JSON.stringify([who, word, stableLessonName(about), version].map(normalizeName)),
   );
   return [...byStudent.values()].map((attempts) => {
@@ -60,10 +61,12 @@ export function findStudentWithSameRun(
   const { about, who, run } = result;
   if (run === null) return null;
   const moves = solution?.moves;
+  const hasSameRun = (other: CheckedSubmission) =>
+    other.result.run === run || (moves !== undefined && other.solution?.moves === moves);
   const duplicate = submissions.find(
     (other) =>
       other.result.about === about &&
-      (other.result.run === run || (moves !== undefined && other.solution?.moves === moves)) &&
+      hasSameRun(other) &&
       normalizeName(other.result.who) !== normalizeName(who),
   );
   return duplicate?.result.who ?? null;
@@ -116,21 +119,19 @@ export function describeAnswers(
     const given = first[id] ?? null;
     if (correct === null && given === null) return [];
     const lessonQuestion = questions.find((one) => one.id === id);
-    const [
-      ask = lessonQuestion &&
-        `${formatFigure(lessonQuestion.figure)}${localize(lessonQuestion.ask)}`,
-      answerText,
-    ] = told?.[id] ?? [];
+    const [submittedQuestion, submittedAnswer] = told?.[id] ?? [];
+    const lessonText =
+      lessonQuestion && `${formatFigure(lessonQuestion.figure)}${localize(lessonQuestion.ask)}`;
     const textOf = (answerId: number | null) => {
       if (answerId === null) return null;
-      if (answerId === given && answerText) return answerText;
+      if (answerId === given && submittedAnswer) return submittedAnswer;
       const lessonAnswer = lessonQuestion?.answers.find((one) => one.id === answerId);
       return lessonAnswer ? localize(lessonAnswer.say) : words.answer(answerId + 1);
     };
     return [
       {
         key: JSON.stringify([about, version, id]),
-        question: ask ?? words.question(id + 1),
+        question: submittedQuestion ?? lessonText ?? words.question(id + 1),
         answer: textOf(given),
         correctAnswer: textOf(correct),
         isRight: given !== null && given === correct,
@@ -180,26 +181,16 @@ export function findTaskMismatches(
 ): ReadonlyMap<string, TaskMismatch> {
   const withTask = submissions.filter(({ solution }) => solution?.task != null);
   return new Map(
-    [...groupByKey(withTask, ({ result }) => challengeKey(result))].flatMap(([key, lines]) => {
-      const tasks = groupByKey(lines, ({ solution }) => solution?.task ?? '');
+    [...group(withTask, ({ result }) => challengeKey(result))].flatMap(([key, lines]) => {
+      const tasks = group(lines, ({ solution }) => solution?.task ?? '');
       const [mostCommon, runnerUp] = [...tasks].toSorted(([, a], [, b]) => b.length - a.length);
       const hasOriginal = original !== null && challengeKey(original) === key;
-      const expectedTask = hasOriginal
-        ? original.task
-        : mostCommon?.[1].length !== runnerUp?.[1].length && mostCommon?.[0];
+      const isTie = mostCommon?.[1].length === runnerUp?.[1].length;
+      const commonTask = isTie ? null : mostCommon?.[0];
+      const expectedTask = hasOriginal ? original.task : commonTask;
       return lines
         .filter(({ solution }) => solution?.task !== expectedTask)
         .map(({ line }) => [line, hasOriginal ? 'notYours' : 'otherTask'] as const);
     }),
   );
-}
-
-/** The items with the same key, in the order in which the keys first appear. */
-export function groupByKey<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    groups.set(key, [...(groups.get(key) ?? []), item]);
-  }
-  return groups;
 }

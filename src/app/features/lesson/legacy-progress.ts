@@ -34,6 +34,6 @@ export const stableLessonName = (name: string): string =>
 export function findLegacyLesson(
   name: string,
 ): (LegacyLessonLayout & { readonly title: string }) | undefined {
-  const [title, layout] = Object.entries(LEGACY_LESSONS).find(([, one]) => one.name === name) ?? [];
-  return title === undefined || layout === undefined ? undefined : { ...layout, title };
+  const found = Object.entries(LEGACY_LESSONS).find(([, one]) => one.name === name);
+  return found && { ...found[1], title: found[0] };
 }

@@ -24,7 +24,7 @@ export function LessonCard() {
     >
       {current === null ? (
         <p>{localize(subject.watch ?? '')}</p>
-      ) : current.phase === 'away' ? (
+      ) : current.phase === 'other-branch' ? (
         <DetourNote />
       ) : (
         <LessonStepContent current={current} subject={subject} />

@@ -26,7 +26,7 @@ export function LessonControls() {
   if (subject === null || canExit) return null;
   return (
     <div className="headline-actions lesson-controls">
-      {current === null || current.phase === 'away' ? (
+      {current === null || current.phase === 'other-branch' ? (
         <button type="button" className="primary" onClick={() => resumeLesson(raftarium, subject)}>
           {words.resume}
         </button>
@@ -56,7 +56,7 @@ function ForwardButton({
   const words = useLessonWords();
   const { raftarium } = useApp();
   const localize = useLocalizer();
-  if (phase === 'acts' && step.do !== undefined)
+  if (phase === 'awaiting-action' && step.do !== undefined)
     return (
       <button
         type="button"
@@ -66,8 +66,8 @@ function ForwardButton({
         {localize(step.do)}
       </button>
     );
-  const isOver = phase === 'over';
-  if (isOver && progress.step === countLessonSteps(lesson) - 1)
+  const isComplete = phase === 'complete';
+  if (isComplete && progress.step === countLessonSteps(lesson) - 1)
     return (
       <Suspense>
         <NextLessonButton subject={subject} />
@@ -78,8 +78,8 @@ function ForwardButton({
       // A new element, because a button that turns grey would keep the focus and swallow the keys.
       key={phase}
       type="button"
-      className={isOver && step.bet !== true ? 'primary' : undefined}
-      disabled={!isOver}
+      className={isComplete && step.bet !== true ? 'primary' : undefined}
+      disabled={!isComplete}
       onClick={ignoreDoubleClick(() => openLessonStep(raftarium, subject, progress.step + 1))}
     >
       {words.next} <ArrowRight size="1em" aria-hidden="true" />
@@ -103,6 +103,7 @@ function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
     else if (next === undefined) raftarium.toggleSheet('lessons');
     else continueOrRestartLesson(raftarium, next);
   }
+  const courseLabel = next === undefined ? words.toList : words.toNext;
   const secondPart = lecture && unplannedSecondPart(course, subject, lecture.items);
   return (
     <>
@@ -119,8 +120,7 @@ function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
         className={isCustomLesson ? undefined : 'primary'}
         onClick={ignoreDoubleClick(openNext)}
       >
-        {lecture !== null ? words.goOn : next === undefined ? words.toList : words.toNext}{' '}
-        <ArrowRight size="1em" aria-hidden="true" />
+        {lecture === null ? courseLabel : words.goOn} <ArrowRight size="1em" aria-hidden="true" />
       </button>
     </>
   );

@@ -63,8 +63,10 @@ function LessonFields() {
   const steps = currentPartSteps(draft);
   const marks = Object.entries(draft.marks ?? {});
   const currentTime = () => raftarium.playhead().moment.world.time;
+  const initialSteps = () =>
+    stepsFromUserActions(raftarium, (command) => commandLabel(words.commandLabels, command));
   return (
-    <div className="maker">
+    <div className="lesson-fields">
       <p className="note">{words.intro}</p>
       <LocalizedTextField
         label={words.title}
@@ -103,25 +105,14 @@ function LessonFields() {
       </p>
       <ol>
         {steps.map((_, i) => (
-          // Steps have no identity besides their position.
           <li key={i}>
-            <StepFields at={i} />
+            <StepFields index={i} />
           </li>
         ))}
       </ol>
       <p className="row">
         {steps.length === 0 ? (
-          <button
-            type="button"
-            onClick={() =>
-              setLessonSteps(
-                raftarium,
-                stepsFromUserActions(raftarium, (command) =>
-                  commandLabel(words.commandLabels, command),
-                ),
-              )
-            }
-          >
+          <button type="button" onClick={() => setLessonSteps(raftarium, initialSteps())}>
             <Plus size={16} aria-hidden="true" /> {words.begin}
           </button>
         ) : (
@@ -151,7 +142,7 @@ const stepEndTime = ({ until }: LessonStep) =>
 const EMPTY_ANSWER: LessonAnswer = { say: '', right: false, reply: '' };
 
 /** The fields of a step: its text, its question, the action that it waits for, and any problems with it. */
-function StepFields({ at: index }: { readonly at: number }) {
+function StepFields({ index }: { readonly index: number }) {
   const { raftarium } = useApp();
   const words = useCatalogWords(lessonWords).make;
   const problems = useCatalogWords(fileProblemWords);
@@ -191,7 +182,6 @@ function StepFields({ at: index }: { readonly at: number }) {
         onChange={(ask) => updateStep({ ask })}
       />
       {[...answers, EMPTY_ANSWER].slice(0, 4).map((answer, i) => (
-        // Answers have no identity besides their position.
         <div className="answer" key={i}>
           <input
             type="radio"

@@ -19,7 +19,7 @@ function useStepHeadline(): StepHeadline | null {
   const canExit = useAppState(isOnDetour);
   if (current === null) return null;
   const { lesson, phase, step, progress } = current;
-  if (phase === 'away') return headlineOfText(canExit ? words.away : words.otherBranch);
+  if (phase === 'other-branch') return headlineOfText(canExit ? words.away : words.otherBranch);
   // Only a test's last question stays open after its answer.
   if (lesson.test && progress.said[progress.step] !== undefined)
     return headlineOfText(words.testOver);

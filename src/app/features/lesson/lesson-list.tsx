@@ -117,6 +117,7 @@ function LessonButton({
   const localize = useLocalizer();
   const { step } = loadLessonProgress(subject);
   const isFinished = isLessonFinished(subject);
+  const isInProgress = step > 0 && !isFinished;
   return (
     <button
       type="button"
@@ -134,9 +135,8 @@ function LessonButton({
       {isNext && <em>{step > 0 ? words.goOn : words.start}</em>}{' '}
       <span>
         {localize(subject.watch ?? '')}{' '}
-        {step > 0 &&
-          !isFinished &&
-          subject.lesson !== undefined &&
+        {isInProgress &&
+          subject.lesson &&
           words.stoppedAt(step + 1, countLessonSteps(subject.lesson))}
       </span>
     </button>

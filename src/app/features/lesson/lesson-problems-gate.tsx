@@ -20,7 +20,7 @@ export function WarnIfLessonHasProblems({ children }: { readonly children: React
   }, [raftarium, subject]);
   if (problems.length === 0 || accepted === subject) return children;
   return (
-    <section className="faulty" role="status">
+    <section className="lesson-problems" role="status">
       <p>{make.faulty}</p>
       <ul>
         {problems.map((problem) => (

@@ -38,7 +38,7 @@ export function LessonQuestion({
             testStep={lesson.test ? progress.step : null}
           />
         ) : (
-          <AnswerFeedback answers={step.answers} given={given} isRevealed={phase === 'over'} />
+          <AnswerFeedback answers={step.answers} given={given} isRevealed={phase === 'complete'} />
         ))}
       {step.points !== undefined && (
         <FreeTextAnswer points={step.points} isUnanswered={given === undefined} />
@@ -64,13 +64,11 @@ function AnswerButtons({
   const savedAnswer = useAppState(({ subject }) =>
     subject === null || testStep === null
       ? undefined
-      : questionsWithSavedAnswers(subject).find(({ step }) => step === testStep)?.said,
+      : questionsWithSavedAnswers(subject).find(({ step }) => step === testStep)?.answerId,
   );
+  const idAt = (index: number | null) => (index === null ? null : (answers[index]?.id ?? index));
   const buttonProps = (index: number | null) => ({
-    'aria-pressed':
-      testStep === null
-        ? undefined
-        : (index === null ? null : (answers[index]?.id ?? index)) === savedAnswer,
+    'aria-pressed': testStep === null ? undefined : idAt(index) === savedAnswer,
     onClick: ignoreDoubleClick(() => answerLessonQuestion(raftarium, index)),
   });
   return (
@@ -114,7 +112,7 @@ function AnswerFeedback({
     return (
       <>
         {!presenting && <small className="in-words">{words.skipped}</small>}
-        <ul className="told">
+        <ul className="answer-feedback">
           {answers.map((option, i) => (
             <li key={localize(option.say)}>
               <i>{i + 1}</i> <span>{withNonBreakingPhrases(localize(option.say))}</span>
@@ -127,11 +125,11 @@ function AnswerFeedback({
   const chosen = answers.filter((_, i) => i === given);
   const shown = new Set([...chosen, ...answers.filter(({ right }) => right && isRevealed)]);
   return (
-    <ul className="told">
+    <ul className="answer-feedback">
       {[...shown].map((option) => {
-        const [Icon, label] = option.right
-          ? [Check, chosen.includes(option) ? words.isRight : words.theRight]
-          : [X, words.yours];
+        const Icon = option.right ? Check : X;
+        const rightLabel = chosen.includes(option) ? words.isRight : words.theRight;
+        const label = option.right ? rightLabel : words.yours;
         return (
           <li key={localize(option.say)} className={option.right ? 'right' : 'wrong'}>
             <Icon size={17} strokeWidth={3} role="img" aria-label={label} />

@@ -42,15 +42,8 @@ export function activeLessonStep(state: AppState): ActiveLessonStep | null {
   if (lesson === undefined || progress === undefined) return null;
   const located = locateLessonStep(lesson, progress.step);
   const { events } = state.moment.world;
-  return (
-    located && {
-      ...located,
-      lesson,
-      progress,
-      events,
-      phase: lessonStepPhase(located, progress, state),
-    }
-  );
+  if (located === null) return null;
+  return { ...located, lesson, progress, events, phase: lessonStepPhase(located, progress, state) };
 }
 
 /** Like `activeLessonStep`, but from the playhead, because the published state can be a few events behind. */
@@ -80,8 +73,8 @@ export function openLessonStep(raftarium: Raftarium, subject: RunSubject, step: 
     path = raftarium.branch().id;
   }
   seekOnBranch(raftarium, path, located.range.begins);
-  const { [step]: _, ...said } = progress?.said ?? {};
-  setLessonTool(raftarium, { step, path, said });
+  const { [step]: _, ...otherAnswers } = progress?.said ?? {};
+  setLessonTool(raftarium, { step, path, said: otherAnswers });
   saveCurrentStep(subject, step);
   raftarium.selectTab('story');
   playIfStepNeedsIt(raftarium);
@@ -107,7 +100,7 @@ export function resumeLessonOnDetour(
 /** `answerIndex` counts from 0. Null reveals the correct answer. */
 export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number | null): void {
   const current = activeStepAtPlayhead(raftarium);
-  if (current?.phase !== 'asks') return;
+  if (current?.phase !== 'awaiting-answer') return;
   const { progress, lesson } = current;
   const { subject } = raftarium.store.getState();
   if (subject !== null) saveLessonAnswer(subject, progress.step, answerIndex);
@@ -123,7 +116,7 @@ export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number |
 /** Carries out the action that the step waits for. */
 export function performLessonAction(raftarium: Raftarium): void {
   const current = activeStepAtPlayhead(raftarium);
-  if (current?.phase !== 'acts' || current.range.acts === null) return;
+  if (current?.phase !== 'awaiting-action' || current.range.acts === null) return;
   seekOnBranch(raftarium, current.progress.path, current.range.acts);
   playIfStepNeedsIt(raftarium);
 }
@@ -131,7 +124,8 @@ export function performLessonAction(raftarium: Raftarium): void {
 /** True if another tab, a sheet or a server's view hides the lesson, so that the learner would miss a step. */
 function isLessonHidden({ store }: Raftarium): boolean {
   const { tab, sheet, viewpoint, presenterWindow } = store.getState();
-  return tab !== 'story' || (sheet !== null && presenterWindow === null) || viewpoint !== null;
+  const isCoveredBySheet = sheet !== null && presenterWindow === null;
+  return tab !== 'story' || isCoveredBySheet || viewpoint !== null;
 }
 
 /** Shows the lesson again, with the whole cluster. */
@@ -143,12 +137,12 @@ function revealLesson(raftarium: Raftarium): void {
 function playIfStepNeedsIt(raftarium: Raftarium): void {
   const current = activeStepAtPlayhead(raftarium);
   if (current === null || raftarium.store.getState().playing) return;
-  if ((current.phase === 'runs' || current.phase === 'acts') && !isActionNext(current))
-    raftarium.play();
+  const hasEventsAhead = current.phase === 'running' || current.phase === 'awaiting-action';
+  if (hasEventsAhead && !isActionNext(current)) raftarium.play();
 }
 
 const isActionNext = ({ phase, range, events }: ActiveLessonStep) =>
-  phase === 'acts' && events + 1 === range.acts;
+  phase === 'awaiting-action' && events + 1 === range.acts;
 
 /** True if the step has an answer or an action already. If so, going back leads to its beginning first. */
 const hasStepStarted = ({ progress, range: { acts }, events }: ActiveLessonStep) =>
@@ -156,7 +150,7 @@ const hasStepStarted = ({ progress, range: { acts }, events }: ActiveLessonStep)
 
 /** Only the end of a test is final. */
 export const canGoToPreviousStep = ({ lesson, phase }: ActiveLessonStep) =>
-  !lesson.test || phase !== 'over';
+  !lesson.test || phase !== 'complete';
 
 /** Opens a step. After the last one, the next lesson follows; before the first one, the end of the previous lesson. */
 async function openStepOrAdjacentLesson(
@@ -183,7 +177,8 @@ async function openStepOrAdjacentLesson(
 /** Goes to an event of a branch, and extends the run if necessary. */
 function seekOnBranch(raftarium: Raftarium, branch: number, events: number): void {
   const run = raftarium.run();
-  for (let { tip } = run.branch(branch); tip.world.events < events;) tip = run.next(branch, tip);
+  let { tip } = run.branch(branch);
+  while (tip.world.events < events) tip = run.next(branch, tip);
   if (raftarium.branch().id !== branch) raftarium.goToBranch(branch);
   if (raftarium.playhead().moment.world.events !== events) raftarium.seekEvent(events);
 }
@@ -199,46 +194,44 @@ function setLessonTool(raftarium: Raftarium, progress: LessonProgress): void {
 
 function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool {
   const { lesson } = raftarium.store.getState().subject ?? {};
+  const hidesDetails = lesson && hiddenPagePartsAt(lesson, progress.step).includes('details');
   const getCurrent = () => activeStepAtPlayhead(raftarium);
   return {
     name: 'lesson',
     lessonProgress: progress,
     actionForDigit(digit) {
       const current = getCurrent();
-      if (
-        current === null ||
-        current.phase === 'away' ||
-        digit > (current.step.answers?.length ?? 0)
-      )
-        return null;
+      if (current === null || current.phase === 'other-branch') return null;
+      if (digit > (current.step.answers?.length ?? 0)) return null;
       // A number key pressed after the answer must not select a server.
       return () => {
-        if (current.phase === 'asks') answerLessonQuestion(raftarium, digit - 1);
+        if (current.phase === 'awaiting-answer') answerLessonQuestion(raftarium, digit - 1);
       };
     },
     stopAt(moment): QuestionPauseTiming {
       const current = activeStepAtPlayhead(raftarium, moment);
       const { events } = moment.world;
-      if (current === null || current.phase === 'away') return null;
+      if (current === null || current.phase === 'other-branch') return null;
       const { acts, ends } = current.range;
-      if (current.phase === 'asks' || events === ends || events + 1 === acts) return 'before';
+      if (current.phase === 'awaiting-answer' || events === ends || events + 1 === acts)
+        return 'before';
       return events + 1 === ends ? 'after' : null;
     },
     onAdvance(how) {
       const current = getCurrent();
       const state = raftarium.store.getState();
       const { subject, playing } = state;
-      if (current === null || subject === null || current.phase === 'away') return false;
-      if (isLessonHidden(raftarium) && (current.phase !== 'runs' || playing))
-        revealLesson(raftarium);
+      if (current === null || subject === null || current.phase === 'other-branch') return false;
+      const resumesRun = current.phase === 'running' && !playing;
+      const skipsToAction = current.phase === 'awaiting-action' && playing;
+      if (isLessonHidden(raftarium) && !resumesRun) revealLesson(raftarium);
       else if (how === 'play' && isAwaitingQuizAnswer(state)) focusAnswers();
-      else if (current.phase === 'asks') answerLessonQuestion(raftarium, null);
-      else if (isActionNext(current) || (current.phase === 'acts' && playing))
-        performLessonAction(raftarium);
-      else if (current.phase === 'over')
+      else if (current.phase === 'awaiting-answer') answerLessonQuestion(raftarium, null);
+      else if (isActionNext(current) || skipsToAction) performLessonAction(raftarium);
+      else if (current.phase === 'complete')
         void openStepOrAdjacentLesson(raftarium, subject, progress.step + 1);
       // Continuing early skips to the end of the step.
-      else if (current.phase === 'runs' && playing)
+      else if (current.phase === 'running' && playing)
         seekOnBranch(raftarium, progress.path, current.range.ends);
       else return false;
       return true;
@@ -246,7 +239,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
     onStepBack() {
       const current = getCurrent();
       const { subject } = raftarium.store.getState();
-      if (current === null || subject === null || current.phase === 'away') return false;
+      if (current === null || subject === null || current.phase === 'other-branch') return false;
       if (isLessonHidden(raftarium)) {
         revealLesson(raftarium);
         return true;
@@ -257,16 +250,15 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       return true;
     },
     // Pressing an element must not open a part of the page that is not explained yet.
-    ...(lesson &&
-      hiddenPagePartsAt(lesson, progress.step).includes('details') && {
-        onNodePress: (id: string) => raftarium.select({ kind: 'node', id }),
-        onMessagePress: () => {},
-        ignoresLinks: true,
-      }),
+    ...(hidesDetails && {
+      onNodePress: (id: string) => raftarium.select({ kind: 'node', id }),
+      onMessagePress: () => {},
+      ignoresLinks: true,
+    }),
     onCommand(command) {
       const current = getCurrent();
-      if (current?.phase !== 'acts' || !isEquivalentToExpectedCommand(raftarium, current, command))
-        return false;
+      if (current?.phase !== 'awaiting-action') return false;
+      if (!isEquivalentToExpectedCommand(raftarium, current, command)) return false;
       performLessonAction(raftarium);
       return true;
     },
@@ -293,10 +285,8 @@ function isEquivalentToExpectedCommand(
 ): boolean {
   if (range.acts === null) return false;
   const run = raftarium.run();
-  let before = run.at(
-    progress.path,
-    Math.min(range.acts - 1, run.branch(progress.path).tip.world.events),
-  );
+  const { tip } = run.branch(progress.path);
+  let before = run.at(progress.path, Math.min(range.acts - 1, tip.world.events));
   while (before.world.events < range.acts - 1) before = run.peek(progress.path, before);
   const after = run.peek(progress.path, before);
   const { event, time } = after.world;

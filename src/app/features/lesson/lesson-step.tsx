@@ -32,13 +32,13 @@ export function LessonStepContent({
   // A step is read from its start. Feedback on an answer, and the conclusion, appear at its end.
   useEffect(() => {
     if (!mayTakeFocus()) return;
-    if (phase === 'over' || progress.said[progress.step] !== undefined)
+    if (phase === 'complete' || progress.said[progress.step] !== undefined)
       end.current?.scrollIntoView({ block: 'nearest' });
     else end.current?.closest('.panel')?.scrollTo(0, 0);
     // In a low panel, the tick of the correct answer alone would look like success.
     text.current?.querySelector('.wrong')?.scrollIntoView({ block: 'nearest' });
   }, [phase, progress, text]);
-  const isDone = phase === 'over' && progress.step === countLessonSteps(current.lesson) - 1;
+  const isDone = phase === 'complete' && progress.step === countLessonSteps(current.lesson) - 1;
   return (
     <>
       <div ref={text}>
@@ -49,13 +49,13 @@ export function LessonStepContent({
           {step.figure !== undefined && <QuestionLogsFigure rows={step.figure} />}
           <LessonQuestion current={current} />
           <Suspense>{step.bet === true && <InlineQuorumQuiz />}</Suspense>
-          {step.do !== undefined && (phase === 'runs' || phase === 'over') && (
+          {step.do !== undefined && (phase === 'running' || phase === 'complete') && (
             <small className="in-words">
               {withNonBreakingPhrases(words.did(localize(step.do)))}
             </small>
           )}
-          {phase === 'over' && range.lacks !== null && <p className="seen">{words.lost}</p>}
-          {phase === 'over' && range.lacks === null && step.seen !== undefined && (
+          {phase === 'complete' && range.lacks !== null && <p className="seen">{words.lost}</p>}
+          {phase === 'complete' && range.lacks === null && step.seen !== undefined && (
             <p className="seen">{withNonBreakingPhrases(localize(step.seen))}</p>
           )}
         </div>
@@ -80,17 +80,18 @@ function LessonSummary({ subject }: { readonly subject: RunSubject }) {
   const { gap } = useWords().facts.grammar;
   const result = buildLessonResult(subject, useLocalizer());
   const { right, questions } = scoreLessonResult(result);
+  const hasAnswered = result.first.some((answer) => answer !== null);
   return (
     <>
       <p ref={useAnnouncedRef<HTMLParagraphElement>()}>
         {words.finished}
         {gap}
         {questions > 0 &&
-          result.first.some((said) => said !== null) &&
+          hasAnswered &&
           words.score(right, questions, subject.lesson?.test === true)}
       </p>
       <SubmitResultForm result={{ ...result, run: null }} />
-      {/* It takes two presses, so that a slip of the finger erases nothing. */}
+      {/* It takes two presses, so that an accidental one erases nothing. */}
       <details className="start-over">
         <summary>{words.startOver}</summary>
         <button

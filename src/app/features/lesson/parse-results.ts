@@ -20,11 +20,8 @@ async function readOpenChallenge(raftarium: Raftarium): Promise<OriginalChalleng
   const { challenge, title, version } = raftarium.store.getState().subject ?? {};
   if (challenge === undefined) return null;
   const about = textInFirstLanguage(title ?? '');
-  const { task } =
-    (await replayChallengeSolution({
-      about,
-      run: await encodeRunLink(toRunDocument(raftarium)),
-    })) ?? {};
+  const run = await encodeRunLink(toRunDocument(raftarium));
+  const task = (await replayChallengeSolution({ about, run }))?.task;
   return task == null ? null : { about, task, ...(version !== undefined && { version }) };
 }
 

@@ -93,9 +93,13 @@ export function loadLessonProgress(subject: RunSubject): StoredProgress {
   return { step: 0, began: Date.now(), done, answers: {} };
 }
 
-const currentLayout = ({ lesson }: RunSubject): LegacyLessonLayout => ({
-  steps: lesson === undefined ? 0 : countLessonSteps(lesson),
-  asked: lesson === undefined ? [] : listLessonQuestions(lesson).map(({ step }) => step),
+/** Empty for a run that is not a lesson. */
+export const questionsOf = ({ lesson }: RunSubject): readonly MultipleChoiceQuestion[] =>
+  lesson === undefined ? [] : listLessonQuestions(lesson);
+
+const currentLayout = (subject: RunSubject): LegacyLessonLayout => ({
+  steps: subject.lesson === undefined ? 0 : countLessonSteps(subject.lesson),
+  asked: questionsOf(subject).map(({ step }) => step),
 });
 
 /** Questions and answers get their old positions as ids. */
@@ -112,12 +116,8 @@ export function saveCurrentStep(subject: RunSubject, step: number): void {
   const progress = loadLessonProgress(subject);
   const { lesson } = subject;
   const done = progress.done || (lesson !== undefined && step >= countLessonSteps(lesson) - 1);
-  saveProgress(subject, {
-    ...progress,
-    step,
-    done,
-    reached: Math.max(furthestStepReached(subject), step),
-  });
+  const reached = Math.max(furthestStepReached(subject), step);
+  saveProgress(subject, { ...progress, step, done, reached });
 }
 
 /** Going back does not change it. */
@@ -138,13 +138,12 @@ export function saveLessonAnswer(
   step: number,
   answerIndex: number | null,
 ): void {
-  const { lesson } = subject;
-  const questions = lesson === undefined ? [] : listLessonQuestions(lesson);
+  const questions = questionsOf(subject);
   const question = questions.find((one) => one.step === step);
   if (question === undefined) return;
   const progress = loadLessonProgress(subject);
-  const canStillChange =
-    lesson?.test === true && !((questions.at(-1)?.id ?? -1) in progress.answers);
+  const isLastAnswered = (questions.at(-1)?.id ?? -1) in progress.answers;
+  const canStillChange = subject.lesson?.test === true && !isLastAnswered;
   if (question.id in progress.answers && !canStillChange) return;
   const answer = answerIndex === null ? null : (question.answers[answerIndex]?.id ?? null);
   saveProgress(subject, { ...progress, answers: { ...progress.answers, [question.id]: answer } });
@@ -152,13 +151,12 @@ export function saveLessonAnswer(
 
 /** A question with the id of its counted answer: null if the answer was revealed, undefined if there is none yet. */
 export interface AnsweredQuestion extends MultipleChoiceQuestion {
-  readonly said: number | null | undefined;
+  readonly answerId: number | null | undefined;
 }
 
 export function questionsWithSavedAnswers(subject: RunSubject): readonly AnsweredQuestion[] {
   const { answers } = loadLessonProgress(subject);
-  const questions = subject.lesson === undefined ? [] : listLessonQuestions(subject.lesson);
-  return questions.map((question) => ({ ...question, said: answers[question.id] }));
+  return questionsOf(subject).map((question) => ({ ...question, answerId: answers[question.id] }));
 }
 
 /** Restarts are counted, because the learner now knows the correct answers. */

@@ -17,7 +17,6 @@ export function QuestionLogsFigure({ rows }: { readonly rows: readonly LogFigure
           <tr key={name}>
             <th scope="row">{name}</th>
             {log.map((term, i) => (
-              // The position in a log is its index.
               <td key={i}>
                 {term === null ? (
                   '–'

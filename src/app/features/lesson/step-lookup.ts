@@ -30,32 +30,31 @@ export function locateLessonStep({ parts }: Lesson, index: number): LocatedLesso
   for (const [i, part] of parts.entries()) {
     const step = part.steps[index - stepsBefore];
     if (step !== undefined) {
-      return {
-        part: i,
-        step,
-        range: cachedStepRanges(part)[index - stepsBefore] as LessonStepRange,
-      };
+      const range = cachedStepRanges(part)[index - stepsBefore] as LessonStepRange;
+      return { part: i, step, range };
     }
     stepsBefore += part.steps.length;
   }
   return null;
 }
 
-/**
- * A step waits for an answer ('asks'), an action by the learner ('acts'), or the run ('runs'). 'over' means that it is
- * complete, and 'away' that the learner has left the lesson's run to try something.
- */
-export type LessonStepPhase = 'asks' | 'acts' | 'runs' | 'over' | 'away';
+/** 'running' means that the run has not reached the step's end, and 'other-branch' that the learner is trying something. */
+export type LessonStepPhase =
+  | 'awaiting-answer'
+  | 'awaiting-action'
+  | 'running'
+  | 'complete'
+  | 'other-branch';
 
 export function lessonStepPhase(
   { step, range: { acts, ends } }: LocatedLessonStep,
   { step: index, path, said }: LessonProgress,
   { branch, moment }: Pick<AppState, 'branch' | 'moment'>,
 ): LessonStepPhase {
-  if (branch.id !== path) return 'away';
+  if (branch.id !== path) return 'other-branch';
   const hasQuestion = step.answers !== undefined || step.points !== undefined;
-  if (hasQuestion && said[index] === undefined) return 'asks';
+  if (hasQuestion && said[index] === undefined) return 'awaiting-answer';
   const { events } = moment.world;
-  if (acts !== null && events < acts) return 'acts';
-  return events < ends ? 'runs' : 'over';
+  if (acts !== null && events < acts) return 'awaiting-action';
+  return events < ends ? 'running' : 'complete';
 }

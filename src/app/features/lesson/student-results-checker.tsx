@@ -1,3 +1,4 @@
+import { group } from 'd3';
 import { Check, Download, X } from 'lucide-react';
 import { use, useEffect, useState } from 'react';
 import { scoreLessonResult } from '../../../formats/lesson-result.js';
@@ -7,7 +8,6 @@ import { formatLogSheetHash } from '../../navigation/log-sheet-hash.js';
 import { pageBaseUrl } from '../../navigation/page-urls.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import {
-  groupByKey,
   latestSubmissions,
   findTaskMismatches,
   findLessonOfResult,
@@ -22,6 +22,7 @@ import { describeExerciseAnswers } from './describe-exercise-answers.js';
 import { parseResults, type ParsedResults } from './parse-results.js';
 import { loadCourseLessons, loadCourseTests } from './syllabus.js';
 import { useLessonWords, useLocalizer } from './words.js';
+import { downloadFile } from '../share/download-file.js';
 import './student-results-checker.css';
 
 /** For teachers: the most frequent wrong answers of a class, and all results as a table. No data leaves the page. */
@@ -37,9 +38,11 @@ export function StudentResultsChecker() {
   const { submissions, damaged } = parsed;
   useEffect(() => {
     let isCurrent = true;
-    void parseResults(text, raftarium, () => isCurrent).then(
-      (latest) => isCurrent && latest !== null && setParsed(latest),
-    );
+    async function update(): Promise<void> {
+      const latest = await parseResults(text, raftarium, () => isCurrent);
+      if (isCurrent && latest !== null) setParsed(latest);
+    }
+    void update();
     return () => {
       isCurrent = false;
     };
@@ -123,11 +126,7 @@ function ResultsTable({ parsed }: { readonly parsed: ParsedResults }) {
   const hasCodeWord = rows.some(({ result }) => result.word !== '');
   function save(): void {
     const csv = formatCsv(toSpreadsheetRows(rows, words));
-    const anchor = document.createElement('a');
-    anchor.href = URL.createObjectURL(new Blob([csv], { type: 'text/csv' }));
-    anchor.download = 'raftarium.csv';
-    anchor.click();
-    URL.revokeObjectURL(anchor.href);
+    downloadFile(new Blob([csv], { type: 'text/csv' }), 'raftarium.csv');
   }
   return (
     <>
@@ -174,10 +173,8 @@ function StudentRow({
   const { who, word, at, run, minutes } = result;
   const { right, questions } = scoreLessonResult(result);
   const steps = solution?.steps ?? null;
-  const scoreParts = [
-    run === null ? `${right}/${questions}` : steps === null ? null : words.check.steps(steps),
-    note,
-  ];
+  const stepCount = steps === null ? null : words.check.steps(steps);
+  const scoreParts = [run === null ? `${right}/${questions}` : stepCount, note];
   const date =
     at !== undefined &&
     new Date(at * 1000).toLocaleString(language, { dateStyle: 'short', timeStyle: 'short' });
@@ -221,11 +218,8 @@ function AnswerList({
         {answers.map(({ key, question, answer, correctAnswer, isRight, logs }) => (
           <li key={key}>
             {question} <b>{answer ?? words.unknown}</b>{' '}
-            {isRight === null ? null : isRight ? (
-              <Check size={14} role="img" aria-label={words.isRight} />
-            ) : (
-              <X size={14} role="img" aria-label={words.check.wrong} />
-            )}
+            {isRight === true && <Check size={14} role="img" aria-label={words.isRight} />}
+            {isRight === false && <X size={14} role="img" aria-label={words.check.wrong} />}
             {correctAnswer !== null && (
               <p className="note">
                 {words.check.correctAnswer(correctAnswer)}{' '}
@@ -276,7 +270,7 @@ function FrequentWrongAnswers({ rows }: { readonly rows: readonly ResultRow[] })
       isRight !== false || answer === null ? [] : (topics ?? [`${question} ${answer}`]),
     ),
   );
-  const frequent = [...groupByKey(wrong, (text) => text)]
+  const frequent = [...group(wrong, (text) => text)]
     .toSorted(([, a], [, b]) => b.length - a.length)
     .slice(0, 10);
   if (frequent.length === 0) return null;

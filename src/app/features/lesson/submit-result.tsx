@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { isBuiltInLesson } from '../../../teaching/scenarios/lesson-versions.js';
-import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
 import { toRunDocument } from '../../store/run-document.js';
@@ -14,6 +13,7 @@ import {
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import {
+  questionsOf,
   questionsWithSavedAnswers,
   isProgressSaved,
   lessonIdOf,
@@ -36,14 +36,14 @@ export function buildLessonResult(
   const { began, wrote = {}, restarts } = loadLessonProgress(subject);
   const first: (number | null)[] = [];
   const right: (number | null)[] = [];
-  const told: (QuestionAndAnswer | null)[] = [];
+  const texts: (QuestionAndAnswer | null)[] = [];
   const truncated = (wording: LocalizedText) => localize(wording).slice(0, MAX_TEXT_LENGTH);
-  for (const { id, said = null, ask, answers } of questionsWithSavedAnswers(subject)) {
-    first[id] = said;
+  for (const { id, answerId = null, ask, answers } of questionsWithSavedAnswers(subject)) {
+    first[id] = answerId;
     // If several answers are marked as correct, each of them counts.
     const correct = answers.filter((one) => one.right).map((one) => one.id);
-    right[id] = correct.find((one) => one === said) ?? correct[0] ?? null;
-    told[id] = [truncated(ask), truncated(answers.find((one) => one.id === said)?.say ?? '')];
+    right[id] = correct.find((one) => one === answerId) ?? correct[0] ?? null;
+    texts[id] = [truncated(ask), truncated(answers.find((one) => one.id === answerId)?.say ?? '')];
   }
   const about = lessonIdOf(subject);
   return {
@@ -56,7 +56,7 @@ export function buildLessonResult(
     ...(subject.version !== undefined && { version: subject.version }),
     ...(!isBuiltInLesson(about) && {
       version: versionOf(subject),
-      told: Array.from(told, (one) => one ?? null),
+      told: Array.from(texts, (one) => one ?? null),
       title: truncated(subject.title ?? about),
       wrote: (subject.lesson?.parts ?? [])
         .flatMap(({ steps }) => steps)
@@ -70,12 +70,8 @@ export function buildLessonResult(
 }
 
 /** The author's name for the version or, without one, a code that changes with the questions. */
-const versionOf = ({ version, lesson }: RunSubject): string =>
-  version ??
-  resultChecksum(JSON.stringify(lesson === undefined ? [] : listLessonQuestions(lesson))).slice(
-    0,
-    4,
-  );
+const versionOf = (subject: RunSubject): string =>
+  subject.version ?? resultChecksum(JSON.stringify(questionsOf(subject))).slice(0, 4);
 
 /** Turns a result, the student's name and the teacher's code into a line for the teacher. */
 export function SubmitResultForm({
@@ -95,12 +91,13 @@ export function SubmitResultForm({
     studentName.trim() === ''
       ? ''
       : formatResultLine({ ...result, at, who: studentName.trim(), word: codeWord.trim() });
+  const copyNote = line === copied ? words.copied : words.note;
   return (
     <>
       {result.restarts !== undefined && <p>{words.restarted(result.restarts)}</p>}
       {/* The results of a teacher's own lesson or challenge are meant to be submitted. */}
       <details
-        className="hand-in"
+        className="submit-form"
         open={result.version !== undefined && !isBuiltInLesson(result.about)}
       >
         <summary>{words.title}</summary>
@@ -130,7 +127,7 @@ export function SubmitResultForm({
           </CopyableTextField>
         )}
         <p className="note" role="status">
-          {line === '' ? words.first : line === copied ? words.copied : words.note}
+          {line === '' ? words.first : copyNote}
         </p>
       </details>
     </>

@@ -17,8 +17,7 @@ export async function loadLessonFile(
 
 let coursePromise: Promise<readonly RunSubject[]> | null = null;
 
-/** All lessons in order, fetched once. */
-// Suspended components need the same promise each time.
+/** All lessons in order, fetched once, because suspended components need the same promise each time. */
 export function loadCourseLessons(): Promise<readonly RunSubject[]> {
   return (coursePromise ??= Promise.all(Object.values(LESSON_LOADERS).map(loadLessonFile)));
 }

@@ -18,18 +18,18 @@ export function WrongAnswersReview({ subject }: { readonly subject: RunSubject }
   const words = useLessonWords();
   const localize = useLocalizer();
   const wrong = questionsWithSavedAnswers(subject).filter(
-    ({ said, answers }) => answers.find(({ right }) => right)?.id !== said,
+    ({ answerId, answers }) => answers.find(({ right }) => right)?.id !== answerId,
   );
   return (
-    <ol className="mistaken">
-      {wrong.map(({ id, ask, figure, said, answers }) => {
-        const given = answers.find((one) => one.id === said);
+    <ol className="wrong-answers">
+      {wrong.map(({ id, ask, figure, answerId, answers }) => {
+        const given = answers.find((one) => one.id === answerId);
         const right = answers.find((one) => one.right);
         return (
           <li key={id}>
             {figure.length > 0 && <QuestionLogsFigure rows={figure} />}
             <p>{localize(ask)}</p>
-            <ul className="told">
+            <ul className="answer-feedback">
               <li className="wrong">
                 <X size={17} strokeWidth={3} role="img" aria-label={words.yours} />
                 <span>{given === undefined ? words.unknown : localize(given.say)}</span>

@@ -1,10 +1,12 @@
 import { useState } from 'react';
+import { useStore } from 'zustand';
+import type { LiveClusterWords } from '../../../i18n/en/live-cluster.js';
 import { findCapabilityMismatch } from '../../store/live-cluster/node-addresses.js';
 import type {
   ClusterAttachment,
   LiveActionError,
 } from '../../store/live-cluster/cluster-attachment.js';
-import { useClusterAttachment, useAttachmentState } from './use-cluster-attachment.js';
+import { useClusterAttachment } from './use-cluster-attachment.js';
 import { useLiveClusterWords } from './words.js';
 
 /** The reason why an action on a real node failed, or else a warning about the cluster. */
@@ -15,12 +17,14 @@ export function LiveActionErrorNotice() {
 
 function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }) {
   const words = useLiveClusterWords().notices;
-  const notice = useAttachmentState(attachment, (state) => state.notice);
-  const mixed = findCapabilityMismatch(useAttachmentState(attachment, (state) => state.nodes));
-  const warning = useAttachmentState(attachment, (state) => state.warning);
-  const [isWarned, setWarned] = useState(false);
+  const notice = useStore(attachment.store, (state) => state.notice);
+  const mixed = findCapabilityMismatch(useStore(attachment.store, (state) => state.nodes));
+  const warning = useStore(attachment.store, (state) => state.warning);
+  const [isDismissed, setDismissed] = useState(false);
   if (notice === null) {
-    return (mixed === null && warning === null) || isWarned ? null : (
+    const hasWarning = mixed !== null || warning !== null;
+    if (!hasWarning || isDismissed) return null;
+    return (
       <div className="complaint" role="alert">
         {mixed !== null && <p>{words.mixed(...mixed)}</p>}
         {warning !== null && (
@@ -28,7 +32,7 @@ function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }
             {words.incomplete} <q lang="en">{warning}</q>
           </p>
         )}
-        <button type="button" onClick={() => setWarned(true)}>
+        <button type="button" onClick={() => setDismissed(true)}>
           {words.dismiss}
         </button>
       </div>
@@ -47,9 +51,6 @@ function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }
   );
 }
 
-function formatNotice(
-  notice: LiveActionError,
-  words: ReturnType<typeof useLiveClusterWords>['notices'],
-): string {
+function formatNotice(notice: LiveActionError, words: LiveClusterWords['notices']): string {
   return 'node' in notice ? words[notice.kind](notice.node) : words[notice.kind];
 }

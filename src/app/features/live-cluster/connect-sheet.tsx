@@ -49,6 +49,12 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
     if (busy === null) void tryAttach(text);
   }
 
+  function describeStatus(): string {
+    if (busy !== null) return words.sheet[busy];
+    if (problem !== null) return formatProblem(problem, words.problems);
+    return needsConfirmation && text === initialAddresses ? words.sheet.asks : words.sheet.note;
+  }
+
   return (
     <div className="connect">
       <h1>{sheets.connect}</h1>
@@ -74,13 +80,7 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
         </button>
       </form>
       <p id="attach-note" className={problem === null ? 'note' : 'panic'} role="status">
-        {busy !== null
-          ? words.sheet[busy]
-          : problem === null
-            ? needsConfirmation && text === initialAddresses
-              ? words.sheet.asks
-              : words.sheet.note
-            : formatProblem(problem, words.problems)}
+        {describeStatus()}
       </p>
     </div>
   );

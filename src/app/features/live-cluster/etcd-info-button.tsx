@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import { isVoter } from '../../../core/raft/configuration.js';
 import { configurationOf } from '../../../core/raft/node.js';
 import { findServer } from '../../../core/simulation/world.js';
@@ -7,7 +8,6 @@ import { useApp, useWords } from '../../ui/app-context.js';
 import { ModalDialog } from '../../ui/dialog.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { simulateLiveFaultsInNewTab } from './simulate-live-faults.js';
-import { useAttachmentState } from './use-cluster-attachment.js';
 import { useLiveClusterWords } from './words.js';
 
 /** Says that this is a real etcd. A click explains it, and how to write with etcdctl. */
@@ -61,7 +61,7 @@ const PEER_PORT_BASE = 9800;
 
 function EtcdctlCommands({ attachment }: { readonly attachment: ClusterAttachment }) {
   const words = useLiveClusterWords().etcd;
-  const nodes = useAttachmentState(attachment, (state) => state.nodes);
+  const nodes = useStore(attachment.store, (state) => state.nodes);
   // Learners reject writes, and etcdctl would wait for a paused member.
   const serving = nodes.filter(({ id }) => {
     const server = findServer(attachment.run.tip.world, id);

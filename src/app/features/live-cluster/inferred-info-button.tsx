@@ -1,13 +1,13 @@
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
 import { useWords } from '../../ui/app-context.js';
 import { ModalDialog } from '../../ui/dialog.js';
-import { useAttachmentState } from './use-cluster-attachment.js';
 import { useLiveClusterWords } from './words.js';
 
 /** Says that the servers' state is inferred from their messages. A click explains what that means. */
 export function InferredInfoButton({ attachment }: { readonly attachment: ClusterAttachment }) {
-  const warning = useAttachmentState(attachment, (state) => state.warning);
+  const warning = useStore(attachment.store, (state) => state.warning);
   const words = useLiveClusterWords().inferred;
   const { close } = useWords();
   const [isOpen, setOpen] = useState(false);

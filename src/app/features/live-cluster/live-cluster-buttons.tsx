@@ -1,9 +1,10 @@
 import { Radio } from 'lucide-react';
+import { useStore } from 'zustand';
 import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { EtcdInfoButton } from './etcd-info-button.js';
 import { InferredInfoButton } from './inferred-info-button.js';
-import { useClusterAttachment, useAttachmentState } from './use-cluster-attachment.js';
+import { useClusterAttachment } from './use-cluster-attachment.js';
 import { useLiveClusterWords } from './words.js';
 import './live-cluster.css';
 
@@ -17,7 +18,7 @@ function Buttons({ attachment }: { readonly attachment: ClusterAttachment }) {
   const words = useLiveClusterWords().bar;
   const { raftarium } = useApp();
   const follows = useAppState((state) => state.followsLive);
-  const nodes = useAttachmentState(attachment, (state) => state.nodes);
+  const nodes = useStore(attachment.store, (state) => state.nodes);
   const addresses = nodes.map(({ id, origin, info }) =>
     [id, origin, ...(info?.capabilities ?? [])].join(' '),
   );

@@ -1,6 +1,7 @@
 import { Download } from 'lucide-react';
 import { useClusterAttachment } from './use-cluster-attachment.js';
 import { useLiveClusterWords } from './words.js';
+import { downloadFile } from '../share/download-file.js';
 
 /** Saves everything that the real nodes have reported as a file that this page can open. */
 export function SaveRecordingButton() {
@@ -10,15 +11,10 @@ export function SaveRecordingButton() {
   // The page judges every file that it opens.
   if (attachment.isInferred) return <p className="note">{share.notSaved}</p>;
 
-  function save(): void {
-    if (attachment === null) return;
+  const save = () => {
     const file = new Blob([...attachment.recording.lines()], { type: 'text/plain' });
-    const anchor = document.createElement('a');
-    anchor.href = URL.createObjectURL(file);
-    anchor.download = 'raft-run.txt';
-    anchor.click();
-    URL.revokeObjectURL(anchor.href);
-  }
+    downloadFile(file, 'raft-run.txt');
+  };
 
   return (
     <section>

@@ -1,4 +1,3 @@
-import { useStore } from 'zustand';
 import { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
 import { useAppState } from '../../ui/app-context.js';
 
@@ -6,11 +5,4 @@ import { useAppState } from '../../ui/app-context.js';
 export function useClusterAttachment(): ClusterAttachment | null {
   const liveSource = useAppState((state) => state.liveSource);
   return liveSource instanceof ClusterAttachment ? liveSource : null;
-}
-
-export function useAttachmentState<Slice>(
-  attachment: ClusterAttachment,
-  selector: (state: ReturnType<ClusterAttachment['store']['getState']>) => Slice,
-): Slice {
-  return useStore(attachment.store, selector);
 }

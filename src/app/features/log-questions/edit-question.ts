@@ -37,7 +37,8 @@ export function withPastedText(
     return isOneRow(text)
       ? { problem: { ...parsed.problem, name: writtenName(question, server) } }
       : parsed;
-  if (!parsed.notes.some((note) => note.kind === 'completed' && note.given === 1)) return parsed;
+  const isSingleLog = parsed.notes.some((note) => note.kind === 'completed' && note.given === 1);
+  if (!isSingleLog) return parsed;
   return {
     question: withLog(question, server, logOf(parsed.question.logs, 0)),
     notes: parsed.notes.filter(({ kind }) => kind !== 'completed'),

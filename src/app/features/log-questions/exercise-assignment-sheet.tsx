@@ -10,6 +10,7 @@ import { useCatalogWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../navigation/page-urls.js';
 import { newAssignment } from './exercise-attempts.js';
+import { withOptionToggled } from './toggle-option.js';
 import '../../ui/check.css';
 import './exercise.css';
 
@@ -20,11 +21,9 @@ export function AssignmentSheet() {
   const [copied, setCopied] = useState('');
   const { kinds } = assignment;
   const link = `${pageBaseUrl()}${EXERCISE_HASH_PREFIX}${formatAssignment(assignment)}`;
+  const copyNote = link === copied ? words.copied : words.note;
   const toggle = (toggled: TaskKind) =>
-    setAssignment({
-      ...assignment,
-      kinds: TASK_KINDS.filter((kind) => kinds.includes(kind) !== (kind === toggled)),
-    });
+    setAssignment({ ...assignment, kinds: withOptionToggled(TASK_KINDS, kinds, toggled) });
   const countPicker = (field: 'servers' | 'tasksPerKind', counts: readonly number[]) => (
     <label>
       {words[field]}{' '}
@@ -65,7 +64,7 @@ export function AssignmentSheet() {
         </CopyableTextField>
       )}
       <p className="note" role="status">
-        {kinds.length === 0 ? words.noKind : link === copied ? words.copied : words.note}
+        {kinds.length === 0 ? words.noKind : copyNote}
       </p>
       {kinds.length > 0 && (
         <a href={link} target="_blank" rel="noreferrer">

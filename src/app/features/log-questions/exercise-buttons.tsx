@@ -3,7 +3,7 @@ import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
 import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { PRACTICE_CODE, startPractice } from './exercise-attempts.js';
 
-/** The doors from "Ask about any logs" to practice, and to the teacher's link. */
+/** Buttons that lead from "Ask about any logs" to practice, and to the teacher's link. */
 export function ExerciseButtons() {
   const { raftarium } = useApp();
   const words = useCatalogWords(logExerciseWords);

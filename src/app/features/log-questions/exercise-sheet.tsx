@@ -61,7 +61,6 @@ function Exercise({ code }: { readonly code: string }) {
       {finished !== null && <Score attempt={attempt} finished={finished} />}
       {exercise.tasks.map((task, i) => (
         <ExerciseTaskView
-          // The tasks of an attempt never move.
           key={i}
           task={task}
           number={i + 1}

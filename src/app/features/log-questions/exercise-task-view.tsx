@@ -15,6 +15,7 @@ import { ElectAnswer } from './elect-answer.js';
 import { LogRows } from './log-rows.js';
 import { OccurAnswer } from './occur-answer.js';
 import { SafeAnswer } from './safe-answer.js';
+import { withOptionToggled } from './toggle-option.js';
 import './log-answers.css';
 
 /** One question of an exercise: its logs, the boxes to tick and, in the end, its solution. */
@@ -35,11 +36,7 @@ export function ExerciseTaskView({
   const options = taskOptions(task);
   const isSingleChoice = kind === 'occur';
   const toggle = (option: string) =>
-    onTick(
-      isSingleChoice
-        ? [option]
-        : options.filter((one) => ticked.includes(one) !== (one === option)),
-    );
+    onTick(isSingleChoice ? [option] : withOptionToggled(options, ticked, option));
   return (
     <section className="exercise-task">
       <h3 id={id}>{words.numbered(number, words.questions[kind])}</h3>

@@ -49,6 +49,7 @@ export function LogEditor({
   const { question } = input;
   const { logs } = question;
   const canRemove = logs.length > minServers;
+  const removeLabel = canRemove ? words.removeServer : words.clearLog;
 
   function change(next: LogQuestion): boolean {
     const changed = withQuestion(input, next);
@@ -124,9 +125,7 @@ export function LogEditor({
             <button
               type="button"
               className="icon"
-              aria-label={(canRemove ? words.removeServer : words.clearLog)(
-                writtenName(question, server),
-              )}
+              aria-label={removeLabel(writtenName(question, server))}
               onClick={() =>
                 canRemove
                   ? onChange(withoutRow(input, server))
@@ -138,7 +137,7 @@ export function LogEditor({
           </>
         )}
       />
-      <EditRemarks input={input} onDiscard={() => changeAndFocus(inputOf(question), 0)} />
+      <EditFeedback input={input} onDiscard={() => changeAndFocus(inputOf(question), 0)} />
     </section>
   );
 }
@@ -167,7 +166,7 @@ function ExampleMenu({ onChoose }: { readonly onChoose: (question: LogQuestion) 
 }
 
 /** Why the last edit was refused, or how its text was read. Otherwise, how to edit. */
-function EditRemarks({
+function EditFeedback({
   input,
   onDiscard,
 }: {

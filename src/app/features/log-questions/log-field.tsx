@@ -61,12 +61,8 @@ export function LogField({
     const at = selectionStart ?? value.length;
     if (draft !== undefined) return editDraft(value);
     if (/../su.test(typed)) return onText(typed);
-    const result = readTypedLog(
-      value.slice(0, at),
-      value.slice(at),
-      typed,
-      selection?.mode ?? 'digits',
-    );
+    const mode = selection?.mode ?? 'digits';
+    const result = readTypedLog(value.slice(0, at), value.slice(at), typed, mode);
     if (typeof result === 'string') return editDraft(result);
     const next = withLog(question, server, result.log);
     if (findLogProblem(next) !== null) return editDraft(result.log.join(' '));
@@ -110,8 +106,8 @@ export function LogField({
     const [from = 0, to = 0] = [selectionStart, selectionEnd].map(
       (offset) => termsIn(value.slice(0, offset ?? 0)).length,
     );
-    if (from !== to && (from !== selection?.from || to !== selection.to))
-      setSelection({ from, to, mode: 'digits' });
+    const isUnchanged = from === selection?.from && to === selection.to;
+    if (from !== to && !isUnchanged) setSelection({ from, to, mode: 'digits' });
   }
 
   const toEnd = () => setSelection(caretAt(log.length));

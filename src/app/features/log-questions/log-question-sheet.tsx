@@ -107,15 +107,13 @@ function markOf(
   { answer }: AnsweredQuestion,
 ): string {
   if (hidden.includes(answer.possible ? 'safe' : 'occur')) return '';
-  if (!answer.possible)
-    return answer.reason.cells.some((cell) => cell.server === server && cell.index === index)
-      ? 'at-fault'
-      : '';
+  if (!answer.possible) {
+    const { cells } = answer.reason;
+    return cells.some((cell) => cell.server === server && cell.index === index) ? 'at-fault' : '';
+  }
   const term = logOf(question.logs, server)[index - 1];
-  const safety = answer.entries.find(
-    (entry) => entry.index === index && entry.term === term,
-  )?.safety;
-  return safety === undefined ? '' : safetyClass(safety);
+  const entry = answer.entries.find((one) => one.index === index && one.term === term);
+  return entry === undefined ? '' : safetyClass(entry.safety);
 }
 
 function SheetHeadline({
@@ -131,10 +129,10 @@ function SheetHeadline({
   const say = useLogSentences();
   const { announcer } = useApp();
   const phrases = answered === null ? [] : logHeadlinePhrases(answered.question, answered.answer);
-  const [title, why] =
-    sheet.hidden.length > 0
-      ? [words.task(sheet.question.logs.length), words.taskHint]
-      : [problem === null ? say(...phrases.slice(0, 1)) : words.refused, say(...phrases.slice(1))];
+  const verdict = problem === null ? say(...phrases.slice(0, 1)) : words.refused;
+  const hidesAnswers = sheet.hidden.length > 0;
+  const title = hidesAnswers ? words.task(sheet.question.logs.length) : verdict;
+  const why = hidesAnswers ? words.taskHint : say(...phrases.slice(1));
   useEffect(() => announcer.announceNow(`${title} ${why}`.trim(), 'logs'), [announcer, title, why]);
   return (
     <header>

@@ -2,7 +2,7 @@ import { Pencil } from 'lucide-react';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { loadLogQuestions } from './lazy.js';
 
-/** The door of the sheet "Ask about any logs". */
+/** Opens the sheet "Ask about any logs". */
 export function LogSheetButton() {
   const { raftarium } = useApp();
   function open(): void {

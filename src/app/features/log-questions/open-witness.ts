@@ -34,7 +34,8 @@ export async function openWitness(
 
 function roundsToReach(question: LogQuestion, answer: PossibleLogs, goal: WitnessGoal) {
   if (goal.kind === 'elect') return roundsToElect(question, answer, goal.server);
-  return (goal.kind === 'lose' ? roundsToLose : roundsToKeep)(question, answer, goal.entry);
+  if (goal.kind === 'lose') return roundsToLose(question, answer, goal.entry);
+  return roundsToKeep(question, answer, goal.entry);
 }
 
 /** Starts free play with the question's logs, paused. */
@@ -43,10 +44,8 @@ export async function continueFromLogs(
   question: LogQuestion,
   { rounds }: PossibleLogs,
 ): Promise<void> {
-  const problems = await openRunDocumentWithProgress(
-    raftarium,
-    freePlayFromRounds(question, rounds),
-  );
+  const freePlay = freePlayFromRounds(question, rounds);
+  const problems = await openRunDocumentWithProgress(raftarium, freePlay);
   if (problems === null) return;
   raftarium.showProblems(problems);
   if (problems.length === 0) raftarium.selectTab('story');

@@ -3,6 +3,7 @@ import type { LogQuestion } from '../../../teaching/log-questions/log-question.j
 import { writtenName, serversOf } from '../../../teaching/log-questions/term-logs.js';
 import { currentTermsOf, questionOf } from './edit-question.js';
 import { useLogSheetWords } from './words.js';
+import { withOptionToggled } from './toggle-option.js';
 import '../../ui/check.css';
 
 /** Any other word gives NaN, which is refused. */
@@ -64,11 +65,7 @@ export function QuestionOptions({
             <input
               type="checkbox"
               checked={crashed.includes(server)}
-              onChange={() =>
-                change({
-                  crashed: servers.filter((one) => crashed.includes(one) !== (one === server)),
-                })
-              }
+              onChange={() => change({ crashed: withOptionToggled(servers, crashed, server) })}
             />
             {writtenName(question, server)}
           </label>

@@ -78,7 +78,10 @@ export async function startDraftedMembershipChange(
   const before = worldOf(raftarium);
   const size = requiredServerCount(before, draft);
   if (needsNewCluster(before, draft)) startNewCluster(raftarium, draft);
-  else if (size > before.servers.length && !(await addServers(raftarium, draft, size))) return;
+  else if (size > before.servers.length) {
+    const wereAdded = await addServers(raftarium, draft, size);
+    if (!wereAdded) return;
+  }
 
   const started = { ...draft, size, changesHistory: false };
   const plan = planMembershipDraft(worldOf(raftarium), started);

@@ -77,13 +77,8 @@ export function MembershipDraftHeadline({ draft }: { readonly draft: MembershipD
   const { raftarium } = useApp();
   const words = useMembershipChangeWords();
   const world = useWorldIgnoringTimers();
-  const { title, why, button } = summarizeMembershipDraft(
-    world,
-    draft,
-    useIsLive(),
-    words,
-    useWords(),
-  );
+  const isLive = useIsLive();
+  const { title, why, button } = summarizeMembershipDraft(world, draft, isLive, words, useWords());
   return (
     <>
       <HeadlineText title={title} why={why} isAnnounced />

@@ -78,7 +78,7 @@ export const withGuessChecked = (guess: QuorumGuess, chosen = guess.chosen): Quo
 
 /** Adds a server to the selection, or removes it. */
 export function toggleSelectedMember(raftarium: Raftarium, id: string, asLearner = false): void {
-  const selection = storeOf(raftarium).getState();
+  const selection = memberSelectionOf(raftarium);
   if (selection?.kind === 'guess') {
     const { leader, change } = selection.question;
     if (id === leader || selection.isRunning || !allVotersOfChange(change).includes(id)) return;
@@ -112,13 +112,8 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
   const { getState: current } = storeOf(raftarium);
   // An earlier draft or quiz clears its selection when its tool ends.
   if (store.getState().tool?.name === 'members') raftarium.setTool(null);
-  const {
-    baseTab,
-    liveSource,
-    moment: {
-      world: { capabilities },
-    },
-  } = store.getState();
+  const { baseTab, liveSource } = store.getState();
+  const { capabilities } = store.getState().moment.world;
   if (liveSource === null) raftarium.pause();
   raftarium.showView('cluster');
   raftarium.select(null);
@@ -162,7 +157,8 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
       const draft = current();
       if (draft?.kind !== 'draft' || !draft.isRunning) return;
       // After each of several single-server changes, the draft offers the next one.
-      if (!isChangePending(before.moment) || isChangePending(moment)) return;
+      const hasChangeEnded = isChangePending(before.moment) && !isChangePending(moment);
+      if (!hasChangeEnded) return;
       setMemberSelection(raftarium, { ...draft, isRunning: false });
       if (liveSource === null) raftarium.pause();
       return;
@@ -178,13 +174,10 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
 export function startQuorumQuiz(raftarium: Raftarium, question: QuorumQuiz): void {
   const { liveSource, branch, moment } = raftarium.store.getState();
   const isSimulated = liveSource === null && !raftarium.run().isRecorded;
-  startMembersTool(
-    raftarium,
-    createQuorumGuess(
-      question,
-      isSimulated ? { branch: branch.id, events: quizStartEvent(question, moment) } : null,
-    ),
-  );
+  const start = isSimulated
+    ? { branch: branch.id, events: quizStartEvent(question, moment) }
+    : null;
+  startMembersTool(raftarium, createQuorumGuess(question, start));
 }
 
 /** Enough for an election and for a learner to catch up. */

@@ -58,7 +58,7 @@ export function ServerPicker({ label, ids, chosen, fixed }: ServerPickerProps) {
 const ICONS = { yes: Check, no: X, open: CircleDashed };
 
 export type QuorumOutcomeText = readonly [
-  sign: keyof typeof ICONS,
+  icon: keyof typeof ICONS,
   title: string,
   why?: string | undefined,
 ];

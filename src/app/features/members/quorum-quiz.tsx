@@ -52,11 +52,8 @@ function judgeGuess(
 
 function GuessPicker({ guess }: { readonly guess: QuorumGuess }) {
   const words = useMembershipChangeWords();
-  const {
-    question: { change, leader },
-    chosen,
-    isChecked,
-  } = guess;
+  const { question, chosen, isChecked } = guess;
+  const { change, leader } = question;
   return (
     <>
       <ServerPicker
@@ -77,7 +74,7 @@ function GuessPicker({ guess }: { readonly guess: QuorumGuess }) {
 /**
  * The quiz inside a lesson step, about the uncommitted entry at the playhead. It changes neither the tool nor the run.
  */
-export function InlineQuorumQuiz({ onDone }: { readonly onDone?: (isRight: boolean) => void }) {
+export function InlineQuorumQuiz() {
   const words = useMembershipChangeWords().bet;
   const { raftarium } = useApp();
   const question = useDeepEqualSlice(({ moment, playing }) =>
@@ -89,10 +86,7 @@ export function InlineQuorumQuiz({ onDone }: { readonly onDone?: (isRight: boole
     return () => setMemberSelection(raftarium, null);
   }, [question, raftarium]);
   if (guess?.kind !== 'guess') return null;
-  const check = () => {
-    setMemberSelection(raftarium, withGuessChecked(guess));
-    onDone?.(hasQuorum(guess.question.change, guess.chosen));
-  };
+  const check = () => setMemberSelection(raftarium, withGuessChecked(guess));
   return (
     <div className="members-panel">
       <p>
@@ -125,11 +119,13 @@ export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
   const { question, chosen, isChecked, isRunning, tried, start } = guess;
   const outcome = useAppState(({ moment }) => quizOutcome(question, chosen, moment.world));
   usePauseWhenDone(isRunning && outcome === 'open');
-  const [buttonLabel, onClick] = isRunning
-    ? [words.again, () => restartQuorumQuiz(raftarium, guess)]
-    : isChecked
-      ? [start === null ? words.goOn : words.show, () => simulateQuorumGuess(raftarium, guess)]
-      : [words.check, () => setMemberSelection(raftarium, withGuessChecked(guess))];
+  function nextAction(): readonly [label: string, onClick: () => void] {
+    if (isRunning) return [words.again, () => restartQuorumQuiz(raftarium, guess)];
+    if (!isChecked)
+      return [words.check, () => setMemberSelection(raftarium, withGuessChecked(guess))];
+    return [start === null ? words.goOn : words.show, () => simulateQuorumGuess(raftarium, guess)];
+  }
+  const [buttonLabel, onClick] = nextAction();
   return (
     <FocusedSection label={words.title}>
       {isRunning ? (
@@ -169,7 +165,8 @@ function ExampleGuesses({ guess }: { readonly guess: QuorumGuess }) {
       <div className="member-picks">
         {examples.map((ids) => {
           const isTried = tried.some((one) => isSameNodeSet(one, ids));
-          const state = isTried ? (hasQuorum(change, ids) ? 'enough' : 'few') : 'open';
+          const verdict = hasQuorum(change, ids) ? 'enough' : 'few';
+          const state = isTried ? verdict : 'open';
           return (
             <button
               key={ids.join()}

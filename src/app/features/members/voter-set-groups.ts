@@ -62,10 +62,12 @@ export function describeVoterSetCount(
   if (leader && !configurationOf(leader.node).voters.some((used) => isSameNodeSet(used, set)))
     return words.unusedBy(leader.id);
   const isKnown = progress !== null && (knowsCopies || progress.index === null);
-  const ids = choice?.kind === 'guess' ? choice.chosen : isKnown ? progress.ids : null;
+  const knownIds = isKnown ? progress.ids : null;
+  const ids = choice?.kind === 'guess' ? choice.chosen : knownIds;
   const tally = tallyVoterSet(set, ids ?? []);
   if (ids === null) return [words.majority(tally.needed, tally.size), ''];
-  const counted = (progress?.index === null ? words.votes : words.copies)(tally.count, tally.size);
+  const formatCount = progress?.index === null ? words.votes : words.copies;
+  const counted = formatCount(tally.count, tally.size);
   // The ending would give away the quiz's answer.
   if (choice?.kind === 'guess' && !choice.isChecked) return [counted, ''];
   if (progress?.index === null) return [counted, words.votesFor(progress.by)];

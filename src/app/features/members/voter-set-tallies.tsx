@@ -3,8 +3,10 @@ import type { VoterSets } from '../../../core/raft/configuration.js';
 import { MajorityTallies } from '../../diagrams/log/majority-tallies.js';
 import { useMembershipChangeWords } from './hooks.js';
 
-export const voterSetName = (voters: VoterSets, i: number): 'only' | 'old' | 'new' =>
-  voters.length === 1 ? 'only' : i === 0 ? 'old' : 'new';
+export function voterSetName(voters: VoterSets, i: number): 'only' | 'old' | 'new' {
+  if (voters.length === 1) return 'only';
+  return i === 0 ? 'old' : 'new';
+}
 
 /** The majority tallies, labelled in words that fit both votes and copies of an entry. */
 export function VoterSetTallies({

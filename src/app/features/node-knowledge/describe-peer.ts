@@ -33,7 +33,8 @@ export function describeLastContactBriefly(
   if (silent !== null) return words.noReply;
   if (heard === null) return words.unheard;
   if (time - heard.at < 1) return isNarrow ? words.nowShort : words.now;
-  return (isNarrow ? words.ago : words.heard)(formatMs(time - heard.at));
+  const age = formatMs(time - heard.at);
+  return isNarrow ? words.ago(age) : words.heard(age);
 }
 
 /**
@@ -51,9 +52,8 @@ export function describeKnownPeerState(
     term !== null && (role === null ? words.inTerm(term) : words.asWhat(roles[role], term)),
     votedFor !== null && words.votedFor(votedFor),
     log.length > 0 && words.holds(log.length),
-    reaches !== null &&
-      (reaches.exactly || reaches.index > log.length) &&
-      (reaches.exactly ? words.ends(reaches.index) : words.reaches(reaches.index)),
+    reaches?.exactly === true && words.ends(reaches.index),
+    reaches?.exactly === false && reaches.index > log.length && words.reaches(reaches.index),
     commitIndex !== null && words.committed(commitIndex),
   ];
   return words.list(parts.filter((part) => part !== false));

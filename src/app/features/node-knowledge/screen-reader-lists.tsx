@@ -1,6 +1,6 @@
 import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
-import { describeMessageInFlight as messageInWords } from '../../diagrams/stage/message-descriptions.js';
+import { describeMessageInFlight } from '../../diagrams/stage/message-descriptions.js';
 import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
 
 /** A node's knowledge as text lists for screen readers. */
@@ -34,7 +34,7 @@ export function NodeViewScreenReaderLists({
       ) : (
         <ul>
           {world.exchanges.map((exchange) => (
-            <li key={exchange.id}>{messageInWords(exchange, time, pageWords)}</li>
+            <li key={exchange.id}>{describeMessageInFlight(exchange, time, pageWords)}</li>
           ))}
         </ul>
       )}

@@ -53,7 +53,8 @@ export function predictionAtPlayhead({ tool, moment }: AppState): PendingQuestio
       ? event.exchange === exchange
       : events === pending.moment.world.events + 1 &&
         event.facts.some(({ kind }) => kind === fact.kind);
-  return (pending.answer === null ? pending.moment === moment : hasJustHappened) ? pending : null;
+  const isAtPlayhead = pending.answer === null ? pending.moment === moment : hasJustHappened;
+  return isAtPlayhead ? pending : null;
 }
 
 /** Records a prediction and lets the event happen. */
@@ -62,7 +63,7 @@ export function submitPrediction(
   prediction: DecisionOutcome | 'shown',
 ): void {
   const predicting = predictionStateOf(raftarium.store.getState().tool);
-  if (predicting == null || predicting.pending === null) return;
+  if (predicting?.pending == null) return;
   const { pending, answerCount, correctCount } = predicting;
   const isRight =
     prediction === pending.question.outcome || prediction === pending.question.byPaper;
@@ -131,12 +132,8 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
       }
       const after = raftarium.run().peek(raftarium.branch().id, moment);
       const question = predictionQuestionFor(moment.world, after.world);
-      if (
-        question === null ||
-        masteredKeys(prediction, raftarium).includes(questionKey(question))
-      ) {
-        return null;
-      }
+      if (question === null) return null;
+      if (masteredKeys(prediction, raftarium).includes(questionKey(question))) return null;
       setPending({ question, moment, answer: null });
       raftarium.selectTab('story');
       return 'before';

@@ -48,12 +48,13 @@ export function PredictionPanel() {
             <OutcomeButtons question={question} />
           </>
         )}
-        {pending === null ? (
-          <p className="note">{words.waits}</p>
-        ) : (
-          pending.answer !== null && <p className="asks">{words.ask(pending.question)}</p>
+        {pending === null && <p className="note">{words.waits}</p>}
+        {pending?.answer != null && (
+          <>
+            <p className="answered-question">{words.ask(pending.question)}</p>
+            <PredictionResult pending={pending} />
+          </>
         )}
-        {pending !== null && pending.answer !== null && <PredictionResult pending={pending} />}
       </div>
       <PredictionFooter pending={pending} />
     </section>

@@ -61,9 +61,10 @@ function setLecturePosition(
     stepToItem(direction) {
       const state = raftarium.store.getState();
       const to = at + direction;
+      const leavesClosingSlide = direction === -1 && isClosed(state);
       if (isComparison(items[at]))
-        leaveComparison(raftarium, items, at, isClosed(state) && direction === -1 ? at : to);
-      else if (direction === -1 && isClosed(state)) showSummary(raftarium, items, at);
+        leaveComparison(raftarium, items, at, leavesClosingSlide ? at : to);
+      else if (leavesClosingSlide) showSummary(raftarium, items, at);
       else if (!isAtScenarioBoundary(raftarium, direction)) return false;
       else if (direction === 1 && raftarium.playhead().time < scenarioEndTime(raftarium))
         showSummary(raftarium, items, at);
@@ -122,17 +123,16 @@ async function openItem(
     const last = subject.lesson === undefined ? 0 : countLessonSteps(subject.lesson) - 1;
     openLessonStep(raftarium, subject, direction === 1 ? 0 : last);
   } else if ('scenario' in item) {
-    openScenario(raftarium, item.scenario, false);
+    openScenario(raftarium, item.scenario);
     raftarium.selectTab('story');
   }
-  (direction === 1 || isComparison(item) ? setLecturePosition : showSummary)(raftarium, items, at);
+  const opensAtEnd = direction === -1 && !isComparison(item);
+  if (opensAtEnd) showSummary(raftarium, items, at);
+  else setLecturePosition(raftarium, items, at);
   // A hash alone would lose the options before it, because the page has a base address.
   const { pathname, search } = window.location;
-  window.history.replaceState(
-    window.history.state,
-    '',
-    `${pathname}${search}${formatPlaylistHash({ items, at })}`,
-  );
+  const url = `${pathname}${search}${formatPlaylistHash({ items, at })}`;
+  window.history.replaceState(window.history.state, '', url);
 }
 
 /**

@@ -12,6 +12,7 @@ import { useScenarioWords } from '../scenarios/words.js';
 import { pageBaseUrl } from '../../navigation/page-urls.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import {
+  findPlaylistItem,
   formatPlaylistHash,
   ALL_PLAYLIST_ITEMS,
   playlistItemName,
@@ -38,9 +39,7 @@ function Editor() {
   const [names, setNames] = useState<readonly string[]>(() => currentItems ?? loadDraftPlaylist());
   const [copied, setCopied] = useState(false);
   const titleFor = usePlaylistTitleLookup();
-  const items = names.flatMap(
-    (name) => ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name) ?? [],
-  );
+  const items = names.flatMap((name) => findPlaylistItem(name) ?? []);
   const hash = formatPlaylistHash({ items, at: 0 });
   const link = `${pageBaseUrl()}${hash}`;
 

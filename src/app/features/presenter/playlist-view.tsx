@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
-import { ALL_PLAYLIST_ITEMS, playlistItemName } from './playlist.js';
+import { findPlaylistItem } from './playlist.js';
 import { usePlaylistTitleLookup } from './use-playlist-titles.js';
 import './playlist-view.css';
 
@@ -10,9 +10,7 @@ import './playlist-view.css';
 function usePlaylistTitles(): readonly string[] {
   const titleFor = usePlaylistTitleLookup();
   const names = useAppState((state) => state.lecture?.items) ?? [];
-  return names.flatMap((name) =>
-    ALL_PLAYLIST_ITEMS.filter((one) => playlistItemName(one) === name).map(titleFor),
-  );
+  return names.flatMap((name) => findPlaylistItem(name) ?? []).map(titleFor);
 }
 
 /** The items of the lecture, with the current one marked. Pressing an item opens it. */
@@ -24,7 +22,6 @@ export function LecturePlaylistView({ onOpen }: { readonly onOpen?: () => void }
   return (
     <ol className="class-order" aria-label={presenterWindow.order}>
       {titles.map((title, i) => (
-        // An item can occur twice.
         <li key={i}>
           <button
             type="button"

@@ -35,14 +35,15 @@ export const ALL_PLAYLIST_ITEMS: readonly PlaylistItem[] = [
   ...CAPABILITY_NAMES.map((comparison) => ({ comparison })),
 ];
 
+export const findPlaylistItem = (name: string): PlaylistItem | undefined =>
+  ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name);
+
 export function parsePlaylistHash(hash: string): LecturePlaylist {
   const [names = '', ...options] = decodeURIComponent(
     hash.slice(PLAYLIST_HASH_PREFIX.length),
   ).split('&');
   const requested = names.split(',').filter((name) => name !== '');
-  const found = requested.map((name) =>
-    ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name),
-  );
+  const found = requested.map(findPlaylistItem);
   const items = found.filter((item) => item !== undefined);
   const position = Number(new URLSearchParams(options.join('&')).get('at') ?? 1);
   return {

@@ -13,10 +13,11 @@ export function PresenterNotes() {
   const { presenterWindow } = useCatalogWords(presenterWords);
   const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
   const isUsersRun = useAppState((state) => state.subject === null);
-  const isAway = useAppState(isOnDetour);
+  const isDetour = useAppState(isOnDetour);
   return (
     <section className="notes" aria-label={presenterWindow.notes}>
-      {isLesson ? !isAway && <StepNotes /> : !isUsersRun && <RunDescriptionCard isNotes />}
+      {isLesson && !isDetour && <StepNotes />}
+      {!isLesson && !isUsersRun && <RunDescriptionCard isNotes />}
       <Suspense>
         <LecturePlaylistView />
       </Suspense>

@@ -42,7 +42,7 @@ export function BuiltInChallengeCard({ name }: { readonly name: ChallengeName })
   const { raftarium } = useApp();
   const { challengeDescriptions } = useScenarioWords();
   const goals = useMemo(() => loadScenario(name).subject?.expect ?? [], [name]);
-  const begin = () => openScenario(raftarium, name, false);
+  const begin = () => openScenario(raftarium, name);
   const task = {
     ...challengeDescriptions[name],
     name,
@@ -51,24 +51,17 @@ export function BuiltInChallengeCard({ name }: { readonly name: ChallengeName })
     begin,
   };
   return name === 'change-the-members' ? (
-    <MembersPuzzle task={task} />
+    <MembershipChallengeCard task={task} />
   ) : (
     <ChallengeCard task={task} />
   );
 }
 
-function MembersPuzzle({ task }: { readonly task: ChallengeDetails }) {
+function MembershipChallengeCard({ task }: { readonly task: ChallengeDetails }) {
   const originalBranch = useReplayedBranchId();
   if (originalBranch !== null)
     return <JointConsensusReplayResult originalBranch={originalBranch} />;
-  return (
-    <ChallengeCard
-      task={{
-        ...task,
-        FollowUp: JointConsensusReplayButton,
-      }}
-    />
-  );
+  return <ChallengeCard task={{ ...task, FollowUp: JointConsensusReplayButton }} />;
 }
 
 /** A challenge from a user's file or link. */
@@ -120,23 +113,20 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
   useEffect(() => {
     if (solvedAt !== null) saveChallengeScore(name, steps);
   }, [name, solvedAt, steps]);
-  const best = Math.min(
-    loadBestChallengeScores()[name] ?? Infinity,
-    solvedAt === null ? Infinity : steps,
-  );
-  const comparison =
-    fewest === null ? '' : ` ${steps <= fewest ? card.fewest : card.known(card.steps(fewest))}`;
+  const best = loadBestChallengeScores()[name] ?? Infinity;
+  const showsBest = best < (solvedAt === null ? Infinity : steps);
+  function describeSolution(): string {
+    const done = card.done(card.steps(steps));
+    if (fewest === null) return done;
+    return `${done} ${steps <= fewest ? card.fewest : card.known(card.steps(fewest))}`;
+  }
   return (
     <>
       <p>{goal}</p>
       <p className={solvedAt === null ? 'note' : 'done'} ref={statusRef}>
         {solvedAt !== null && <Check size={17} strokeWidth={3} aria-hidden="true" />}
-        {solvedAt === null
-          ? card.soFar(card.steps(steps))
-          : `${card.done(card.steps(steps))}${comparison}`}
-        {best < Infinity &&
-          (solvedAt === null || best < steps) &&
-          ` ${card.best(card.steps(best))}`}
+        {solvedAt === null ? card.soFar(card.steps(steps)) : describeSolution()}
+        {showsBest && ` ${card.best(card.steps(best))}`}
       </p>
       {solvedAt !== null && FollowUp !== undefined && <FollowUp solvedAt={solvedAt} />}
       {solvedAt !== null && <SubmitChallengeForm about={name} steps={steps} />}

@@ -32,7 +32,7 @@ export function ChallengeList() {
                 <button
                   type="button"
                   className="card"
-                  onClick={() => openScenario(raftarium, name, false)}
+                  onClick={() => openScenario(raftarium, name)}
                 >
                   <b>{title}</b> {hasBug(name) && <em>{words.challenges.withBug}</em>}
                   <span>{goal}</span>{' '}

@@ -74,7 +74,7 @@ function ScenarioCard({
   const { title } = useScenarioWords().descriptions[name];
   const isCurrent = useAppState(({ subject }) => subject?.name === name);
   return (
-    <Card title={title} isCurrent={isCurrent} onClick={() => openScenario(raftarium, name, false)}>
+    <Card title={title} isCurrent={isCurrent} onClick={() => openScenario(raftarium, name)}>
       {children}
     </Card>
   );

@@ -22,8 +22,7 @@ type GallerySearch = (query: string) => readonly SearchEntry[];
 
 let searchPromise: Promise<GallerySearch> | null = null;
 
-/** Fetches the texts and builds the index, once. A query can be in any language. */
-// Suspended components need the same promise each time.
+/** Builds the index once, because suspended components need the same promise each time. A query can be in any language. */
 export function loadGallerySearch(): Promise<GallerySearch> {
   return (searchPromise ??= createGallerySearch());
 }

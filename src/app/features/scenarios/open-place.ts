@@ -18,9 +18,9 @@ export type Place =
 
 export async function openPlace(raftarium: Raftarium, place: Place): Promise<void> {
   if ('scenario' in place) {
-    openScenario(raftarium, place.scenario, false);
+    openScenario(raftarium, place.scenario);
     const stop = activeStops(raftarium.store.getState())[place.stop];
-    if (stop?.place !== 'start' && stop !== undefined) raftarium.goToStop(stop);
+    if (stop !== undefined && stop.place !== 'start') raftarium.goToStop(stop);
   } else if ('lesson' in place) {
     await (await loadLesson()).openLessonAtStep(raftarium, place.lesson, place.step - 1);
   } else if ('comparison' in place) {

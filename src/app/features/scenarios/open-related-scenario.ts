@@ -6,14 +6,10 @@ import { openScenario } from './open-scenario.js';
  * Opens a scenario that the current one links to. A lecture moves along if that is its next or previous item. Moving
  * any further would skip the items in between.
  */
-export function openRelatedScenario(
-  raftarium: Raftarium,
-  name: ScenarioName,
-  autoplay: boolean,
-): void {
+export function openRelatedScenario(raftarium: Raftarium, name: ScenarioName): void {
   const { lecture, presenting } = raftarium.store.getState();
   const neighbours = presenting && lecture !== null ? [lecture.at + 1, lecture.at - 1] : [];
   const position = neighbours.find((i) => lecture?.items[i] === `scenario/${name}`);
-  if (position === undefined) openScenario(raftarium, name, autoplay);
+  if (position === undefined) openScenario(raftarium, name);
   else lecture?.openItem(position);
 }

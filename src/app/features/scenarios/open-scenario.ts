@@ -2,25 +2,19 @@ import { formatUntrustedName, findSimilarName } from '../../../core/history/did-
 import { CAPABILITY_NAMES } from '../../../core/raft/capabilities.js';
 import { QUESTION_NAMES } from '../../../teaching/scenarios/learner-questions.js';
 import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
-import {
-  isBuiltInChallenge,
-  SCENARIO_NAMES,
-  type ScenarioName,
-} from '../../../teaching/scenarios/scenario-names.js';
+import { SCENARIO_NAMES, type ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
 import { subjectWithOutline } from '../../../teaching/story/scenario-outline.js';
 import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/built-in-trace-loaders.js';
-
 import { openRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 
-/** Opens a scenario from the library, playing or paused. A challenge waits for the first step. */
-export function openScenario(raftarium: Raftarium, name: ScenarioName, autoplay: boolean): void {
+/** Opens a scenario from the library, paused. */
+export function openScenario(raftarium: Raftarium, name: ScenarioName): void {
   const scenario = loadScenario(name);
   const subject = { name, title: null, watch: null, expect: null };
   raftarium.showProblems(openRunDocument(raftarium, { ...scenario, subject }, subjectWithOutline));
   raftarium.showDescription();
   raftarium.selectTab('story');
-  if (autoplay && !isBuiltInChallenge(name)) raftarium.play();
 }
 
 /** Opens a scenario by its name. For an unknown name, it shows the list and suggests the nearest name. */
@@ -30,7 +24,7 @@ export function openScenarioByName(raftarium: Raftarium, name: string): boolean 
     showUnknownName(raftarium, name, [...SCENARIO_NAMES, ...BUILT_IN_TRACE_NAMES]);
     return false;
   }
-  openScenario(raftarium, match, false);
+  openScenario(raftarium, match);
   return true;
 }
 

@@ -17,19 +17,18 @@ export function RunDescriptionCard({ isNotes = false }: { readonly isNotes?: boo
   const title = useRunTitle(subject);
   const predicting = useActiveToolTab() === 'predict';
   if (subject === null) return null;
-  const { name } = subject;
+  const { name, challenge } = subject;
+  const content = () => {
+    if (isBuiltInChallenge(name)) return <BuiltInChallengeCard name={name} />;
+    if (challenge !== undefined)
+      return <CustomChallengeCard subject={subject} challenge={challenge} />;
+    // While the user predicts, the scenario's text would reveal the answers.
+    if (predicting) return <p className="note">{words.card.notesHidden}</p>;
+    return <ScenarioCard subject={subject} isNotes={isNotes} />;
+  };
   return (
     <section className="subject" aria-label={title}>
-      {isBuiltInChallenge(name) ? (
-        <BuiltInChallengeCard name={name} />
-      ) : subject.challenge !== undefined ? (
-        <CustomChallengeCard subject={subject} challenge={subject.challenge} />
-      ) : predicting ? (
-        // While the user predicts, the scenario's text would reveal the answers.
-        <p className="note">{words.card.notesHidden}</p>
-      ) : (
-        <ScenarioCard subject={subject} isNotes={isNotes} />
-      )}
+      {content()}
     </section>
   );
 }
@@ -44,16 +43,16 @@ function ScenarioCard({
 }) {
   const { descriptions } = useScenarioWords();
   const { name, watch } = subject;
-  const story: ScenarioDescription | null =
+  const description: ScenarioDescription | null =
     name === null || isBuiltInChallenge(name) ? null : descriptions[name];
-  const whatToWatch = useLocalizedText(watch) ?? story?.watch;
+  const whatToWatch = useLocalizedText(watch) ?? description?.watch;
   const isWritten = subject.outline?.stops.some(({ title }) => title !== undefined) === true;
   return (
     <>
       {whatToWatch !== undefined && (isNotes || !isWritten) && (
         <p>{withNonBreakingPhrases(whatToWatch)}</p>
       )}
-      {story?.products !== undefined && <p className="note">{story.products}</p>}
+      {description?.products !== undefined && <p className="note">{description.products}</p>}
       <CompareButton name={name} />
       <ScriptInterruptedNote name={name} />
     </>
@@ -88,7 +87,7 @@ function ScriptInterruptedNote({ name }: Pick<RunSubject, 'name'>) {
       <p className="note">{card.ended(formatMs(firstActionTime))}</p>
       {name !== null && !hasWayBack && (
         <div className="subject-actions">
-          <button type="button" onClick={() => openScenario(raftarium, name, false)}>
+          <button type="button" onClick={() => openScenario(raftarium, name)}>
             {card.again}
           </button>
         </div>

@@ -40,7 +40,8 @@ export function sequelOf({ subject, presenting, lecture }: AppState): WatchNextS
   const name = subject?.name ?? null;
   if (name === null || isBuiltInChallenge(name)) return null;
   const sequel = watchNextSuggestionFor(name);
-  return sequel?.kind === 'next' && presenting && lecture !== null ? null : sequel;
+  const isInLecture = presenting && lecture !== null;
+  return sequel?.kind === 'next' && isInLecture ? null : sequel;
 }
 
 /** Opens the suggestion for the open scenario, if there is one. */
@@ -49,7 +50,7 @@ export function openSequel(raftarium: Raftarium): void {
   const sequel = sequelOf(state);
   if (sequel === null || state.subject?.name == null) return;
   if (sequel.kind === 'comparison') return raftarium.setComparison(sequel.name);
-  openRelatedScenario(raftarium, sequel.name, false);
+  openRelatedScenario(raftarium, sequel.name);
   raftarium.setEarlierScenarios([...state.earlierScenarios, state.subject.name]);
   if (sequel.kind === 'next') return;
   // Both endings are the same up to (c), the third stop.
@@ -63,7 +64,7 @@ export function returnToEarlierScenario(raftarium: Raftarium): void {
   const { earlierScenarios } = raftarium.store.getState();
   const name = earlierScenarios.at(-1);
   if (name === undefined) return;
-  openScenario(raftarium, name, false);
+  openScenario(raftarium, name);
   raftarium.setEarlierScenarios(earlierScenarios.slice(0, -1));
   const end = activeStops(raftarium.store.getState()).at(-1);
   if (end !== undefined) raftarium.goToStop(end);

@@ -17,10 +17,8 @@ export function describeSetupDraft(
   const only = capabilities.find(
     (name) => withRequiredCapabilities([name]).length === capabilities.length,
   );
-  const kind =
-    variant === 'own'
-      ? headline.with(only === undefined ? headline.capabilities(capabilities.length) : names[only])
-      : headline[variant];
+  const additions = only === undefined ? headline.capabilities(capabilities.length) : names[only];
+  const kind = variant === 'own' ? headline.with(additions) : headline[variant];
   const voters = initialVotersOfDraft(draft).length;
   const failures = toleratedFailures(draft);
   return headline.cluster(

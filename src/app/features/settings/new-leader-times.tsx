@@ -28,18 +28,18 @@ function Trials({ draft }: Props) {
   const words = useClusterSetupWords().newLeader;
   const { raftarium } = useApp();
   const summaryId = useId();
-  const tried = useCrashTrials(draft);
-  const isCurrent = tried?.draft === draft;
-  const crashes = fastestFirst(tried?.trials ?? []);
+  const latest = useCrashTrials(draft);
+  const isCurrent = latest?.draft === draft;
+  const crashes = fastestFirst(latest?.trials ?? []);
   return (
     <>
       <p id={summaryId} aria-live="polite" aria-busy={!isCurrent}>
-        {isCurrent ? describeTrials(tried.trials, words) : words.pending}
+        {isCurrent ? describeTrials(latest.trials, words) : words.pending}
       </p>
-      {tried !== null && crashes.length > 0 && (
+      {latest !== null && crashes.length > 0 && (
         <TrialPlot
           trials={crashes}
-          settings={tried.draft.settings}
+          settings={latest.draft.settings}
           isStale={!isCurrent}
           summaryId={summaryId}
           onWatch={(trial, watched) => void watchTrial(raftarium, trial, { draft, watched })}

@@ -39,7 +39,10 @@ export function ServerCountAndVoterFields({
         <div className="row" role="group" aria-label={words.members}>
           <b>{words.members}</b>
           {ids.map((id) => {
-            const outsiders = ids.filter((one) => voters.includes(one) === (one === id));
+            // The outsiders after a press on this server.
+            const outsiders = ids.filter((one) =>
+              one === id ? voters.includes(one) : !voters.includes(one),
+            );
             return (
               <button
                 key={id}

@@ -5,19 +5,19 @@ import type { SetupDraft } from '../../store/left-setup.js';
 import { runInTimeSlices } from '../../store/time-slicing.js';
 import { runOriginOfDraft } from './setup-draft.js';
 
-interface TriedDraft {
+interface DraftTrials {
   readonly draft: SetupDraft;
   readonly trials: readonly Trial[];
 }
 
 /** The latest trials, with their draft. While the user types, that can be an earlier draft. */
-export function useCrashTrials(draft: SetupDraft): TriedDraft | null {
-  const [tried, setTried] = useState<TriedDraft | null>(null);
+export function useCrashTrials(draft: SetupDraft): DraftTrials | null {
+  const [latest, setLatest] = useState<DraftTrials | null>(null);
   useEffect(
-    () => startTrials(runOriginOfDraft(draft), (trials) => setTried({ draft, trials })),
+    () => startTrials(runOriginOfDraft(draft), (trials) => setLatest({ draft, trials })),
     [draft],
   );
-  return tried;
+  return latest;
 }
 
 /** Returns a function that cancels the work. A page opened from a file has no workers, so it works in slices. */

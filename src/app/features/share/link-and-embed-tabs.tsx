@@ -44,6 +44,8 @@ export function ShareLinkTab({
   const explanations = ofCover ?? ofRun;
   if (link === undefined) return null;
   if (link === null) return <NoLinkNote />;
+  const copyNote = copied === link ? explanations.copied : explanations.note;
+  const acceptsNote = !isLive && !isRecorded && ofCover === null;
 
   async function send(): Promise<void> {
     const url = await latestLink();
@@ -54,9 +56,9 @@ export function ShareLinkTab({
   return (
     <>
       <p className="note" role="status">
-        {isLive ? liveWords.note : copied === link ? explanations.copied : explanations.note}
+        {isLive ? liveWords.note : copyNote}
       </p>
-      {!isLive && !isRecorded && ofCover === null && (
+      {acceptsNote && (
         <input
           value={note}
           maxLength={SCENARIO_LIMITS.says}

@@ -10,6 +10,7 @@ import {
 } from '../../ui/app-context.js';
 import { SaveRecordingButton } from '../live-cluster/lazy.js';
 import { runDocumentWithSenderNote } from './use-share-link.js';
+import { downloadFile } from './download-file.js';
 
 export function ShareFileTab({ note }: { readonly note: string }) {
   const words = useCatalogWords(shareWords);
@@ -23,16 +24,9 @@ export function ShareFileTab({ note }: { readonly note: string }) {
   function save(): void {
     const text = formatRunFile(runDocumentWithSenderNote(raftarium, note));
     const problems = findReopenProblems(text);
-    if (problems.length > 0) {
-      raftarium.showProblems(problems);
-      return;
-    }
-    const file = new Blob([text], { type: 'application/json' });
-    const anchor = document.createElement('a');
-    anchor.href = URL.createObjectURL(file);
-    anchor.download = `raftarium-${raftarium.run().origin.seed}.json`;
-    anchor.click();
-    URL.revokeObjectURL(anchor.href);
+    const name = `raftarium-${raftarium.run().origin.seed}.json`;
+    if (problems.length > 0) raftarium.showProblems(problems);
+    else downloadFile(new Blob([text], { type: 'application/json' }), name);
   }
 
   return (

@@ -27,10 +27,9 @@ export function ShareForm() {
   const [chosenTab, setTab] = useState<ShareTab>('link');
   const [note, setNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
   // Other people's browsers cannot reach the user's real servers from a frame.
-  const runTabs = TABS.filter((name) =>
-    hasOnlyLink ? name === 'link' : !isLive || name !== 'embed',
-  );
-  const tabs = isAskingAboutLogs ? LOG_SHEET_TABS : runTabs;
+  const runTabs = TABS.filter((name) => name !== 'embed' || !isLive);
+  const pageTabs: readonly ShareTab[] = hasOnlyLink ? ['link'] : runTabs;
+  const tabs = isAskingAboutLogs ? LOG_SHEET_TABS : pageTabs;
   const tab = tabs.includes(chosenTab) ? chosenTab : 'link';
   return (
     <div className="share">

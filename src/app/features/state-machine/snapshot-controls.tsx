@@ -1,11 +1,12 @@
 import { useMemo, useState } from 'react';
 import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
+import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import { findLeader, findServer, rulesOf, type World } from '../../../core/simulation/world.js';
 import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachment.js';
 import { useApp, useCatalogWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
-import { restartClusterWith } from '../settings/restart-cluster.js';
+import { allowsMembershipChanges } from '../settings/setup-draft.js';
 import { indexNeedingSnapshot, worldAfterSnapshot } from './snapshot-preview.js';
 import { SnapshotContents } from './state-machine-contents.js';
 
@@ -47,9 +48,13 @@ function SwitchOnOffer({ world, onDone }: { readonly world: World; readonly onDo
   const words = useCatalogWords(stateMachineWords);
   const { raftarium } = useApp();
   function switchOn(): void {
-    restartClusterWith(raftarium, {
+    raftarium.dispatch({
+      do: 'cluster',
+      nodes: world.servers.length,
       preset: 'figure-2',
       capabilities: [...world.capabilities, 'snapshots'],
+      // Servers only start outside if the cluster can add them later.
+      ...(allowsMembershipChanges(world.capabilities) && initialMembersOf(world)),
     });
     onDone();
   }
@@ -81,6 +86,12 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
     [index, isPossible, server, world],
   );
   const snapshot = findServer(preview, server.id)?.node.log.snapshot;
+
+  function describeObstacle(): string {
+    if (server.status === 'up') return words.nothing(server.id);
+    if (server.status === 'unreachable') return words.unreachable(server.id);
+    return words.notRunning(server.id);
+  }
 
   function take(): void {
     raftarium.dispatch({ do: 'compact', node: server.id, index });
@@ -127,13 +138,7 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
           </button>
         </>
       ) : (
-        <p role="status">
-          {server.status === 'up'
-            ? words.nothing(server.id)
-            : server.status === 'unreachable'
-              ? words.unreachable(server.id)
-              : words.notRunning(server.id)}
-        </p>
+        <p role="status">{describeObstacle()}</p>
       )}
     </div>
   );

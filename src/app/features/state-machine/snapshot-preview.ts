@@ -2,6 +2,7 @@ import { termAt } from '../../../core/raft/node.js';
 import { followersOf } from '../../../core/raft/quorum.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { applyUserCommand } from '../../../core/simulation/apply-command.js';
+import type { AppendExchange } from '../../../core/simulation/exchange.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 
 /** Previews a snapshot by running the real command, so the preview cannot differ from the result. */
@@ -22,15 +23,12 @@ export function indexNeedingSnapshot(
   const { lastIncludedIndex: last, lastIncludedTerm } = leader.log.snapshot;
   const hasEntry = (index: number, term: number) =>
     index <= log.start || (log.has(index) && termAt(log, index) === term);
-  const isInFlight = world.exchanges.some(
-    (exchange) =>
-      exchange.path === '/append_entries' &&
-      exchange.to === id &&
-      exchange.reply === null &&
-      exchange.lost === null &&
-      status !== 'down' &&
-      hasEntry(exchange.request.prevLogIndex, exchange.request.prevLogTerm) &&
-      exchange.request.prevLogIndex + exchange.request.entries.length >= last,
-  );
+  const bringsLastEntry = ({ prevLogIndex, prevLogTerm, entries }: AppendExchange['request']) =>
+    hasEntry(prevLogIndex, prevLogTerm) && prevLogIndex + entries.length >= last;
+  const isInFlight = world.exchanges.some((exchange) => {
+    if (exchange.path !== '/append_entries' || exchange.to !== id) return false;
+    const willArrive = exchange.reply === null && exchange.lost === null && status !== 'down';
+    return willArrive && bringsLastEntry(exchange.request);
+  });
   return hasEntry(last, lastIncludedTerm) || isInFlight ? null : Math.min(log.length + 1, last);
 }

@@ -76,18 +76,18 @@ function ValuesRow({ server, isSelected, showsSnapshot }: RowProps) {
     [showsSnapshot, log, lastApplied],
   );
   const isDown = server.status === 'down';
+  const isUnknown = isUnrecorded || isSnapshotContentUnknown(log.snapshot);
+  const contents = isUnknown ? (
+    <small>{words.unknownValues}</small>
+  ) : (
+    <StateMachineContents state={server} />
+  );
   return (
     <li className={isSelected ? 'selected' : undefined} aria-label={words.row(server.id)}>
       <ServerName server={server} />
       <div>
         <p className="state-contents">
-          {isDown ? (
-            <small>{isReal ? words.realServerDown : words.down}</small>
-          ) : isUnrecorded || isSnapshotContentUnknown(log.snapshot) ? (
-            <small>{words.unknownValues}</small>
-          ) : (
-            <StateMachineContents state={server} />
-          )}
+          {isDown ? <small>{isReal ? words.realServerDown : words.down}</small> : contents}
           {lastOpaque > 0 && <small>{words.unfollowed(lastOpaque)}</small>}
         </p>
         {showsSnapshot && log.snapshot !== null && <SnapshotContents snapshot={log.snapshot} />}

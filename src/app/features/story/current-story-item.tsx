@@ -1,4 +1,5 @@
 import { storyWords } from '../../../i18n/catalogs/story.js';
+import type { StoryStop } from '../../../teaching/story/story-items.js';
 import { useCatalogWords, useWords } from '../../ui/app-context.js';
 import { useMainEvents, useScenarioStops } from '../../ui/use-story-items.js';
 import { StoryItemText } from './story-row.js';
@@ -13,15 +14,11 @@ export function CurrentStoryItem() {
   const last = stops[stopCount - 1];
   const item = last === undefined ? events[eventCount - 1] : stops[stopCount];
   const count = stops.filter(({ place }) => place === 'between').length;
+  const nameOf = ({ place, number }: StoryStop) =>
+    place === 'between' ? words.stopOf(number, count) : playback.marks[place];
   return (
     <>
-      <b>
-        {last === undefined
-          ? tabs.story
-          : last.place === 'between'
-            ? words.stopOf(last.number, count)
-            : playback.marks[last.place]}
-      </b>{' '}
+      <b>{last === undefined ? tabs.story : nameOf(last)}</b>{' '}
       {item !== undefined && (
         <span>
           {item.kind === 'stop' && words.upNext}

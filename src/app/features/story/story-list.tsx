@@ -51,7 +51,11 @@ function Items({ items, follows }: Props & { readonly items: readonly StoryItem[
     >
       {items.slice(start, reached + ROWS_PER_PAGE).map((item, i) => (
         // Rows are only added or merged at the end, so their positions last.
-        <StoryItemRow key={start + i} item={item} tense={rowPlayheadPosition(start + i, reached)} />
+        <StoryItemRow
+          key={start + i}
+          item={item}
+          position={rowPlayheadPosition(start + i, reached)}
+        />
       ))}
     </Rows>
   );
@@ -75,8 +79,8 @@ function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter })
       emptyText={lines.length === 0 ? emptyText : null}
       onEarlier={past.rest > 0 ? () => setPages(pages + 1) : null}
     >
-      {lines.map(({ position, ...line }, i) => (
-        <FactRow key={position} {...line} tense={rowPlayheadPosition(i, past.lines.length)} />
+      {lines.map(({ position: key, ...line }, i) => (
+        <FactRow key={key} {...line} position={rowPlayheadPosition(i, past.lines.length)} />
       ))}
     </Rows>
   );

@@ -27,13 +27,13 @@ export function rowPlayheadPosition(index: number, reachedCount: number): RowPla
 /** A stop or a main event. */
 export const StoryItemRow = memo(function StoryItemRow({
   item,
-  tense,
+  position,
 }: {
   readonly item: StoryItem;
-  readonly tense: RowPlayheadPosition;
+  readonly position: RowPlayheadPosition;
 }) {
   return (
-    <StoryRow item={item} tense={tense}>
+    <StoryRow item={item} position={position}>
       <StoryItemText item={item} />
     </StoryRow>
   );
@@ -60,17 +60,17 @@ export function StoryItemText({ item }: { readonly item: StoryItem }) {
 export const FactRow = memo(function FactRow({
   timedFact,
   times,
-  tense,
+  position,
 }: {
   readonly timedFact: TimedFact;
   readonly times: number;
-  readonly tense: RowPlayheadPosition;
+  readonly position: RowPlayheadPosition;
 }) {
   const { facts, cited } = useWords();
   const { rules } = useCatalogWords(storyWords);
   const { fact } = timedFact;
   return (
-    <StoryRow item={storyEventOf(timedFact)} tense={tense}>
+    <StoryRow item={storyEventOf(timedFact)} position={position}>
       {withNonBreakingPhrases(withoutFullStop(formatFactHeadline(facts, fact).title))}{' '}
       {times > 1 && <small>{times > MAX_REPEAT_COUNT ? `> ${MAX_REPEAT_COUNT}` : times}× </small>}
       {'rule' in fact && <small>{cited(rules[fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}</small>}
@@ -80,11 +80,11 @@ export const FactRow = memo(function FactRow({
 
 function StoryRow({
   item,
-  tense,
+  position,
   children,
 }: {
   readonly item: StoryItem;
-  readonly tense: RowPlayheadPosition;
+  readonly position: RowPlayheadPosition;
   readonly children: ReactNode;
 }) {
   const { raftarium } = useApp();
@@ -92,8 +92,8 @@ function StoryRow({
     <li>
       <button
         type="button"
-        className={`story-row is-${tense}`}
-        aria-current={tense === 'current' ? 'step' : undefined}
+        className={`story-row is-${position}`}
+        aria-current={position === 'current' ? 'step' : undefined}
         onClick={() => goToStoryItem(raftarium, item)}
       >
         <StoryMark item={item} />

@@ -22,7 +22,7 @@ export function openCorrectedBranch(
 ): void {
   const fork = forkEventBefore(run, step);
   const existing = run.branches.find((branch) => branch.parent === 0 && branch.fork === fork);
-  const { id } = existing ?? createCorrectedBranch(run, fork + 1);
+  const id = existing?.id ?? createCorrectedBranch(run, fork + 1);
   raftarium.renameBranch(id, name);
   const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
   raftarium.goToBranch(id);
@@ -37,8 +37,8 @@ export function forkEventBefore(run: RecordedRun, step: TraceStep): number {
   return Math.max(1, run.eventNumberOf(step) ?? 1) - 1;
 }
 
-/** Starts a branch on which an event arrives as recorded, but correct Raft handles it. */
-function createCorrectedBranch(run: RecordedRun, event: number): { readonly id: number } {
+/** Starts a branch on which an event arrives as recorded, but correct Raft handles it. Returns its id. */
+function createCorrectedBranch(run: RecordedRun, event: number): number {
   const before = run.at(0, event - 1);
   const { world } = run.at(0, event);
   const { id, tip: start } = run.addAction(0, before, {
@@ -53,13 +53,12 @@ function createCorrectedBranch(run: RecordedRun, event: number): { readonly id: 
     run.addAction(id, run.branch(id).tip, timed);
   }
   playTo(run, id, end);
-  return { id };
+  return id;
 }
 
 function playTo(run: RecordedRun, branch: number, time: number): void {
-  for (let { tip } = run.branch(branch); run.nextAt(branch, tip) <= time;) {
-    tip = run.next(branch, tip);
-  }
+  let { tip } = run.branch(branch);
+  while (run.nextAt(branch, tip) <= time) tip = run.next(branch, tip);
 }
 
 /** The command that causes the same event on a server; null for messages, which arrive anyway. */

@@ -38,7 +38,7 @@ export function TraceReportPanel() {
 function SimulatedBranchNote({ since }: { readonly since: number }) {
   const { simulated } = useCatalogWords(traceReportWords);
   return (
-    <section className="judged">
+    <section className="trace-report">
       <p>{simulated(formatMs(since))}</p>
     </section>
   );
@@ -56,7 +56,7 @@ function TraceReport({ run }: RunProps) {
   const [unread] = trace.unread;
   const isUnjudged = verdict.comparedSteps === 0;
   return (
-    <section className="judged">
+    <section className="trace-report">
       <Introduction />
       <ClusterPicker run={run} />
       <NoDiskSwitch run={run} />
@@ -123,8 +123,8 @@ function NoDiskSwitch({ run }: RunProps) {
   const words = useCatalogWords(traceReportWords).verdict;
   const { raftarium } = useApp();
   const { noDisk, hasEmptyRestart, findings } = run.report.verdict;
-  if (!noDisk && !hasEmptyRestart && !findings.some(({ rule }) => rule === 'persistent-state'))
-    return null;
+  const hasLostState = hasEmptyRestart || findings.some(({ rule }) => rule === 'persistent-state');
+  if (!noDisk && !hasLostState) return null;
   return (
     <ToggleSwitch
       checked={noDisk}

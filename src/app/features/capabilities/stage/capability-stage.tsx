@@ -39,10 +39,8 @@ function changeToDraw(state: AppState, choice: MemberSelection): VoterChange | n
 /** The cluster diagram with the decorations and the sets of voters that capabilities add. */
 export function CapabilityStage() {
   const { raftarium } = useApp();
-  const [capabilityWords, words] = [
-    useCatalogWords(capabilityLabelWords),
-    useMembershipChangeWords(),
-  ];
+  const capabilityWords = useCatalogWords(capabilityLabelWords);
+  const words = useMembershipChangeWords();
   const world = useWorldIgnoringTimers();
   const selection = useMemberSelection();
   const choice = selection?.isRunning ? null : selection;

@@ -23,7 +23,8 @@ function crownBelow(level: number): readonly Point[] {
   return CROWN_CORNERS.flatMap((a, i) => {
     const b = CROWN_CORNERS[i + 1] ?? a;
     const crossing = { x: a.x + ((b.x - a.x) * (level - a.y)) / (b.y - a.y), y: level };
-    return [...(a.y >= level ? [a] : []), ...(a.y >= level === b.y >= level ? [] : [crossing])];
+    const [isStartBelow, isEndBelow] = [a.y >= level, b.y >= level];
+    return [...(isStartBelow ? [a] : []), ...(isStartBelow === isEndBelow ? [] : [crossing])];
   });
 }
 
@@ -35,10 +36,10 @@ function contactAt({ moment: { world }, time }: Playhead, id: string) {
 /** A crown that empties while no majority replies, as the lease or CheckQuorum's time runs out. */
 export function LeaderCrownGauge({
   id,
-  isSent,
+  isEmpty,
 }: {
   readonly id: string;
-  readonly isSent: boolean;
+  readonly isEmpty: boolean;
 }) {
   const { frames } = useApp();
   const filling = useRef<SVGPolygonElement>(null);
@@ -47,11 +48,11 @@ export function LeaderCrownGauge({
       filling.current?.setAttribute('points', formatSvgPoints(crownBelow(level))),
     );
     return frames.add((playhead) => {
-      const contact = isSent ? null : contactAt(playhead, id);
+      const contact = isEmpty ? null : contactAt(playhead, id);
       const { left = 0, of = 1 } = contact?.lease ?? contact?.stepDownTimeout ?? {};
       drawLevel(roundToTenth(CROWN_BOTTOM + ((CROWN_TOP - CROWN_BOTTOM) * left) / of));
     }, TEXT_UPDATE_INTERVAL_MS);
-  }, [frames, id, isSent]);
+  }, [frames, id, isEmpty]);
   return (
     <g className="gauge">
       <polygon ref={filling} />

@@ -32,14 +32,14 @@ export function capabilityDecoration(
   if (!isServerRunning(server)) return {};
   if (isPreCandidate(node)) {
     const ariaDetails = words.asking(node.currentTerm + 1);
-    return { className: 'asking', roleName: roles.preCandidate, ariaDetails };
+    return { className: 'pre-candidate', roleName: roles.preCandidate, ariaDetails };
   }
   const transfer = node.leadership?.beyond?.transfer;
   const contact = leaderQuorumContact(world, node, world.time);
   const isTimeoutNowSent = transfer?.isTold === true;
   const crown =
     isTimeoutNowSent || contact ? (
-      <LeaderCrownGauge id={id} isSent={isTimeoutNowSent} />
+      <LeaderCrownGauge id={id} isEmpty={isTimeoutNowSent} />
     ) : undefined;
   const note = contact?.lease && status === 'up' ? <LeaseCountdownText id={id} /> : undefined;
   if (transfer)
@@ -95,18 +95,17 @@ function decorateByMembership(
   if (role === null && scene.change === null && hasFixedMembers(node)) return {};
   const { voters } = configurationOf(node);
   const part = role && words.parts[role];
+  const isFollower = node.leadership === null && node.candidacy === null;
   const decoration: NodeDecoration = {
     ariaDetails: [part, voters.flat().length > 0 && words.usesInWords(voters)]
       .filter(Boolean)
       .join(', '),
-    ...(role !== null &&
-      !(node.leadership ?? node.candidacy) && {
-        className: role === 'learner' ? role : 'outsider',
-      }),
+    ...(role !== null && isFollower && { className: role === 'learner' ? role : 'outsider' }),
   };
+  if (status !== 'up') return decoration;
   // A removed server that does not know it yet still has a role and a countdown.
-  if (status !== 'up' || canLead(node) || node.electionTimer || node.leadership)
-    return part === null || status !== 'up' ? decoration : { ...decoration, roleDetail: part };
+  const hasCountdown = canLead(node) || node.electionTimer !== null || node.leadership !== null;
+  if (hasCountdown) return part === null ? decoration : { ...decoration, roleDetail: part };
   const longestLog = Math.max(node.log.length, findLeader(scene.world)?.node.log.length ?? 0);
   return {
     ...decoration,
