@@ -18,7 +18,7 @@ import { PointedNameProvider } from './app/ui/use-pointed-name.js';
 import { runWhenIdle } from './app/ui/idle.js';
 import { isEmbedded } from './app/ui/is-embedded.js';
 import { startGreeting } from './app/diagrams/headline/start-greeting.js';
-import { hasRunToOpen } from './app/navigation/page-urls.js';
+import { hasRunToOpen } from './app/urls/page-urls.js';
 import { finishSetupWhenIdle } from './app/shell/idle-setup.js';
 import { installKeyboardShortcuts } from './app/shell/keyboard-listeners.js';
 import { Page } from './app/shell/page.js';

@@ -17,7 +17,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
 /** Within these groups, a folder imports only from the folders before it. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   core: ['util', 'raft', 'kv', 'server', 'edits', 'simulation', 'safety', 'history'],
-  app: ['store', 'ui', 'navigation', 'diagrams', 'features', 'shell'],
+  app: ['store', 'ui', 'urls', 'diagrams', 'features', 'navigation', 'shell'],
   node: [
     'terminal',
     'transport',
@@ -31,9 +31,6 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
     'cli',
   ],
 };
-
-/** These folders come before the features, but may import a feature's `lazy.ts`. */
-const LOADS_FEATURES: ReadonlySet<string> = new Set(['navigation', 'diagrams']);
 
 interface Import {
   readonly file: string;
@@ -82,11 +79,11 @@ const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
 const imports = files.flatMap(importsOf);
 const named = ({ file, target }: Import) => `${file} imports ${target}`;
 
-/** A chain of static imports that leads from a file back to itself, if there is one. */
+/** A chain of imports, static or dynamic, that leads from a file back to itself, if there is one. */
 function cycleFrom(file: string, way: readonly string[] = [], done = new Set<string>()): string[] {
   if (way.includes(file)) return [...way.slice(way.indexOf(file)), file];
   if (done.has(file)) return [];
-  for (const { target } of imports.filter((one) => one.file === file && !one.isDynamic)) {
+  for (const { target } of imports.filter((one) => one.file === file)) {
     const cycle = cycleFrom(target, [...way, file], done);
     if (cycle.length > 0) return cycle;
   }
@@ -115,10 +112,7 @@ describe('the imports in src', () => {
     const folders = files.filter((file) => groupOf(file) === group).map(folderOf);
     expect(new Set(folders)).toEqual(new Set(order));
     const wrong = inside
-      .filter(({ file, target }) => order.indexOf(folderOf(target)) > order.indexOf(folderOf(file)))
-      .filter(
-        ({ file, target }) => !(LOADS_FEATURES.has(folderOf(file)) && target.endsWith('/lazy.ts')),
-      );
+      .filter(({ file, target }) => order.indexOf(folderOf(target)) > order.indexOf(folderOf(file)));
     expect(wrong.map(named)).toEqual([]);
   });
 
@@ -151,7 +145,7 @@ describe('the imports in src', () => {
     expect(wrong.map(named)).toEqual([]);
   });
 
-  it('have no cycles', () => {
+  it('have no cycles, not even through a file that is loaded on demand', () => {
     const done = new Set<string>();
     expect(
       files.map((file) => cycleFrom(file, [], done)).filter(({ length }) => length > 0),

@@ -6,7 +6,7 @@ import { ActionBar } from '../../src/app/features/actions/action-bar.js';
 import { createAnnouncer } from '../../src/app/ui/screen-reader-announcer.js';
 import { AppProvider } from '../../src/app/ui/app-context.js';
 import { TopBar } from '../../src/app/shell/top-bar.js';
-import { HeadlineBar } from '../../src/app/diagrams/headline/headline-bar.js';
+import { HeadlineBar } from '../../src/app/shell/headline/headline-bar.js';
 import { startGreeting } from '../../src/app/diagrams/headline/start-greeting.js';
 import { PlaybackBar } from '../../src/app/features/playback/playback-bar.js';
 

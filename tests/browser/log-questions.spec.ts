@@ -1,4 +1,4 @@
-import { formatLogSheetHash } from '../../src/app/navigation/log-sheet-hash.js';
+import { formatLogSheetHash } from '../../src/app/urls/log-sheet-hash.js';
 import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
 import { formatPhrase, phrase } from '../../src/i18n/phrases.js';
 import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';

@@ -1,7 +1,7 @@
 import { countActivePageModes } from '../store/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { openRunFromUrl } from './open-url.js';
-import { scenarioNameInUrl } from './page-urls.js';
+import { scenarioNameInUrl } from '../urls/page-urls.js';
 
 /** The state stored with an entry in the browser's history. */
 interface HistoryEntry {

@@ -13,12 +13,12 @@ import {
   lessonNameInUrl,
   scenarioNameInUrl,
   TRACE_HASH_PREFIX,
-} from './page-urls.js';
-import { takeSavedBrowserTab, type SavedBrowserTab } from './saved-browser-tab.js';
+} from '../urls/page-urls.js';
+import { takeSavedBrowserTab, type SavedBrowserTab } from '../store/saved-browser-tab.js';
 import { restoreSavedBrowserTab } from './restore-browser-tab.js';
 import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadPresenter } from '../features/presenter/lazy.js';
-import { openRemoteLesson, openFilesFromUrls, openRunLink } from './open-files.js';
+import { openRemoteLesson, openFilesFromUrls, openRunLink } from '../features/open-files/open-files.js';
 import { loadLogQuestions } from '../features/log-questions/lazy.js';
 import { loadLesson } from '../features/lesson/lazy.js';
 

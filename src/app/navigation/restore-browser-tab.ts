@@ -4,10 +4,10 @@ import { parseRunFile } from '../../formats/run-file.js';
 import { loadWithProgress } from '../store/load-with-progress.js';
 import { openRunDocumentWithProgress } from '../store/run-document.js';
 import type { Raftarium } from '../store/store.js';
-import type { SavedBrowserTab } from './saved-browser-tab.js';
+import type { SavedBrowserTab } from '../store/saved-browser-tab.js';
 import { restoreStoredDetour } from './stored-detour.js';
-import { isRecordedRun, type StoredTraceFiles } from './stored-trace-files.js';
-import { MAX_OPENED_BYTES, openUserFiles } from './open-files.js';
+import { isRecordedRun, type StoredTraceFiles } from '../store/stored-trace-files.js';
+import { MAX_OPENED_BYTES, openUserFiles } from '../features/open-files/open-files.js';
 import { loadLesson } from '../features/lesson/lazy.js';
 
 /** Opens the last run again, playing if it was. Returns whether it was opened. */

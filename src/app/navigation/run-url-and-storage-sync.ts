@@ -1,38 +1,24 @@
 import type { Run } from '../../core/history/run.js';
-import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { findReopenProblems, formatRunFile } from '../../formats/run-file.js';
 import { previousRunDocument, toRunDocument } from '../store/run-document.js';
-import { encodeRunLink } from '../../formats/run-link.js';
 import { visibleExerciseCode } from '../store/log-sheet-actions.js';
 import type { AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { coverHashOf } from './cover-hash.js';
+import { coverHashOf } from '../urls/cover-hash.js';
 import {
   EXERCISE_HASH_PREFIX,
   LESSON_URL_PARAM,
-  RUN_HASH_PREFIX,
   lessonNameInUrl,
   pageBaseUrl,
   scenarioUrl,
-} from './page-urls.js';
+} from '../urls/page-urls.js';
 import { offerAttachFromHash, openRunFromUrl } from './open-url.js';
 import { detourToStore } from './stored-detour.js';
-import { traceFilesToStore, type StoredTraceFiles } from './stored-trace-files.js';
-import { writeSavedBrowserTab, type SavedBrowserTab } from './saved-browser-tab.js';
-import { remoteLessonLink } from './remote-lesson-link.js';
+import { traceFilesToStore, type StoredTraceFiles } from '../store/stored-trace-files.js';
+import { writeSavedBrowserTab, type SavedBrowserTab } from '../store/saved-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
-
-/** A link to this run; null if it would be too long. */
-export async function createRunLink(document: ScenarioDocument): Promise<string | null> {
-  // In a frame, a remote lesson is linked by its URL, so that later corrections still reach it.
-  const lessonLink =
-    isEmbedded() && document.says === undefined ? remoteLessonLink(document) : null;
-  if (lessonLink !== null) return lessonLink;
-  const text = await encodeRunLink(document);
-  return text === null ? null : `${pageBaseUrl()}${RUN_HASH_PREFIX}${text}`;
-}
 
 /**
  * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and saves the

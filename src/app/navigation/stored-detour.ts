@@ -1,21 +1,10 @@
 import { detourStartOf, isOnDetour } from '../store/detour.js';
 import { parseRunFile, formatRunFile } from '../../formats/run-file.js';
 import { toRunDocument } from '../store/run-document.js';
-import { lessonProgressOf, type PanelTab, type LessonProgress } from '../store/app-state.js';
+import { lessonProgressOf, type PanelTab } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
+import type { StoredDetour } from '../store/saved-browser-tab.js';
 import { loadLesson } from '../features/lesson/lazy.js';
-
-/** The start of a detour, which the run's file does not contain. */
-export interface StoredDetour {
-  /** The index of the branch that was left, since branches get new ids when a run is opened. */
-  readonly branch: number;
-  readonly events: number;
-  readonly time: number;
-  /** A `PanelTab`, or a name that an earlier release has stored. */
-  readonly tab: string;
-  /** The lesson that was left, as a file, and the progress in it. */
-  readonly lesson: readonly [file: string, progress: LessonProgress] | null;
-}
 
 const TAB_BY_STORED_NAME: ReadonlyMap<string, PanelTab> = new Map([
   ['inspect', 'inspect'],

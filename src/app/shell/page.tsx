@@ -8,7 +8,7 @@ import { CapabilityComparison } from '../features/capabilities/lazy.js';
 import { partsHiddenByLesson, useWords, useAppState } from '../ui/app-context.js';
 import { GlossaryTooltipLoader } from './glossary-tooltip-loader.js';
 import { DetailsPanel } from './panel/details-panel.js';
-import { HeadlineBar } from '../diagrams/headline/headline-bar.js';
+import { HeadlineBar } from './headline/headline-bar.js';
 import { AriaLiveRegion } from '../diagrams/headline/aria-live-region.js';
 import { PlaybackBar } from '../features/playback/playback-bar.js';
 import { TopBar } from './top-bar.js';
@@ -16,6 +16,8 @@ import { LogView } from './log-view.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
 import { MainView } from './main-view.js';
 import { PresenterWindowLoader } from './presenter-window-loader.js';
+import { DiagramLayersContext } from '../diagrams/diagram-layers.js';
+import { FEATURE_LAYERS } from './feature-layers.js';
 import { useControlsDisplay } from './use-controls-display.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */
@@ -32,7 +34,7 @@ export function Page() {
   const controls = useControlsDisplay();
   useApplyDocumentSettings();
   return (
-    <>
+    <DiagramLayersContext value={FEATURE_LAYERS}>
       <GlossaryTooltipLoader />
       <AriaLiveRegion />
       <div
@@ -69,7 +71,7 @@ export function Page() {
         {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}
       </div>
       <PresenterWindowLoader />
-    </>
+    </DiagramLayersContext>
   );
 }
 

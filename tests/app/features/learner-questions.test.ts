@@ -4,7 +4,7 @@ import { activeLessonStep } from '../../../src/app/features/lesson/lesson-runner
 import { countLessonSteps } from '../../../src/app/features/lesson/step-lookup.js';
 import { openPlace } from '../../../src/app/features/scenarios/open-place.js';
 import { openQuestionByName } from '../../../src/app/features/scenarios/open-scenario.js';
-import { coverHashOf } from '../../../src/app/navigation/cover-hash.js';
+import { coverHashOf } from '../../../src/app/urls/cover-hash.js';
 import { currentPageMode } from '../../../src/app/store/page-modes.js';
 import { currentStop } from '../../../src/app/store/scenario-stops.js';
 import { createRaftarium } from '../../../src/app/store/store.js';

@@ -14,7 +14,7 @@ import {
   withQuestion,
   withRowText,
 } from '../../../src/app/features/log-questions/log-input.js';
-import { formatLogSheetHash } from '../../../src/app/navigation/log-sheet-hash.js';
+import { formatLogSheetHash } from '../../../src/app/urls/log-sheet-hash.js';
 import {
   openLogSheetForRun,
   openLogSheetFromHash,

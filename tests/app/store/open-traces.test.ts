@@ -9,10 +9,10 @@ import {
   setTraceNoDisk,
 } from '../../../src/app/store/open-traces.js';
 import { openCorrectedBranch } from '../../../src/app/features/trace-report/open-corrected-branch.js';
-import { traceFilesToStore } from '../../../src/app/navigation/stored-trace-files.js';
-import { openUserFiles } from '../../../src/app/navigation/open-files.js';
+import { traceFilesToStore } from '../../../src/app/store/stored-trace-files.js';
+import { openUserFiles } from '../../../src/app/features/open-files/open-files.js';
 import { restoreSavedBrowserTab } from '../../../src/app/navigation/restore-browser-tab.js';
-import type { SavedBrowserTab } from '../../../src/app/navigation/saved-browser-tab.js';
+import type { SavedBrowserTab } from '../../../src/app/store/saved-browser-tab.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const createStore = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);

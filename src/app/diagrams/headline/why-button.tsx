@@ -1,11 +1,12 @@
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
-import { loadCauses } from '../../features/causes/lazy.js';
+import { useDiagramLayers } from '../diagram-layers.js';
 
 /** Asks for the causes of the event at the playhead. */
 export function WhyButton() {
   const words = useWords();
   const { raftarium } = useApp();
+  const { loadCauses } = useDiagramLayers();
   const isAvailable = useAppState(
     ({ playing, moment }) => !playing && moment.world.event.facts.length > 0,
   );

@@ -9,7 +9,7 @@ import { termColorClass } from '../../ui/formatting.js';
 import { shortenCommand } from '../../ui/shorten-command.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import type { EntryAppearance } from './entry-appearance.js';
-import { loadCauses } from '../../features/causes/lazy.js';
+import { useDiagramLayers } from '../diagram-layers.js';
 
 export type CellState = keyof Words['log']['states'];
 
@@ -73,6 +73,7 @@ export function layOutCell(
 export function LogCell({ node, entry, index, state, room, appearance }: Props) {
   const words = useWords();
   const { raftarium } = useApp();
+  const { loadCauses } = useDiagramLayers();
   const { className, text } = layOutCell(
     appearance?.text ?? shortCommand(entry.command),
     entry.term,

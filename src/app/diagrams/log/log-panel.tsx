@@ -22,7 +22,7 @@ import { useElementSize } from '../../ui/use-element-size.js';
 import { useNodeView } from '../../ui/use-node-view.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { findViolationAt } from '../../ui/find-violation-at.js';
-import { NodeViewLogRow } from '../../features/node-knowledge/lazy.js';
+import { useDiagramLayers } from '../diagram-layers.js';
 import { focusAdjacentCell } from './arrow-key-navigation.js';
 import { LogAxis } from './log-axis.js';
 import { layOutColumns } from './log-columns.js';
@@ -44,6 +44,7 @@ const OVERHANG_PX = 5;
 /** One row for each server, on one axis of indexes. */
 export function LogPanel() {
   const words = useWords().log;
+  const { NodeViewLogRow } = useDiagramLayers();
   const world = useWorldIgnoringTimers();
   const { servers } = world;
   const em = useRootFontSizePx();

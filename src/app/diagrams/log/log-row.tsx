@@ -14,9 +14,8 @@ import { RoleIcon } from '../../ui/icons.js';
 import { useBeatMotion } from '../../ui/use-beat.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
-import { ConflictingEntryMark } from '../../features/bug-lab/lazy.js';
-import { LogCauseHighlights } from '../../features/causes/lazy.js';
-import type { LogColumns } from './log-columns.js';
+import { useDiagramLayers } from '../diagram-layers.js';
+import type { LogRowProps } from './log-row-props.js';
 import { LogEntries } from './log-entries.js';
 import {
   MissingEntriesLabel,
@@ -24,17 +23,6 @@ import {
   MatchAndNextIndexMarks,
 } from './row-annotations.js';
 import { StruckEntry } from './struck-entry.js';
-
-export interface LogRowProps {
-  readonly server: RaftServer;
-  /** The leader whose matchIndex and nextIndex for this follower are shown under the row. */
-  readonly leader: RaftServer | null;
-  readonly columns: LogColumns;
-  /** The length of the longest log. */
-  readonly length: number;
-  readonly isTall: boolean;
-  readonly onOpenFold?: (index: number) => void;
-}
 
 interface Props extends LogRowProps {
   /** The number of entries that the log is said to be behind; 0 for no such note. */
@@ -51,6 +39,7 @@ export const LogRow = memo(function LogRow(props: Props) {
   const { server, leader, columns, isTall, onOpenFold, behind = 0, violation } = props;
   const { length, isSpotted = false, moving, strike } = props;
   const words = useWords();
+  const { ConflictingEntryMark, LogCauseHighlights } = useDiagramLayers();
   const { id, node } = server;
   const role = roleOrStatusOf(server);
   const { log, commitIndex } = node;

@@ -2,11 +2,12 @@ import { Check, TriangleAlert, X } from 'lucide-react';
 import { checkedProperties } from '../../../core/safety/safety-state.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
-import { SafetyPropertyList } from '../../features/safety/lazy.js';
+import { useDiagramLayers } from '../diagram-layers.js';
 
 /** Says whether the safety properties of Figure 3, and those that capabilities add, have held. Opens their list. */
 export function SafetyMenu() {
   const { safety } = useWords();
+  const { SafetyPropertyList } = useDiagramLayers();
   const violations = useAppState((state) => state.moment.safety.violations);
   const properties = checkedProperties(useAppState(({ moment }) => moment.world.capabilities));
   const broken = properties.filter((name) => violations.some(({ property }) => property === name));

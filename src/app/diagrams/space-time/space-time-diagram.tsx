@@ -35,11 +35,7 @@ import {
   windowAroundPlayhead,
 } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
-import {
-  loadCauses,
-  SpaceTimeCauseNumbers,
-  SpaceTimeCauseHighlights,
-} from '../../features/causes/lazy.js';
+import { useDiagramLayers } from '../diagram-layers.js';
 import './space-time-diagram.css';
 
 /** In a window longer than this, in ms, only the lanes are drawn. Other marks could not be told apart. */
@@ -114,6 +110,7 @@ interface DiagramProps {
 }
 
 function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }: DiagramProps) {
+  const { SpaceTimeCauseHighlights, SpaceTimeCauseNumbers, loadCauses } = useDiagramLayers();
   const { raftarium } = useApp();
   const words = useSpaceTimeWords();
   const branch = useAppState((state) => state.branch);
@@ -167,7 +164,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
       raftarium.seekEvent(event);
       void loadCauses().then(({ explainEvent }) => explainEvent(raftarium, event));
     },
-    [raftarium],
+    [loadCauses, raftarium],
   );
 
   return (

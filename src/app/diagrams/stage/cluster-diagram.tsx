@@ -14,11 +14,7 @@ import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { useDeepEqualValue } from '../../ui/use-deep-equal-slice.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { RenderWhenIdle } from '../../ui/render-when-idle.js';
-import {
-  StageFaultLayer,
-  PartitionGroupNumbers,
-  FrozenAndClockRateMarks,
-} from '../../features/faults/lazy.js';
+import { useDiagramLayers } from '../diagram-layers.js';
 import { useNodeView } from '../../ui/use-node-view.js';
 import { MAX_LABELLED_SERVERS, type Box, type StageGeometry } from './geometry.js';
 import { layOutStage } from './stage-layout.js';
@@ -27,8 +23,6 @@ import { StageAnimationLayer } from './animation-layer.js';
 import { textBoxesOf } from './message-separation.js';
 import { SelectableNode, type NodeDecoration } from './node-disc.js';
 import { plannedPartitionGroupsOf } from '../../store/app-state.js';
-import { StageCauseNumbers, StageCauseHighlights } from '../../features/causes/lazy.js';
-import { NodeViewScreenReaderLists, NodeViewNodes } from '../../features/node-knowledge/lazy.js';
 import { findServerEvent } from '../../../teaching/marks/server-marks.js';
 import { useBeat } from '../../ui/use-beat.js';
 import { BandLetters, ServerBands } from './server-bands.js';
@@ -63,6 +57,7 @@ export function ClusterDiagram({
 }: Props) {
   const words = useWords();
   const { raftarium } = useApp();
+  const layers = useDiagramLayers();
   const world = useWorldIgnoringTimers();
   const selected = useAppState(({ selection }) =>
     selection?.kind === 'node' ? selection.id : null,
@@ -126,7 +121,7 @@ export function ClusterDiagram({
               <ServerBands groups={groups} geometry={geometry} />
               <ServerSpots beat={beat} geometry={geometry} />
               <RenderWhenIdle fallback={<StaticNetworkLinks {...{ world, geometry, sides }} />}>
-                <StageFaultLayer
+                <layers.StageFaultLayer
                   world={nodeView?.world ?? world}
                   geometry={geometry}
                   sides={sides}
@@ -135,12 +130,12 @@ export function ClusterDiagram({
               </RenderWhenIdle>
               <Suspense>
                 {causalChain !== null && (
-                  <StageCauseHighlights trail={causalChain} geometry={geometry} />
+                  <layers.StageCauseHighlights trail={causalChain} geometry={geometry} />
                 )}
               </Suspense>
               {nodeView !== null && (
                 <Suspense>
-                  <NodeViewNodes view={nodeView} geometry={labelled} onPress={pressNode} />
+                  <layers.NodeViewNodes view={nodeView} geometry={labelled} onPress={pressNode} />
                 </Suspense>
               )}
               {nodeView === null &&
@@ -180,13 +175,13 @@ export function ClusterDiagram({
               <BandLetters groups={groups} geometry={geometry} />
               <Suspense>
                 {causalChain !== null && (
-                  <StageCauseNumbers trail={causalChain} geometry={geometry} />
+                  <layers.StageCauseNumbers trail={causalChain} geometry={geometry} />
                 )}
                 {hasNodeOverrides && (
-                  <FrozenAndClockRateMarks world={nodeView?.world ?? world} geometry={geometry} />
+                  <layers.FrozenAndClockRateMarks world={nodeView?.world ?? world} geometry={geometry} />
                 )}
                 {planned !== undefined && (
-                  <PartitionGroupNumbers groups={planned} geometry={geometry} />
+                  <layers.PartitionGroupNumbers groups={planned} geometry={geometry} />
                 )}
               </Suspense>
             </svg>
@@ -197,7 +192,7 @@ export function ClusterDiagram({
         {nodeView === null ? (
           <StageScreenReaderLists groups={groups} />
         ) : (
-          <NodeViewScreenReaderLists view={nodeView} />
+          <layers.NodeViewScreenReaderLists view={nodeView} />
         )}
       </Suspense>
     </section>

@@ -2,9 +2,10 @@ import { Suspense } from 'react';
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import { useAppState } from '../../ui/app-context.js';
 import { ClusterDiagram } from './cluster-diagram.js';
-import { CapabilityStage } from '../../features/capabilities/lazy.js';
+import { useDiagramLayers } from '../diagram-layers.js';
 
 export function Stage() {
+  const { CapabilityStage } = useDiagramLayers();
   // A recorded run can have snapshots or changing members without naming capabilities.
   const hasCapabilities = useAppState(
     ({ moment: { world }, tool }) =>

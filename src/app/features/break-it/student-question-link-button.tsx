@@ -7,7 +7,7 @@ import type { ModelCheckQuery } from '../../../teaching/model-check/find-counter
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { MenuButton } from '../../ui/menu.js';
-import { createRunLink } from '../../navigation/run-url-and-storage-sync.js';
+import { createRunLink } from '../../urls/create-run-link.js';
 
 interface Props {
   readonly question: ModelCheckQuery;

@@ -3,7 +3,7 @@ import { useState, type MouseEvent } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
-import { pageBaseUrl } from '../../navigation/page-urls.js';
+import { pageBaseUrl } from '../../urls/page-urls.js';
 import { createShareLink } from '../share/use-share-link.js';
 
 /** Opens the frame's run at the same moment, or its lesson, in a new tab. */

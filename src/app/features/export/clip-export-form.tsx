@@ -136,11 +136,11 @@ function useEstimatedSize(
   const { raftarium } = useApp();
   const playing = useAppState((state) => state.playing);
   const [estimate, setEstimate] = useState<{ readonly of: unknown; readonly size: string }>();
-  const { subject, theme, language } = options;
+  const { subject, theme, language, layers } = options;
   // The identity changes with each different clip.
   const clip = useMemo(
-    () => frames && { frames, format, options: { subject, theme, language } },
-    [format, language, subject, theme, frames],
+    () => frames && { frames, format, options: { subject, theme, language, layers } },
+    [format, language, layers, subject, theme, frames],
   );
   useEffect(() => {
     if (clip === null || playing) return undefined;

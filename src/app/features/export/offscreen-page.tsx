@@ -6,6 +6,7 @@ import { createRaftarium, type Raftarium } from '../../store/store.js';
 import { createAnnouncer } from '../../ui/screen-reader-announcer.js';
 import { AppProvider } from '../../ui/app-context.js';
 import type { FrameCallback, FrameLoop } from '../../ui/frame-loop.js';
+import { DiagramLayersContext, type DiagramLayers } from '../../diagrams/diagram-layers.js';
 import type { ClipFrame } from './clip-timing.js';
 import { paintOnCanvas } from './paint-canvas.js';
 import { loadCapabilities } from '../capabilities/lazy.js';
@@ -20,6 +21,8 @@ export interface PictureOptions {
   readonly language: Preferences['language'];
   /** A note on the moment that the picture shows. */
   readonly note?: string;
+  /** Those of the page, whose context does not reach a copy with its own React root. */
+  readonly layers: DiagramLayers;
 }
 
 export const PICTURE_SIZE_PX = { width: 1920, height: 1080 };
@@ -76,7 +79,9 @@ export async function openOffscreenPage(
   const reactRoot = createRoot(frameDocument.body);
   reactRoot.render(
     <AppProvider value={{ raftarium: copy, frames, announcer: createAnnouncer(), root }}>
-      <PictureContent view={options.subject} note={options.note ?? ''} />
+      <DiagramLayersContext value={options.layers}>
+        <PictureContent view={options.subject} note={options.note ?? ''} />
+      </DiagramLayersContext>
     </AppProvider>,
   );
   await waitUntilDrawn();

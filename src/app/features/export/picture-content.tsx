@@ -3,7 +3,7 @@ import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { currentStop } from '../../store/scenario-stops.js';
 import { partsHiddenByLesson, useWords, useAppState } from '../../ui/app-context.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';
-import { chooseHeadlineKind } from '../../diagrams/headline/headline-bar.js';
+import { chooseHeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import type { HeadlineContent } from '../../diagrams/headline/headline-content.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';

@@ -4,6 +4,7 @@ import { LANGUAGE_NAMES, type Language } from '../../../i18n/languages.js';
 import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
 import type { Theme } from '../../store/preferences.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useDiagramLayers } from '../../diagrams/diagram-layers.js';
 import { SelectField } from './select-field.js';
 import { ClipExportForm } from './clip-export-form.js';
 import { PICTURE_VIEWS, type PictureView } from './picture-content.js';
@@ -88,7 +89,8 @@ function PictureActions({
 function usePictureOptions(): readonly [PictureOptions, (options: PictureOptions) => void] {
   const { theme, language } = useAppState((state) => state.preferences);
   const [overrides, setOverrides] = useState<Partial<PictureOptions>>({});
-  return [{ subject: 'all', theme, language, ...overrides }, setOverrides];
+  const layers = useDiagramLayers();
+  return [{ subject: 'all', theme, language, layers, ...overrides }, setOverrides];
 }
 
 function PictureOptionFields({

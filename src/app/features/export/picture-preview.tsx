@@ -8,7 +8,7 @@ const PREVIEW_DELAY_MS = 100;
 
 /** The picture that would be saved. It is not redrawn while the run plays. */
 export function PicturePreview({
-  options: { subject, theme, language },
+  options: { subject, theme, language, layers },
   note,
   label,
 }: {
@@ -22,7 +22,8 @@ export function PicturePreview({
   useEffect(() => {
     let isCurrent = true;
     const draw = async () => {
-      const file = await renderPictureFile(raftarium, { subject, theme, language, note }, 'png');
+      const options = { subject, theme, language, layers, note };
+      const file = await renderPictureFile(raftarium, options, 'png');
       const dataUrl = await readAsDataUrl(file);
       if (isCurrent) setUrl(dataUrl);
     };
@@ -34,7 +35,7 @@ export function PicturePreview({
     };
     // The picture reads the moment from the store, so a new one must redraw it.
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
-  }, [raftarium, subject, theme, language, note, pausedMoment]);
+  }, [raftarium, subject, theme, language, layers, note, pausedMoment]);
   return (
     <div
       className="picture-preview"

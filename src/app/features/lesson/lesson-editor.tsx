@@ -1,4 +1,5 @@
 import { BookmarkPlus, Plus, Trash2 } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { commandLabel } from '../../../i18n/command-labels.js';
 import { lessonWords } from '../../../i18n/catalogs/lesson-ui.js';
 import { fileProblemWords } from '../../../i18n/catalogs/file-problems.js';
@@ -15,7 +16,6 @@ import { formatMs } from '../../ui/formatting.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { Stage } from '../../diagrams/stage/stage.js';
 import { PlaybackBar } from '../playback/playback-bar.js';
-import { ShareMenu } from '../share/share-menu.js';
 import {
   addStepAtPlayhead,
   editableRunDescription,
@@ -31,14 +31,18 @@ import { locateLessonStep } from './step-lookup.js';
 import { openLessonStep } from './lesson-runner.js';
 import './lesson-editor.css';
 
+interface Props {
+  readonly shareMenu: ReactNode;
+}
+
 /**
  * Turns a run into a scenario, with a title and stops, or into a lesson, with steps. The result is shared like
  * any run.
  */
-export function LessonEditorSheet() {
+export function LessonEditorSheet({ shareMenu }: Props) {
   return (
     <div className="lesson-editor">
-      <LessonFields />
+      <LessonFields shareMenu={shareMenu} />
       <MomentPreview />
       <PlaybackBar />
     </div>
@@ -55,7 +59,7 @@ function MomentPreview() {
   );
 }
 
-function LessonFields() {
+function LessonFields({ shareMenu }: Props) {
   const { raftarium } = useApp();
   const words = useCatalogWords(lessonWords).make;
   const subject = useAppState((state) => state.subject);
@@ -129,7 +133,7 @@ function LessonFields() {
             </button>
           </>
         )}
-        <ShareMenu />
+        {shareMenu}
       </p>
     </div>
   );

@@ -4,8 +4,8 @@ import { use, useEffect, useState } from 'react';
 import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
 import type { LessonWords } from '../../../i18n/en/lesson-ui.js';
-import { formatLogSheetHash } from '../../navigation/log-sheet-hash.js';
-import { pageBaseUrl } from '../../navigation/page-urls.js';
+import { formatLogSheetHash } from '../../urls/log-sheet-hash.js';
+import { pageBaseUrl } from '../../urls/page-urls.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import {
   latestSubmissions,

@@ -6,8 +6,8 @@ import type { ClusterAttachment } from '../../store/live-cluster/cluster-attachm
 import { findReopenProblems, formatRunFile } from '../../../formats/run-file.js';
 import type { Raftarium } from '../../store/store.js';
 import { formatMs } from '../../ui/formatting.js';
-import { LAST_RUN_STORAGE_KEY, pageBaseUrl } from '../../navigation/page-urls.js';
-import { writeSavedBrowserTab } from '../../navigation/saved-browser-tab.js';
+import { pageBaseUrl } from '../../urls/page-urls.js';
+import { LAST_RUN_STORAGE_KEY, writeSavedBrowserTab } from '../../store/saved-browser-tab.js';
 
 /** Plays the real run's faults in a simulation in a new tab, so that both can be watched side by side. */
 export function simulateLiveFaultsInNewTab(

@@ -8,7 +8,7 @@ import {
 import { TASK_KINDS, type TaskKind } from '../../../teaching/log-questions/exercise-task.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
-import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../navigation/page-urls.js';
+import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';
 import { newAssignment } from './exercise-attempts.js';
 import { withOptionToggled } from './toggle-option.js';
 import '../../ui/check.css';

@@ -9,7 +9,7 @@ import {
 } from '../../../teaching/scenarios/scenario-names.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { useScenarioWords } from '../scenarios/words.js';
-import { pageBaseUrl } from '../../navigation/page-urls.js';
+import { pageBaseUrl } from '../../urls/page-urls.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import {
   findPlaylistItem,

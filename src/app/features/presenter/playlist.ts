@@ -5,7 +5,7 @@ import {
   SCENARIO_NAMES,
   type ScenarioName,
 } from '../../../teaching/scenarios/scenario-names.js';
-import { PLAYLIST_HASH_PREFIX } from '../../navigation/page-urls.js';
+import { PLAYLIST_HASH_PREFIX } from '../../urls/page-urls.js';
 
 export type PlaylistItem =
   | { readonly lesson: LessonName }

@@ -5,7 +5,7 @@ import { shareWords } from '../../../i18n/catalogs/share.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { capitalizeName, termColorClass } from '../../ui/formatting.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
-import { OpenFileButton } from '../share/open-file-button.js';
+import { OpenFileButton } from '../open-files/open-file-button.js';
 import {
   OwnRaftGuideDownloads,
   TraceRecorderDownloads,

@@ -9,7 +9,7 @@ import { RECORDING_STOPS } from '../../../teaching/scenarios/recording-stops.js'
 import { numberStops } from '../../../teaching/story/scenario-outline.js';
 import { activeStops } from '../../store/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
-import { precompressTraceFiles } from '../../navigation/stored-trace-files.js';
+import { precompressTraceFiles } from '../../store/stored-trace-files.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
 
 /** Opens a recorded run that comes with the page, paused at its beginning. Returns whether it was opened. */

@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom';
 import { questionWords } from '../../../i18n/catalogs/questions.js';
 import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';
 import { useCatalogWords } from '../../ui/app-context.js';
-import { OpenFileButton } from '../share/open-file-button.js';
+import { OpenFileButton } from '../open-files/open-file-button.js';
 import {
   CapabilityComparisonCards,
   StarterScenarioCards,

@@ -4,9 +4,9 @@ import { toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
 import { keepLatestResult } from '../../ui/keep-latest-result.js';
-import { coverHashOf } from '../../navigation/cover-hash.js';
-import { pageBaseUrl, scenarioUrl } from '../../navigation/page-urls.js';
-import { createRunLink } from '../../navigation/run-url-and-storage-sync.js';
+import { coverHashOf } from '../../urls/cover-hash.js';
+import { pageBaseUrl, scenarioUrl } from '../../urls/page-urls.js';
+import { createRunLink } from '../../urls/create-run-link.js';
 
 interface ShareLink {
   /** Undefined until the link is ready; null if the run has none. */

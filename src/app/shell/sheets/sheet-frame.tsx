@@ -16,6 +16,7 @@ import {
 } from '../../features/log-questions/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
+import { ShareMenu } from '../../features/share/share-menu.js';
 import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
@@ -24,7 +25,7 @@ import './sheets.css';
 
 const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
   lessons: LessonListSheet,
-  make: LessonEditorSheet,
+  make: () => <LessonEditorSheet shareMenu={<ShareMenu />} />,
   class: LecturePlaylistEditor,
   results: StudentResultsChecker,
   scenarios: ScenarioGallery,

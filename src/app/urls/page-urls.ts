@@ -1,5 +1,6 @@
 import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { BuiltInTraceName } from '../../teaching/scenarios/built-in-trace-loaders.js';
+import { LAST_RUN_STORAGE_KEY } from '../store/saved-browser-tab.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 
 export const RUN_HASH_PREFIX = '#run=';
@@ -19,8 +20,6 @@ export const LESSON_URL_PARAM = 'lesson';
 export const TRACE_HASH_PREFIX = '#trace=';
 /** Starts the hash of a lecture's link: `#class=lesson/leader,scenario/figure-8&at=2`. */
 export const PLAYLIST_HASH_PREFIX = '#class=';
-/** A key of `sessionStorage`. */
-export const LAST_RUN_STORAGE_KEY = 'raftarium.run';
 
 /** The page's URL without a scenario, a lesson, a query or a hash. */
 export function pageBaseUrl(): string {

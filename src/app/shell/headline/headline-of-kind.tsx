@@ -3,7 +3,7 @@ import { PartitionHeadline } from '../../features/faults/lazy.js';
 import { ViolationHeadline } from '../../features/bug-lab/lazy.js';
 import { WrongStepHeadline } from '../../features/trace-report/lazy.js';
 import { ScenarioHeadline } from '../../features/scenarios/lazy.js';
-import { CurrentEventHeadline } from './event-headline.js';
+import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { MembershipHeadline } from '../../features/members/lazy.js';
 import { SenderNoteHeadline } from '../../features/share/lazy.js';
 import {
@@ -16,26 +16,27 @@ import { NodeViewHeadline } from '../../features/node-knowledge/lazy.js';
 import { ClickedEntryHeadline } from '../../features/causes/lazy.js';
 import { LessonHeadline } from '../../features/lesson/lazy.js';
 import { LectureSlideHeadline } from '../../features/presenter/lazy.js';
+import type { HeadlineKind } from '../../diagrams/headline/headline-kind.js';
+import { NewcomerGreeting } from './newcomer-greeting.js';
 
 const HEADLINE_COMPONENTS = {
-  opening: LoadProgressBanner,
-  problems: LoadProblemsBanner,
-  notes: LoadWarningsBanner,
-  remark: SenderNoteHeadline,
+  'load-progress': LoadProgressBanner,
+  'load-problems': LoadProblemsBanner,
+  'load-warnings': LoadWarningsBanner,
+  'sender-note': SenderNoteHeadline,
   broken: ViolationHeadline,
   tool: PartitionHeadline,
   question: PredictionHeadline,
-  sight: NodeViewHeadline,
+  'node-view': NodeViewHeadline,
   entry: ClickedEntryHeadline,
   description: ScenarioHeadline,
   stop: ScenarioHeadline,
-  sign: LectureSlideHeadline,
+  'lecture-slide': LectureSlideHeadline,
   members: MembershipHeadline,
   lesson: LessonHeadline,
+  greeting: NewcomerGreeting,
   run: CurrentEventHeadline,
 };
-
-export type HeadlineKind = keyof typeof HEADLINE_COMPONENTS;
 
 /** Shows the headline of the given kind. In a recorded run, a wrong step comes before the run's own headline. */
 export function HeadlineOfKind({ name }: { readonly name: HeadlineKind }) {

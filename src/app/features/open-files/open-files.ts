@@ -1,16 +1,16 @@
-import type { ValidationResult } from '../../core/history/json-validators.js';
-import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
-import { decodeTextFile } from '../../formats/decode-text-file.js';
-import { parseRunFile, looksLikeRunFile } from '../../formats/run-file.js';
-import { findUndecodableCharacter } from '../../formats/diagnose-json-errors.js';
-import { decodeRunLink } from '../../formats/run-link.js';
-import { openRunDocumentWithProgress } from '../store/run-document.js';
-import type { Raftarium } from '../store/store.js';
-import { loadTraceReport } from '../features/trace-report/lazy.js';
-import type { TraceInputFile } from '../../external/traces/parse-trace.js';
-import { precompressTraceFiles } from './stored-trace-files.js';
-import { rememberRemoteLessonUrl } from './remote-lesson-link.js';
-import { loadLesson } from '../features/lesson/lazy.js';
+import type { ValidationResult } from '../../../core/history/json-validators.js';
+import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
+import { decodeTextFile } from '../../../formats/decode-text-file.js';
+import { parseRunFile, looksLikeRunFile } from '../../../formats/run-file.js';
+import { findUndecodableCharacter } from '../../../formats/diagnose-json-errors.js';
+import { decodeRunLink } from '../../../formats/run-link.js';
+import { openRunDocumentWithProgress } from '../../store/run-document.js';
+import type { Raftarium } from '../../store/store.js';
+import { loadTraceReport } from '../trace-report/lazy.js';
+import type { TraceInputFile } from '../../../external/traces/parse-trace.js';
+import { precompressTraceFiles } from '../../store/stored-trace-files.js';
+import { rememberRemoteLessonUrl } from '../../urls/remote-lesson-link.js';
+import { loadLesson } from '../lesson/lazy.js';
 
 /**
  * Opens a run, or shows its problems and keeps the current one. Returns whether it was opened. `text` is given for
@@ -93,14 +93,14 @@ export async function openUserFiles(
   }
   const [first] = files;
   if (first === undefined) return false;
-  const { looksLikeTrace } = await import('../../external/traces/parse-trace.js');
+  const { looksLikeTrace } = await import('../../../external/traces/parse-trace.js');
   // For a run written by hand, the JSON error is reported.
   if (files.length === 1 && looksLikeRunFile(first.text) && !looksLikeTrace(first.text)) {
     return openParsedRun(raftarium, parseRunFile(first.text, size), first.text);
   }
   // The code that shows a recorded run is fetched while the files are read.
   void loadTraceReport();
-  const { openTraceFiles } = await import('../store/open-traces.js');
+  const { openTraceFiles } = await import('../../store/open-traces.js');
   raftarium.showProblems([]);
   const problems = await openTraceFiles(raftarium, files);
   raftarium.showProblems(problems);

@@ -1,6 +1,20 @@
-import { LAST_RUN_STORAGE_KEY } from './page-urls.js';
+import type { LessonProgress } from './app-state.js';
 import type { StoredTraceFiles } from './stored-trace-files.js';
-import type { StoredDetour } from './stored-detour.js';
+
+/** A key of `sessionStorage`. */
+export const LAST_RUN_STORAGE_KEY = 'raftarium.run';
+
+/** The start of a detour, which the run's file does not contain. */
+export interface StoredDetour {
+  /** The index of the branch that was left, since branches get new ids when a run is opened. */
+  readonly branch: number;
+  readonly events: number;
+  readonly time: number;
+  /** A `PanelTab`, or a name that an earlier release has stored. */
+  readonly tab: string;
+  /** The lesson that was left, as a file, and the progress in it. */
+  readonly lesson: readonly [file: string, progress: LessonProgress] | null;
+}
 
 /** The run that a tab keeps across a reload. */
 export interface SavedBrowserTab {

@@ -6,7 +6,7 @@ import { formatHeadline } from '../../../i18n/phrases.js';
 import { loadLesson } from '../../features/lesson/lazy.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
-import { HeadlineText } from './headline-text.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 
 const FIRST_LESSON: LessonName = 'one-two';
 

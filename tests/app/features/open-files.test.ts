@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { openUserFiles } from '../../../src/app/navigation/open-files.js';
+import { openUserFiles } from '../../../src/app/features/open-files/open-files.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const trace = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8');

@@ -4,8 +4,8 @@ import { toRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { openLessonByName } from '../../../src/app/features/lesson/open-lesson.js';
 import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
-import { openRemoteLesson } from '../../../src/app/navigation/open-files.js';
-import { createRunLink } from '../../../src/app/navigation/run-url-and-storage-sync.js';
+import { openRemoteLesson } from '../../../src/app/features/open-files/open-files.js';
+import { createRunLink } from '../../../src/app/urls/create-run-link.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 afterEach(() => void vi.unstubAllGlobals());

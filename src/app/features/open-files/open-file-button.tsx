@@ -2,8 +2,8 @@ import { FolderOpen } from 'lucide-react';
 import type { ChangeEvent, ReactNode } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
-import { openUserFiles } from '../../navigation/open-files.js';
-import './share-form.css';
+import { openUserFiles } from './open-files.js';
+import '../share/share-form.css';
 
 /** Opens files of any known kind: saved runs, and runs recorded by another Raft. */
 export function OpenFileButton({ children }: { readonly children: ReactNode }) {

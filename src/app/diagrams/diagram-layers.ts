@@ -1,0 +1,50 @@
+import { createContext, useContext, type ReactNode } from 'react';
+import type { NodeId } from '../../core/raft/node.js';
+import type { SafetyViolation } from '../../core/safety/check-safety.js';
+import type { SafetyProperty } from '../../core/safety/safety-state.js';
+import type { World } from '../../core/simulation/world.js';
+import type { CausalChain } from '../../teaching/explain/causal-chain.js';
+import type { PeerKnowledge } from '../../teaching/explain/knowledge-from-messages.js';
+import type { NodePerspective } from '../../teaching/explain/node-perspective.js';
+import type { Raftarium } from '../store/store.js';
+import type { LogColumns } from './log/log-columns.js';
+import type { LogRowProps } from './log/log-row-props.js';
+import type { SpaceTimeLayout } from './space-time/space-time-layout.js';
+import type { Box, StageGeometry } from './stage/geometry.js';
+import type { NetworkLinksProps } from './stage/network-links.js';
+
+type Layer<Props> = (props: Readonly<Props>) => ReactNode;
+type StageLayer<Props> = Layer<Props & { geometry: StageGeometry }>;
+type SpaceTimeLayer<Props> = Layer<Props & { layout: SpaceTimeLayout; x: (ms: number) => number }>;
+type LogRowLayer<Props> = Layer<Props & { node: NodeId; columns: LogColumns }>;
+
+/** What the features draw in the diagrams, and how they explain what is pressed there. The shell provides it. */
+export interface DiagramLayers {
+  readonly CapabilityStage: () => ReactNode;
+  readonly StageFaultLayer: Layer<NetworkLinksProps & { onTaken: (boxes: readonly Box[]) => void }>;
+  readonly FrozenAndClockRateMarks: StageLayer<{ world: World }>;
+  readonly PartitionGroupNumbers: StageLayer<{ groups: readonly (readonly NodeId[])[] }>;
+  readonly StageCauseHighlights: StageLayer<{ trail: CausalChain }>;
+  readonly StageCauseNumbers: StageLayer<{ trail: CausalChain }>;
+  readonly NodeViewNodes: StageLayer<{ view: NodePerspective; onPress: (id: NodeId) => void }>;
+  readonly NodeViewScreenReaderLists: Layer<{ view: NodePerspective }>;
+  readonly SpaceTimeCauseHighlights: SpaceTimeLayer<{ trail: CausalChain }>;
+  readonly SpaceTimeCauseNumbers: SpaceTimeLayer<{ trail: CausalChain }>;
+  readonly LogCauseHighlights: LogRowLayer<{ trail: CausalChain }>;
+  readonly ConflictingEntryMark: LogRowLayer<{ violation: SafetyViolation }>;
+  readonly NodeViewLogRow: Layer<LogRowProps & { known: PeerKnowledge; view: NodePerspective }>;
+  readonly SafetyPropertyList: Layer<Record<'properties' | 'broken', readonly SafetyProperty[]>>;
+  readonly loadCauses: () => Promise<{
+    readonly explainCurrentEvent: (raftarium: Raftarium) => void;
+    readonly explainEvent: (raftarium: Raftarium, event: number) => void;
+    readonly explainEntry: (raftarium: Raftarium, node: NodeId, index: number) => void;
+  }>;
+}
+
+export const DiagramLayersContext = createContext<DiagramLayers | null>(null);
+
+export function useDiagramLayers(): DiagramLayers {
+  const layers = useContext(DiagramLayersContext);
+  if (layers === null) throw new Error('a diagram stands outside the page');
+  return layers;
+}

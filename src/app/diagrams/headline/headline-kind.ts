@@ -1,0 +1,40 @@
+import { predictionStateOf, type AppState } from '../../store/app-state.js';
+import { isOnDetour } from '../../store/detour.js';
+import { currentStop } from '../../store/scenario-stops.js';
+import { visibleSenderNote } from '../../store/view-actions.js';
+import { isNarratedByLesson } from '../../ui/app-context.js';
+
+export type HeadlineKind = ReturnType<typeof chooseHeadlineKind>;
+
+/** The conditions are ordered by urgency. */
+export function chooseHeadlineKind(state: AppState) {
+  const { loadProgress, problems, loadNotes, moment, tool, viewpoint, causalChain } = state;
+  if (loadProgress !== null) return 'load-progress';
+  if (problems.length > 0) return 'load-problems';
+  if (loadNotes !== null) return 'load-warnings';
+  if (visibleSenderNote(state) !== null) return 'sender-note';
+  const slide = state.lecture?.slideAt(state);
+  if (slide === 'end') return 'lecture-slide';
+  const isLessonTool = tool?.name === 'lesson';
+  const isInvestigating = viewpoint !== null || causalChain !== null;
+  if (isLessonTool && isNarratedByLesson(state) && !isInvestigating) return 'lesson';
+  const stop = currentStop(state);
+  // The author's text explains a violation, too.
+  if (stop?.title !== undefined && !isInvestigating) return 'stop';
+  if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
+  if (tool?.name === 'partition') return 'tool';
+  const pending = predictionStateOf(tool)?.pending;
+  if (pending?.answer === null && pending.moment === moment) return 'question';
+  if (viewpoint !== null) return 'node-view';
+  if (causalChain?.entry?.events === moment.world.events) return 'entry';
+  if (moment.safety.violations.length > 0) return 'broken';
+  if (tool?.name === 'members') return 'members';
+  const showsLessonStep = isLessonTool && state.tab === 'story' && !isOnDetour(state);
+  if (showsLessonStep && !isInvestigating) return 'lesson';
+  if (slide === 'title') return 'description';
+  if (stop !== null && stop.place !== 'start') return 'stop';
+  const isAtDescription = state.describedMoment === moment && state.lastStop === null;
+  const isAtStart = stop !== null || isAtDescription;
+  if (isAtStart && !state.playing && tool === null) return 'description';
+  return state.showsGreeting ? 'greeting' : 'run';
+}

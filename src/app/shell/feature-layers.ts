@@ -1,0 +1,26 @@
+import type { DiagramLayers } from '../diagrams/diagram-layers.js';
+import { ConflictingEntryMark } from '../features/bug-lab/lazy.js';
+import { CapabilityStage } from '../features/capabilities/lazy.js';
+import * as causes from '../features/causes/lazy.js';
+import * as faults from '../features/faults/lazy.js';
+import * as nodeKnowledge from '../features/node-knowledge/lazy.js';
+import { SafetyPropertyList } from '../features/safety/lazy.js';
+
+/** Each layer is loaded when a diagram first shows it. */
+export const FEATURE_LAYERS: DiagramLayers = {
+  CapabilityStage,
+  StageFaultLayer: faults.StageFaultLayer,
+  FrozenAndClockRateMarks: faults.FrozenAndClockRateMarks,
+  PartitionGroupNumbers: faults.PartitionGroupNumbers,
+  StageCauseHighlights: causes.StageCauseHighlights,
+  StageCauseNumbers: causes.StageCauseNumbers,
+  SpaceTimeCauseHighlights: causes.SpaceTimeCauseHighlights,
+  SpaceTimeCauseNumbers: causes.SpaceTimeCauseNumbers,
+  LogCauseHighlights: causes.LogCauseHighlights,
+  loadCauses: causes.loadCauses,
+  NodeViewNodes: nodeKnowledge.NodeViewNodes,
+  NodeViewScreenReaderLists: nodeKnowledge.NodeViewScreenReaderLists,
+  NodeViewLogRow: nodeKnowledge.NodeViewLogRow,
+  ConflictingEntryMark,
+  SafetyPropertyList,
+};

@@ -1,0 +1,51 @@
+import { Suspense } from 'react';
+import type { AppState } from '../../store/app-state.js';
+import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/live-cluster/lazy.js';
+import { ScenarioButtons } from '../../features/scenarios/lazy.js';
+import {
+  useWords,
+  useAppState,
+  useIsLive,
+} from '../../ui/app-context.js';
+import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
+import { chooseHeadlineKind, type HeadlineKind } from '../../diagrams/headline/headline-kind.js';
+import { HeadlineOfKind } from './headline-of-kind.js';
+import { LessonControls } from '../../features/lesson/lazy.js';
+
+/** While an author's text loads, the event's headline would flash up and say something else. */
+const WRITTEN_KINDS: ReadonlySet<HeadlineKind> = new Set([
+  'description',
+  'stop',
+  'lecture-slide',
+  'lesson',
+]);
+
+/**
+ * The headline: what is happening now, and why. Anything more urgent replaces it for a while, so nothing ever covers
+ * anything else.
+ */
+export function HeadlineBar() {
+  const { label } = useWords().headline;
+  const name = useAppState(chooseHeadlineKind);
+  const followsScenario =
+    useAppState(({ subject }) => subject?.outline !== undefined) &&
+    ['description', 'stop', 'run'].includes(name);
+  const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
+  const isLive = useIsLive();
+  return (
+    <section
+      className={`sentence by-${name === 'stop' && isBroken ? 'broken' : name}`}
+      aria-label={label}
+    >
+      <Suspense fallback={WRITTEN_KINDS.has(name) ? null : <CurrentEventHeadline />}>
+        <HeadlineOfKind name={name} />
+      </Suspense>
+      <Suspense>{followsScenario && <ScenarioButtons />}</Suspense>
+      <Suspense>{isLive && <LiveActionErrorNotice />}</Suspense>
+      <Suspense>{isLive && <LiveClusterButtons />}</Suspense>
+      <Suspense>{useAppState(isLesson) && <LessonControls />}</Suspense>
+    </section>
+  );
+}
+
+const isLesson = ({ subject }: AppState) => subject?.lesson !== undefined;
