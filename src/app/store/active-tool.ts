@@ -23,10 +23,10 @@ export function setActiveTool(
  * step or a lecture's headline is cleared, and the lesson gets its chance.
  */
 export function delegateToTool(
-  cursor: PlayheadController,
+  controller: PlayheadController,
   handles: (tool: Tool) => boolean | undefined,
 ): boolean {
-  const state = { ...cursor.store.getState(), branch: cursor.branch };
+  const state = { ...controller.store.getState(), branch: controller.branch };
   const { tool, presenting } = state;
   if (tool === null) return false;
   if (handles(tool) === true) return true;
@@ -37,6 +37,6 @@ export function delegateToTool(
     !isOnDetour(state);
   const coversHeadline = presenting && tool.name === 'partition';
   if (!coversStep && !coversHeadline) return false;
-  setActiveTool(cursor, null);
-  return delegateToTool(cursor, handles);
+  setActiveTool(controller, null);
+  return delegateToTool(controller, handles);
 }

@@ -5,46 +5,46 @@ import { lessonToolOf, type DetourStart } from './app-state.js';
 
 export type BranchActions = ReturnType<typeof createBranchActions>;
 
-export function createBranchActions(cursor: PlayheadController, viewActions: ViewActions) {
-  const { getState: get, setState: set } = cursor.store;
+export function createBranchActions(controller: PlayheadController, viewActions: ViewActions) {
+  const { getState: get, setState: set } = controller.store;
   return {
     /** Opens another branch, at the same time if it is long enough. */
     goToBranch(id: number): void {
-      const { run } = cursor;
-      const { time } = cursor.playhead;
-      cursor.branch = run.branch(id);
+      const { run } = controller;
+      const { time } = controller.playhead;
+      controller.branch = run.branch(id);
       set(withDetourStart(get(), null));
       const moment = run.atTime(id, time);
-      const end = cursor.branch.tip.world.time;
-      cursor.moveTo({ moment, time: Math.max(moment.world.time, Math.min(time, end)) });
-      cursor.publishBranches();
+      const end = controller.branch.tip.world.time;
+      controller.moveTo({ moment, time: Math.max(moment.world.time, Math.min(time, end)) });
+      controller.publishBranches();
     },
 
     renameBranch(id: number, name: string | null): void {
-      cursor.run.rename(id, name);
-      cursor.publishBranches();
+      controller.run.rename(id, name);
+      controller.publishBranches();
     },
 
     /** If the branch is open, its parent is opened at the fork. */
     removeBranch(id: number): void {
-      const { run, branch } = cursor;
+      const { run, branch } = controller;
       const lastDeletedBranch = run.branch(id);
       run.remove(id);
       if (id === branch.id || id === detourStartOf(get())?.branch)
         set(withDetourStart(get(), null));
       const parentId = id === branch.id ? lastDeletedBranch.parent : null;
-      cursor.branch = run.branch(parentId ?? branch.id);
-      if (parentId !== null) cursor.goToEvent(lastDeletedBranch.fork);
+      controller.branch = run.branch(parentId ?? branch.id);
+      if (parentId !== null) controller.goToEvent(lastDeletedBranch.fork);
       set({ lastDeletedBranch });
-      cursor.publishBranches();
+      controller.publishBranches();
     },
 
     /** Restores the branch that was deleted last. */
     restoreBranch(): void {
       const { lastDeletedBranch } = get();
-      if (lastDeletedBranch !== null) cursor.run.restore(lastDeletedBranch.id);
+      if (lastDeletedBranch !== null) controller.run.restore(lastDeletedBranch.id);
       set({ lastDeletedBranch: null });
-      cursor.publishBranches();
+      controller.publishBranches();
     },
 
     /** Marks the open branch as a detour, from which Exit returns to `detourStart`. */
@@ -58,8 +58,8 @@ export function createBranchActions(cursor: PlayheadController, viewActions: Vie
       const detourStart = detourStartOf(get());
       if (detourStart === null) return;
       const baseTool = lessonToolOf(tool) ?? tool;
-      cursor.branch = cursor.run.branch(detourStart.branch);
-      cursor.moveTo(detourStart.playhead);
+      controller.branch = controller.run.branch(detourStart.branch);
+      controller.moveTo(detourStart.playhead);
       set({
         ...withDetourStart(get(), null),
         selection: null,
@@ -68,7 +68,7 @@ export function createBranchActions(cursor: PlayheadController, viewActions: Vie
         tool: baseTool,
       });
       viewActions.selectTab(detourStart.tab);
-      cursor.publishBranches();
+      controller.publishBranches();
       baseTool?.onDetourEnd?.();
     },
   };

@@ -6,8 +6,8 @@ import type { PlayheadController } from './playhead-controller.js';
 import { setActiveTool } from './active-tool.js';
 import { lessonToolOf, type ClientRequestStatus, type Tool } from './app-state.js';
 
-export function createCommandActions(cursor: PlayheadController) {
-  const { getState: get, setState: set } = cursor.store;
+export function createCommandActions(controller: PlayheadController) {
+  const { getState: get, setState: set } = controller.store;
   return {
     /**
      * Carries out a command at the playhead. In the past, this starts a new branch. In a scripted run it always does,
@@ -22,7 +22,7 @@ export function createCommandActions(cursor: PlayheadController) {
         return;
       }
       if (tool?.onCommand?.(command) === true) return;
-      const { run, branch, playhead } = cursor;
+      const { run, branch, playhead } = controller;
       const { moment: before, time } = playhead;
       const state = { ...get(), branch };
       const startsDetour = isScriptedRun(state) && !isOnDetour(state);
@@ -32,9 +32,9 @@ export function createCommandActions(cursor: PlayheadController) {
       const forked = nextBranch.id !== branch.id;
       if (startsDetour || (forked && !isScriptedRun(state)))
         set(withDetourStart(get(), detourStartAt(state, playhead)));
-      cursor.branch = nextBranch;
+      controller.branch = nextBranch;
       const startsBeat = get().playing && hasBeats(get());
-      cursor.playhead = { moment, time, ...(startsBeat && { beatProgress: 0 }) };
+      controller.playhead = { moment, time, ...(startsBeat && { beatProgress: 0 }) };
       set({ showsGreeting: false });
       const requestFact = moment.world.event.facts.find((fact) => fact.kind === 'client-asked');
       if (requestFact?.kind === 'client-asked') {
@@ -47,9 +47,9 @@ export function createCommandActions(cursor: PlayheadController) {
           },
         });
       }
-      cursor.recordMoment(moment, before);
-      cursor.publish();
-      if (forked) cursor.publishBranches();
+      controller.recordMoment(moment, before);
+      controller.publish();
+      if (forked) controller.publishBranches();
       if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
     },
 
@@ -64,8 +64,8 @@ export function createCommandActions(cursor: PlayheadController) {
 
     /** Null clears the tool. */
     setTool(tool: Tool | null): void {
-      if (tool?.name === 'by-hand') cursor.pause();
-      setActiveTool(cursor, tool);
+      if (tool?.name === 'by-hand') controller.pause();
+      setActiveTool(controller, tool);
     },
   };
 }

@@ -17,8 +17,8 @@ const suspendedFreePlay = ({ modeStack }: AppState): FreePlay | null =>
   null;
 
 /** Actions that open another run or real nodes, and that return to the previous run. */
-export function createOpenRunActions(cursor: PlayheadController) {
-  const { getState: get, setState: set } = cursor.store;
+export function createOpenRunActions(controller: PlayheadController) {
+  const { getState: get, setState: set } = controller.store;
 
   function closeLiveSource(): void {
     get().liveSource?.close();
@@ -29,7 +29,7 @@ export function createOpenRunActions(cursor: PlayheadController) {
   function simulatedPosition(): RunPosition {
     const { speed, subject, modeStack } = get();
     const detourStart = detourStartOf({ modeStack });
-    const { run, branch, playhead } = cursor;
+    const { run, branch, playhead } = controller;
     const suspended = findMode(modeStack, 'live')?.returnTo;
     return suspended ?? { run, branch: branch.id, playhead, speed, subject, detourStart };
   }
@@ -64,9 +64,9 @@ export function createOpenRunActions(cursor: PlayheadController) {
       }
       const returnTo = rememberCurrentRun();
       const run = new Run(origin);
-      cursor.run = run;
+      controller.run = run;
       const modeStack = withoutModes(get().modeStack, 'subject');
-      cursor.open(run, 0, { moment: run.at(0, 0), time: 0 }, { subject: null, modeStack });
+      controller.open(run, 0, { moment: run.at(0, 0), time: 0 }, { subject: null, modeStack });
       set({ modeStack: edits === null ? [] : [{ mode: 'counterexample', returnTo, edits }] });
     },
 
@@ -77,8 +77,8 @@ export function createOpenRunActions(cursor: PlayheadController) {
         playing: false,
         modeStack: withoutModes(get().modeStack, 'counterexample', 'witness'),
       });
-      cursor.run = run;
-      cursor.open(run, branchId, playhead, {
+      controller.run = run;
+      controller.open(run, branchId, playhead, {
         subject,
         modeStack: subject === null ? [] : [{ mode: 'subject', returnTo }],
       });
@@ -148,7 +148,7 @@ export function createOpenRunActions(cursor: PlayheadController) {
       const below = withoutModes(get().modeStack, 'detour');
       set({ liveSource, sheet: null, modeStack: withMode(below, { mode: 'live', returnTo }) });
       const { tip } = liveSource.run.branch(0);
-      cursor.open(liveSource.run, 0, { moment: tip, time: tip.world.time }, get());
+      controller.open(liveSource.run, 0, { moment: tip, time: tip.world.time }, get());
       this.followLive();
     },
 
@@ -157,7 +157,7 @@ export function createOpenRunActions(cursor: PlayheadController) {
       const position = simulatedPosition();
       closeLiveSource();
       set({ playing: false, speed: position.speed });
-      cursor.open(position.run, position.branch, position.playhead, get());
+      controller.open(position.run, position.branch, position.playhead, get());
       set(withDetourStart(get(), position.detourStart));
     },
 
@@ -167,8 +167,8 @@ export function createOpenRunActions(cursor: PlayheadController) {
 
     /** Updates the panels after a live or recorded run has grown. */
     publishNewEvents(): void {
-      cursor.branch = cursor.latestBranch;
-      set({ branch: cursor.branch });
+      controller.branch = controller.latestBranch;
+      set({ branch: controller.branch });
     },
   };
 }

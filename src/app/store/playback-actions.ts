@@ -1,4 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
+import type { StoryStop } from '../../teaching/story/story-items.js';
 import type { PlayheadController } from './playhead-controller.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
 import type { ViewActions } from './view-actions.js';
@@ -6,18 +7,17 @@ import { hasBeats } from './beats.js';
 import { nextStop } from './scenario-stops.js';
 import { stopReadingTimeMs } from './stop-reading-time.js';
 import { isRunPausedBySheet } from './page-modes.js';
-import { advancePlayhead } from './playhead.js';
+import { advancePlayhead, type PlaybackSpeeds, type PlayedEvent, type Playhead } from './playhead.js';
 import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraw-throttle.js';
 import { startTimeSlice } from './time-slicing.js';
 import { quietPeriodSpeed, adjacentSpeed } from './playback-speeds.js';
-import type { QuestionPauseTiming } from './app-state.js';
 
 export function createPlaybackActions(
-  cursor: PlayheadController,
+  controller: PlayheadController,
   viewActions: ViewActions,
   lingersAtStops: boolean,
 ) {
-  const { getState: get, setState: set } = cursor.store;
+  const { getState: get, setState: set } = controller.store;
   const redraws = createRedrawThrottle();
 
   /** True after Next stop, until the next Play. */
@@ -32,81 +32,87 @@ export function createPlaybackActions(
 
   /** Plays the run. This ends manual control. */
   function play(): void {
-    if (delegateToTool(cursor, (tool) => tool.onAdvance?.('play'))) return;
-    if (get().tool?.name === 'by-hand') setActiveTool(cursor, null);
+    if (delegateToTool(controller, (tool) => tool.onAdvance?.('play'))) return;
+    if (get().tool?.name === 'by-hand') setActiveTool(controller, null);
     viewActions.restoreTabIfPresenting();
     pausesAtNextStop = false;
     lingerMs = 0;
     set({ playing: true, pausedWhileHidden: false });
   }
 
-  const stopAt = (moment: Moment): QuestionPauseTiming => get().tool?.stopAt?.(moment) ?? null;
+  /** A violation of a safety property interrupts the run, unless the text of the coming stop explains it. */
+  function playEvent(before: Moment, stop: StoryStop | null, isOutOfTime: () => boolean): PlayedEvent {
+    const { moments } = controller;
+    if (moments.nextAt(before) > (stop?.at ?? Infinity))
+      return { moment: before, interruptedBy: 'scenario-stop' };
+    const question = get().tool?.stopAt?.(before);
+    if (question === 'before') return { moment: before, interruptedBy: 'question' };
+    const moment = moments.next(before);
+    const isSafe = controller.recordMoment(moment, before);
+    if (!isSafe && stop?.title === undefined) return { moment, interruptedBy: 'violation' };
+    if (question === 'after') return { moment, interruptedBy: 'question' };
+    return isOutOfTime() ? { moment, interruptedBy: 'time-slice' } : { moment };
+  }
+
+  function currentSpeeds(): PlaybackSpeeds {
+    const { speed, preferences, beat } = get();
+    // A mark would be gone before it has been read.
+    const skipsQuiet = preferences.skipQuiet && (beat === null || !hasBeats(get()));
+    const quietSpeed = skipsQuiet ? quietPeriodSpeed(speed) : speed;
+    return { speed, quietSpeed, beatMs: (moment) => controller.beatMs(moment) };
+  }
+
+  function arriveAtStop(stop: StoryStop): void {
+    controller.playhead = { moment: controller.playhead.moment, time: stop.at };
+    lingerMs = stopReadingTimeMs(stop, get().preferences.language);
+    if (pausesAtNextStop || stop.place === 'end') controller.pause();
+    else controller.publish();
+  }
+
+  /** While the panels must wait for their turn, the picture stays at `drawn`. */
+  function redrawPanels(now: number, drawn: Playhead): void {
+    if (differOnlyInAnimatedParts(get().moment, controller.playhead.moment)) {
+      controller.holdPlayhead(null);
+      if (redraws.isDue(now)) controller.publish();
+    } else if (redraws.tryRedraw(now)) controller.publish();
+    else controller.holdPlayhead(drawn);
+  }
 
   return {
-    /**
-     * Advances a playing run. `now` is the time of the frame in ms. The run pauses at an event that violates a
-     * safety property, unless a scenario's text is about to explain it.
-     */
+    /** Advances a playing run. `now` is the time of the frame in ms. */
     tick(realMs: number, now: number): void {
-      const { playing: isPlaying, speed, preferences, followsLive, liveSource, beat } = get();
+      const { playing, speed, followsLive, liveSource, comparison } = get();
       // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
-      if (!isPlaying || isRunPausedBySheet(get()) || get().comparison !== null) return;
-      const { moments, visiblePlayhead } = cursor;
+      if (!playing || isRunPausedBySheet(get()) || comparison !== null) return;
       if (isLingering()) {
         lingerMs -= realMs;
         return;
       }
-      const scenarioStop = comingStop();
-      const stopTime = scenarioStop?.at ?? Infinity;
-      const end = Math.min(cursor.maxTime, stopTime);
-      const elapsedMs = followsLive ? Math.max(0, end - cursor.playhead.time) / speed : realMs;
-      // A mark would be gone before it has been read.
-      const skipsQuiet = preferences.skipQuiet && (beat === null || !hasBeats(get()));
-      const quietSpeed = skipsQuiet ? quietPeriodSpeed(speed) : speed;
-      const pace = { speed, quietSpeed, beatMs: (moment: Moment) => cursor.beatMs(moment) };
-      let before = cursor.playhead.moment;
-      let isSafe = true;
-      let stop: QuestionPauseTiming = null;
+      const { moments, visiblePlayhead, playhead: from } = controller;
+      const stop = comingStop();
+      const end = Math.min(controller.maxTime, stop?.at ?? Infinity);
+      const elapsedMs = followsLive ? Math.max(0, end - from.time) / speed : realMs;
       const isOutOfTime = startTimeSlice();
-      cursor.playhead = advancePlayhead(cursor.playhead, elapsedMs, pace, moments, {
-        before: (moment) =>
-          moments.nextAt(moment) > stopTime || (stop = stopAt(moment)) === 'before',
-        after(moment) {
-          isSafe = cursor.recordMoment(moment, before) || scenarioStop?.title !== undefined;
-          before = moment;
-          // If there are too many events for the page to keep up, time passes more slowly.
-          return !isSafe || stop === 'after' || isOutOfTime();
-        },
-      });
-      const { moment, time, beatProgress } = cursor.playhead;
+      const { interruptedBy, ...playhead } = advancePlayhead(from, elapsedMs, currentSpeeds(), moments, (before) => playEvent(before, stop, isOutOfTime));
+      controller.playhead = playhead;
+      const { moment, time, beatProgress } = playhead;
       if (beatProgress !== undefined) {
-        if (moment !== get().moment) cursor.publish();
+        if (moment !== get().moment) controller.publish();
         return;
       }
-      if (
-        scenarioStop !== null &&
-        isSafe &&
-        time >= stopTime &&
-        moments.nextAt(moment) > stopTime
-      ) {
-        cursor.playhead = { moment, time: stopTime };
-        lingerMs = stopReadingTimeMs(scenarioStop, preferences.language);
-        if (pausesAtNextStop || scenarioStop.place === 'end') cursor.pause();
-        else cursor.publish();
+      const hasReachedStop = stop !== null && time >= stop.at && moments.nextAt(moment) > stop.at;
+      if (hasReachedStop && interruptedBy !== 'violation') {
+        arriveAtStop(stop);
         return;
       }
-      cursor.publishStop();
-      if (time > end) {
-        cursor.playhead = { moment, time: end };
-        if (liveSource === null) stop = 'after';
-        else if (speed >= 1 && !followsLive) set({ followsLive: true });
-      }
-      if (!isSafe || stop !== null) cursor.pause();
-      else if (differOnlyInAnimatedParts(get().moment, moment)) {
-        cursor.holdPlayhead(null);
-        if (redraws.isDue(now)) cursor.publish();
-      } else if (redraws.tryRedraw(now)) cursor.publish();
-      else cursor.holdPlayhead(visiblePlayhead);
+      controller.publishStop();
+      const isPastEnd = time > end;
+      if (isPastEnd) controller.playhead = { moment, time: end };
+      const hasCaughtUp = isPastEnd && liveSource !== null && speed >= 1;
+      if (hasCaughtUp && !followsLive) set({ followsLive: true });
+      const hasEnded = isPastEnd && liveSource === null;
+      if (hasEnded || interruptedBy === 'violation' || interruptedBy === 'question') controller.pause();
+      else redrawPanels(now, visiblePlayhead);
     },
 
     play,
@@ -117,17 +123,17 @@ export function createPlaybackActions(
       pausesAtNextStop = true;
     },
 
-    pause: () => cursor.pause(),
+    pause: () => controller.pause(),
 
     togglePlayback(): void {
-      if (get().playing) cursor.pause();
+      if (get().playing) controller.pause();
       else play();
     },
 
     pauseWhileHidden(): void {
-      const { playing: isPlaying, liveSource } = get();
-      if (!isPlaying || liveSource !== null) return;
-      cursor.pause();
+      const { playing, liveSource } = get();
+      if (!playing || liveSource !== null) return;
+      controller.pause();
       set({ pausedWhileHidden: true });
     },
 

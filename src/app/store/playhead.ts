@@ -30,20 +30,23 @@ export interface PlaybackSpeeds {
 /** A fast-forwarded quiet period ends this long before the next event. */
 const SLOWDOWN_BEFORE_EVENT_MS = 3;
 
-/** Stops the playhead before or after the event that follows a moment. */
-export interface StopConditions {
-  readonly before: (moment: Moment) => boolean;
-  readonly after: (moment: Moment) => boolean;
+/** `time-slice` means that there are too many events for the page to keep up, so time passes more slowly. */
+type InterruptionReason = 'scenario-stop' | 'question' | 'violation' | 'time-slice';
+
+/** The moment after an event, or still the one before it if playing was interrupted there. */
+export interface PlayedEvent {
+  readonly moment: Moment;
+  readonly interruptedBy?: InterruptionReason;
 }
 
-/** Moves the playhead by some real time. `stops` is called for every moment on the way. */
+/** Moves the playhead by some real time. `playEvent` is called for every event that becomes due. */
 export function advancePlayhead(
   from: Playhead,
   realMs: number,
   { speed, quietSpeed, beatMs }: PlaybackSpeeds,
   moments: MomentSource,
-  stops: StopConditions,
-): Playhead {
+  playEvent = (moment: Moment): PlayedEvent => ({ moment: moments.next(moment) }),
+): Playhead & PlayedEvent {
   let { moment, time, beatProgress } = from;
   let remainingMs = realMs;
   for (;;) {
@@ -55,7 +58,7 @@ export function advancePlayhead(
       remainingMs -= leftMs;
       beatProgress = undefined;
     }
-    if (remainingMs <= 0) break;
+    if (remainingMs <= 0) return { moment, time };
     const nextEventAt = moments.nextAt(moment);
     const skips =
       quietSpeed > speed &&
@@ -67,12 +70,11 @@ export function advancePlayhead(
     remainingMs = Math.max(0, remainingMs - Math.max(0, until - time) / rate);
     time = Math.max(time, until);
     if (skips) continue;
-    if (stops.before(moment)) break;
-    moment = moments.next(moment);
-    if (stops.after(moment)) break;
+    const played = playEvent(moment);
+    if (played.interruptedBy !== undefined) return { ...played, time };
+    ({ moment } = played);
     beatProgress = 0;
   }
-  return { moment, time };
 }
 
 /** `time` is in simulated ms. `shouldStop` is called after each event and can end this early. */

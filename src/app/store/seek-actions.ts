@@ -12,12 +12,12 @@ import { lessonProgressOf } from './app-state.js';
 
 /** Actions that move the playhead, step by step or to any moment. They all pause the run. */
 export function createSeekActions(
-  cursor: PlayheadController,
+  controller: PlayheadController,
   viewActions: ViewActions,
   branchActions: BranchActions,
 ) {
-  const { getState: get, setState: set } = cursor.store;
-  const peek = (moment: Moment) => cursor.peek(moment);
+  const { getState: get, setState: set } = controller.store;
+  const peek = (moment: Moment) => controller.peek(moment);
 
   const eventsInStepFrom = (moment: Moment) =>
     get().preferences.everyEvent ? 1 : countEventsInNextStep(moment, peek, get().subject?.marks);
@@ -27,16 +27,16 @@ export function createSeekActions(
    * stop there.
    */
   function advanceOneEvent(): boolean {
-    const { moment: before, time } = cursor.playhead;
+    const { moment: before, time } = controller.playhead;
     set({ showsGreeting: false });
     const stop = get().tool?.stopAt?.(before) ?? null;
     if (stop === 'before') {
-      cursor.playhead = { moment: before, time: Math.max(time, cursor.moments.nextAt(before)) };
+      controller.playhead = { moment: before, time: Math.max(time, controller.moments.nextAt(before)) };
       return false;
     }
-    const moment = cursor.moments.next(before);
-    const isSafe = cursor.recordMoment(moment, before);
-    cursor.playhead = { moment, time: Math.max(time, moment.world.time) };
+    const moment = controller.moments.next(before);
+    const isSafe = controller.recordMoment(moment, before);
+    controller.playhead = { moment, time: Math.max(time, moment.world.time) };
     return isSafe && stop === null;
   }
 
@@ -44,12 +44,12 @@ export function createSeekActions(
     /** Advances to the next event, or only to its time if there is a question about it. */
     stepEvent(): void {
       advanceOneEvent();
-      cursor.pause();
+      controller.pause();
     },
 
     /** The moment to which the next step leads. */
     peekNextStep(): Moment {
-      const { moment } = cursor.playhead;
+      const { moment } = controller.playhead;
       let target = moment;
       const eventCount = eventsInStepFrom(moment);
       for (let i = 0; i < eventCount; i++) target = peek(target);
@@ -57,13 +57,13 @@ export function createSeekActions(
     },
 
     stepBackEvent(): void {
-      cursor.goToEvent(Math.max(0, cursor.playhead.moment.world.events - 1));
+      controller.goToEvent(Math.max(0, controller.playhead.moment.world.events - 1));
     },
 
     /** Steps in either direction, past heartbeats and lost messages, unless the user wants to see every event. */
     stepOver(direction: 1 | -1): void {
       if (
-        delegateToTool(cursor, (tool) =>
+        delegateToTool(controller, (tool) =>
           direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.(),
         )
       )
@@ -72,38 +72,38 @@ export function createSeekActions(
       const { everyEvent } = preferences;
       // A lesson opens the lecture's next item itself, after its last step.
       const isInLessonOrDetour =
-        lessonProgressOf(tool) !== undefined || isOnDetour({ ...get(), branch: cursor.branch });
+        lessonProgressOf(tool) !== undefined || isOnDetour({ ...get(), branch: controller.branch });
       if (presenting && !isInLessonOrDetour && lecture?.stepToItem(direction) === true) return;
       viewActions.restoreTabIfPresenting();
-      const { moment } = cursor.playhead;
+      const { moment } = controller.playhead;
       if (direction === -1) {
         const to = everyEvent
           ? Math.max(0, moment.world.events - 1)
           : findPreviousStepEvent(moment);
-        if (stepBackEndsDetour({ ...get(), branch: cursor.branch }, to)) branchActions.endDetour();
-        else cursor.goToEvent(to);
+        if (stepBackEndsDetour({ ...get(), branch: controller.branch }, to)) branchActions.endDetour();
+        else controller.goToEvent(to);
         return;
       }
       let eventCount = eventsInStepFrom(moment);
       while (advanceOneEvent() && eventCount > 1) eventCount--;
-      cursor.pause();
+      controller.pause();
     },
 
     /** Moves the playhead by this many simulated ms, but never before the start. */
     seekBy(ms: number): void {
-      const { playhead, source, branch } = cursor;
-      const time = Math.max(0, Math.min(playhead.time + ms, cursor.maxTime));
-      if (ms > 0) cursor.moveTo(advancePlayheadTo(playhead, time, cursor.moments));
-      else cursor.moveTo({ moment: source.atTime(branch.id, time), time });
+      const { playhead, source, branch } = controller;
+      const time = Math.max(0, Math.min(playhead.time + ms, controller.maxTime));
+      if (ms > 0) controller.moveTo(advancePlayheadTo(playhead, time, controller.moments));
+      else controller.moveTo({ moment: source.atTime(branch.id, time), time });
     },
 
     /** Moves the playhead towards a time in ms, as far as possible without blocking the page. */
     advanceTowards(time: number): void {
-      cursor.moveTo(
+      controller.moveTo(
         advancePlayheadTo(
-          cursor.playhead,
-          Math.min(time, cursor.maxTime),
-          cursor.moments,
+          controller.playhead,
+          Math.min(time, controller.maxTime),
+          controller.moments,
           startTimeSlice(),
         ),
       );
@@ -111,35 +111,35 @@ export function createSeekActions(
 
     /** `time` is in simulated ms. */
     showGreetingAt(time: number): void {
-      this.seekBy(time - cursor.playhead.time);
+      this.seekBy(time - controller.playhead.time);
       set({ showsGreeting: true });
     },
 
     /** Goes to a time in ms, within the existing part of the branch. */
     seekTime(ms: number): void {
-      const moment = cursor.source.atTime(cursor.branch.id, Math.max(0, ms));
-      const end = Math.max(moment.world.time, cursor.latestBranch.tip.world.time);
-      cursor.moveTo({ moment, time: Math.max(moment.world.time, Math.min(ms, end)) });
+      const moment = controller.source.atTime(controller.branch.id, Math.max(0, ms));
+      const end = Math.max(moment.world.time, controller.latestBranch.tip.world.time);
+      controller.moveTo({ moment, time: Math.max(moment.world.time, Math.min(ms, end)) });
     },
 
     /** Goes to the moment after a number of events. Throws a RangeError if this branch has fewer. */
-    seekEvent: (events: number) => cursor.goToEvent(events),
+    seekEvent: (events: number) => controller.goToEvent(events),
 
     /** Goes to a point in the beat of an event, from 0 to 1. */
     seekBeat(events: number, beatProgress: number): void {
-      const moment = cursor.source.at(cursor.branch.id, events);
-      cursor.moveTo({ moment, time: moment.world.time, beatProgress });
+      const moment = controller.source.at(controller.branch.id, events);
+      controller.moveTo({ moment, time: moment.world.time, beatProgress });
     },
 
-    seekStart: () => cursor.goToEvent(0),
+    seekStart: () => controller.goToEvent(0),
 
-    seekEnd: () => cursor.goToEvent(cursor.latestBranch.tip.world.events),
+    seekEnd: () => controller.goToEvent(controller.latestBranch.tip.world.events),
 
     /** Goes to the next or previous landmark. Returns false if there is none. */
     jumpToLandmark(landmark: LandmarkEventKind, direction: 1 | -1): boolean {
-      const { events } = cursor.playhead.moment.world;
-      const target = findLandmarkEvent(cursor.latestBranch, landmark, events, direction);
-      if (target !== null) cursor.goToEvent(target);
+      const { events } = controller.playhead.moment.world;
+      const target = findLandmarkEvent(controller.latestBranch, landmark, events, direction);
+      if (target !== null) controller.goToEvent(target);
       return target !== null;
     },
   };

@@ -15,22 +15,22 @@ type Actions = ViewActions &
 const MAX_EVENTS_IN_JUMP = 20_000;
 
 /** Actions that move through a scenario stop by stop. */
-export function createStopActions(cursor: PlayheadController, actions: Actions) {
-  const { getState: get } = cursor.store;
+export function createStopActions(controller: PlayheadController, actions: Actions) {
+  const { getState: get } = controller.store;
 
   function goToStop({ at }: StoryStop): void {
-    const moment = cursor.source.atTime(cursor.branch.id, at);
+    const moment = controller.source.atTime(controller.branch.id, at);
     let count = 0;
     const isTooFar = () => ++count === MAX_EVENTS_IN_JUMP;
     const from = { moment, time: moment.world.time };
-    cursor.moveTo(advancePlayheadTo(from, at, cursor.moments, isTooFar));
+    controller.moveTo(advancePlayheadTo(from, at, controller.moments, isTooFar));
   }
 
   /** Plays to the next stop. If the run is on its way there already, this skips the rest of the way. */
   function advanceToNextStop(): void {
     const stop = nextStop(get());
     if (stop === null) return;
-    if (controlsDisplayOf(get(), cursor.run.isRecorded) === 'shown') actions.hideControls();
+    if (controlsDisplayOf(get(), controller.run.isRecorded) === 'shown') actions.hideControls();
     if (get().playing && !actions.isLingering()) goToStop(stop);
     else actions.playToNextStop();
   }
@@ -42,7 +42,7 @@ export function createStopActions(cursor: PlayheadController, actions: Actions) 
     /** A clicker's step: to the next or previous stop. Where there is none, it is an ordinary step. */
     stepByStop(direction: 1 | -1): void {
       const state = get();
-      const { time } = cursor.playhead;
+      const { time } = controller.playhead;
       const stop =
         direction === 1 ? nextStop(state) : activeStops(state).findLast(({ at }) => at < time);
       const isInClass = state.presenting && state.lecture !== null;

@@ -33,38 +33,38 @@ export function createRaftarium(
   const run = new Run(origin);
   const store = createStore<AppState>()(() => createInitialState(run, preferences));
   leaveInspectWhenDeselected(store);
-  const cursor = new PlayheadController(store, run);
+  const controller = new PlayheadController(store, run);
   const viewActions = createViewActions(store);
-  const branchActions = createBranchActions(cursor, viewActions);
+  const branchActions = createBranchActions(controller, viewActions);
   const actions = {
     ...viewActions,
     ...branchActions,
-    ...createPlaybackActions(cursor, viewActions, lingersAtStops),
-    ...createSeekActions(cursor, viewActions, branchActions),
-    ...createCommandActions(cursor),
-    ...createOpenRunActions(cursor),
+    ...createPlaybackActions(controller, viewActions, lingersAtStops),
+    ...createSeekActions(controller, viewActions, branchActions),
+    ...createCommandActions(controller),
+    ...createOpenRunActions(controller),
   };
   return {
     store,
 
     /** The playhead at this instant. It is a new object whenever it has moved. */
-    playhead: (): Playhead => cursor.playhead,
+    playhead: (): Playhead => controller.playhead,
 
     /** The playhead for drawing a frame, which can wait for the panels. */
-    visiblePlayhead: (): Playhead => cursor.visiblePlayhead,
+    visiblePlayhead: (): Playhead => controller.visiblePlayhead,
 
     /** The page's own run with all its branches. */
-    run: (): Run => cursor.run,
+    run: (): Run => controller.run,
 
     /** The visible run, or the real processes shown instead of it. */
-    runSource: (): RunSource => cursor.source,
+    runSource: (): RunSource => controller.source,
 
     /** The current branch, including events that are not published yet. */
-    branch: (): Branch => cursor.latestBranch,
+    branch: (): Branch => controller.latestBranch,
 
     ...actions,
     ...createLogSheetActions(store),
-    ...createStopActions(cursor, actions),
+    ...createStopActions(controller, actions),
     ...createExitActions(store, actions),
   };
 }

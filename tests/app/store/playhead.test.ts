@@ -7,7 +7,6 @@ import {
   advancePlayhead,
   type MomentSource,
   type Playhead,
-  type StopConditions,
 } from '../../../src/app/store/playhead.js';
 import {
   DEFAULT_PLAYBACK_SPEED,
@@ -18,16 +17,12 @@ import {
 } from '../../../src/app/store/playback-speeds.js';
 
 const start = (): Playhead => ({ moment: createFirstMoment(DEFAULT_RUN_ORIGIN), time: 0 });
-const never = () => false;
-const neverStop: StopConditions = { before: never, after: never };
 /** Sees every event, and stops at none. */
-const observing = (onMoment: (moment: Moment) => void): StopConditions => ({
-  before: never,
-  after(moment) {
-    onMoment(moment);
-    return false;
-  },
-});
+const observing = (onMoment: (moment: Moment) => void) => (before: Moment) => {
+  const moment = nextMoment(before);
+  onMoment(moment);
+  return { moment };
+};
 const pace = (speed: number) => ({ speed, quietSpeed: quietPeriodSpeed(speed), beatMs: () => 0 });
 const moments: MomentSource = { nextAt: ({ world }) => nextEventAt(world), next: nextMoment };
 
@@ -35,7 +30,7 @@ describe('The playhead', () => {
   it('lies at or after the last event and before the next one', () => {
     let playhead = start();
     for (let frame = 0; frame < 3000; frame++) {
-      playhead = advancePlayhead(playhead, 16, pace(1 / 10), moments, neverStop);
+      playhead = advancePlayhead(playhead, 16, pace(1 / 10), moments);
       expect(playhead.time).toBeGreaterThanOrEqual(playhead.moment.world.time);
       expect(playhead.time).toBeLessThan(nextEventAt(playhead.moment.world));
     }
@@ -43,21 +38,21 @@ describe('The playhead', () => {
   });
 
   it('reaches the same moment whether time passes in one frame or in many', () => {
-    const inOneStep = advancePlayhead(start(), 3000, pace(1), moments, neverStop);
+    const inOneStep = advancePlayhead(start(), 3000, pace(1), moments);
     let inManySteps = start();
     for (let frame = 0; frame < 300; frame++)
-      inManySteps = advancePlayhead(inManySteps, 10, pace(1), moments, neverStop);
+      inManySteps = advancePlayhead(inManySteps, 10, pace(1), moments);
     expect(inManySteps.time).toBeCloseTo(inOneStep.time, 6);
     expect(inManySteps.moment.world).toEqual(inOneStep.moment.world);
   });
 
   it('moves faster only while no message is in flight', () => {
-    const quiet = advancePlayhead(start(), 100, pace(DEFAULT_PLAYBACK_SPEED), moments, neverStop);
+    const quiet = advancePlayhead(start(), 100, pace(DEFAULT_PLAYBACK_SPEED), moments);
     expect(quiet.time).toBeCloseTo(100 * quietPeriodSpeed(DEFAULT_PLAYBACK_SPEED), 6);
     let busy = start();
     while (!busy.moment.world.exchanges.some(isInFlight))
-      busy = advancePlayhead(busy, 1, pace(1), moments, neverStop);
-    const later = advancePlayhead(busy, 10, pace(DEFAULT_PLAYBACK_SPEED), moments, neverStop);
+      busy = advancePlayhead(busy, 1, pace(1), moments);
+    const later = advancePlayhead(busy, 10, pace(DEFAULT_PLAYBACK_SPEED), moments);
     expect(later.time - busy.time).toBeCloseTo(10 * DEFAULT_PLAYBACK_SPEED, 6);
   });
 
@@ -68,7 +63,6 @@ describe('The playhead', () => {
       10,
       pace(DEFAULT_PLAYBACK_SPEED),
       moments,
-      neverStop,
     );
     expect(near.time).toBeCloseTo(due - 3 + 10 * DEFAULT_PLAYBACK_SPEED, 6);
     const far = advancePlayhead(
@@ -76,30 +70,24 @@ describe('The playhead', () => {
       10,
       pace(DEFAULT_PLAYBACK_SPEED),
       moments,
-      neverStop,
     );
     expect(far.time).toBeGreaterThan(due - 3.1 + 10 * DEFAULT_PLAYBACK_SPEED);
   });
 
-  it('stops right after an event when the `after` condition holds', () => {
-    const seen: Moment[] = [];
-    const stopped = advancePlayhead(start(), 10_000, pace(1), moments, {
-      before: never,
-      after(moment) {
-        seen.push(moment);
-        return seen.length === 3;
-      },
-    });
-    expect(seen).toHaveLength(3);
-    expect(stopped.moment).toBe(seen[2]);
+  it('stops right after an event that interrupts it, and returns the reason', () => {
+    const stopped = advancePlayhead(start(), 10_000, pace(1), moments, (before) => ({
+      moment: nextMoment(before),
+      ...(before.world.events === 2 && { interruptedBy: 'violation' }),
+    }));
+    expect(stopped.interruptedBy).toBe('violation');
+    expect(stopped.moment.world.events).toBe(3);
     expect(stopped.time).toBe(stopped.moment.world.time);
   });
 
-  it('stops at an event’s time, without applying it, when the `before` condition holds', () => {
-    const stopped = advancePlayhead(start(), 10_000, pace(1), moments, {
-      before: ({ world }) => world.events === 3,
-      after: never,
-    });
+  it('stops at an event’s time when it is interrupted before that event', () => {
+    const stopped = advancePlayhead(start(), 10_000, pace(1), moments, (moment) =>
+      moment.world.events === 3 ? { moment, interruptedBy: 'question' } : { moment: nextMoment(moment) },
+    );
     expect(stopped.moment.world.events).toBe(3);
     expect(stopped.time).toBe(nextEventAt(stopped.moment.world));
   });

@@ -40,14 +40,13 @@ export function clipFrames(
   });
   const moments = { nextAt: (moment: Moment) => run.nextAt(id, moment), next: peek };
   const pace = { speed, quietSpeed: speed, beatMs: (at: Moment) => marks.beatMs(at) * scale };
-  const neverStop = { before: () => false, after: () => false };
   const frames: ClipFrame[] = [];
   let playhead: Playhead = { moment: run.atTime(id, from), time: from };
   while (playhead.time <= to && frames.length <= MAX_CLIP_SECONDS * framesPerSecond) {
     const { moment, time, beatProgress: progress } = playhead;
     const beat = progress === undefined ? {} : { beat: { event: moment.world.events, progress } };
     frames.push({ time, speed, ...beat });
-    playhead = advancePlayhead(playhead, frameMs, pace, moments, neverStop);
+    playhead = advancePlayhead(playhead, frameMs, pace, moments);
   }
   return frames;
 }
