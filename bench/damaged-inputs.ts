@@ -126,7 +126,7 @@ async function openInputs(inputs: readonly DamagedInput[]): Promise<number> {
   // Only this function is sent to the page.
   /* oxlint-disable unicorn/consistent-function-scoping */
   const fileInput = () => document.querySelector<HTMLInputElement>('input[type=file]');
-  const errorBanner = () => document.querySelector<HTMLElement>('.complaint');
+  const errorBanner = () => document.querySelector<HTMLElement>('.banner');
   const yieldToBrowser = () =>
     new Promise((resolve) => {
       setTimeout(resolve);

@@ -111,7 +111,7 @@ test('On a phone, the focus returns from a sheet to ☰', async ({ app, page }) 
   await page.setViewportSize({ width: 390, height: 664 });
   await app.openPaused();
   await page.locator('.to-menu').press('Enter');
-  await page.locator('.doors .to-setup').press('Enter');
+  await page.locator('.nav-menu .to-setup').press('Enter');
   await expect(page.locator('.sheet:focus-within')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.locator('.to-menu')).toBeFocused();

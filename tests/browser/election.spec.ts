@@ -94,7 +94,7 @@ test('An election shows the candidate’s requests, each vote, and the new leade
     }),
   ).toHaveCount(2);
   await expect(tallyNote).toContainText(tally.decided([tally.votes(2, 3)], tally.elected));
-  await expect(tallyNote.locator('.slip.counted')).toHaveCount(2);
+  await expect(tallyNote.locator('.ballot.counted')).toHaveCount(2);
 
   // It sends heartbeats to the others, which follow it.
   await expect(

@@ -281,11 +281,11 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
   // Immediately, not only when its arrival was due.
   await expect(page.locator('.message.gone')).toHaveCount(1);
   // A lost message can only be restored.
-  await app.messages().and(page.locator('.doomed')).press('Enter');
+  await app.messages().and(page.locator('.lost')).press('Enter');
   await expect(app.selectionAction('deliver')).toBeVisible();
   await expect(app.selectionAction('drop')).toBeDisabled();
 
-  await app.messages().and(page.locator(':not(.doomed)')).focus();
+  await app.messages().and(page.locator(':not(.lost)')).focus();
   await page.keyboard.press('Enter');
   await expect(app.selectionAction('deliver')).toBeVisible();
   await page.keyboard.press('n');

@@ -280,7 +280,7 @@ test.describe('A newcomer', () => {
     for (const cell of ['committed', 'stored', 'kept']) {
       await expect(help.locator(`.cell.${cell}`)).not.toHaveCount(0);
     }
-    await expect(help.locator('.slip')).toHaveCount(4);
+    await expect(help.locator('.ballot')).toHaveCount(4);
     await expect(help).toContainText(words.help.legend.time.note);
   });
 

@@ -105,7 +105,7 @@ test('Hidden answers stay hidden through a reload and Show how, and in the share
   await page.reload();
   await expect(hiddenAnswers).toHaveCount(2);
   await sheet.getByRole('button', { name: logSheet.showHow }).click();
-  await expect(page.getByRole('banner')).toContainText(words.page.modes.witness);
+  await expect(page.getByRole('banner')).toContainText(words.page.modes.demonstration);
   await page.getByRole('button', { name: words.page.top.exit }).click();
   await expect(hiddenAnswers).toHaveCount(2);
   await expect((await app.openShare()).getByRole('textbox')).toHaveValue(address);

@@ -153,7 +153,7 @@ test('Lesson steps about logs, snapshots and members show their subject and a bu
   await expect(page.locator('.answers button').first()).toBeVisible();
   // Even the smallest snapshot is drawn as a book, with a spine and pages.
   await switchLesson(page, 'log-grows');
-  await expect(page.locator('.message.request .book .pages')).toHaveCount(1);
+  await expect(page.locator('.message.request .snapshot-block .pages')).toHaveCount(1);
   await switchLesson(page, 'joint-consensus');
   await page.getByRole('button', { name: words.members.bet.check }).tap();
   await expect(page.getByRole('button', { name: words.lesson.next })).toBeInViewport({ ratio: 1 });

@@ -106,7 +106,7 @@ test.describe('The space-time diagram', () => {
     await app.advance(110);
     await expect(diagram.getByText(words.spaceTime.partition)).toBeVisible();
     await expect(diagram.locator('.partition-band')).toHaveCount(1);
-    await expect(diagram.locator('.way.astray').first()).toBeVisible();
+    await expect(diagram.locator('.way.undelivered').first()).toBeVisible();
     await expect(diagram.getByText(words.spaceTime.short.lost, { exact: true })).toHaveCount(0);
     await page.getByRole('tab', { name: words.page.view.names.cluster }).click();
     await expect(app.cluster).toBeVisible();

@@ -12,7 +12,7 @@ export function LoadProblemsBanner() {
   const { raftarium } = useApp();
   const problems = useAppState((state) => state.problems);
   return (
-    <div className="complaint" role="alert">
+    <div className="banner" role="alert">
       <p>
         {!problems.some(({ kind }) => kind === 'no-room' || kind === 'outgrown') && (
           <b>{words.title}. </b>
@@ -33,7 +33,7 @@ export function LoadWarningsBanner() {
   const notes = useAppState((state) => state.loadNotes);
   const text = useAnnouncedRef<HTMLParagraphElement>();
   return (
-    <div className="complaint">
+    <div className="banner">
       <p ref={text}>{notes && formatFileWarnings(notes, words).join(' ')}</p>
       <button type="button" onClick={() => raftarium.setLoadNotes(null)}>
         {words.dismiss}
@@ -51,7 +51,7 @@ export function LoadProgressBanner() {
   );
   const sentence = words.opening(percent);
   return (
-    <div className="complaint">
+    <div className="banner">
       <p>{sentence}</p>
       <progress value={percent} max={100} aria-label={sentence} />
       <button type="button" onClick={() => raftarium.setLoadProgress(null)}>

@@ -10,7 +10,7 @@ const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
   'tool',
   'viewpoint',
   'detour',
-  'witness',
+  'demonstration',
 ]);
 
 /** Escape does what Exit does, but first clears a selection, and puts away a story's controls or the phone's panel. */

@@ -62,7 +62,7 @@ function ModeName() {
   const kind = !isRecordingOrBranch ? name : isSimulated ? branchName : words.modes.recording;
   const showsTitle =
     hasSubject &&
-    (mode === 'subject' || mode === 'witness' || mode === 'presenting' || isRecordingOrBranch);
+    (mode === 'subject' || mode === 'demonstration' || mode === 'presenting' || isRecordingOrBranch);
   return (
     <p className="mode-name" id="mode-name">
       {showsTitle || mode === 'detour' ? <span>{kind} </span> : <b>{name}</b>}

@@ -26,7 +26,7 @@ import { PresenterNotes } from '../features/presenter/presenter-notes.js';
 import { lessonProgressOf } from '../store/app-state.js';
 import './presenter-window.css';
 
-const DESK_SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
+const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
 
 /**
  * The lecturer's popup: the controls, what comes next, and notes. It is a portal of the projector's page, so it needs
@@ -74,11 +74,11 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
   // The projector only shows the run.
   useEffect(() => {
     const { documentElement: projector } = document;
-    projector.toggleAttribute('data-desk', true);
+    projector.toggleAttribute('data-has-presenter-window', true);
     const onPageHide = () => keepPresenterWindowForReload(popup, words.presenterWindow.alone);
     window.addEventListener('pagehide', onPageHide);
     return () => {
-      projector.toggleAttribute('data-desk', false);
+      projector.toggleAttribute('data-has-presenter-window', false);
       window.removeEventListener('pagehide', onPageHide);
     };
   }, [popup, words]);
@@ -87,10 +87,10 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
     container &&
     createPortal(
       <AppProvider value={popupApp}>
-        <div className="desk">
+        <div className="presenter-window">
           <header className="bar">
             <div className="bar-start">
-              {DESK_SHEETS.map((name) => (
+              {SHEETS.map((name) => (
                 <SheetToggleButton key={name} sheet={name}>
                   {sheets[name]}
                 </SheetToggleButton>
@@ -153,9 +153,9 @@ function NowAndNext() {
           <span className="note">{presenterWindow.next}</span> <Suspense>{nextText()}</Suspense>
         </p>
       )}
-      {tool === 'partition' && <p className="desk-tool">{presenterWindow[tool]}</p>}
+      {tool === 'partition' && <p className="presenter-tool">{presenterWindow[tool]}</p>}
       {coming !== null && (
-        <p className="desk-stop">
+        <p className="presenter-stop">
           <button type="button" onClick={() => raftarium.goToStop(coming)}>
             {presenterWindow.skip}
           </button>

@@ -12,22 +12,23 @@ import { SheetToggleButton } from '../ui/sheet-button.js';
 import { AppearanceSettings } from './appearance-settings.js';
 import { PageModeBar } from './page-mode-bar.js';
 
-/** One door for each feature, and Exit. `top-bar.css` moves the doors that do not fit into ☰. */
+/** One button for each feature, and Exit. `top-bar.css` moves the buttons that do not fit into ☰. */
 export function TopBar() {
   const presenting = useAppState((state) => state.presenting);
-  const kind = isEmbedded() ? 'in-frame' : presenting ? 'for-presenter' : 'with-doors';
+  const pageKind = presenting ? 'for-presenter' : 'with-nav';
+  const kind = isEmbedded() ? 'in-frame' : pageKind;
   return (
     <header className={`bar ${kind}`}>
       <SkipLink />
       <div className="bar-start">
         {!presenting && <HomeButton />}
-        {kind === 'with-doors' && <LearningDoors />}
+        {kind === 'with-nav' && <LearningButtons />}
       </div>
       <PageModeBar />
       <div className="bar-end">
-        {kind === 'with-doors' && (
+        {kind === 'with-nav' && (
           <>
-            <ToolDoors />
+            <ToolButtons />
             <AppearanceMenu />
           </>
         )}
@@ -55,7 +56,7 @@ function HomeButton() {
   );
 }
 
-function LearningDoors() {
+function LearningButtons() {
   const { sheets } = useWords();
   return (['lessons', 'scenarios', 'break-it'] as const).map((sheet) => (
     <SheetToggleButton key={sheet} sheet={sheet}>
@@ -64,7 +65,7 @@ function LearningDoors() {
   ));
 }
 
-function ToolDoors() {
+function ToolButtons() {
   const { sheets, top } = useWords();
   const { raftarium } = useApp();
   const servers = useAppState((state) => state.moment.world.servers.length);
@@ -91,13 +92,13 @@ function ToolDoors() {
 function PresenterWindowButton() {
   const { raftarium } = useApp();
   return (
-    <button type="button" className="to-desk" onClick={() => openPresenterWindow(raftarium)}>
+    <button type="button" className="to-presenter-window" onClick={() => openPresenterWindow(raftarium)}>
       {useWords().top.presenterWindow}
     </button>
   );
 }
 
-function SpaceTimeDoor() {
+function SpaceTimeButton() {
   const { raftarium } = useApp();
   function show(): void {
     raftarium.toggleSheet(null);
@@ -141,16 +142,16 @@ function OverflowMenu() {
         <>
           {/* Share opens a menu of its own, which closes with this one. */}
           <div
-            className="doors"
+            className="nav-menu"
             role="presentation"
             onClick={({ target }) => {
-              if ((target as Element).closest('.doors > button:not(.to-share)') !== null) close();
+              if ((target as Element).closest('.nav-menu > button:not(.to-share)') !== null) close();
             }}
           >
-            <SpaceTimeDoor />
+            <SpaceTimeButton />
             <LogSheetButton />
-            <LearningDoors />
-            <ToolDoors />
+            <LearningButtons />
+            <ToolButtons />
           </div>
           <hr />
           <AppearanceSettings />

@@ -21,7 +21,7 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
     detour: () => actions.endDetour(),
     predict: () => actions.setTool(null),
     counterexample: () => actions.returnToBreakIt(),
-    witness: () => actions.returnFromWitness(),
+    demonstration: () => actions.returnFromDemonstration(),
     presenting: () => actions.setPresenting(false),
     live: () => actions.detachLiveSource(),
     subject: () => actions.returnToFreePlay(),
@@ -41,7 +41,7 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
       // The run to which a mode returns can itself be on a detour.
       while (currentPageMode(get()) !== null) {
         exit();
-        // A counterexample or a witness leads back to a sheet.
+        // A counterexample or a demonstration leads back to a sheet.
         actions.toggleSheet(null);
       }
     },

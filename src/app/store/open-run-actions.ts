@@ -75,7 +75,7 @@ export function createOpenRunActions(controller: PlayheadController) {
       closeLiveSource();
       set({
         playing: false,
-        modeStack: withoutModes(get().modeStack, 'counterexample', 'witness'),
+        modeStack: withoutModes(get().modeStack, 'counterexample', 'demonstration'),
       });
       controller.run = run;
       controller.open(run, branchId, playhead, {
@@ -111,20 +111,20 @@ export function createOpenRunActions(controller: PlayheadController) {
     },
 
     /** Closes a sheet for the run that was just opened. Exit leads back from that run. */
-    showWitness(returnTo: SheetName | null, leftSetup: LeftSetup | null = null): void {
+    showDemonstration(returnTo: SheetName | null, leftSetup: LeftSetup | null = null): void {
       const { modeStack } = get();
       set({
         modeStack:
           returnTo === null
             ? modeStack
-            : withMode(modeStack, { mode: 'witness', returnTo, leftSetup }),
+            : withMode(modeStack, { mode: 'demonstration', returnTo, leftSetup }),
         sheet: null,
       });
     },
 
     /** Leaves the run behind Show how for the sheet that it came from. */
-    returnFromWitness(): void {
-      const { returnTo = null, leftSetup = null } = findMode(get().modeStack, 'witness') ?? {};
+    returnFromDemonstration(): void {
+      const { returnTo = null, leftSetup = null } = findMode(get().modeStack, 'demonstration') ?? {};
       this.restoreFreePlay();
       set({ sheet: returnTo, leftSetup });
     },

@@ -17,7 +17,7 @@ const IS_ACTIVE = {
   detour: isOnDetour,
   predict: ({ tool }) => isPredicting(tool),
   counterexample: (state) => isOnStack(state, 'counterexample') && !isOnStack(state, 'live'),
-  witness: (state) => isOnStack(state, 'witness') && !isOnStack(state, 'live'),
+  demonstration: (state) => isOnStack(state, 'demonstration') && !isOnStack(state, 'live'),
   presenting: ({ presenting }) => presenting,
   live: (state) => isOnStack(state, 'live'),
   subject: (state) => isOnStack(state, 'subject'),

@@ -79,7 +79,7 @@ export function BallotIcon({
   readonly state: 'pending' | 'granted' | 'counted' | 'refused';
 }) {
   return (
-    <g className={`slip ${state}`}>
+    <g className={`ballot ${state}`}>
       <path
         className="paper"
         d="M2,1H25L33,9V25a2,2 0 0 1 -2,2H3a2,2 0 0 1 -2,-2V2a1,1 0 0 1 1,-1Z"

@@ -68,7 +68,7 @@ export const en = {
     members: 'Change the members',
     quiz: 'Quiz',
     counterexample: 'Counterexample',
-    witness: 'Show how',
+    demonstration: 'Show how',
     predict: 'Predict',
     viewpoint: (id: string) => `What ${id} knows`,
     comparison: 'With and without',

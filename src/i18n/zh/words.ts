@@ -66,7 +66,7 @@ export const zh: Words = {
     members: '变更成员',
     quiz: '小测验',
     counterexample: '反例',
-    witness: '演示过程',
+    demonstration: '演示过程',
     predict: '预测',
     viewpoint: (id) => `${id} 知道什么`,
     comparison: '开关对比',

@@ -240,7 +240,7 @@ describe('The sheet', () => {
       const freePlay = raftarium.run();
       raftarium.setPresenting(presenting);
       await openWitness(raftarium, FIGURE_8, answerOf(FIGURE_8), { kind: 'elect', server: 4 });
-      expect(modeOf(raftarium)).toBe('witness');
+      expect(modeOf(raftarium)).toBe('demonstration');
       raftarium.exit();
       expect(sheetOf(raftarium)).toBe(sheet);
       expect(raftarium.run()).toBe(freePlay);

@@ -60,7 +60,7 @@ export function findStageOverlaps(page: Pick<Page, 'evaluate'>): Promise<readonl
     const texts = visibleElements(
       'text:not(.countdown > .narrow), .countdown > .narrow > tspan',
     ).map((one) => boxOf(one, `“${one.textContent}”`, 0.28, 0.25));
-    const ballotsAndClients = visibleElements('.slip-place, .person').map((one) =>
+    const ballotsAndClients = visibleElements('.ballot-place, .person').map((one) =>
       boxOf(one, one.matches('.person') ? 'a client' : 'a ballot'),
     );
     // A message's shape is the marker of its anchor.

@@ -87,7 +87,7 @@ const tourMenus: Tour = async (app, check) => {
   await visit('language and appearance', page.locator('.to-appearance:visible, .to-menu:visible'));
   await visit('More', page.locator('.acts > .more'));
   await visit('the speed', page.locator('.speed-button'));
-  await visit('the safety properties', page.locator('.promises'));
+  await visit('the safety properties', page.locator('.safety-menu'));
   await expandPanel(app);
   await visit('the Story’s filter', page.locator('.story-filter'));
   await page.keyboard.press('Escape');

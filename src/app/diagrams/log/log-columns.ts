@@ -41,12 +41,12 @@ const MIN_COLUMNS = 3;
  * that the user opened. The cost depends on the width, not on the length of the logs.
  */
 export function layOutColumns(
-  outline: LogLandmarks,
+  landmarks: LogLandmarks,
   width: number,
   em: number,
   opened: number | null = null,
 ): LogColumns {
-  const { length, compacted } = outline;
+  const { length, compacted } = landmarks;
   const countFitting = (cellEm: number) => Math.floor(width / em / cellEm);
   const tightest = countFitting(CELL_WIDTH_EM.min);
   const slotsOf = ({ from, to }: IndexRange) =>
@@ -63,7 +63,7 @@ export function layOutColumns(
     opened === null
       ? Math.max(countFitting(CELL_WIDTH_EM.besideFolds), Math.min(MIN_SLOTS, tightest))
       : tightest;
-  const ranges = foldToFit(outline, opened, capacity, slotsOf);
+  const ranges = foldToFit(landmarks, opened, capacity, slotsOf);
   // If even the pinned entries are too many, the folds give up their labels.
   return placeColumns(
     ranges,

@@ -54,13 +54,13 @@ export function LogPanel() {
   const beat = useBeat();
   const isBeatRunning = useIsBeatRunning();
   const strikes = useAppState(visibleStrikes, shallow);
-  const outline = findLogLandmarks(servers, [
+  const landmarks = findLogLandmarks(servers, [
     ...mentioned,
     ...(beat === null ? [] : markedIndexesOf(beat)),
     ...strikes.map(({ index }) => index),
   ]);
-  const [opened, onOpenFold] = useOpenedFold(outline.length);
-  const columns = layOutColumns(outline, width, em, opened);
+  const [opened, onOpenFold] = useOpenedFold(landmarks.length);
+  const columns = layOutColumns(landmarks, width, em, opened);
   const rows = layOutRows(height - OVERHANG_PX, em, servers.length);
   const spans = useColumnSpans(track);
   const logs = servers.map(({ id, node }) => ({ node: id, length: node.log.length }));
@@ -119,13 +119,13 @@ export function LogPanel() {
       aria-label={words.title}
       style={{
         ...rowCssVariables(rows),
-        '--digits': `${outline.length}`.length,
+        '--digits': `${landmarks.length}`.length,
         '--servers': servers.length,
         '--overhang': `${OVERHANG_PX}px`,
       }}
       onKeyDown={focusAdjacentCell}
     >
-      <LogAxis columns={columns} length={outline.length} trackRef={track} />
+      <LogAxis columns={columns} length={landmarks.length} trackRef={track} />
       <div className="log-rows" ref={list} tabIndex={0} role="group" aria-label={words.title}>
         {beat && <SpotLayer beat={beat} geometry={geometry} />}
         <ul>
@@ -137,7 +137,7 @@ export function LogPanel() {
                 server,
                 leader: markingLeaderOf(server),
                 columns,
-                length: outline.length,
+                length: landmarks.length,
                 isTall,
                 onOpenFold,
               };
@@ -162,7 +162,7 @@ export function LogPanel() {
       </div>
       {!noteRoom && beatNote}
       <div className="log-key">
-        {outline.length === 0 ? (
+        {landmarks.length === 0 ? (
           <p className="empty">{unrecorded.has('log') ? words.contentsUnknown : words.empty}</p>
         ) : (
           <CellStateLegend tabIndex={-1} />

@@ -46,7 +46,7 @@ const MAX_JOINED_CHECKS = 3;
 /** In a narrower cell, a badge at the side would cover its text, so it moves to the corner. In em. */
 export const WIDE_CELL_EM = 5;
 const BADGE_RADIUS_EM = { side: 0.56, corner: 0.46, dot: 0.22 } as const;
-const VOTE_SLIP_EM = 2.1;
+const BALLOT_WIDTH_EM = 2.1;
 
 /** The box of a place; null if its row or column is not drawn. An empty log is shown by its first slot. */
 function boxOf({ node, column }: RowPlace, geometry: LogGeometry): Box | null {
@@ -57,7 +57,7 @@ function boxOf({ node, column }: RowPlace, geometry: LogGeometry): Box | null {
   const vertical = { y: row * rows.row + (rows.row - rows.cell) / 2, height: rows.cell };
   if (column === 'term') return { x: spans.term.left, width: spans.term.width, ...vertical };
   if (column === 'vote') {
-    const width = VOTE_SLIP_EM * em;
+    const width = BALLOT_WIDTH_EM * em;
     return { x: spans.vote.left + (spans.vote.width - width) / 2, width, ...vertical };
   }
   const index = Math.max(1, column);

@@ -21,7 +21,7 @@ export function SafetyMenu() {
   return (
     <MenuButton
       label={safety.title}
-      className={holds ? 'promises' : 'promises broken'}
+      className={holds ? 'safety-menu' : 'safety-menu broken'}
       button={
         <span>
           <Icon aria-hidden="true" />

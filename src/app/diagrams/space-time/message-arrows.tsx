@@ -97,7 +97,7 @@ function flightClassNames(
     termColorClass(messageTerm(exchange)),
     isHeartbeat(exchange) && 'heartbeat',
     isDrawnAsPlainLine(exchange) && 'plain',
-    (lost || !arrives) && 'astray',
+    (lost || !arrives) && 'undelivered',
     selected && 'selected',
   ]
     .filter(Boolean)

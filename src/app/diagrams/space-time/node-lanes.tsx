@@ -116,7 +116,7 @@ function ElectionTimerWedge({
   const { top, to, heightAt } = wedge;
   const [left, right] = [x(timer.from), x(to)];
   return (
-    <g className="fuse">
+    <g className="timer-wedge">
       <path
         d={`M${left},${top}H${right}V${top + heightAt(to)}L${left},${top + heightAt(timer.from)}Z`}
       />

@@ -115,7 +115,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
   const words = useSpaceTimeWords();
   const branch = useAppState((state) => state.branch);
   const selection = useAppState((state) => state.selection);
-  const sheet = useRef<HTMLDivElement>(null);
+  const drawing = useRef<HTMLDivElement>(null);
   const past = useRef<HTMLDivElement>(null);
   const lanes = useRef<SVGSVGElement>(null);
   const veil = useRef<HTMLDivElement>(null);
@@ -129,7 +129,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
   const selected = selection?.kind === 'message' ? selection.exchange.id : null;
 
   usePlayheadAnimation(
-    { sheet, past, lanes, veil, playhead },
+    { drawing, past, lanes, veil, playhead },
     layout,
     shown,
     renderTime,
@@ -171,7 +171,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
     <div className="diagram" {...gestures} onDoubleClick={() => raftarium.setTimeWindow(null)}>
       <LaneNames layout={layout} servers={nodeView?.world.servers ?? servers} />
       <div className="window" style={{ left: layout.namesWidth }}>
-        <div className="drawing" ref={sheet}>
+        <div className="drawing" ref={drawing}>
           <svg width={width} height={layout.height} aria-hidden="true">
             <TimeAxis layout={layout} window={drawn} x={x} labelsLeft={labelsLeft} />
             {selection?.kind === 'node' && (

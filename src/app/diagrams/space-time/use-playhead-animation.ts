@@ -8,7 +8,7 @@ import { OVERDRAW_MS, quantizeRenderTime, windowAroundPlayhead } from './visible
 
 export interface AnimatedElementRefs {
   /** The whole picture. It slides to the left while it follows the playhead. */
-  readonly sheet: RefObject<HTMLDivElement | null>;
+  readonly drawing: RefObject<HTMLDivElement | null>;
   /** Clips the lanes at the present moment. Its content is moved back by the same distance. */
   readonly past: RefObject<HTMLDivElement | null>;
   readonly lanes: RefObject<SVGSVGElement | null>;
@@ -27,7 +27,7 @@ const REDRAW_INTERVAL_MS = 80;
  * which to draw the next picture.
  */
 export function usePlayheadAnimation(
-  { sheet, past, lanes, veil, playhead }: AnimatedElementRefs,
+  { drawing, past, lanes, veil, playhead }: AnimatedElementRefs,
   layout: SpaceTimeLayout,
   drawnWindow: TimeWindow,
   renderTime: number | null,
@@ -41,7 +41,7 @@ export function usePlayheadAnimation(
       skipUnchanged((px: number) => {
         if (part.current !== null) part.current.style.transform = `translateX(${px}px)`;
       });
-    const [slideSheet, slideVeil, slidePlayhead] = [slide(sheet), slide(veil), slide(playhead)];
+    const [slideDrawing, slideVeil, slidePlayhead] = [slide(drawing), slide(veil), slide(playhead)];
     const [slidePast, slideLanes] = [slide(past), slide(lanes)];
     const drawnAt = performance.now();
     return frames.add(({ moment, time }) => {
@@ -56,7 +56,7 @@ export function usePlayheadAnimation(
       const shift = Math.max(-OVERDRAW_MS, Math.min(OVERDRAW_MS, from - drawnWindow[0]));
       const xAt = (ms: number) => Math.round((ms - drawnWindow[0] - shift) * pxPerMs * 2) / 2;
       const playheadX = Math.max(-20, Math.min(layout.width, xAt(time)));
-      slideSheet(-shift * pxPerMs);
+      slideDrawing(-shift * pxPerMs);
       const reachedX = xAt(Math.max(time, branch.tip.world.time)) + shift * pxPerMs;
       const end = Math.min(reachedX, 2 * layout.width) - PAST_CLIP_WIDTH_FACTOR * layout.width;
       slidePast(end);
@@ -74,7 +74,7 @@ export function usePlayheadAnimation(
     past,
     playhead,
     raftarium,
-    sheet,
+    drawing,
     renderTime,
     veil,
   ]);

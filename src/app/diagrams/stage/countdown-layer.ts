@@ -164,7 +164,7 @@ function createCountdown(
     : null;
   const arcScale = createTimerArcScale(longestTimeout);
   const writeFraction = isHeartbeat
-    ? appendBeads(group, geometry)
+    ? appendHeartbeatDots(group, geometry)
     : appendArc(group, geometry, arcScale(unsure));
   return {
     ...form,
@@ -243,7 +243,7 @@ function appendArc(
   };
 }
 
-function appendBeads(
+function appendHeartbeatDots(
   group: SvgGroupSelection,
   { ring, ringWidth }: StageGeometry,
 ): (fraction: number) => void {
@@ -253,14 +253,14 @@ function appendBeads(
     .selectAll('circle')
     .data(positions)
     .join('circle')
-    .attr('class', 'bead')
+    .attr('class', 'heartbeat-dot')
     .attr('cx', ({ x }) => x)
     .attr('cy', ({ y }) => y)
     .attr('r', size);
   // The remaining dots are markers at the corners of an invisible line.
   const { marker, url } = appendSvgMarker(group);
-  marker.append('circle').attr('class', 'bead left').attr('r', size);
-  const line = group.append('polyline').attr('class', 'beads');
+  marker.append('circle').attr('class', 'heartbeat-dot left').attr('r', size);
+  const line = group.append('polyline').attr('class', 'heartbeat-dots');
   for (const corner of ['start', 'mid', 'end']) line.attr(`marker-${corner}`, url);
   const write = skipUnchanged((left: number) =>
     line.attr('points', formatSvgPoints(positions.slice(0, left))),

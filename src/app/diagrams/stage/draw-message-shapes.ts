@@ -72,8 +72,8 @@ export function messageClassNames(exchange: Exchange): string {
   const heartbeat = isHeartbeat(exchange) ? 'heartbeat' : '';
   const vote = isAboutVote(exchange) ? 'vote' : '';
   const tentative = exchange.path === '/pre_vote' ? 'tentative' : '';
-  const doomed = exchange.lost ? 'doomed' : '';
-  return `message ${exchange.phase} ${termColorClass(messageTerm(exchange))} ${heartbeat}${vote} ${tentative} ${doomed}`;
+  const lost = exchange.lost ? 'lost' : '';
+  return `message ${exchange.phase} ${termColorClass(messageTerm(exchange))} ${heartbeat}${vote} ${tentative} ${lost}`;
 }
 
 /** Number of markers so far, for unique names. */
@@ -178,7 +178,7 @@ function drawSnapshot(
   size: MessageShapeSize,
 ): void {
   const halfSpine = SNAPSHOT_SPINE_PX / 2;
-  const block = group.append('g').attr('class', `book ${termColorClass(term)}`);
+  const block = group.append('g').attr('class', `snapshot-block ${termColorClass(term)}`);
   drawRect(block, size).attr('class', 'pages');
   drawRect(block, { ...size, halfWidth: halfSpine }, halfSpine - size.halfWidth);
   drawText(block, text, halfSpine);

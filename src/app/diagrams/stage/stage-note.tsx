@@ -4,7 +4,7 @@ import { BallotIcon } from '../../ui/icons.js';
 import { useBeatMotion } from '../../ui/use-beat.js';
 import type { NodeLabelBox } from './geometry.js';
 import { textPositionInBox } from './node-label-layout.js';
-import { SLIP_EM, lineHeightOf, lineWidthOf, type NoteLine, type VoteSlip } from './note-forms.js';
+import { BALLOT_EM, lineHeightOf, lineWidthOf, type NoteLine, type TallyBallot } from './note-forms.js';
 
 /** Width of a ballot in its own drawing, in px. */
 const BALLOT_ICON_WIDTH_PX = 34;
@@ -21,11 +21,11 @@ export interface PlacedNote {
   readonly lines: readonly NoteLine[];
   /** A card has the tint of its band. */
   readonly isCard: boolean;
-  /** The voter whose slip drops in during the beat. */
+  /** The voter whose ballot drops in during the beat. */
   readonly newestVoter: NodeId | null;
 }
 
-/** A few words beside the ring of servers, with the slips of a tally. Screen readers get them from the stage's lists. */
+/** A few words beside the ring of servers, with the ballots of a tally. Screen readers get them from the stage's lists. */
 export function StageNote({ note, em }: { readonly note: PlacedNote; readonly em: number }) {
   const { className, lines, isCard, newestVoter } = note;
   const { x, y, width, height } = note.box;
@@ -52,7 +52,7 @@ export function StageNote({ note, em }: { readonly note: PlacedNote; readonly em
         const left = x + { start: 0, middle: spare / 2, end: spare }[box.anchor];
         return (
           <g key={top} transform={`translate(${left},${box.y + top + 0.15 * em})`}>
-            <SlipRow slips={line.slips} newestVoter={newestVoter} em={em} />
+            <BallotRow ballots={line.ballots} newestVoter={newestVoter} em={em} />
           </g>
         );
       })}
@@ -60,24 +60,24 @@ export function StageNote({ note, em }: { readonly note: PlacedNote; readonly em
   );
 }
 
-function SlipRow({
-  slips,
+function BallotRow({
+  ballots,
   newestVoter,
   em,
 }: {
-  readonly slips: readonly VoteSlip[];
+  readonly ballots: readonly TallyBallot[];
   readonly newestVoter: NodeId | null;
   readonly em: number;
 }) {
-  const scale = (SLIP_EM.width * em) / BALLOT_ICON_WIDTH_PX;
-  return slips
-    .map((slip, i) => ({ ...slip, x: i * SLIP_EM.pitch * em }))
+  const scale = (BALLOT_EM.width * em) / BALLOT_ICON_WIDTH_PX;
+  return ballots
+    .map((ballot, i) => ({ ...ballot, x: i * BALLOT_EM.pitch * em }))
     .map(({ voter, state, x }) => (
-      <g key={x} className="slip-place" transform={`translate(${x},0) scale(${scale})`}>
+      <g key={x} className="ballot-place" transform={`translate(${x},0) scale(${scale})`}>
         {voter === newestVoter ? (
           <>
             <BallotIcon name="" state="pending" />
-            <g className="newest-slip phase">
+            <g className="newest-ballot phase">
               <BallotIcon name={voter} state={state} />
             </g>
           </>

@@ -10,7 +10,7 @@ import {
   verdictLine,
   type NoteForm,
   type NoteLine,
-  type VoteSlip,
+  type TallyBallot,
 } from './note-forms.js';
 
 /** The count in each set of voters, and what follows from them. */
@@ -39,7 +39,7 @@ export function tallyInWords(
   return (tally.result === 'open' ? open : decided)(counts, verdict);
 }
 
-/** The forms of a tally, from slips with one line of words down to the count alone. Each keeps its size until the election ends. */
+/** The forms of a tally, from ballots with one line of words down to the count alone. Each keeps its size until the election ends. */
 export function tallyForms(
   tally: TallyMark,
   rules: Pick<Rules, 'majority'>,
@@ -53,23 +53,23 @@ export function tallyForms(
     const { counts, verdict } = describeTally(one, rules, words);
     return [...counts.map(plainLine), (one.result === 'open' ? strongLine : verdictLine)(verdict)];
   };
-  const formOf = (linesOf: typeof stacked, slips: readonly NoteLine[]) =>
+  const formOf = (linesOf: typeof stacked, ballots: readonly NoteLine[]) =>
     noteFormOf(
-      [...linesOf(tally), ...slips],
+      [...linesOf(tally), ...ballots],
       (['open', 'elected', 'split'] as const).flatMap((result) => linesOf({ ...tally, result })),
     );
   const layouts = voters.length === 1 ? [inOneLine, stacked] : [stacked];
-  const slips = voters.map((set) => ({ slips: slipsOf(set, tally) }));
-  const hasSlips = voters.every((set) => set.length <= MAX_LABELLED_SERVERS);
+  const ballots = voters.map((set) => ({ ballots: ballotsOf(set, tally) }));
+  const hasBallots = voters.every((set) => set.length <= MAX_LABELLED_SERVERS);
   return [
-    ...(hasSlips ? layouts.map((layout) => formOf(layout, slips)) : []),
+    ...(hasBallots ? layouts.map((layout) => formOf(layout, ballots)) : []),
     ...layouts.map((layout) => formOf(layout, [])),
     formOf((one) => describeTally(one, rules, words).counts.map(strongLine), []),
   ];
 }
 
-/** Votes fill the row from the left and refusals from the right, so no slip ever moves. */
-function slipsOf(set: readonly string[], { granted, refused }: TallyMark): readonly VoteSlip[] {
+/** Votes fill the row from the left and refusals from the right, so no ballot ever moves. */
+function ballotsOf(set: readonly string[], { granted, refused }: TallyMark): readonly TallyBallot[] {
   const votes = granted.filter((id) => set.includes(id));
   const refusals = refused.filter((id) => set.includes(id) && !votes.includes(id));
   return set.map((_, i) => {

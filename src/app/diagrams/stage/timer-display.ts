@@ -6,17 +6,17 @@ import type { Point } from './geometry.js';
 import { pointOnCircle } from './message-lanes.js';
 import { formatMs } from '../../../i18n/format-ms.js';
 
-/** Number of beads in a heartbeat interval. */
-const HEARTBEAT_BEAD_COUNT = 10;
+/** Number of dots in a heartbeat interval. */
+const HEARTBEAT_DOT_COUNT = 10;
 
-/** Positions of the beads on a ring around the origin. */
+/** Positions of the dots on a ring around the origin. */
 export function heartbeatDotPositions(ring: number): readonly Point[] {
-  return range(HEARTBEAT_BEAD_COUNT).map((i) =>
-    pointOnCircle(ring, ((i + 0.5) * 360) / HEARTBEAT_BEAD_COUNT),
+  return range(HEARTBEAT_DOT_COUNT).map((i) =>
+    pointOnCircle(ring, ((i + 0.5) * 360) / HEARTBEAT_DOT_COUNT),
   );
 }
 
-/** The radius of a bead, by the width of its ring. */
+/** The radius of a dot, by the width of its ring. */
 export function heartbeatDotRadius(ringWidth: number): number {
   return ringWidth * 0.85;
 }
@@ -87,7 +87,7 @@ export function remainingTimerFraction({ deadline, duration }: Timer, time: numb
   return duration === 0 ? 0 : Math.max(0, Math.min(1, (deadline - time) / duration));
 }
 
-/** The number of filled beads. */
+/** The number of filled dots. */
 export function countFilledHeartbeatDots(fraction: number): number {
-  return Math.ceil(fraction * HEARTBEAT_BEAD_COUNT);
+  return Math.ceil(fraction * HEARTBEAT_DOT_COUNT);
 }

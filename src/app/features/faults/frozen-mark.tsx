@@ -20,7 +20,7 @@ export function FrozenNodeMark({
         heartbeatDotPositions(ring).map(({ x, y }) => (
           <circle
             key={`${x},${y}`}
-            className="bead"
+            className="heartbeat-dot"
             cx={x}
             cy={y}
             r={heartbeatDotRadius(ringWidth)}

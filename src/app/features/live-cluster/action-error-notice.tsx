@@ -25,7 +25,7 @@ function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }
     const hasWarning = mixed !== null || warning !== null;
     if (!hasWarning || isDismissed) return null;
     return (
-      <div className="complaint" role="alert">
+      <div className="banner" role="alert">
         {mixed !== null && <p>{words.mixed(...mixed)}</p>}
         {warning !== null && (
           <p>
@@ -39,7 +39,7 @@ function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }
     );
   }
   return (
-    <div className="complaint" role="alert">
+    <div className="banner" role="alert">
       <p>
         {notice.kind !== 'unfinished' && <b>{words.title}. </b>}
         {formatNotice(notice, words)} {'reason' in notice && <q lang="en">{notice.reason}</q>}

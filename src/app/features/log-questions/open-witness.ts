@@ -27,7 +27,7 @@ export async function openWitness(
   if (problems === null) return;
   raftarium.showProblems(problems);
   if (problems.length > 0) return;
-  raftarium.showWitness(sheet);
+  raftarium.showDemonstration(sheet);
   raftarium.showDescription();
   raftarium.selectTab('story');
 }

@@ -13,7 +13,7 @@ export function blackOutScreen(raftarium: Raftarium): void {
   document.body.append(overlay);
   overlay.showModal();
   const note = Object.assign(document.createElement('p'), {
-    className: 'desk-note',
+    className: 'presenter-note',
     role: 'alert',
     textContent: overlay.ariaLabel,
   });

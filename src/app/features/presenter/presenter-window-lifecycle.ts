@@ -13,7 +13,7 @@ export function openPresenterWindow(raftarium: Raftarium): void {
 /** Leaves the popup open while the page reloads, because the new page could not open it without a click. */
 export function keepPresenterWindowForReload({ document: page }: Window, note: string): void {
   page.body.replaceChildren(
-    Object.assign(page.createElement('p'), { className: 'desk-note', textContent: note }),
+    Object.assign(page.createElement('p'), { className: 'presenter-note', textContent: note }),
   );
   try {
     sessionStorage.setItem(WINDOW_NAME, 'open');

@@ -26,7 +26,7 @@ export async function watchTrial(
   if (problems === null) return;
   raftarium.showProblems(problems);
   if (problems.length > 0) return;
-  raftarium.showWitness('setup', leftSetup);
+  raftarium.showDemonstration('setup', leftSetup);
   raftarium.selectTab('story');
   raftarium.play();
 }
