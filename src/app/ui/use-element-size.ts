@@ -1,5 +1,4 @@
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
-import { cssZoomOf } from './css-zoom.js';
 
 export interface Size {
   readonly width: number;
@@ -14,9 +13,7 @@ export function useElementSize<E extends Element>(): readonly [RefObject<E | nul
     const element = ref.current;
     if (element === null) return undefined;
     const measure = () => {
-      const bounds = element.getBoundingClientRect();
-      const zoom = cssZoomOf(element);
-      const [width, height] = [bounds.width / zoom, bounds.height / zoom];
+      const { width, height } = element.getBoundingClientRect();
       setSize((old) => (old.width === width && old.height === height ? old : { width, height }));
     };
     measure();

@@ -1,8 +1,8 @@
+import { pointer } from 'd3';
 import { useRef, type PointerEvent, type WheelEvent } from 'react';
 import type { TimeWindow } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { panTimeWindow, fullTimelineLengthMs, zoomTimeWindow } from '../timeline/time-window.js';
-import { pointerPositionIn } from '../../ui/css-zoom.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 import { windowAroundPlayhead } from './visible-window.js';
 
@@ -52,7 +52,7 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     zoomWithinRun(
       raftarium,
       deltaY > 0 ? 1.25 : 0.8,
-      timeAt(pointerPositionIn(event.currentTarget, event).x),
+      timeAt(pointer(event)[0]),
     );
   }
 
@@ -73,7 +73,7 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
 
   function onPointerDown(event: PointerEvent): void {
     if (event.pointerType === 'touch') {
-      fingers.current.set(event.pointerId, pointerPositionIn(event.currentTarget, event).x);
+      fingers.current.set(event.pointerId, pointer(event)[0]);
       if (fingers.current.size > 1) {
         drag.current = null;
         return;
@@ -81,18 +81,18 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     }
     if (event.button !== 0) return;
     const { time } = raftarium.playhead();
-    const { x } = pointerPositionIn(event.currentTarget, event);
+    const [x] = pointer(event);
     drag.current = { x, time, lastX: x, moved: false };
   }
 
   function onPointerMove(event: PointerEvent): void {
     if (fingers.current.size > 1) {
-      pinch(event, pointerPositionIn(event.currentTarget, event).x);
+      pinch(event, pointer(event)[0]);
       return;
     }
     const current = drag.current;
     if (current === null || event.buttons !== 1) return;
-    const { x } = pointerPositionIn(event.currentTarget, event);
+    const [x] = pointer(event);
     if (!current.moved && Math.abs(x - current.x) <= MAX_PRESS_MOVE_PX) return;
     if (!current.moved) event.currentTarget.setPointerCapture(event.pointerId);
     current.moved = true;
@@ -109,7 +109,7 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
     fingers.current.delete(event.pointerId);
     const current = drag.current;
     drag.current = null;
-    const { x, y } = pointerPositionIn(event.currentTarget, event);
+    const [x, y] = pointer(event);
     if (current === null || current.moved || y < layout.axisTop) return;
     raftarium.seekTime(timeAt(x));
   }

@@ -1,15 +1,12 @@
-import { least } from 'd3';
-import { useRef, type DOMAttributes, type PointerEvent, type WheelEvent } from 'react';
+import { least, pointer } from 'd3';
+import { useRef, type DOMAttributes } from 'react';
 import { useApp } from '../../ui/app-context.js';
-import { pointerPositionIn } from '../../ui/css-zoom.js';
 import type { PlacedItem } from './mark-placement.js';
 import { panTimeWindow, zoomTimeWindow } from './time-window.js';
 import type { TimelineLayout, TimeScale } from './timeline-layout.js';
 
 /** A press within this many px of a mark's middle belongs to the mark, until it has moved as far. */
 const HIT_RADIUS_PX = 10;
-
-const locate = (event: PointerEvent | WheelEvent) => pointerPositionIn(event.currentTarget, event);
 
 /** Press or drag to seek, turn the wheel to zoom, and double-click for the whole run. */
 export function useScrubbing(
@@ -22,7 +19,7 @@ export function useScrubbing(
   return {
     onPointerDown(event) {
       if (event.buttons !== 1) return;
-      const { x, y } = locate(event);
+      const [x, y] = pointer(event);
       const isAtMarks = !hasMarkRow || y > bandTop + bandHeight;
       const near = marks.filter((mark) => isAtMarks && Math.abs(mark.x - x) <= HIT_RADIUS_PX);
       event.currentTarget.setPointerCapture(event.pointerId);
@@ -31,7 +28,7 @@ export function useScrubbing(
     },
     onPointerMove(event) {
       if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
-      const { x } = locate(event);
+      const [x] = pointer(event);
       if (pressed.current !== null && Math.abs(x - pressed.current.x) <= HIT_RADIUS_PX) return;
       pressed.current = null;
       raftarium.seekTime(scale.invert(x));
@@ -44,7 +41,7 @@ export function useScrubbing(
       if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
         panTimeWindow(raftarium, Math.sign(event.deltaX + event.deltaY) * 0.15);
       } else {
-        zoomTimeWindow(raftarium, event.deltaY > 0 ? 1.25 : 0.8, scale.invert(locate(event).x));
+        zoomTimeWindow(raftarium, event.deltaY > 0 ? 1.25 : 0.8, scale.invert(pointer(event)[0]));
       }
     },
     onDoubleClick: () => raftarium.setTimeWindow(null),

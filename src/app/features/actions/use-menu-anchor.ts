@@ -1,7 +1,6 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import type { Box } from '../../diagrams/stage/geometry.js';
 import type { DiagramSelection } from '../../store/app-state.js';
-import { cssZoomOf } from '../../ui/css-zoom.js';
 import { placeMenuBeside } from './menu-placement.js';
 
 /** The selected element, in the cluster or in the space-time diagram. */
@@ -66,8 +65,7 @@ function moveBeside(menu: HTMLElement, anchor: Element, region: Element): void {
       element.getBoundingClientRect(),
     ),
   });
-  const zoom = cssZoomOf(menu);
-  Object.assign(menu.style, { left: `${x / zoom}px`, top: `${y / zoom}px`, visibility: 'visible' });
+  Object.assign(menu.style, { left: `${x}px`, top: `${y}px`, visibility: 'visible' });
 }
 
 /** The size of the part of a line that its menu leaves free, in px. */
