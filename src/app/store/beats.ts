@@ -1,29 +1,24 @@
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Beat, MarkedEvent, StrikeMark } from '../../teaching/marks/mark-types.js';
-import { hiddenPagePartsAt, type PagePart } from '../../teaching/scenarios/hidden-page-parts.js';
-import { lessonProgressOf, type AppState } from './app-state.js';
+import type { AppState } from './app-state.js';
+import { partsHiddenByLesson } from './lesson-view.js';
 import { beatScaleAt } from './playback-speeds.js';
 
 /** True if the clock of a playing run stands still for beats. Real servers do not wait. */
 export const hasBeats = ({ speed, liveSource }: AppState): boolean =>
   liveSource === null && beatScaleAt(speed) > 0;
 
-function isHiddenByLesson({ subject, tool }: AppState, part: PagePart): boolean {
-  const step = lessonProgressOf(tool)?.step;
-  if (subject?.lesson === undefined || step === undefined) return false;
-  return hiddenPagePartsAt(subject.lesson, step).includes(part);
-}
-
 /** False for an election in a lesson that has not introduced them. */
 const isExplained = (state: AppState, { fact }: MarkedEvent): boolean =>
   fact.kind === 'entry-named' ||
   factTrait(fact, 'topic') !== 'elections' ||
-  !isHiddenByLesson(state, 'elections');
+  !partsHiddenByLesson(state).includes('elections');
 
 /** The real time in ms of an event's beat that takes `fullMs` at the default speed. Without logs, a lesson has little to draw. */
 export function beatMsOnPage(state: AppState, event: MarkedEvent, fullMs: number): number {
   if (!isExplained(state, event)) return 0;
-  return (isHiddenByLesson(state, 'log') ? fullMs / 2 : fullMs) * beatScaleAt(state.speed);
+  const hidesLogs = partsHiddenByLesson(state).includes('log');
+  return (hidesLogs ? fullMs / 2 : fullMs) * beatScaleAt(state.speed);
 }
 
 /** The beat to draw. One server's view has none, and a clock that never waits leaves time only for tallies and strikes. */

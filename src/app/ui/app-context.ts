@@ -2,10 +2,8 @@ import { createContext, useCallback, useContext, useRef, useSyncExternalStore } 
 import { useStore } from 'zustand';
 import { loadedWords, type Language } from '../../i18n/languages.js';
 import type { Words } from '../../i18n/en/words.js';
-import { hiddenPagePartsAt, type PagePart } from '../../teaching/scenarios/hidden-page-parts.js';
 import type { World } from '../../core/simulation/world.js';
-import { lessonProgressOf, activeToolTab, type AppState } from '../store/app-state.js';
-import { isOnDetour } from '../store/detour.js';
+import { activeToolTab, type AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import type { ScreenReaderAnnouncer } from './screen-reader-announcer.js';
 import { areWorldsEqualIgnoringTimers } from '../store/equal-ignoring-timers.js';
@@ -75,22 +73,6 @@ export function useScreenReaderState(): AppState {
     [store],
   );
   return useSyncExternalStore(subscribe, store.getState, store.getState);
-}
-
-/** A lesson hides the parts that it has not explained yet. Another tab, or the lesson editor, shows the whole page. */
-export function partsHiddenByLesson({ subject, tool, tab, sheet }: AppState): readonly PagePart[] {
-  const progress = lessonProgressOf(tool);
-  if (subject?.lesson === undefined || progress === undefined) return [];
-  const parts = hiddenPagePartsAt(subject.lesson, progress.step);
-  return tab !== 'story' || sheet === 'make' ? [] : parts;
-}
-
-/** True if a lesson's text replaces the run's own headlines. On a detour they return, once terms are explained. */
-export function isNarratedByLesson(state: AppState): boolean {
-  const hidden = partsHiddenByLesson(state);
-  return isOnDetour(state)
-    ? hidden.includes('terms') && !state.presenting
-    : hidden.includes('details');
 }
 
 /** True if the page shows real processes instead of its own run. */

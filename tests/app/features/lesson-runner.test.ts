@@ -10,7 +10,7 @@ import { localizeText } from '../../../src/i18n/localized-text.js';
 import { splitSentences } from '../../../src/app/diagrams/headline/headline-text.js';
 import { validateLessonStep } from '../../../src/teaching/scenarios/validate-lesson.js';
 import { LESSON_NAMES } from '../../../src/teaching/scenarios/lesson-loaders.js';
-import { isNarratedByLesson } from '../../../src/app/ui/app-context.js';
+import { isNarratedByLesson } from '../../../src/app/store/lesson-view.js';
 import { toRunDocument } from '../../../src/app/store/run-document.js';
 import { parseRunFile, formatRunFile } from '../../../src/formats/run-file.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';

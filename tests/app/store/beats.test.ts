@@ -167,11 +167,13 @@ it('At high speed, only a winning tally and a strike are drawn, until the run is
   ]);
 });
 
-it('A lesson that has not introduced elections does not mark one', async () => {
+it('A lesson that has not introduced elections marks one only while another tab shows the whole page', async () => {
   const raftarium = freePlayAt(0);
   await openLessonByName(raftarium, 'one-two');
   raftarium.seekEvent(1);
   const state = raftarium.store.getState();
   expect(state.beat?.latest.fact.kind).toBe('became-leader');
   expect(visibleBeat(state)).toBeNull();
+  raftarium.selectTab('votes');
+  expect(visibleBeat(raftarium.store.getState())).toBe(state.beat);
 });

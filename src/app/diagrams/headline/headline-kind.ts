@@ -2,7 +2,7 @@ import { predictionStateOf, type AppState } from '../../store/app-state.js';
 import { isOnDetour } from '../../store/detour.js';
 import { currentStop } from '../../store/scenario-stops.js';
 import { visibleSenderNote } from '../../store/view-actions.js';
-import { isNarratedByLesson } from '../../ui/app-context.js';
+import { isNarratedByLesson } from '../../store/lesson-view.js';
 
 export type HeadlineKind = ReturnType<typeof chooseHeadlineKind>;
 

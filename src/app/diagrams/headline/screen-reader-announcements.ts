@@ -20,7 +20,7 @@ import { formatSpeed } from '../../store/playback-speeds.js';
 import { followsStops } from '../../store/scenario-stops.js';
 import { predictionStateOf, type AppState } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
-import { isNarratedByLesson } from '../../ui/app-context.js';
+import { isNarratedByLesson } from '../../store/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { describeMessageInFlight } from '../stage/message-descriptions.js';

@@ -6,12 +6,8 @@ import {
   type RaftServer,
 } from '../../../core/server/raft-server.js';
 import { findUnseenLeader } from '../../../teaching/explain/unseen-leader.js';
-import {
-  partsHiddenByLesson,
-  useAppState,
-  useIsRecorded,
-  useSimulatedSince,
-} from '../../ui/app-context.js';
+import { partsHiddenByLesson } from '../../store/lesson-view.js';
+import { useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';

@@ -1,6 +1,7 @@
 import type { Beat } from '../../../teaching/marks/mark-types.js';
 import { findServerEvent } from '../../../teaching/marks/server-marks.js';
-import { partsHiddenByLesson, useAppState } from '../../ui/app-context.js';
+import { partsHiddenByLesson } from '../../store/lesson-view.js';
+import { useAppState } from '../../ui/app-context.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { useBeatMotion } from '../../ui/use-beat.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';

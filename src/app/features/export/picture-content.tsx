@@ -1,7 +1,8 @@
 import { Suspense } from 'react';
 import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { currentStop } from '../../store/scenario-stops.js';
-import { partsHiddenByLesson, useWords, useAppState } from '../../ui/app-context.js';
+import { partsHiddenByLesson } from '../../store/lesson-view.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';
 import { chooseHeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';

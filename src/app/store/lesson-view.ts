@@ -1,0 +1,20 @@
+import { hiddenPagePartsAt, type PagePart } from '../../teaching/scenarios/hidden-page-parts.js';
+import { lessonProgressOf, type AppState } from './app-state.js';
+import { isOnDetour } from './detour.js';
+
+/** A lesson hides the parts that it has not explained yet. Another tab, or the lesson editor, shows the whole page. */
+export function partsHiddenByLesson({ subject, tool, tab, sheet }: AppState): readonly PagePart[] {
+  const progress = lessonProgressOf(tool);
+  if (subject?.lesson === undefined || progress === undefined) return [];
+  const parts = hiddenPagePartsAt(subject.lesson, progress.step);
+  return tab !== 'story' || sheet === 'make' ? [] : parts;
+}
+
+/** True if a lesson's text replaces the run's own headlines. On a detour they return, once terms are explained. */
+export function isNarratedByLesson(state: AppState): boolean {
+  const hidden = partsHiddenByLesson(state);
+  return isOnDetour(state)
+    ? hidden.includes('terms') && !state.presenting
+    : hidden.includes('details');
+}
+
