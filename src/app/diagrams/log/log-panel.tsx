@@ -30,7 +30,7 @@ import { CellStateLegend } from './log-legend.js';
 import { findLogLandmarks } from './log-landmarks.js';
 import { isRepairingFollowerLog } from './is-repairing-follower-log.js';
 import { BeatNote, noteRoomBeside } from './beat-note.js';
-import { markedIndexesOf } from './mark-geometry.js';
+import { markedIndexesOf, placeBeat } from './mark-geometry.js';
 import { SignLayer, SpotLayer } from './mark-layers.js';
 import { MatchAndNextKey } from './row-annotations.js';
 import { useColumnSpans } from './use-column-spans.js';
@@ -65,6 +65,7 @@ export function LogPanel() {
   const spans = useColumnSpans(track);
   const logs = servers.map(({ id, node }) => ({ node: id, length: node.log.length }));
   const geometry = { logs, rows, columns, spans, em };
+  const placedBeat = beat && placeBeat(beat, geometry);
   // A note could give away the answer to a question.
   const isAsking = useAppState(isAwaitingQuizAnswer);
   const note = beat && !isAsking ? noteOf(beat) : null;
@@ -127,7 +128,7 @@ export function LogPanel() {
     >
       <LogAxis columns={columns} length={landmarks.length} trackRef={track} />
       <div className="log-rows" ref={list} tabIndex={0} role="group" aria-label={words.title}>
-        {beat && <SpotLayer beat={beat} geometry={geometry} />}
+        {placedBeat && <SpotLayer {...placedBeat} />}
         <ul>
           <Suspense>
             {servers.map((server) => {
@@ -157,7 +158,7 @@ export function LogPanel() {
             })}
           </Suspense>
         </ul>
-        {beat && <SignLayer beat={beat} geometry={geometry} />}
+        {placedBeat && <SignLayer {...placedBeat} />}
         {noteRoom && beatNote}
       </div>
       {!noteRoom && beatNote}

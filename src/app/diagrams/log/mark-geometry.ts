@@ -1,7 +1,7 @@
 import { max, min } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Beat, MarkedEvent, RowPlace } from '../../../teaching/marks/mark-types.js';
-import type { Box } from '../stage/geometry.js';
+import type { Box, Point } from '../stage/geometry.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
 import type { RowLayout } from './row-layout.js';
 
@@ -21,11 +21,6 @@ export interface LogGeometry {
   readonly em: number;
 }
 
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
 /** A sign at the edge of a place. A `dot` is the other end of a comparison, and a `hollow` tick counts for nothing yet. */
 export interface Badge extends Point {
   readonly sign: 'tick' | 'hollow' | 'cross' | 'dot';
@@ -33,12 +28,18 @@ export interface Badge extends Point {
 }
 
 /** The marks of one event, in px. */
-export interface DrawnMarks {
+interface DrawnMarks {
   readonly spots: readonly Box[];
   /** Compared slots that have no entry. */
   readonly emptySlots: readonly Box[];
   readonly lines: readonly (readonly Point[])[];
   readonly badges: readonly Badge[];
+}
+
+export interface PlacedBeat {
+  readonly checkedColumn: Box | null;
+  /** The marks of each event, by its number. Only those of the latest one move. */
+  readonly events: readonly (DrawnMarks & { readonly event: number; readonly isLatest: boolean })[];
 }
 
 /** More checks than this become one yellow column. */
@@ -94,7 +95,7 @@ const comparedIndexesOf = ({ events }: Beat): readonly number[] =>
   );
 
 /** The yellow column that replaces the spots and lines of many checks at one index; null if there are few. */
-export function checkedColumnOf(beat: Beat, geometry: LogGeometry): Box | null {
+function checkedColumnOf(beat: Beat, geometry: LogGeometry): Box | null {
   const indexes = comparedIndexesOf(beat);
   if (indexes.length <= MAX_JOINED_CHECKS || min(indexes) !== max(indexes)) return null;
   const { logs, rows } = geometry;
@@ -103,7 +104,7 @@ export function checkedColumnOf(beat: Beat, geometry: LogGeometry): Box | null {
 }
 
 /** The marks of an event that are drawn on the logs. Those that move an entry are part of its row. */
-export function placeMarks({ marks }: MarkedEvent, geometry: LogGeometry): DrawnMarks {
+function placeMarks({ marks }: MarkedEvent, geometry: LogGeometry): DrawnMarks {
   const { logs, em } = geometry;
   const isEmpty = ({ node, column }: RowPlace) =>
     typeof column === 'number' &&
@@ -119,7 +120,8 @@ export function placeMarks({ marks }: MarkedEvent, geometry: LogGeometry): Drawn
       return nodes.map((node) => ({ node, column: mark.index, sign: 'dot' }));
     }
     if (mark.kind !== 'compare') return [];
-    const sign = mark.passes === null ? 'dot' : mark.passes ? 'tick' : 'cross';
+    const verdict = mark.passes ? 'tick' : 'cross';
+    const sign = mark.passes === null ? 'dot' : verdict;
     return [...(mark.other ? [{ ...mark.other, sign: 'dot' } as const] : []), { ...mark, sign }];
   });
   const placed = chains.map((chain) =>
@@ -137,6 +139,17 @@ export function placeMarks({ marks }: MarkedEvent, geometry: LogGeometry): Drawn
       return first && last && first !== last ? [lineBetween(first.box, last.box)] : [];
     }),
     badges: all.map(({ box, sign }) => badgeAt(box, sign, em)),
+  };
+}
+
+export function placeBeat(beat: Beat, geometry: LogGeometry): PlacedBeat {
+  return {
+    checkedColumn: checkedColumnOf(beat, geometry),
+    events: beat.events.map((marked) => ({
+      ...placeMarks(marked, geometry),
+      event: marked.after.events,
+      isLatest: marked === beat.latest,
+    })),
   };
 }
 

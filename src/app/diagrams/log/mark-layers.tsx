@@ -1,24 +1,18 @@
-import type { Beat, MarkedEvent } from '../../../teaching/marks/mark-types.js';
 import { useWords } from '../../ui/app-context.js';
 import { useBeatMotion } from '../../ui/use-beat.js';
-import { checkedColumnOf, placeMarks, type Badge, type LogGeometry } from './mark-geometry.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import type { Badge, PlacedBeat } from './mark-geometry.js';
 
-interface Props {
-  readonly beat: Beat;
-  readonly geometry: LogGeometry;
-}
+type EventMarks = PlacedBeat['events'][number];
 
 /** The yellow behind the compared and counted places. */
-export function SpotLayer({ beat, geometry }: Props) {
-  const column = checkedColumnOf(beat, geometry);
+export function SpotLayer({ checkedColumn, events }: PlacedBeat) {
   return (
     <svg className="log-layer" aria-hidden="true">
-      {column ? (
-        <rect className="spot" {...column} rx="6" />
+      {checkedColumn ? (
+        <rect className="spot" {...checkedColumn} rx="6" />
       ) : (
-        beat.events.map((event) => (
-          <EventSpots key={event.after.events} {...{ beat, event, geometry }} />
-        ))
+        events.map((marks) => <EventSpots key={marks.event} {...marks} />)
       )}
     </svg>
   );
@@ -27,11 +21,11 @@ export function SpotLayer({ beat, geometry }: Props) {
 /** A spot reaches this far above and below its place, in px. */
 const SPOT_MARGIN_PX = 3;
 
-function EventSpots({ beat, event, geometry }: Props & { readonly event: MarkedEvent }) {
-  const ref = useBeatMotion<SVGGElement>(event === beat.latest);
+function EventSpots({ spots, isLatest }: EventMarks) {
+  const ref = useBeatMotion<SVGGElement>(isLatest);
   return (
     <g className="phase spots" ref={ref}>
-      {placeMarks(event, geometry).spots.map(({ x, y, width, height }) => (
+      {spots.map(({ x, y, width, height }) => (
         <rect
           key={`${x} ${y}`}
           className="spot"
@@ -47,48 +41,41 @@ function EventSpots({ beat, event, geometry }: Props & { readonly event: MarkedE
 }
 
 /** The lines, ticks and crosses of comparisons and counts. The note says the same in words. */
-export function SignLayer({ beat, geometry }: Props) {
-  const hasLines = checkedColumnOf(beat, geometry) === null;
+export function SignLayer({ checkedColumn, events }: PlacedBeat) {
   return (
     <svg className="log-layer signs" aria-hidden="true">
       {/* All lines come first, so that none crosses a badge. */}
-      {(hasLines ? (['lines', 'badges'] as const) : (['badges'] as const)).flatMap((part) =>
-        beat.events.map((event) => (
-          <EventSigns key={`${part} ${event.after.events}`} {...{ beat, event, geometry, part }} />
-        )),
-      )}
+      {checkedColumn === null && events.map((marks) => <EventLines key={marks.event} {...marks} />)}
+      {events.map((marks) => <EventBadges key={marks.event} {...marks} />)}
     </svg>
+  );
+}
+
+function EventLines({ lines, isLatest }: EventMarks) {
+  const ref = useBeatMotion<SVGGElement>(isLatest);
+  return (
+    <g className="phase lines" ref={ref}>
+      {lines.map((line) => {
+        const points = line.map(({ x, y }) => `${x},${y}`).join(' ');
+        return <path key={points} d={`M${points}`} />;
+      })}
+    </g>
   );
 }
 
 /** The narrowest slot with room for the word in it, in em. */
 const SLOT_WORD_EM = 4;
 
-function EventSigns({
-  beat,
-  event,
-  geometry,
-  part,
-}: Props & { readonly event: MarkedEvent; readonly part: 'lines' | 'badges' }) {
-  const ref = useBeatMotion<SVGGElement>(event === beat.latest);
+function EventBadges({ badges, emptySlots, isLatest }: EventMarks) {
+  const ref = useBeatMotion<SVGGElement>(isLatest);
   const { noEntry } = useWords().log;
-  const { lines, badges, emptySlots } = placeMarks(event, geometry);
-  if (part === 'lines') {
-    return (
-      <g className="phase lines" ref={ref}>
-        {lines.map((line) => {
-          const points = line.map(({ x, y }) => `${x},${y}`).join(' ');
-          return <path key={points} d={`M${points}`} />;
-        })}
-      </g>
-    );
-  }
+  const em = useRootFontSizePx();
   return (
     <g className="phase badges" ref={ref}>
       {emptySlots.map(({ x, y, width, height }) => (
         <g key={`${x} ${y}`} className="empty-slot">
           <rect x={x + 2.5} y={y + 0.5} width={width - 5} height={height - 1} rx="5" />
-          {width >= SLOT_WORD_EM * geometry.em && (
+          {width >= SLOT_WORD_EM * em && (
             <text x={x + width / 2} y={y + height / 2} dy="0.35em" textAnchor="middle">
               {noEntry}
             </text>
