@@ -75,8 +75,10 @@ async function startApp(): Promise<void> {
   const prefersReducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
   const autoplays = !(await runOpened) && !isEmbedded() && !presenting;
   if (urlOptions.speed !== null) raftarium.setSpeed(urlOptions.speed);
-  if ((urlOptions.autoplay ?? autoplays) && !prefersReducedMotion) raftarium.play();
-  if (!(urlOptions.autoplay ?? !isEmbedded())) raftarium.pause();
+  const shouldPlay = urlOptions.autoplay ?? autoplays;
+  const mayKeepPlaying = urlOptions.autoplay ?? !isEmbedded();
+  if (shouldPlay && !prefersReducedMotion) raftarium.play();
+  if (!mayKeepPlaying) raftarium.pause();
   setTimeout(replayEarlyClick);
   installKeyboardShortcuts(raftarium);
   runWhenIdle(() => void finishSetupWhenIdle(raftarium, announcer, firstHash));

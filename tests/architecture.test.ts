@@ -111,8 +111,9 @@ describe('the imports in src', () => {
     );
     const folders = files.filter((file) => groupOf(file) === group).map(folderOf);
     expect(new Set(folders)).toEqual(new Set(order));
-    const wrong = inside
-      .filter(({ file, target }) => order.indexOf(folderOf(target)) > order.indexOf(folderOf(file)));
+    const wrong = inside.filter(
+      ({ file, target }) => order.indexOf(folderOf(target)) > order.indexOf(folderOf(file)),
+    );
     expect(wrong.map(named)).toEqual([]);
   });
 

@@ -51,7 +51,8 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
     const before = at;
     // The user entered an address, for which the browser has added an entry.
     if (!isOwnHistoryEntry(state)) {
-      lastModeEntry = ++at;
+      at++;
+      lastModeEntry = at;
       // The mark waits, because `hashchange` only opens addresses without one.
       window.addEventListener('hashchange', () => history.replaceState({ at }, ''), { once: true });
       return;

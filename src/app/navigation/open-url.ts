@@ -18,7 +18,11 @@ import { takeSavedBrowserTab, type SavedBrowserTab } from '../store/saved-browse
 import { restoreSavedBrowserTab } from './restore-browser-tab.js';
 import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadPresenter } from '../features/presenter/lazy.js';
-import { openRemoteLesson, openFilesFromUrls, openRunLink } from '../features/open-files/open-files.js';
+import {
+  openRemoteLesson,
+  openFilesFromUrls,
+  openRunLink,
+} from '../features/open-files/open-files.js';
 import { loadLogQuestions } from '../features/log-questions/lazy.js';
 import { loadLesson } from '../features/lesson/lazy.js';
 

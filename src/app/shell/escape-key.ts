@@ -17,6 +17,7 @@ const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
 export function handleEscapeKey(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const isRunInView = state.sheet === null && state.comparison === null;
+  const mayExit = !state.presenting || BRIEF_MODES.has(currentPageMode(state));
   if (isRunInView && controlsDisplayOf(state, raftarium.run().isRecorded) === 'shown') {
     raftarium.hideControls();
   } else if (isRunInView && hasSomethingToDismiss(state)) {
@@ -24,10 +25,7 @@ export function handleEscapeKey(raftarium: Raftarium): void {
     raftarium.highlightCauses(null);
     raftarium.selectTab(state.baseTab);
     raftarium.setPanelExpanded(false);
-  } else if (
-    canExitPageMode(state) &&
-    (!state.presenting || BRIEF_MODES.has(currentPageMode(state)))
-  ) {
+  } else if (mayExit && canExitPageMode(state)) {
     raftarium.exit();
   }
 }
@@ -35,7 +33,7 @@ export function handleEscapeKey(raftarium: Raftarium): void {
 function hasSomethingToDismiss(state: AppState): boolean {
   const { selection, causalChain, isPanelExpanded, tool } = state;
   // The message that a question is about was not selected by the user.
-  const hasSelection =
-    selection !== null && !(tool?.name === 'predict' && selection.kind === 'message');
+  const isAskedAbout = tool?.name === 'predict' && selection?.kind === 'message';
+  const hasSelection = selection !== null && !isAskedAbout;
   return hasSelection || causalChain !== null || isPanelExpanded;
 }

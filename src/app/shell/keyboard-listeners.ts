@@ -22,8 +22,8 @@ export function installKeyboardShortcuts(
     if (hasModifier(event) || page.querySelector('dialog[open]') !== null) return;
     const isTyping = isTextField(target);
     const leavesField = isTyping && key === 'Escape';
-    const isStepKey =
-      /^Page(Down|Up)$/.test(key) || (isFocusFromPointer && !isTyping && key.startsWith('Arrow'));
+    const isFreeArrow = isFocusFromPointer && !isTyping && key.startsWith('Arrow');
+    const isStepKey = /^Page(Down|Up)$/.test(key) || isFreeArrow;
     const { presenting, preferences } = store.getState();
     const isBlackScreenKey = preferences.letterKeys && isChoiceField(target) && /^[b.]$/i.test(key);
     if (!leavesField && !isStepKey && !isBlackScreenKey) return;
@@ -58,18 +58,14 @@ export function installKeyboardShortcuts(
     isFocusFromPointer = true;
   }
 
-  page.addEventListener('keydown', onKeyDownCapture, { capture: true });
-  page.addEventListener('keydown', onKeyDown);
-  page.addEventListener('pointerdown', onPointerDown, { capture: true });
-  page.addEventListener('click', blurAfterClick);
-  page.addEventListener('submit', onSubmit);
-  return () => {
-    page.removeEventListener('keydown', onKeyDownCapture, { capture: true });
-    page.removeEventListener('keydown', onKeyDown);
-    page.removeEventListener('pointerdown', onPointerDown, { capture: true });
-    page.removeEventListener('click', blurAfterClick);
-    page.removeEventListener('submit', onSubmit);
-  };
+  const listeners = new AbortController();
+  const { signal } = listeners;
+  page.addEventListener('keydown', onKeyDownCapture, { capture: true, signal });
+  page.addEventListener('keydown', onKeyDown, { signal });
+  page.addEventListener('pointerdown', onPointerDown, { capture: true, signal });
+  page.addEventListener('click', blurAfterClick, { signal });
+  page.addEventListener('submit', onSubmit, { signal });
+  return () => listeners.abort();
 }
 
 function runShortcut(event: KeyboardEvent, action: () => void): void {

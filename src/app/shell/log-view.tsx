@@ -18,7 +18,6 @@ export function LogView() {
       <TabList
         label={words.title}
         id={id}
-        controls={undefined}
         tabs={VIEWS.map((name) => [name, words.names[name]])}
         selected={view}
         onSelect={(name) => raftarium.showLogView(name)}

@@ -19,7 +19,6 @@ export function MainView() {
       <TabList
         label={words.title}
         id={id}
-        controls={undefined}
         tabs={VIEWS.map((name) => [name, words.names[name]])}
         selected={view}
         onSelect={(name) => raftarium.showView(name)}

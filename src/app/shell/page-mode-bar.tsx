@@ -2,7 +2,7 @@ import { X } from 'lucide-react';
 import { Suspense } from 'react';
 import { LectureMenu } from '../features/presenter/lazy.js';
 import { RunTitle } from '../features/scenarios/lazy.js';
-import { currentPageMode, isRunCoveredBySheet } from '../store/page-modes.js';
+import { currentPageMode, isRunCoveredBySheet, type PageMode } from '../store/page-modes.js';
 import {
   useApp,
   useAppState,
@@ -48,6 +48,8 @@ export function PageModeBar() {
   );
 }
 
+const MODES_WITH_TITLE: ReadonlySet<PageMode> = new Set(['subject', 'demonstration', 'presenting']);
+
 function ModeName() {
   const words = useWords();
   const mode = useAppState(currentPageMode);
@@ -59,10 +61,9 @@ function ModeName() {
   if (mode === null) return null;
   // In a recording, the title of a branch says that it is simulated.
   const isRecordingOrBranch = isRecorded && (mode === 'subject' || mode === 'detour');
-  const kind = !isRecordingOrBranch ? name : isSimulated ? branchName : words.modes.recording;
-  const showsTitle =
-    hasSubject &&
-    (mode === 'subject' || mode === 'demonstration' || mode === 'presenting' || isRecordingOrBranch);
+  const recordingKind = isSimulated ? branchName : words.modes.recording;
+  const kind = isRecordingOrBranch ? recordingKind : name;
+  const showsTitle = hasSubject && (MODES_WITH_TITLE.has(mode) || isRecordingOrBranch);
   return (
     <p className="mode-name" id="mode-name">
       {showsTitle || mode === 'detour' ? <span>{kind} </span> : <b>{name}</b>}

@@ -4,9 +4,10 @@ import { ActionBar } from '../features/actions/action-bar.js';
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../store/app-state.js';
 import { isRunCoveredBySheet } from '../store/page-modes.js';
+import { controlsDisplayOf } from '../store/story-layout.js';
 import { CapabilityComparison } from '../features/capabilities/lazy.js';
 import { partsHiddenByLesson } from '../store/lesson-view.js';
-import { useWords, useAppState } from '../ui/app-context.js';
+import { useApp, useWords, useAppState } from '../ui/app-context.js';
 import { GlossaryTooltipLoader } from './glossary-tooltip-loader.js';
 import { DetailsPanel } from './panel/details-panel.js';
 import { HeadlineBar } from './headline/headline-bar.js';
@@ -19,7 +20,6 @@ import { MainView } from './main-view.js';
 import { PresenterWindowLoader } from './presenter-window-loader.js';
 import { DiagramLayersContext } from '../diagrams/diagram-layers.js';
 import { FEATURE_LAYERS } from './feature-layers.js';
-import { useControlsDisplay } from './use-controls-display.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */
 const MANY_SERVERS = 7;
@@ -32,7 +32,8 @@ export function Page() {
   const isIdle = useAppState(isPanelIdle);
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
   const showsSteps = useAppState((state) => partsHiddenByLesson(state).includes('time'));
-  const controls = useControlsDisplay();
+  const { raftarium } = useApp();
+  const controls = useAppState((state) => controlsDisplayOf(state, raftarium.run().isRecorded));
   useApplyDocumentSettings();
   return (
     <DiagramLayersContext value={FEATURE_LAYERS}>
@@ -78,7 +79,8 @@ export function Page() {
 
 /** True if the panel holds nothing that the user asked for or must answer. */
 function isPanelIdle({ tab, tool, subject }: AppState): boolean {
-  return tab === 'story' && tool === null && (subject === null || !hasChallengeGoal(subject));
+  const isChallenge = subject !== null && hasChallengeGoal(subject);
+  return tab === 'story' && tool === null && !isChallenge;
 }
 
 /** Settings for the whole document: theme, language and text size. */

@@ -168,6 +168,5 @@ function digitAction(raftarium: Raftarium, digit: number): (() => void) | null {
 }
 
 function submitClientRequest(): void {
-  const form = document.querySelector<HTMLFormElement>('.acts .client-form');
-  form?.requestSubmit();
+  document.querySelector<HTMLFormElement>('.acts .client-form')?.requestSubmit();
 }

@@ -92,7 +92,11 @@ function ToolButtons() {
 function PresenterWindowButton() {
   const { raftarium } = useApp();
   return (
-    <button type="button" className="to-presenter-window" onClick={() => openPresenterWindow(raftarium)}>
+    <button
+      type="button"
+      className="to-presenter-window"
+      onClick={() => openPresenterWindow(raftarium)}
+    >
       {useWords().top.presenterWindow}
     </button>
   );
@@ -145,7 +149,8 @@ function OverflowMenu() {
             className="nav-menu"
             role="presentation"
             onClick={({ target }) => {
-              if ((target as Element).closest('.nav-menu > button:not(.to-share)') !== null) close();
+              if ((target as Element).closest('.nav-menu > button:not(.to-share)') !== null)
+                close();
             }}
           >
             <SpaceTimeButton />

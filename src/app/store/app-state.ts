@@ -199,7 +199,11 @@ export type StackedMode =
       readonly edits: LineEdits;
     }
   /** The run shows how an answer about logs, or a dot in Setup, comes about. */
-  | { readonly mode: 'demonstration'; readonly returnTo: SheetName; readonly leftSetup: LeftSetup | null }
+  | {
+      readonly mode: 'demonstration';
+      readonly returnTo: SheetName;
+      readonly leftSetup: LeftSetup | null;
+    }
   | { readonly mode: 'detour'; readonly returnTo: DetourStart }
   | { readonly mode: 'live'; readonly returnTo: RunPosition };
 

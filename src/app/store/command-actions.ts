@@ -30,22 +30,17 @@ export function createCommandActions(controller: PlayheadController) {
       const nextBranch = run.addAction(targetBranch.id, before, { at: Math.floor(time), command });
       const moment = nextBranch.tip;
       const forked = nextBranch.id !== branch.id;
-      if (startsDetour || (forked && !isScriptedRun(state)))
+      const forksFreePlay = forked && !isScriptedRun(state);
+      if (startsDetour || forksFreePlay)
         set(withDetourStart(get(), detourStartAt(state, playhead)));
       controller.branch = nextBranch;
       const startsBeat = get().playing && hasBeats(get());
       controller.playhead = { moment, time, ...(startsBeat && { beatProgress: 0 }) };
       set({ showsGreeting: false });
       const requestFact = moment.world.event.facts.find((fact) => fact.kind === 'client-asked');
-      if (requestFact?.kind === 'client-asked') {
-        set({
-          clientRequest: {
-            call: requestFact.call,
-            command: requestFact.command,
-            node: requestFact.node,
-            answer: null,
-          },
-        });
+      if (requestFact !== undefined) {
+        const { call, node } = requestFact;
+        set({ clientRequest: { call, command: requestFact.command, node, answer: null } });
       }
       controller.recordMoment(moment, before);
       controller.publish();

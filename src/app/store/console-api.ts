@@ -110,11 +110,10 @@ export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
       }
       const nodes = raftarium.playhead().moment.world.servers.length;
       const parsed = tryValidate((ctx) => commandValidatorFor(nodes)(command, '', ctx));
-      const unknown = parsed.ok ? (parsed.ignored ?? []) : [];
-      if (!parsed.ok || unknown.length > 0) {
-        const problems = parsed.ok
-          ? unknown.map((field) => ({ kind: 'unknown', ...field }) as const)
-          : parsed.problems;
+      const problems = parsed.ok
+        ? (parsed.ignored ?? []).map((field) => ({ kind: 'unknown', ...field }) as const)
+        : parsed.problems;
+      if (!parsed.ok || problems.length > 0) {
         const sentences = problems.map((problem) => formatFileProblem(problem, enFileProblems));
         throw new TypeError(
           `A command looks like { do: 'kill', node: 'S1' }. ${sentences.join(' ')}`,

@@ -35,7 +35,8 @@ export function isOnDetour(state: Pick<AppState, 'modeStack' | 'branch'>): boole
 
 /** True for scenarios, lessons and presenter mode, where every command starts a detour. */
 export function isScriptedRun({ presenting, subject, liveSource }: AppState): boolean {
-  return liveSource === null && (presenting || (subject !== null && !hasChallengeGoal(subject)));
+  const hasScript = subject !== null && !hasChallengeGoal(subject);
+  return liveSource === null && (presenting || hasScript);
 }
 
 /** `events` is the number of events at the target of the step. */

@@ -17,4 +17,3 @@ export function isNarratedByLesson(state: AppState): boolean {
     ? hidden.includes('terms') && !state.presenting
     : hidden.includes('details');
 }
-

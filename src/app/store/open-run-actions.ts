@@ -46,9 +46,8 @@ export function createOpenRunActions(controller: PlayheadController) {
       position.subject === null && findMode(modeStack, 'counterexample') === undefined;
     const hasUserActions = position.run.branches.some(({ actions }) => actions.length > 0);
     const isUsersRun = isFreePlay && position.playhead.moment.world.events > 0;
-    const isLesson = position.subject?.lesson !== undefined;
-    if (position.run.isRecorded || isUsersRun || (hasUserActions && !isLesson))
-      set({ previousRun: position });
+    const isChanged = hasUserActions && position.subject?.lesson === undefined;
+    if (position.run.isRecorded || isUsersRun || isChanged) set({ previousRun: position });
     return isFreePlay ? { position, playing } : suspendedFreePlay(get());
   }
 
@@ -113,18 +112,14 @@ export function createOpenRunActions(controller: PlayheadController) {
     /** Closes a sheet for the run that was just opened. Exit leads back from that run. */
     showDemonstration(returnTo: SheetName | null, leftSetup: LeftSetup | null = null): void {
       const { modeStack } = get();
-      set({
-        modeStack:
-          returnTo === null
-            ? modeStack
-            : withMode(modeStack, { mode: 'demonstration', returnTo, leftSetup }),
-        sheet: null,
-      });
+      const entry = returnTo && ({ mode: 'demonstration', returnTo, leftSetup } as const);
+      set({ modeStack: entry ? withMode(modeStack, entry) : modeStack, sheet: null });
     },
 
     /** Leaves the run behind Show how for the sheet that it came from. */
     returnFromDemonstration(): void {
-      const { returnTo = null, leftSetup = null } = findMode(get().modeStack, 'demonstration') ?? {};
+      const { returnTo = null, leftSetup = null } =
+        findMode(get().modeStack, 'demonstration') ?? {};
       this.restoreFreePlay();
       set({ sheet: returnTo, leftSetup });
     },

@@ -25,11 +25,7 @@ export async function openTraceFiles(
   files: readonly TraceInputFile[],
 ): Promise<readonly ValidationProblem[]> {
   const run = await loadWithProgress(raftarium, loadTraceFiles(files));
-  return showRecordedRun(
-    raftarium,
-    run,
-    run !== null && 'report' in run ? run.worstFinding?.step : undefined,
-  );
+  return showRecordedRun(raftarium, run);
 }
 
 /** Replays the rest of a run that is already visible, so the timeline is complete. */
@@ -71,8 +67,7 @@ export async function setTraceNoDisk(
   noDisk: boolean,
 ): Promise<void> {
   const run = await loadWithProgress(raftarium, judgeAndReplay(report, noDisk));
-  const step = run !== null && 'report' in run ? run.worstFinding?.step : undefined;
-  raftarium.showProblems(showRecordedRun(raftarium, run, step));
+  raftarium.showProblems(showRecordedRun(raftarium, run));
 }
 
 /** Goes to the beginning of another cluster in the recorded files. */
@@ -85,13 +80,15 @@ export async function goToTraceCluster(
   if (first !== undefined) await goToTraceStep(raftarium, run, first);
 }
 
+/** Without a step, it opens at its worst finding. */
 function showRecordedRun(
   raftarium: Raftarium,
   run: RecordedRun | ValidationProblem | null,
-  step: TraceStep | undefined,
+  chosenStep?: TraceStep,
 ): readonly ValidationProblem[] {
   if (run === null) return [];
   if ('kind' in run) return [run];
+  const step = chosenStep ?? run.worstFinding?.step;
   const moment = run.at(0, (step && run.eventNumberOf(step)) ?? 0);
   const subject = { name: null, title: run.report.files.join(', '), watch: null, expect: null };
   raftarium.openRun(run, 0, { moment, time: moment.world.time }, subject);

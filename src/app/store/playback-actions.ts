@@ -7,7 +7,12 @@ import { hasBeats } from './beats.js';
 import { nextStop } from './scenario-stops.js';
 import { stopReadingTimeMs } from './stop-reading-time.js';
 import { isRunPausedBySheet } from './page-modes.js';
-import { advancePlayhead, type PlaybackSpeeds, type PlayedEvent, type Playhead } from './playhead.js';
+import {
+  advancePlayhead,
+  type PlaybackSpeeds,
+  type PlayedEvent,
+  type Playhead,
+} from './playhead.js';
 import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraw-throttle.js';
 import { startTimeSlice } from './time-slicing.js';
 import { quietPeriodSpeed, adjacentSpeed } from './playback-speeds.js';
@@ -41,7 +46,11 @@ export function createPlaybackActions(
   }
 
   /** A violation of a safety property interrupts the run, unless the text of the coming stop explains it. */
-  function playEvent(before: Moment, stop: StoryStop | null, isOutOfTime: () => boolean): PlayedEvent {
+  function playEvent(
+    before: Moment,
+    stop: StoryStop | null,
+    isOutOfTime: () => boolean,
+  ): PlayedEvent {
     const { moments } = controller;
     if (moments.nextAt(before) > (stop?.at ?? Infinity))
       return { moment: before, interruptedBy: 'scenario-stop' };
@@ -93,7 +102,13 @@ export function createPlaybackActions(
       const end = Math.min(controller.maxTime, stop?.at ?? Infinity);
       const elapsedMs = followsLive ? Math.max(0, end - from.time) / speed : realMs;
       const isOutOfTime = startTimeSlice();
-      const { interruptedBy, ...playhead } = advancePlayhead(from, elapsedMs, currentSpeeds(), moments, (before) => playEvent(before, stop, isOutOfTime));
+      const { interruptedBy, ...playhead } = advancePlayhead(
+        from,
+        elapsedMs,
+        currentSpeeds(),
+        moments,
+        (before) => playEvent(before, stop, isOutOfTime),
+      );
       controller.playhead = playhead;
       const { moment, time, beatProgress } = playhead;
       if (beatProgress !== undefined) {
@@ -111,7 +126,8 @@ export function createPlaybackActions(
       const hasCaughtUp = isPastEnd && liveSource !== null && speed >= 1;
       if (hasCaughtUp && !followsLive) set({ followsLive: true });
       const hasEnded = isPastEnd && liveSource === null;
-      if (hasEnded || interruptedBy === 'violation' || interruptedBy === 'question') controller.pause();
+      if (hasEnded || interruptedBy === 'violation' || interruptedBy === 'question')
+        controller.pause();
       else redrawPanels(now, visiblePlayhead);
     },
 

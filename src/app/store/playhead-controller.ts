@@ -7,6 +7,7 @@ import { updateSelectionAfterEvent, messageSelectionAt } from './update-selectio
 import { beatMsOnPage, hasBeats } from './beats.js';
 import { MarkFinder } from './mark-finder.js';
 import { withoutModes } from './mode-stack.js';
+import { isPredicting } from './page-modes.js';
 import type { MomentSource, Playhead } from './playhead.js';
 import { stopPositionAt } from './scenario-stops.js';
 import type { AppState } from './app-state.js';
@@ -194,8 +195,7 @@ export class PlayheadController {
       selection: null,
       causalChain: null,
       viewpoint: null,
-      // Predicting continues in the next simulated run, unless it belongs to a lesson.
-      tool: source === this.run && tool?.name === 'predict' && !tool.suspendedLesson ? tool : null,
+      tool: source === this.run && isPredicting(tool) ? tool : null,
       clientRequest: null,
       timeWindow: null,
       loadProgress: null,

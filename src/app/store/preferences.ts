@@ -21,17 +21,12 @@ const STORAGE_KEY = 'raftarium.preferences';
 
 /** The saved settings. Missing or invalid ones follow the browser. */
 export function readPreferences(): Preferences {
-  const stored = readStored();
-  const prefersDark = window.matchMedia('(prefers-color-scheme: dark)').matches;
-  const { theme, language, text, letterKeys, skipQuiet, everyEvent, newcomer } = stored;
+  const browserTheme = window.matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+  const browserLanguage = navigator.language.startsWith('zh') ? 'zh' : 'en';
+  const { theme, language, text, letterKeys, skipQuiet, everyEvent, newcomer } = readStored();
   return {
-    theme: theme === 'light' || theme === 'dark' ? theme : prefersDark ? 'dark' : 'light',
-    language:
-      language === 'en' || language === 'zh'
-        ? language
-        : navigator.language.startsWith('zh')
-          ? 'zh'
-          : 'en',
+    theme: theme === 'light' || theme === 'dark' ? theme : browserTheme,
+    language: language === 'en' || language === 'zh' ? language : browserLanguage,
     text: typeof text === 'number' && text >= 0.5 && text <= 3 ? text : 1,
     letterKeys: letterKeys !== false,
     skipQuiet: skipQuiet !== false,

@@ -21,15 +21,13 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   const state = raftarium.store.getState();
   const { selection, tool } = state;
   const says = visibleSenderNote(state);
-  const { branch: branchId, subject } = raftarium.simulatedPosition();
+  const position = raftarium.simulatedPosition();
+  const { branch: branchId, subject } = position;
   // If the learner left the lesson's run, that branch is saved; otherwise the lesson itself.
   const progress = lessonProgressOf(tool);
   const isOffLessonPath = progress !== undefined && progress.path !== branchId;
   return {
-    ...serializePosition(
-      raftarium.simulatedPosition(),
-      selection?.kind === 'node' ? selection.id : null,
-    ),
+    ...serializePosition(position, selection?.kind === 'node' ? selection.id : null),
     ...(subject !== null && !isOffLessonPath && { subject }),
     ...(says !== null && { says }),
   };
@@ -144,7 +142,8 @@ function* replayDocument(
   while (run.nextAt(branch, moment) <= until) {
     // Events before `from` are not part of the document, but count as if they were.
     const isNew = moment.world.events === run.branch(branch).tip.world.events;
-    if (isNew && ++playedEvents > maxEvents) return { kind: 'too-far', most: maxEvents };
+    if (isNew) playedEvents++;
+    if (isNew && playedEvents > maxEvents) return { kind: 'too-far', most: maxEvents };
     moment = run.next(branch, moment);
     yield moment.world.time / from;
   }

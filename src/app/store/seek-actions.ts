@@ -8,7 +8,7 @@ import type { ViewActions } from './view-actions.js';
 import { advancePlayheadTo } from './playhead.js';
 import { startTimeSlice } from './time-slicing.js';
 import { findPreviousStepEvent, countEventsInNextStep } from './step-targets.js';
-import { lessonProgressOf } from './app-state.js';
+import { lessonProgressOf, type Tool } from './app-state.js';
 
 /** Actions that move the playhead, step by step or to any moment. They all pause the run. */
 export function createSeekActions(
@@ -31,7 +31,10 @@ export function createSeekActions(
     set({ showsGreeting: false });
     const stop = get().tool?.stopAt?.(before) ?? null;
     if (stop === 'before') {
-      controller.playhead = { moment: before, time: Math.max(time, controller.moments.nextAt(before)) };
+      controller.playhead = {
+        moment: before,
+        time: Math.max(time, controller.moments.nextAt(before)),
+      };
       return false;
     }
     const moment = controller.moments.next(before);
@@ -62,12 +65,9 @@ export function createSeekActions(
 
     /** Steps in either direction, past heartbeats and lost messages, unless the user wants to see every event. */
     stepOver(direction: 1 | -1): void {
-      if (
-        delegateToTool(controller, (tool) =>
-          direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.(),
-        )
-      )
-        return;
+      const stepIn = (tool: Tool) =>
+        direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.();
+      if (delegateToTool(controller, stepIn)) return;
       const { preferences, tool, presenting, lecture } = get();
       const { everyEvent } = preferences;
       // A lesson opens the lecture's next item itself, after its last step.
@@ -80,7 +80,8 @@ export function createSeekActions(
         const to = everyEvent
           ? Math.max(0, moment.world.events - 1)
           : findPreviousStepEvent(moment);
-        if (stepBackEndsDetour({ ...get(), branch: controller.branch }, to)) branchActions.endDetour();
+        if (stepBackEndsDetour({ ...get(), branch: controller.branch }, to))
+          branchActions.endDetour();
         else controller.goToEvent(to);
         return;
       }
@@ -99,14 +100,9 @@ export function createSeekActions(
 
     /** Moves the playhead towards a time in ms, as far as possible without blocking the page. */
     advanceTowards(time: number): void {
-      controller.moveTo(
-        advancePlayheadTo(
-          controller.playhead,
-          Math.min(time, controller.maxTime),
-          controller.moments,
-          startTimeSlice(),
-        ),
-      );
+      const { playhead, moments, maxTime } = controller;
+      const until = Math.min(time, maxTime);
+      controller.moveTo(advancePlayheadTo(playhead, until, moments, startTimeSlice()));
     },
 
     /** `time` is in simulated ms. */

@@ -9,6 +9,7 @@ export function controlsDisplayOf(state: AppState, isRecorded: boolean): Control
   const { subject, tool, presenting, embedding, areControlsRequested, tab } = state;
   const isStory = presenting || embedding === 'frame' || subject?.outline !== undefined;
   const hasTask = subject !== null && (subject.lesson !== undefined || hasChallengeGoal(subject));
-  if (!isStory || embedding === 'parts' || hasTask || isRecorded || tool !== null) return 'fixed';
+  const needsPanel = hasTask || isRecorded || tool !== null;
+  if (!isStory || embedding === 'parts' || needsPanel) return 'fixed';
   return areControlsRequested || tab !== 'story' ? 'shown' : 'hidden';
 }

@@ -91,8 +91,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
     /** Adds a note to the visible moment; null removes it. */
     setSenderNote(text: string | null): void {
       const { branch, moment } = get();
-      const remark = text && { text, branch: branch.id, events: moment.world.events };
-      set({ senderNote: remark === '' ? null : remark });
+      set({ senderNote: text ? { text, branch: branch.id, events: moment.world.events } : null });
     },
 
     /** If one node's view is shown, selecting another node switches to that node's view. */
@@ -109,16 +108,15 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       const { tab, subject, selection: before } = get();
       this.select(selection);
       set({ causalChain: null });
-      const isFirstPress =
-        selection.kind === 'node' && !(before?.kind === 'node' && before.id === selection.id);
-      if (isFirstPress && tab === 'story' && subject !== null && hasChallengeGoal(subject)) return;
-      this.openTemporaryTab('inspect');
+      const idBefore = before?.kind === 'node' ? before.id : null;
+      const isFirstPress = selection.kind === 'node' && selection.id !== idBefore;
+      const showsChallenge = tab === 'story' && subject !== null && hasChallengeGoal(subject);
+      if (!isFirstPress || !showsChallenge) this.openTemporaryTab('inspect');
     },
 
     /** Opens a tab but keeps `baseTab`, to return to later. */
     openTemporaryTab(tab: PanelTab): void {
-      set({ areControlsRequested: true });
-      set({ tab, sheet: null });
+      set({ tab, sheet: null, areControlsRequested: true });
     },
 
     selectTab(tab: PanelTab): void {

@@ -96,11 +96,10 @@ export function useShowsRealServers(): boolean {
 
 /** The time in ms from which a branch of a recorded run is simulated; null on the recording itself, and in other runs. */
 export function useSimulatedSince(): number | null {
-  const { raftarium } = useApp();
-  return useAppState(({ liveSource, branch }) => {
-    const isSimulated = liveSource === null && raftarium.run().isRecorded && branch.parent !== null;
-    return isSimulated ? (branch.actions[0]?.timed.at ?? 0) : null;
-  });
+  const isRecorded = useIsRecorded();
+  return useAppState(({ branch }) =>
+    isRecorded && branch.parent !== null ? (branch.actions[0]?.timed.at ?? 0) : null,
+  );
 }
 
 /** The fields that a recorded run does not contain. The page marks them as unknown. */

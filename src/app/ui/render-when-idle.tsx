@@ -3,10 +3,10 @@ import { useHasBeenIdle } from './idle.js';
 
 /** Renders `fallback` until the page is idle. */
 export function RenderWhenIdle({
-  fallback = null,
+  fallback,
   children,
 }: {
-  readonly fallback?: ReactNode;
+  readonly fallback: ReactNode;
   readonly children: ReactNode;
 }) {
   return useHasBeenIdle() ? <Suspense fallback={fallback}>{children}</Suspense> : fallback;

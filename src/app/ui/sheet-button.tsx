@@ -4,12 +4,9 @@ import { useApp, useAppState } from './app-context.js';
 
 export function SheetToggleButton({
   sheet,
-  label,
   children,
 }: {
   readonly sheet: SheetName;
-  /** The name of the button if it only shows an icon. */
-  readonly label?: string;
   readonly children: ReactNode;
 }) {
   const { raftarium } = useApp();
@@ -18,8 +15,6 @@ export function SheetToggleButton({
     <button
       type="button"
       className={`to-${sheet}`}
-      aria-label={label}
-      title={label}
       aria-expanded={isOpen}
       onClick={() => raftarium.toggleSheet(sheet)}
     >

@@ -6,7 +6,7 @@ interface Props<Name extends string> {
   /** The id of each tab consists of this text, `-` and its name. */
   readonly id: string;
   /** The id of the open panel, if any. */
-  readonly controls: string | undefined;
+  readonly controls?: string | undefined;
   /** The tabs in order: internal name and label. */
   readonly tabs: readonly (readonly [Name, string])[];
   readonly selected: Name;

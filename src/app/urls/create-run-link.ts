@@ -13,4 +13,3 @@ export async function createRunLink(document: ScenarioDocument): Promise<string 
   const text = await encodeRunLink(document);
   return text === null ? null : `${pageBaseUrl()}${RUN_HASH_PREFIX}${text}`;
 }
-

@@ -6,8 +6,8 @@ import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';
 import {
   boxCenteredAt,
   lineIntersectsBox,
-  boxesOverlap,
 } from '../../../src/app/diagrams/space-time/collision-map.js';
+import { boxesCollide } from '../../../src/app/diagrams/stage/geometry.js';
 import {
   timerWedgeShape,
   layOutSpaceTime,
@@ -120,8 +120,8 @@ describe('Labels in the space-time diagram', () => {
         (label, i) =>
           label.x < 0 ||
           label.x + label.width > layout.width ||
-          lanes.some((lane) => boxesOverlap(lane, label)) ||
-          labels.slice(i + 1).some((other) => boxesOverlap(other, label)),
+          lanes.some((lane) => boxesCollide(lane, label)) ||
+          labels.slice(i + 1).some((other) => boxesCollide(other, label)),
       );
       expect({ what, wrong: misplaced }).toEqual({ what, wrong: [] });
     }

@@ -86,7 +86,9 @@ describe('The playhead', () => {
 
   it('stops at an event’s time when it is interrupted before that event', () => {
     const stopped = advancePlayhead(start(), 10_000, pace(1), moments, (moment) =>
-      moment.world.events === 3 ? { moment, interruptedBy: 'question' } : { moment: nextMoment(moment) },
+      moment.world.events === 3
+        ? { moment, interruptedBy: 'question' }
+        : { moment: nextMoment(moment) },
     );
     expect(stopped.moment.world.events).toBe(3);
     expect(stopped.time).toBe(nextEventAt(stopped.moment.world));

@@ -54,22 +54,19 @@ export function headlineForMoment(
   facts: readonly Fact[] = notableFactsOf(moment),
 ): HeadlineContent {
   const violation = moment.safety.violations.at(-1);
-  if (violation?.event === moment.world.events && violation !== undefined) {
+  if (violation?.event === moment.world.events) {
     return formatViolationHeadline(words.facts, violation);
   }
-  const mainFact = mostImportantFact(facts) ?? facts.at(-1) ?? null;
+  const mainFact = mostImportantFact(facts) ?? facts.at(-1);
   const situation = classifySituation(
     moment.world,
     (index, entry) => isEntryCommitted(moment, index, entry) === true,
   );
   const lacksMajority =
     situation.kind === 'no-majority' || ('down' in situation && situation.down.length > 0);
-  if (
-    mainFact === null ||
-    (lacksMajority && factPriority(mainFact) < MIN_PRIORITY_WITHOUT_MAJORITY)
-  ) {
+  const minPriority = lacksMajority ? MIN_PRIORITY_WITHOUT_MAJORITY : -Infinity;
+  if (mainFact === undefined || factPriority(mainFact) < minPriority)
     return presentHeadline(moment, situation, words);
-  }
   const section = 'rule' in mainFact ? PAPER_SECTION_BY_RULE[mainFact.rule] : undefined;
   const headline = formatHeadline(
     words.facts,

@@ -39,10 +39,9 @@ const MIN_ANNOUNCED_PRIORITY = 9;
 export function describeMomentChange(now: AppState, before: AppState, words: Words): string | null {
   const { moment, playing } = now;
   const hasMoved = moment !== before.moment;
-  // The run of a lesson's next step opens shortly before the step itself.
-  if (isNarratedByLesson(now) && !(hasMoved && isAtUserAction(now)))
-    return isNarratedByLesson(before) ? null : '';
   const isUserAction = hasMoved && isAtUserAction(now);
+  // The run of a lesson's next step opens shortly before the step itself.
+  if (isNarratedByLesson(now) && !isUserAction) return isNarratedByLesson(before) ? null : '';
   // An event of a playing run can wait, unless the user caused it.
   const shouldAnnounce = playing ? isUserAction : hasMoved || playing !== before.playing;
   if (!shouldAnnounce) return null;
@@ -164,6 +163,10 @@ export interface EventAnnouncement {
   readonly text: string;
 }
 
+/** A scenario is often about changes of the network. */
+const isWorthAnnouncing = (fact: Fact): boolean =>
+  factPriority(fact) >= MIN_ANNOUNCED_PRIORITY || hasFactPurpose(fact, 'sets cuts');
+
 /** The important events between two moments of a playing run, the oldest first, without the user's own actions. */
 export function announcementsBetween(
   from: AppState,
@@ -180,12 +183,7 @@ export function announcementsBetween(
   if (isAtUserAction(to)) factsByEvent.delete(now.world.events);
   const announcements = [...factsByEvent.values()].toReversed().flatMap((facts) => {
     const mainFact = mostImportantFact(facts);
-    // A scenario is often about changes of the network.
-    if (
-      mainFact === null ||
-      !(factPriority(mainFact) >= MIN_ANNOUNCED_PRIORITY || hasFactPurpose(mainFact, 'sets cuts'))
-    )
-      return [];
+    if (mainFact === null || !isWorthAnnouncing(mainFact)) return [];
     const node = 'node' in mainFact ? mainFact.node : '';
     const { title, why } = formatFactHeadline(words.facts, mainFact);
     // Without its reason, this one sounds like a bug.
@@ -210,8 +208,8 @@ function describeNewOutcome(from: AppState, to: AppState, words: Words): readonl
 /** Null at the action that causes the outcome, because the action is announced first. */
 function outcomeTitle(state: AppState, words: Words): string | null {
   const outcome = findOutcome(state.moment);
-  if (outcome === null || (isAtUserAction(state) && outcome.event === state.moment.world.events))
-    return null;
+  if (outcome === null) return null;
+  if (isAtUserAction(state) && outcome.event === state.moment.world.events) return null;
   return formatHeadline(words.facts, outcomeHeadlinePhrases(outcome)).title;
 }
 
@@ -223,12 +221,7 @@ export function replyAnnouncementsBetween(
 ): readonly EventAnnouncement[] {
   if (clientRequest?.answer == null || clientRequest === from.clientRequest) return [];
   const fact = { kind: 'client-answered', ...clientRequest, answer: clientRequest.answer } as const;
-  return factPriority(fact) >= MIN_ANNOUNCED_PRIORITY
-    ? []
-    : [
-        {
-          topic: 'answer',
-          text: `${clientRequest.command}: ${formatFactHeadline(words.facts, fact).title}`,
-        },
-      ];
+  if (factPriority(fact) >= MIN_ANNOUNCED_PRIORITY) return [];
+  const { title } = formatFactHeadline(words.facts, fact);
+  return [{ topic: 'answer', text: `${clientRequest.command}: ${title}` }];
 }

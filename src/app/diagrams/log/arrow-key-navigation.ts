@@ -20,14 +20,15 @@ export function focusAdjacentCell(event: KeyboardEvent<HTMLElement>): void {
   const focused = event.target as HTMLElement;
   const rowIndex = rows.findIndex((row) => row.includes(focused));
   const [across, down] = direction;
-  const next =
-    rowIndex < 0
-      ? rows.find((row) => row.length > 0)?.at(-1)
-      : down === 0
-        ? rows[rowIndex]?.[rows[rowIndex].indexOf(focused) + across]
-        : nearestCell(rows[rowIndex + down] ?? [], focused);
+  const row = rows[rowIndex];
   event.preventDefault();
-  next?.focus();
+  if (row === undefined)
+    rows
+      .find(({ length }) => length > 0)
+      ?.at(-1)
+      ?.focus();
+  else if (down === 0) row[row.indexOf(focused) + across]?.focus();
+  else nearestCell(rows[rowIndex + down] ?? [], focused)?.focus();
 }
 
 /** By position on screen, since a snapshot fills many columns. */

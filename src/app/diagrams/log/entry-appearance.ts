@@ -31,12 +31,10 @@ export function entryAppearancesOf(
   return (index) => {
     const { command, session, configuration } = node.log.at(index);
     const text = shortCommand(command);
-    if (/^\S+( \p{L}+)+$/u.test(command) && !parseKvCommand(command).ok) {
-      return {
-        className: configuration ? 'worded members-entry' : 'worded',
-        text,
-        description: command,
-      };
+    const isPlainWords = /^\S+( \p{L}+)+$/u.test(command) && !parseKvCommand(command).ok;
+    if (isPlainWords) {
+      const className = configuration ? 'worded members-entry' : 'worded';
+      return { className, text, description: command };
     }
     if (configuration !== undefined) {
       // A server that joined later does not know the first members.
@@ -46,11 +44,7 @@ export function entryAppearancesOf(
       ];
       const before = candidates.find((item) => membersOf(item).length > 0);
       const change = formatMembershipChange(before ?? configuration, configuration, words);
-      return {
-        className: 'worded members-entry',
-        text: change,
-        description: command,
-      };
+      return { className: 'worded members-entry', text: change, description: command };
     }
     if (command === '') return { className: 'worded no-op', text, description: text };
     const description = session

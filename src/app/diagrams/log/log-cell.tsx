@@ -4,7 +4,7 @@ import { commandOfBareTerm } from '../../../core/history/run-validators.js';
 import type { Entry } from '../../../core/raft/node.js';
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
-import { buttonPressProps } from '../space-time/button-press-props.js';
+import { buttonPressProps } from '../../ui/button-press-props.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { shortenCommand } from '../../ui/shorten-command.js';
 import { textWidthInChars } from '../../ui/text-width.js';

@@ -1,7 +1,7 @@
 import type { Log } from '../../../core/raft/log.js';
 import { useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { buttonPressProps } from '../space-time/button-press-props.js';
+import { buttonPressProps } from '../../ui/button-press-props.js';
 import type { CellState } from './log-cell.js';
 import type { IndexRange } from './log-columns.js';
 

@@ -11,4 +11,3 @@ export interface LogRowProps {
   readonly isTall: boolean;
   readonly onOpenFold?: (index: number) => void;
 }
-

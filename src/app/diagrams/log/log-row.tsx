@@ -57,6 +57,7 @@ export const LogRow = memo(function LogRow(props: Props) {
     isSelected && 'selected',
     (isSpotted || (pointed?.kind === 'server' && pointed.id === id)) && 'spotted',
   ];
+  const knownCommitIndex = unrecorded.has('commitIndex') ? '?' : commitIndex;
   const hasDot = (index: number) => index > log.length + behind && index <= length;
   return (
     <li
@@ -104,13 +105,7 @@ export const LogRow = memo(function LogRow(props: Props) {
         </Suspense>
       </div>
       <div className="log-ends">
-        {!isServerRunning(server) ? (
-          <small>–</small>
-        ) : unrecorded.has('commitIndex') ? (
-          '?'
-        ) : (
-          commitIndex
-        )}
+        {isServerRunning(server) ? knownCommitIndex : <small>–</small>}
       </div>
     </li>
   );
@@ -136,6 +131,7 @@ export function RowHeading({
   const { log } = useWords();
   const { currentTerm, votedFor } = server.node;
   const color = termColorClass(currentTerm);
+  const noVote = isVoteKnown ? '–' : '?';
   const pointed = usePointedName();
   const isPointed = pointed?.kind === 'term' && pointed.term === currentTerm;
   return (
@@ -147,7 +143,7 @@ export function RowHeading({
       </div>
       <div className={`log-vote ${color}`}>
         <span className="log-label">{log.voted} </span>
-        {votedFor !== null ? <b>{votedFor}</b> : isVoteKnown ? '–' : '?'}
+        {votedFor === null ? noVote : <b>{votedFor}</b>}
       </div>
     </>
   );

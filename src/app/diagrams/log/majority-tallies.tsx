@@ -18,7 +18,8 @@ export function MajorityTallies({ voters, counted, singleSetLabel, ariaLabel }: 
   const names = useCatalogWords(votesAndLogMarksWords).sets;
   return voters.map((set, i) => {
     const { count, needed } = tallyVoterSet(set, counted);
-    const name = voters.length === 1 ? 'only' : i === 0 ? 'old' : 'new';
+    const jointName = i === 0 ? 'old' : 'new';
+    const name = voters.length === 1 ? 'only' : jointName;
     const label = ariaLabel(set, count, needed);
     return (
       <div

@@ -46,7 +46,9 @@ export function SignLayer({ checkedColumn, events }: PlacedBeat) {
     <svg className="log-layer signs" aria-hidden="true">
       {/* All lines come first, so that none crosses a badge. */}
       {checkedColumn === null && events.map((marks) => <EventLines key={marks.event} {...marks} />)}
-      {events.map((marks) => <EventBadges key={marks.event} {...marks} />)}
+      {events.map((marks) => (
+        <EventBadges key={marks.event} {...marks} />
+      ))}
     </svg>
   );
 }

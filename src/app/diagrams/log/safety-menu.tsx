@@ -13,11 +13,12 @@ export function SafetyMenu() {
   const broken = properties.filter((name) => violations.some(({ property }) => property === name));
   const holds = broken.length === 0;
   const hasImpossibleDisks = useAppState(({ moment }) => moment.safety.hasImpossibleDisks);
-  const [Icon, text] = !holds
-    ? [X, safety.broken(broken.map((name) => safety.properties[name]))]
-    : hasImpossibleDisks
-      ? [TriangleAlert, safety.impossibleDisks]
-      : [Check, safety.hold];
+  const holding = hasImpossibleDisks
+    ? { Icon: TriangleAlert, text: safety.impossibleDisks }
+    : { Icon: Check, text: safety.hold };
+  const { Icon, text } = holds
+    ? holding
+    : { Icon: X, text: safety.broken(broken.map((name) => safety.properties[name])) };
   return (
     <MenuButton
       label={safety.title}

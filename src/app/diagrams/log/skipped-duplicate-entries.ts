@@ -22,8 +22,11 @@ export function createIsSkippedDuplicate(
         .skippedBy !== null;
   }
   let skipped: ReadonlySet<number> | undefined;
-  return (index) =>
-    isAppliedWithSession(index) && (skipped ??= skippedIndexesOf(feed, id)).has(index);
+  return (index) => {
+    if (!isAppliedWithSession(index)) return false;
+    skipped ??= skippedIndexesOf(feed, id);
+    return skipped.has(index);
+  };
 }
 
 /** The indexes that a server has skipped since it last started. */

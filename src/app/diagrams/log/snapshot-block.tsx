@@ -4,7 +4,7 @@ import type { Log } from '../../../core/raft/log.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
-import { buttonPressProps } from '../space-time/button-press-props.js';
+import { buttonPressProps } from '../../ui/button-press-props.js';
 
 interface Props {
   readonly log: Log;

@@ -25,7 +25,8 @@ export function StruckEntry({ strike: { index, entry }, columns, hasRoomBelow, i
   const box = indexRangeBounds(columns, { from: index, to: index });
   const command = shortCommand(entry.command);
   const textEm = textWidthInChars(command) * CHAR_EM + 0.6;
-  const form = box.width < MIN_SLOT_EM * em ? 'corner' : hasRoomBelow ? 'hanging' : 'tag';
+  const wideForm = hasRoomBelow ? 'hanging' : 'tag';
+  const form = box.width < MIN_SLOT_EM * em ? 'corner' : wideForm;
   const roomEm = form === 'tag' ? box.width / em / 2 : box.width / em - 0.8;
   const phase = isMoving ? 'phase' : '';
   const label = words.cell(index, entry.command, entry.term, words.deleted);

@@ -202,10 +202,10 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
       </>
     );
   }
-  const split = isSplitVote(votes, nodes, needed);
+  const undecided = isOpen ? words.votes.open : words.votes.over;
   return (
     <>
-      <b>{split ? words.votes.split : isOpen ? words.votes.open : words.votes.over}</b>
+      <b>{isSplitVote(votes, nodes, needed) ? words.votes.split : undecided}</b>
       <span>
         {votes.voters === undefined &&
           counted.size <= MAX_NAMED_CANDIDATES &&

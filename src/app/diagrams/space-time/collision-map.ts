@@ -1,12 +1,8 @@
-import type { Box, Point } from '../stage/geometry.js';
+import { boxesCollide, type Box, type Point } from '../stage/geometry.js';
 
 export interface LineSegment {
   readonly from: Point;
   readonly to: Point;
-}
-
-export function boxesOverlap(a: Box, b: Box): boolean {
-  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
 export function lineIntersectsBox({ from, to }: LineSegment, box: Box): boolean {
@@ -20,11 +16,9 @@ export function lineIntersectsBox({ from, to }: LineSegment, box: Box): boolean 
       if (start < low || start > low + size) return false;
       continue;
     }
-    const [near, far] = [(low - start) / delta, (low + size - start) / delta].toSorted(
-      (a, b) => a - b,
-    );
-    enter = Math.max(enter, near as number);
-    leave = Math.min(leave, far as number);
+    const ends = [(low - start) / delta, (low + size - start) / delta];
+    enter = Math.max(enter, Math.min(...ends));
+    leave = Math.min(leave, Math.max(...ends));
   }
   return enter <= leave;
 }
@@ -65,7 +59,7 @@ export class CollisionMap {
       box.x + box.width <= x + width &&
       box.y >= y &&
       box.y + box.height <= y + height;
-    return inside && !this.#boxes.some((other) => boxesOverlap(box, other));
+    return inside && !this.#boxes.some((other) => boxesCollide(box, other));
   }
 
   /** True if no line crosses a box. */

@@ -15,6 +15,7 @@ import {
 } from '../stage/message-glyphs.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { hasPositiveReply } from '../stage/message-labels.js';
+import { isConnectionError } from '../stage/messages-in-flight.js';
 import { lineFractionAtPartition, partitionBarrierBoxes } from './partition-barriers.js';
 import { shortMessageLabel } from './short-message-labels.js';
 import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';
@@ -73,10 +74,7 @@ const LABEL_PADDING_EM = 0.3;
 
 /** A refused or reset connection is not a message: nothing comes back from a crashed server. */
 export function withoutConnectionErrors(traffic: SpaceTimeData): SpaceTimeData {
-  const flights = traffic.flights.filter(
-    ({ exchange: { phase, reply } }) =>
-      phase !== 'reply' || reply?.failure == null || reply.failure === 'bad-answer',
-  );
+  const flights = traffic.flights.filter(({ exchange }) => !isConnectionError(exchange));
   return { ...traffic, flights };
 }
 
@@ -129,26 +127,23 @@ export function placeSpaceTimeElements(
     event,
     label: placeEventLabel(marks, i, laneEventLabel(event, words), layout, collisions),
   }));
-  // One label is enough for all lost messages, and a band has its own.
-  let isLossLabeled = false;
-  const flights = lines.map(({ flight, line, endsAtBand }, i) => {
+  const flights: PlacedMessage[] = [];
+  for (const [i, { flight, line, endsAtBand }] of lines.entries()) {
     const glyph = glyphs[i] ?? null;
-    const isSilent = endsAtBand || (flight.lost && isLossLabeled);
-    const text = isSilent ? '' : shortMessageLabel(flight, words.spaceTime);
+    // One label is enough for all lost messages, and a band has its own.
+    const repeatsLoss = flight.lost && flights.some((one) => one.flight.lost && one.label !== null);
+    const text = endsAtBand || repeatsLoss ? '' : shortMessageLabel(flight, words.spaceTime);
+    const otherGlyphs = glyphs.filter((other) => other !== null).filter((other) => other !== glyph);
     const label = collisions.claimFirstFree(
       messageLabelPlaces(text, flight, line, glyph, layout).filter((place) =>
-        glyphs.every(
-          (other) =>
-            other === null ||
-            other === glyph ||
-            distanceToBox(place, other) > OTHER_GLYPH_DISTANCE_EM * layout.em,
+        otherGlyphs.every(
+          (other) => distanceToBox(place, other) > OTHER_GLYPH_DISTANCE_EM * layout.em,
         ),
       ),
     );
-    isLossLabeled ||= flight.lost && label !== null;
     const key = messageKeyOf(flight.exchange);
-    return { key, flight, line, arrives: arrives(flight), glyph, label };
-  });
+    flights.push({ key, flight, line, arrives: arrives(flight), glyph, label });
+  }
   const timers = traffic.timers.flatMap((timer) =>
     placeTimerLabel(timer, layout, x, words, collisions),
   );

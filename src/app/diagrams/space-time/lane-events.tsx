@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { LaneEventIcon } from './event-icons.js';
 import type { PlacedEvent } from './element-placement.js';
-import { buttonPressProps } from './button-press-props.js';
+import { buttonPressProps } from '../../ui/button-press-props.js';
 import { describeLaneEvent, type SpaceTimeDiagramWords } from './diagram-words.js';
 
 /** The nodes' events on their lanes. Pressing one jumps to its moment. */

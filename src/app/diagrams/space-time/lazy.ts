@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../ui/lazy-component.js';
 
-const loadSpaceTime = () => import('./index.js');
-
-export const SpaceTimeDiagram = lazyComponent(async () => (await loadSpaceTime()).SpaceTimeDiagram);
+export const SpaceTimeDiagram = lazyComponent(
+  async () => (await import('./space-time-diagram.js')).SpaceTimeDiagram,
+);

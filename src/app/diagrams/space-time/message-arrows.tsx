@@ -7,7 +7,7 @@ import { GLYPH_EM_PX, isHeartbeat } from '../stage/message-glyphs.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { LineSegment } from './collision-map.js';
 import { isDrawnAsPlainLine, spaceTimeGlyphOf, type PlacedMessage } from './element-placement.js';
-import { buttonPressProps } from './button-press-props.js';
+import { buttonPressProps } from '../../ui/button-press-props.js';
 import { describeMessageFlight, type SpaceTimeDiagramWords } from './diagram-words.js';
 
 interface Props {

@@ -49,11 +49,7 @@ export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout
       return;
     }
     if (timeWindow === null) raftarium.setTimeWindow(visibleWindow());
-    zoomWithinRun(
-      raftarium,
-      deltaY > 0 ? 1.25 : 0.8,
-      timeAt(pointer(event)[0]),
-    );
+    zoomWithinRun(raftarium, deltaY > 0 ? 1.25 : 0.8, timeAt(pointer(event)[0]));
   }
 
   /** Two fingers zoom by the change of their distance. */

@@ -59,14 +59,15 @@ export const StageAnimationLayer = memo(function StageAnimationLayer({
       view() {
         const state = raftarium.store.getState();
         const { playing, speed, selection, tool } = state;
+        // At a speed that is too high for beats, a label could not be read.
+        const reachAtSpeed = beatScaleAt(speed) > 0 ? 'news' : 'none';
         return {
           texts: latestTexts.current,
           minFlightMs: playing ? FRAME_MS * speed : 0,
           selected: selection?.kind === 'message' ? selection.exchange.id : null,
           linesUp: tool?.name === 'by-hand',
           ofBeat: visibleBeat(state)?.messages ?? NO_MESSAGES,
-          // At a speed that is too high for beats, a label could not be read.
-          labelReach: !playing ? 'all' : beatScaleAt(speed) > 0 ? 'news' : 'none',
+          labelReach: playing ? reachAtSpeed : 'all',
         };
       },
       isUnknown: (id) => viewer !== null && id !== viewer,

@@ -80,6 +80,8 @@ const sortClients = (clients: readonly TrackedClientRequest[]) => [
   ...clients.filter(({ end }) => end !== null).toReversed(),
 ];
 
+const queuedLookOf = ({ end }: TrackedClientRequest) => (end === null ? 'behind' : 'gone');
+
 const bubbleWidthEm = (text: string, hasSign: boolean) =>
   textWidthInChars(text) * CHAR_WIDTH_EM + BUBBLE_PADDING_EM + (hasSign ? SIGN_SIZE_EM : 0);
 
@@ -128,7 +130,8 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   // The bubble stands for the first client, even if there is no place for its figure.
   const others = waiting - Math.max(1, queue.length);
   const away = room.anchor === 'start' ? 1 : -1;
-  const tail = queue.length > 0 === (away === 1) ? 1 : -1;
+  const towardsServer = away === 1 ? -1 : 1;
+  const tail = queue.length > 0 ? away : towardsServer;
   const bubble = alignInCornerNearestNode(spot, room, {
     width: bubbleEm * em,
     height: BUBBLE_HEIGHT_EM * em,
@@ -164,7 +167,7 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
       {queue.map((client, slot) => (
         <ClientFigure
           key={client.call}
-          look={client === first ? status : client.end === null ? 'behind' : 'gone'}
+          look={client === first ? status : queuedLookOf(client)}
           letter={clientLetter(client)}
           hasEye={client.skipsLog === true}
           x={slotX(slot)}
@@ -216,7 +219,7 @@ function Bubble({
       {hasSign && (
         <path
           className="sign"
-          d={status === 'done' ? TICK_PATH : status === 'stale' ? WARNING_PATH : CROSS_PATH}
+          d={SIGN_PATHS[status]}
           transform={`translate(${x + width - 0.8 * em},${y + height / 2}) scale(${em / 18})`}
         />
       )}
@@ -226,33 +229,37 @@ function Bubble({
 
 const EYE_PATH = 'M-9,5Q0,-6 9,5Q0,16 -9,5ZM-3,5a3,3 0 1 0 6,0a3,3 0 1 0 -6,0Z';
 const TICK_PATH = 'M-6,0.5L-2,5L6.5,-5';
-const WARNING_PATH = 'M0,-7V2M0,4.4V7';
 const CROSS_PATH = 'M-5,-5L5,5M5,-5L-5,5';
+const SIGN_PATHS = {
+  done: TICK_PATH,
+  stale: 'M0,-7V2M0,4.4V7',
+  refused: CROSS_PATH,
+  gone: CROSS_PATH,
+};
 
 function ClientFigure({
   look,
   letter,
-  hasEye = false,
+  hasEye,
   x,
   y,
   size,
 }: Point & {
   readonly look: ClientDisplayStatus | 'behind';
   readonly letter?: string;
-  readonly hasEye?: boolean;
+  readonly hasEye: boolean;
   readonly size: number;
 }) {
+  // Without a bubble, the figure itself shows whether it has its reply.
+  const showsReply = letter === undefined && look === 'done';
   return (
     <g className={`person ${look}`} transform={`translate(${x},${y}) scale(${size / 14})`}>
       <circle cy="-9.5" r="4.6" />
       <path d="M-10.5,12V3.5A7.5,7.5 0 0 1 -3,-3.5H3A7.5,7.5 0 0 1 10.5,3.5V12Z" />
-      {hasEye ? (
-        <path className="eye" d={EYE_PATH} />
-      ) : letter !== undefined ? (
-        <text y="9.3">{letter}</text>
-      ) : (
-        // Without a bubble, the figure itself shows whether it has its reply.
-        look === 'done' && <path className="tick" d={TICK_PATH} transform="translate(0,4.5)" />
+      {hasEye && <path className="eye" d={EYE_PATH} />}
+      {!hasEye && letter !== undefined && <text y="9.3">{letter}</text>}
+      {!hasEye && showsReply && (
+        <path className="tick" d={TICK_PATH} transform="translate(0,4.5)" />
       )}
     </g>
   );

@@ -178,7 +178,10 @@ export function ClusterDiagram({
                   <layers.StageCauseNumbers trail={causalChain} geometry={geometry} />
                 )}
                 {hasNodeOverrides && (
-                  <layers.FrozenAndClockRateMarks world={nodeView?.world ?? world} geometry={geometry} />
+                  <layers.FrozenAndClockRateMarks
+                    world={nodeView?.world ?? world}
+                    geometry={geometry}
+                  />
                 )}
                 {planned !== undefined && (
                   <layers.PartitionGroupNumbers groups={planned} geometry={geometry} />

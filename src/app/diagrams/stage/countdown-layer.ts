@@ -1,4 +1,5 @@
 import { range, select } from 'd3';
+import { shallow } from 'zustand/vanilla/shallow';
 import type { Words } from '../../../i18n/en/words.js';
 import type { Timer } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
@@ -36,7 +37,8 @@ interface CountdownForm {
   readonly longestTimeout: number;
 }
 
-interface Countdown extends CountdownForm {
+interface Countdown {
+  readonly form: CountdownForm;
   readonly element: SVGGElement;
   readonly writeRing: (timer: Timer, time: number) => void;
   readonly writeNumber: (timer: Timer, time: number) => void;
@@ -90,13 +92,7 @@ export function createCountdownLayer(
       if (spot === undefined || timer === null) continue;
       const form = formOf(server, timer, longestTimeout, rulesOf(world).readsByLease());
       const old = countdowns.get(server.id);
-      if (
-        old?.isHeartbeat === form.isHeartbeat &&
-        old.hasText === form.hasText &&
-        old.unsure === form.unsure &&
-        old.longestTimeout === longestTimeout
-      )
-        continue;
+      if (shallow(old?.form, form)) continue;
       old?.element.remove();
       countdowns.set(server.id, createCountdown(root, spot, geometry, words, form));
     }
@@ -167,7 +163,7 @@ function createCountdown(
     ? appendHeartbeatDots(group, geometry)
     : appendArc(group, geometry, arcScale(unsure));
   return {
-    ...form,
+    form,
     element: elementOfD3Selection(group),
     writeRing: (timer, time) =>
       writeFraction(

@@ -25,10 +25,7 @@ export const NARROW_LABEL_EM: Size = { width: 5.5, height: 3.1 };
 const CLIENT_BOX_SIZES_EM: readonly Size[] = cross(
   [2.9, 1.75],
   [WIDE_LABEL_EM.width, 7.4, NARROW_LABEL_EM.width],
-  (height, width) => ({
-    width,
-    height,
-  }),
+  (height, width) => ({ width, height }),
 );
 
 /** A label is level with its server if it can be, and else this many radii higher or lower. */
@@ -77,8 +74,10 @@ function boxBeside(at: Point, side: -1 | 1, y: number, size: Size, reach: number
 }
 
 /** The side of the ring that a server is on; 0 at its top or bottom. */
-const sideOf = ({ x }: Point, { width }: Size) =>
-  Math.abs(x - width / 2) < EPSILON ? 0 : x > width / 2 ? 1 : -1;
+function sideOf({ x }: Point, { width }: Size): -1 | 0 | 1 {
+  if (Math.abs(x - width / 2) < EPSILON) return 0;
+  return x > width / 2 ? 1 : -1;
+}
 
 /**
  * The place of each server's role and countdown: on its outer side, or else below it. Null for a server that has none.

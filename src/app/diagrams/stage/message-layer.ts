@@ -97,20 +97,13 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     const messages = drawn.map(({ flight }) => flight);
     const known = messages.filter(({ from }) => !isUnknown(from.id));
     const candidates = labelCandidates(known, world, ofBeat, labelReach).map(
-      ({ message, phrase }) => ({
-        message,
-        text: formatPhrase(words.messageLabels, phrase),
-      }),
+      ({ message, phrase }) => ({ message, text: formatPhrase(words.messageLabels, phrase) }),
     );
     const still = minFlightMs === 0 ? placed : null;
     const chosen = chooseLabel(candidates, messages, { geometry, texts }, still);
     const parent = drawn.find(({ flight }) => flight === chosen?.message)?.element;
-    if (
-      chosen !== null &&
-      label !== null &&
-      label.parent === parent &&
-      label.text === chosen.text
-    ) {
+    const isStillDrawn = label?.parent === parent && label?.text === chosen?.text;
+    if (label !== null && isStillDrawn) {
       label = { ...label, ...chosen };
       return;
     }

@@ -3,7 +3,12 @@ import { isServerRunning } from '../../../core/server/raft-server.js';
 import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
 import type { NetworkSide } from '../../../teaching/marks/network-sides.js';
-import { MAX_LABELLED_SERVERS, type StageGeometry, type NodePlacement } from './geometry.js';
+import {
+  MAX_LABELLED_SERVERS,
+  type StageGeometry,
+  type NodePlacement,
+  type Point,
+} from './geometry.js';
 import { linkCurveBetween, laneBetween, lanePathData, pointOnLane } from './message-lanes.js';
 
 export interface NetworkLinksProps {
@@ -35,17 +40,17 @@ export function networkLinksOf({
   return nodePairs(geometry).flatMap(([a, b]) => {
     const ends = world.servers.filter(({ id }) => id === a.id || id === b.id);
     if (ends.length < 2) return [];
+    const crossesPartition = groups?.some((group) => group.includes(a.id) !== group.includes(b.id));
+    const areEndsOnBands = ends.every(
+      ({ id, status }) => status !== 'up' || sides.some(({ ids }) => ids.includes(id)),
+    );
     return {
       a,
       b,
       there: world.cuts.includes(linkName(a.id, b.id)),
       back: world.cuts.includes(linkName(b.id, a.id)),
       isIdle: !ends.every(isServerRunning),
-      isBetweenSides:
-        groups?.some((group) => group.includes(a.id) !== group.includes(b.id)) === true &&
-        ends.every(
-          ({ id, status }) => status !== 'up' || sides.some(({ ids }) => ids.includes(id)),
-        ),
+      isBetweenSides: crossesPartition === true && areEndsOnBands,
     };
   });
 }
@@ -84,11 +89,12 @@ export const NetworkLinkLine = memo(function NetworkLinkLine(props: ShapeProps) 
   const axis = linkCurveBetween(geometry, a, b);
   const path = lanePathData(axis, 1);
   const isCutBothWays = there && back;
+  const idleClass = isIdle ? 'idle' : '';
   const middle = pointOnLane(axis, 0.5);
   return (
     <g className={isBetweenSides && !selected ? 'between-sides' : undefined}>
       <path className={`halo ${selected ? 'selected' : ''}`} d={path} />
-      <path className={`link ${isCutBothWays ? 'broken' : isIdle ? 'idle' : ''}`} d={path} />
+      <path className={`link ${isCutBothWays ? 'broken' : idleClass}`} d={path} />
       {isCutBothWays && <Slashes {...middle} />}
       {there && !back && <OneWayCut geometry={geometry} from={a} to={b} />}
       {back && !there && <OneWayCut geometry={geometry} from={b} to={a} />}
@@ -96,17 +102,8 @@ export const NetworkLinkLine = memo(function NetworkLinkLine(props: ShapeProps) 
   );
 });
 
-function Slashes({
-  x,
-  y,
-  angle,
-}: {
-  readonly x: number;
-  readonly y: number;
-  readonly angle: number;
-}) {
-  // Text must not be upside down.
-  const uprightAngle = angle > 90 ? angle - 180 : angle < -90 ? angle + 180 : angle;
+function Slashes({ x, y, angle }: Point & { readonly angle: number }) {
+  const uprightAngle = Math.abs(angle) > 90 ? angle - Math.sign(angle) * 180 : angle;
   return (
     <path
       className="slashes"

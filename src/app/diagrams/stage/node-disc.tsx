@@ -1,4 +1,4 @@
-import { memo, type KeyboardEvent, type ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import type { Words } from '../../../i18n/en/words.js';
 import {
   wasNeverReached,
@@ -9,10 +9,11 @@ import { findUnseenLeader } from '../../../teaching/explain/unseen-leader.js';
 import { partsHiddenByLesson } from '../../store/lesson-view.js';
 import { useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
+import { buttonPressProps } from '../../ui/button-press-props.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
 import { textWidthInChars } from '../../ui/text-width.js';
-import type { StageGeometry, NodePlacement } from './geometry.js';
+import type { Box, StageGeometry, NodePlacement } from './geometry.js';
 import { latestWriteLabel } from './latest-write.js';
 import {
   layOutNodeLabel,
@@ -46,15 +47,12 @@ interface Props extends NodeDecoration {
   readonly onSelect: (id: string) => void;
 }
 
+type ShapeProps = Omit<Props, 'onSelect' | 'selected'>;
+
 /** A node's disc, and its role in the label. The frame loop draws its countdown. */
 export const SelectableNode = memo(function SelectableNode(props: Props) {
   const { server, spot, selected, words, className = '', ariaDetails, onSelect } = props;
   const roleName = useIsUnseenLeader(server) ? words.roles.leader : props.roleName;
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== 'Enter' && event.key !== ' ') return;
-    event.preventDefault();
-    onSelect(server.id);
-  };
   return (
     <g className={`${nodeClassNames(server, selected)} ${className}`}>
       <g
@@ -64,8 +62,7 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
         aria-pressed={selected}
         aria-label={nodeAriaLabel(server, words, ariaDetails, roleName)}
         data-node={server.id}
-        onClick={() => onSelect(server.id)}
-        onKeyDown={onKeyDown}
+        {...buttonPressProps(() => onSelect(server.id))}
       >
         <Disc {...props} />
       </g>
@@ -83,12 +80,7 @@ const useIsUnseenLeader = (server: RaftServer): boolean =>
     ({ moment }) => wasNeverReached(server) && findUnseenLeader(moment.world)?.leader === server.id,
   );
 
-const boxOf = ({ x, y, width, height }: NonNullable<NodePlacement['labelBox']>) => ({
-  x,
-  y,
-  width,
-  height,
-});
+const boxOf = ({ x, y, width, height }: Box): Box => ({ x, y, width, height });
 
 export function nodeClassNames(server: RaftServer, selected: boolean): string {
   return `node ${roleOrStatusOf(server)} ${termColorClass(server.node.currentTerm)} ${selected ? 'selected' : ''}`;
@@ -101,7 +93,7 @@ const HALO_WIDTH_EM = 0.4;
 const CANDIDATE_DASH_COUNT = 16;
 
 /** The shape shows the role, and the colour shows the term. The label repeats the role. */
-export function NodeShape(props: Omit<Props, 'onSelect' | 'selected'>) {
+export function NodeShape(props: ShapeProps) {
   return (
     <>
       <Disc {...props} />
@@ -110,7 +102,7 @@ export function NodeShape(props: Omit<Props, 'onSelect' | 'selected'>) {
   );
 }
 
-function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' | 'selected'>) {
+function Disc({ server, spot, geometry, words, crown }: ShapeProps) {
   const write = useAppState((state) =>
     partsHiddenByLesson(state).includes('log') ? latestWriteLabel(server.node, state.moment) : '',
   );
@@ -130,6 +122,12 @@ function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' |
     ? 0.36 * idSize
     : Math.min(0.12 * idSize + (hasCrown ? 0.09 : -0.02) * disc, 0.7 * disc - 1.12 * termSize);
   const termBaseline = idBaseline + 1.12 * termSize;
+  function secondLine(): string {
+    const { currentTerm } = server.node;
+    if (write !== '') return hasTerm ? `t${currentTerm} ${write}` : write;
+    if (wasNeverReached(server)) return '?';
+    return termTextThatFits(currentTerm, 2 * halfChord(disc, termBaseline), termSize, words);
+  }
   return (
     <g transform={`translate(${spot.x},${spot.y})`}>
       <circle className="halo" r={outerRadius + HALO_WIDTH_EM * em} />
@@ -152,16 +150,7 @@ function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' |
       </text>
       {hasTwoLines && (
         <text className="term" y={termBaseline} fontSize={termSize}>
-          {write !== ''
-            ? `${hasTerm ? `t${server.node.currentTerm} ` : ''}${write}`
-            : wasNeverReached(server)
-              ? '?'
-              : termTextThatFits(
-                  server.node.currentTerm,
-                  2 * halfChord(disc, termBaseline),
-                  termSize,
-                  words,
-                )}
+          {secondLine()}
         </text>
       )}
     </g>
@@ -194,12 +183,12 @@ function RoleLabel({
   roleDetail,
   note,
   eventWord,
-}: Omit<Props, 'onSelect' | 'selected'>) {
+}: ShapeProps) {
   const isSimulated = useSimulatedSince() !== null;
+  const isRecording = useIsRecorded() && !isSimulated;
   // Neither a recording nor messages show what a crashed server has on its disk.
   const isInferred = useAppState(({ liveSource }) => liveSource?.isInferred === true);
-  const isDiskUnknown =
-    ((useIsRecorded() && !isSimulated) || isInferred) && server.status === 'down';
+  const isDiskUnknown = (isRecording || isInferred) && server.status === 'down';
   const isUnseenLeader = useIsUnseenLeader(server);
   const lines = layOutNodeLabel(spot, geometry);
   if (lines === null) return null;

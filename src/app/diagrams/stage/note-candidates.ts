@@ -108,5 +108,6 @@ function searchCandidates(
 
 function anchorTowards({ x }: Point, box: Box): NodeLabelBox['anchor'] {
   const fraction = (x - box.x) / box.width;
-  return fraction < 0.25 ? 'start' : fraction > 0.75 ? 'end' : 'middle';
+  if (fraction < 0.25) return 'start';
+  return fraction > 0.75 ? 'end' : 'middle';
 }

@@ -39,10 +39,8 @@ export function groupsOfSides(
   return sides.map((side) => {
     const letter = 'ABCD'[scattered.indexOf(side)];
     const lettered = (text: string) => (letter ? stage.side.lettered(letter, text) : text);
-    const count = (side.countsOnlyVoters ? stage.side.voters : stage.side.servers)(
-      side.count,
-      side.size,
-    );
+    const formatCount = side.countsOnlyVoters ? stage.side.voters : stage.side.servers;
+    const count = formatCount(side.count, side.size);
     const connected = stage.side.connected(count);
     const verdict = side.isMajority ? stage.side.majority : stage.side.noMajority;
     return {

@@ -4,7 +4,13 @@ import { BallotIcon } from '../../ui/icons.js';
 import { useBeatMotion } from '../../ui/use-beat.js';
 import type { NodeLabelBox } from './geometry.js';
 import { textPositionInBox } from './node-label-layout.js';
-import { BALLOT_EM, lineHeightOf, lineWidthOf, type NoteLine, type TallyBallot } from './note-forms.js';
+import {
+  BALLOT_EM,
+  lineHeightOf,
+  lineWidthOf,
+  type NoteLine,
+  type TallyBallot,
+} from './note-forms.js';
 
 /** Width of a ballot in its own drawing, in px. */
 const BALLOT_ICON_WIDTH_PX = 34;

@@ -19,10 +19,12 @@ function describeTally(
   rules: Pick<Rules, 'majority'>,
   { stage: { tally: words } }: Words,
 ): { readonly counts: readonly string[]; readonly verdict: string } {
+  const formatCount = isPreVote ? words.preVotes : words.votes;
   const counts = voters.map((set, i) => {
     const { count, size } = tallyVoterSet(set, granted);
-    const text = (isPreVote ? words.preVotes : words.votes)(count, size);
-    return voters.length === 1 ? text : (i === 0 ? words.ofOld : words.ofNew)(text);
+    const text = formatCount(count, size);
+    if (voters.length === 1) return text;
+    return i === 0 ? words.ofOld(text) : words.ofNew(text);
   });
   const needed = voters.map((set) => rules.majority(set.length));
   return { counts, verdict: result === 'open' ? words.needs(needed) : words[result] };
@@ -36,7 +38,7 @@ export function tallyInWords(
 ): string {
   const { counts, verdict } = describeTally(tally, rules, words);
   const { open, decided } = words.stage.tally;
-  return (tally.result === 'open' ? open : decided)(counts, verdict);
+  return tally.result === 'open' ? open(counts, verdict) : decided(counts, verdict);
 }
 
 /** The forms of a tally, from ballots with one line of words down to the count alone. Each keeps its size until the election ends. */
@@ -47,11 +49,12 @@ export function tallyForms(
 ): readonly NoteForm[] {
   const { voters } = tally;
   const inOneLine = (one: TallyMark): readonly NoteLine[] => [
-    (one.result === 'open' ? plainLine : verdictLine)(tallyInWords(one, rules, words)),
+    { text: tallyInWords(one, rules, words), style: one.result === 'open' ? 'plain' : 'verdict' },
   ];
   const stacked = (one: TallyMark): readonly NoteLine[] => {
     const { counts, verdict } = describeTally(one, rules, words);
-    return [...counts.map(plainLine), (one.result === 'open' ? strongLine : verdictLine)(verdict)];
+    const lastLine = one.result === 'open' ? strongLine(verdict) : verdictLine(verdict);
+    return [...counts.map(plainLine), lastLine];
   };
   const formOf = (linesOf: typeof stacked, ballots: readonly NoteLine[]) =>
     noteFormOf(
@@ -69,7 +72,10 @@ export function tallyForms(
 }
 
 /** Votes fill the row from the left and refusals from the right, so no ballot ever moves. */
-function ballotsOf(set: readonly string[], { granted, refused }: TallyMark): readonly TallyBallot[] {
+function ballotsOf(
+  set: readonly string[],
+  { granted, refused }: TallyMark,
+): readonly TallyBallot[] {
   const votes = granted.filter((id) => set.includes(id));
   const refusals = refused.filter((id) => set.includes(id) && !votes.includes(id));
   return set.map((_, i) => {

@@ -179,12 +179,8 @@ export function spreadWithoutOverlap(
   width: number,
   end: number,
 ): readonly number[] {
-  let free = -Infinity;
-  return positions
-    .map((wanted) => {
-      const at = Math.max(wanted, free);
-      free = at + width;
-      return at;
-    })
-    .map((at, i) => Math.min(at, end - width * (positions.length - i - 0.5)));
+  const spread: number[] = [];
+  for (const wanted of positions)
+    spread.push(Math.max(wanted, (spread.at(-1) ?? -Infinity) + width));
+  return spread.map((at, i) => Math.min(at, end - width * (positions.length - i - 0.5)));
 }

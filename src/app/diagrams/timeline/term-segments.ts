@@ -25,8 +25,8 @@ export function layOutTermSegments(
   for (const { item, x, until } of spans) {
     const { term, leader } = item;
     const isDivided = until - x >= MIN_DIVIDED_PX;
-    const winX = leader === null ? until : isDivided ? scale(winTime(lanes, item)) : x;
-    const ledFrom = Math.max(x, Math.min(until, winX));
+    const winX = () => (isDivided ? scale(winTime(lanes, item)) : x);
+    const ledFrom = leader === null ? until : Math.max(x, Math.min(until, winX()));
     const elections = isDivided && ledFrom > x ? electionSegments(lanes, scale, [x, ledFrom]) : [];
     const isNewCluster = term === 0 && item.from > 0;
     let drawnTo = x;
@@ -123,9 +123,8 @@ export function termSegmentLabels(
     if (segment.kind !== 'election') return true;
     const i = namedTerms.indexOf(segment);
     const [before, after] = [namedTerms[i - 1], namedTerms[i + 1]];
-    return (
-      after?.term !== segment.term && !(before?.kind === 'led' && before.term === segment.term)
-    );
+    const followsItsLeader = before?.kind === 'led' && before.term === segment.term;
+    return after?.term !== segment.term && !followsItsLeader;
   });
 }
 

@@ -28,6 +28,7 @@ export const TimelineMarks = memo(function TimelineMarks({
   const y = bottom + (hasMarkRow ? 0.85 * fontSize : 0);
   const labelY = bottom + 2.55 * fontSize;
   const radius = 0.3 * fontSize;
+  const isDot = ({ kind }: TimelineItem) => (kind === 'stop' ? !hasMarkRow : kind !== 'fault');
   return (
     <g className="timeline-marks">
       {ticks.map(({ text, x }) => (
@@ -41,9 +42,7 @@ export const TimelineMarks = memo(function TimelineMarks({
       {placed.map(({ item, x, label }) => (
         <g key={x} className={item.kind === 'stop' ? stopState(item, current) : item.kind}>
           {item.kind === 'fault' && <path d={crossPath(x, y, radius)} />}
-          {item.kind !== 'fault' && (item.kind !== 'stop' || !hasMarkRow) && (
-            <circle cx={x} cy={y} r={radius} />
-          )}
+          {isDot(item) && <circle cx={x} cy={y} r={radius} />}
           {label !== null && (
             <text x={label.x} y={labelY}>
               {label.text}

@@ -5,7 +5,14 @@ import { findServer, rulesOf } from '../../../core/simulation/world.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
 import { commandToAddCapabilities } from '../../../teaching/bug-lab/add-required-capabilities.js';
 import { partsHiddenByLesson } from '../../store/lesson-view.js';
-import { useApp, useAppState, useCatalogWords, useIsLive, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
+import {
+  useApp,
+  useAppState,
+  useCatalogWords,
+  useIsLive,
+  useWords,
+  useWorldIgnoringTimers,
+} from '../../ui/app-context.js';
 import { useFaultWords } from '../faults/words.js';
 import { loadMembers } from '../members/lazy.js';
 import { ActionButton, CommandButton } from './action-button.js';

@@ -1,15 +1,15 @@
 import { lazyComponent } from '../../ui/lazy-component.js';
 
-const loadAttached = () => import('./index.js');
+const loadLiveCluster = () => import('./index.js');
 
-export const ConnectSheet = lazyComponent(async () => (await loadAttached()).ConnectSheet);
+export const ConnectSheet = lazyComponent(async () => (await loadLiveCluster()).ConnectSheet);
 export const LiveClusterButtons = lazyComponent(
-  async () => (await loadAttached()).LiveClusterButtons,
+  async () => (await loadLiveCluster()).LiveClusterButtons,
 );
 export const LiveActionErrorNotice = lazyComponent(
-  async () => (await loadAttached()).LiveActionErrorNotice,
+  async () => (await loadLiveCluster()).LiveActionErrorNotice,
 );
 export const SaveRecordingButton = lazyComponent(
-  async () => (await loadAttached()).SaveRecordingButton,
+  async () => (await loadLiveCluster()).SaveRecordingButton,
   null,
 );

@@ -2,11 +2,7 @@ import { Suspense } from 'react';
 import type { AppState } from '../../store/app-state.js';
 import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/live-cluster/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
-import {
-  useWords,
-  useAppState,
-  useIsLive,
-} from '../../ui/app-context.js';
+import { useWords, useAppState, useIsLive } from '../../ui/app-context.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { chooseHeadlineKind, type HeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { HeadlineOfKind } from './headline-of-kind.js';

@@ -34,7 +34,5 @@ function SelectionInspector({ selection }: { readonly selection: DiagramSelectio
       return <MessageInspector exchange={selection.exchange} />;
     case 'node':
       return <NodeInspector id={selection.id} />;
-    default:
-      return null;
   }
 }

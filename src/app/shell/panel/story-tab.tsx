@@ -31,16 +31,13 @@ export function StoryTab({ filter, isFilterPicked }: Props) {
   const isAmongStops = useAppState(({ lastStop }) => lastStop?.place === 'between');
   const showsVerdict = useIsRecorded() && !isAmongStops;
   const hasTool = useActiveToolTab() !== null;
+  const keepsCardInView = hasChoices || showsVerdict;
   return (
     <>
       <StoryCard />
       <Suspense>
         {(!isLesson || isFilterPicked) && (
-          // Choices and a verdict must not scroll out of view.
-          <StoryList
-            filter={filter}
-            follows={!hasTool && (isFilterPicked || !(hasChoices || showsVerdict))}
-          />
+          <StoryList filter={filter} follows={!hasTool && (isFilterPicked || !keepsCardInView)} />
         )}
       </Suspense>
     </>

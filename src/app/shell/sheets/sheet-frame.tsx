@@ -67,11 +67,9 @@ function moveFocusIntoSheet(sheet: HTMLElement | null, { store }: Raftarium): ()
     if (!wasKeyboardFocus) return;
     const { subject: newSubject, tool } = store.getState();
     // A lesson that is still being fetched takes the focus when it appears.
-    const next =
-      lessonProgressOf(tool) === undefined
-        ? document.querySelector('.transport .play')
-        : (document.querySelector('.lesson-card .primary') ??
-          document.querySelector('.lesson-card'));
+    const lessonStart =
+      document.querySelector('.lesson-card .primary') ?? document.querySelector('.lesson-card');
+    const next = lessonProgressOf(tool) ? lessonStart : document.querySelector('.transport .play');
     const target = newSubject === null || newSubject === subject ? previousFocus : next;
     if (target instanceof HTMLElement) target.focus();
   };

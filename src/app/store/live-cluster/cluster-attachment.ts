@@ -99,7 +99,7 @@ export class ClusterAttachment implements LiveClusterSource {
       onConnected: (info: LiveNodeInfo) => {
         run.recordConnection(id, info, performance.now());
         const { nodes } = this.store.getState();
-        const changed = nodes.map((node) => (node.id === id ? { ...node, info: info } : node));
+        const changed = nodes.map((node) => (node.id === id ? { ...node, info } : node));
         this.store.setState({ nodes: changed });
       },
       onStep: (step: NodeStepEvent) => {

@@ -19,7 +19,8 @@ const LOCAL_HOST =
 /** The distance of an address, as far as it is known. */
 export function addressSpaceOf(origin: string): (typeof ADDRESS_SPACES)[number] {
   const { hostname } = new URL(origin);
-  return LOOPBACK_HOST.test(hostname) ? 'loopback' : LOCAL_HOST.test(hostname) ? 'local' : 'public';
+  if (LOOPBACK_HOST.test(hostname)) return 'loopback';
+  return LOCAL_HOST.test(hostname) ? 'local' : 'public';
 }
 
 /** The permission that a page needs for an address; null if it needs none, or if the browser does not have it. */

@@ -1,1 +1,0 @@
-export { SpaceTimeDiagram } from './space-time-diagram.js';
