@@ -16,13 +16,14 @@ import type {
 import { currentTermOf, findShapeFlaw } from './log-shape.js';
 import {
   canWin,
+  distinctEntries,
   hasEntry,
+  holdersOf,
   lastTermOf,
   logOf,
   majorityOf,
   serversOf,
   votersFor,
-  type TermLogs,
 } from './term-logs.js';
 import { MIN_SERVERS_FOR_VANISHED_ENTRY } from './vanished-entry.js';
 
@@ -60,11 +61,9 @@ function pairsOf(question: LogQuestion): readonly LogPair[] {
       const servers = [leader, server] as const;
       return { servers, reason: findShapeFlaw(question, servers) };
     });
-  const saysMore =
-    pairs.length > 1 &&
-    pairs.some(({ reason }) => reason !== null) &&
-    findShapeFlaw(question, [leader]) === null;
-  return saysMore ? pairs : [];
+  const hasImpossiblePair = pairs.some(({ reason }) => reason !== null);
+  const isLeaderLogValid = findShapeFlaw(question, [leader]) === null;
+  return pairs.length > 1 && hasImpossiblePair && isLeaderLogValid ? pairs : [];
 }
 
 function voteReason(question: LogQuestion, candidate: number, voter: number): VoteReason {
@@ -105,21 +104,13 @@ function findTermToReach(
   return term > currentTermOf(question, candidate) + 1 ? term : null;
 }
 
-function distinctEntries(logs: TermLogs): readonly EntryId[] {
-  const all = logs.flatMap((log) => log.map((term, i) => ({ index: i + 1, term })));
-  const distinct = new Map(all.map((entry) => [`${entry.index}:${entry.term}`, entry]));
-  return [...distinct.values()].toSorted((a, b) => a.term - b.term || a.index - b.index);
-}
-
 function entryVerdicts(
   question: LogQuestion,
   rounds: readonly Round[],
   leaders: readonly number[],
 ): readonly EntryVerdict[] {
   const { logs, leader } = question;
-  const entries = distinctEntries(logs);
-  const holdersOf = (entry: EntryId) =>
-    serversOf(logs).filter((server) => hasEntry(logOf(logs, server), entry));
+  const entries = distinctEntries(logs).toSorted((a, b) => a.term - b.term);
 
   // §5.4.2: a leader counts copies only of entries from its own term. All later leaders then have the entry.
   const leaderTerm = rounds.findLast((round) => round.leader === leader)?.term ?? 0;
@@ -130,16 +121,17 @@ function entryVerdicts(
       .flatMap((log, server) => (hasEntry(log, entry) ? [] : knownTerm(server)))
       .find((term) => term > entry.term) ?? null;
   const mayBeCounted = (entry: EntryId) =>
-    holdersOf(entry).length >= majorityOf(logs) && termWonWithout(entry) === null;
+    holdersOf(logs, entry).length >= majorityOf(logs) && termWonWithout(entry) === null;
   const counted = entries.filter(mayBeCounted);
 
   return entries.map((entry) => {
-    const holders = holdersOf(entry);
+    const holders = holdersOf(logs, entry);
     const rivals = leaders.filter((server) => !holders.includes(server));
     const ifUnsafe = rivals.length < leaders.length ? 'may-be-lost' : 'will-be-lost';
     const mayBeCommitted = counted.some(
       (later) =>
-        later.index >= entry.index && holdersOf(later).some((server) => holders.includes(server)),
+        later.index >= entry.index &&
+        holdersOf(logs, later).some((server) => holders.includes(server)),
     );
     const safety = rivals.length === 0 ? 'safe' : ifUnsafe;
     return {

@@ -41,9 +41,8 @@ function playRandomRounds(roll: Dice, servers: number, flaw: Flaw | null): TermL
   for (let round = 1, term = 1; round <= rounds; round++) {
     const before = logs;
     const flawNow = round === flawedRound ? flaw : null;
-    const candidates = serversOf(before).filter(
-      (server) => canWin(before, server) !== (flawNow === 'no-majority'),
-    );
+    const needsMajority = flawNow !== 'no-majority';
+    const candidates = serversOf(before).filter((one) => canWin(before, one) === needsMajority);
     const leader = candidates[roll(candidates.length)] ?? 0;
     if (flawNow !== 'two-starts') term++;
     const appended = round === rounds || roll(4) > 0 ? 1 + Number(roll(3) === 0) : 0;

@@ -7,7 +7,6 @@ import {
   countCopies,
   entriesOfAllElectable,
   entriesOnMajority,
-  isExtended,
   ticksByRules,
   type RuleOfThumbName,
 } from './exercise-rules-of-thumb.js';
@@ -19,6 +18,7 @@ import {
   electableServers,
   hasEntry,
   highestTermOf,
+  isExtended,
   majorityOf,
   serverName,
   type TermLogs,

@@ -1,5 +1,4 @@
 import {
-  distinctEntries,
   entryOption,
   isSameTicks,
   isTaskSolved,
@@ -8,8 +7,10 @@ import {
 } from './exercise-task.js';
 import type { EntryId, TermLog } from './log-question.js';
 import {
+  distinctEntries,
   electableServers,
   hasEntry,
+  isExtended,
   isPrefixOf,
   lastTermOf,
   logOf,
@@ -38,9 +39,6 @@ export const breaksMajorityBinding = (logs: TermLogs): boolean =>
   entriesOnMajority(logs).some((entry) =>
     logs.some((log) => lastTermOf(log) > entry.term && !hasEntry(log, entry)),
   );
-
-export const isExtended = (logs: TermLogs, log: TermLog): boolean =>
-  logs.some((other) => other.length > log.length && isPrefixOf(log, other));
 
 const obeysLogMatching = (logs: TermLogs): boolean =>
   logs.every((a) =>

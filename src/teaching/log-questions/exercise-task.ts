@@ -9,7 +9,7 @@ import {
 } from '../../core/history/json-validators.js';
 import { answerLogQuestion } from './answer-log-question.js';
 import { LOG_QUESTION_LIMITS, type EntryId, type LogQuestion } from './log-question.js';
-import { serverName, serversOf, type TermLogs } from './term-logs.js';
+import { distinctEntries, serverName, serversOf, type TermLogs } from './term-logs.js';
 
 /** Can these logs occur? Who can be elected? Which entries are safe? */
 export const TASK_KINDS = ['occur', 'elect', 'safe'] as const;
@@ -32,14 +32,6 @@ export const questionOfTask = ({ logs, term }: ExerciseTask): LogQuestion => ({
 });
 
 export const entryOption = ({ index, term }: EntryId): string => `${index}:${term}`;
-
-/** Each distinct entry, ordered by index and then by term. */
-export function distinctEntries(logs: TermLogs): EntryId[] {
-  const entries = logs.flatMap((log) => log.map((term, i) => ({ index: i + 1, term })));
-  return [...new Map(entries.map((entry) => [entryOption(entry), entry])).values()].toSorted(
-    (a, b) => a.index - b.index || a.term - b.term,
-  );
-}
 
 /** Everything that a student can tick. */
 export function taskOptions({ kind, logs }: ExerciseTask): string[] {

@@ -81,15 +81,16 @@ function roundsEndingWith(question: LogQuestion, firstTerm: number, last: Move):
   const { crashed = [] } = question;
   const rounds: Round[] = [];
   let { logs } = question;
-  const play = (move: Move) => {
-    const absent = canWin(logs, move.leader, crashed) ? crashed : [];
-    const round = planRound(logs, { ...move, absent, term: firstTerm + rounds.length });
-    rounds.push(round);
-    logs = logsAfterRound(logs, round);
-  };
-  while (!canWin(logs, last.leader)) for (const move of movesTowards(logs, last.leader)) play(move);
-  play(last);
-  return rounds;
+  for (;;) {
+    const isLast = canWin(logs, last.leader);
+    for (const move of isLast ? [last] : movesTowards(logs, last.leader)) {
+      const absent = canWin(logs, move.leader, crashed) ? crashed : [];
+      const round = planRound(logs, { ...move, absent, term: firstTerm + rounds.length });
+      rounds.push(round);
+      logs = logsAfterRound(logs, round);
+    }
+    if (isLast) return rounds;
+  }
 }
 
 /** Further rounds, the last of which this server wins with the log that it has now. Null if there are none. */

@@ -36,7 +36,7 @@ function hasOtherColumns(terms: string): boolean {
   return columns.length > 1 && columns.some((column) => SEVERAL_TERMS.test(column));
 }
 
-/** A row's cells without their commands: terms, blanks or mistakes. */
+/** A row's cells without their commands: terms, blanks or invalid text. */
 export function cellsOf(row: Row): readonly string[] {
   const terms = row.body.replaceAll(COMMAND, MARK).replaceAll(MARK_BESIDE_TERM, ' ');
   if (hasPairs(terms)) throw new UnreadableLogs('pairs', row);
@@ -52,17 +52,18 @@ export function cellsOf(row: Row): readonly string[] {
 const EMPTY_OR_DASH = /^[-–—]?$/;
 const LONE_NUMBER = /^[ –—-]*(\d[\d_]+) *$/;
 
-export function readLogs(rows: readonly Row[], notes: LogNote[]): readonly TermLog[] {
+export function readLogs(rows: readonly Row[]): { logs: TermLog[]; notes: LogNote[] } {
   const table = withoutMargin(rows.map(cellsOf));
   const loneNumbers = rows.map(({ body }) => LONE_NUMBER.exec(body)?.[1]);
   const firstTerms = table.flatMap(([first = ''], i) => (loneNumbers[i] ? [] : termIn(first)));
-  const logs = rows.map((row, i) => {
-    const [cells = [], lone] = [table[i], loneNumbers[i]];
-    const isLone = lone !== undefined && cells.length === 1;
-    return termsOf(row, isLone ? splitLoneNumber(lone, firstTerms, notes) : cells);
-  });
+  const readings = loneNumbers.map((text, i) =>
+    text !== undefined && table[i]?.length === 1 ? readLoneNumber(text, firstTerms) : null,
+  );
+  const logs = rows.map((row, i) => termsOf(row, readings[i]?.cells ?? table[i] ?? []));
   checkCommands(rows, logs);
-  return logs;
+  const notes = readings.flatMap((reading) => reading?.note ?? []);
+  const isFirstOfKind = (note: LogNote) => note === notes.find(({ kind }) => kind === note.kind);
+  return { logs, notes: notes.filter(isFirstOfKind) };
 }
 
 /** Empty cells and dashes before every log are layout. */
@@ -73,16 +74,15 @@ function withoutMargin(table: readonly (readonly string[])[]): readonly (readonl
 }
 
 /** A lone `112` is three entries, unless it has a 0 or another log begins with that term. */
-function splitLoneNumber(text: string, firstTerms: readonly number[], notes: LogNote[]): string[] {
+function readLoneNumber(text: string, firstTerms: readonly number[]) {
   const isOneTerm = text.includes('0') || firstTerms.includes(Number(text));
-  const kind = isOneTerm ? 'read-as-one-term' : 'read-as-digits';
-  if (!notes.some((note) => note.kind === kind)) notes.push({ kind, text });
-  return isOneTerm ? [text] : text.split('');
+  const note: LogNote = { kind: isOneTerm ? 'read-as-one-term' : 'read-as-digits', text };
+  return { cells: isOneTerm ? [text] : text.split(''), note };
 }
 
 function termsOf(row: Row, cells: readonly string[]): TermLog {
-  const mistake = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
-  if (mistake !== undefined) throw new UnreadableLogs('not-a-term', row, mistake);
+  const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
+  if (invalid !== undefined) throw new UnreadableLogs('not-a-term', row, invalid);
   if (cells.some(isBlank)) throw new UnreadableLogs('hole', row);
   return cells.map(termIn);
 }

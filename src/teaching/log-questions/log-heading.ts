@@ -18,13 +18,15 @@ const lengthOf = (log: Row) => cellsOf(log).filter((cell) => !isBlank(cell)).len
 /** A first row without a label is a heading if it counts up above named logs, and is as long as each. */
 export function findUnlabelledHeading([first, ...rest]: readonly Row[]): Row | undefined {
   const logs = withLabelsJoined(rest);
-  if (first?.label !== '' || !logs[0] || logs[0].line === first.line) return undefined;
+  const [top] = logs;
+  const hasOwnLine = top !== undefined && top.line !== first?.line;
+  if (first?.label !== '' || !hasOwnLine) return undefined;
   const indexes = wordsOf(first);
   if (!countsUp(indexes) || logs.some((log) => lengthOf(log) > indexes.length)) return undefined;
   // Above S2, the row may be S1's log.
-  if (areNamed(logs)) return SECOND_NAME.test(logs[0].name) ? undefined : first;
-  const looksLikeIndexes = indexes.length >= (first.body.includes('\t') ? 2 : 3);
-  if (looksLikeIndexes) throw new UnreadableLogs('indexes-or-log', first);
+  if (areNamed(logs)) return SECOND_NAME.test(top.name) ? undefined : first;
+  const minIndexes = first.body.includes('\t') ? 2 : 3;
+  if (indexes.length >= minIndexes) throw new UnreadableLogs('indexes-or-log', first);
   return undefined;
 }
 

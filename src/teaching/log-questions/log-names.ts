@@ -31,12 +31,13 @@ function isStrayWord(row: Row): boolean {
   return hasNoEntries(row) && (isRole || isFreeName(row.name) || row.text.length === 1);
 }
 
-export function readNames(logs: readonly Row[], notes: LogNote[]): readonly string[] {
+export function readNames(logs: readonly Row[]): { names: string[]; notes: LogNote[] } {
   const stray = logs.find(isStrayWord);
   if (stray) throw new UnreadableLogs('unclear-empty-log', stray);
   const named = logs.filter(({ name }) => name !== '');
   const typical = named[Math.floor(named.length / 2)];
-  if (!typical || logs.length === 1) return logs.map((_, server) => serverName(server));
+  if (!typical || logs.length === 1)
+    return { names: logs.map((_, server) => serverName(server)), notes: [] };
 
   const names = logs.map(nameOf);
   for (const [server, row] of logs.entries()) {
@@ -47,6 +48,5 @@ export function readNames(logs: readonly Row[], notes: LogNote[]): readonly stri
       throw new UnreadableLogs('given-twice', row, row.label);
   }
   // No rule can tell `Note: 2` from `Ann: 2`.
-  if (isFreeName(typical.name)) notes.push({ kind: 'read-as-servers', names });
-  return names;
+  return { names, notes: isFreeName(typical.name) ? [{ kind: 'read-as-servers', names }] : [] };
 }

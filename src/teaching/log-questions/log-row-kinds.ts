@@ -46,8 +46,9 @@ function isSetting(row: Row, rows: readonly Row[]): boolean {
   if (!isLeader && !isWord(CRASHED_WORD, row.label)) return false;
   const words = wordsOf(row);
   const mayBeTerms = words.every((word) => isBlank(word) || termIn(word) >= 0);
+  if (!mayBeTerms) return true;
   const wouldBeSeveralLeaders = isLeader && words.length > 1;
-  return !mayBeTerms || !(wouldBeSeveralLeaders || rows.some(({ label }) => isFollower(label)));
+  return !wouldBeSeveralLeaders && !rows.some(({ label }) => isFollower(label));
 }
 
 export const isIndexLabel = (label: string): boolean => isWord(`(?:${INDEX_WORD}|i)`, label);

@@ -60,6 +60,8 @@ const LONE_BRACKET = /^\s*(?:[[{]|[\]}][,;]?)\s*$/;
 const BAR = /[|;]/;
 const STARTS_WITH_NUMBERS = /^\P{L}*\d/u;
 
+const withTabsForBars = (text: string) => text.replace(/^\s*\|/, '').replaceAll(/[|;]/g, '\t');
+
 export function splitIntoRows(whole: string): readonly Row[] {
   const lines = whole
     .split(LINE_BREAK)
@@ -72,14 +74,7 @@ export function splitIntoRows(whole: string): readonly Row[] {
   const isOneLine = countLinesWith(STARTS_WITH_NUMBERS) === 1;
   return lines.flatMap((line) => {
     if (isComment(line)) return rowOf(line);
-    if (isTable)
-      return rowOf(
-        line,
-        line.text
-          .replace(/^\s*\|/, '')
-          .split(BAR)
-          .join('\t'),
-      );
+    if (isTable) return rowOf(line, withTabsForBars(line.text));
     const logs = (isOneLine && splitList(line.text)) || splitAtSeparators(line);
     return logs.map((text) => rowOf({ ...line, text }));
   });

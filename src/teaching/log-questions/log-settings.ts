@@ -12,8 +12,10 @@ interface Table {
 
 export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
   const [leader, secondLeader] = serversWithRole(LEADER_WORD, table);
-  const lastClaim = [...table.logs, ...table.settings].findLast((row) => says(LEADER_WORD, row));
-  if (lastClaim && secondLeader !== undefined) throw new UnreadableLogs('two-leaders', lastClaim);
+  const lastLeader = [...table.logs, ...table.settings].findLast((row) =>
+    hasInLabel(LEADER_WORD, row),
+  );
+  if (lastLeader && secondLeader !== undefined) throw new UnreadableLogs('two-leaders', lastLeader);
   const crashed = serversWithRole(CRASHED_WORD, table);
   const terms = currentTermsOf(table, leader);
   return {
@@ -23,14 +25,16 @@ export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
   };
 }
 
-const says = (word: string, { label }: Row) => hasWord(word, label);
+const hasInLabel = (word: string, { label }: Row) => hasWord(word, label);
 
 function serversWithRole(role: string, { logs, names, settings }: Table): readonly number[] {
   // In `old leader: 1 2`, the role is part of a name, and may or may not hold.
   const unclear = logs.find(({ name }) => hasWord(role, name));
   if (unclear) throw new UnreadableLogs('not-a-log', unclear);
-  const listed = settings.filter((row) => says(role, row)).flatMap((row) => serversIn(row, names));
-  const labelled = logs.flatMap((row, server) => (says(role, row) ? server : []));
+  const listed = settings
+    .filter((row) => hasInLabel(role, row))
+    .flatMap((row) => serversIn(row, names));
+  const labelled = logs.flatMap((row, server) => (hasInLabel(role, row) ? server : []));
   return [...new Set([...listed, ...labelled])];
 }
 
@@ -59,7 +63,7 @@ const TERM_IN_LABEL = new RegExp(String.raw`${TERM_WORD}\D*(\d+)`, 'i');
 /** No term, one for all servers, or one for each. A missing one is NaN, which the limits refuse. */
 function currentTermsOf({ logs, settings }: Table, leader = -1): readonly number[] {
   const byServer = logs.map(({ label }) => Number(TERM_IN_LABEL.exec(label)?.[1]));
-  const [setting, second] = settings.filter((row) => says(TERM_WORD, row));
+  const [setting, second] = settings.filter((row) => hasInLabel(TERM_WORD, row));
   if (second) throw new UnreadableLogs('given-twice', second, second.label);
   if (setting) {
     const terms = wordsOf(setting).map(termIn);

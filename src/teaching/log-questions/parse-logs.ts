@@ -20,42 +20,46 @@ const MAX_TEXT_LENGTH = 4000;
 /** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
 export function parseLogs(text: string): ParsedLogs {
   if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
-  const notes: LogNote[] = [];
   try {
-    let question = readQuestion(text, notes);
+    const read = readQuestion(text);
+    let { question } = read;
     const given = question.logs.length;
     if (given === 0) return { problem: { kind: 'no-logs' } };
     // An empty log votes for every candidate. So logs that can occur beside any others can occur beside empty ones.
     while (question.logs.length < minServers) question = withNewServer(question);
-    if (given < minServers) notes.push({ kind: 'completed', given });
+    const completed: LogNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
     const problem = findLogProblem(question);
-    return problem ? { problem } : { question, notes };
+    return problem ? { problem } : { question, notes: [...read.notes, ...completed] };
   } catch (error) {
     if (error instanceof UnreadableLogs) return { problem: error.problem };
     throw error;
   }
 }
 
-function readQuestion(text: string, notes: LogNote[]): LogQuestion {
+function readQuestion(text: string) {
   const rows = classifyRows(splitIntoRows(text));
-  for (const title of rows.title) notes.push({ kind: 'line-skipped', text: title.text });
-  const table = rowsUnderHeading(rows, notes);
-  if (mayHideEmptyLog(table, rows.empty)) notes.push({ kind: 'empty-row-skipped' });
-
-  const logs = readLogs(table, notes);
-  const names = readNames(table, notes);
+  const { table, notes: headingNotes } = rowsUnderHeading(rows);
+  const { logs, notes: logNotes } = readLogs(table);
+  const { names, notes: nameNotes } = readNames(table);
   const settings = readSettings({ logs: table, names, settings: rows.setting });
-  return inUsualOrder({ logs, ...settings }, names);
+  const notes: LogNote[] = [
+    ...rows.title.map((title) => ({ kind: 'line-skipped', text: title.text }) as const),
+    ...headingNotes,
+    ...(mayHideEmptyLog(table, rows.empty) ? [{ kind: 'empty-row-skipped' } as const] : []),
+    ...logNotes,
+    ...nameNotes,
+  ];
+  return { question: inUsualOrder({ logs, ...settings }, names), notes };
 }
 
-function rowsUnderHeading(rows: RowsByKind, notes: LogNote[]): readonly Row[] {
+function rowsUnderHeading(rows: RowsByKind) {
   const [labelled, second] = rows.heading;
   if (second) throw new UnreadableLogs('given-twice', second, second.label);
   const table = withLabelsJoined([...rows.heading, ...rows.log]);
   const heading = labelled ? table[0] : findUnlabelledHeading(table);
-  const logs = heading ? withLabelsJoined(table.slice(1)) : table;
-  if (heading) notes.push(...readHeading(heading, logs));
-  return logs;
+  if (heading === undefined) return { table, notes: [] };
+  const logs = withLabelsJoined(table.slice(1));
+  return { table: logs, notes: readHeading(heading, logs) };
 }
 
 /** Between logs without names, an empty row may have been meant as a log. */

@@ -22,6 +22,16 @@ export const highestTermOf = (logs: TermLogs): number => Math.max(0, ...logs.map
 export const hasEntry = (log: TermLog, { index, term }: EntryId): boolean =>
   log[index - 1] === term;
 
+export const holdersOf = (logs: TermLogs, entry: EntryId): number[] =>
+  serversOf(logs).filter((server) => hasEntry(logOf(logs, server), entry));
+
+/** Each distinct entry, ordered by index and then by term. */
+export function distinctEntries(logs: TermLogs): EntryId[] {
+  const all = logs.flatMap((log) => log.map((term, i) => ({ index: i + 1, term })));
+  const distinct = new Map(all.map((entry) => [`${entry.index}:${entry.term}`, entry]));
+  return [...distinct.values()].toSorted((a, b) => a.index - b.index || a.term - b.term);
+}
+
 export const entriesUpToTerm = (log: TermLog, term: number): TermLog =>
   log.filter((own) => own <= term);
 
@@ -42,6 +52,10 @@ export function commonPrefixLength(a: TermLog, b: TermLog): number {
 
 export const isPrefixOf = (prefix: TermLog, log: TermLog): boolean =>
   commonPrefixLength(prefix, log) === prefix.length;
+
+/** True if another log continues this one. */
+export const isExtended = (logs: TermLogs, log: TermLog): boolean =>
+  logs.some((other) => other.length > log.length && isPrefixOf(log, other));
 
 /** The servers that would vote for a candidate in a new term, including itself. */
 export const votersFor = (
@@ -106,9 +120,10 @@ export function withLogsBefore(
   rounds: readonly Round[],
 ): readonly (readonly [TermLogs, Round])[] {
   let logs: TermLogs = Array.from({ length: servers }, () => []);
-  return rounds.map((round) => {
-    const before = logs;
+  const pairs: [TermLogs, Round][] = [];
+  for (const round of rounds) {
+    pairs.push([logs, round]);
     logs = logsAfterRound(logs, round);
-    return [before, round];
-  });
+  }
+  return pairs;
 }

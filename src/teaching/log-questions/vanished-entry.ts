@@ -13,6 +13,7 @@ import {
   electableServers,
   entriesUpToTerm,
   highestTermOf,
+  isExtended,
   isPrefixOf,
   lastTermOf,
   logOf,
@@ -24,11 +25,8 @@ import {
 
 export const MIN_SERVERS_FOR_VANISHED_ENTRY = 6;
 
-function oldestBranchOf(logs: TermLogs): TermLog {
-  const isBranchEnd = (log: TermLog) =>
-    logs.every((other) => other.length <= log.length || !isPrefixOf(log, other));
-  return logs.filter(isBranchEnd).toSorted(compareLogs)[0] ?? [];
-}
+const oldestBranchOf = (logs: TermLogs): TermLog =>
+  logs.filter((log) => !isExtended(logs, log)).toSorted(compareLogs)[0] ?? [];
 
 /** The servers that leave exactly two others with the oldest branch. Of those with equal logs, one is enough. */
 function possibleCarriers(logs: TermLogs, branch: TermLog): number[] {

@@ -3,6 +3,7 @@ import type { RaftNode } from '../../core/raft/node.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { findLeader, linkName } from '../../core/simulation/world.js';
 import type { LogQuestion, Round, TermLog } from './log-question.js';
+import { currentTermOf } from './log-shape.js';
 import { ScriptRecorder } from './script-recorder.js';
 import {
   commonPrefixLength,
@@ -60,7 +61,7 @@ export class WitnessPlayer {
     const played = rounds.map((round) =>
       this.#playRound(
         round,
-        this.#servers.filter((server) => (this.#givenTerm(server) ?? Infinity) >= round.term),
+        this.#servers.filter((server) => currentTermOf(this.#question, server) >= round.term),
       ),
     );
     this.#reachGivenTerms();
@@ -105,11 +106,6 @@ export class WitnessPlayer {
 
   #server(server: number): RaftServer {
     return this.script.world.servers[server] as RaftServer;
-  }
-
-  #givenTerm(server: number): number | undefined {
-    const { currentTerms } = this.#question;
-    return typeof currentTerms === 'number' ? currentTerms : currentTerms?.[server];
   }
 
   /** Only the `listeners` hear of the election. */
@@ -194,14 +190,14 @@ export class WitnessPlayer {
 
   /** A server gets above the last term that it heard of through elections that nobody else hears of. */
   #reachGivenTerms(): void {
-    const late = this.#servers.filter(
-      (server) => this.node(server).currentTerm < (this.#givenTerm(server) ?? 0),
-    );
+    if (this.#question.currentTerms === undefined) return;
+    const givenTerm = (server: number) => currentTermOf(this.#question, server);
+    const late = this.#servers.filter((one) => this.node(one).currentTerm < givenTerm(one));
     if (late.length === 0) return;
     this.script.do({ do: 'partition', groups: this.#servers.map((one) => [serverName(one)]) });
     for (const server of late) {
       if (this.node(server).leadership !== null) this.#crashAndRestart(serverName(server));
-      this.#timeOutUntil(server, this.#givenTerm(server) ?? 0);
+      this.#timeOutUntil(server, givenTerm(server));
       // As a candidate, it would keep asking for votes.
       this.#crashAndRestart(serverName(server));
     }

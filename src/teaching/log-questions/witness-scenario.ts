@@ -7,6 +7,7 @@ import type { EntryId, LogQuestion, Round, TermLog } from './log-question.js';
 import {
   commonPrefixLength,
   hasEntry,
+  holdersOf,
   logOf,
   logsAfterRound,
   serverName,
@@ -97,11 +98,11 @@ export function scenarioFromRounds(
       name: words.roundName(serverName(round.leader), round.term),
       ...words.round(round),
     }));
-  const doomed = future?.goal.kind === 'lose' ? future.goal.entry : null;
+  const lostEntry = future?.goal.kind === 'lose' ? future.goal.entry : null;
   const futureStopsOf = (round: PlayedRound): ScenarioStop[] =>
-    momentsOfRound(round, doomed).map(({ at, text, logs }) => ({
+    momentsOfRound(round, lostEntry).map(({ at, text, logs }) => ({
       ...stopOf(at, text),
-      ...markOf(doomed, logs),
+      ...markOf(lostEntry, logs),
     }));
 
   const player = new WitnessPlayer(question);
@@ -114,7 +115,7 @@ export function scenarioFromRounds(
   };
   const stops = future
     ? [
-        { ...stopOf(reachedAt, describeOpening), ...markOf(doomed, question.logs) },
+        { ...stopOf(reachedAt, describeOpening), ...markOf(lostEntry, question.logs) },
         ...player.playFuture(future.rounds).flatMap(futureStopsOf),
       ]
     : past.map(stopAfter);
@@ -143,9 +144,6 @@ function titleOf({ titles }: WitnessWords, goal: WitnessGoal | undefined): strin
     : titles[goal.kind](goal.entry);
 }
 
-const holdersOf = (logs: TermLogs, entry: EntryId): number[] =>
-  serversOf(logs).filter((server) => hasEntry(logOf(logs, server), entry));
-
 /** Marks all copies of the entry, while there are any. */
 function markOf(entry: EntryId | null, logs: TermLogs): { readonly about?: StopSubject } {
   const [holder] = entry === null ? [] : holdersOf(logs, entry);
@@ -159,19 +157,19 @@ interface RoundMoment {
   readonly text: (words: WitnessLanguage) => StopText;
 }
 
-/** The moments of a future round that deserve a stop. `doomed` is the entry that the story loses. */
-function momentsOfRound(round: PlayedRound, doomed: EntryId | null): readonly RoundMoment[] {
+/** The moments of a future round that deserve a stop. `lostEntry` is the entry that the story loses. */
+function momentsOfRound(round: PlayedRound, lostEntry: EntryId | null): readonly RoundMoment[] {
   const changesLogs = round.appended > 0 || round.sentUpTo.some((index) => index > 0);
   return [
-    winOf(round, doomed),
-    ...(doomed === null ? [] : firstOverwriteOf(round, doomed)),
-    ...(changesLogs ? [replicationOf(round, doomed)] : []),
+    winOf(round, lostEntry),
+    ...(lostEntry === null ? [] : firstOverwriteOf(round, lostEntry)),
+    ...(changesLogs ? [replicationOf(round, lostEntry)] : []),
   ];
 }
 
-function winOf(round: PlayedRound, doomed: EntryId | null): RoundMoment {
+function winOf(round: PlayedRound, lostEntry: EntryId | null): RoundMoment {
   const log = logOf(round.logsBefore, round.leader);
-  const lacksEntry = doomed !== null && !hasEntry(log, doomed);
+  const lacksEntry = lostEntry !== null && !hasEntry(log, lostEntry);
   return {
     at: round.wonAt,
     logs: round.logsBefore,
@@ -179,7 +177,7 @@ function winOf(round: PlayedRound, doomed: EntryId | null): RoundMoment {
       name: words.winName(serverName(round.leader), round.term),
       title: words.round(round).title,
       why: lacksEntry
-        ? words.join(words.winningLog(log), words.winsWithout(doomed))
+        ? words.join(words.winningLog(log), words.winsWithout(lostEntry))
         : words.winningLog(log),
     }),
   };
@@ -207,10 +205,10 @@ function firstOverwriteOf(round: PlayedRound, entry: EntryId): readonly RoundMom
   return [{ at: overwrite.at, logs, text }];
 }
 
-function replicationOf(round: PlayedRound, doomed: EntryId | null): RoundMoment {
+function replicationOf(round: PlayedRound, lostEntry: EntryId | null): RoundMoment {
   const leader = serverName(round.leader);
-  const losers = doomed === null ? [] : losersOf(round, doomed).map(serverName);
-  const isOverwritten = doomed !== null && losers.length > 0;
+  const losers = lostEntry === null ? [] : losersOf(round, lostEntry).map(serverName);
+  const isOverwritten = lostEntry !== null && losers.length > 0;
   return {
     at: round.at,
     logs: logsAfterRound(round.logsBefore, round),
@@ -219,7 +217,7 @@ function replicationOf(round: PlayedRound, doomed: EntryId | null): RoundMoment 
       return {
         name: words.roundName(leader, round.term),
         title: words.leads(leader, round.term),
-        why: isOverwritten ? words.join(why, words.overwritten(doomed, losers)) : why,
+        why: isOverwritten ? words.join(why, words.overwritten(lostEntry, losers)) : why,
       };
     },
   };
