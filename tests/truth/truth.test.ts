@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
 import { factTrait } from '../../src/core/history/fact-traits.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
@@ -27,19 +27,22 @@ const sources = TEXT_SOURCES.map((source) => ({
   checker: new ClaimChecker(source.claims, source.texts),
 }));
 
-for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
-  for (const scene of scenesOf(worlds)) {
-    if (!isThorough && scene.after.events % 7 > 0 && scene.after.event.facts.every(isIdle))
-      continue;
-    for (const { checker, textsOf } of sources) {
-      for (const text of textsOf(scene)) checker.check(text, scene, name);
+// All sources share one pass, because playing the runs takes long. Its length depends on `RUNS`, so it has no time limit.
+beforeAll(() => {
+  for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
+    for (const scene of scenesOf(worlds)) {
+      const isSampled = isThorough || scene.after.events % 7 === 0;
+      if (!isSampled && scene.after.event.facts.every(isIdle)) continue;
+      for (const { checker, textsOf } of sources) {
+        for (const text of textsOf(scene)) checker.check(text, scene, name);
+      }
     }
   }
-}
+  if (isThorough)
+    for (const { name, checker } of sources) console.log(`${name}: ${formatReport(checker)}`);
+}, 0);
 
-describe.each(sources)('The text about $name', ({ name, checker }) => {
-  if (isThorough) console.log(`${name}: ${formatReport(checker)}`);
-
+describe.each(sources)('The text about $name', ({ checker }) => {
   it('uses only sentences that have a claim', () => {
     expect(checker.unmatched).toEqual([]);
   });
