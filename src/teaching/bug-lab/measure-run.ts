@@ -30,7 +30,7 @@ export interface RunMetrics {
   readonly votes: number;
 }
 
-const MEASURED_PERIOD_MS = 10_000;
+export const MEASURED_PERIOD_MS = 10_000;
 
 /** Plays the first ten seconds of a run, which takes a few ms. */
 export function measureRun(origin: Origin): RunMetrics {

@@ -20,7 +20,7 @@ const stateMachineJson = ({ machine, sessions, node }: RaftServer) =>
   JSON.stringify([machine, sessions, node.log.snapshot]);
 
 /** The result of an event if every node ran correct Raft. */
-export function replayEventWithoutBugs(before: World, { event, time }: World): World {
+export function replayEventWithoutBugs(before: World, after: World): World {
   const { preset, oddities } = before;
   const withoutBugs: World = {
     ...before,
@@ -28,9 +28,14 @@ export function replayEventWithoutBugs(before: World, { event, time }: World): W
     edits: NO_EDITS,
     oddities: { ...oddities, mistakes: {} },
   };
+  return replayEvent(withoutBugs, after);
+}
+
+/** Plays the event that led to a world again, from another world. */
+export function replayEvent(before: World, { event, time }: World): World {
   return event.kind === 'command' && event.by === 'you'
-    ? applyUserCommand(withoutBugs, { at: time, command: event.command })
-    : advanceWorldOneEvent(withoutBugs);
+    ? applyUserCommand(before, { at: time, command: event.command })
+    : advanceWorldOneEvent(before);
 }
 
 /** Compares persistent state, role, votes and matchIndex. Timers can differ. */

@@ -23,7 +23,7 @@ interface SearchScope {
 const MOVES_PER_SLICE = 64;
 
 /** With capabilities, each move takes longer. */
-const MAX_MOVES_PER_LEVEL = { figure2: 500_000, beyond: 100_000 };
+const MAX_MOVES_PER_LEVEL = { figure2: 500_000, withCapabilities: 100_000 };
 
 /**
  * Explores all runs of a cluster, the shortest first. States that differ only in the names of nodes count as one,
@@ -49,7 +49,7 @@ export class BreadthFirstSearcher {
   *searchNextLevel(): Generator<SearchPath | null, void> {
     const { cluster, steps, canBeLate } = this.scope;
     const maxMoves =
-      MAX_MOVES_PER_LEVEL[cluster.world.capabilities.length === 0 ? 'figure2' : 'beyond'];
+      MAX_MOVES_PER_LEVEL[cluster.world.capabilities.length === 0 ? 'figure2' : 'withCapabilities'];
     let isLastLevel = ++this.#depth === steps;
     let [tried, nextLevelMoves] = [0, 0];
     const next: SearchPath[] = [];

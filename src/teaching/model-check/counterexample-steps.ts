@@ -33,7 +33,8 @@ export function annotateMovesWithResults(
   let world = createWorld(origin);
   let safety = EMPTY_SAFETY_CHECKER_STATE;
   let isBroken = false;
-  return steps.map((step) => {
+  const annotated: CounterexampleStep[] = [];
+  for (const step of steps) {
     const results: MoveResultFact[] = [];
     const lines = new Set<EditableLineName>();
     let event: number | undefined;
@@ -51,6 +52,7 @@ export function annotateMovesWithResults(
       }
     }
     if (isBroken || event === undefined) event = world.events;
-    return { ...step, results, event, lines: [...lines] };
-  });
+    annotated.push({ ...step, results, event, lines: [...lines] });
+  }
+  return annotated;
 }

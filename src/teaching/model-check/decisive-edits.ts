@@ -1,7 +1,6 @@
 import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
-import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
-import { applyUserCommand } from '../../core/simulation/apply-command.js';
 import type { World } from '../../core/simulation/world.js';
+import { replayEvent } from '../explain/replay-without-bugs.js';
 
 /** The edited lines without which an event would have ended differently. */
 export function findDecisiveEdits(before: World, after: World): readonly EditableLineName[] {
@@ -9,12 +8,6 @@ export function findDecisiveEdits(before: World, after: World): readonly Editabl
   return editsWithOneRemoved(before.edits).flatMap(([name, edits]) =>
     fingerprintOf(replayEvent({ ...before, edits }, after)) === result ? [] : [name],
   );
-}
-
-function replayEvent(before: World, { event, time }: World): World {
-  return event.kind === 'command' && event.by === 'you'
-    ? applyUserCommand(before, { at: time, command: event.command })
-    : advanceWorldOneEvent(before);
 }
 
 /** Leaves out the entries, because a log can be long and the facts show how it has changed. */

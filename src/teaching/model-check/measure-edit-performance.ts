@@ -1,4 +1,4 @@
-import { measureRunInSlices, type RunMetrics } from '../bug-lab/measure-run.js';
+import { MEASURED_PERIOD_MS, measureRunInSlices, type RunMetrics } from '../bug-lab/measure-run.js';
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import type { TimedCommand } from '../../core/simulation/command.js';
 import { createWorld, findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
@@ -14,9 +14,6 @@ export interface EditPerformanceComparison {
 }
 
 const RUN_COUNT = 9;
-
-/** Must equal the period that `measureRunInSlices` covers. */
-const MEASURED_PERIOD_MS = 10_000;
 
 /** A request every 100 ms, a crash, a link that fails and, if the cluster has transfers, one that fails too. */
 const WORKLOAD: readonly TimedCommand[] = [

@@ -115,12 +115,9 @@ class MoveExecution {
   run(): ModelState {
     const { cluster, writes } = this.#before;
     this.#startAction();
+    const maxHops = 2 * (this.#move.trips ?? MAX_ROUND_TRIPS);
     let i = 0;
-    for (
-      let hops = 2 * (this.#move.trips ?? MAX_ROUND_TRIPS);
-      hops > 0 && i < this.messages.length;
-      hops--
-    ) {
+    for (let hop = 0; hop < maxHops && i < this.messages.length; hop++) {
       const sent = Math.min(this.messages.length, MAX_MESSAGES);
       for (; i < sent && this.#violation === null; i++)
         this.#deliverOrDelay(this.messages[i] as ModelMessage, i);

@@ -49,11 +49,8 @@ function timeoutActions({ cluster, servers, now }: ModelState, node: RaftNode): 
   if (node.electionTimer === null) return [];
   const hasRecentLeader = ({ leaderHeardAt }: RaftNode) =>
     now - (leaderHeardAt ?? -Infinity) < STICKY_TIMEOUT_MS;
-  if (
-    !hasLeaderStickiness(cluster.rules) ||
-    !servers.some((server) => hasRecentLeader(server.node))
-  )
-    return [{ what: 'time-out' }];
+  const isSticky = hasLeaderStickiness(cluster.rules);
+  if (!isSticky || !servers.some((one) => hasRecentLeader(one.node))) return [{ what: 'time-out' }];
   return hasRecentLeader(node)
     ? [{ what: 'silence' }]
     : [{ what: 'time-out' }, { what: 'silence' }];
@@ -104,13 +101,8 @@ export function listFaultyVariants(
   canBeLate: DelayFilter,
 ): readonly ModelMove[] {
   if (move.group === 1 << move.node) return [];
-  const cuts = Array.from(
-    { length: countRoundTrips(move.action, state.cluster.rules) - 1 },
-    (_, i) => ({
-      ...move,
-      trips: i + 1,
-    }),
-  );
+  const trips = countRoundTrips(move.action, state.cluster.rules);
+  const cuts = Array.from({ length: trips - 1 }, (_, i) => ({ ...move, trips: i + 1 }));
   return state.late === null ? [...cuts, ...delayedVariants(state, move, canBeLate)] : cuts;
 }
 

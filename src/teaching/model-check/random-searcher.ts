@@ -71,11 +71,10 @@ export class RandomSearcher {
   #rememberIfRisky(path: SearchPath, before: ModelState, move: ModelMove): void {
     if (path.moves.length >= MAX_STEPS - 1) return;
     const hasCapabilities = this.cluster.world.capabilities.length > 0;
+    const countsAnyEffect = hasCapabilities && path.moves.length < MIN_STEPS;
     const risk =
       riskScoreOf(path.state) ||
-      (hasCapabilities && path.moves.length < MIN_STEPS && editAffectsMove(before, move, path.state)
-        ? 1
-        : 0);
+      Number(countsAnyEffect && editAffectsMove(before, move, path.state));
     if (risk === 0) return;
     const hash = hashModelState(path.state);
     if (this.#visited.has(hash)) return;
@@ -97,11 +96,10 @@ export class RandomSearcher {
     if (late === null) return null;
     const node = receiverIndexOf(late);
     const alone: ModelMove = { action: { what: 'late' }, node, group: 1 << node, delay: null };
-    const prefersWaiting = this.cluster.world.capabilities.length === 0;
-    return this.#random() <
-      (editAffectsMove(state, alone, applyMove(state, alone)) ? 0.7 : prefersWaiting ? 0.03 : 0.2)
-      ? { ...alone, group: this.#pickGroup(node, bias) }
-      : null;
+    const withoutEffect = this.cluster.world.capabilities.length === 0 ? 0.03 : 0.2;
+    const hasEffect = editAffectsMove(state, alone, applyMove(state, alone));
+    const probability = hasEffect ? 0.7 : withoutEffect;
+    return this.#random() < probability ? { ...alone, group: this.#pickGroup(node, bias) } : null;
   }
 
   #pickAction(state: ModelState, bias: RunBias): ModelMove {

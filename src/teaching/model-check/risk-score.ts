@@ -59,11 +59,8 @@ function hasWrongMatchIndex(leader: RaftNode, nodes: readonly RaftNode[]): boole
     leadership !== null &&
     nodes.some((follower) => {
       const match = leadership.matchIndex[follower.id] ?? 0;
-      if (
-        match <= Math.max(leader.log.start, follower.log.start) ||
-        follower.currentTerm > currentTerm
-      )
-        return false;
+      const isInSnapshot = match <= Math.max(leader.log.start, follower.log.start);
+      if (isInSnapshot || follower.currentTerm > currentTerm) return false;
       const term = entryTermAt(leader, match);
       return term === null || (term === currentTerm && entryTermAt(follower, match) !== term);
     })

@@ -126,19 +126,20 @@ export class SimulationScriptBuilder {
     messages: readonly ModelMessage[],
     first: number,
   ): SimulationScriptBuilder {
-    const toDelay = delay === null ? undefined : messages[delay.message];
+    let toDelay = delay === null ? undefined : messages[delay.message];
     const before = messages.slice(0, delay?.message ?? 0);
     const matchingIds = new Set<number>();
     let script = this.advanceUntil(0);
     const end = script.world.time + MAX_MOVE_DURATION_MS;
-    let isDelayed = toDelay === undefined;
     while (script.violation === null && script.world.time <= end) {
-      for (const { id } of isDelayed ? [] : script.#matchingExchanges(toDelay))
-        if (id >= first) matchingIds.add(id);
-      const found = isDelayed ? undefined : script.#findInFlight(toDelay, before, [...matchingIds]);
-      if (found !== undefined) {
-        script = script.#delayExchange(found, delay?.isCopy === true);
-        isDelayed = true;
+      if (toDelay !== undefined) {
+        for (const { id } of script.#matchingExchanges(toDelay))
+          if (id >= first) matchingIds.add(id);
+        const found = script.#findInFlight(toDelay, before, [...matchingIds]);
+        if (found !== undefined) {
+          script = script.#delayExchange(found, delay?.isCopy === true);
+          toDelay = undefined;
+        }
       }
       if (script.#isQuiet()) break;
       script = script.#withWorld(advanceWorldOneEvent(script.world));
@@ -158,11 +159,10 @@ export class SimulationScriptBuilder {
   }
 
   /** The open exchanges with the same sender, receiver and path as a message of the model. */
-  #matchingExchanges(message: ModelMessage | undefined): readonly Exchange[] {
+  #matchingExchanges(message: ModelMessage): readonly Exchange[] {
     const { servers, exchanges } = this.world;
     return exchanges.filter(
       ({ from, to, path }) =>
-        message !== undefined &&
         from === servers[message.from]?.id &&
         to === servers[message.to]?.id &&
         path === message.request.path,
@@ -173,11 +173,10 @@ export class SimulationScriptBuilder {
    * The exchange for a message of the model, while that message is in flight. `matchingIds` has all exchanges like it.
    */
   #findInFlight(
-    message: ModelMessage | undefined,
+    message: ModelMessage,
     before: readonly ModelMessage[],
     matchingIds: readonly number[],
   ): Exchange | undefined {
-    if (message === undefined) return undefined;
     const isReply = message.reply !== null;
     const nth = before.filter(
       ({ from, to, request, reply }) =>

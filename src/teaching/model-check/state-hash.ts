@@ -1,4 +1,4 @@
-import { hasFixedMembers, type RaftNode } from '../../core/raft/node.js';
+import { hasFixedMembers, roleOf, type RaftNode } from '../../core/raft/node.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './model-cluster.js';
 import type { ModelState } from './model-state.js';
@@ -13,9 +13,7 @@ export function hashModelState(state: ModelState): number {
   const localKeys = nodes.map((node) => localKeyOf(node));
   const order = nodes
     .map((_, i) => i)
-    .sort((a, b) =>
-      (localKeys[a] ?? '') < (localKeys[b] ?? '') ? -1 : localKeys[a] === localKeys[b] ? 0 : 1,
-    );
+    .sort((a, b) => compareKeys(localKeys[a] ?? '', localKeys[b] ?? ''));
   const ranks = new Map(order.map((at, rankOf) => [(nodes[at] as RaftNode).id, rankOf]));
   const rankOf = (id: string | null) => (id === null ? '-' : String(ranks.get(id)));
   let text = '';
@@ -52,9 +50,11 @@ export function hashModelState(state: ModelState): number {
   return hash(text);
 }
 
+const compareKeys = (a: string, b: string) => Number(a > b) - Number(a < b);
+
 /** A node's term, role, commitIndex and log. */
 export function localKeyOf(node: RaftNode): string {
-  let text = `${node.currentTerm}${node.leadership === null ? (node.candidacy === null ? 'f' : 'c') : 'l'}${node.commitIndex}`;
+  let text = `${node.currentTerm}${roleOf(node)[0]}${node.commitIndex}`;
   for (const { term, command, configuration } of node.log) {
     text += `.${term}${configuration === undefined ? command.slice(-1) : command}`;
   }
