@@ -80,7 +80,7 @@ test('A bug can be put into one node of the user’s run, is shown in red at the
   await expect(bugBadge(page)).toHaveText(textPattern(bugTitle('log-from-zero')));
   await expect(bugBadge(page)).toHaveCSS('color', 'rgb(200, 16, 46)');
   await app.filterStory();
-  await expect(app.feed).toContainText(storyPattern('mistake-in', { node: leader }));
+  await expect(app.feed).toContainText(storyPattern('bug-in', { node: leader }));
 
   // Confirmations are one too low, so the entry is stored everywhere but never committed.
   await app.sendCommand('SET x = 5');

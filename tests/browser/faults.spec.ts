@@ -331,7 +331,7 @@ test('Random faults occur while they are switched on, and switching them off rep
     await page.keyboard.press('Escape');
   };
   await chooseStrength('storm');
-  await expect(app.headline).toHaveText(factPattern('rough'));
+  await expect(app.headline).toHaveText(factPattern('random-faults-on'));
   await app.advance(3000);
   await app.filterStory();
   await expect(app.feed).toContainText(
@@ -342,7 +342,7 @@ test('Random faults occur while they are switched on, and switching them off rep
     ),
   );
   await chooseStrength('off');
-  await expect(app.headline).toHaveText(factPattern('fair'));
+  await expect(app.headline).toHaveText(factPattern('random-faults-off'));
   for (const node of await app.nodes().all()) {
     await expect(node).not.toHaveAccessibleName(
       new RegExp(`${words.page.roles.down}|${words.page.stage.frozen}`),

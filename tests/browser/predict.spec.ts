@@ -42,7 +42,9 @@ test.describe('Prediction mode', () => {
       while (raftarium.world().servers[0].node.leadership) raftarium.advance(1);
       raftarium.seek(raftarium.world().time - 1)`);
     await page.keyboard.press('g');
-    await panel(page).getByRole('button', { name: words.predict.outcomes.quorum.resigns }).click();
+    await panel(page)
+      .getByRole('button', { name: words.predict.outcomes.quorum['steps-down'] })
+      .click();
     await expect(panel(page)).toContainText(words.predict.right);
     await expect(app.headline).toContainText(factPattern('steps-down-alone'));
   });

@@ -42,7 +42,7 @@ describe('The headline texts', () => {
       clusterSize: 3,
       ofVoters: true,
     } as const;
-    expect(violationProofWords[language].step({ kind: 'beyond', node: 'S1', fact })).toContain(
+    expect(violationProofWords[language].step({ kind: 'capability', node: 'S1', fact })).toContain(
       formatFactHeadline(languages[language].facts, fact).title,
     );
   });

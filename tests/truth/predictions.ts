@@ -54,7 +54,7 @@ export const predictionClaims: readonly Claim[] = [
       silent.every(
         (id) => (actorStates(scene).before.leadership?.beyond?.heardAt[id] ?? 0) <= scene.now - ms,
       ) &&
-      outcome === (actorStates(scene).after.leadership === null ? 'resigns' : 'keeps-leading'),
+      outcome === (actorStates(scene).after.leadership === null ? 'steps-down' : 'keeps-leading'),
   ),
   claim(
     'takeOver',

@@ -57,7 +57,7 @@ function isTrue(scene: Scene, { question, answer }: WrongAnswerPhrase['values'])
       return (
         String(countPerVoterSet(configuration, ids)) ===
           String([...old, refutation.count, refutation.size]) &&
-        isQuorum(configuration, ids) === (answer === 'resigns')
+        isQuorum(configuration, ids) === (answer === 'steps-down')
       );
     }
     case 'no-election-timer':
@@ -105,7 +105,7 @@ function isTrue(scene: Scene, { question, answer }: WrongAnswerPhrase['values'])
         now - (was.leaderHeardAt ?? -Infinity) >= (at.electionTimeouts?.[0] ?? NaN)
       );
     }
-    case 'too':
+    case 'also-applies':
       return answer === 'ignores'
         ? (snapshotRequest(scene)?.lastIncludedIndex ?? NaN) <= was.commitIndex
         : Reflect.get(applicableRefusals(scene), answer) === true;

@@ -194,10 +194,10 @@ export const situationClaims: readonly Claim[] = [
   ),
   claim('leader-frozen', ({ subject, processIs }) => !isUp(processIs(subject))),
   claim(
-    'hearers',
-    (scene, { nodes: size, hearers }) =>
+    'reached',
+    (scene, { nodes: size, reached }) =>
       size === scene.after.servers.length &&
-      reachableServers(scene, scene.subject).length === hearers,
+      reachableServers(scene, scene.subject).length === reached,
   ),
   claim(
     'no-majority',

@@ -7,13 +7,10 @@ type SituationOf<Kind extends ClusterSituation['kind']> = Extract<ClusterSituati
 /** Phrases about situations: a title, then its reasons. */
 export const basicSituationPhrases = {
   'not-begun': (situation: SituationOf<'not-begun'>) => {
-    const title = phrase(
-      situation.nodes === 1 ? 'one-node' : situation.nodes === 3 ? 'three-nodes' : 'nodes',
-      situation,
-    );
-    return situation.nodes === 1
-      ? [title, phrase('timer-starts-election')]
-      : [title, phrase('need-leader'), phrase('timer-starts-election')];
+    if (situation.nodes === 1)
+      return [phrase('one-node', situation), phrase('timer-starts-election')];
+    const title = phrase(situation.nodes === 3 ? 'three-nodes' : 'nodes', situation);
+    return [title, phrase('need-leader'), phrase('timer-starts-election')];
   },
   'no-majority': (situation: SituationOf<'no-majority'>) => [
     phrase('no-majority', situation),
@@ -70,6 +67,6 @@ export const basicSituationPhrases = {
   },
   unheard: (situation: SituationOf<'unheard'>) => [
     phrase('unheard', situation),
-    phrase(situation.hearers === 0 ? 'leader-frozen' : 'hearers', situation),
+    phrase(situation.reached === 0 ? 'leader-frozen' : 'reached', situation),
   ],
 };

@@ -11,13 +11,13 @@ export const bugAndRealNodePhrases = {
   'mistake-set': (fact: FactOf<'mistake-set'>) => {
     if (fact.mistake === null) {
       return fact.node === null
-        ? [phrase('no-mistakes', fact)]
-        : [phrase('no-mistake-in', { ...fact, node: fact.node })];
+        ? [phrase('no-bugs', fact)]
+        : [phrase('no-bug-in', { ...fact, node: fact.node })];
     }
     const values = { ...fact, mistake: phrase(fact.mistake) };
     return fact.node === null
-      ? [phrase('mistake-in-all', values)]
-      : [phrase('mistake-in', { ...values, node: fact.node })];
+      ? [phrase('bug-in-all', values)]
+      : [phrase('bug-in', { ...values, node: fact.node })];
   },
   'node-seen': (fact: FactOf<'node-seen'>) => {
     const log = phrase(fact.entries === 0 ? 'empty-log' : 'so-many-entries', fact);
@@ -38,7 +38,7 @@ export const bugAndRealNodePhrases = {
   'fault-used': (fact: FactOf<'fault-used'>) => {
     const action = phrase(fact.fault);
     return fact.peer === null
-      ? [phrase('told-to', { ...fact, action })]
-      : [phrase('told-to-peer', { ...fact, action, peer: fact.peer })];
+      ? [phrase('fault-requested', { ...fact, action })]
+      : [phrase('link-fault-requested', { ...fact, action, peer: fact.peer })];
   },
 };

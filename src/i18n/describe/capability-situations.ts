@@ -84,7 +84,7 @@ export const capabilitySituationPhrases = {
           ...phraseAboutServers('voters-are', situation.voters, situation),
           ...phraseAboutServers('learners-are', situation.learners, situation),
         ],
-  standing: (situation: SituationOf<'standing'>) => [
+  'campaign-among-voters': (situation: SituationOf<'campaign-among-voters'>) => [
     phrase('campaign', { ...situation, candidate: situation.node }),
     phrase('supported-by', withVoterCount(situation)),
   ],

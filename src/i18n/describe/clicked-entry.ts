@@ -24,10 +24,8 @@ function titlePhrase(entry: ClickedEntry) {
 
 function riskPhrases({ risk, ...entry }: ClickedEntry) {
   if (risk === null) return [];
-  if (risk.kind !== 'at-risk') {
-    if (risk.kind === 'lost') return [phrase('will-be-lost', entry)];
-    return [phrase(entry.isCommitted ? 'safe' : 'safe-already', entry)];
-  }
+  if (risk.kind === 'lost') return [phrase('will-be-lost', entry)];
+  if (risk.kind !== 'at-risk') return [phrase(entry.isCommitted ? 'safe' : 'safe-already', entry)];
   const isLeader = 'leader' in entry && entry.leader === risk.rival;
   return [phrase(isLeader ? 'can-be-lost' : 'can-be-lost-to', { ...entry, rival: risk.rival })];
 }
@@ -39,7 +37,7 @@ const byReason = {
   leaderless: (entry: ClickedEntryOf<'leaderless'>) => [
     phrase(entry.isCommitted === false ? 'leader-needed' : 'nobody-tells', entry),
   ],
-  untold: (entry: ClickedEntryOf<'untold'>) => [phrase('leader-tells', entry)],
+  unaware: (entry: ClickedEntryOf<'unaware'>) => [phrase('leader-tells', entry)],
   replaced: (entry: ClickedEntryOf<'replaced'>) => [phrase('other-entry', entry)],
   lacking: (entry: ClickedEntryOf<'lacking'>) => [phrase('no-entry', entry)],
   'few-copies': (entry: ClickedEntryOf<'few-copies'>) => [

@@ -1,11 +1,11 @@
 import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
-  lastLogEntryPhrase,
   logComparisonPhrase,
   isAmongVoters,
   lastHeardPhrase,
   countOfVotersPhrase,
+  withLogEnds,
   type FactOf,
 } from './phrase-parts.js';
 
@@ -48,11 +48,7 @@ const rejectionPhrases = (fact: FactOf<'vote-refused'>) => {
       phrase('one-vote', fact),
     ];
   }
-  const logs = {
-    ...fact,
-    theirs: lastLogEntryPhrase(fact.lastLogIndex, fact.lastLogTerm),
-    own: lastLogEntryPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
-  };
+  const logs = withLogEnds(fact);
   return fact.despite === undefined
     ? [phrase('log-behind', fact), phrase('logs-ended', logs), logComparisonPhrase(fact)]
     : [phrase('log-up-to-date-wrong', fact), phrase('logs-ended-wrong', logs)];
@@ -69,6 +65,12 @@ const winPhrases = (fact: FactOf<'became-leader'>) => {
         phrase(fact.despite === 'late-vote' ? 'late-vote-wrong' : 'too-few-votes-wrong', fact),
       ];
 };
+
+const NEW_TERM_TITLE_BY_ROLE = {
+  follower: 'learns-term',
+  candidate: 'gives-up-candidacy',
+  leader: 'steps-down',
+} as const;
 
 /** Phrases about elections: a title for each fact, then its reasons. */
 export const electionPhrases = {
@@ -97,9 +99,9 @@ export const electionPhrases = {
       ? rejectionPhrases(fact)
       : [...rejectionPhrases(fact), phrase('timer-reset-wrong', fact)],
   'vote-counted': (fact: FactOf<'vote-counted'>) => {
-    const title = !fact.granted
-      ? phrase('hears-refusal', fact)
-      : phrase(fact.again && fact.despite !== 'twice' ? 'hears-vote-again' : 'counts-vote', fact);
+    const isRepeat = fact.again && fact.despite !== 'twice';
+    const grant = isRepeat ? 'hears-vote-again' : 'counts-vote';
+    const title = phrase(fact.granted ? grant : 'hears-refusal', fact);
     const count = jointVoteCountPhrases(fact) ?? [title];
     if (fact.despite === undefined) return count;
     return fact.despite === 'twice'
@@ -111,14 +113,7 @@ export const electionPhrases = {
     ...(fact.byTransfer ? [phrase('completes-transfer', fact)] : []),
   ],
   'term-adopted': (fact: FactOf<'term-adopted'>) => [
-    phrase(
-      fact.role === 'follower'
-        ? 'learns-term'
-        : fact.role === 'leader'
-          ? 'steps-down'
-          : 'gives-up-candidacy',
-      fact,
-    ),
+    phrase(NEW_TERM_TITLE_BY_ROLE[fact.role], fact),
     phrase('was-in-term', fact),
     phrase('higher-term-wins', fact),
   ],

@@ -1,10 +1,10 @@
 import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
-  lastLogEntryPhrase,
   logComparisonPhrase,
   lastHeardPhrase,
   countOfVotersPhrase,
+  withLogEnds,
   withShortCommand,
   type FactOf,
 } from './phrase-parts.js';
@@ -42,11 +42,7 @@ export const leadershipPhrases = {
       case 'log-behind':
         return [
           phrase('would-not-vote-log', fact),
-          phrase('logs-ended', {
-            ...fact,
-            theirs: lastLogEntryPhrase(fact.lastLogIndex, fact.lastLogTerm),
-            own: lastLogEntryPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
-          }),
+          phrase('logs-ended', withLogEnds(fact)),
           logComparisonPhrase(fact),
         ];
     }

@@ -1,13 +1,9 @@
 import type { OldVotersTallyField } from '../../core/raft/quorum.js';
-import type { World } from '../../core/simulation/world.js';
 import type { Beat, MarkedEvent, NamedEntry } from '../../teaching/marks/mark-types.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { oldTermReasons } from './election-notes.js';
-import { entryRangePhrase, withShortCommand, type FactOf } from './phrase-parts.js';
-
-export const nodeIn = ({ servers }: World, id: string) =>
-  servers.find((server) => server.id === id)?.node;
+import { entryRangePhrase, nodeIn, withShortCommand, type FactOf } from './phrase-parts.js';
 
 const appendRequestOf = ({ exchange }: MarkedEvent) =>
   exchange?.path === '/append_entries' ? exchange.request : null;

@@ -1,6 +1,7 @@
 import type { AppendExchange, Exchange } from '../../core/simulation/exchange.js';
 import type { World } from '../../core/simulation/world.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
+import { nodeIn } from './phrase-parts.js';
 
 /** The message in flight in two or three words, as its sender would say it. */
 export function messageLabelPhrase(exchange: Exchange, world: World) {
@@ -33,11 +34,10 @@ function requestPhrase(exchange: Exchange, world: World) {
 /** A heartbeat is named after the first thing in it that is news. */
 function heartbeatPhrase({ from, to, request }: AppendExchange, world: World) {
   const { term, prevLogIndex, leaderCommit } = request;
-  const nodeOf = (id: string) => world.servers.find((server) => server.id === id)?.node;
-  const receiver = nodeOf(to);
+  const receiver = nodeIn(world, to);
   if (receiver?.currentTerm !== term || receiver.leaderId !== from)
     return phrase('leads', { term });
-  const matchIndex = nodeOf(from)?.leadership?.matchIndex[to] ?? prevLogIndex;
+  const matchIndex = nodeIn(world, from)?.leadership?.matchIndex[to] ?? prevLogIndex;
   if (matchIndex < prevLogIndex) return phrase('checks', { index: prevLogIndex });
   const index = Math.min(leaderCommit, prevLogIndex);
   return index > receiver.commitIndex ? phrase('committed', { index }) : phrase('heartbeat');

@@ -32,6 +32,19 @@ const formatLink = ({ from, to, both }: { from: string; to: string; both: boolea
 
 const percent = (fraction: number) => Math.round(fraction * 100);
 
+const LOSS_REASONS = {
+  cut: 'link-was-cut',
+  dropped: 'was-dropped',
+  chance: 'lost-by-chance',
+} as const;
+
+const FAILURE_REASONS = {
+  'timed-out': 'no-answer-in-a-second',
+  'connection-refused': 'nothing-listened',
+  'connection-reset': 'connection-broke',
+  'bad-answer': 'connection-broke',
+} as const;
+
 /** Phrases about links and messages in flight. */
 export const networkPhrases = {
   'link-cut': (fact: FactOf<'link-cut'>) => [
@@ -107,12 +120,7 @@ export const networkPhrases = {
   ],
   'message-lost': (fact: FactOf<'message-lost'>) => [
     phrase('message-lost', { ...fact, message: messagePhrase(fact) }),
-    phrase(
-      ({ cut: 'link-was-cut', dropped: 'was-dropped', chance: 'lost-by-chance' } as const)[
-        fact.loss
-      ],
-      fact,
-    ),
+    phrase(LOSS_REASONS[fact.loss], fact),
   ],
   'call-refused': (fact: FactOf<'call-refused'>) => [
     phrase('cannot-be-delivered', withCallNames(fact)),
@@ -120,13 +128,6 @@ export const networkPhrases = {
   ],
   'call-failed': (fact: FactOf<'call-failed'>) => [
     phrase('call-failed', withCallNames(fact)),
-    phrase(
-      fact.failure === 'timed-out'
-        ? 'no-answer-in-a-second'
-        : fact.failure === 'connection-refused'
-          ? 'nothing-listened'
-          : 'connection-broke',
-      fact,
-    ),
+    phrase(FAILURE_REASONS[fact.failure], fact),
   ],
 };

@@ -2,12 +2,10 @@ import type { DiskLoss } from '../../core/server/raft-server.js';
 import { phrase } from '../phrases.js';
 import type { FactOf } from './phrase-parts.js';
 
+const DISK_PARTS = { currentTerm: 'the-term', votedFor: 'the-vote', log: 'the-log' } as const;
+
 const diskPartPhrase = (part: DiskLoss) => {
-  if (typeof part === 'string') {
-    return phrase(
-      ({ currentTerm: 'the-term', votedFor: 'the-vote', log: 'the-log' } as const)[part],
-    );
-  }
+  if (typeof part === 'string') return phrase(DISK_PARTS[part]);
   return phrase(part.newest === 1 ? 'newest-entry' : 'newest-entries', part);
 };
 

@@ -1,8 +1,8 @@
 import type { Beat, MarkedEvent } from '../../teaching/marks/mark-types.js';
 import { phrase, type Phrase, type PhrasesReturnedBy } from '../phrases.js';
 import { electionNotes } from './election-notes.js';
-import { logNotes, nodeIn } from './log-notes.js';
-import type { FactOf } from './phrase-parts.js';
+import { logNotes } from './log-notes.js';
+import { nodeIn, type FactOf } from './phrase-parts.js';
 
 const subjectsOf = ({ events }: Beat) => events.flatMap(({ subjects }) => subjects);
 

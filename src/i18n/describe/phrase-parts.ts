@@ -1,9 +1,13 @@
 import type { OldVotersTallyField } from '../../core/raft/quorum.js';
 import type { Fact } from '../../core/simulation/facts.js';
+import type { World } from '../../core/simulation/world.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
 
 export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
+
+export const nodeIn = ({ servers }: World, id: string) =>
+  servers.find((server) => server.id === id)?.node;
 
 export const withShortCommand = <F extends { readonly command: string }>(fact: F) => ({
   ...fact,
@@ -43,23 +47,24 @@ export const entryRangePhrase = (first: number, last: number) =>
   phrase(first === last ? 'one-index' : 'indexes', { first, last });
 
 /** `was empty`, or `ended at index 4 in term 2`. */
-export const lastLogEntryPhrase = (index: number, term: number) =>
+const logEndPhrase = (index: number, term: number) =>
   index === 0 ? phrase('was-empty') : phrase('ended', { index, term });
+
+/** Adds the ends of the candidate's log and of the voter's own. */
+export const withLogEnds = <F extends Extract<Fact, { reason: 'log-behind' }>>(fact: F) => ({
+  ...fact,
+  theirs: logEndPhrase(fact.lastLogIndex, fact.lastLogTerm),
+  own: logEndPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
+});
 
 /**
  * With leases, a node treats its own start like a message from a leader that it has forgotten. `ago` is
  * infinite if it has heard from none, which only an edited rule counts as recent.
  */
-export const lastHeardPhrase = ({
-  leader,
-  ago,
-}: {
-  readonly leader: string | null;
-  readonly ago: number;
-}) =>
-  !Number.isFinite(ago)
-    ? phrase('heard-by-edit')
-    : phrase(leader === null ? 'heard-or-started' : 'heard-leader', { ago: Math.round(ago) });
+export const lastHeardPhrase = ({ leader, ago }: { leader: string | null; ago: number }) => {
+  if (!Number.isFinite(ago)) return phrase('heard-by-edit');
+  return phrase(leader === null ? 'heard-or-started' : 'heard-leader', { ago: Math.round(ago) });
+};
 
 /** The half of §5.4.1 that decided between two logs. */
 export const logComparisonPhrase = (logs: {

@@ -11,23 +11,18 @@ const logEndPhrase = (index: number, term: number) =>
 
 /** The question about a message that is about to arrive. The user can see its contents. */
 const messageQuestionPhrase = ({ node, exchange }: MessagePredictionQuestion) => {
-  if (exchange.path === '/request_vote') {
+  if (exchange.path !== '/append_entries') {
     const { from, to, request, reply } = exchange;
+    const isPreVote = exchange.path === '/pre_vote';
     if (reply?.body == null) {
       const log = logEndPhrase(request.lastLogIndex, request.lastLogTerm);
-      return phrase('asked-for-vote', { node, from, term: request.term, log });
+      const values = { node, from, term: request.term, log };
+      return phrase(isPreVote ? 'asked-for-support' : 'asked-for-vote', values);
     }
     const { term, voteGranted } = reply.body;
+    if (isPreVote)
+      return phrase(voteGranted ? 'got-support' : 'got-no-support', { node, to, term });
     return phrase(voteGranted ? 'got-vote' : 'got-no-vote', { node, to, term });
-  }
-  if (exchange.path === '/pre_vote') {
-    const { from, to, request, reply } = exchange;
-    if (reply?.body == null) {
-      const log = logEndPhrase(request.lastLogIndex, request.lastLogTerm);
-      return phrase('asked-for-support', { node, from, term: request.term, log });
-    }
-    const { term, voteGranted } = reply.body;
-    return phrase(voteGranted ? 'got-support' : 'got-no-support', { node, to, term });
   }
   const { from, to, request, reply } = exchange;
   if (reply?.body == null) {
@@ -44,7 +39,7 @@ type PhraseForQuestion<Q> = Q extends CapabilityDecision
   ? Phrase<Q['decision'], Q['given']>
   : never;
 
-const chooseQuestion = (question: PredictionQuestion) => {
+export const predictionQuestionPhrase = (question: PredictionQuestion) => {
   if (!('given' in question)) return messageQuestionPhrase(question);
   if (question.decision === 'backup' && question.given.conflictIndex === 0)
     return phrase('backup-short', question.given);
@@ -54,7 +49,7 @@ const chooseQuestion = (question: PredictionQuestion) => {
 };
 
 /** The reason why an outcome did not happen. */
-const chooseRefutation = (
+export const wrongPredictionPhrase = (
   { node, exchange }: PredictionQuestion,
   refutation: PredictionRefutation,
 ) => {
@@ -104,12 +99,5 @@ const chooseRefutation = (
   }
 };
 
-export type PredictionQuestionPhrase = PhrasesReturnedBy<{ ask: typeof chooseQuestion }>;
-export type WrongPredictionPhrase = PhrasesReturnedBy<{ against: typeof chooseRefutation }>;
-
-export const predictionQuestionPhrase: (question: PredictionQuestion) => PredictionQuestionPhrase =
-  chooseQuestion;
-export const wrongPredictionPhrase: (
-  question: PredictionQuestion,
-  refutation: PredictionRefutation,
-) => WrongPredictionPhrase = chooseRefutation;
+export type PredictionQuestionPhrase = PhrasesReturnedBy<{ ask: typeof predictionQuestionPhrase }>;
+export type WrongPredictionPhrase = PhrasesReturnedBy<{ against: typeof wrongPredictionPhrase }>;

@@ -39,7 +39,11 @@ const byCheckKind = {
 };
 
 /** The sender's expected reaction to a reply that has not arrived yet. */
-const chooseExpectedReply = (expectation: ExpectedReplyOutcome, from: string, to: string) => {
+export const expectedReplyPhrase = (
+  expectation: ExpectedReplyOutcome,
+  from: string,
+  to: string,
+) => {
   switch (expectation.says) {
     case 'later-term':
     case 'vote':
@@ -63,12 +67,7 @@ const chooseExpectedReply = (expectation: ExpectedReplyOutcome, from: string, to
 };
 
 export type RpcCheckPhrase = PhrasesReturnedBy<typeof byCheckKind>;
-export type ExpectedReplyPhrase = PhrasesReturnedBy<{ expected: typeof chooseExpectedReply }>;
+export type ExpectedReplyPhrase = PhrasesReturnedBy<{ expected: typeof expectedReplyPhrase }>;
 
 export const rpcCheckPhrase = (check: RpcRuleCheck): RpcCheckPhrase =>
   (byCheckKind[check.asks] as (check: RpcRuleCheck) => RpcCheckPhrase)(check);
-export const expectedReplyPhrase: (
-  expectation: ExpectedReplyOutcome,
-  from: string,
-  to: string,
-) => ExpectedReplyPhrase = chooseExpectedReply;

@@ -34,7 +34,7 @@ export const runSettingPhrases = {
     ];
   },
   'weather-set': (fact: FactOf<'weather-set'>) => [
-    phrase(fact.strength === 0 ? 'fair' : 'rough', fact),
+    phrase(fact.strength === 0 ? 'random-faults-off' : 'random-faults-on', fact),
   ],
   'command-refused': (fact: FactOf<'command-refused'>) => {
     const values = { ...fact, node: fact.node ?? '' };

@@ -35,16 +35,11 @@ export const snapshotPhrases = {
       fact,
     ),
   ],
-  'snapshot-installed': (fact: FactOf<'snapshot-installed'>) => [
-    phrase(
-      fact.despite !== undefined && fact.kept === 0 && fact.discarded > 0
-        ? 'loses-log-to-snapshot'
-        : 'installs-snapshot',
-      fact,
-    ),
-    ...remainingLogPhrases(fact),
-    phrase('takes-state', fact),
-  ],
+  'snapshot-installed': (fact: FactOf<'snapshot-installed'>) => {
+    const losesLog = fact.despite !== undefined && fact.kept === 0 && fact.discarded > 0;
+    const title = phrase(losesLog ? 'loses-log-to-snapshot' : 'installs-snapshot', fact);
+    return [title, ...remainingLogPhrases(fact), phrase('takes-state', fact)];
+  },
   'snapshot-acknowledged': (fact: FactOf<'snapshot-acknowledged'>) => [
     phrase(fact.matchIndex === fact.before ? 'hears-from' : 'match-grows', fact),
     phrase('confirms-snapshot', fact),

@@ -29,7 +29,8 @@ function countedFromZero<Values extends object>(values: Values): Values {
   // Elsewhere, `from` and `to` are indexes or servers.
   const isAboutTerms = 'kind' in values && values.kind === 'term-lowered';
   const fields = Object.entries(values).map(([name, value]: [string, unknown]) => {
-    const isIndex = INDEX_FIELDS.has(name) || (!isAboutTerms && (name === 'from' || name === 'to'));
+    const isRangeEnd = name === 'from' || name === 'to';
+    const isIndex = isRangeEnd ? !isAboutTerms : INDEX_FIELDS.has(name);
     if (isIndex && typeof value === 'number') return [name, value - 1];
     const isNested = NESTED_FIELDS.has(name) && typeof value === 'object' && value !== null;
     return [name, isNested ? countedFromZero(value) : value];

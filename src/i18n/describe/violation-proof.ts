@@ -14,7 +14,7 @@ const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${t
 
 /** A step that led to a violation. */
 const byStepKind = {
-  mistake: (step: StepOf<'mistake'>) => {
+  bug: (step: StepOf<'bug'>) => {
     const values = { ...step, mistake: phrase(step.mistake) };
     return step.node === null
       ? [phrase('all-get-bug', values)]
@@ -24,7 +24,7 @@ const byStepKind = {
   leader: (step: StepOf<'leader'>) => [
     phrase(step.votes === step.voters ? 'wins' : 'counts-too-many', step),
   ],
-  end: (step: StepOf<'end'>) =>
+  crash: (step: StepOf<'crash'>) =>
     step.loses.length === 0
       ? [phrase('crashes', step)]
       : [phrase('crashes', step), diskLossPhrase(step.loses)],
@@ -54,8 +54,12 @@ const byStepKind = {
       : [phrase('applies', { ...step, entry, named: formatEntry(entry) })],
 };
 
-/** The paper's argument for each property, and where it fails here. `fixed` is the number of nodes, unless the members can change. */
-const chooseArgument = (property: SafetyProperty, gap: ProofGap, fixedSize: number | null) => {
+/** The paper's argument for each property, and where it fails here. `fixedSize` is the number of nodes, unless the members can change. */
+export const safetyArgumentPhrases = (
+  property: SafetyProperty,
+  gap: ProofGap,
+  fixedSize: number | null,
+) => {
   const size = fixedSize ?? 0;
   switch (property) {
     case 'election-safety':
@@ -115,7 +119,7 @@ const readGapPhrases = (gap: ProofGap) =>
     : [];
 
 export type ProofStepPhrase = PhrasesReturnedBy<typeof byStepKind>;
-export type SafetyArgumentPhrase = PhrasesReturnedBy<{ argument: typeof chooseArgument }>;
+export type SafetyArgumentPhrase = PhrasesReturnedBy<{ argument: typeof safetyArgumentPhrases }>;
 
 /** A step that carries its fact is described by that fact's headline, so it needs the headline texts. */
 export const isDescribedByFact = (
@@ -126,8 +130,3 @@ export const proofStepPhrases = (step: EvidenceStep): readonly Phrase[] =>
   isDescribedByFact(step)
     ? factHeadlinePhrases(step.fact).slice(0, 1)
     : (byStepKind[step.kind] as (step: EvidenceStep) => readonly Phrase[])(step);
-export const safetyArgumentPhrases: (
-  property: SafetyProperty,
-  gap: ProofGap,
-  fixedSize: number | null,
-) => readonly SafetyArgumentPhrase[] = chooseArgument;

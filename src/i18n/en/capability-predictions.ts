@@ -47,7 +47,7 @@ export const enCapabilityOutcomes = {
   backup: { 'one-back': 'One entry.', 'skips-back': 'Several entries at once.' },
   quorum: {
     'keeps-leading': 'It keeps leading.',
-    resigns: 'It becomes a follower in the same term.',
+    'steps-down': 'It becomes a follower in the same term.',
     'starts-election': 'It starts an election at once.',
   },
   takeOver: {

@@ -1,6 +1,6 @@
 import type { CommandLabels } from '../command-labels.js';
 
-const times = (count: number) => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
+const times = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times`;
 
 /** Text around lessons, whose own text is in their files. */
 export const enLessonUi = {

@@ -6,6 +6,10 @@ type Ids = readonly string[];
 const joinWith = (word: string) => (ids: Ids) =>
   ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} ${word} ${ids.at(-1)}`;
 const [and, or] = [joinWith('and'), joinWith('or')];
+function someOf(count: number, ids: Ids): string {
+  if (count === 1) return or(ids);
+  return count === ids.length ? and(ids) : `${count} of ${and(ids)}`;
+}
 const withVerb = (ids: Ids, one: string, several: string) =>
   `${and(ids)} ${ids.length === 1 ? one : several}`;
 
@@ -116,8 +120,7 @@ export const enMembershipChange = {
       new: 'No. There is no majority in the new set.',
       both: 'No. Neither set has a majority.',
     },
-    lacks: (more: number, ids: Ids) =>
-      `You also need ${more === 1 ? or(ids) : more === ids.length ? and(ids) : `${more} of ${and(ids)}`}.`,
+    lacks: (more: number, ids: Ids) => `You also need ${someOf(more, ids)}.`,
     spare: (ids: Ids) => `You could even leave out ${or(ids)}.`,
     doubt: (count: number, all: number) => `Is ${count} of ${all} always enough?`,
     apart:

@@ -64,7 +64,7 @@ const refutationTexts = defineEnglishTemplates<WrongPredictionPhrase>()({
   'own-term': 'The entry at index {index} is from {node}’s own term, {term}.',
   'no-higher': 'The reply’s term, {term}, is not higher than {node}’s own, {own}.',
   ...enCapabilityRefutations,
-  too: 'That reason also holds, but another rule is checked first.',
+  'also-applies': 'That reason also holds, but another rule is checked first.',
   ...logs,
 });
 
@@ -94,7 +94,7 @@ export const enPredict = {
   outcomes: {
     ...enCapabilityOutcomes,
     vote: votes,
-    loyalVote: {
+    voteWithLeaderCheck: {
       ...votes,
       'has-leader': 'It ignores the request: it recently heard from a leader.',
     },

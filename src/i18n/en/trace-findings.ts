@@ -60,6 +60,7 @@ export interface TraceFindingWords {
 
 const formatEntryRange = (from: number, to: number) =>
   from === to ? `entry ${from}` : `entries ${from} to ${to}`;
+const countEntries = (count: number) => (count === 1 ? 'one entry' : `${count} entries`);
 const list = (words: readonly string[]) =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 const formatVote = (votedFor: string | null) => votedFor ?? 'nobody';
@@ -204,7 +205,7 @@ const findings: DivergenceWords = {
   'vote-forgotten': ({ term, was, is }, node) =>
     `${node} had voted for ${was === node ? 'itself' : was} in term ${term}, but restarts with votedFor = ${formatVote(is)} in the same term. votedFor must be on disk before the server replies.`,
   'log-forgotten': ({ was, is }, node) =>
-    `${node} had ${was === 1 ? 'one entry' : `${was} entries`} in its log, but restarts with ${is === 0 ? 'none' : `a different log of ${is === 1 ? 'one entry' : `${is} entries`}`}. The log must be on disk before the server replies.`,
+    `${node} had ${countEntries(was)} in its log, but restarts with ${is === 0 ? 'none' : `a different log of ${countEntries(is)}`}. The log must be on disk before the server replies.`,
 };
 
 function formatSafetyViolation(

@@ -265,12 +265,10 @@ export const en = {
     speed: 'Speed',
     start: 'To the start',
     /** `speed` is in simulated ms per real ms. */
-    speedName: (speed: number): string =>
-      speed === 1
-        ? 'real time'
-        : speed < 1
-          ? `${Math.round(1 / speed)}× slower`
-          : `${speed}× faster`,
+    speedName(speed: number): string {
+      if (speed === 1) return 'real time';
+      return speed < 1 ? `${Math.round(1 / speed)}× slower` : `${speed}× faster`;
+    },
     slower: 'slower',
     faster: 'faster',
     skipQuiet: 'Skip quiet periods',

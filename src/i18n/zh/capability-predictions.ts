@@ -44,7 +44,7 @@ export const zhCapabilityOutcomes = {
   backup: { 'one-back': '回退一个条目。', 'skips-back': '一次回退多个条目。' },
   quorum: {
     'keeps-leading': '继续担任领导者。',
-    resigns: '转为跟随者，任期不变。',
+    'steps-down': '转为跟随者，任期不变。',
     'starts-election': '立即发起选举。',
   },
   takeOver: {

@@ -4,6 +4,10 @@ import { zhCapabilityNames } from './capability-names.js';
 
 const and = (ids: readonly string[]) => ids.join('、');
 const or = (ids: readonly string[]) => ids.join(' 或 ');
+function someOf(count: number, ids: readonly string[]): string {
+  if (count === 1) return or(ids);
+  return count === ids.length ? and(ids) : `${and(ids)} 中的 ${count} 个`;
+}
 
 const namesOf = (names: readonly CapabilityName[]) =>
   and(names.map((name) => zhCapabilityNames[name]));
@@ -83,8 +87,7 @@ export const zhMembershipChange: MembershipChangeWords = {
       new: '不够，新成员未过半数',
       both: '不够，两组都未过半数',
     },
-    lacks: (more, ids) =>
-      `还需要 ${more === 1 ? or(ids) : more === ids.length ? and(ids) : `${and(ids)} 中的 ${more} 个`}。`,
+    lacks: (more, ids) => `还需要 ${someOf(more, ids)}。`,
     spare: (ids) => `即使去掉 ${or(ids)} 也够。`,
     doubt: (count, all) => `共 ${all} 台服务器，任意 ${count} 个确认就能提交吗？`,
     apart: '新旧成员合起来算已过半数，但两组必须分别计数。试试这几种组合。',

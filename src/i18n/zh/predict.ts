@@ -59,7 +59,7 @@ const refutationTexts = defineChineseTemplates<WrongPredictionPhrase>()({
   'own-term': '索引 {index} 的条目属于 {node} 自己的任期 {term}。',
   'no-higher': '应答的任期 {term} 不高于 {node} 自己的任期 {own}。',
   ...zhCapabilityRefutations,
-  too: '这一点也成立，但先起作用的是另一条规则。',
+  'also-applies': '这一点也成立，但先起作用的是另一条规则。',
   ...logs,
 });
 
@@ -86,7 +86,7 @@ export const zhPredict: PredictWords = {
   outcomes: {
     ...zhCapabilityOutcomes,
     vote: votes,
-    loyalVote: { ...votes, 'has-leader': '不理会：它还能收到领导者的消息。' },
+    voteWithLeaderCheck: { ...votes, 'has-leader': '不理会：它还能收到领导者的消息。' },
     preVote: {
       granted: '愿意投票给候选人。',
       'stale-term': '不愿意：自己已处于那个任期或更高的任期。',

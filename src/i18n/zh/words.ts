@@ -254,8 +254,10 @@ export const zh: Words = {
     step: '前进一个事件',
     speed: '速度',
     start: '回到开头',
-    speedName: (speed) =>
-      speed === 1 ? '真实速度' : speed < 1 ? `放慢 ${Math.round(1 / speed)} 倍` : `${speed} 倍速`,
+    speedName(speed) {
+      if (speed === 1) return '真实速度';
+      return speed < 1 ? `放慢 ${Math.round(1 / speed)} 倍` : `${speed} 倍速`;
+    },
     slower: '慢',
     faster: '快',
     skipQuiet: '跳过空闲时段',

@@ -54,10 +54,8 @@ export class BranchWorldCache {
     let at = this.#scanBack(event, linearLimit, holds);
     if (at === linearLimit && at > earliest) {
       let holdsFrom = at;
-      for (
-        let start = at - (at % EVENTS_PER_BLOCK);
-        start > earliest && holds(this.worldAt(start));
-      ) {
+      let start = at - (at % EVENTS_PER_BLOCK);
+      while (start > earliest && holds(this.worldAt(start))) {
         holdsFrom = start;
         start -= EVENTS_PER_BLOCK;
       }
@@ -66,7 +64,7 @@ export class BranchWorldCache {
     return at === earliest && at > 0 ? null : at;
   }
 
-  /** The earliest event from which a condition holds, checked event by event, but no further back than `furthest`. */
+  /** The earliest event from which a condition holds, checked event by event, but no further back than `earliest`. */
   #scanBack(event: number, earliest: number, holds: (world: World) => boolean): number {
     let at = event;
     while (at > earliest && holds(this.worldAt(at - 1))) at--;

@@ -24,7 +24,7 @@ const MISSING_MAJORITY_OUTCOMES = ['lacks-old', 'lacks-new', 'lacks-both'] as co
 export const CAPABILITY_PREDICTION_OPTIONS = {
   noOp: ['commits-no-op', 'commits-all', 'commits-nothing'],
   backup: ['one-back', 'skips-back'],
-  quorum: ['keeps-leading', 'resigns', 'starts-election'],
+  quorum: ['keeps-leading', 'steps-down', 'starts-election'],
   takeOver: ['leads-at-once', 'starts-election', 'ignores'],
   read: ['answers', 'confirms-first', 'commits-first', 'logs-it'],
   confirmation: ['answers', 'read-waits'],
@@ -81,12 +81,8 @@ function snapshotDecision(world: World, { commitIndex }: RaftNode) {
   const given = { leader, term, lastIncludedIndex, commitIndex };
   if (fact.kind === 'snapshot-installed')
     return makeDecision('snapshot', fact.kept > 0 ? 'keeps-newer' : 'replaces-log', fact, given);
-  return makeDecision(
-    'snapshot',
-    fact.kind === 'snapshot-ignored' ? 'ignores' : 'stale-term',
-    fact,
-    given,
-  );
+  const outcome = fact.kind === 'snapshot-ignored' ? 'ignores' : 'stale-term';
+  return makeDecision('snapshot', outcome, fact, given);
 }
 
 /** Every server decides the same, so the question is only asked for the leader. */
@@ -117,29 +113,20 @@ function readDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode) {
   }
   const [read] = nodeBefore.leadership?.beyond?.reads ?? [];
   const reply = findFact(world, 'append-acknowledged');
-  if (
-    read === undefined ||
-    reply === undefined ||
-    world.event.kind !== 'message' ||
-    nodeAfter.leadership === null
-  )
-    return null;
+  if (read === undefined || reply === undefined) return null;
+  if (world.event.kind !== 'message' || nodeAfter.leadership === null) return null;
   const { follower } = reply;
   // Further replies from one follower change nothing.
-  if (!confirmed && (nodeBefore.leadership?.beyond?.heardAt[follower] ?? -1) >= read.askedAt)
-    return null;
+  const hasReplied = (nodeBefore.leadership?.beyond?.heardAt[follower] ?? -1) >= read.askedAt;
+  if (hasReplied && !confirmed) return null;
   const given = {
     follower,
     command: read.command,
     askedAt: read.askedAt,
     sentAt: world.event.exchange.sentAt,
   };
-  return makeDecision(
-    'confirmation',
-    confirmed ? 'answers' : 'read-waits',
-    confirmed ?? reply,
-    given,
-  );
+  const outcome = confirmed ? 'answers' : 'read-waits';
+  return makeDecision('confirmation', outcome, confirmed ?? reply, given);
 }
 
 function membershipDecision(world: World, nodeBefore: RaftNode) {
@@ -163,8 +150,9 @@ function membershipDecision(world: World, nodeBefore: RaftNode) {
 
 /** Names the majorities of a joint configuration that these servers fall short of. */
 function missingMajorityOutcome(node: RaftNode, ids: readonly NodeId[]) {
-  const [old, next] = tallyPerVoterSet(node, ids).map(isShortOfMajority);
-  return old === next ? 'lacks-both' : old === true ? 'lacks-old' : 'lacks-new';
+  const [lacksOld, lacksNew] = tallyPerVoterSet(node, ids).map(isShortOfMajority);
+  if (lacksOld === lacksNew) return 'lacks-both';
+  return lacksOld ? 'lacks-old' : 'lacks-new';
 }
 
 function jointVoteDecision(world: World, nodeAfter: RaftNode) {
@@ -201,14 +189,10 @@ function commitDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode)
     return makeDecision('learnerCopy', commit ? 'commits' : 'not-a-voter', fact, given);
   const holders = nodesWithEntry(nodeAfter, index);
   if (!commit && !tallyPerVoterSet(nodeBefore, holders).some(isShortOfMajority)) return null;
-  return isJointConfiguration(configuration)
-    ? makeDecision(
-        'jointCopy',
-        commit ? 'commits' : missingMajorityOutcome(nodeBefore, holders),
-        fact,
-        given,
-      )
-    : makeDecision('voterCopy', commit ? 'commits' : 'too-few-voters', fact, given);
+  if (!isJointConfiguration(configuration))
+    return makeDecision('voterCopy', commit ? 'commits' : 'too-few-voters', fact, given);
+  const outcome = commit ? 'commits' : missingMajorityOutcome(nodeBefore, holders);
+  return makeDecision('jointCopy', outcome, fact, given);
 }
 
 function rejectionDecision(world: World, { log }: RaftNode) {
@@ -229,15 +213,10 @@ function rejectionDecision(world: World, { log }: RaftNode) {
     return log.start > 0 ? makeDecision('compacted', 'tries-again', fact, given) : null;
   const { lastLogIndex = 0, conflictTerm = 0, conflictIndex = 0 } = reply.body;
   if (reply.body.lastLogIndex === undefined && conflictIndex === 0) return null;
+  if (fact.nextIndex > fact.before) return null;
   const outcome = fact.nextIndex === fact.before - 1 ? 'one-back' : 'skips-back';
-  return fact.nextIndex > fact.before
-    ? null
-    : makeDecision('backup', outcome, fact, {
-        ...given,
-        lastLogIndex,
-        conflictTerm,
-        conflictIndex,
-      });
+  const hint = { lastLogIndex, conflictTerm, conflictIndex };
+  return makeDecision('backup', outcome, fact, { ...given, ...hint });
 }
 
 function timeoutNowDecision(world: World) {
@@ -245,12 +224,8 @@ function timeoutNowDecision(world: World) {
   const fact = findFact(world, 'election-started', 'timeout-now-ignored');
   if (fact === undefined || event.kind !== 'message' || event.exchange.path !== '/timeout_now')
     return null;
-  return makeDecision(
-    'takeOver',
-    fact.kind === 'election-started' ? 'starts-election' : 'ignores',
-    fact,
-    event.exchange.request,
-  );
+  const outcome = fact.kind === 'election-started' ? 'starts-election' : 'ignores';
+  return makeDecision('takeOver', outcome, fact, event.exchange.request);
 }
 
 /** Asks once for each voter that falls silent. */
@@ -258,13 +233,8 @@ function checkQuorumDecision(world: World, nodeBefore: RaftNode) {
   const { capabilities, seed, settings, time, oddities } = world;
   const fact = findFact(world, 'stepped-down', 'heartbeat-sent');
   const { beyond, heartbeatTimer } = nodeBefore.leadership ?? {};
-  if (
-    !capabilities.includes('check-quorum') ||
-    beyond == null ||
-    fact === undefined ||
-    fact.rule === 'members'
-  )
-    return null;
+  if (!capabilities.includes('check-quorum') || beyond == null) return null;
+  if (fact === undefined || fact.rule === 'members') return null;
   const [, maxTimeout = 0] =
     stepTimeFor(seed, settings, 0, time, oddities.clocks[nodeBefore.id] ?? 1).electionTimeouts ??
     [];
@@ -274,8 +244,9 @@ function checkQuorumDecision(world: World, nodeBefore: RaftNode) {
   const silent = otherVotersOf(nodeBefore).filter((id) => overdueMs(id) >= 0);
   // etcd counts ticks instead of ms, so after a pause it can decide otherwise than the silence suggests.
   const hasMajority = hasQuorum(voterSetsOf(nodeBefore), votersExcept(nodeBefore, silent));
-  if (hasMajority === stepsDown && oddities.mistakes[nodeBefore.id] === undefined) return null;
-  if (stepsDown) return makeDecision('quorum', 'resigns', fact, { silent, ms });
+  const contradictsSilence = hasMajority === stepsDown;
+  if (contradictsSilence && oddities.mistakes[nodeBefore.id] === undefined) return null;
+  if (stepsDown) return makeDecision('quorum', 'steps-down', fact, { silent, ms });
   const isNewlySilent = silent.some((id) => overdueMs(id) < (heartbeatTimer?.duration ?? 0));
   return isNewlySilent ? makeDecision('quorum', 'keeps-leading', fact, { silent, ms }) : null;
 }

@@ -10,7 +10,7 @@ import type { CapabilityDecision } from './capability-predictions.js';
 import type { DecisionOutcome } from './prediction-question.js';
 
 type SimpleRefutationKind =
-  | 'too'
+  | 'also-applies'
   | 'commits-in-order'
   | 'no-election-timer'
   | 'needs-votes'
@@ -67,7 +67,7 @@ export function refuteCapabilityPrediction(
     }
     case 'quorum': {
       if (predicted === 'starts-election') return { kind: 'no-election-timer' };
-      return predicted === 'resigns'
+      return predicted === 'steps-down'
         ? tallyRefutation(node, votersExcept(node, given.silent))
         : null;
     }
@@ -94,7 +94,9 @@ export function refuteCapabilityPrediction(
     case 'snapshot': {
       const index = given.lastIncludedIndex;
       if (predicted === 'ignores')
-        return index > node.commitIndex ? { kind: 'not-that-far', index } : { kind: 'too' };
+        return index > node.commitIndex
+          ? { kind: 'not-that-far', index }
+          : { kind: 'also-applies' };
       return outcome === 'replaces-log'
         ? { kind: node.log.length > index ? 'ends-differ' : 'nothing-after', index }
         : null;
@@ -118,14 +120,15 @@ function refuteChangeRejection(
   voters: readonly NodeId[],
   predicted: DecisionOutcome,
 ): SimpleRefutationKind {
-  if (predicted === 'under-way') return isChangingMembers(node) ? 'too' : 'no-open-change';
+  if (predicted === 'under-way') return isChangingMembers(node) ? 'also-applies' : 'no-open-change';
   if (!capabilities.includes('single-server')) return 'only-single-server';
-  if (predicted === 'no-commit-in-term') return hasCommitInTerm(node) ? 'has-own-commit' : 'too';
+  if (predicted === 'no-commit-in-term')
+    return hasCommitInTerm(node) ? 'has-own-commit' : 'also-applies';
   const currentVoters = newestVoterSet(configurationOf(node));
   const changedVoters = [...currentVoters, ...voters].filter(
     (id) => currentVoters.includes(id) !== voters.includes(id),
   );
-  return changedVoters.length > 1 ? 'too' : 'small-change';
+  return changedVoters.length > 1 ? 'also-applies' : 'small-change';
 }
 
 const tallyIfNoMajority = (node: RaftNode, ids: readonly NodeId[]) =>

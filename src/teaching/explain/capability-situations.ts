@@ -116,7 +116,8 @@ function leaderlessSituation(
     return { kind: 'voters-down', rule, node: running[0]?.id ?? '', down: [] };
   }
   const candidate = candidates.find((node) => !isPreCandidate(node));
-  if (candidate !== undefined) return { kind: 'standing', rule, ...candidateTallyOf(candidate) };
+  if (candidate !== undefined)
+    return { kind: 'campaign-among-voters', rule, ...candidateTallyOf(candidate) };
   return preVoteSituation(candidates) ?? { kind: 'no-leader' };
 }
 

@@ -153,13 +153,8 @@ function addCausesOf(
       } else if (cause.event === null) {
         ends = 'far';
       } else {
-        addCause(
-          stepsByEvent,
-          cause.event,
-          event,
-          cause,
-          history.worldAt(event).time - history.worldAt(cause.event).time,
-        );
+        const after = history.worldAt(event).time - history.worldAt(cause.event).time;
+        addCause(stepsByEvent, cause.event, event, cause, after);
         if (ends === 'outside') ends = null;
       }
     }
@@ -197,5 +192,5 @@ function endReasonOf(event: number, { fact, way }: EventCause): ChainEndReason |
 }
 
 function isSameMechanism(a: CauseMechanism, b: CauseMechanism): boolean {
-  return a.by === b.by && (a.by !== 'state' || b.by !== 'state' || a.stateKind === b.stateKind);
+  return a.by === 'state' && b.by === 'state' ? a.stateKind === b.stateKind : a.by === b.by;
 }

@@ -149,24 +149,19 @@ export class CauseSearcher {
   /** The step that set the expired election timer. Heartbeat timers need no explanation. */
   #findTimerCause(id: NodeId): EventCause | null {
     const timer = electionTimerOf(this.before, id);
-    // An estimated timer can expire before its deadline.
-    const hasExpired = this.world.event.facts.some((fact) =>
+    if (timer === null) return null;
+    const startsElection = this.world.event.facts.some((fact) =>
       hasFactPurpose(fact, 'sets candidacy'),
     );
-    if (
-      timer === null ||
-      (timer.deadline > this.world.time && !(hasExpired && timer.unsure !== undefined))
-    )
-      return null;
+    // An estimated timer can expire before its deadline.
+    const hasExpiredEarly = startsElection && timer.unsure !== undefined;
+    if (timer.deadline > this.world.time && !hasExpiredEarly) return null;
     const event = this.history.findStartOfCondition(this.event - 1, (world) => {
       const other = electionTimerOf(world, id);
       return other?.deadline === timer.deadline && other.duration === timer.duration;
     });
-    const worldWhenSet = event === null ? null : this.history.worldAt(event);
-    const fact =
-      worldWhenSet === null || event === 0
-        ? null
-        : findFactWithTrait(worldWhenSet, id, 'sets electionTimer');
+    if (event === null || event === 0) return { event, fact: null, way: { by: 'timer' } };
+    const fact = findFactWithTrait(this.history.worldAt(event), id, 'sets electionTimer');
     return { event, fact, way: { by: 'timer' } };
   }
 

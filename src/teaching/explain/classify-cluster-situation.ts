@@ -31,10 +31,10 @@ export function classifySituation(
   if (leader?.leadership == null) return electionSituation(world, needed);
   const { id, log, commitIndex, currentTerm: term } = leader;
   const index = commitIndex + 1;
-  const { length: hearers } = nodesReachableFrom(world, id);
+  const { length: reached } = nodesReachableFrom(world, id);
   if (index > log.length) {
-    return hearers < needed
-      ? { kind: 'unheard', leader: id, term, hearers, nodes }
+    return reached < needed
+      ? { kind: 'unheard', leader: id, term, reached, nodes }
       : { kind: 'steady', leader: id, term, followers: activeFollowersOf(world, id, term), nodes };
   }
   const matches = [log.length, ...Object.values(leader.leadership.matchIndex)];
@@ -47,7 +47,7 @@ export function classifySituation(
       kind: 'replicating',
       command,
       ...counts,
-      ...(hearers < needed && { isUnheard: true }),
+      ...(reached < needed && { isUnheard: true }),
     };
   }
   let last = index;

@@ -35,7 +35,7 @@ export interface EntryWithLeader extends EntryOnServer {
 export type ClickedEntry =
   | (EntryOnServer & { readonly kind: 'known' | 'down' | 'leaderless' })
   /** The leader knows that it is committed, and the node will hear of it. */
-  | (EntryWithLeader & { readonly kind: 'untold' })
+  | (EntryWithLeader & { readonly kind: 'unaware' })
   /** The leader knows that it is committed, but no longer sends the node anything. */
   | (EntryWithLeader & { readonly kind: 'removed' })
   /** The leader's log has another entry at its index, or none. */
@@ -82,7 +82,7 @@ export function explainClickedEntry(
   if (index <= leader.log.start) return { ...withLeader, kind: 'compacted' };
   if (leader.log.at(index).term !== entry.term) return { ...withLeader, kind: 'replaced' };
   if (index <= leader.commitIndex)
-    return { ...withLeader, kind: followersOf(leader).includes(id) ? 'untold' : 'removed' };
+    return { ...withLeader, kind: followersOf(leader).includes(id) ? 'unaware' : 'removed' };
   if (!hasFixedMembers(leader))
     return {
       ...withLeader,

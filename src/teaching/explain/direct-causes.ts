@@ -35,8 +35,9 @@ export function findDirectCauses(
   const finder = 'by' in fact ? null : (CAUSE_FINDERS[fact.kind] as CauseFinder<Fact> | null);
   const { trigger, userActionCause } = search;
   // The message already explains everything that its sending caused.
+  const isExplained = ({ event: at }: EventCause) => at !== null && at === trigger?.event;
   const others = [userActionCause, ...(finder?.(fact, search) ?? [])].filter(
-    (cause) => cause !== null && (cause.event === null || cause.event !== trigger?.event),
+    (cause) => cause !== null && !isExplained(cause),
   );
   return [trigger, ...others].filter((cause) => cause !== null);
 }
@@ -109,18 +110,13 @@ const CAUSE_FINDERS: {
   'not-leader': (f, search) => [
     f.successor === undefined ? null : findTransferCause(f.node, search),
   ],
-  'reply-ignored': (f, search) => [
-    f.reason === 'older-term'
-      ? findTermCause(f.node, f.currentTerm, search)
-      : search.causeOfNodeState(
-          'election-over',
-          f.node,
-          (node) =>
-            node.candidacy?.term !== f.requestTerm ||
-            isPreCandidate(node) !== (f.reason === 'asked-already'),
-          'leaderId',
-        ),
-  ],
+  'reply-ignored': (f, search) => {
+    if (f.reason === 'older-term') return [findTermCause(f.node, f.currentTerm, search)];
+    const wasPreVote = f.reason === 'asked-already';
+    const hasStoppedAsking = (node: RaftNode) =>
+      node.candidacy?.term !== f.requestTerm || isPreCandidate(node) !== wasPreVote;
+    return [search.causeOfNodeState('election-over', f.node, hasStoppedAsking, 'leaderId')];
+  },
   'message-lost': (f, search) => [findLossCause(f, search)],
   'message-held': (f, search) => [
     findProcessStatusCause('paused', f.leg === 'reply' ? f.from : f.to, search),

@@ -8,7 +8,7 @@ import { entryOrNullAt } from './log-lookup.js';
 
 /** A step that can affect a safety property, with the values needed to explain it. */
 export type EvidenceStep =
-  | { readonly kind: 'mistake'; readonly mistake: BugName; readonly node: NodeId | null }
+  | { readonly kind: 'bug'; readonly mistake: BugName; readonly node: NodeId | null }
   | {
       readonly kind: 'vote';
       readonly node: NodeId;
@@ -28,7 +28,7 @@ export type EvidenceStep =
       /** Its own count, if the members can change. */
       readonly fact?: FactOfKind<'became-leader'>;
     }
-  | { readonly kind: 'end'; readonly node: NodeId; readonly loses: readonly DiskLoss[] }
+  | { readonly kind: 'crash'; readonly node: NodeId; readonly loses: readonly DiskLoss[] }
   | {
       readonly kind: 'restart';
       readonly node: NodeId;
@@ -46,7 +46,7 @@ export type EvidenceStep =
     })
   /** A step of a capability, which its fact describes. */
   | {
-      readonly kind: 'beyond';
+      readonly kind: 'capability';
       readonly node: NodeId;
       readonly fact: FactOfKind<
         | 'committed'
@@ -111,11 +111,11 @@ export function crashEvidenceStep(node: NodeId, before: World, after: World): Ev
   const current = findServer(after, node)?.node;
   const loses =
     previous === undefined || current === undefined ? [] : findDiskLosses(previous, current);
-  return { kind: 'end', node, loses };
+  return { kind: 'crash', node, loses };
 }
 
 /** Either the whole log or its newest part. */
-export function crashLosesEntries({ loses }: Extract<EvidenceStep, { kind: 'end' }>): boolean {
+export function crashLosesEntries({ loses }: Extract<EvidenceStep, { kind: 'crash' }>): boolean {
   return loses.some((lost) => lost === 'log' || typeof lost === 'object');
 }
 
@@ -167,27 +167,18 @@ function entryStepsOfNode(
   } else if (entry === null && instead !== null && index > current.log.start) {
     steps.push({ kind: 'loss', ...at, entry: instead });
   }
-  if (Math.max(previous.commitIndex, current.log.start) < index && index <= current.commitIndex) {
-    const holders = after.servers.filter(
-      ({ node }) => index <= node.log.start || isSameEntry(entryOrNullAt(node.log, index), entry),
-    );
-    const fact = after.event.facts
-      .filter((one) => one.kind === 'committed')
-      .find(({ to }) => to >= index);
-    steps.push(
-      (current.leadership !== null || fact !== undefined) && entry !== null
-        ? {
-            kind: 'commit',
-            ...at,
-            entry,
-            copies: holders.length,
-            nodes: after.servers.length,
-            ...(fact?.ofVoters && { fact }),
-          }
-        : { kind: 'apply', ...at, entry },
-    );
-  }
-  return steps;
+  const wasCommitted = index <= Math.max(previous.commitIndex, current.log.start);
+  if (wasCommitted || index > current.commitIndex) return steps;
+  const fact = after.event.facts
+    .filter((one) => one.kind === 'committed')
+    .find(({ to }) => to >= index);
+  const isLeader = current.leadership !== null || fact !== undefined;
+  if (!isLeader || entry === null) return [...steps, { kind: 'apply', ...at, entry }];
+  const holders = after.servers.filter(
+    ({ node }) => index <= node.log.start || isSameEntry(entryOrNullAt(node.log, index), entry),
+  );
+  const counts = { copies: holders.length, nodes: after.servers.length };
+  return [...steps, { kind: 'commit', ...at, entry, ...counts, ...(fact?.ofVoters && { fact }) }];
 }
 
 function isSameEntry(a: Entry | null, b: Entry | null): boolean {

@@ -75,8 +75,8 @@ class ExchangeTracker {
       this.exchange = current;
       this.status = 'open';
     } else if (this.status === 'open') this.status = 'over';
-    if (this.status === 'not-sent') this.#updatePreviousExchange(exchanges);
-    else if (current !== undefined && this.before === null) this.#updatePreviousExchange(exchanges);
+    const lacksPrevious = current !== undefined && this.before === null;
+    if (this.status === 'not-sent' || lacksPrevious) this.#updatePreviousExchange(exchanges);
   }
 
   #recordArrival(arrived: Exchange, arrival: MessageArrival): void {
@@ -108,18 +108,14 @@ function isSameRequest(one: Exchange, other: Exchange): boolean {
 
 /** Returns a `replayExchangeStatus` that reuses its last result while it is still valid. */
 export function createExchangeStatusCache(): typeof replayExchangeStatus {
-  let lastArgs: Parameters<typeof replayExchangeStatus> | null = null;
-  let cached: ExchangeStatus | null = null;
+  let last: { run: RunSource; branch: number; exchange: Exchange; upTo: Moment } | null = null;
+  let cached: ExchangeStatus;
   return (run, branch, exchange, upTo) => {
-    const isSameQuery =
-      lastArgs !== null &&
-      lastArgs[0] === run &&
-      lastArgs[1] === branch &&
-      lastArgs[2] === exchange;
-    if (!isSameQuery || cached === null || !isCacheValid(cached, lastArgs?.[3] as Moment, upTo)) {
-      cached = replayExchangeStatus(run, branch, exchange, upTo);
-      lastArgs = [run, branch, exchange, upTo];
+    if (last?.run === run && last.branch === branch && last.exchange === exchange) {
+      if (isCacheValid(cached, last.upTo, upTo)) return cached;
     }
+    cached = replayExchangeStatus(run, branch, exchange, upTo);
+    last = { run, branch, exchange, upTo };
     return cached;
   };
 }

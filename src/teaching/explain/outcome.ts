@@ -214,8 +214,9 @@ function findDroppedWrite(moment: Moment, leader: RaftNode): DroppedWrite | null
     if (log.has(index) && termAt(log, index) === entry.term) continue;
     const isLost = conflictsWithCommitted(moment, index, entry);
     const holders = isLost ? [] : holdersOf(world, index, entry);
-    const contender = hasFixedMembers(leader) && holders.find((id) => couldWinElection(world, id));
-    return { command: entry.command, holders, contender: contender || null };
+    const contenders = hasFixedMembers(leader) ? holders : [];
+    const contender = contenders.find((id) => couldWinElection(world, id)) ?? null;
+    return { command: entry.command, holders, contender };
   }
   return null;
 }

@@ -19,7 +19,7 @@ const MESSAGE_OUTCOMES = {
   /** A voter replies to a candidate (RequestVote 1 and 2). */
   vote: ['granted', 'stale-term', 'already-voted', 'log-behind'],
   /** The same, in a cluster whose nodes ignore candidates while they hear from a leader (D§4.2.3). */
-  loyalVote: ['granted', 'stale-term', 'already-voted', 'log-behind', 'has-leader'],
+  voteWithLeaderCheck: ['granted', 'stale-term', 'already-voted', 'log-behind', 'has-leader'],
   /** A node says whether it would vote (D§9.6). */
   preVote: ['granted', 'stale-term', 'log-behind', 'has-leader'],
   /** A follower replies to a leader (AppendEntries 1 to 4). */
@@ -101,7 +101,7 @@ type MessageDecision = Pick<MessagePredictionQuestion, 'decision' | 'outcome' | 
 
 function decisionOnRequest(facts: readonly Fact[], world: World): MessageDecision | null {
   const fact = findRpcDecision(facts);
-  const vote = rulesOf(world).ignoresCandidates() ? 'loyalVote' : 'vote';
+  const vote = rulesOf(world).ignoresCandidates() ? 'voteWithLeaderCheck' : 'vote';
   switch (fact?.kind) {
     case 'vote-granted':
       return { decision: vote, outcome: 'granted', fact };

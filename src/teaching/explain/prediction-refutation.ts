@@ -46,7 +46,7 @@ export type PredictionRefutation =
   | CapabilityRefutation;
 
 /** The prediction also applies, but another rule is checked first. */
-const ALSO_APPLIES: PredictionRefutation = { kind: 'too' };
+const ALSO_APPLIES: PredictionRefutation = { kind: 'also-applies' };
 
 /**
  * Why a predicted outcome did not happen in correct Raft; null if the actual outcome already explains it. Only
@@ -64,7 +64,7 @@ export function refutePrediction(
   if ('given' in question) return refuteCapabilityPrediction(question, before, node, predicted);
   switch (question.decision) {
     case 'vote':
-    case 'loyalVote':
+    case 'voteWithLeaderCheck':
     case 'append':
     case 'preVote':
       return refuteRequestPrediction(question, before, node, predicted);
@@ -146,8 +146,8 @@ function refuteReplyPrediction(
         ? { kind: 'copies', count: fact.copies, size: fact.clusterSize, index: fact.to }
         : null;
     case 'earlier-term': {
-      const index =
-        fact.kind === 'committed' ? fact.to : 'matchIndex' in fact ? fact.matchIndex : 0;
+      const matchIndex = 'matchIndex' in fact ? fact.matchIndex : 0;
+      const index = fact.kind === 'committed' ? fact.to : matchIndex;
       const term = termOrNullAt(log, index);
       return term === currentTerm ? { kind: 'own-term', index, term } : ALSO_APPLIES;
     }

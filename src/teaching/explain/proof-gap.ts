@@ -66,7 +66,7 @@ export function findProofGap(
       : { kind: 'old-term', node };
   }
   const losers = wrong.flatMap((step) =>
-    step.kind === 'loss' || (step.kind === 'end' && crashLosesEntries(step)) ? step.node : [],
+    step.kind === 'loss' || (step.kind === 'crash' && crashLosesEntries(step)) ? step.node : [],
   );
   if (losers.length > 0) return { kind: 'lost', nodes: losers };
   const voters = wrong.flatMap((step) =>
@@ -113,7 +113,7 @@ function findElectionGap(
 
 function findReadGap(evidence: readonly ViolationEvidence[]): ProofGap {
   const fact = evidence
-    .flatMap(({ step }) => (step.kind === 'beyond' ? [step.fact] : []))
+    .flatMap(({ step }) => (step.kind === 'capability' ? [step.fact] : []))
     .find((one) => one.kind === 'read-by-lease' || one.kind === 'read-confirmed');
   if (fact === undefined) return { kind: 'plain' };
   const { node, despite } = fact;
@@ -128,7 +128,7 @@ function findConfigurationGap(
   evidence: readonly ViolationEvidence[],
 ): ProofGap {
   const isChanged = evidence.some(
-    ({ step, wrong }) => wrong && step.kind === 'beyond' && step.fact.kind === 'configured',
+    ({ step, wrong }) => wrong && step.kind === 'capability' && step.fact.kind === 'configured',
   );
   return isChanged ? { kind: 'other-voters', nodes } : { kind: 'plain' };
 }

@@ -139,17 +139,12 @@ function voteChecks(
   const last = { index: request.lastLogIndex, term: request.lastLogTerm };
   const votedFor = decision.kind === 'vote-granted' ? decision.votedFor : null;
   const despite = 'despite' in decision ? decision.despite : undefined;
+  // The correct result. A bug can lead to a different reply.
+  const isUpToDate = despite === 'up-to-date' || (own === null && despite !== 'log-behind');
   return [
     term,
     { rule, holds: despite !== 'already-voted', asks: 'vote', candidate, votedFor },
-    // The correct result. A bug can lead to a different reply.
-    {
-      rule,
-      holds: despite === 'up-to-date' || (own === null && despite !== 'log-behind'),
-      asks: 'log',
-      last,
-      own,
-    },
+    { rule, holds: isUpToDate, asks: 'log', last, own },
   ];
 }
 
@@ -160,7 +155,8 @@ function appendChecks(
 ): readonly RpcRuleCheck[] {
   const term = termCheck('append-entries-1', decision, facts);
   if (!term.holds) return [term];
-  if ('uncompared' in decision) return [term, ...facts.flatMap(logUpdateChecks)];
+  const updates = facts.flatMap(logUpdateChecks);
+  if ('uncompared' in decision) return [term, ...updates];
   const prev = { index: request.prevLogIndex, term: request.prevLogTerm };
   const rule = 'append-entries-2';
   if ('ownTerm' in decision) {
@@ -169,19 +165,12 @@ function appendChecks(
   }
   const snapshot = 'snapshot' in decision ? decision.snapshot : 0;
   if (prev.index < snapshot) {
-    const covered = {
-      rule,
-      holds: true,
-      asks: 'in-snapshot',
-      prevLogIndex: prev.index,
-      snapshot,
-    } as const;
-    return [term, covered, ...facts.flatMap(logUpdateChecks)];
+    const covered = { prevLogIndex: prev.index, snapshot };
+    return [term, { rule, holds: true, asks: 'in-snapshot', ...covered }, ...updates];
   }
   const holds = !('despite' in decision) || decision.despite !== 'no-match';
   const undecided = { ownTerm: null, ownLast: null };
-  const asks = 'entry-before';
-  return [term, { rule, holds, asks, prev, ...undecided }, ...facts.flatMap(logUpdateChecks)];
+  return [term, { rule, holds, asks: 'entry-before', prev, ...undecided }, ...updates];
 }
 
 /** Rules 3 to 5 of AppendEntries, if they changed something. */

@@ -27,7 +27,7 @@ export type CapabilitySituation = { readonly rule: RuleId } & (
       readonly voters: readonly NodeId[];
       readonly learners: readonly NodeId[];
     })
-  | (CandidateTally & { readonly kind: 'standing' })
+  | (CandidateTally & { readonly kind: 'campaign-among-voters' })
   /** It has one of two majorities. The voters of the other set have rejected it or not replied. */
   | (CandidateTally & {
       readonly kind: 'one-majority';
@@ -104,6 +104,6 @@ export type ClusterSituation =
   | (HasTerm & {
       readonly kind: 'unheard';
       readonly leader: NodeId;
-      readonly hearers: number;
+      readonly reached: number;
       readonly nodes: number;
     });

@@ -67,14 +67,8 @@ export interface SpaceTimeData {
 /** Later events of the window are left out. */
 const MAX_WINDOW_EVENTS = 5000;
 
-interface CachedTraffic {
-  readonly from: number;
-  readonly to: number;
-  readonly traffic: SpaceTimeData;
-}
-
 /** The last result for each branch, by its newest moment. */
-const cache = new WeakMap<Moment, CachedTraffic>();
+const cache = new WeakMap<Moment, { from: number; to: number; traffic: SpaceTimeData }>();
 
 /**
  * Messages and events on a branch between two times, in whole ms, both included. Messages from before the window are
@@ -110,7 +104,7 @@ class TrafficRecorder {
   readonly #groupings: Omit<PartitionSpan, 'to'>[];
   #cuts: World['cuts'];
   /** The messages in flight, by exchange and direction. */
-  #inFlight = new Map<string, MessageFlight>();
+  #inFlight: Map<string, MessageFlight>;
   #runningTimers: readonly (RunningTimer | null)[];
   #exchanges: World['exchanges'];
 

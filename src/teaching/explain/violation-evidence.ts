@@ -57,6 +57,9 @@ export function collectViolationEvidence(
     : selectEntryEvidence(collector.evidence, violation);
 }
 
+const answersLast = (a: EvidenceStep, b: EvidenceStep) =>
+  Number(a.kind === 'answer') - Number(b.kind === 'answer');
+
 /** Records every step that could matter to a violation while a run is replayed. */
 class EvidenceCollector {
   evidence: ViolationEvidence[] = [];
@@ -75,9 +78,7 @@ class EvidenceCollector {
     if (startsNewCluster(after)) this.evidence = [];
     const factSteps = facts.flatMap((fact) => this.#stepOfFact(fact, before, after) ?? []);
     const steps = [...factSteps, ...this.#entrySteps(before, after)];
-    for (const step of steps.toSorted(
-      (a, b) => Number(a.kind === 'answer') - Number(b.kind === 'answer'),
-    )) {
+    for (const step of steps.toSorted(answersLast)) {
       const wrong = this.#isWrong(step, before, after);
       this.evidence.push({ at: after.time, event: after.events, wrong, step });
     }
@@ -87,7 +88,7 @@ class EvidenceCollector {
     switch (fact.kind) {
       case 'mistake-set':
         if (fact.mistake === null) return null;
-        return { kind: 'mistake', mistake: fact.mistake, node: fact.node };
+        return { kind: 'bug', mistake: fact.mistake, node: fact.node };
       case 'election-started':
         this.#votes.set(`${fact.node} ${fact.term}`, fact.node);
         return null;
@@ -110,14 +111,14 @@ class EvidenceCollector {
       case 'committed':
         // A miscounted configuration can cause a violation at a later index.
         return fact.ofVoters && fact.despite && fact.to < (this.#violation.index ?? Infinity)
-          ? { kind: 'beyond', node: fact.node, fact }
+          ? { kind: 'capability', node: fact.node, fact }
           : null;
       case 'configured':
       case 'snapshot-installed':
       case 'timeout-now-sent':
       case 'read-confirmed':
       case 'read-by-lease':
-        return { kind: 'beyond', node: fact.node, fact };
+        return { kind: 'capability', node: fact.node, fact };
       default:
         return null;
     }
@@ -142,45 +143,34 @@ class EvidenceCollector {
   }
 
   #isWrong(step: EvidenceStep, before: World, after: World): boolean {
+    if (step.kind === 'bug') return false;
+    const isViolating = after.events === this.#violation.event;
+    const diverges = () => this.#diverges(before, after, step.node);
     switch (step.kind) {
-      case 'mistake':
-        return false;
-      case 'end':
+      case 'crash':
         return step.loses.length > 0;
       case 'restart':
-        if (this.#hasLostDiskState(step.node) || this.#isViolatingEvent(after)) return true;
-        break;
+        return isViolating || this.#hasLostDiskState(step.node) || diverges();
       case 'answer':
-        return this.#isViolatingEvent(after);
-      case 'beyond':
-        if ('despite' in step.fact || this.#isViolatingEvent(after)) return true;
-        break;
+        return isViolating;
+      case 'capability':
+        return isViolating || 'despite' in step.fact || diverges();
       case 'vote':
-        if (step.before !== null) return true;
-        break;
+        return step.before !== null || diverges();
       case 'leader':
-        if (this.#isViolatingEvent(after) || stepLacksMajority(step)) return true;
-        break;
-      case 'commit':
-        if (
-          stepLacksMajority(step) ||
-          (isStateMachineViolation(this.#violation) && this.#isViolatingEvent(after))
-        )
-          return true;
-        break;
+        return isViolating || stepLacksMajority(step) || diverges();
+      case 'commit': {
+        const appliesWrongly = isViolating && isStateMachineViolation(this.#violation);
+        return appliesWrongly || stepLacksMajority(step) || diverges();
+      }
       default:
-        if (this.#isViolatingEvent(after)) return true;
+        return isViolating || diverges();
     }
-    return this.#diverges(before, after, step.node);
-  }
-
-  #isViolatingEvent({ events }: World): boolean {
-    return events === this.#violation.event;
   }
 
   #hasLostDiskState(node: NodeId): boolean {
-    const end = this.evidence.findLast(({ step }) => step.kind === 'end' && step.node === node);
-    return end?.wrong === true;
+    const crash = this.evidence.findLast(({ step }) => step.kind === 'crash' && step.node === node);
+    return crash?.wrong === true;
   }
 }
 
@@ -197,8 +187,7 @@ function selectElectionEvidence(
       ({ leader, voters }) => step.candidate === leader && voters.includes(step.node),
     );
   const firstVote = (node: NodeId) =>
-    evidence.find(({ step }) => isVoteForLeader(step) && 'node' in step && step.node === node)
-      ?.event ?? 0;
+    evidence.find(({ step }) => isVoteForLeader(step) && step.node === node)?.event ?? 0;
   const configurations = lastConfigurations(
     evidence,
     majorities.map(({ leader }) => leader),
@@ -210,11 +199,11 @@ function selectElectionEvidence(
         return isVoteForLeader(step) && (step.term === term || isLateVote(step, evidence, term));
       case 'leader':
         return step.term === term && majorities.some(({ leader }) => leader === step.node);
-      case 'end':
+      case 'crash':
       case 'restart':
         return shared.includes(step.node) && event > firstVote(step.node);
       default:
-        return step.kind === 'mistake' || configurations.includes(item);
+        return step.kind === 'bug' || configurations.includes(item);
     }
   });
 }
@@ -246,32 +235,32 @@ function selectEntryEvidence(
   return evidence.filter((item) => {
     const { step, event, wrong } = item;
     switch (step.kind) {
-      case 'mistake':
+      case 'bug':
         return true;
       case 'vote':
         return isElection && step.candidate === leader && step.term === term;
       case 'leader':
         return isElection && step.node === leader && step.term === term;
-      case 'end':
+      case 'crash':
         return crashLosesEntries(step);
       case 'restart':
         return evidence.some(
           (other) =>
-            other.step.kind === 'end' &&
+            other.step.kind === 'crash' &&
             other.wrong &&
             other.event < event &&
             other.step.node === step.node,
         );
       case 'loss':
         // The crash explains it already.
-        return !evidence.some((other) => other.event === event && other.step.kind === 'end');
+        return !evidence.some((other) => other.event === event && other.step.kind === 'crash');
       case 'apply':
         return property === 'state-machine-safety' && nodes.includes(step.node);
       case 'entry':
         return property !== 'log-matching' || nodes.includes(step.node);
       case 'commit':
         return true;
-      case 'beyond':
+      case 'capability':
         return (
           configurations.includes(item) ||
           (wrong && ['snapshot-installed', 'committed'].includes(step.fact.kind))
@@ -289,7 +278,7 @@ function lastConfigurations(
   nodes: readonly NodeId[],
 ): readonly ViolationEvidence[] {
   const configured = evidence.filter(
-    ({ step }) => step.kind === 'beyond' && step.fact.kind === 'configured',
+    ({ step }) => step.kind === 'capability' && step.fact.kind === 'configured',
   );
   // The entry of a joint configuration and the one after it belong together.
   const last = nodes.flatMap((node) =>
@@ -304,16 +293,16 @@ function selectReadEvidence(
   { index, event, term }: SafetyViolation,
 ): readonly ViolationEvidence[] {
   const read = evidence.findLast(
-    ({ step }) => step.kind === 'beyond' && step.fact.kind.startsWith('read-'),
+    ({ step }) => step.kind === 'capability' && step.fact.kind.startsWith('read-'),
   );
   const written = evidence.find(({ step }) => step.kind === 'answer' && step.index >= (index ?? 0));
   return evidence.filter((item) => {
     const { step } = item;
     if (step.kind === 'leader' || step.kind === 'restart') return step.term >= term;
     if (step.kind === 'answer') return item === written || item.event === event;
-    if (step.kind === 'beyond' && step.fact.kind === 'timeout-now-sent')
+    if (step.kind === 'capability' && step.fact.kind === 'timeout-now-sent')
       return step.fact.term === term;
-    return item === read || step.kind === 'mistake' || step.kind === 'commit';
+    return item === read || step.kind === 'bug' || step.kind === 'commit';
   });
 }
 
@@ -329,13 +318,13 @@ function selectStateMachineEvidence(
     evidence.findLast((item) => isSnapshot(item) && item.wrong),
     nodeEvidence.findLast(isSnapshot),
     nodeEvidence.findLast(
-      ({ step }) => step.kind === 'beyond' && step.fact.kind === 'snapshot-installed',
+      ({ step }) => step.kind === 'capability' && step.fact.kind === 'snapshot-installed',
     ),
     nodeEvidence.findLast(({ step }) => step.kind === 'restart'),
   ];
   return evidence.filter((item) => {
     const { step } = item;
     if (step.kind === 'apply') return nodes.includes(step.node);
-    return origins.includes(item) || step.kind === 'mistake' || step.kind === 'commit';
+    return origins.includes(item) || step.kind === 'bug' || step.kind === 'commit';
   });
 }

@@ -28,14 +28,13 @@ export function withMarkedEvent(recent: RecentEvents, before: World, moment: Mom
  */
 export function beatAt(recent: RecentEvents, world: World, time: number): Beat | null {
   const major = recent.findLast(({ durationMs }) => durationMs > 0);
-  const isShown =
+  const isMajorShown =
     major !== undefined && time - major.after.time < STAYS_MS.mark && isStillShown(major, world);
   const last = recent.at(-1);
   const isAtLast = last?.after.events === world.events && last.after.time === time;
-  const givesWay =
-    isShown && (major.after.time === time || last === undefined || isHeartbeat(last.fact));
-  const latest = isAtLast && !givesWay ? last : isShown ? major : null;
-  return latest && beatOf(latest, recent, world);
+  if (!isAtLast) return isMajorShown ? beatOf(major, recent, world) : null;
+  const prefersMajor = isMajorShown && (major.after.time === time || isHeartbeat(last.fact));
+  return beatOf(prefersMajor ? major : last, recent, world);
 }
 
 const rank = ({ fact }: MarkedEvent) => (fact.kind === 'entry-named' ? 0 : factPriority(fact));

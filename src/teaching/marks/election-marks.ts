@@ -121,13 +121,14 @@ export function winningTally(
 ): readonly TallyMark[] {
   const leader = findServer(after, node)?.node;
   if (leader === undefined) return [];
-  const { candidacy } = findServer(before, node)?.node ?? leader;
+  const candidate = findServer(before, node)?.node ?? leader;
+  const { candidacy } = candidate;
   const earlier = candidacy?.term === term ? candidacy : { granted: [node], refused: [] };
   const lastVote = after.event.facts.flatMap((fact) =>
     fact.kind === 'vote-counted' || fact.kind === 'pre-vote-counted' ? [fact.voter] : [],
   );
   const granted = [...new Set([...earlier.granted, ...lastVote])];
-  const voters = voterSetsOf(findServer(before, node)?.node ?? leader);
+  const voters = voterSetsOf(candidate);
   // A recording may lack votes, and a bug may count one twice.
   if (granted.filter((id) => voters.at(-1)?.includes(id)).length !== votes) return [];
   const { refused } = earlier;

@@ -45,20 +45,17 @@ export function strikeMarks(
   { before, after, exchange }: WorldChange,
   moment: Moment,
 ): readonly Mark[] {
-  const log = findServer(before, node)?.node.log;
-  if (log?.has(index) !== true || log.at(index).term < 0) return [];
-  const entry = log.at(index);
+  const follower = findServer(before, node)?.node;
+  if (follower?.log.has(index) !== true) return [];
+  const entry = follower.log.at(index);
+  if (entry.term < 0) return [];
   const sender = exchange?.from ?? null;
   const ownLog = findServer(after, node)?.node.log;
   const holders = ownLog?.has(index) ? holdersOf(after, index, ownLog.at(index)) : [];
   const isReplaced = sender !== null && leaderTerm !== null && holders.includes(sender);
-  const copies = {
-    before: holdersOf(before, index, entry).length,
-    after: holdersOf(after, index, entry).length,
-  };
-  const voter = findServer(before, node)?.node;
-  const wasOnMajority =
-    voter !== undefined && hasQuorum(voterSetsOf(voter), holdersOf(before, index, entry));
+  const oldHolders = holdersOf(before, index, entry);
+  const copies = { before: oldHolders.length, after: holdersOf(after, index, entry).length };
+  const wasOnMajority = hasQuorum(voterSetsOf(follower), oldHolders);
   const wasCommitted = isEntryCommitted({ ...moment, world: before }, index, entry);
   return [
     {

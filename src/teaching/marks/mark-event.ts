@@ -139,7 +139,8 @@ function beatMsOf(fact: Fact, marks: readonly Mark[], { event }: World): number 
   const has = (kind: Mark['kind']) => marks.some((mark) => mark.kind === kind);
   const compare = marks.find((mark) => mark.kind === 'compare');
   const comparesEmptyLogs = compare?.column === 0 && compare.other?.column === 0;
-  if (has('strike') || has('count') || (has('compare') && has('land'))) return BEAT_MS.long;
+  const checksAndStores = has('compare') && has('land');
+  if (has('strike') || has('count') || checksAndStores) return BEAT_MS.long;
   if (marks.some((mark) => mark.kind === 'tally' && mark.result !== 'open')) return BEAT_MS.medium;
   if (compare !== undefined) return comparesEmptyLogs ? BEAT_MS.glance : BEAT_MS.medium;
   if (fillsTally(fact)) return BEAT_MS.glance;

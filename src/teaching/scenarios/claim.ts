@@ -37,18 +37,18 @@ export type FactCounterName =
 
 /** The facts that each counter includes. */
 export const FACT_COUNTER_PREDICATES: Readonly<Record<FactCounterName, (fact: Fact) => boolean>> = {
-  elections: (fact: Fact) => fact.kind === 'election-started',
-  wins: (fact: Fact) => fact.kind === 'became-leader',
-  depositions: (fact: Fact) => fact.kind === 'term-adopted' && fact.role === 'leader',
-  votesRefused: (fact: Fact) => fact.kind === 'vote-refused',
-  refusals: (fact: Fact) => fact.kind === 'append-refused',
-  deletions: (fact: Fact) => fact.kind === 'entries-deleted',
-  acknowledged: (fact: Fact) => fact.kind === 'client-answered' && 'index' in fact.answer,
+  elections: (fact) => fact.kind === 'election-started',
+  wins: (fact) => fact.kind === 'became-leader',
+  depositions: (fact) => fact.kind === 'term-adopted' && fact.role === 'leader',
+  votesRefused: (fact) => fact.kind === 'vote-refused',
+  refusals: (fact) => fact.kind === 'append-refused',
+  deletions: (fact) => fact.kind === 'entries-deleted',
+  acknowledged: (fact) => fact.kind === 'client-answered' && 'index' in fact.answer,
   /** Includes requests whose result is unknown to the client. */
-  unacknowledged: (fact: Fact) => fact.kind === 'client-answered' && !('index' in fact.answer),
-  panics: (fact: Fact) => fact.kind === 'panicked',
-  changes: (fact: Fact) => fact.kind === 'configured' && fact.how === 'appended',
-  changesRefused: (fact: Fact) => fact.kind === 'configuration-refused',
+  unacknowledged: (fact) => fact.kind === 'client-answered' && !('index' in fact.answer),
+  panics: (fact) => fact.kind === 'panicked',
+  changes: (fact) => fact.kind === 'configured' && fact.how === 'appended',
+  changesRefused: (fact) => fact.kind === 'configuration-refused',
 };
 
 /** A statement about a moment of a run, named by its first field. Commands are in log form: `SET x = 5`. */
@@ -167,10 +167,8 @@ export function claimHolds(
   }
   if ('splitVotes' in claim)
     return isInRange(claim.splitVotes, longestSplitVoteStreak(votes, world));
-  return isInRange(
-    (claim as Record<FactCounterName, CountOrRange>)[counterNameOf(claim) as FactCounterName],
-    count,
-  );
+  const name = counterNameOf(claim) as FactCounterName;
+  return isInRange((claim as Record<FactCounterName, CountOrRange>)[name], count);
 }
 
 function isInRange(expected: CountOrRange | undefined, value: number): boolean {

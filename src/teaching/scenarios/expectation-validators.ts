@@ -64,7 +64,7 @@ const command: Validator<string> = (value, path, ctx) =>
 const logEntry: Validator<number | string> = (value, path, ctx) =>
   typeof value === 'number' ? term(value, path, ctx) : command(value, path, ctx);
 
-const TIMING_READERS: Readonly<Record<string, Validator<ExpectationTiming>>> = {
+const TIMING_VALIDATORS: Readonly<Record<string, Validator<ExpectationTiming>>> = {
   at: objectValidator({ at: time }),
   by: objectValidator({ by: time }),
   never: objectValidator({ never: time }),
@@ -73,13 +73,13 @@ const TIMING_READERS: Readonly<Record<string, Validator<ExpectationTiming>>> = {
   }),
 };
 
-/** Chooses the reader whose name is a field of the object. */
+/** Chooses the validator whose name is a field of the object. */
 const oneOfByField = <T extends object>(
-  readers: Readonly<Record<string, Validator<T>>>,
+  validators: Readonly<Record<string, Validator<T>>>,
   expected: ExpectedValueKind,
 ): Validator<T> =>
-  unionValidator(readers, (value, path) => {
-    const presentFields = Object.keys(readers).filter(
+  unionValidator(validators, (value, path) => {
+    const presentFields = Object.keys(validators).filter(
       (name) => ownField(value as object, name) !== undefined,
     );
     const [name = '', ...others] = presentFields;
@@ -97,7 +97,7 @@ type Validators<T> = { readonly [Key in keyof T]: Validator<T[Key]> };
 export const expectationsValidator = (nodes: number): Validator<readonly Expectation[]> =>
   listValidator(
     SCENARIO_LIMITS.expectations,
-    mergeValidators(oneOfByField(TIMING_READERS, 'when'), claimValidator(nodes)),
+    mergeValidators(oneOfByField(TIMING_VALIDATORS, 'when'), claimValidator(nodes)),
   );
 
 /** `nodes` is the size of the run's largest cluster. */

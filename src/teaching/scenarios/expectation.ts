@@ -62,7 +62,7 @@ export function finalizeExpectationStatuses(
   last: Moment,
   time: number,
 ): ExpectationStatuses {
-  return mapWithPrevious(expectations, (expectation, _, i) => {
+  return expectations.map((expectation, i) => {
     const status = statuses[i] as ExpectationStatus;
     if (status.is !== 'open') return status;
     return 'next' in expectation

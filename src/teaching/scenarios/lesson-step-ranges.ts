@@ -60,6 +60,13 @@ export function computeStepRanges({
     return true;
   }
 
+  function advanceToEnd(end: StepEndCondition, deadline: number): boolean {
+    if (!('at' in end))
+      return advanceUntil((now) => claimHolds(end, now, countFactsForClaim(end, facts)), deadline);
+    advanceToTime(end.at);
+    return true;
+  }
+
   advanceUntil(({ world }) => world.events >= view.events, Infinity);
   advanceToTime(from);
   return steps.map(({ do: action, until }) => {
@@ -67,21 +74,11 @@ export function computeStepRanges({
     const deadline = time + MAX_STEP_DURATION_MS;
     const isActionEvent = ({ world: { event, events } }: Moment) =>
       events > begins && event.kind === 'command';
-    const hasActed = action === undefined || advanceUntil(isActionEvent, deadline);
-    const acts = action === undefined || !hasActed ? null : moment.world.events;
-    const hasEnded = hasActed && (until === undefined || advanceToEnd(until));
+    if (action !== undefined && !advanceUntil(isActionEvent, deadline))
+      return { begins, acts: null, ends: begins, at: time, lacks: 'do' };
+    const acts = action === undefined ? null : moment.world.events;
+    const hasEnded = until === undefined || advanceToEnd(until, deadline);
     const { events: ends, time: at } = moment.world;
-    return { begins, acts, ends, at, lacks: hasEnded ? null : hasActed ? 'until' : 'do' };
-
-    function advanceToEnd(end: StepEndCondition): boolean {
-      if (!('at' in end)) {
-        return advanceUntil(
-          (now) => claimHolds(end, now, countFactsForClaim(end, facts)),
-          deadline,
-        );
-      }
-      advanceToTime(end.at);
-      return true;
-    }
+    return { begins, acts, ends, at, lacks: hasEnded ? null : 'until' };
   });
 }

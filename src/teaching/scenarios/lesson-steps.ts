@@ -2,7 +2,7 @@ import {
   booleanValidator,
   isJsonObject,
   listValidator,
-  nullValidator,
+  nullableValidator,
   objectValidator,
   enumValidator,
   throwValidationProblems,
@@ -69,8 +69,8 @@ export interface LessonStep {
   readonly seen?: LocalizedText;
 }
 
-/** Limits for a lesson: runs, steps in a run, answers or points of a question, rows of a figure. */
-const LIMITS = { parts: 9, steps: 50, answers: 4, rows: 9 } as const;
+/** Limits for a lesson: steps in a run, answers or points of a question, rows of a figure. */
+const LIMITS = { steps: 50, answers: 4, rows: 9 } as const;
 
 /** A text with a limit in characters, or one for each language. */
 export const localizedTextValidator =
@@ -101,10 +101,9 @@ const answer: Validator<LessonAnswer> = mergeValidators(
 
 const figureRow = objectValidator<LogFigureRow>({
   name: boundedStringValidator(SCENARIO_LIMITS.title),
-  log: listValidator(SCENARIO_LIMITS.columns, (value, path, ctx) =>
-    value === null
-      ? nullValidator(value, path, ctx)
-      : integerRangeValidator(1, RUN_FILE_LIMITS.term)(value, path, ctx),
+  log: listValidator(
+    SCENARIO_LIMITS.columns,
+    nullableValidator(integerRangeValidator(1, RUN_FILE_LIMITS.term)),
   ),
 });
 
@@ -131,6 +130,3 @@ export function lessonStepsValidator(nodes: number): Validator<readonly LessonSt
   }) as Validator<LessonStep>;
   return listValidator(LIMITS.steps, step);
 }
-
-export const lessonPartsValidator = <T>(part: Validator<T>): Validator<readonly T[]> =>
-  listValidator(LIMITS.parts, part);

@@ -11,6 +11,7 @@ import {
   tryValidate,
   booleanValidator,
   isJsonObject,
+  listValidator,
   objectValidator,
   enumValidator,
   nullableValidator,
@@ -31,7 +32,6 @@ import { checkStopTimes, writtenStopsValidator, type WrittenStops } from './scen
 import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.js';
 import type { BuiltInTraceName } from './built-in-trace-loaders.js';
 import {
-  lessonPartsValidator,
   lessonStepsValidator,
   localizedTextValidator,
   type LessonStep,
@@ -111,11 +111,11 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
   return tryValidate((ctx) => {
     checkRunFileVersion(value);
     const nodes = maxClusterSizeIn(value);
-    const readers = mergeValidators(
+    const validate = mergeValidators(
       mergeValidators(runDocumentValidator, runFieldsValidator(nodes)),
       mergeValidators(descriptionValidator, writtenStopsValidator(nodes)),
     );
-    const fields = readers(value, '', ctx);
+    const fields = validate(value, '', ctx);
     const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = fields;
     const { challenge: challengeFields, version, stops, end, ...first } = rest;
     const versionField = version === null ? {} : { version };
@@ -160,7 +160,13 @@ export function documentForLesson(description: RunSubject, lesson: Lesson): Scen
 
 export const MARK_LETTERS: readonly string[] = 'abcdefghi'.split('');
 
+const MAX_LATER_PARTS = 9;
+
 const time = integerRangeValidator(0, SCENARIO_LIMITS.time);
+
+/** A field that is null if it is left out. */
+const orNull = <T>(validator: Validator<T>) =>
+  validatorWithDefault(null, nullableValidator(validator));
 
 const marksValidator = optionalFieldsValidator(
   Object.fromEntries(MARK_LETTERS.map((one) => [one, time])),
@@ -170,7 +176,7 @@ const marksValidator = optionalFieldsValidator(
 const runFieldsValidator = (nodes: number) =>
   objectValidator({
     from: validatorWithDefault(0, time),
-    expect: validatorWithDefault(null, nullableValidator(expectationsValidator(nodes))),
+    expect: orNull(expectationsValidator(nodes)),
     steps: validatorWithDefault([], lessonStepsValidator(nodes)),
     marks: validatorWithDefault(undefined, marksValidator),
   });
@@ -183,54 +189,28 @@ const toPart = ({ expect, ...rest }: PartFields): LessonPart => ({ ...rest, expe
 const laterPartValidator: Validator<LessonPart> = (value, path, ctx) => {
   if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
   const run = { raftarium: RUN_FILE_VERSION, ...value };
-  return toPart(
-    mergeValidators(runDocumentValidator, runFieldsValidator(maxClusterSizeIn(run)))(
-      run,
-      path,
-      ctx,
-    ),
-  );
+  const validate = mergeValidators(runDocumentValidator, runFieldsValidator(maxClusterSizeIn(run)));
+  return toPart(validate(run, path, ctx));
 };
 
 const challengeValidator = objectValidator<Omit<CustomChallenge, 'from'>>({
   goal: localizedTextValidator(SCENARIO_LIMITS.watch),
-  hint: validatorWithDefault(
-    null,
-    nullableValidator(localizedTextValidator(SCENARIO_LIMITS.watch)),
-  ),
-  fewest: validatorWithDefault(
-    null,
-    nullableValidator(integerRangeValidator(0, SCENARIO_LIMITS.time)),
-  ),
+  hint: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
+  fewest: orNull(time),
 });
 
 /** The descriptive fields of a scenario. */
 const descriptionValidator = objectValidator({
-  scenario: validatorWithDefault(
-    null,
-    nullableValidator(enumValidator(SCENARIO_NAMES, 'scenario')),
-  ),
-  lesson: validatorWithDefault(
-    null,
-    nullableValidator(boundedStringValidator(SCENARIO_LIMITS.title)),
-  ),
-  title: validatorWithDefault(
-    null,
-    nullableValidator(localizedTextValidator(SCENARIO_LIMITS.title)),
-  ),
-  watch: validatorWithDefault(
-    null,
-    nullableValidator(localizedTextValidator(SCENARIO_LIMITS.watch)),
-  ),
-  says: validatorWithDefault(null, nullableValidator(boundedStringValidator(SCENARIO_LIMITS.says))),
-  version: validatorWithDefault(
-    null,
-    nullableValidator(boundedStringValidator(SCENARIO_LIMITS.version)),
-  ),
-  challenge: validatorWithDefault(null, nullableValidator(challengeValidator)),
+  scenario: orNull(enumValidator(SCENARIO_NAMES, 'scenario')),
+  lesson: orNull(boundedStringValidator(SCENARIO_LIMITS.title)),
+  title: orNull(localizedTextValidator(SCENARIO_LIMITS.title)),
+  watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
+  says: orNull(boundedStringValidator(SCENARIO_LIMITS.says)),
+  version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
+  challenge: orNull(challengeValidator),
   test: validatorWithDefault(false, booleanValidator),
-  next: validatorWithDefault([], lessonPartsValidator(laterPartValidator)),
-  part: validatorWithDefault(0, integerRangeValidator(0, SCENARIO_LIMITS.time)),
+  next: validatorWithDefault([], listValidator(MAX_LATER_PARTS, laterPartValidator)),
+  part: validatorWithDefault(0, time),
 });
 
 /** The inverse of `parseScenario`: JSON that people can read and write. */

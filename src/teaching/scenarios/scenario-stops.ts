@@ -57,7 +57,7 @@ function stopSubjectValidator(nodes: number): Validator<StopSubject> {
     on: enumValidator(nodeIdsForSize(nodes), 'node'),
   });
   return (value, path, ctx) =>
-    (isJsonObject(value) && 'entry' in value ? entry : event)(value, path, ctx);
+    isJsonObject(value) && 'entry' in value ? entry(value, path, ctx) : event(value, path, ctx);
 }
 
 /** `nodes` is the size of the run's largest cluster. */
@@ -80,13 +80,12 @@ export function writtenStopsValidator(nodes: number): Validator<WrittenStops> {
 /** Rejects times that do not rise, or that are before the opening time `from`. */
 export function checkStopTimes({ stops = [], end }: WrittenStops, from: number): void {
   let earliest = from;
-  const check = ({ at, about }: ScenarioEnd, path: string) => {
+  for (const [i, { at, about }] of [...stops, ...(end ? [end] : [])].entries()) {
+    const path = i < stops.length ? childJsonPath('stops', i) : 'end';
     if (about !== undefined && 'event' in about)
       checkInRange(about.event, childJsonPath(childJsonPath(path, 'about'), 'event'), 0, at);
     earliest = 1 + checkInRange(at, childJsonPath(path, 'at'), earliest, SCENARIO_LIMITS.time);
-  };
-  stops.forEach((stop, i) => check(stop, childJsonPath('stops', i)));
-  if (end !== undefined) check(end, 'end');
+  }
 }
 
 /** The claims of the stops and the end, each with its time. */

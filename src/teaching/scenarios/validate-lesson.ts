@@ -40,10 +40,8 @@ export function validateLesson(
 ): readonly LessonStepProblem[] {
   const { parts, test } = lesson;
   const duplicates = stepsWithSameId(lesson);
-  let stepsSoFar = 0;
   return parts.flatMap((part, i) => {
-    const firstStep = stepsSoFar;
-    stepsSoFar += part.steps.length;
+    const firstStep = parts.slice(0, i).flatMap(({ steps }) => steps).length;
     const ranges = rangesOf(part);
     return part.steps.flatMap((step, j) => {
       const problems = [...validateLessonStep(step, ranges[j] as LessonStepRange, test)];
@@ -59,12 +57,9 @@ export function validateLesson(
 
 /** The numbers of steps whose question repeats an earlier number, or has answers with the same number. */
 function stepsWithSameId(lesson: Pick<Lesson, 'parts'>): ReadonlySet<number> {
-  const usedIds = new Set<number>();
-  const repeated = listLessonQuestions(lesson).filter(({ id, answers }) => {
-    const isRepeated =
-      usedIds.has(id) || new Set(answers.map((one) => one.id)).size < answers.length;
-    usedIds.add(id);
-    return isRepeated;
+  const repeated = listLessonQuestions(lesson).filter(({ id, answers }, i, questions) => {
+    const repeatsAnswerId = new Set(answers.map((one) => one.id)).size < answers.length;
+    return repeatsAnswerId || questions.findIndex((one) => one.id === id) < i;
   });
   return new Set(repeated.map(({ step }) => step));
 }
@@ -76,14 +71,15 @@ export function validateLessonStep(
   isTest = false,
 ): readonly LessonProblemKind[] {
   const { ask, answers, points, do: action } = step;
+  const [hasQuestion, hasAnswers] = [ask !== undefined, (answers ?? points) !== undefined];
   const problems: readonly (readonly [LessonProblemKind, boolean])[] = [
     ['nothing-to-do', lacks === 'do'],
     ['never-there', lacks === 'until'],
-    ['half-a-question', (ask === undefined) !== (answers === undefined && points === undefined)],
+    ['half-a-question', hasQuestion !== hasAnswers],
     ['one-answer', answers?.length === 1],
-    ['not-one-right', answers?.filter(({ right }) => right).length !== (answers && 1)],
+    ['not-one-right', answers !== undefined && answers.filter(({ right }) => right).length !== 1],
     ['no-reply', !isTest && answers?.some(({ reply }) => reply === '') === true],
-    ['only-says', ask === undefined && action === undefined && step.bet !== true],
+    ['only-says', !hasQuestion && action === undefined && step.bet !== true],
     ['not-in-all-languages', new Set(textsOf(step).map(languagesOf)).size > 1],
   ];
   return problems.filter(([, applies]) => applies).map(([fault]) => fault);

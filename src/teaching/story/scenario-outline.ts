@@ -48,10 +48,11 @@ function outlineOf(
 ): ScenarioOutline | null {
   const { from = 0, subject } = scenario;
   const { stops: written, end, marks } = subject ?? {};
+  const isFromLibrary = scenario !== saved;
   // Written text is about the first branch, because a visitor's action always starts another.
-  const isFirstBranch = scenario !== saved || (written ?? end) !== undefined;
+  const isFirstBranch = isFromLibrary || (written ?? end) !== undefined;
   const { id, actions } = run.branches[isFirstBranch ? 0 : saved.view.branch] ?? run.branch(0);
-  const script = scenario === saved ? actions : [];
+  const script = isFromLibrary ? [] : actions;
   const named = written ?? (marks && stopsFromMarks(marks).filter(({ at }) => at >= from));
   const commandTimes = [...(run.origin.agenda ?? []), ...script.map(({ timed }) => timed)];
   const lastAt = [...commandTimes, ...(named ?? [])].reduce((a, { at }) => Math.max(a, at), from);

@@ -215,12 +215,12 @@ export function realClusterClaims(
         is(node).log.length === entries && is(node).commitIndex === commitIndex,
     ),
     claim('saves-commit-index', ({ is }, { node }) => is(node).commitIndex > is(node).log.start),
-    claim('told-to', ({ processIs }, { node, fault }) => {
+    claim('fault-requested', ({ processIs }, { node, fault }) => {
       const wanted = { stop: 'down', start: 'up', pause: 'paused', resume: 'up' };
       return fault === 'cut' || fault === 'heal' || processIs(node).status === wanted[fault];
     }),
     claim(
-      'told-to-peer',
+      'link-fault-requested',
       ({ after }, { node, fault, peer }) =>
         fault !== 'cut' || after.cuts.includes(linkName(node, peer)),
     ),

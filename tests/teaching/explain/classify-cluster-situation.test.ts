@@ -108,10 +108,10 @@ describe('The situation of a cluster', () => {
     const [one = '', other = ''] = run.others;
     const unheard = { kind: 'unheard', leader, term: 1, nodes: 5 };
     run.do({ do: 'partition', groups: [[leader, one]] });
-    expect(classifySituation(run.world)).toEqual({ ...unheard, hearers: 2 });
+    expect(classifySituation(run.world)).toEqual({ ...unheard, reached: 2 });
     run.do({ do: 'heal-all' });
     run.do({ do: 'freeze', node: leader });
-    expect(classifySituation(run.world)).toEqual({ ...unheard, hearers: 0 });
+    expect(classifySituation(run.world)).toEqual({ ...unheard, reached: 0 });
     run.do({ do: 'thaw', node: leader });
     run.do({ do: 'cut', from: leader, to: one });
     run.do({ do: 'cut', from: other, to: leader });

@@ -180,7 +180,8 @@ function isSound(
 ): boolean {
   if (refutation === null) return predicted === question.outcome || !CONDITIONS.includes(predicted);
   if (predicted === question.outcome) return false;
-  if ((refutation.kind === 'too') !== conditionHolds(before, question, predicted)) return false;
+  if ((refutation.kind === 'also-applies') !== conditionHolds(before, question, predicted))
+    return false;
   if ('votes' in refutation) return refutation.votes < refutation.needed;
   if ('count' in refutation) return refutation.count * 2 > refutation.size;
   const { votedFor, currentTerm } = findServer(before, question.node)!.node;
@@ -332,13 +333,13 @@ describe('The prediction question for an event', () => {
     while (world.time < 1000)
       outcomes.push(predictionQuestionFor(world, (world = advanceWorldOneEvent(world)))?.outcome);
     expect(configurationOf(findServer(world, 'S1')!.node).voters).toHaveLength(2);
-    expect(outcomes).toContain('resigns');
+    expect(outcomes).toContain('steps-down');
   });
 
   describe('about a real leader that checks its contacts at other times', () => {
     let before = createWorld(loadScenario('with-check-quorum').run.origin);
     let after = advanceWorldOneEvent(before);
-    while (after.time < 3000 && predictionQuestionFor(before, after)?.outcome !== 'resigns')
+    while (after.time < 3000 && predictionQuestionFor(before, after)?.outcome !== 'steps-down')
       after = advanceWorldOneEvent((before = after));
     const resigned = after.event.facts.find(
       (fact) => fact.kind === 'stepped-down' && fact.rule === 'check-quorum',

@@ -27,10 +27,10 @@ describe('The evidence for a violation', () => {
   it('lists both votes and the crash between them when a vote was not on disk', () => {
     const evidence = evidenceFor('vote-forgotten');
     expect(summarize(evidence)).toEqual([
-      '· 0 mistake',
+      '· 0 bug',
       '· 30 S3 vote for S1 in 1',
       '· 40 S1 leader',
-      '× 45 S3 end',
+      '× 45 S3 crash',
       '× 60 S3 restart',
       '× 80 S3 vote for S2 in 1',
       '× 90 S2 leader',
@@ -48,7 +48,7 @@ describe('The evidence for a violation', () => {
 
   it('lists the earlier term’s vote when it was counted in a later term', () => {
     expect(summarize(evidenceFor('late-votes-counted'))).toEqual([
-      '· 0 mistake',
+      '· 0 bug',
       '· 30 S3 vote for S1 in 1',
       '· 55 S3 vote for S2 in 2',
       '· 65 S2 leader',
@@ -66,7 +66,7 @@ describe('The evidence for a violation', () => {
   it('marks the commit in Figure 8 as wrong, although 2 of 3 nodes have the entry', () => {
     const evidence = evidenceFor('commits-old-terms');
     expect(summarize(evidence)).toEqual([
-      '· 0 mistake',
+      '· 0 bug',
       '· 60 S1 entry',
       '· 170 S3 entry',
       '× 180 S1 commit',
@@ -101,7 +101,7 @@ describe('The evidence for a violation', () => {
   it('names the node that lost the entry through truncation or a crash', () => {
     expect(summarize(evidenceFor('always-truncates'))).toContain('× 185 S2 loss');
     expect(summarize(evidenceFor('log-forgotten'))).toEqual(
-      expect.arrayContaining(['× 100 S2 end', '× 110 S2 restart', '· 130 S2 vote for S3 in 2']),
+      expect.arrayContaining(['× 100 S2 crash', '× 110 S2 restart', '· 130 S2 vote for S3 in 2']),
     );
   });
 
@@ -137,7 +137,7 @@ describe('The evidence for a violation', () => {
     expect(summarize(evidence)).toEqual([
       '· 30 S3 vote for S1 in 1',
       '· 40 S1 leader',
-      '× 45 S3 end',
+      '× 45 S3 crash',
       '× 60 S3 restart',
       '× 80 S3 vote for S2 in 1',
       '× 90 S2 leader',

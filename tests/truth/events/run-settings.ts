@@ -59,20 +59,20 @@ export const runSettingClaims: readonly Claim[] = [
       Math.abs(after.settings.loss * 100 - percent) <= 0.5,
   ),
   claim(
-    'fair',
+    'random-faults-off',
     ({ after }) =>
       after.weather === null &&
       after.cuts.length === 0 &&
       after.servers.every(({ status }) => status === 'up'),
   ),
-  claim('rough', ({ after }, { strength }) => after.weather?.strength === strength),
+  claim('random-faults-on', ({ after }, { strength }) => after.weather?.strength === strength),
   claim('no-line-edited', ({ after }) => Object.keys(after.edits).length === 0),
   claim('line-edited', ({ after }) => Object.keys(after.edits).length === 1),
   claim('lines-edited', ({ after }, { count }) => Object.keys(after.edits).length === count),
-  claim('no-mistake-in', ({ after }, { node }) => after.oddities.mistakes[node] === undefined),
-  claim('no-mistakes', ({ after }) => Object.keys(after.oddities.mistakes).length === 0),
-  claim('mistake-in', ({ after }, { node }) => after.oddities.mistakes[node] !== undefined),
-  claim('mistake-in-all', ({ after }) =>
+  claim('no-bug-in', ({ after }, { node }) => after.oddities.mistakes[node] === undefined),
+  claim('no-bugs', ({ after }) => Object.keys(after.oddities.mistakes).length === 0),
+  claim('bug-in', ({ after }, { node }) => after.oddities.mistakes[node] !== undefined),
+  claim('bug-in-all', ({ after }) =>
     after.servers.every(({ id }) => after.oddities.mistakes[id] !== undefined),
   ),
 

@@ -255,8 +255,8 @@ export const enFactHeadlines = {
     'You changed the settings: heartbeat {heartbeat} ms, timeout {timeout} ms, latency {latency} ms, {percent}% loss.',
   'is-set':
     'New settings: heartbeat {heartbeat} ms, timeout {timeout} ms, latency {latency} ms, {percent}% loss.',
-  fair: 'Random faults are off: every server is running and every link works.',
-  rough: 'Random faults are on, at strength {strength}.',
+  'random-faults-off': 'Random faults are off: every server is running and every link works.',
+  'random-faults-on': 'Random faults are on, at strength {strength}.',
 
   // Refused actions
   'no-such-node': 'There is no server {node}.',

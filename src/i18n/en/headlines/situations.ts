@@ -49,5 +49,5 @@ export const enSituationHeadlines = {
   heartbeats: 'Its heartbeats show that it is still alive.',
   unheard: '{leader} leads term {term}, but cannot reach a majority.',
   'leader-frozen': 'It is frozen and sends nothing.',
-  hearers: 'Its messages reach {hearers} of {nodes} servers, including itself.',
+  reached: 'Its messages reach {reached} of {nodes} servers, including itself.',
 } as const;

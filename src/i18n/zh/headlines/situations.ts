@@ -47,5 +47,5 @@ export const zhSituationHeadlines = {
   heartbeats: '领导者定期发送心跳，表明自己仍在工作。',
   unheard: '{leader} 是任期 {term} 的领导者，但它的消息到不了多数派',
   'leader-frozen': '它已被冻结，不发送消息。',
-  hearers: '{nodes} 台服务器中有 {hearers} 个能收到它的消息，包括它自己。',
+  reached: '{nodes} 台服务器中有 {reached} 个能收到它的消息，包括它自己。',
 } as const;

@@ -75,16 +75,11 @@ export function planMembershipChange(
     phases.push({ kind: 'new', ids: [], voters: [target.voters] });
   } else {
     // A silent voter only enlarges the majority, and one that replies helps to reach it. The leader goes last.
-    const orderOf = (id: NodeId) =>
-      joining.includes(id)
-        ? responsive.includes(id)
-          ? 1
-          : 2
-        : id === leader.id
-          ? 4
-          : responsive.includes(id)
-            ? 3
-            : 0;
+    const orderOf = (id: NodeId) => {
+      if (joining.includes(id)) return responsive.includes(id) ? 1 : 2;
+      if (id === leader.id) return 4;
+      return responsive.includes(id) ? 3 : 0;
+    };
     let voters = old;
     for (const [i, id] of changed.toSorted((a, b) => orderOf(a) - orderOf(b)).entries()) {
       addCatchUpPhase(withoutNodes([id], old), voters);

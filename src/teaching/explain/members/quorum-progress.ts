@@ -45,9 +45,9 @@ export function quorumProgressIn(
   if (candidacy !== null)
     return { by, index: null, ids: candidacy.granted, refused: candidacy.refused };
   // With two leaders in one term, their votes matter more than their entries.
-  if (
-    active.some((other) => other !== node && other.leadership && other.currentTerm === currentTerm)
-  ) {
+  const isRival = (other: RaftNode) =>
+    other !== node && other.leadership !== null && other.currentTerm === currentTerm;
+  if (active.some(isRival)) {
     const { ballots = [] } = [...votes].find(({ term }) => term === currentTerm) ?? {};
     const countedBallots = ballots.filter(
       ({ candidate, state }) => candidate === by && state === 'counted',

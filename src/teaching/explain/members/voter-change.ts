@@ -75,21 +75,14 @@ function uncommittedChangeOf(node: RaftNode, { world, safety }: Moment): VoterCh
 
 /** Two sets of voters that can each decide without the other, which only a bug allows. */
 function findRivalVoterSets(nodes: readonly RaftNode[]): VoterChange | null {
+  const nodesWith = (voters: VoterSets) =>
+    nodes
+      .filter((node) => areSameVoterSets(configurationOf(node).voters, voters))
+      .map(({ id }) => id);
   const selfSufficient = nodes
     .toSorted((a, b) => (a.log.configured?.index ?? 0) - (b.log.configured?.index ?? 0))
     .map((node) => configurationOf(node))
-    .filter(({ voters }) => {
-      const agreeing = nodes.filter((node) =>
-        areSameVoterSets(configurationOf(node).voters, voters),
-      );
-      return (
-        voters.length === 1 &&
-        hasQuorum(
-          voters,
-          agreeing.map(({ id }) => id),
-        )
-      );
-    });
+    .filter(({ voters }) => voters.length === 1 && hasQuorum(voters, nodesWith(voters)));
   return voterChangeBetween(
     selfSufficient[0] ?? EMPTY_CONFIGURATION,
     selfSufficient.at(-1) ?? EMPTY_CONFIGURATION,
