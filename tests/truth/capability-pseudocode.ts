@@ -164,7 +164,7 @@ export const capabilityPseudocodeClaims: readonly Claim[] = [
   ),
   claimSentence(
     'transfer: refer clients to that server [{node}]',
-    (scene, to) => actorStates(scene).after.leadership?.beyond?.transfer?.to === to,
+    (scene, to) => actorStates(scene).before.leadership?.beyond?.transfer?.to === to,
   ),
   claimSentence(
     'append-reply: or skip what the reply rules out [{number} → {number}]',

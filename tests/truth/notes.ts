@@ -21,6 +21,17 @@ import type { Scene } from './scene.js';
 
 const claim = createPhraseClaimer<NotePhrase>();
 
+/** True if a server is done with a read whose client has given up, so that its reply goes nowhere. */
+function endsAbandonedRead({ before, input, was, is }: Scene, id: NodeId): boolean {
+  const [held, left] = [was(id), is(id)].map(({ leadership }) =>
+    (leadership?.beyond?.reads ?? []).map(({ call }) => call),
+  );
+  const arriving = input?.path === '/request' ? [input.id] : [];
+  const isAwaited = (call: number) =>
+    before.exchanges.some((exchange) => exchange.id === call && !exchange.abandoned);
+  return [...(held ?? []), ...arriving].some((call) => !left?.includes(call) && !isAwaited(call));
+}
+
 /** The event's note, and that of a stop about one server's last entry. The servers take turns. */
 export function notesOf({ before, after, moment }: Scene): readonly (readonly Phrase[])[] {
   if (moment === null) return [];
@@ -472,8 +483,9 @@ const capabilityClaims = [
   ),
   claim(
     'serves-read',
-    (scene) =>
+    (scene, { node }) =>
       hasFact(scene, 'client-answered') ||
+      endsAbandonedRead(scene, node) ||
       scene.after.exchanges.some(({ path, phase }) => path === '/request' && phase !== 'served'),
   ),
   claim(

@@ -358,6 +358,24 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     { at: 121, do: 'transfer', to: 'S2' },
     { at: 600, do: 'request', to: 'S1', command: 'GET x', read: 'lease' },
   ),
+  'a write to a removed leader that has just sent TimeoutNow': ledByS1(
+    { capabilities: ['no-op', 'transfer', 'single-server'] },
+    change(65, 'S2 S3'),
+    { at: 66, do: 'transfer', to: 'S3' },
+    write(86),
+  ),
+  'a read reaches the leader after its client has given up': ledByS1(
+    { nodes: 1, capabilities: ['no-op', 'read-index', 'lease-reads'] },
+    { at: 60, do: 'freeze', node: 'S1' },
+    send(70, 'GET x'),
+    { at: 1100, do: 'thaw', node: 'S1' },
+  ),
+  'a read is confirmed after its client has given up': ledByS1(
+    { capabilities: ['no-op', 'read-index'], settings: { electionTimeout: [2000, 3000] } },
+    { at: 70, do: 'partition', groups: [['S1']] },
+    send(70, 'GET x'),
+    { at: 1100, do: 'heal-all' },
+  ),
   'read after the lease': ledByS1(
     { capabilities: ['lease-reads'] },
     { at: 100, do: 'partition', groups: [['S1'], ['S2', 'S3']] },

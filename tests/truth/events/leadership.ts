@@ -266,9 +266,10 @@ export const leadershipClaims: readonly Claim[] = [
     const since = scene.was(node).leadership?.beyond?.transfer?.since ?? NaN;
     return Math.abs(scene.now - since - ms) <= 0.5 && scene.is(to).id === to;
   }),
+  // A leader that has removed itself can step down in the same event (D§4.2.2).
   claim(
     'takes-none-now',
-    ({ is }, { node, successor }) => is(node).leadership?.beyond?.transfer?.to === successor,
+    ({ was }, { node, successor }) => was(node).leadership?.beyond?.transfer?.to === successor,
   ),
   claim('answers-transferring', (scene, { node }) =>
     endedCalls(scene).some((call) => call.node === node),
