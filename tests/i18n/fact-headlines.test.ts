@@ -512,3 +512,12 @@ describe('The headline of every kind of fact', () => {
     expect(unnamed).toEqual([]);
   });
 });
+
+it('No two failures of a call are given the same reason', () => {
+  const failures = ['connection-refused', 'connection-reset', 'timed-out', 'bad-answer'] as const;
+  const reasons = failures.map(
+    (failure) =>
+      formatFactHeadline(languages.en.facts, { kind: 'call-failed', ...request, failure }).why,
+  );
+  expect(new Set(reasons).size).toBe(failures.length);
+});

@@ -42,7 +42,6 @@ const FAILURE_REASONS = {
   'timed-out': 'no-answer-in-a-second',
   'connection-refused': 'nothing-listened',
   'connection-reset': 'connection-broke',
-  'bad-answer': 'connection-broke',
 } as const;
 
 /** Phrases about links and messages in flight. */
@@ -128,6 +127,7 @@ export const networkPhrases = {
   ],
   'call-failed': (fact: FactOf<'call-failed'>) => [
     phrase('call-failed', withCallNames(fact)),
-    phrase(FAILURE_REASONS[fact.failure], fact),
+    // A real server that sends an unreadable reply is neither down nor late.
+    ...(fact.failure === 'bad-answer' ? [] : [phrase(FAILURE_REASONS[fact.failure], fact)]),
   ],
 };
