@@ -68,11 +68,10 @@ function isTitle(row: Row, rows: readonly Row[]): boolean {
   const { text, label, name, body } = row;
   const isWords = STARTS_WITH_WORD.test(text) && !SEVERAL_CELLS.test(text) && !isBlank(text);
   const hasTerms = SEVERAL_TERMS.test(text) || (!hasNoEntries(row) && !WORD.test(body));
-  const isLikeOthers = rows.some(
-    (other) =>
-      other !== row && !isHeading(other) && !isSetting(other, rows) && areAlike(name, other.name),
-  );
-  const namesServer = label !== '' && (name === '' || isServerName(name) || isLikeOthers);
+  // `isSetting` looks at all rows again, so it comes last.
+  const isLikeRow = (other: Row) =>
+    other !== row && areAlike(name, other.name) && !isHeading(other) && !isSetting(other, rows);
+  const namesServer = label !== '' && (name === '' || isServerName(name) || rows.some(isLikeRow));
   const isAboutServer = namesServer || SERVER_MENTION.test(text) || OTHER_STATE.test(text);
   return isWords && !hasTerms && !isAboutServer;
 }
