@@ -7,6 +7,9 @@ const otherBrowsers = findOtherBrowsers().flatMap(({ name, path }) =>
   path === null ? [] : [{ name, path }],
 );
 
+/** The address of a running `npm run preview`. Without it, the page is built and served for the tests. */
+const previewUrl = process.env['PREVIEW_URL']?.replace(/\/$/, '');
+
 export default defineConfig<object, { other: OtherBrowser }>({
   testDir: 'tests/browser',
   outputDir: 'test-results/browser',
@@ -18,7 +21,7 @@ export default defineConfig<object, { other: OtherBrowser }>({
   timeout: 180_000,
   expect: { timeout: 20_000 },
   use: {
-    baseURL: `http://localhost:${process.env['PREVIEW_PORT']}`,
+    baseURL: previewUrl ?? `http://localhost:${process.env['PREVIEW_PORT']}`,
     launchOptions: { ...launchOptions, ...(executablePath !== null && { executablePath }) },
     // A service worker would answer the requests that a test intercepts.
     serviceWorkers: 'block',
@@ -33,12 +36,14 @@ export default defineConfig<object, { other: OtherBrowser }>({
       use: { other },
     })),
   ],
-  webServer: {
-    // The tests don't need the pictures that `postbuild` makes. If another checkout has the port, Vite takes the next one.
-    command: 'npm run build --ignore-scripts && npm run preview -- --host localhost --port 47831',
-    // Playwright puts the named group into the environment, as PREVIEW_PORT.
-    wait: { stdout: /localhost:(?<preview_port>\d+)/ },
-    env: { NO_COLOR: '1', FORCE_COLOR: '0' },
-    timeout: 300_000,
-  },
+  ...(previewUrl === undefined && {
+    webServer: {
+      // If another checkout has the port, Vite takes the next one.
+      command: 'npx vite build && npx vite preview --host localhost --port 47831',
+      // Playwright puts the named group into the environment, as PREVIEW_PORT.
+      wait: { stdout: /localhost:(?<preview_port>\d+)/ },
+      env: { NO_COLOR: '1', FORCE_COLOR: '0' },
+      timeout: 300_000,
+    },
+  }),
 });

@@ -13,7 +13,11 @@ jobs:
     timeout-minutes: 45
     strategy:
       matrix:
-        node: [20, 22, 24]
+        # The page does not depend on the version of Node.js, so the browser tests run only once.
+        include:
+          - { node: 20, script: 'test:unit' }
+          - { node: 22, script: 'test:unit' }
+          - { node: 24, script: test }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
@@ -27,4 +31,4 @@ jobs:
       # The tests with a real etcd are skipped without it.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
       - run: npm ci
-      - run: npm test
+      - run: npm run ${{ matrix.script }}

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
 import { words } from '../support/words.js';
 import { ReleaseServer } from './support/release-server.js';
@@ -24,8 +25,10 @@ test('After one visit, scenario addresses, Break it and the other language work 
   await page.context().setOffline(false);
 });
 
-test('The single-file build works from a file: address', async ({ app, page }) => {
-  await page.goto(pathToFileURL('dist/raftarium.html').href);
+test('The single-file build works from a file: address', async ({ app, page }, testInfo) => {
+  const build = ['build', '--mode', 'file', '--outDir', testInfo.outputDir];
+  execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', ...build], { stdio: 'pipe' });
+  await page.goto(pathToFileURL(testInfo.outputPath('raftarium.html')).href);
   await app.openScenario(words.scenarios.descriptions['figure-7'].title);
   await expect(app.nodes()).toHaveCount(7);
   await page.reload();
