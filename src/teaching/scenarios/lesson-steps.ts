@@ -2,7 +2,7 @@ import {
   booleanValidator,
   isJsonObject,
   listValidator,
-  nullableValidator,
+  nullValidator,
   objectValidator,
   enumValidator,
   throwValidationProblems,
@@ -101,9 +101,10 @@ const answer: Validator<LessonAnswer> = mergeValidators(
 
 const figureRow = objectValidator<LogFigureRow>({
   name: boundedStringValidator(SCENARIO_LIMITS.title),
-  log: listValidator(
-    SCENARIO_LIMITS.columns,
-    nullableValidator(integerRangeValidator(1, RUN_FILE_LIMITS.term)),
+  log: listValidator(SCENARIO_LIMITS.columns, (value, path, ctx) =>
+    value === null
+      ? nullValidator(value, path, ctx)
+      : integerRangeValidator(1, RUN_FILE_LIMITS.term)(value, path, ctx),
   ),
 });
 
