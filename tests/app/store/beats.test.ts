@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { openLessonByName } from '../../../src/app/features/lesson/open-lesson.js';
-import { visibleBeat } from '../../../src/app/store/beats.js';
+import { toggleNodeView } from '../../../src/app/features/node-knowledge/toggle-node-view.js';
+import { visibleBeat, visibleStrikes } from '../../../src/app/store/beats.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
@@ -165,6 +166,14 @@ it('At high speed, only a winning tally and a strike are drawn, until the run is
     [true, true],
     [true, true],
   ]);
+});
+
+it('One server’s view shows no entry that another has deleted', () => {
+  const raftarium = scenarioAt('figure-8', 685);
+  const struckNodes = () => visibleStrikes(raftarium.store.getState()).map(({ node }) => node);
+  expect(struckNodes()).not.toEqual([]);
+  toggleNodeView(raftarium, 'S5');
+  expect(struckNodes()).toEqual([]);
 });
 
 it('A lesson that has not introduced elections marks one only while another tab shows the whole page', async () => {

@@ -125,6 +125,15 @@ describe('Escape', () => {
     const modes = modesAfter(raftarium, () => handleEscapeKey(raftarium));
     expect(modes).toEqual(['tool', 'detour', ...Array<string>(4).fill('presenting')]);
   });
+
+  it('leaves a demonstration for its sheet, also in presenter mode', () => {
+    const raftarium = openFreePlay();
+    raftarium.setPresenting(true);
+    openScenario(raftarium);
+    raftarium.showDemonstration('logs');
+    handleEscapeKey(raftarium);
+    expect(raftarium.store.getState()).toMatchObject({ sheet: 'logs', presenting: true });
+  });
 });
 
 describe('A sheet', () => {
