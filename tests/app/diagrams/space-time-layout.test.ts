@@ -7,14 +7,13 @@ import {
   boxCenteredAt,
   lineIntersectsBox,
 } from '../../../src/app/diagrams/space-time/collision-map.js';
-import { boxesCollide } from '../../../src/app/diagrams/stage/geometry.js';
 import {
   timerWedgeShape,
   layOutSpaceTime,
   pixelsPerMs,
   type SpaceTimeLayout,
 } from '../../../src/app/diagrams/space-time/space-time-layout.js';
-import { distanceToBox } from '../../../src/app/diagrams/stage/geometry.js';
+import { boxesCollide, distanceToBox } from '../../../src/app/diagrams/stage/geometry.js';
 import { spaceTimeWords } from '../../../src/i18n/catalogs/space-time.js';
 import {
   placeSpaceTimeElements,
