@@ -31,7 +31,7 @@ export interface LessonResult {
   /** The version of a teacher's lesson or challenge, or of a built-in lesson that was rewritten. */
   readonly version?: string;
   /** The texts of a teacher's questions and chosen answers; null for unused ids. */
-  readonly told?: readonly (QuestionAndAnswer | null)[];
+  readonly answerTexts?: readonly (QuestionAndAnswer | null)[];
   /** Its title, and the questions that the student answered in their own words. */
   readonly title?: string;
   readonly wrote?: readonly QuestionAndAnswer[];
@@ -51,7 +51,7 @@ export interface SubmittedExercise {
 /** The `about` of an exercise on logs. */
 export const EXERCISE_RESULT_NAME = 'log-exercise';
 
-export const validateSubmittedExercise = objectValidator<SubmittedExercise>({
+export const submittedExerciseValidator = objectValidator<SubmittedExercise>({
   generator: integerRangeValidator(1, Number.MAX_SAFE_INTEGER),
   tasks: validateTasks,
 });
@@ -63,9 +63,10 @@ export const RESULT_LINE_PREFIX = 'R1.';
 
 /** Formats a result as a line with a prefix, the content, and a checksum against damage. */
 export function formatResultLine(result: LessonResult): string {
-  const { about, who, word, first, right, minutes, run, at, version, told, title, wrote } = result;
+  const { about, who, word, first, right, minutes, run, at, version, answerTexts, title, wrote } =
+    result;
   const required = [about, who, word, first, right, minutes, run];
-  const optional = [at, version, told, title, wrote, result.restarts, result.exercise];
+  const optional = [at, version, answerTexts, title, wrote, result.restarts, result.exercise];
   const packed = JSON.stringify([
     ...required,
     ...optional.slice(0, optional.findLastIndex((one) => one !== undefined) + 1),
@@ -91,7 +92,7 @@ export function parseResultLine(line: string): LessonResult | null {
       run,
       at,
       version,
-      told,
+      answerTexts,
       title,
       wrote,
       restarts,
@@ -103,7 +104,7 @@ export function parseResultLine(line: string): LessonResult | null {
       isNumberList(right) &&
       typeof minutes === 'number' &&
       (run === null || typeof run === 'string');
-    const exercise = tryValidate((ctx) => validateSubmittedExercise(packedExercise, '', ctx));
+    const exercise = tryValidate((ctx) => submittedExerciseValidator(packedExercise, '', ctx));
     if (
       !isResult ||
       ((about === EXERCISE_RESULT_NAME || packedExercise !== undefined) && !exercise.ok)
@@ -113,7 +114,7 @@ export function parseResultLine(line: string): LessonResult | null {
       ...({ about, who, word, first, right, minutes, run } as LessonResult),
       ...(Number.isSafeInteger(at) && { at: at as number }),
       ...(typeof version === 'string' && { version }),
-      ...(isAnswerList(told) && { told }),
+      ...(isAnswerList(answerTexts) && { answerTexts }),
       ...(typeof title === 'string' && { title }),
       ...(isAnswerList(wrote) && { wrote: wrote.filter((one) => one !== null) }),
       ...(Number.isSafeInteger(restarts) && Number(restarts) > 0 && { restarts: Number(restarts) }),

@@ -70,7 +70,7 @@ describe('A result', () => {
       ...result,
       at: 1_800_000_000,
       version: '2',
-      told: [['Who?', 'S1'], null],
+      answerTexts: [['Who?', 'S1'], null],
     } as const;
     expect(parseResultLine(formatResultLine(own))).toEqual(own);
     expect(parseResultLine(formatResultLine({ ...result, at: 5 }))).toEqual({ ...result, at: 5 });

@@ -23,18 +23,18 @@ export const CAPABILITY_EDITABLE_LINES = {
     currentTerm: 'number',
     lastLogTerm: 'number',
   }),
-  'skips-no-op': noOpLine('the state machine skips the empty entry if', 'truth', 'true'),
+  'skips-no-op': noOpLine('the state machine skips the empty entry if', 'boolean', 'true'),
 
   'too-short': fastBackupLine(
     'reply with the log’s length if',
-    'truth',
+    'boolean',
     'prevLogIndex > lastLogIndex',
     {
       prevLogIndex: 'number',
       lastLogIndex: 'number',
     },
   ),
-  'tells-conflict': fastBackupLine('tell the leader where its term begins if', 'truth', 'true'),
+  'tells-conflict': fastBackupLine('tell the leader where its term begins if', 'boolean', 'true'),
   /** `hint` is the next index to try, judging by what the follower said about its log. */
   'after-hint': fastBackupLine('after a hint: nextIndex ←', 'number', 'min(nextIndex - 1, hint)', {
     nextIndex: 'number',
@@ -43,7 +43,7 @@ export const CAPABILITY_EDITABLE_LINES = {
   /** `since` is the time at which the leader began to send from nextIndex. */
   'late-rejection': fastBackupLine(
     'ignore the rejection if',
-    'truth',
+    'boolean',
     'sentAt < since or prevLogIndex ≠ nextIndex - 1',
     {
       prevLogIndex: 'number',
@@ -53,14 +53,14 @@ export const CAPABILITY_EDITABLE_LINES = {
     },
   ),
 
-  'pre-vote-answer': preVoteLine('count the answer if', 'truth', 'isPreVote = isAsking', {
-    isPreVote: 'truth',
-    isAsking: 'truth',
+  'pre-vote-answer': preVoteLine('count the answer if', 'boolean', 'isPreVote = isAsking', {
+    isPreVote: 'boolean',
+    isAsking: 'boolean',
   }),
-  'pre-vote-resets-timer': preVoteLine('reset election timer if', 'truth', 'false'),
+  'pre-vote-resets-timer': preVoteLine('reset election timer if', 'boolean', 'false'),
   'newer-pre-vote': preVoteLine(
     'on an answer to a pre-vote, adopt its term if',
-    'truth',
+    'boolean',
     'term > currentTerm',
     {
       term: 'number',
@@ -69,7 +69,7 @@ export const CAPABILITY_EDITABLE_LINES = {
   ),
 
   'hears-leader': {
-    ...checkQuorumLine('a leader was heard lately if', 'truth', 'ago < electionTimeout', {
+    ...checkQuorumLine('a leader was heard lately if', 'boolean', 'ago < electionTimeout', {
       ago: 'number',
       ...timeoutScope,
     }),
@@ -77,41 +77,46 @@ export const CAPABILITY_EDITABLE_LINES = {
   },
   'adopts-ignored-term': checkQuorumLine(
     'adopt the term of an ignored request if',
-    'truth',
+    'boolean',
     'false',
   ),
-  'checks-quorum': checkQuorumLine('step down without a majority if', 'truth', 'true'),
+  'checks-quorum': checkQuorumLine('step down without a majority if', 'boolean', 'true'),
   'leader-contact': checkQuorumLine('a reply shows contact at', 'number', 'sentAt', {
     sentAt: 'number',
     arrivedAt: 'number',
   }),
 
-  'caught-up': transferLine('its log is complete if', 'truth', 'matchIndex = lastLogIndex', {
+  'caught-up': transferLine('its log is complete if', 'boolean', 'matchIndex = lastLogIndex', {
     matchIndex: 'number',
     lastLogIndex: 'number',
   }),
-  'commands-in-transfer': transferLine('take commands during a transfer if', 'truth', 'false'),
-  'transfer-fails': transferLine('give up the transfer if', 'truth', 'waited ≥ electionTimeout', {
+  'commands-in-transfer': transferLine('take commands during a transfer if', 'boolean', 'false'),
+  'transfer-fails': transferLine('give up the transfer if', 'boolean', 'waited ≥ electionTimeout', {
     waited: 'number',
     ...timeoutScope,
   }),
 
   'knows-committed': readIndexLine(
     'everything committed is known if',
-    'truth',
+    'boolean',
     'committedTerm = currentTerm',
     commitTermScope,
   ),
-  'confirms-read': readIndexLine('a follower confirms the read if', 'truth', 'heardAt ≥ askedAt', {
-    heardAt: 'number',
-    askedAt: 'number',
-  }),
+  'confirms-read': readIndexLine(
+    'a follower confirms the read if',
+    'boolean',
+    'heardAt ≥ askedAt',
+    {
+      heardAt: 'number',
+      askedAt: 'number',
+    },
+  ),
 
   lease: leaseLine('the lease lasts for', 'number', '0.8 * electionTimeout', timeoutScope),
-  'lease-after-restart': leaseLine('a restart counts as hearing a leader if', 'truth', 'true'),
+  'lease-after-restart': leaseLine('a restart counts as hearing a leader if', 'boolean', 'true'),
   'lease-in-transfer': lineDefinerFor('lease-reads', 'transfer')(
     'keep the lease during a transfer if',
-    'truth',
+    'boolean',
     'false',
   ),
 
@@ -121,62 +126,67 @@ export const CAPABILITY_EDITABLE_LINES = {
   }),
   'old-snapshot': snapshotLine(
     'ignore the snapshot if',
-    'truth',
+    'boolean',
     'lastIncludedIndex ≤ commitIndex',
     {
       lastIncludedIndex: 'number',
       commitIndex: 'number',
     },
   ),
-  'keeps-entries': snapshotLine('keep the entries after the snapshot if', 'truth', 'hasLastEntry', {
-    hasLastEntry: 'truth',
-  }),
-  'loads-snapshot': snapshotLine('after a crash: load the snapshot’s state if', 'truth', 'true'),
+  'keeps-entries': snapshotLine(
+    'keep the entries after the snapshot if',
+    'boolean',
+    'hasLastEntry',
+    {
+      hasLastEntry: 'boolean',
+    },
+  ),
+  'loads-snapshot': snapshotLine('after a crash: load the snapshot’s state if', 'boolean', 'true'),
 
-  duplicate: sessionLine('skip the command if', 'truth', 'sequence ≤ lastSequence', {
+  duplicate: sessionLine('skip the command if', 'boolean', 'sequence ≤ lastSequence', {
     sequence: 'number',
     lastSequence: 'number',
   }),
-  'records-session': sessionLine('remember the number and the result if', 'truth', 'true', {
-    isLeader: 'truth',
+  'records-session': sessionLine('remember the number and the result if', 'boolean', 'true', {
+    isLeader: 'boolean',
   }),
   'snapshot-sessions': lineDefinerFor('sessions', 'snapshots')(
     'put the sessions into snapshots if',
-    'truth',
+    'boolean',
     'true',
   ),
 
-  'counts-learners': learnerLine('count learners in majorities if', 'truth', 'false'),
-  'learner-election': learnerLine('a learner starts elections if', 'truth', 'false'),
-  'considers-vote': learnerLine('consider a RequestVote if', 'truth', 'true', {
-    isVoter: 'truth',
-    isCandidateVoter: 'truth',
+  'counts-learners': learnerLine('count learners in majorities if', 'boolean', 'false'),
+  'learner-election': learnerLine('a learner starts elections if', 'boolean', 'false'),
+  'considers-vote': learnerLine('consider a RequestVote if', 'boolean', 'true', {
+    isVoter: 'boolean',
+    isCandidateVoter: 'boolean',
   }),
 
   /** `changed` is the number of voters that are added or removed. */
-  'needs-joint': jointConsensusLine('go through a joint configuration if', 'truth', 'true', {
+  'needs-joint': jointConsensusLine('go through a joint configuration if', 'boolean', 'true', {
     changed: 'number',
   }),
   'both-majorities': jointConsensusLine(
     'old and new voters each need a majority if',
-    'truth',
+    'boolean',
     'true',
   ),
   /** Both ways to change the voters use this line and the next. */
   'outsider-counts': jointConsensusLine(
     'a leader outside a set counts itself in it if',
-    'truth',
+    'boolean',
     'false',
   ),
-  'change-open': singleServerLine('refuse another change if', 'truth', 'isChanging', {
-    isChanging: 'truth',
+  'change-open': singleServerLine('refuse another change if', 'boolean', 'isChanging', {
+    isChanging: 'boolean',
   }),
-  'small-change': singleServerLine('allow the change only if', 'truth', 'changed ≤ 1', {
+  'small-change': singleServerLine('allow the change only if', 'boolean', 'changed ≤ 1', {
     changed: 'number',
   }),
   'ready-to-change': singleServerLine(
     'start a change only if',
-    'truth',
+    'boolean',
     'committedTerm = currentTerm',
     commitTermScope,
   ),

@@ -18,8 +18,8 @@ const typedValue = <T extends ExpressionType>(type: T, compute: Compute<T>) =>
   ({ type, compute }) as TypedValue;
 
 const CONSTANTS: ReadonlyMap<string, TypedValue> = new Map([
-  ['true', typedValue('truth', () => true)],
-  ['false', typedValue('truth', () => false)],
+  ['true', typedValue('boolean', () => true)],
+  ['false', typedValue('boolean', () => false)],
   ['null', typedValue('node', () => null)],
 ]);
 
@@ -63,7 +63,7 @@ class Compiler {
         return this.#compileName(tree, tree.name);
       case 'item':
         return this.#compileItem(tree);
-      case 'of':
+      case 'operation':
         return this.#compileOperation(tree);
     }
   }
@@ -116,18 +116,18 @@ class Compiler {
     operator,
     parts,
     ...span
-  }: Extract<ExpressionTree, { kind: 'of' }>): TypedValue {
+  }: Extract<ExpressionTree, { kind: 'operation' }>): TypedValue {
     const number = (i: number) => this.compileAs(parts[i] ?? throwValueMissing(span), 'number');
-    const truth = (i: number) => this.compileAs(parts[i] ?? throwValueMissing(span), 'truth');
+    const boolean = (i: number) => this.compileAs(parts[i] ?? throwValueMissing(span), 'boolean');
     switch (operator) {
       case 'or':
       case 'and': {
-        const [a, b] = [truth(0), truth(1)];
-        return typedValue('truth', operator === 'or' ? (v) => a(v) || b(v) : (v) => a(v) && b(v));
+        const [a, b] = [boolean(0), boolean(1)];
+        return typedValue('boolean', operator === 'or' ? (v) => a(v) || b(v) : (v) => a(v) && b(v));
       }
       case 'not': {
-        const part = truth(0);
-        return typedValue('truth', (values) => !part(values));
+        const part = boolean(0);
+        return typedValue('boolean', (values) => !part(values));
       }
       case '+':
       case '-':
@@ -179,7 +179,7 @@ class Compiler {
         const one = this.compileAs(parts[0] ?? throwValueMissing(span), 'node');
         const all = this.compileAs(parts[1] ?? throwValueMissing(span), 'nodes');
         const isIn = operator === '∈';
-        return typedValue('truth', (v) => all(v).includes(one(v) as NodeId) === isIn);
+        return typedValue('boolean', (v) => all(v).includes(one(v) as NodeId) === isIn);
       }
       default:
         return this.#compileComparison(
@@ -196,9 +196,10 @@ class Compiler {
     if (list < 0)
       throw new ExpressionException(tree, { kind: 'unknown', name: 'count', known: this.#names() });
     // Each level would multiply the time by the number of servers.
-    if (this.#isInCount) throw new ExpressionException(tree, { kind: 'left-over', sign: 'count' });
+    if (this.#isInCount)
+      throw new ExpressionException(tree, { kind: 'unexpected', symbol: 'count' });
     this.#isInCount = true;
-    const condition = this.compileAs(tree, 'truth');
+    const condition = this.compileAs(tree, 'boolean');
     this.#isInCount = false;
     const counterSlot = this.#scope.length;
     return typedValue('number', (values) => {
@@ -222,12 +223,14 @@ class Compiler {
   ): TypedValue {
     const [a, b] = [this.#compileNode(left), this.#compileNode(right)];
     if (a.type === 'pair' && b.type === 'pair') {
-      const sizes = [left, right].map((tree) => (tree.kind === 'of' ? tree.parts.length : 0));
+      const sizes = [left, right].map((tree) =>
+        tree.kind === 'operation' ? tree.parts.length : 0,
+      );
       if (sizes[0] !== sizes[1])
         throw new ExpressionException(right, mismatchReason(a.type, b.type));
       const [first, second] = [a.compute, b.compute];
       return typedValue(
-        'truth',
+        'boolean',
         COMPARISONS[operator](
           (values) => compareTuples(first(values), second(values)),
           () => 0,
@@ -236,7 +239,7 @@ class Compiler {
     }
     if (a.type !== b.type) throw new ExpressionException(right, mismatchReason(a.type, b.type));
     if (a.type === 'number' && b.type === 'number') {
-      return typedValue('truth', COMPARISONS[operator](a.compute, b.compute));
+      return typedValue('boolean', COMPARISONS[operator](a.compute, b.compute));
     }
     const from = Math.min(left.from, right.from);
     if (operator !== '=' && operator !== '≠') {
@@ -244,7 +247,7 @@ class Compiler {
     }
     const isSame = operator === '=';
     const [first, second]: ((values: unknown[]) => unknown)[] = [a.compute, b.compute];
-    return typedValue('truth', (values) => (first?.(values) === second?.(values)) === isSame);
+    return typedValue('boolean', (values) => (first?.(values) === second?.(values)) === isSame);
   }
 }
 
@@ -262,7 +265,7 @@ const COMPARISONS = {
   '≤': (a, b) => (v) => a(v) <= b(v),
   '>': (a, b) => (v) => a(v) > b(v),
   '≥': (a, b) => (v) => a(v) >= b(v),
-} satisfies Operators<'truth'>;
+} satisfies Operators<'boolean'>;
 
 const ARITHMETIC = {
   '+': (a, b) => (v) => a(v) + b(v),
@@ -274,7 +277,7 @@ const ARITHMETIC = {
 } satisfies Operators<'number'>;
 
 const mismatchReason = (left: ExpressionType, right: ExpressionType) =>
-  ({ kind: 'unlike', left, right }) as const;
+  ({ kind: 'type-mismatch', left, right }) as const;
 
 /** Compares from the left: negative, 0 or positive. */
 function compareTuples(a: readonly number[], b: readonly number[]): number {
@@ -287,7 +290,8 @@ function compareTuples(a: readonly number[], b: readonly number[]): number {
 
 function checkMaxArguments(parts: readonly ExpressionTree[], max: number): void {
   const extra = parts[max];
-  if (extra !== undefined) throw new ExpressionException(extra, { kind: 'left-over', sign: ',' });
+  if (extra !== undefined)
+    throw new ExpressionException(extra, { kind: 'unexpected', symbol: ',' });
 }
 
 function throwValueMissing(span: { readonly from: number; readonly to: number }): never {

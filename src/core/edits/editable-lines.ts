@@ -23,7 +23,7 @@ export const EDITABLE_LINES = {
   }),
   vote: defineFigure2Line(
     'grant the vote if',
-    'truth',
+    'boolean',
     'votedFor = null or votedFor = candidateId',
     {
       votedFor: 'node',
@@ -32,7 +32,7 @@ export const EDITABLE_LINES = {
   ),
   'up-to-date': defineFigure2Line(
     'grant the vote only if',
-    'truth',
+    'boolean',
     '(lastLogTerm, lastLogIndex) ≥ (myLastTerm, myLastIndex)',
     {
       lastLogTerm: 'number',
@@ -41,13 +41,13 @@ export const EDITABLE_LINES = {
       myLastIndex: 'number',
     },
   ),
-  'count-vote': defineFigure2Line('count the vote if', 'truth', 'voter ∉ votes', {
+  'count-vote': defineFigure2Line('count the vote if', 'boolean', 'voter ∉ votes', {
     voter: 'node',
     votes: 'nodes',
   }),
   'vote-reply': defineFigure2Line(
     'use a reply to RequestVote if',
-    'truth',
+    'boolean',
     'requestTerm = currentTerm',
     replyScope,
   ),
@@ -63,28 +63,28 @@ export const EDITABLE_LINES = {
 
   // Terms
 
-  stale: defineFigure2Line('reject the request if', 'truth', 'term < currentTerm', termScope),
+  stale: defineFigure2Line('reject the request if', 'boolean', 'term < currentTerm', termScope),
   'newer-request': defineFigure2Line(
     'on a request, adopt its term if',
-    'truth',
+    'boolean',
     'term > currentTerm',
     termScope,
   ),
   'newer-reply': defineFigure2Line(
     'on a reply, adopt its term if',
-    'truth',
+    'boolean',
     'term > currentTerm',
     termScope,
   ),
 
   // Timers
 
-  'vote-resets-timer': defineFigure2Line('reset election timer if', 'truth', 'voteGranted', {
-    voteGranted: 'truth',
+  'vote-resets-timer': defineFigure2Line('reset election timer if', 'boolean', 'voteGranted', {
+    voteGranted: 'boolean',
   }),
   'append-resets-timer': defineFigure2Line(
     'reset election timer if',
-    'truth',
+    'boolean',
     'term ≥ currentTerm',
     {
       ...termScope,
@@ -100,24 +100,24 @@ export const EDITABLE_LINES = {
     electionTimeout: 'number',
   }),
   /** True if a new leader starts a timer of its own, instead of going on with the election timer. */
-  'leader-timer': defineFigure2Line('a new leader starts a new timer:', 'truth', 'true', {}),
+  'leader-timer': defineFigure2Line('a new leader starts a new timer:', 'boolean', 'true', {}),
 
   // The log of a follower
 
   /** True if a request must pass the consistency check. */
-  checked: defineFigure2Line('check the previous entry if', 'truth', 'true', {
+  checked: defineFigure2Line('check the previous entry if', 'boolean', 'true', {
     entries: 'entries',
   }),
   'log-matches': defineFigure2Line(
     'accept the entries if',
-    'truth',
+    'boolean',
     'prevLogIndex ≤ lastLogIndex and log[prevLogIndex].term = prevLogTerm',
     { prevLogIndex: 'number', prevLogTerm: 'number', ...logScope },
   ),
   /** Evaluated for each entry `i` after prevLogIndex. The first one that conflicts is deleted. */
   conflict: defineFigure2Line(
     'entry i conflicts if',
-    'truth',
+    'boolean',
     'i ≤ lastNewIndex and log[i].term ≠ new[i].term',
     {
       i: 'number',
@@ -132,7 +132,7 @@ export const EDITABLE_LINES = {
     lastLogIndex: 'number',
   }),
   /** Evaluated for each new entry `i`. */
-  append: defineFigure2Line('append new entry i if', 'truth', 'i > lastLogIndex', {
+  append: defineFigure2Line('append new entry i if', 'boolean', 'i > lastLogIndex', {
     i: 'number',
     lastLogIndex: 'number',
   }),
@@ -149,10 +149,10 @@ export const EDITABLE_LINES = {
     ...requestScope,
     lastLogIndex: 'number',
   }),
-  success: defineFigure2Line('treat as success if', 'truth', 'success', { success: 'truth' }),
+  success: defineFigure2Line('treat as success if', 'boolean', 'success', { success: 'boolean' }),
   'append-reply': defineFigure2Line(
     'use a reply to AppendEntries if',
-    'truth',
+    'boolean',
     'requestTerm = currentTerm',
     replyScope,
   ),
@@ -160,7 +160,7 @@ export const EDITABLE_LINES = {
     nextIndex: 'number',
     lastLogIndex: 'number',
   }),
-  'tells-length': defineFigure2Line('tell the leader the log’s length if', 'truth', 'false', {}),
+  'tells-length': defineFigure2Line('tell the leader the log’s length if', 'boolean', 'false', {}),
   /** The number of missing entries that a heartbeat carries. */
   'heartbeat-entries': defineFigure2Line('entries in a heartbeat:', 'number', 'missing', {
     missing: 'number',
@@ -168,7 +168,7 @@ export const EDITABLE_LINES = {
   /** Evaluated for each index `N` above commitIndex, the highest first. */
   commit: defineFigure2Line(
     'commit the highest N with',
-    'truth',
+    'boolean',
     'count(matchIndex[i] ≥ N) ≥ majority and log[N].term = currentTerm',
     {
       matchIndex: 'indexes',

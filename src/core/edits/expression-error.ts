@@ -5,17 +5,21 @@ export type ExpressionErrorReason =
   | { readonly kind: 'empty' }
   | { readonly kind: 'too-long'; readonly most: number }
   /** A character that the language does not have. */
-  | { readonly kind: 'strange'; readonly sign: string }
+  | { readonly kind: 'unknown-symbol'; readonly symbol: string }
   /** The text ends, or continues with an operator, where a value should be. */
   | { readonly kind: 'value-missing' }
   /** A token that cannot follow the part before it. */
-  | { readonly kind: 'left-over'; readonly sign: string }
-  | { readonly kind: 'unclosed'; readonly sign: string }
+  | { readonly kind: 'unexpected'; readonly symbol: string }
+  | { readonly kind: 'unclosed'; readonly symbol: string }
   /** An unknown name; `known` are those that can be used here. */
   | { readonly kind: 'unknown'; readonly name: string; readonly known: readonly string[] }
   | { readonly kind: 'type'; readonly expected: ExpressionType; readonly found: ExpressionType }
   /** A comparison of different types. */
-  | { readonly kind: 'unlike'; readonly left: ExpressionType; readonly right: ExpressionType }
+  | {
+      readonly kind: 'type-mismatch';
+      readonly left: ExpressionType;
+      readonly right: ExpressionType;
+    }
   /** Only numbers have an order. */
   | { readonly kind: 'no-order'; readonly found: ExpressionType }
   /** `a < b < c`. */

@@ -3,7 +3,7 @@ import type { Entry, NodeId } from '../raft/node.js';
 /** The values of each type. Several of them have no literals, so they can only be named. */
 export interface ExpressionValueByType {
   readonly number: number;
-  readonly truth: boolean;
+  readonly boolean: boolean;
   /** The name of a server, or null. */
   readonly node: NodeId | null;
   readonly nodes: readonly NodeId[];

@@ -32,12 +32,15 @@ export function formatExpression(tree: ExpressionTree): string {
       return tree.name;
     case 'item':
       return `${formatExpression(tree.list)}[${formatExpression(tree.index)}]${tree.field === null ? '' : `.${tree.field}`}`;
-    case 'of':
+    case 'operation':
       return formatOperation(tree);
   }
 }
 
-function formatOperation({ operator, parts }: Extract<ExpressionTree, { kind: 'of' }>): string {
+function formatOperation({
+  operator,
+  parts,
+}: Extract<ExpressionTree, { kind: 'operation' }>): string {
   // Each part only once, or the time would double with every operator.
   const texts = parts.map((part) => formatExpression(part));
   const list = texts.join(', ');
@@ -73,4 +76,4 @@ function formatOperation({ operator, parts }: Extract<ExpressionTree, { kind: 'o
 }
 
 const precedenceOf = (tree: ExpressionTree) =>
-  tree.kind === 'of' ? (PRECEDENCE[tree.operator] ?? ATOM_PRECEDENCE) : ATOM_PRECEDENCE;
+  tree.kind === 'operation' ? (PRECEDENCE[tree.operator] ?? ATOM_PRECEDENCE) : ATOM_PRECEDENCE;

@@ -11,7 +11,7 @@ export type ExpressionTree = { readonly from: number; readonly to: number } & (
   | { readonly kind: 'number'; readonly value: number }
   | { readonly kind: 'name'; readonly name: string }
   | {
-      readonly kind: 'of';
+      readonly kind: 'operation';
       readonly operator: ExpressionOperator | 'not' | 'negative' | 'size' | 'pair' | 'set';
       readonly parts: readonly ExpressionTree[];
     }
@@ -64,7 +64,7 @@ class Parser {
     const tree = this.#parseLevel(0);
     const rest = this.#peek();
     if (rest.kind !== 'end')
-      throw new ExpressionException(rest, { kind: 'left-over', sign: rest.text });
+      throw new ExpressionException(rest, { kind: 'unexpected', symbol: rest.text });
     return tree;
   }
 
@@ -73,9 +73,9 @@ class Parser {
   }
 
   /** Consumes the next token if it is this symbol. */
-  #accept(sign: string): ExpressionToken | null {
+  #accept(symbol: string): ExpressionToken | null {
     const next = this.#peek();
-    if (next.kind !== 'sign' || next.text !== sign) return null;
+    if (next.kind !== 'symbol' || next.text !== symbol) return null;
     this.#position++;
     return next;
   }
@@ -86,7 +86,7 @@ class Parser {
     const start = this.#peek();
     if (level === COMPARISON_LEVEL && this.#accept('not') !== null) {
       const part = this.#parseLevel(level);
-      return { kind: 'of', operator: 'not', parts: [part], from: start.from, to: part.to };
+      return { kind: 'operation', operator: 'not', parts: [part], from: start.from, to: part.to };
     }
     let left = this.#parseLevel(level + 1);
     for (let compared = false; ; compared = true) {
@@ -98,7 +98,7 @@ class Parser {
         });
       }
       const right = this.#parseLevel(level + 1);
-      left = { kind: 'of', operator, parts: [left, right], from: left.from, to: right.to };
+      left = { kind: 'operation', operator, parts: [left, right], from: left.from, to: right.to };
     }
   }
 
@@ -122,7 +122,7 @@ class Parser {
     if (kind === 'name') return this.#parseName(text, from, to);
     if (text === '-') {
       const part = this.#parseAtom();
-      return { kind: 'of', operator: 'negative', parts: [part], from, to: part.to };
+      return { kind: 'operation', operator: 'negative', parts: [part], from, to: part.to };
     }
     if (kind === 'end' || !Object.hasOwn(CLOSING_BRACKETS, text)) {
       throw new ExpressionException({ from, to }, { kind: 'value-missing' });
@@ -132,10 +132,10 @@ class Parser {
     if (text === '(') {
       return parts.length === 1
         ? { ...first, from, to: end }
-        : { kind: 'of', operator: 'pair', parts, from, to: end };
+        : { kind: 'operation', operator: 'pair', parts, from, to: end };
     }
     return {
-      kind: 'of',
+      kind: 'operation',
       operator: OPERATOR_BY_BRACKET[text as keyof typeof OPERATOR_BY_BRACKET],
       parts,
       from,
@@ -148,7 +148,7 @@ class Parser {
     const operator = EXPRESSION_FUNCTIONS.find((one) => one === name);
     if (operator !== undefined && this.#accept('(') !== null) {
       const { parts, end } = this.#parseList('(', from);
-      return { kind: 'of', operator, parts, from, to: end };
+      return { kind: 'operation', operator, parts, from, to: end };
     }
     const list = { kind: 'name', name, from, to } as const;
     if (this.#accept('[') === null) return list;
@@ -165,20 +165,20 @@ class Parser {
 
   /** Values with commas between them. Only parentheses and braces can have several. */
   #parseList(
-    sign: string,
+    symbol: string,
     from: number,
   ): { readonly parts: readonly ExpressionTree[]; readonly end: number } {
     const parts = [this.#parseLevel(0)];
-    while ('({'.includes(sign) && this.#accept(',') !== null) parts.push(this.#parseLevel(0));
-    return { parts, end: this.#expectClosing(sign, CLOSING_BRACKETS[sign] ?? '', from) };
+    while ('({'.includes(symbol) && this.#accept(',') !== null) parts.push(this.#parseLevel(0));
+    return { parts, end: this.#expectClosing(symbol, CLOSING_BRACKETS[symbol] ?? '', from) };
   }
 
-  #expectClosing(sign: string, closing: string, from: number): number {
+  #expectClosing(symbol: string, closing: string, from: number): number {
     const end = this.#accept(closing);
     if (end !== null) return end.to;
     const next = this.#peek();
     throw next.kind === 'end'
-      ? new ExpressionException({ from, to: from + 1 }, { kind: 'unclosed', sign })
-      : new ExpressionException(next, { kind: 'left-over', sign: next.text });
+      ? new ExpressionException({ from, to: from + 1 }, { kind: 'unclosed', symbol })
+      : new ExpressionException(next, { kind: 'unexpected', symbol: next.text });
   }
 }

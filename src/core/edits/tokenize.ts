@@ -1,7 +1,7 @@
 import { ExpressionException } from './expression-error.js';
 
 export interface ExpressionToken {
-  readonly kind: 'number' | 'name' | 'sign' | 'end';
+  readonly kind: 'number' | 'name' | 'symbol' | 'end';
   /** In the paper's spelling. */
   readonly text: string;
   readonly from: number;
@@ -38,7 +38,7 @@ const SPELLINGS: Readonly<Record<string, string>> = {
 };
 
 const TOKEN_PATTERN =
-  /(?<space>\s+)|(?<number>\d+(?:\.\d+)?)|(?<name>[A-Za-z_]\w*)|(?<sign>[!=]==?|[<>]=|<>|&&|\|\||[-+*/()[\]{}<>=!,.|≥≤≠∈∉⌊⌋⌈⌉∧∨¬−–·×÷（），])/u;
+  /(?<space>\s+)|(?<number>\d+(?:\.\d+)?)|(?<name>[A-Za-z_]\w*)|(?<symbol>[!=]==?|[<>]=|<>|&&|\|\||[-+*/()[\]{}<>=!,.|≥≤≠∈∉⌊⌋⌈⌉∧∨¬−–·×÷（），])/u;
 
 export function tokenizeExpression(text: string): readonly ExpressionToken[] {
   const fullSpan = { from: 0, to: text.length };
@@ -52,15 +52,18 @@ export function tokenizeExpression(text: string): readonly ExpressionToken[] {
   while (from < text.length) {
     const groups = pattern.exec(text)?.groups;
     if (groups === undefined) {
-      const sign = String.fromCodePoint(text.codePointAt(from) ?? 0);
-      throw new ExpressionException({ from, to: from + sign.length }, { kind: 'strange', sign });
+      const symbol = String.fromCodePoint(text.codePointAt(from) ?? 0);
+      throw new ExpressionException(
+        { from, to: from + symbol.length },
+        { kind: 'unknown-symbol', symbol },
+      );
     }
     const to = pattern.lastIndex;
     const written = text.slice(from, to);
     const spelling = Object.hasOwn(SPELLINGS, written) ? SPELLINGS[written] : undefined;
     if (groups['space'] === undefined) {
       const isName = groups['name'] !== undefined && !KEYWORDS.has(spelling ?? written);
-      const kind = groups['number'] === undefined ? (isName ? 'name' : 'sign') : 'number';
+      const kind = groups['number'] === undefined ? (isName ? 'name' : 'symbol') : 'number';
       tokens.push({ kind, text: spelling ?? written, from, to });
     }
     from = to;

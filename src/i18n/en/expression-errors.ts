@@ -4,7 +4,7 @@ import type { ExpressionType } from '../../core/edits/expression-types.js';
 /** Written to fit inside a sentence. */
 const types: Readonly<Record<ExpressionType, string>> = {
   number: 'a number',
-  truth: 'true or false',
+  boolean: 'true or false',
   node: 'a server',
   nodes: 'a set of servers',
   entries: 'a list of entries',
@@ -23,21 +23,21 @@ export const enExpressionErrors = (
       return 'This line is empty.';
     case 'too-long':
       return `A line can have at most ${reason.most} characters.`;
-    case 'strange':
-      return `“${reason.sign}” has no meaning here.`;
+    case 'unknown-symbol':
+      return `“${reason.symbol}” has no meaning here.`;
     case 'value-missing':
       return 'A value is missing here.';
-    case 'left-over':
-      return `“${reason.sign}” doesn’t fit here.`;
+    case 'unexpected':
+      return `“${reason.symbol}” doesn’t fit here.`;
     case 'unclosed':
-      return `“${reason.sign}” is never closed.`;
+      return `“${reason.symbol}” is never closed.`;
     case 'unknown':
       return nearest === null
         ? `There is no “${reason.name}” here.`
         : `There is no “${reason.name}” here. Did you mean “${nearest}”?`;
     case 'type':
       return `This must be ${types[reason.expected]}, but it’s ${types[reason.found]}.`;
-    case 'unlike':
+    case 'type-mismatch':
       return `You can’t compare ${types[reason.left]} with ${types[reason.right]}.`;
     case 'no-order':
       return '“Greater than” and “less than” need numbers.';

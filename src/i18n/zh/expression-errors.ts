@@ -4,7 +4,7 @@ import type { enExpressionErrors } from '../en/expression-errors.js';
 
 const types: Readonly<Record<ExpressionType, string>> = {
   number: '数字',
-  truth: '真假值（true 或 false）',
+  boolean: '真假值（true 或 false）',
   node: '服务器',
   nodes: '一组服务器',
   entries: '一组条目',
@@ -22,21 +22,21 @@ export const zhExpressionErrors: typeof enExpressionErrors = (
       return '这一行是空的。';
     case 'too-long':
       return `这一行超过了 ${reason.most} 个字符的上限。`;
-    case 'strange':
-      return `“${reason.sign}”在这里没有意义。`;
+    case 'unknown-symbol':
+      return `“${reason.symbol}”在这里没有意义。`;
     case 'value-missing':
       return '这里缺少一个值。';
-    case 'left-over':
-      return `“${reason.sign}”不能放在这里。`;
+    case 'unexpected':
+      return `“${reason.symbol}”不能放在这里。`;
     case 'unclosed':
-      return `“${reason.sign}”没有闭合。`;
+      return `“${reason.symbol}”没有闭合。`;
     case 'unknown':
       return nearest === null
         ? `这里没有“${reason.name}”这个名称。`
         : `这里没有“${reason.name}”这个名称。是否应为“${nearest}”？`;
     case 'type':
       return `这里需要${types[reason.expected]}，现在却是${types[reason.found]}。`;
-    case 'unlike':
+    case 'type-mismatch':
       return `${types[reason.left]}和${types[reason.right]}无法比较。`;
     case 'no-order':
       return '只有数字才能比较大小。';

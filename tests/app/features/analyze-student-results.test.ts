@@ -60,11 +60,11 @@ it('Answers use the texts in the result line, and fall back to numbers when it h
     describeAnswers({ ...result, ...changes }, undefined, String, words).map(
       ({ question, answer, isRight }) => [question, answer, isRight],
     );
-  const told = [
+  const answerTexts = [
     ['Who leads?', 'S1'],
     ['And now?', ''],
   ] as const;
-  expect(answersOf({ told })).toEqual([
+  expect(answersOf({ answerTexts })).toEqual([
     ['Who leads?', 'S1', true],
     ['And now?', null, false],
   ]);

@@ -78,22 +78,22 @@ describe('an editable line', () => {
     ['vote', '', 'empty', ''],
     ['vote', ' ', 'empty', ' '],
     ['vote', 'votedFor < candidateId', 'no-order', 'votedFor < candidateId'],
-    ['vote', 'votedFor = 3', 'unlike', '3'],
+    ['vote', 'votedFor = 3', 'type-mismatch', '3'],
     ['vote', 'votedfor = null', 'unknown', 'votedfor'],
     ['vote', 'votedFor', 'type', 'votedFor'],
     ['vote', 'votedFor = ', 'value-missing', ''],
-    ['vote', 'true true', 'left-over', 'true'],
+    ['vote', 'true true', 'unexpected', 'true'],
     ['vote', '(true', 'unclosed', '('],
-    ['vote', 'true; false', 'strange', ';'],
+    ['vote', 'true; false', 'unknown-symbol', ';'],
     ['vote', 'constructor', 'unknown', 'constructor'],
     ['vote', '__proto__ = null', 'unknown', '__proto__'],
-    ['vote', 'votedFor.length > 0', 'left-over', '.'],
+    ['vote', 'votedFor.length > 0', 'unexpected', '.'],
     ['majority', 'n / 2 < 3 < 4', 'one-comparison', '<'],
     ['majority', 'true', 'type', 'true'],
     ['majority', 'count(true)', 'unknown', 'true'],
-    ['majority', 'floor(n, 2)', 'left-over', '2'],
+    ['majority', 'floor(n, 2)', 'unexpected', '2'],
     ['log-matches', 'log[1].constructor = 1', 'unknown', 'log[1].constructor'],
-    ['log-matches', 'log = 1', 'unlike', '1'],
+    ['log-matches', 'log = 1', 'type-mismatch', '1'],
     ['commit', 'matchIndex[N] > 1', 'type', 'matchIndex[N]'],
   ] as const)(
     'reports the kind and the position of an error: %s = %s',
@@ -132,7 +132,7 @@ describe('rules compiled from edited lines', () => {
 
   it.each(names)('can use n in the line %s', (name) => {
     const { text, type } = EDITABLE_LINES[name];
-    const typed = { number: 'n', truth: 'n > 3', node: text }[type];
+    const typed = { number: 'n', boolean: 'n > 3', node: text }[type];
     expect(validateEditedLine(name, typed)).toMatchObject({ ok: true });
   });
 
@@ -183,7 +183,7 @@ describe('rules compiled from edited lines', () => {
 });
 
 it('rejects a count inside a count, whose cost would be exponential', () => {
-  expect(errorIn('commit', 'count(count(true) > 0) > 0')).toEqual(['left-over', 'true']);
+  expect(errorIn('commit', 'count(count(true) > 0) > 0')).toEqual(['unexpected', 'true']);
 });
 
 it.each(['0.0000001', '1'.padEnd(30, '0'), `n${'+1'.repeat(90)}`])(

@@ -142,7 +142,7 @@ export function RuleExpressionField({
 
 const literalsFor = (types: readonly ExpressionType[]) => [
   ...(types.includes('node') ? ['null'] : []),
-  ...(types.includes('truth') ? ['true', 'false'] : []),
+  ...(types.includes('boolean') ? ['true', 'false'] : []),
 ];
 
 /** Keeps the focus in the field while a button inserts a name. */

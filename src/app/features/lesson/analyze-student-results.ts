@@ -107,7 +107,7 @@ const EARLIER_QUESTIONS = new Map<string, readonly QuestionTexts[]>(
 
 /** All questions of a result with their answers. For custom lessons, the texts come from the result line. */
 export function describeAnswers(
-  { about, first, right, version, told, wrote = [] }: LessonResult,
+  { about, first, right, version, answerTexts, wrote = [] }: LessonResult,
   subject: RunSubject | undefined,
   localize: (wording: LocalizedText) => string,
   words: FallbackWords,
@@ -119,7 +119,7 @@ export function describeAnswers(
     const given = first[id] ?? null;
     if (correct === null && given === null) return [];
     const lessonQuestion = questions.find((one) => one.id === id);
-    const [submittedQuestion, submittedAnswer] = told?.[id] ?? [];
+    const [submittedQuestion, submittedAnswer] = answerTexts?.[id] ?? [];
     const lessonText =
       lessonQuestion && `${formatFigure(lessonQuestion.figure)}${localize(lessonQuestion.ask)}`;
     const textOf = (answerId: number | null) => {

@@ -56,7 +56,7 @@ export function buildLessonResult(
     ...(subject.version !== undefined && { version: subject.version }),
     ...(!isBuiltInLesson(about) && {
       version: versionOf(subject),
-      told: Array.from(texts, (one) => one ?? null),
+      answerTexts: Array.from(texts, (one) => one ?? null),
       title: truncated(subject.title ?? about),
       wrote: (subject.lesson?.parts ?? [])
         .flatMap(({ steps }) => steps)

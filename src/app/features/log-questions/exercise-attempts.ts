@@ -7,7 +7,7 @@ import {
   tryValidate,
 } from '../../../core/history/json-validators.js';
 import {
-  validateSubmittedExercise,
+  submittedExerciseValidator,
   type SubmittedExercise,
 } from '../../../formats/lesson-result.js';
 import {
@@ -41,7 +41,7 @@ const validateAttempts = listValidator(
   objectValidator<ExerciseAttempt>({
     code: boundedStringValidator(MAX_NAME_LENGTH),
     who: boundedStringValidator(MAX_NAME_LENGTH),
-    exercise: validateSubmittedExercise,
+    exercise: submittedExerciseValidator,
     began: numberValidator,
     finished: nullableValidator(numberValidator),
   }),
