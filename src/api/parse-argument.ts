@@ -7,8 +7,8 @@ import { enFileProblems } from '../i18n/en/file-problems.js';
 import { formatFileProblem } from '../i18n/catalogs/file-problems.js';
 
 /** Throws a TypeError that names each wrong field. */
-export function parseArgument<T>(name: string, reader: Validator<T>, value: unknown): T {
-  const result = tryValidate((ctx) => reader(value, name, ctx));
+export function parseArgument<T>(name: string, validate: Validator<T>, value: unknown): T {
+  const result = tryValidate((ctx) => validate(value, name, ctx));
   if (result.ok) return result.value;
   throw new TypeError(
     result.problems.map((problem) => formatFileProblem(problem, enFileProblems)).join(' '),
@@ -17,9 +17,9 @@ export function parseArgument<T>(name: string, reader: Validator<T>, value: unkn
 
 /** Without this, a misspelled option would silently have no effect. */
 export const rejectUnknownFields =
-  <T>(reader: Validator<T>): Validator<T> =>
+  <T>(validate: Validator<T>): Validator<T> =>
   (value, path) => {
-    const result = tryValidate((ctx) => reader(value, path, ctx));
+    const result = tryValidate((ctx) => validate(value, path, ctx));
     if (!result.ok) return throwValidationProblems(...result.problems);
     const unknown = (result.ignored ?? []).map((field) => ({ kind: 'unknown', ...field }) as const);
     return unknown.length === 0 ? result.value : throwValidationProblems(...unknown);

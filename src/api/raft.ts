@@ -1,4 +1,4 @@
-import type { StepClockAndTimeouts, RaftInput as StepInput } from '../core/raft/messages.js';
+import type { StepClockAndTimeouts, RaftInput } from '../core/raft/messages.js';
 import type { RaftNode } from '../core/raft/node.js';
 import { FIGURE_2_RULES } from '../core/raft/rules.js';
 import { step } from '../core/raft/step.js';
@@ -55,16 +55,9 @@ function wrapServer(server: RaftServer): Node {
       return (state ??= toNodeState(node));
     },
     step(input, time) {
-      const {
-        node: next,
-        sends,
-        reply,
-      } = step(
-        node,
-        toStepInput(parseArgument('input', inputValidator, input)),
-        toStepTiming(time),
-        FIGURE_2_RULES,
-      );
+      const raftInput = toRaftInput(parseArgument('input', inputValidator, input));
+      const timing = toStepTiming(time);
+      const { node: next, sends, reply } = step(node, raftInput, timing, FIGURE_2_RULES);
       return {
         node: next === node ? this : wrapServer({ ...server, node: next }),
         // Figure 2 only has the two RPCs that `Send` and `Reply` know.
@@ -90,9 +83,9 @@ function entriesAppliedSince({ lastApplied }: RaftNode, next: RaftNode): readonl
     .map(({ term, command }) => ({ term, command }));
 }
 
-function toStepInput(input: Input): StepInput {
+function toRaftInput(input: Input): RaftInput {
   if (input.kind === 'timeout') return { kind: 'deadline' };
   if (input.kind !== 'reply') return input;
   const { to: from, path, body: request, sentAt } = input.send;
-  return { kind: 'reply', from, path, request, sentAt, body: input.body } as StepInput;
+  return { kind: 'reply', from, path, request, sentAt, body: input.body } as RaftInput;
 }

@@ -12,14 +12,13 @@ import {
   integerRangeValidator,
 } from '../core/history/json-validators.js';
 import { configurationOf, termAt } from '../core/raft/node.js';
-import { advanceWorldOneEvent } from '../core/simulation/advance-world.js';
+import { advanceWorldOneEvent, advanceWorldToTime } from '../core/simulation/advance-world.js';
 import { applyUserCommand } from '../core/simulation/apply-command.js';
 import { isInFlight, type Exchange } from '../core/simulation/exchange.js';
 import { SETTING_LIMITS } from '../core/simulation/settings.js';
 import {
   createWorld as createEngineWorld,
   findLeader,
-  nextEventAt,
   type World as EngineWorld,
 } from '../core/simulation/world.js';
 import type { RaftServer } from '../core/server/raft-server.js';
@@ -84,8 +83,8 @@ export interface Message {
     | '/timeout_now'
     | '/install_snapshot';
   readonly kind: 'request' | 'reply';
-  /** The JSON body; null for a reply that only says that the call failed. */
-  readonly body: Readonly<Record<string, unknown>> | null;
+  /** The JSON body; empty for a reply that only says that the call failed. */
+  readonly body: Readonly<Record<string, unknown>>;
   /** In ms. */
   readonly sentAt: number;
   readonly arrivesAt: number;
@@ -152,9 +151,7 @@ function wrapWorld(world: EngineWorld, time: number): World {
     },
     advance(ms) {
       const until = time + parseArgument('ms', numberRangeValidator(0, RUN_FILE_LIMITS.time), ms);
-      let next = world;
-      while (nextEventAt(next) <= until) next = advanceWorldOneEvent(next);
-      return wrapWorld(next, until);
+      return wrapWorld(advanceWorldToTime(world, until), until);
     },
     dispatch(command) {
       const parsed = parseArgument('command', commandValidatorFor(world.servers.length), command);

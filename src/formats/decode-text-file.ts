@@ -12,7 +12,8 @@ export async function decodeTextFile(
   maxBytes: number,
 ): Promise<{ readonly text: string } | { readonly why: TextFileDecodeFailure }> {
   if (bytes.length > maxBytes) return { why: 'too-large' };
-  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return { text: decodeText(bytes) };
+  const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
+  if (!isGzip) return { text: decodeText(bytes) };
   const decompressed = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
   try {
     const unpacked = await readStreamUpTo(maxBytes, decompressed);

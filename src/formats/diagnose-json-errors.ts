@@ -42,7 +42,7 @@ const WRONG_CHARACTERS: readonly (readonly [JsonSyntaxErrorKind, RegExp])[] = [
 /** Finds the likely cause of an error, which can be earlier in the line. */
 function diagnoseError(
   text: string,
-  { at, wants }: { readonly at: number; readonly wants: string },
+  { at, expected }: { readonly at: number; readonly expected: string },
 ): { readonly at: number; readonly mistake: JsonSyntaxErrorKind | null } {
   const nextChars = text.slice(at, at + 2);
   const [wrongCharacter] = WRONG_CHARACTERS.find(([, pattern]) => pattern.test(nextChars)) ?? [];
@@ -51,7 +51,7 @@ function diagnoseError(
   if (before.endsWith(',') && /^[}\],]/.test(nextChars)) {
     return { at: before.length - 1, mistake: 'extra-comma' };
   }
-  if (wants.startsWith(',') && /^["{[]/.test(nextChars)) return { at, mistake: 'missing-comma' };
+  if (expected.startsWith(',') && /^["{[]/.test(nextChars)) return { at, mistake: 'missing-comma' };
   // A string that is closed with a curly quote continues up to the next straight one.
   const lineStart = text.lastIndexOf('\n', at - 1) + 1;
   const curlyQuoteAt = (text.slice(lineStart).split('\n', 1)[0] ?? '').search(
@@ -74,7 +74,7 @@ const VALUE_TOKENS = '{[tw';
  * The position of the first invalid character, or the end of the text if something is missing, and what would be
  * possible there. Browsers report it differently, or not at all.
  */
-function findSyntaxError(text: string): { readonly at: number; readonly wants: string } {
+function findSyntaxError(text: string): { readonly at: number; readonly expected: string } {
   const openBrackets: string[] = [];
   const afterValue = () =>
     openBrackets.length === 0 ? '' : `,${openBrackets.at(-1) === '{' ? '}' : ']'}`;
@@ -86,11 +86,11 @@ function findSyntaxError(text: string): { readonly at: number; readonly wants: s
     TOKEN.lastIndex = WHITESPACE.lastIndex;
     at = TOKEN.lastIndex;
     const groups = TOKEN.exec(text)?.groups;
-    if (groups === undefined) return { at, wants: expected };
+    if (groups === undefined) return { at, expected };
     // A string before a colon is a key.
-    const kind =
-      groups['mark'] ?? (groups['word'] === undefined ? (expected[0] === 'k' ? 'k' : 't') : 'w');
-    if (!expected.includes(kind)) return { at, wants: expected };
+    const stringKind = expected[0] === 'k' ? 'k' : 't';
+    const kind = groups['mark'] ?? (groups['word'] === undefined ? stringKind : 'w');
+    if (!expected.includes(kind)) return { at, expected };
     at = TOKEN.lastIndex;
     if (kind === '{' || kind === '[') openBrackets.push(kind);
     if (kind === '}' || kind === ']') openBrackets.pop();

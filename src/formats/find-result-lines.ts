@@ -28,32 +28,38 @@ const RESULT_LINE = /R1\.([\w\s>=-]*)\.([\w\s>=-]*)/y;
  */
 export function findResultLines(text: string): readonly SubmittedResultLine[] {
   const found = new Map<string, SubmittedResultLine>();
-  const add = (line: string, position: number) => {
+  for (const { line, start } of allLinesIn(text)) {
+    if (found.has(line)) continue;
     const result = parseResultLine(line);
-    const at = text.slice(0, position).split('\n').length;
-    if (!found.has(line))
-      found.set(line, { line, at, result, who: result?.who ?? findStudentName(line) });
-  };
-  let end = 0;
-  const addDamaged = (until: number) => {
-    for (const { 0: part, index } of text.slice(end, until).matchAll(DAMAGED_LINE)) {
-      const line = part.replaceAll(EMAIL_NOISE, '');
-      if (line.startsWith(RESULT_LINE_PREFIX) || isResultFragment(line)) add(line, end + index);
-    }
-  };
-  for (
-    let at = text.indexOf(RESULT_LINE_PREFIX);
-    at >= 0;
-    at = text.indexOf(RESULT_LINE_PREFIX, Math.max(at + 1, end))
-  ) {
-    const intact = intactLineAt(text, at);
-    if (intact === null) continue;
-    addDamaged(at);
-    add(intact.line, at);
-    ({ end } = intact);
+    const at = text.slice(0, start).split('\n').length;
+    found.set(line, { line, at, result, who: result?.who ?? findStudentName(line) });
   }
-  addDamaged(text.length);
-  return [...found.values()].toSorted((a, b) => a.at - b.at);
+  return [...found.values()];
+}
+
+/** A line without e-mail noise, and its position in the text. */
+interface LineInText {
+  readonly line: string;
+  readonly start: number;
+}
+
+/** The intact lines, and the damaged ones between them, in the order of the text. */
+function* allLinesIn(text: string): Generator<LineInText> {
+  let end = 0;
+  for (const { index: start } of text.matchAll(/R1\./g)) {
+    const intact = start < end ? null : intactLineAt(text, start);
+    if (intact === null) continue;
+    yield* damagedLinesIn(text, end, start);
+    yield { line: intact.line, start };
+    end = intact.end;
+  }
+  yield* damagedLinesIn(text, end, text.length);
+}
+
+function damagedLinesIn(text: string, from: number, to: number): readonly LineInText[] {
+  return [...text.slice(from, to).matchAll(DAMAGED_LINE)]
+    .map(({ 0: part, index }) => ({ line: part.replaceAll(EMAIL_NOISE, ''), start: from + index }))
+    .filter(({ line }) => line.startsWith(RESULT_LINE_PREFIX) || isResultFragment(line));
 }
 
 /** The undamaged line at a position, and the position after it; null if there is none. */
@@ -62,19 +68,12 @@ function intactLineAt(text: string, at: number): { line: string; end: number } |
   const [match = '', content = '', rest = ''] = RESULT_LINE.exec(text) ?? [];
   const packed = content.replaceAll(EMAIL_NOISE, '');
   const checksum = resultChecksum(packed);
-  let length = 0;
-  for (
-    let checksumSoFar = '';
-    checksumSoFar.length < checksum.length && length < rest.length;
-    length++
-  ) {
-    checksumSoFar += (rest[length] ?? '').replace(EMAIL_NOISE, '');
-    if (checksumSoFar === checksum) {
-      return {
-        line: `${RESULT_LINE_PREFIX}${packed}.${checksum}`,
-        end: at + match.length - rest.length + length + 1,
-      };
-    }
+  let checksumSoFar = '';
+  for (let i = 0; i < rest.length && checksumSoFar.length < checksum.length; i++) {
+    checksumSoFar += rest.charAt(i).replace(EMAIL_NOISE, '');
+    if (checksumSoFar !== checksum) continue;
+    const end = at + match.length - rest.length + i + 1;
+    return { line: `${RESULT_LINE_PREFIX}${packed}.${checksum}`, end };
   }
   return null;
 }

@@ -63,10 +63,10 @@ export const RESULT_LINE_PREFIX = 'R1.';
 
 /** Formats a result as a line with a prefix, the content, and a checksum against damage. */
 export function formatResultLine(result: LessonResult): string {
-  const { about, who, word, first, right, minutes, run, at, version, answerTexts, title, wrote } =
-    result;
+  const { about, who, word, first, right, minutes, run } = result;
+  const { at, version, answerTexts, title, wrote, restarts, exercise } = result;
   const required = [about, who, word, first, right, minutes, run];
-  const optional = [at, version, answerTexts, title, wrote, result.restarts, result.exercise];
+  const optional = [at, version, answerTexts, title, wrote, restarts, exercise];
   const packed = JSON.stringify([
     ...required,
     ...optional.slice(0, optional.findLastIndex((one) => one !== undefined) + 1),
@@ -82,22 +82,8 @@ export function parseResultLine(line: string): LessonResult | null {
   try {
     const packed: unknown = JSON.parse(new TextDecoder().decode(fromBase64Url(text)));
     if (!Array.isArray(packed)) return null;
-    const [
-      about,
-      who,
-      word,
-      first,
-      right,
-      minutes,
-      run,
-      at,
-      version,
-      answerTexts,
-      title,
-      wrote,
-      restarts,
-      packedExercise,
-    ] = packed as unknown[];
+    const [about, who, word, first, right, minutes, run, ...optional] = packed as unknown[];
+    const [at, version, answerTexts, title, wrote, restarts, packedExercise] = optional;
     const isResult =
       [about, who, word].every((one) => typeof one === 'string') &&
       isNumberList(first) &&
@@ -105,11 +91,8 @@ export function parseResultLine(line: string): LessonResult | null {
       typeof minutes === 'number' &&
       (run === null || typeof run === 'string');
     const exercise = tryValidate((ctx) => submittedExerciseValidator(packedExercise, '', ctx));
-    if (
-      !isResult ||
-      ((about === EXERCISE_RESULT_NAME || packedExercise !== undefined) && !exercise.ok)
-    )
-      return null;
+    const needsExercise = about === EXERCISE_RESULT_NAME || packedExercise !== undefined;
+    if (!isResult || (needsExercise && !exercise.ok)) return null;
     return {
       ...({ about, who, word, first, right, minutes, run } as LessonResult),
       ...(Number.isSafeInteger(at) && { at: at as number }),
@@ -204,7 +187,3 @@ export async function replayChallengeSolution({
   const isDistinctive = moves.some(({ at }) => at > opensAt);
   return { steps, task, ...(isDistinctive && { moves: JSON.stringify(moves) }) };
 }
-
-/** The number of steps with which a submitted run solves its challenge, or null. */
-export const countSolutionSteps = async (result: LessonResult): Promise<number | null> =>
-  (await replayChallengeSolution(result))?.steps ?? null;

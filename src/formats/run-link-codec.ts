@@ -19,12 +19,10 @@ const asIs: Codec = { pack: (value) => value, unpack: (value) => value };
 
 /** Writes `S3` as 3. The leader is the default, so it is left out. */
 const nodeCodec: Codec = {
-  pack: (id) =>
-    id === CURRENT_LEADER_ALIAS
-      ? null
-      : typeof id === 'string' && /^S[1-9]$/.test(id)
-        ? Number(id[1])
-        : id,
+  pack: (id) => {
+    if (id === CURRENT_LEADER_ALIAS) return null;
+    return typeof id === 'string' && /^S[1-9]$/.test(id) ? Number(id[1]) : id;
+  },
   unpack: (packed) => (typeof packed === 'number' ? `S${packed}` : packed),
 };
 
@@ -78,13 +76,10 @@ function arrayCodec(item: Codec): Codec {
   return { pack: mapItems(item.pack), unpack: mapItems(item.unpack) };
 }
 
+type LetterAndFields = readonly [letter: string, fields: Readonly<Record<string, Codec>>];
+
 /** A letter for each kind of command, and its fields; the rarely used ones come last. */
-const COMMAND_CODECS: Readonly<
-  Record<
-    SimulationCommand['do'],
-    readonly [letter: string, fields: Readonly<Record<string, Codec>>]
-  >
-> = {
+const COMMAND_CODECS: Readonly<Record<SimulationCommand['do'], LetterAndFields>> = {
   request: ['r', { command: asIs, to: nodeCodec, read: asIs, client: asIs, sequence: asIs }],
   stream: ['R', { every: asIs, to: nodeCodec }],
   kill: ['k', { node: nodeCodec, loses: asIs }],
@@ -150,42 +145,35 @@ function deltaListCodec(item: Codec, ...deltaFields: readonly string[]): Codec {
   return {
     pack: (readable) => {
       if (!Array.isArray(readable)) return readable;
-      const previous = new Map<string, number>();
-      return readable.map((element) =>
-        item.pack(
-          mapNumberFields(element, deltaFields, (key, value) => {
-            const delta = value - (previous.get(key) ?? 0);
-            previous.set(key, value);
-            return delta;
-          }),
-        ),
-      );
+      return convertDeltas(readable, deltaFields, 'pack').map(item.pack);
     },
     unpack: (packed) => {
       if (!Array.isArray(packed)) return packed;
-      const previous = new Map<string, number>();
-      return packed.map((element) =>
-        mapNumberFields(item.unpack(element), deltaFields, (key, delta) => {
-          const value = delta + (previous.get(key) ?? 0);
-          previous.set(key, value);
-          return value;
-        }),
-      );
+      return convertDeltas(packed.map(item.unpack), deltaFields, 'unpack');
     },
   };
 }
 
-function mapNumberFields(
-  object: unknown,
+/** Converts the numbers in these fields to differences from the previous one, or back. */
+function convertDeltas(
+  items: readonly unknown[],
   keys: readonly string[],
-  change: (key: string, value: number) => number,
-): unknown {
-  if (!isJsonObject(object)) return object;
-  const numbers = keys.flatMap((key) => {
-    const value = ownField(object, key);
-    return typeof value === 'number' ? [[key, change(key, value)] as const] : [];
-  });
-  return { ...object, ...Object.fromEntries(numbers) };
+  direction: keyof Codec,
+): readonly unknown[] {
+  const previous = new Map<string, number>();
+  const converted: unknown[] = [];
+  for (const item of items) {
+    const numbers: Record<string, number> = {};
+    for (const key of keys) {
+      const value = isJsonObject(item) ? ownField(item, key) : undefined;
+      if (typeof value !== 'number') continue;
+      const base = previous.get(key) ?? 0;
+      numbers[key] = direction === 'pack' ? value - base : value + base;
+      previous.set(key, direction === 'pack' ? value : value + base);
+    }
+    converted.push(isJsonObject(item) ? { ...item, ...numbers } : item);
+  }
+  return converted;
 }
 
 const entryCodec = objectCodec({ term: asIs, command: asIs });
@@ -209,7 +197,7 @@ export const runLinkCodec = objectCodec({
     members: nodeListCodec,
   }),
   agenda: deltaListCodec(commandCodec(['at']), 'at'),
-  branches: deltaListCodec(
+  branches: arrayCodec(
     objectCodec({
       events: asIs,
       actions: deltaListCodec(commandCodec(['after', 'at']), 'after', 'at'),

@@ -5,7 +5,6 @@ import { encodeRunLink } from '../../src/formats/run-link.js';
 import {
   parseResultLine,
   replayChallengeSolution,
-  countSolutionSteps,
   formatResultLine,
   type LessonResult,
 } from '../../src/formats/lesson-result.js';
@@ -14,6 +13,9 @@ import { toRunDocument, openRunDocument } from '../../src/app/store/run-document
 import { createRaftarium } from '../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { CHALLENGE_SOLUTIONS } from '../support/challenge-solutions.js';
+
+const countSolutionSteps = async (result: LessonResult): Promise<number | null> =>
+  (await replayChallengeSolution(result))?.steps ?? null;
 
 const result: LessonResult = {
   about: 'More than half',

@@ -104,8 +104,8 @@ export class RaftariumRun extends BaseElement {
     window.addEventListener('message', this.#handleMessage);
     window.addEventListener('beforeprint', this.#fixPrintSize);
     this.#visibilityObserver = new IntersectionObserver((entries) => {
-      if (entries.at(-1)?.isIntersecting !== false || this.state?.playing !== true) return;
-      this.pause().catch(() => undefined);
+      const isOutOfView = entries.at(-1)?.isIntersecting === false;
+      if (isOutOfView && this.state?.playing === true) this.pause().catch(() => undefined);
     });
     this.#visibilityObserver.observe(this);
     this.#render();

@@ -29,10 +29,7 @@ export const CAPABILITY_EDITABLE_LINES = {
     'reply with the log’s length if',
     'boolean',
     'prevLogIndex > lastLogIndex',
-    {
-      prevLogIndex: 'number',
-      lastLogIndex: 'number',
-    },
+    { prevLogIndex: 'number', lastLogIndex: 'number' },
   ),
   'tells-conflict': fastBackupLine('tell the leader where its term begins if', 'boolean', 'true'),
   /** `hint` is the next index to try, judging by what the follower said about its log. */
@@ -45,12 +42,7 @@ export const CAPABILITY_EDITABLE_LINES = {
     'ignore the rejection if',
     'boolean',
     'sentAt < since or prevLogIndex ≠ nextIndex - 1',
-    {
-      prevLogIndex: 'number',
-      sentAt: 'number',
-      nextIndex: 'number',
-      since: 'number',
-    },
+    { prevLogIndex: 'number', sentAt: 'number', nextIndex: 'number', since: 'number' },
   ),
 
   'pre-vote-answer': preVoteLine('count the answer if', 'boolean', 'isPreVote = isAsking', {
@@ -62,10 +54,7 @@ export const CAPABILITY_EDITABLE_LINES = {
     'on an answer to a pre-vote, adopt its term if',
     'boolean',
     'term > currentTerm',
-    {
-      term: 'number',
-      currentTerm: 'number',
-    },
+    { term: 'number', currentTerm: 'number' },
   ),
 
   'hears-leader': {
@@ -106,10 +95,7 @@ export const CAPABILITY_EDITABLE_LINES = {
     'a follower confirms the read if',
     'boolean',
     'heardAt ≥ askedAt',
-    {
-      heardAt: 'number',
-      askedAt: 'number',
-    },
+    { heardAt: 'number', askedAt: 'number' },
   ),
 
   lease: leaseLine('the lease lasts for', 'number', '0.8 * electionTimeout', timeoutScope),
@@ -128,18 +114,13 @@ export const CAPABILITY_EDITABLE_LINES = {
     'ignore the snapshot if',
     'boolean',
     'lastIncludedIndex ≤ commitIndex',
-    {
-      lastIncludedIndex: 'number',
-      commitIndex: 'number',
-    },
+    { lastIncludedIndex: 'number', commitIndex: 'number' },
   ),
   'keeps-entries': snapshotLine(
     'keep the entries after the snapshot if',
     'boolean',
     'hasLastEntry',
-    {
-      hasLastEntry: 'boolean',
-    },
+    { hasLastEntry: 'boolean' },
   ),
   'loads-snapshot': snapshotLine('after a crash: load the snapshot’s state if', 'boolean', 'true'),
 

@@ -78,47 +78,37 @@ class Compiler {
         compute: (values: unknown[]) => values[at],
       } as TypedValue;
     }
-    const functions: readonly string[] = EXPRESSION_FUNCTIONS;
-    const known = [
-      ...this.#scope.map(([candidate]) => candidate),
-      ...functions,
-      ...CONSTANTS.keys(),
-    ];
+    const known = [...this.#names(), ...EXPRESSION_FUNCTIONS, ...CONSTANTS.keys()];
     throw new ExpressionException(tree, { kind: 'unknown', name, known });
   }
 
-  #compileItem({
-    list,
-    index,
-    field,
-    ...span
-  }: Extract<ExpressionTree, { kind: 'item' }>): TypedValue {
+  #compileItem(tree: Extract<ExpressionTree, { kind: 'item' }>): TypedValue {
+    const { list, index, field } = tree;
     const actual = this.#compileNode(list);
     if (actual.type === 'indexes' && field === null) {
-      if (this.#isInCount && index.kind === 'name' && index.name === COUNT_VARIABLE) {
+      const isCountVariable = index.kind === 'name' && index.name === COUNT_VARIABLE;
+      if (this.#isInCount && isCountVariable) {
         const counterSlot = this.#scope.length;
         return typedValue('number', (values) => values[counterSlot] as number);
       }
-      throw new ExpressionException(span, { kind: 'type', expected: 'number', found: 'indexes' });
+      throw new ExpressionException(tree, { kind: 'type', expected: 'number', found: 'indexes' });
     }
     if (actual.type !== 'log') {
       throw new ExpressionException(list, { kind: 'type', expected: 'log', found: actual.type });
     }
     if (field !== 'term') {
-      throw new ExpressionException(span, { kind: 'unknown', name: field ?? '', known: ['term'] });
+      throw new ExpressionException(tree, { kind: 'unknown', name: field ?? '', known: ['term'] });
     }
     const log = actual.compute;
     const at = this.compileAs(index, 'number');
     return typedValue('number', (values) => log(values)(at(values)));
   }
 
-  #compileOperation({
-    operator,
-    parts,
-    ...span
-  }: Extract<ExpressionTree, { kind: 'operation' }>): TypedValue {
-    const number = (i: number) => this.compileAs(parts[i] ?? throwValueMissing(span), 'number');
-    const boolean = (i: number) => this.compileAs(parts[i] ?? throwValueMissing(span), 'boolean');
+  #compileOperation(tree: Extract<ExpressionTree, { kind: 'operation' }>): TypedValue {
+    const { operator, parts } = tree;
+    const part = (i: number) => parts[i] ?? throwValueMissing(tree);
+    const number = (i: number) => this.compileAs(part(i), 'number');
+    const boolean = (i: number) => this.compileAs(part(i), 'boolean');
     switch (operator) {
       case 'or':
       case 'and': {
@@ -126,8 +116,8 @@ class Compiler {
         return typedValue('boolean', operator === 'or' ? (v) => a(v) || b(v) : (v) => a(v) && b(v));
       }
       case 'not': {
-        const part = boolean(0);
-        return typedValue('boolean', (values) => !part(values));
+        const operand = boolean(0);
+        return typedValue('boolean', (values) => !operand(values));
       }
       case '+':
       case '-':
@@ -135,15 +125,15 @@ class Compiler {
       case '/':
         return typedValue('number', ARITHMETIC[operator](number(0), number(1)));
       case 'negative': {
-        const part = number(0);
-        return typedValue('number', (values) => -part(values));
+        const operand = number(0);
+        return typedValue('number', (values) => -operand(values));
       }
       case 'floor':
       case 'ceil': {
-        checkMaxArguments(parts, 1);
+        rejectSecondArgument(parts);
         const round = Math[operator];
-        const part = number(0);
-        return typedValue('number', (values) => round(part(values)));
+        const operand = number(0);
+        return typedValue('number', (values) => round(operand(values)));
       }
       case 'min':
       case 'max':
@@ -152,14 +142,10 @@ class Compiler {
           parts.slice(1).reduce((all, _, i) => ARITHMETIC[operator](all, number(i + 1)), number(0)),
         );
       case 'size': {
-        const operand = this.#compileNode(parts[0] ?? throwValueMissing(span));
-        if (operand.type !== 'entries' && operand.type !== 'nodes') {
-          throw new ExpressionException(span, {
-            kind: 'type',
-            expected: 'entries',
-            found: operand.type,
-          });
-        }
+        const operand = this.#compileNode(part(0));
+        const { type: found } = operand;
+        if (operand.type !== 'entries' && operand.type !== 'nodes')
+          throw new ExpressionException(tree, { kind: 'type', expected: 'entries', found });
         const list: (values: unknown[]) => readonly unknown[] = operand.compute;
         return typedValue('number', (values) => list(values).length);
       }
@@ -168,25 +154,21 @@ class Compiler {
         return typedValue('pair', (values) => all.map((one) => one(values)));
       }
       case 'set': {
-        const all = parts.map((part) => this.compileAs(part, 'node'));
+        const all = parts.map((_, i) => this.compileAs(part(i), 'node'));
         return typedValue('nodes', (values) => all.map((one) => one(values)) as readonly NodeId[]);
       }
       case 'count':
-        checkMaxArguments(parts, 1);
-        return this.#compileCount(parts[0] ?? throwValueMissing(span));
+        rejectSecondArgument(parts);
+        return this.#compileCount(part(0));
       case '∈':
       case '∉': {
-        const one = this.compileAs(parts[0] ?? throwValueMissing(span), 'node');
-        const all = this.compileAs(parts[1] ?? throwValueMissing(span), 'nodes');
+        const one = this.compileAs(part(0), 'node');
+        const all = this.compileAs(part(1), 'nodes');
         const isIn = operator === '∈';
         return typedValue('boolean', (v) => all(v).includes(one(v) as NodeId) === isIn);
       }
       default:
-        return this.#compileComparison(
-          operator,
-          parts[0] ?? throwValueMissing(span),
-          parts[1] ?? throwValueMissing(span),
-        );
+        return this.#compileComparison(operator, part(0), part(1));
     }
   }
 
@@ -228,14 +210,9 @@ class Compiler {
       );
       if (sizes[0] !== sizes[1])
         throw new ExpressionException(right, mismatchReason(a.type, b.type));
-      const [first, second] = [a.compute, b.compute];
-      return typedValue(
-        'boolean',
-        COMPARISONS[operator](
-          (values) => compareTuples(first(values), second(values)),
-          () => 0,
-        ),
-      );
+      const order: Compute<'number'> = (values) =>
+        compareTuples(a.compute(values), b.compute(values));
+      return typedValue('boolean', COMPARISONS[operator](order, ZERO));
     }
     if (a.type !== b.type) throw new ExpressionException(right, mismatchReason(a.type, b.type));
     if (a.type === 'number' && b.type === 'number') {
@@ -246,10 +223,11 @@ class Compiler {
       throw new ExpressionException({ from, to: right.to }, { kind: 'no-order', found: a.type });
     }
     const isSame = operator === '=';
-    const [first, second]: ((values: unknown[]) => unknown)[] = [a.compute, b.compute];
-    return typedValue('boolean', (values) => (first?.(values) === second?.(values)) === isSame);
+    return typedValue('boolean', (values) => (a.compute(values) === b.compute(values)) === isSame);
   }
 }
+
+const ZERO: Compute<'number'> = () => 0;
 
 type Comparison = keyof typeof COMPARISONS;
 
@@ -288,8 +266,7 @@ function compareTuples(a: readonly number[], b: readonly number[]): number {
   return 0;
 }
 
-function checkMaxArguments(parts: readonly ExpressionTree[], max: number): void {
-  const extra = parts[max];
+function rejectSecondArgument([, extra]: readonly ExpressionTree[]): void {
   if (extra !== undefined)
     throw new ExpressionException(extra, { kind: 'unexpected', symbol: ',' });
 }

@@ -30,7 +30,8 @@ const RULE_BUILDERS: RuleBuilders = {
 
   replyHasNewerTerm(getLine) {
     const [reply, preVote] = [getLine('newer-reply'), getLine('newer-pre-vote')];
-    return (term, currentTerm, path) => (path === '/pre_vote' ? preVote : reply)(term, currentTerm);
+    return (term, currentTerm, path) =>
+      path === '/pre_vote' ? preVote(term, currentTerm) : reply(term, currentTerm);
   },
 
   mayVoteFor: (getLine) => getLine('vote'),
@@ -44,7 +45,7 @@ const RULE_BUILDERS: RuleBuilders = {
   isCurrentReply(getLine) {
     const [vote, append] = [getLine('vote-reply'), getLine('append-reply')];
     return (requestTerm, currentTerm, path) =>
-      (path === '/request_vote' ? vote : append)(requestTerm, currentTerm);
+      path === '/request_vote' ? vote(requestTerm, currentTerm) : append(requestTerm, currentTerm);
   },
 
   countVote(getLine) {
@@ -72,11 +73,9 @@ const RULE_BUILDERS: RuleBuilders = {
   },
 
   store(getLine) {
-    const [conflicts, deleteTo, appends] = [
-      getLine('conflict'),
-      getLine('delete-to'),
-      getLine('append'),
-    ];
+    const conflicts = getLine('conflict');
+    const deleteTo = getLine('delete-to');
+    const appends = getLine('append');
     return (log, prevLogIndex, entries) => {
       const lastNewIndex = prevLogIndex + entries.length;
       const newEntry = (index: number) => entries[index - prevLogIndex - 1] as Entry;
@@ -133,11 +132,8 @@ const RULE_BUILDERS: RuleBuilders = {
           ? base.nextIndexAfterRejection(request, reply, log)
           : lastLogIndex + 1;
       // A leader that goes back by more than one index also does so after a hint.
-      return clampToInteger(
-        hinted(nextIndex, hint),
-        1,
-        withoutHint < prevLogIndex ? withoutHint : log.length + 1,
-      );
+      const highest = withoutHint < prevLogIndex ? withoutHint : log.length + 1;
+      return clampToInteger(hinted(nextIndex, hint), 1, highest);
     };
   },
 
@@ -214,22 +210,25 @@ export function compileEditedRules(
   base: Rules = FIGURE_2_RULES,
   clusterSize = 0,
 ): Partial<Rules> {
-  const rules = Object.entries(RULE_BUILDERS).flatMap(([rule, build]) => {
-    const usedLines: EditableLineName[] = [];
-    build(((name) => (usedLines.push(name), () => null)) as CompiledLineLookup, base);
-    return usedLines.some((name) => Object.hasOwn(edits, name))
-      ? [
-          [
-            rule,
-            build(
-              ((name) => compileLine(name, edits[name], clusterSize)) as CompiledLineLookup,
-              base,
-            ),
-          ],
-        ]
-      : [];
-  });
+  const getLine = ((name) => compileLine(name, edits[name], clusterSize)) as CompiledLineLookup;
+  const rules = Object.entries(RULE_BUILDERS)
+    .filter(([, build]) => linesUsedBy(build, base).some((name) => Object.hasOwn(edits, name)))
+    .map(([rule, build]) => [rule, build(getLine, base)]);
   return Object.fromEntries(rules) as Partial<Rules>;
+}
+
+/** Runs a builder without compiling anything, to see which lines it asks for. */
+function linesUsedBy(
+  build: (getLine: CompiledLineLookup, base: Rules) => unknown,
+  base: Rules,
+): readonly EditableLineName[] {
+  const names: EditableLineName[] = [];
+  const recordName = (name: EditableLineName) => {
+    names.push(name);
+    return () => null;
+  };
+  build(recordName as CompiledLineLookup, base);
+  return names;
 }
 
 /** A line as a function. Without an edit, it has the text from Figure 2. */

@@ -23,12 +23,6 @@ export const lineDefinerFor =
     type: T,
     text: string,
     scope: Readonly<Record<string, ExpressionType>> = {},
-  ): EditableLine<T> => ({
-    label,
-    type,
-    text,
-    scope: Object.entries(scope),
-    needs,
-  });
+  ): EditableLine<T> => ({ label, type, text, scope: Object.entries(scope), needs });
 
 export const defineFigure2Line = lineDefinerFor();

@@ -25,21 +25,13 @@ export const EDITABLE_LINES = {
     'grant the vote if',
     'boolean',
     'votedFor = null or votedFor = candidateId',
-    {
-      votedFor: 'node',
-      candidateId: 'node',
-    },
+    { votedFor: 'node', candidateId: 'node' },
   ),
   'up-to-date': defineFigure2Line(
     'grant the vote only if',
     'boolean',
     '(lastLogTerm, lastLogIndex) ≥ (myLastTerm, myLastIndex)',
-    {
-      lastLogTerm: 'number',
-      lastLogIndex: 'number',
-      myLastTerm: 'number',
-      myLastIndex: 'number',
-    },
+    { lastLogTerm: 'number', lastLogIndex: 'number', myLastTerm: 'number', myLastIndex: 'number' },
   ),
   'count-vote': defineFigure2Line('count the vote if', 'boolean', 'voter ∉ votes', {
     voter: 'node',
@@ -56,9 +48,7 @@ export const EDITABLE_LINES = {
     'a candidate that follows: votedFor ←',
     'node',
     'votedFor',
-    {
-      votedFor: 'node',
-    },
+    { votedFor: 'node' },
   ),
 
   // Terms
@@ -86,10 +76,7 @@ export const EDITABLE_LINES = {
     'reset election timer if',
     'boolean',
     'term ≥ currentTerm',
-    {
-      ...termScope,
-      entries: 'entries',
-    },
+    { ...termScope, entries: 'entries' },
   ),
   'election-timeout': defineFigure2Line('election timeout ←', 'number', 'random', {
     random: 'number',
@@ -100,7 +87,7 @@ export const EDITABLE_LINES = {
     electionTimeout: 'number',
   }),
   /** True if a new leader starts a timer of its own, instead of going on with the election timer. */
-  'leader-timer': defineFigure2Line('a new leader starts a new timer:', 'boolean', 'true', {}),
+  'leader-timer': defineFigure2Line('a new leader starts a new timer:', 'boolean', 'true'),
 
   // The log of a follower
 
@@ -119,12 +106,7 @@ export const EDITABLE_LINES = {
     'entry i conflicts if',
     'boolean',
     'i ≤ lastNewIndex and log[i].term ≠ new[i].term',
-    {
-      i: 'number',
-      lastNewIndex: 'number',
-      new: 'log',
-      ...logScope,
-    },
+    { i: 'number', lastNewIndex: 'number', new: 'log', ...logScope },
   ),
   /** The last entry that is deleted together with a conflicting one. */
   'delete-to': defineFigure2Line('delete from i to', 'number', 'lastLogIndex', {
@@ -160,7 +142,7 @@ export const EDITABLE_LINES = {
     nextIndex: 'number',
     lastLogIndex: 'number',
   }),
-  'tells-length': defineFigure2Line('tell the leader the log’s length if', 'boolean', 'false', {}),
+  'tells-length': defineFigure2Line('tell the leader the log’s length if', 'boolean', 'false'),
   /** The number of missing entries that a heartbeat carries. */
   'heartbeat-entries': defineFigure2Line('entries in a heartbeat:', 'number', 'missing', {
     missing: 'number',
@@ -189,10 +171,7 @@ export const EDITABLE_LINES = {
     'a leader that steps down keeps its log up to',
     'number',
     'lastLogIndex',
-    {
-      lastLogIndex: 'number',
-      commitIndex: 'number',
-    },
+    { lastLogIndex: 'number', commitIndex: 'number' },
   ),
 
   // The disk

@@ -64,9 +64,9 @@ function formatOperation({
       // `a - (b - c)` needs its parentheses, `(a - b) - c` does not, and comparisons always need them.
       const [first = '', second] = parts.map((part, i) => {
         const partPrecedence = precedenceOf(part);
-        const isEqual = partPrecedence === precedence && parts.length > 1;
-        const needsParentheses =
-          partPrecedence < precedence || (isEqual && (i > 0 || precedence === PRECEDENCE['=']));
+        const isSameLevel = partPrecedence === precedence && parts.length > 1;
+        const groupsByItself = i === 0 && precedence !== PRECEDENCE['='];
+        const needsParentheses = isSameLevel ? !groupsByItself : partPrecedence < precedence;
         return needsParentheses ? `(${texts[i]})` : texts[i];
       });
       if (operator === 'not') return `not ${first}`;

@@ -103,11 +103,8 @@ class Parser {
   }
 
   #parseOperator(operators: readonly ExpressionOperator[]): ExpressionOperator | null {
-    if (
-      operators.includes('∉') &&
-      this.#tokens[this.#position + 1]?.text === '∈' &&
-      this.#accept('not')
-    ) {
+    const mayBeNotIn = operators.includes('∉') && this.#tokens[this.#position + 1]?.text === '∈';
+    if (mayBeNotIn && this.#accept('not')) {
       this.#position++;
       return '∉';
     }
@@ -134,13 +131,8 @@ class Parser {
         ? { ...first, from, to: end }
         : { kind: 'operation', operator: 'pair', parts, from, to: end };
     }
-    return {
-      kind: 'operation',
-      operator: OPERATOR_BY_BRACKET[text as keyof typeof OPERATOR_BY_BRACKET],
-      parts,
-      from,
-      to: end,
-    };
+    const operator = OPERATOR_BY_BRACKET[text as keyof typeof OPERATOR_BY_BRACKET];
+    return { kind: 'operation', operator, parts, from, to: end };
   }
 
   /** A name, a function with its values, or an item of a list. */

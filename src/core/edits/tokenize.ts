@@ -60,15 +60,17 @@ export function tokenizeExpression(text: string): readonly ExpressionToken[] {
     }
     const to = pattern.lastIndex;
     const written = text.slice(from, to);
-    const spelling = Object.hasOwn(SPELLINGS, written) ? SPELLINGS[written] : undefined;
-    if (groups['space'] === undefined) {
-      const isName = groups['name'] !== undefined && !KEYWORDS.has(spelling ?? written);
-      const kind = groups['number'] === undefined ? (isName ? 'name' : 'symbol') : 'number';
-      tokens.push({ kind, text: spelling ?? written, from, to });
-    }
+    const spelling = Object.hasOwn(SPELLINGS, written) ? SPELLINGS[written]! : written;
+    if (groups['space'] === undefined)
+      tokens.push({ kind: tokenKindOf(groups, spelling), text: spelling, from, to });
     from = to;
   }
   return [...tokens, { kind: 'end', text: '', from: text.length, to: text.length }];
+}
+
+function tokenKindOf(groups: Record<string, string>, text: string): ExpressionToken['kind'] {
+  if (groups['number'] !== undefined) return 'number';
+  return groups['name'] === undefined || KEYWORDS.has(text) ? 'symbol' : 'name';
 }
 
 /** Operators that look like names. */

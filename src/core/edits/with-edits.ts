@@ -17,5 +17,6 @@ export function withEdits(rules: Rules, edits: LineEdits, clusterSize = 0): Rule
   rulesCache.set(edits, byBaseRules);
   const bySize = byBaseRules.get(rules) ?? [];
   byBaseRules.set(rules, bySize);
-  return (bySize[clusterSize] ??= { ...rules, ...compileEditedRules(edits, rules, clusterSize) });
+  bySize[clusterSize] ??= { ...rules, ...compileEditedRules(edits, rules, clusterSize) };
+  return bySize[clusterSize];
 }

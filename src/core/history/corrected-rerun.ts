@@ -3,7 +3,7 @@ import type { NodeId } from '../raft/node.js';
 import type { SimulationCommand } from '../simulation/command.js';
 import { isInFlight } from '../simulation/exchange.js';
 import { initialMembersOf } from '../simulation/initial-members.js';
-import { type World } from '../simulation/world.js';
+import type { World } from '../simulation/world.js';
 import type { Branch } from './run-source.js';
 import type { Moment, TimedFact } from './moment.js';
 import { mostImportantFact } from './fact-priority.js';
@@ -53,7 +53,8 @@ export function findCorrectionForRerun({ origin }: Run, broken: Moment): RunCorr
     return { event: edited?.event ?? 0, command: { do: 'edit', edits: {} } };
   }
   const event = [...broken.feed].findLast(({ fact }) => fact.kind === 'cluster-begun')?.event ?? 0;
-  if (preset === 'figure-2' || (event === 0 && (origin.disks ?? []).length > 0)) return null;
+  const beganWithDisks = event === 0 && (origin.disks ?? []).length > 0;
+  if (preset === 'figure-2' || beganWithDisks) return null;
   const clusterOptions = {
     ...(capabilities.length > 0 && { capabilities }),
     ...initialMembersOf(broken.world),
@@ -213,9 +214,8 @@ export function firstRerunDifference(
   const after = factsAfter(run.branch(corrected).tip, length);
   const added = firstMissingFact(before, after, ({ fact }) => 'rule' in fact);
   const removed = firstMissingFact(after, before, () => true);
-  if (added !== null && (removed === null || removed.at >= added.at)) {
-    return { timedFact: added, isInRerun: true };
-  }
+  const isAddedFirst = added !== null && added.at <= (removed?.at ?? Infinity);
+  if (isAddedFirst) return { timedFact: added, isInRerun: true };
   return removed && { timedFact: removed, isInRerun: false };
 }
 

@@ -31,11 +31,12 @@ function similarity(a: string, b: string): number {
   if (a.length > 3 && b.includes(a)) return 1;
   let shared = Array.from(b, () => 0);
   for (const letter of a) {
-    let beside = 0;
-    shared = shared.map((above, i) => {
-      const both = letter === b[i] ? 1 + (shared[i - 1] ?? 0) : 0;
-      return (beside = Math.max(both, above, beside));
-    });
+    const row: number[] = [];
+    for (const [i, above] of shared.entries()) {
+      const withLetter = letter === b[i] ? 1 + (shared[i - 1] ?? 0) : 0;
+      row.push(Math.max(withLetter, above, row.at(-1) ?? 0));
+    }
+    shared = row;
   }
   return (2 * (shared.at(-1) ?? 0)) / (a.length + b.length);
 }

@@ -18,8 +18,7 @@ export function factPriority(fact: Fact): number {
 export function mostImportantFact(facts: readonly Fact[]): Fact | null {
   let best: Fact | null = null;
   for (const fact of facts) {
-    const priority = factPriority(fact);
-    if (priority > 0 && priority > (best === null ? 0 : factPriority(best))) best = fact;
+    if (factPriority(fact) > (best === null ? 0 : factPriority(best))) best = fact;
   }
   return best;
 }

@@ -14,7 +14,7 @@ interface FactTraits {
   readonly mark: TimelineMarkKind | null;
   /** The entries that it is about. For a rejection, that is the index of the missing or conflicting entry. */
   readonly entries: NodeEntryRange | null;
-  /** Its roles in an explanation. */
+  /** Its purposes in an explanation. */
   readonly does: readonly FactPurpose[];
 }
 
@@ -71,7 +71,7 @@ type Row<F extends Fact> = Pick<FactTraits, 'does'> & {
   readonly [T in Exclude<keyof FactTraits, 'does'>]: FactTraits[T] | ((fact: F) => FactTraits[T]);
 };
 
-/** Most facts have no mark, no entries and no role in an explanation. */
+/** Most facts have no mark, no entries and no purpose in an explanation. */
 const defaults = { mark: null, entries: null, does: [] } as const;
 const election = { ...defaults, topic: 'elections' } as const;
 const log = { ...defaults, topic: 'log' } as const;
@@ -118,10 +118,7 @@ const TRAITS = {
   'vote-refused': {
     ...election,
     priority: 7,
-    entries: (fact) =>
-      fact.reason === 'log-behind' && fact.ownLastLogIndex > 0
-        ? singleEntry(fact.node, fact.ownLastLogIndex)
-        : null,
+    entries: comparedLastEntry,
     does: ['decides', 'recurs'],
   },
   'vote-counted': { ...election, priority: voteCountPriority, does: ['reacts', 'sets granted'] },
@@ -164,15 +161,7 @@ const TRAITS = {
     does: ['sends /pre_vote', 'sets candidacy', 'sets electionTimer'],
   },
   'pre-vote-granted': { ...election, priority: 5, does: ['decides'] },
-  'pre-vote-refused': {
-    ...election,
-    priority: 6,
-    entries: (fact) =>
-      fact.reason === 'log-behind' && fact.ownLastLogIndex > 0
-        ? singleEntry(fact.node, fact.ownLastLogIndex)
-        : null,
-    does: ['decides'],
-  },
+  'pre-vote-refused': { ...election, priority: 6, entries: comparedLastEntry, does: ['decides'] },
   'pre-vote-counted': {
     ...election,
     priority: voteCountPriority,
@@ -204,7 +193,10 @@ const TRAITS = {
   'append-accepted': {
     ...log,
     // As high as a learned commit, which comes later in the same event.
-    priority: ({ stored, despite }) => (stored > 0 ? 6 : despite === undefined ? null : 0),
+    priority: ({ stored, despite }) => {
+      if (stored > 0) return 6;
+      return despite === undefined ? null : 0;
+    },
     entries: ({ node, from, stored }) =>
       stored === 0 ? null : { node, from, to: from + stored - 1 },
     does: ['decides', 'sets log', 'sets electionTimer', 'sets leaderHeardAt'],
@@ -213,7 +205,7 @@ const TRAITS = {
   'entry-stored': {
     ...log,
     priority: 7,
-    entries: ({ node, index }) => singleEntry(node, index),
+    entries: entryAtIndex,
     does: ['decides', 'sends /append_entries', 'sets log'],
   },
   'append-acknowledged': {
@@ -235,11 +227,7 @@ const TRAITS = {
     entries: entriesAfter,
     does: ['reacts', 'answers', 'sets commitIndex'],
   },
-  'commit-withheld': {
-    ...log,
-    priority: 9,
-    entries: ({ node, index }) => singleEntry(node, index),
-  },
+  'commit-withheld': { ...log, priority: 9, entries: entryAtIndex },
   'commit-learned': {
     ...log,
     priority: 6,
@@ -302,16 +290,8 @@ const TRAITS = {
     priority: 3,
     does: ['reacts', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex'],
   },
-  'client-registered': {
-    ...client,
-    priority: 3,
-    entries: ({ node, index }) => singleEntry(node, index),
-  },
-  'duplicate-skipped': {
-    ...client,
-    priority: 10,
-    entries: ({ node, index }) => singleEntry(node, index),
-  },
+  'client-registered': { ...client, priority: 3, entries: entryAtIndex },
+  'duplicate-skipped': { ...client, priority: 10, entries: entryAtIndex },
 
   // Members
   'reconfigure-by-hand': { ...log, priority: 1 },
@@ -366,38 +346,39 @@ const TRAITS = {
   // Real processes
   'node-seen': { ...majorFault, mark: ({ how }) => (how === 'restarted' ? 'restart' : null) },
   'node-out-of-reach': majorFault,
-  'fault-used': {
-    ...majorFault,
-    mark: ({ fault: how }) => FAULT_MARKS[how],
-  },
+  'fault-used': { ...majorFault, mark: (fact) => FAULT_MARKS[fact.fault] },
 } as const satisfies { readonly [K in Kind]: Row<FactOfKind<K>> };
 
 /** A counted vote is only worth showing if it leaves the candidate with one of two majorities. */
-function voteCountPriority({
-  old,
-  votes,
-  needed,
-}: FactOfKind<'vote-counted' | 'pre-vote-counted'>): number {
-  return old !== undefined && old.count >= old.needed !== votes >= needed ? 9 : 0;
+function voteCountPriority(fact: FactOfKind<'vote-counted' | 'pre-vote-counted'>): number {
+  if (fact.old === undefined) return 0;
+  const hasOldMajority = fact.old.count >= fact.old.needed;
+  const hasNewMajority = fact.votes >= fact.needed;
+  return hasOldMajority === hasNewMajority ? 0 : 9;
 }
 
 function singleEntry(node: NodeId, index: number): NodeEntryRange {
   return { node, from: index, to: index };
 }
 
-function lastSnapshotEntry({
-  node,
-  lastIncludedIndex,
-}: FactOfKind<'snapshot-taken' | 'snapshot-sent' | 'snapshot-installed'>): NodeEntryRange {
-  return singleEntry(node, lastIncludedIndex);
+function entryAtIndex({ node, index }: { node: NodeId; index: number }): NodeEntryRange {
+  return singleEntry(node, index);
+}
+
+/** The voter's last entry, if the candidate's log is behind it. */
+function comparedLastEntry(
+  fact: FactOfKind<'vote-refused' | 'pre-vote-refused'>,
+): NodeEntryRange | null {
+  if (fact.reason !== 'log-behind' || fact.ownLastLogIndex <= 0) return null;
+  return singleEntry(fact.node, fact.ownLastLogIndex);
+}
+
+function lastSnapshotEntry(fact: { node: NodeId; lastIncludedIndex: number }): NodeEntryRange {
+  return singleEntry(fact.node, fact.lastIncludedIndex);
 }
 
 /** The entries after `from`, up to `to`. */
-function entriesAfter({
-  node,
-  from,
-  to,
-}: FactOfKind<'committed' | 'commit-learned' | 'applied'>): NodeEntryRange {
+function entriesAfter({ node, from, to }: NodeEntryRange): NodeEntryRange {
   return { node, from: from + 1, to };
 }
 
@@ -413,14 +394,14 @@ export function factTrait<T extends Exclude<keyof FactTraits, 'does'>>(
 
 type Table = typeof TRAITS;
 
-/** The kinds of facts that have a role, for a `switch` that must handle all of them. */
+/** The kinds of facts that have a purpose, for a `switch` that must handle all of them. */
 export type FactKindWithPurpose<D extends FactPurpose> = {
   [K in keyof Table]: D extends Table[K]['does'][number] ? K : never;
 }[keyof Table];
 
 export function hasFactPurpose<D extends FactPurpose>(
   fact: Fact,
-  role: D,
+  purpose: D,
 ): fact is FactOfKind<FactKindWithPurpose<D>> {
-  return traitsOf(fact).does.includes(role);
+  return traitsOf(fact).does.includes(purpose);
 }

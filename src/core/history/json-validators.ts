@@ -354,11 +354,9 @@ export const objectValidator =
     const fields = validateObjectParts(value, path, ctx, ({ ignored, knownFields }) =>
       Object.keys(validators).map((key) => {
         knownFields.add(key);
+        const validate = validators[key as keyof T];
         return () =>
-          [
-            key,
-            validators[key as keyof T](ownField(value, key), childJsonPath(path, key), { ignored }),
-          ] as const;
+          [key, validate(ownField(value, key), childJsonPath(path, key), { ignored })] as const;
       }),
     );
     return Object.fromEntries(fields) as T;

@@ -107,7 +107,8 @@ export function momentFromWorldAndSafety(
     } else if (fact.kind === 'client-answered') answers = answers.append(timedFact);
   }
   const lastFact = event.facts.at(-1);
-  if (isDuplicated && feed === moment.feed && lastFact !== undefined)
+  const isUnlistedDuplicate = isDuplicated && feed === moment.feed;
+  if (isUnlistedDuplicate && lastFact !== undefined)
     feed = feed.append({ ...when, fact: lastFact });
   // Routine heartbeats change no role or term.
   if (!isRoutine) timeline = withUpdatedLanes(timeline, world);

@@ -33,23 +33,13 @@ export function appendMoment(branch: MutableBranch, tip: Moment): void {
   if (tip === branch.tip) return;
   branch.tip = tip;
   const { events, exchanges } = tip.world;
-  const eventsSinceCheckpoint =
-    events - (branch.checkpoints[branch.checkpoints.length - 1] as Moment).world.events;
-  if (
-    eventsSinceCheckpoint >= Math.max(EVENTS_PER_CHECKPOINT, exchanges.length / MESSAGES_PER_EVENT)
-  )
-    branch.checkpoints.push(tip);
+  const eventsSinceCheckpoint = events - branch.checkpoints.at(-1)!.world.events;
+  const interval = Math.max(EVENTS_PER_CHECKPOINT, exchanges.length / MESSAGES_PER_EVENT);
+  if (eventsSinceCheckpoint >= interval) branch.checkpoints.push(tip);
 }
 
-export function toReadonlyBranch({
-  id,
-  name,
-  parent,
-  fork,
-  actions,
-  tip,
-  checkpoints,
-}: MutableBranch): Branch {
+export function toReadonlyBranch(branch: MutableBranch): Branch {
+  const { id, name, parent, fork, actions, tip, checkpoints } = branch;
   const { world } = checkpoints[0] as Moment;
   const forkAt = parent === null ? 0 : (findActionAfter(actions, fork)?.timed.at ?? world.time);
   return { id, name, parent: parent?.id ?? null, fork, forkAt, actions, tip };
@@ -90,9 +80,8 @@ export function findLastCheckpoint(
   { checkpoints }: MutableBranch,
   isTooLate: (moment: Moment) => boolean,
 ): Moment {
-  return checkpoints[
-    binarySearch(1, checkpoints.length, (index) => isTooLate(checkpoints[index] as Moment)) - 1
-  ] as Moment;
+  const firstTooLate = binarySearch(1, checkpoints.length, (i) => isTooLate(checkpoints[i]!));
+  return checkpoints[firstTooLate - 1]!;
 }
 
 /** A branch with the last moment that two branches share, and the number of events before it. */
@@ -125,10 +114,6 @@ export function findActionAfter(
   actions: readonly UserCommandAtEvent[],
   events: number,
 ): UserCommandAtEvent | undefined {
-  const index = binarySearch(
-    0,
-    actions.length,
-    (i) => (actions[i] as UserCommandAtEvent).after >= events,
-  );
+  const index = binarySearch(0, actions.length, (i) => actions[i]!.after >= events);
   return actions[index]?.after === events ? actions[index] : undefined;
 }

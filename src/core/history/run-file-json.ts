@@ -76,11 +76,7 @@ export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object
       view: withoutDefaults(RUN_FILE_DEFAULTS.view, { ...view, time }),
     },
   );
-  return {
-    raftarium: fileVersionOfRun(run),
-    seed,
-    ...rest,
-  };
+  return { raftarium: fileVersionOfRun(run), seed, ...rest };
 }
 
 /** The oldest version whose releases play this run as we do. */
@@ -238,24 +234,17 @@ function checkBranches(branches: readonly BranchData[]): void {
   });
   checkEventLimit(sum(branches.map(({ events, fork }) => events - fork)));
   const count = sum(branches.map(({ actions }) => actions.length));
-  const max = RUN_FILE_LIMITS.actions;
-  if (count > max)
-    throwValidationProblems({
-      kind: 'too-many',
-      path: 'branches',
-      of: 'actions',
-      count,
-      most: max,
-    });
+  const most = RUN_FILE_LIMITS.actions;
+  if (count > most)
+    throwValidationProblems({ kind: 'too-many', path: 'branches', of: 'actions', count, most });
 }
 
 /** Rejects a branch whose events are out of order: shared events first, then its actions with one event each. */
 function checkEventOrder({ fork, actions, events }: BranchData, path: string): void {
   let min = fork;
-  actions.forEach(({ after }, i) => {
-    const afterPath = childJsonPath(childJsonPath(childJsonPath(path, 'actions'), i), 'after');
-    min = 1 + checkInRange(after, afterPath, min, RUN_FILE_LIMITS.events);
-  });
+  for (const [i, { after }] of actions.entries()) {
+    min = 1 + checkInRange(after, `${path}.actions[${i}].after`, min, RUN_FILE_LIMITS.events);
+  }
   checkInRange(events, childJsonPath(path, 'events'), min, RUN_FILE_LIMITS.events);
 }
 

@@ -5,7 +5,7 @@ import {
   MAX_TYPED_COMMAND_LENGTH,
   parseKvCommand,
   toBackwardCompatibleKvText,
-  type KvCommand as ClientCommand,
+  type KvCommand,
 } from '../kv/command.js';
 import { BUG_EDITS, type BugName } from '../edits/bugs.js';
 import {
@@ -13,7 +13,7 @@ import {
   CAPABILITY_NAMES,
   type CapabilityName,
 } from '../raft/capabilities.js';
-import type { ClientIdAndSequence } from '../raft/log.js';
+import { isSameEntry, type ClientIdAndSequence } from '../raft/log.js';
 import type { Entry, NodeId } from '../raft/node.js';
 import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { READ_MODES } from '../server/read-modes.js';
@@ -107,24 +107,19 @@ export const RUN_FILE_DEFAULTS = {
   view: { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null } as SavedPlaybackPosition,
 };
 
-const nameValidator = boundedStringValidator(RUN_FILE_LIMITS.characters);
+const nullByDefault = <T>(validate: Validator<T>): Validator<T | null> =>
+  validatorWithDefault(null, nullableValidator(validate));
+
+const shortTextValidator = boundedStringValidator(RUN_FILE_LIMITS.characters);
 
 /** A client's command that the key-value store knows. */
-export const kvCommandValidator: Validator<ClientCommand> = (value, path, ctx) => {
+export const kvCommandValidator: Validator<KvCommand> = (value, path, ctx) => {
   const written = boundedStringValidator(MAX_TYPED_COMMAND_LENGTH, 'command')(value, path, ctx);
   const parsed = parseKvCommand(written);
   if (parsed.ok) return parsed.command;
-  return throwValidationProblems(
-    parsed.error === 'too-long'
-      ? {
-          kind: 'too-many',
-          path,
-          of: 'characters',
-          count: parsed.length,
-          most: MAX_KV_COMMAND_LENGTH,
-        }
-      : { kind: 'wrong', path, expected: 'command' },
-  );
+  if (parsed.error !== 'too-long') return throwUnexpectedValue(path, 'command');
+  const [count, most] = [parsed.length, MAX_KV_COMMAND_LENGTH];
+  return throwValidationProblems({ kind: 'too-many', path, of: 'characters', count, most });
 };
 
 /** The same, but as the author wrote it, so that every release can read the run after it is saved again. */
@@ -147,13 +142,8 @@ export const settingsValidator: Validator<Partial<SimulationSettings>> = (value,
   const setting = findInvalidSetting({ ...DEFAULT_SETTINGS, ...parsed });
   if (setting === null) return parsed;
   const [least, most] = SETTING_LIMITS[setting];
-  return throwValidationProblems({
-    kind: 'setting',
-    path: childJsonPath(path, setting),
-    setting,
-    least,
-    most,
-  });
+  const settingPath = childJsonPath(path, setting);
+  return throwValidationProblems({ kind: 'setting', path: settingPath, setting, least, most });
 };
 
 const presetValidator = enumValidator(Object.keys(RULE_PRESETS) as RulePresetName[], 'preset');
@@ -203,7 +193,7 @@ const diskValidator: Validator<InitialDisk> = (value, path, ctx) => {
       highestBareTermIn(value),
       integerRangeValidator(0, RUN_FILE_LIMITS.term),
     ),
-    votedFor: validatorWithDefault(null, nullableValidator(boundedStringValidator(2, 'node'))),
+    votedFor: nullByDefault(boundedStringValidator(2, 'node')),
     log: validatorWithDefault([], logValidator),
   });
   const committedField = optionalFieldsValidator({
@@ -230,7 +220,9 @@ const entryValidator = objectValidator<Entry>({
 });
 
 const entryOrTermValidator: Validator<Entry | number> = (value, path, ctx) =>
-  (typeof value === 'number' ? entryTermValidator : entryValidator)(value, path, ctx);
+  typeof value === 'number'
+    ? entryTermValidator(value, path, ctx)
+    : entryValidator(value, path, ctx);
 
 /** A bare term gets a command that depends only on it and on its index, as Log Matching requires (§5.3). */
 export const commandOfBareTerm = (index: number, term: number): string => `SET k${index} = ${term}`;
@@ -246,17 +238,13 @@ const logValidator: Validator<readonly Entry[]> = (value, path, ctx) => {
 const disksValidator: Validator<readonly InitialDisk[]> = (value, path, ctx) => {
   const parsed = listValidator(SETTING_LIMITS.nodes[1], diskValidator)(value, path, ctx);
   const committed: Entry[] = [];
-  parsed.forEach(({ log, committed: count = 0 }, i) => {
-    log.slice(0, count).forEach((entry, index) => {
-      const first = (committed[index] ??= entry);
-      if (first.term === entry.term && first.command === entry.command) return;
-      throwValidationProblems({
-        kind: 'wrong',
-        path: childJsonPath(childJsonPath(path, i), 'committed'),
-        expected: 'agreement',
-      });
-    });
-  });
+  for (const [i, { log, committed: count = 0 }] of parsed.entries()) {
+    for (const [position, entry] of log.slice(0, count).entries()) {
+      committed[position] ??= entry;
+      if (!isSameEntry(committed[position], entry))
+        throwUnexpectedValue(childJsonPath(childJsonPath(path, i), 'committed'), 'agreement');
+    }
+  }
   return parsed;
 };
 
@@ -266,24 +254,13 @@ const editsValidator: Validator<LineEdits> = (value, path, ctx) => {
   const parsed = Object.entries(value).map(([name, typed]: [string, unknown]) => {
     const linePath = childJsonPath(path, formatUntrustedName(name));
     if (!isEditableLineName(name)) {
-      return throwValidationProblems({
-        kind: 'unknown',
-        path: linePath,
-        nearest: findSimilarName(name, Object.keys(EDITABLE_LINES)),
-      });
+      const nearest = findSimilarName(name, Object.keys(EDITABLE_LINES));
+      return throwValidationProblems({ kind: 'unknown', path: linePath, nearest });
     }
-    const line = validateEditedLine(
-      name,
-      boundedStringValidator(RUN_FILE_LIMITS.characters)(typed, linePath, ctx),
-    );
-    return line.ok
-      ? ([name, line.text] as const)
-      : throwValidationProblems({
-          kind: 'line',
-          path: linePath,
-          error: line.error,
-          nearest: suggestNameForError(line.error),
-        });
+    const line = validateEditedLine(name, shortTextValidator(typed, linePath, ctx));
+    if (line.ok) return [name, line.text] as const;
+    const nearest = suggestNameForError(line.error);
+    return throwValidationProblems({ kind: 'line', path: linePath, error: line.error, nearest });
   });
   return Object.fromEntries(parsed.filter(([name, line]) => line !== EDITABLE_LINES[name].text));
 };
@@ -345,10 +322,7 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
     ),
     stream: objectValidator({
       to: validatorWithDefault(CURRENT_LEADER_ALIAS, nodeOrLeader),
-      every: validatorWithDefault(
-        null,
-        nullableValidator(integerRangeValidator(...SETTING_LIMITS.every)),
-      ),
+      every: nullByDefault(integerRangeValidator(...SETTING_LIMITS.every)),
     }),
     kill: mergeValidators(
       objectValidator({ node }),
@@ -402,67 +376,51 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
     weather: objectValidator({ strength: numberRangeValidator(...SETTING_LIMITS.strength) }),
     edit: objectValidator({ edits: validatorWithDefault({}, editsValidator) }),
     mistake: objectValidator({
-      mistake: validatorWithDefault(
-        null,
-        nullableValidator(enumValidator(Object.keys(BUG_EDITS) as BugName[], 'mistake')),
-      ),
-      node: validatorWithDefault(null, nullableValidator(node)),
+      mistake: nullByDefault(enumValidator(Object.keys(BUG_EDITS) as BugName[], 'mistake')),
+      node: nullByDefault(node),
     }),
   };
   const commandKind = objectValidator({
     do: enumValidator(Object.keys(commands) as SimulationCommand['do'][], 'action'),
   });
-  const schemas = Object.entries<Validator<object>>(commands).map(
+  const validators = Object.entries<Validator<object>>(commands).map(
     ([kind, rest]) =>
       [kind, mergeValidators(commandKind, rest) as Validator<SimulationCommand>] as const,
   );
-  return unionValidator(Object.fromEntries(schemas), (...object) => commandKind(...object).do);
+  return unionValidator(Object.fromEntries(validators), (...object) => commandKind(...object).do);
 }
 
 /** The commands and the view of a run whose clusters have at most this size. */
 export function commandsAndViewValidatorFor(nodes: number) {
   const command = commandValidatorFor(nodes);
   const node = enumValidator(nodeIdsForSize(nodes), 'node');
+  const commandWithTime = mergeValidators(objectValidator({ at: timeValidator }), command);
   const timed: Validator<TimedCommand> = (value, path, ctx) => {
-    const { at, ...rest } = mergeValidators(objectValidator({ at: timeValidator }), command)(
-      value,
-      path,
-      ctx,
-    );
+    const { at, ...rest } = commandWithTime(value, path, ctx);
     return { at, command: rest };
   };
+  const timedWithEvent = mergeValidators(objectValidator({ after: eventNumberValidator }), timed);
   const action: Validator<UserCommandAtEvent> = (value, path, ctx) => {
-    const { after, ...rest } = mergeValidators(
-      objectValidator({ after: eventNumberValidator }),
-      timed,
-    )(value, path, ctx);
+    const { after, ...rest } = timedWithEvent(value, path, ctx);
     return { after, timed: rest };
   };
   const branch = objectValidator<BranchData>({
-    name: validatorWithDefault(null, nullableValidator(nameValidator)),
-    parent: validatorWithDefault(
-      null,
-      nullableValidator(integerRangeValidator(0, RUN_FILE_LIMITS.branches)),
-    ),
+    name: nullByDefault(shortTextValidator),
+    parent: nullByDefault(integerRangeValidator(0, RUN_FILE_LIMITS.branches)),
     fork: validatorWithDefault(0, eventNumberValidator),
     events: validatorWithDefault(0, eventCountValidator),
     actions: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.actions, action)),
   });
+  const defaultView = RUN_FILE_DEFAULTS.view;
   const view = objectValidator<SavedPlaybackPosition>({
     branch: validatorWithDefault(
-      RUN_FILE_DEFAULTS.view.branch,
+      defaultView.branch,
       integerRangeValidator(0, RUN_FILE_LIMITS.branches),
     ),
-    events: validatorWithDefault(RUN_FILE_DEFAULTS.view.events, eventNumberValidator),
-    time: validatorWithDefault(
-      RUN_FILE_DEFAULTS.view.time,
-      numberRangeValidator(0, RUN_FILE_LIMITS.time),
-    ),
-    speed: validatorWithDefault(
-      RUN_FILE_DEFAULTS.view.speed,
-      numberRangeValidator(...RUN_FILE_LIMITS.speed),
-    ),
-    selected: validatorWithDefault(RUN_FILE_DEFAULTS.view.selected, nullableValidator(node)),
+    events: validatorWithDefault(defaultView.events, eventNumberValidator),
+    time: validatorWithDefault(defaultView.time, numberRangeValidator(0, RUN_FILE_LIMITS.time)),
+    speed: validatorWithDefault(defaultView.speed, numberRangeValidator(...RUN_FILE_LIMITS.speed)),
+    selected: nullByDefault(node),
   });
   return objectValidator({
     agenda: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.actions, timed)),
@@ -470,7 +428,7 @@ export function commandsAndViewValidatorFor(nodes: number) {
       [RUN_FILE_DEFAULTS.branch],
       listValidator(RUN_FILE_LIMITS.branches, branch),
     ),
-    view: validatorWithDefault(RUN_FILE_DEFAULTS.view, view),
+    view: validatorWithDefault(defaultView, view),
   });
 }
 
@@ -479,18 +437,13 @@ function linkQualityValidator(
   ends: Validator<{ from: NodeId; to: NodeId }>,
 ): Validator<Omit<Extract<SimulationCommand, { do: 'link' }>, 'do'>> {
   const quality = objectValidator({
-    latency: validatorWithDefault(null, nullableValidator(numberPairValidator)),
-    loss: validatorWithDefault(null, nullableValidator(numberValidator)),
+    latency: nullByDefault(numberPairValidator),
+    loss: nullByDefault(numberValidator),
   });
   return (value, path, ctx) => {
     const { latency, loss, ...link } = mergeValidators(ends, quality)(value, path, ctx);
-    settingsValidator(
-      { ...(latency !== null && { latency }), ...(loss !== null && { loss }) },
-      path,
-      {
-        ignored: ctx.ignored,
-      },
-    );
+    const settings = { ...(latency !== null && { latency }), ...(loss !== null && { loss }) };
+    settingsValidator(settings, path, { ignored: ctx.ignored });
     return { ...link, latency, loss };
   };
 }

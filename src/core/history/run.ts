@@ -49,17 +49,17 @@ export class Run implements RunSource {
   #branches = new Map<number, MutableBranch>();
   readonly #deleted = new Map<number, MutableBranch>();
   #nextId = 0;
-  readonly #past: ImportedTraceBranch | null;
+  readonly #recording: ImportedTraceBranch | null;
 
-  constructor(origin: Origin, past: ImportedTraceBranch | null = null) {
+  constructor(origin: Origin, recording: ImportedTraceBranch | null = null) {
     this.origin = origin;
-    this.#past = past;
-    this.#add(null, 0, [], past?.first ?? createFirstMoment(origin));
+    this.#recording = recording;
+    this.#add(null, 0, [], recording?.first ?? createFirstMoment(origin));
   }
 
   /** True if the first branch was recorded from a real system. Such a run cannot be saved as data. */
   get isRecorded(): boolean {
-    return this.#past !== null;
+    return this.#recording !== null;
   }
 
   toData(): RunData {
@@ -88,9 +88,8 @@ export class Run implements RunSource {
   at(id: number, events: number): Moment {
     const branch = this.#get(id);
     this.#extendRecorded(branch, ({ world }) => world.events < events);
-    if (!(Number.isInteger(events) && events >= 0 && events <= branch.tip.world.events)) {
-      throw new RangeError(`branch ${id} has no event ${events}`);
-    }
+    const exists = Number.isInteger(events) && events >= 0 && events <= branch.tip.world.events;
+    if (!exists) throw new RangeError(`branch ${id} has no event ${events}`);
     const owner = branchOwningEvent(branch, events);
     let moment = findLastCheckpoint(owner, ({ world }) => world.events > events);
     while (moment.world.events < events) moment = this.#nextMoment(branch, moment);
@@ -141,15 +140,15 @@ export class Run implements RunSource {
 
   /** The fields that a recorded branch does not contain. */
   unknownFieldsOn(id: number): ReadonlySet<PossiblyUnknownField> {
-    return this.#past !== null && this.#isRecorded(this.#get(id))
-      ? this.#past.unknownFields
+    return this.#recording !== null && this.#isRecorded(this.#get(id))
+      ? this.#recording.unknownFields
       : NO_UNKNOWN_FIELDS;
   }
 
   /** The last possible time of a branch in ms. Only a recorded branch has an end. */
   endTimeOf(id: number): number {
     const branch = this.#get(id);
-    return this.#past !== null && this.#isRecorded(branch) ? this.#past.end : Infinity;
+    return this.#recording !== null && this.#isRecorded(branch) ? this.#recording.end : Infinity;
   }
 
   /** The time in ms of the first event that two branches don't share. */
@@ -232,16 +231,9 @@ export class Run implements RunSource {
     actions: UserCommandAtEvent[],
     moment: Moment,
   ): MutableBranch {
-    const branch = {
-      id: this.#nextId++,
-      name: null,
-      parent,
-      fork,
-      actions,
-      tip: moment,
-      checkpoints: [moment],
-    };
-    this.#branches.set(branch.id, branch);
+    const id = this.#nextId++;
+    const branch = { id, name: null, parent, fork, actions, tip: moment, checkpoints: [moment] };
+    this.#branches.set(id, branch);
     return branch;
   }
 
@@ -273,9 +265,9 @@ export class Run implements RunSource {
   /** The next recorded moment, or the same one at the end; null on simulated branches. */
   #nextRecordedMoment(branch: MutableBranch, moment: Moment): Moment | null {
     const { events } = moment.world;
-    if (this.#past === null || !this.#isRecorded(branchOwningEvent(branch, events + 1)))
+    if (this.#recording === null || !this.#isRecorded(branchOwningEvent(branch, events + 1)))
       return null;
-    return this.#past.after(moment) ?? moment;
+    return this.#recording.after(moment) ?? moment;
   }
 
   /** Extends a recorded branch while its last moment is too early. */
@@ -291,9 +283,10 @@ export class Run implements RunSource {
   /** A moment from which the simulation can continue at a time in ms: by default, that of the action that follows. */
   #toResumable(branch: MutableBranch, moment: Moment, at?: number): Moment {
     const { events, time } = moment.world;
-    if (this.#past === null || !this.#isRecorded(branchOwningEvent(branch, events))) return moment;
+    if (this.#recording === null || !this.#isRecorded(branchOwningEvent(branch, events)))
+      return moment;
     const start = at ?? findActionAfter(branch.actions, events)?.timed.at ?? time;
-    return this.#past.toResumable(moment, Math.max(time, start));
+    return this.#recording.toResumable(moment, Math.max(time, start));
   }
 
   /** Starts the timers of a branch that leaves a recording at its first action, so that none expires before it. */
@@ -305,7 +298,7 @@ export class Run implements RunSource {
   }
 
   #isRecorded({ parent }: MutableBranch): boolean {
-    return this.#past !== null && parent === null;
+    return this.#recording !== null && parent === null;
   }
 
   #appendAction(branch: MutableBranch, timed: TimedCommand): void {

@@ -80,12 +80,9 @@ export class SavedRunReplayer {
   }
 
   /** Starts a branch where it left its parent: at the time of its first action. */
-  *#startBranch({
-    name,
-    parent,
-    fork,
-    actions: [first],
-  }: BranchData): Generator<number, ReplayedBranch> {
+  *#startBranch(branch: BranchData): Generator<number, ReplayedBranch> {
+    const { name, parent, fork } = branch;
+    const [first] = branch.actions;
     const { run } = this;
     let started: ReplayedBranch = { id: 0, saved: [] };
     if (parent !== null) {
@@ -121,12 +118,8 @@ export class SavedRunReplayer {
     // Recorded events are processed when they are needed.
     if (run.isRecorded && parent === null) return replayed;
     const end = events + shift;
-    const last = yield* this.#advanceTo(
-      id,
-      run.branch(id).tip,
-      { time: Infinity, events: end },
-      end,
-    );
+    const { tip } = run.branch(id);
+    const last = yield* this.#advanceTo(id, tip, { time: Infinity, events: end }, end);
     if (last.world.events < end) this.#recordDifference(last.world.time, last, events);
     return replayed;
   }
@@ -141,12 +134,8 @@ export class SavedRunReplayer {
     const minEvents = (actions[actionsDone - 1]?.after ?? -1) + 1;
     const events = target.events + this.#shiftOf(replayed, actionsDone);
     const maxEvents = actions[actionsDone]?.after ?? Infinity;
-    return yield* this.#advanceTo(
-      id,
-      run.at(id, Math.max(before, minEvents)),
-      { ...target, events },
-      maxEvents,
-    );
+    const from = run.at(id, Math.max(before, minEvents));
+    return yield* this.#advanceTo(id, from, { ...target, events }, maxEvents);
   }
 
   /** The moment of a branch that corresponds to a saved number of events. */
@@ -155,10 +144,8 @@ export class SavedRunReplayer {
     const { actions, tip } = this.run.branch(id);
     const actionsDone = saved.findLastIndex(({ after }) => after < events) + 1;
     const maxEvents = actions[actionsDone]?.after ?? tip.world.events;
-    return this.run.at(
-      id,
-      Math.max(0, Math.min(events + this.#shiftOf(replayed, actionsDone), maxEvents)),
-    );
+    const shifted = events + this.#shiftOf(replayed, actionsDone);
+    return this.run.at(id, Math.max(0, Math.min(shifted, maxEvents)));
   }
 
   /** Advances from a moment to a position, or up to an event. */

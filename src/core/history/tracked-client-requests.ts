@@ -109,7 +109,8 @@ function buildClientCalls(
       const key = session && `${session.sequence} ${session.client}`;
       const lastFailed = lastFailedByCommand.get(command);
       const isRetry = lastFailed?.end && at - lastFailed.end.at <= RETRY_WINDOW_MS;
-      const previous = key === null ? (isRetry ? lastFailed : undefined) : bySession.get(key);
+      const retried = isRetry ? lastFailed : undefined;
+      const previous = key === null ? retried : bySession.get(key);
       if (previous !== undefined) clients.delete(previous.call);
       lastFailedByCommand.delete(command);
       if (name !== undefined) {

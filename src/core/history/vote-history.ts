@@ -33,8 +33,8 @@ export function addFactToVoteHistory(
   world?: World,
 ): VoteHistory {
   const added = addVote(votes, fact, at, world);
-  if (world === undefined || (fact.kind !== 'election-started' && fact.kind !== 'vote-granted'))
-    return added;
+  const isVote = fact.kind === 'election-started' || fact.kind === 'vote-granted';
+  if (world === undefined || !isVote) return added;
   const down = world.servers.filter(({ status }) => status === 'down').map(({ id }) => id);
   return updateTermVotes(added, fact.term, (termVotes) =>
     down.length === 0 && termVotes.down === undefined ? termVotes : { ...termVotes, down },
@@ -43,36 +43,20 @@ export function addFactToVoteHistory(
 
 function addVote(votes: VoteHistory, fact: Fact, at: number, world?: World): VoteHistory {
   switch (fact.kind) {
-    case 'election-started':
-      return addBallot(withVoters(votes, fact, world), fact.term, {
-        voter: fact.node,
-        candidate: fact.node,
-        state: 'counted',
-        at,
-      });
+    case 'election-started': {
+      const ballot: Ballot = { voter: fact.node, candidate: fact.node, state: 'counted', at };
+      return addBallot(withVoters(votes, fact, world), fact.term, ballot);
+    }
     case 'vote-granted':
-      return addBallot(votes, fact.term, {
-        voter: fact.node,
-        candidate: fact.candidate,
-        state: 'granted',
-        at,
-      });
-    case 'vote-refused':
-      return addBallot(votes, fact.term, {
-        voter: fact.node,
-        candidate: fact.candidate,
-        state: 'refused',
-        at,
-      });
-    case 'vote-counted':
-      return fact.granted
-        ? addBallot(votes, fact.term, {
-            voter: fact.voter,
-            candidate: fact.node,
-            state: 'counted',
-            at,
-          })
-        : votes;
+    case 'vote-refused': {
+      const state = fact.kind === 'vote-granted' ? 'granted' : 'refused';
+      const { node: voter, candidate, term } = fact;
+      return addBallot(votes, term, { voter, candidate, state, at });
+    }
+    case 'vote-counted': {
+      const { voter, node: candidate, term, granted } = fact;
+      return granted ? addBallot(votes, term, { voter, candidate, state: 'counted', at }) : votes;
+    }
     case 'reply-ignored':
       // A vote counts as given even if it arrives after the election.
       return fact.reason === 'election-over'
@@ -124,14 +108,11 @@ function markVoteArrived(
 function addBallot(votes: VoteHistory, term: number, ballot: Ballot): VoteHistory {
   const isSamePair = (other: Ballot) =>
     other.voter === ballot.voter && other.candidate === ballot.candidate;
-  return updateTermVotes(votes, term, (termVotes) =>
-    termVotes.ballots.some((other) => isSamePair(other) && other.state === 'counted')
-      ? termVotes
-      : {
-          ...termVotes,
-          ballots: [...termVotes.ballots.filter((other) => !isSamePair(other)), ballot],
-        },
-  );
+  return updateTermVotes(votes, term, (termVotes) => {
+    const { ballots } = termVotes;
+    if (ballots.some((other) => isSamePair(other) && other.state === 'counted')) return termVotes;
+    return { ...termVotes, ballots: [...ballots.filter((other) => !isSamePair(other)), ballot] };
+  });
 }
 
 function updateTermVotes(

@@ -39,13 +39,9 @@ export function parseKvCommand(text: string): KvParseResult {
   if (parsed.ok || parsed.error === 'empty' || parsed.error === 'too-long') return parsed;
   const normalized = toHalfWidth(text);
   // `x = 5` can only mean SET.
-  const isSet =
-    /^\s*[^\s=]+\s*=/.test(normalized) && parseVerb(/[^\s=]+/.exec(normalized)?.[0] ?? '') === null;
-  return isSet
-    ? parseStrictly(`SET ${normalized}`)
-    : normalized === text
-      ? parsed
-      : parseStrictly(normalized);
+  const assigned = /^\s*([^\s=]+)\s*=/.exec(normalized)?.[1];
+  const isAssignment = assigned !== undefined && parseVerb(assigned) === null;
+  return parseStrictly(isAssignment ? `SET ${normalized}` : normalized);
 }
 
 /** A command as it was typed, or in log form if the first releases could not parse it. */

@@ -136,11 +136,11 @@ export function withCapabilities(rules: Rules, names: readonly CapabilityName[])
   if (names.length === 0) return rules;
   const byBaseRules = rulesCache.get(names) ?? new Map<Rules, Rules>();
   rulesCache.set(names, byBaseRules);
-  const extended =
+  const extended: Rules =
     byBaseRules.get(rules) ??
     Object.assign({ ...rules }, ...names.map((name) => CAPABILITY_DEFINITIONS[name].rules));
-  byBaseRules.set(rules, extended as Rules);
-  return extended as Rules;
+  byBaseRules.set(rules, extended);
+  return extended;
 }
 
 /** Validates names and adds their dependencies; null if a name is unknown or excludes another. */

@@ -35,14 +35,8 @@ export function advanceCommitIndex(ctx: StepContext): void {
 function commitIndexForVoters(set: readonly NodeId[], leader: RaftNode, rules: Rules): number {
   const { id, commitIndex, log, currentTerm } = leader;
   const counted = rules.outsiderCountsItself() && !set.includes(id) ? [id, ...set] : set;
-  const majority = rules.majority(set.length);
-  return rules.leaderCommit(
-    commitIndex,
-    matchIndexesOf(counted, leader),
-    majority,
-    log,
-    currentTerm,
-  );
+  const matches = matchIndexesOf(counted, leader);
+  return rules.leaderCommit(commitIndex, matches, rules.majority(set.length), log, currentTerm);
 }
 
 /** All servers 1: applies committed entries in the order of the log. */
@@ -66,7 +60,9 @@ export function emitOldTermNotCommitted(ctx: StepContext, index: number, followe
   if (index <= node.commitIndex || !isFromEarlierTerm) return;
   const holders = nodesWithEntry(node, index);
   const otherHolders = holders.filter((id) => id !== follower);
-  if (!hasQuorum(voterSetsOf(node), holders) || hasQuorum(voterSetsOf(node), otherHolders)) return;
+  const voters = voterSetsOf(node);
+  const completesMajority = hasQuorum(voters, holders) && !hasQuorum(voters, otherHolders);
+  if (!completesMajority) return;
   const { term, command } = node.log.at(index);
   const { count: copies, size: clusterSize, joint } = tallyQuorum(node, holders);
   ctx.emit({

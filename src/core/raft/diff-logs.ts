@@ -1,4 +1,4 @@
-import { isSameEntry, type Log } from './log.js';
+import { isSameEntry, type Entry, type Log } from './log.js';
 
 /** The difference between two versions of a log. */
 export interface LogChange {
@@ -29,4 +29,15 @@ export function diffLogs(oldLog: Log, newLog: Log, sameUpTo: number): LogChange 
   let deletedTo = oldLog.length;
   while (deletedTo >= from && deletedTo <= newLog.length && isSame(deletedTo)) deletedTo--;
   return { from, stored, deletedTo };
+}
+
+/** Replaces everything from an index on. Equal entries stay, so the result is the same object if nothing changed. */
+export function withEntriesFrom(log: Log, from: number, entries: readonly Entry[]): Log {
+  const firstDifference = entries.findIndex(
+    (entry, i) => !log.has(from + i) || !isSameEntry(log.at(from + i), entry),
+  );
+  const kept = firstDifference < 0 ? entries.length : firstDifference;
+  return entries
+    .slice(kept)
+    .reduce((all, entry) => all.append(entry), log.truncate(from - 1 + kept));
 }

@@ -1,5 +1,5 @@
 import { isVoter } from './configuration.js';
-import { msSinceRecentLeader } from './follower-contact.js';
+import { knownLeaderOf, msSinceRecentLeader } from './follower-contact.js';
 import { becomeLeader } from './leader.js';
 import type { RequestVote, RequestVoteReply } from './messages.js';
 import {
@@ -122,7 +122,7 @@ function tryIgnoreCandidate(
     node: node.id,
     candidate: candidateId,
     term,
-    leader: node.leadership === null ? node.leaderId : node.id,
+    leader: knownLeaderOf(node),
     ago,
     ...(rules.adoptsIgnoredTerm() && term > node.currentTerm && { despite: 'adopts-term' }),
   });
@@ -157,12 +157,10 @@ function decideVote(ctx: StepContext, request: RequestVote): boolean {
   }
   const ownLastEntry = { index: lastLogIndex(node.log), term: lastLogTerm(node.log) };
   const candidateLastEntry = { index: request.lastLogIndex, term: request.lastLogTerm };
-  const rejectionReasonBy = (ruleSet: Rules) =>
-    !ruleSet.mayVoteFor(node.votedFor, candidate)
-      ? 'already-voted'
-      : ruleSet.isUpToDate(candidateLastEntry, ownLastEntry)
-        ? null
-        : 'log-behind';
+  const rejectionReasonBy = (ruleSet: Rules) => {
+    if (!ruleSet.mayVoteFor(node.votedFor, candidate)) return 'already-voted';
+    return ruleSet.isUpToDate(candidateLastEntry, ownLastEntry) ? null : 'log-behind';
+  };
   const reason = rejectionReasonBy(rules);
   const correctReason = rejectionReasonBy(FIGURE_2_RULES);
   if (reason === 'already-voted') {

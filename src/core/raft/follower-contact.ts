@@ -1,14 +1,13 @@
-import type { LeaderCapabilityState, NodeId } from './node.js';
+import type { LeaderCapabilityState, NodeId, RaftNode } from './node.js';
 import type { StepContext } from './step-context.js';
 
 /** A new leader's state for capabilities; null if no capability needs it. */
-export function initialLeaderCapabilityState({
-  rules,
-  time,
-}: StepContext): LeaderCapabilityState | null {
-  return rules.checksQuorum() || rules.transfers() || rules.readsByIndex() || rules.hasLearners()
-    ? { since: time.now, heardAt: {}, transfer: null, hasYielded: false, reads: [] }
-    : null;
+export function initialLeaderCapabilityState(ctx: StepContext): LeaderCapabilityState | null {
+  const { rules, time } = ctx;
+  const isNeeded =
+    rules.checksQuorum() || rules.transfers() || rules.readsByIndex() || rules.hasLearners();
+  if (!isNeeded) return null;
+  return { since: time.now, heardAt: {}, transfer: null, hasYielded: false, reads: [] };
 }
 
 /** Does nothing unless the node leads and has such state. */
@@ -43,3 +42,6 @@ export function msSinceRecentLeader(ctx: StepContext, rules = ctx.rules): number
   const ago = node.leadership === null ? time.now - (node.leaderHeardAt ?? -Infinity) : 0;
   return rules.hasRecentLeader(ago, minTimeout) ? ago : null;
 }
+
+export const knownLeaderOf = ({ id, leadership, leaderId }: RaftNode): NodeId | null =>
+  leadership === null ? leaderId : id;

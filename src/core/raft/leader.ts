@@ -97,6 +97,7 @@ function emitEntryStored(
   const { id, log, currentTerm, leadership } = ctx.node;
   const index = lastLogIndex(log);
   const { term, command } = log.at(index);
+  const others = followersOf(ctx.node).length;
   const fact = {
     kind: 'entry-stored',
     rule,
@@ -105,9 +106,10 @@ function emitEntryStored(
     term,
     command,
     sent,
-    others: followersOf(ctx.node).length,
+    others,
   } as const;
+  const isCommandInTransfer = leadership?.beyond?.transfer != null && rule !== 'members';
   if (term !== currentTerm) ctx.emit({ ...fact, despite: 'other-term' });
-  else if (leadership?.beyond?.transfer == null || rule === 'members') ctx.emit(fact);
-  else ctx.emit({ ...fact, despite: 'transferring' });
+  else if (isCommandInTransfer) ctx.emit({ ...fact, despite: 'transferring' });
+  else ctx.emit(fact);
 }

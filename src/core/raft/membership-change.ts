@@ -82,10 +82,8 @@ export function startMembershipChange(
   }
   const configuration = configurationOf(node);
   const learners = without(members.voters, newestVoterSet(configuration));
-  if (learners.length === 0 || !catchUp || !rules.hasLearners()) {
-    appendMembersChange(ctx, members);
-    return;
-  }
+  const needsCatchUp = learners.length > 0 && catchUp && rules.hasLearners();
+  if (!needsCatchUp) return appendMembersChange(ctx, members);
   ctx.emit({ kind: 'catch-up-started', rule: 'learners', node: node.id, learners });
   const newLearners = without(learners, configuration.learners);
   if (newLearners.length > 0) {
@@ -160,7 +158,9 @@ export function continueMembershipChange(ctx: StepContext): void {
   continueCatchUp(ctx);
   const configuration = configurationOf(ctx.node);
   const transfer = ctx.node.leadership?.beyond?.transfer;
-  if (isJointConfiguration(configuration) && isConfigurationCommitted(ctx.node) && !transfer) {
+  const isJointCommitted =
+    isJointConfiguration(configuration) && isConfigurationCommitted(ctx.node);
+  if (isJointCommitted && !transfer) {
     appendConfiguration(ctx, { ...configuration, voters: [newestVoterSet(configuration)] });
   }
   const { node, rules } = ctx;
@@ -206,17 +206,18 @@ export function adoptLoggedConfiguration(ctx: StepContext, oldNode: RaftNode): v
   const { node, rules } = ctx;
   if (hasFixedMembers(oldNode) && hasFixedMembers(node)) return;
   const [before, configuration] = [configurationOf(oldNode), configurationOf(node)];
-  if (
+  const hasChanged =
     node.log.configured !== oldNode.log.configured &&
-    formatConfiguration(configuration) !== formatConfiguration(before)
-  ) {
+    formatConfiguration(configuration) !== formatConfiguration(before);
+  if (hasChanged) {
     const isRollback =
       formatConfiguration(configurationOf(oldNode, node.log.configured?.index ?? 0)) ===
       formatConfiguration(configuration);
     emitConfigured(ctx, before, isRollback ? 'fell-back' : 'received');
   }
-  if (canLead(node, rules) === (node.electionTimer !== null)) return;
+  const hasTimer = node.electionTimer !== null;
+  if (hasTimer === canLead(node, rules)) return;
   const follower = ctx.editNode();
-  follower.electionTimer = follower.electionTimer === null ? ctx.newElectionTimer() : null;
+  follower.electionTimer = hasTimer ? null : ctx.newElectionTimer();
   follower.candidacy = null;
 }

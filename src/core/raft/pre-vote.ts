@@ -1,6 +1,6 @@
-import { msSinceRecentLeader } from './follower-contact.js';
+import { knownLeaderOf, msSinceRecentLeader } from './follower-contact.js';
 import type { ReplyInput, RequestVote } from './messages.js';
-import { isPreCandidate, lastLogIndex, lastLogTerm, type RaftNode } from './node.js';
+import { isPreCandidate, lastLogIndex, lastLogTerm } from './node.js';
 import { hasQuorum, otherVotersOf, tallyQuorum, voterSetsOf } from './quorum.js';
 import {
   sendVoteRequests,
@@ -43,16 +43,12 @@ export function startPreVote(ctx: StepContext): void {
 /** PreVote RPC, receiver. Its term, vote and timer stay as they are. */
 export function receivePreVote(ctx: StepContext, request: RequestVote): void {
   const { node, rules } = ctx;
-  const {
-    term,
-    candidateId: candidate,
-    lastLogIndex: candidateIndex,
-    lastLogTerm: candidateTerm,
-  } = request;
+  const { term, candidateId: candidate } = request;
   const common = { rule: 'pre-vote', node: node.id, candidate, term } as const;
   const ownLastEntry = { index: lastLogIndex(node.log), term: lastLogTerm(node.log) };
+  const candidateLastEntry = { index: request.lastLogIndex, term: request.lastLogTerm };
   const ago = msSinceRecentLeader(ctx);
-  const isUpToDate = rules.isUpToDate({ index: candidateIndex, term: candidateTerm }, ownLastEntry);
+  const isUpToDate = rules.isUpToDate(candidateLastEntry, ownLastEntry);
   const wouldVote = term > node.currentTerm && ago === null && isUpToDate;
   ctx.reply = { term: node.currentTerm, voteGranted: wouldVote };
   if (wouldVote) {
@@ -69,28 +65,20 @@ export function receivePreVote(ctx: StepContext, request: RequestVote): void {
     const { currentTerm } = node;
     ctx.emit({ kind: 'pre-vote-refused', reason: 'stale-term', ...common, currentTerm });
   } else if (ago !== null) {
-    ctx.emit({
-      kind: 'pre-vote-refused',
-      reason: 'has-leader',
-      ...common,
-      leader: knownLeaderOf(node),
-      ago,
-    });
+    const leader = knownLeaderOf(node);
+    ctx.emit({ kind: 'pre-vote-refused', reason: 'has-leader', ...common, leader, ago });
   } else {
     ctx.emit({
       kind: 'pre-vote-refused',
       reason: 'log-behind',
       ...common,
-      lastLogIndex: candidateIndex,
-      lastLogTerm: candidateTerm,
+      lastLogIndex: request.lastLogIndex,
+      lastLogTerm: request.lastLogTerm,
       ownLastLogIndex: ownLastEntry.index,
       ownLastLogTerm: ownLastEntry.term,
     });
   }
 }
-
-const knownLeaderOf = ({ id, leadership, leaderId }: RaftNode) =>
-  leadership === null ? leaderId : id;
 
 /** PreVote RPC, the reply at the pre-candidate. */
 export function receivePreVoteReply(ctx: StepContext, reply: ReplyInput<'/pre_vote'>): void {

@@ -17,23 +17,14 @@ export function receiveRead(ctx: StepContext, { call, command, by }: ReadInput):
   const { node, time } = ctx;
   const capabilityState = node.leadership?.beyond;
   if (capabilityState == null) {
-    ctx.emit({
-      kind: 'not-leader',
-      rule: 'client-to-leader',
-      node: node.id,
-      leader: node.leaderId,
-      command,
-    });
+    const { id, leaderId: leader } = node;
+    ctx.emit({ kind: 'not-leader', rule: 'client-to-leader', node: id, leader, command });
     return;
   }
   const readIndex = readIndexOf(ctx);
   const common = { node: node.id, command } as const;
   const left = by === 'lease' && readIndex !== null ? remainingLeaseMs(ctx) : 0;
   if (readIndex !== null && left > 0) {
-    const leaseProblem =
-      remainingLeaseMs(ctx, FIGURE_2_RULES) === 0 &&
-      (capabilityState.hasYielded ? 'has-yielded' : 'expired');
-    const despite = isBeforeFirstCommit(ctx, readIndex) ? 'no-commit-in-term' : leaseProblem;
     const fact = {
       kind: 'read-by-lease',
       rule: 'lease-reads',
@@ -41,7 +32,9 @@ export function receiveRead(ctx: StepContext, { call, command, by }: ReadInput):
       readIndex,
       left,
     } as const;
-    ctx.emit(despite === false ? fact : { ...fact, despite });
+    if (isBeforeFirstCommit(ctx, readIndex)) ctx.emit({ ...fact, despite: 'no-commit-in-term' });
+    else if (remainingLeaseMs(ctx, FIGURE_2_RULES) !== 0) ctx.emit(fact);
+    else ctx.emit({ ...fact, despite: capabilityState.hasYielded ? 'has-yielded' : 'expired' });
     ctx.resolveRead({ call, command, readIndex });
     return;
   }

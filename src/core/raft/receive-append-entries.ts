@@ -25,8 +25,8 @@ function rejectionHint(
   const { currentTerm, log } = node;
   if (rules.isTooShort(prevLogIndex, log.length))
     return rules.hintsLogLength() ? { lastLogIndex: log.length } : {};
-  if (rules.isStale(term, currentTerm) || !rules.hintsConflict() || !log.has(prevLogIndex))
-    return {};
+  const hasConflict = !rules.isStale(term, currentTerm) && log.has(prevLogIndex);
+  if (!hasConflict || !rules.hintsConflict()) return {};
   const conflictTerm = termAt(log, prevLogIndex);
   let conflictIndex = prevLogIndex;
   while (log.has(conflictIndex - 1) && termAt(log, conflictIndex - 1) === conflictTerm)
@@ -41,6 +41,8 @@ function tryAcceptEntries(ctx: StepContext, request: AppendEntries): boolean {
   const { id, currentTerm, log } = ctx.node;
   const { term, leaderId: leader, prevLogIndex, prevLogTerm, entries } = request;
   if (rules.isStale(term, currentTerm)) {
+    const resetsTimer =
+      ctx.node.electionTimer !== null && rules.appendRestartsTimer(request, currentTerm);
     ctx.emit({
       kind: 'append-refused',
       rule: 'append-entries-1',
@@ -49,17 +51,16 @@ function tryAcceptEntries(ctx: StepContext, request: AppendEntries): boolean {
       leader,
       term,
       currentTerm,
-      ...(ctx.node.electionTimer !== null &&
-        rules.appendRestartsTimer(request, currentTerm) && { resetsTimer: true }),
+      ...(resetsTimer && { resetsTimer }),
     });
     return false;
   }
   acceptLeader(ctx, request);
   const uncovered = trimRequestToSnapshot(log, request);
-  if (
-    rules.isChecked(request) &&
-    !rules.logMatches(log, uncovered.prevLogIndex, uncovered.prevLogTerm)
-  ) {
+  const passesCheck =
+    !rules.isChecked(request) ||
+    rules.logMatches(log, uncovered.prevLogIndex, uncovered.prevLogTerm);
+  if (!passesCheck) {
     const ownTerm = prevLogIndex <= log.length ? termAt(log, uncovered.prevLogIndex) : null;
     const { conflictIndex } = rejectionHint(ctx, request);
     ctx.emit({

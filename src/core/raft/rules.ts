@@ -113,7 +113,7 @@ export interface Rules extends CapabilityRules {
    * Figure 2, "Reinitialized after election": the matchIndex that a leader keeps after it steps down; null for none.
    */
   matchIndexAfterStepDown(matchIndex: LogIndexByNode): LogIndexByNode | null;
-  /** §8: decides if the state machine accepts that entry. If not, the process crashes. */
+  /** §8: decides if the state machine accepts a new leader's empty entry. If not, the process crashes. */
   appliesNoOp(): boolean;
 }
 

@@ -39,12 +39,11 @@ export function sendSnapshotIfNeeded(
   if (leadership === null || log.snapshot === null || nextIndex > log.start) return;
   const lastSent = leadership.sent[follower];
   const [, resendTimeout] = ctx.electionTimeouts();
-  if (
+  const isInFlight =
     lastSent?.isSnapshot &&
     lastSent.upTo >= nextIndex &&
-    requestSentAt < lastSent.at + resendTimeout
-  )
-    return;
+    requestSentAt < lastSent.at + resendTimeout;
+  if (isInFlight) return;
   const { now } = ctx.time;
   const sent = { upTo: log.start, since: now, at: now, isSnapshot: true } as const;
   ctx.editNode().leadership = { ...leadership, sent: { ...leadership.sent, [follower]: sent } };
@@ -97,8 +96,9 @@ export function receiveSnapshot(ctx: StepContext, request: InstallSnapshot): voi
     kept,
     discarded,
   } as const;
+  const isTailCorrect = keepsTail === hasLastEntry || log.length <= lastIncludedIndex;
   if (lastIncludedIndex <= commitIndex) ctx.emit({ ...fact, despite: 'old' });
-  else if (keepsTail === hasLastEntry || log.length <= lastIncludedIndex) ctx.emit(fact);
+  else if (isTailCorrect) ctx.emit(fact);
   else ctx.emit({ ...fact, despite: keepsTail ? 'tail-kept' : 'tail-deleted' });
 }
 

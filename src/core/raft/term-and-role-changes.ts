@@ -1,6 +1,5 @@
 import type { AppendEntries, RpcPath } from './messages.js';
-import type { NodeId } from './node.js';
-import { roleOf } from './node.js';
+import { roleOf, type NodeId } from './node.js';
 import type { StepContext } from './step-context.js';
 
 /** The highest term accepted from files and messages. Anything higher would leave no number for the next term. */
@@ -83,7 +82,7 @@ export function acceptLeader(ctx: StepContext, request: Pick<AppendEntries, 'lea
   const node = ctx.editNode();
   ctx.startElectionTimer();
   node.leaderHeardAt = ctx.time.now;
-  if (node.leaderId === leader && node.candidacy === null && node.leadership === null) return;
+  if (node.leaderId === leader && roleOf(node) === 'follower') return;
   ctx.emit({
     kind: 'leader-recognised',
     rule: node.candidacy === null ? 'followers-1' : 'candidates-3',

@@ -34,14 +34,10 @@ export function initialSafetyState(
 ): SafetyCheckerState {
   return world.servers.reduce((state, { node }, i) => {
     if (node.log.length === 0 || startsTooLate(state, node)) return state;
-    const stored = checkLogMatching(
-      padToSnapshot(state, node),
-      resetToEmptyNode(node),
-      node,
-      world,
-    );
-    const committed = withWitnessedEntries(stored.committed, node, disks[i]?.committed ?? 0);
-    const applied = withWitnessedEntries(stored.applied, node, node.lastApplied);
+    const padded = padToSnapshot(state, node);
+    const stored = checkLogMatching(padded, resetToEmptyNode(node), node, world);
+    const committed = withFirstSeenEntries(stored.committed, node, disks[i]?.committed ?? 0);
+    const applied = withFirstSeenEntries(stored.applied, node, node.lastApplied);
     return { ...stored, committed, applied };
   }, EMPTY_SAFETY_CHECKER_STATE);
 }
@@ -50,14 +46,14 @@ export function initialSafetyState(
  * Marks the first entries of a node's log as committed, by its current term at the latest, so that all later leaders
  * must have them.
  */
-function withWitnessedEntries(
-  witnessed: PersistentList<FirstSeenEntry>,
+function withFirstSeenEntries(
+  firstSeen: PersistentList<FirstSeenEntry>,
   { id: node, currentTerm: term, log }: RaftNode,
   count: number,
 ): PersistentList<FirstSeenEntry> {
   return log
-    .slice(witnessed.length + 1, count)
-    .reduce((all, entry) => all.append({ entry, node, term }), witnessed);
+    .slice(firstSeen.length + 1, count)
+    .reduce((all, entry) => all.append({ entry, node, term }), firstSeen);
 }
 
 /** Checks an event, given the worlds before and after it and everything earlier. */
@@ -114,24 +110,19 @@ function checkNode(
 ): SafetyCheckerState {
   const isLeader = after.leadership !== null;
   const wasLeader = before.leadership !== null && before.currentTerm === after.currentTerm;
+  const isElected = isLeader && !wasLeader;
   const hasLogChanged = after.log !== before.log;
   let state = safety;
   if (after.log.snapshot !== null) {
-    if (startsTooLate(state, after))
-      return isLeader && !wasLeader ? checkElection(state, after, world) : state;
+    if (startsTooLate(state, after)) return isElected ? checkElection(state, after, world) : state;
     state = padToSnapshot(state, after);
   }
   if (hasLogChanged) state = checkLogMatching(state, before, after, world);
-  if (isLeader && !wasLeader) state = checkElection(state, after, world);
-  if (isLeader && wasLeader && hasLogChanged && !after.log.extends(before.log)) {
-    state = withViolation(
-      state,
-      world,
-      'leader-append-only',
-      [after.id],
-      after.currentTerm,
-      before.log.length,
-    );
+  if (isElected) state = checkElection(state, after, world);
+  const hasLeaderChangedLog = isLeader && wasLeader && hasLogChanged;
+  if (hasLeaderChangedLog && !after.log.extends(before.log)) {
+    const { id, currentTerm } = after;
+    state = withViolation(state, world, 'leader-append-only', [id], currentTerm, before.log.length);
   }
   // A leader steps down in the event in which it commits its own removal.
   const canCommit = isLeader || (wasLeader && after.leaderId === null);
@@ -154,20 +145,10 @@ function checkElection(
       state = withViolation(state, world, 'election-safety', [other.node, id], term, null);
     }
   }
-  const lastCommitted = lastCommittedBefore(safety, term);
-  if (
-    lastCommitted > 0 &&
-    !logContainsEntry(log, lastCommitted, safety.committed.at(lastCommitted))
-  ) {
-    const committer = safety.committed.at(lastCommitted).node;
-    state = withViolation(
-      state,
-      world,
-      'leader-completeness',
-      [committer, id],
-      term,
-      lastCommitted,
-    );
+  const index = lastCommittedBefore(safety, term);
+  if (index > 0 && !logContainsEntry(log, index, safety.committed.at(index))) {
+    const committer = safety.committed.at(index).node;
+    state = withViolation(state, world, 'leader-completeness', [committer, id], term, index);
   }
   return { ...state, leaders: withLeader(state, { node: id, term, log }) };
 }
@@ -210,18 +191,12 @@ function checkCommit(
   const later = leadersSince(safety, term + 1);
   let state = safety;
   for (let index = safety.committed.length + 1; index <= leader.commitIndex; index++) {
-    const witnessed = { entry: log.at(index), node, term };
-    state = { ...state, committed: state.committed.append(witnessed) };
+    const firstSeen = { entry: log.at(index), node, term };
+    state = { ...state, committed: state.committed.append(firstSeen) };
     for (const other of later) {
-      if (logContainsEntry(other.log, index, witnessed)) continue;
-      state = withViolation(
-        state,
-        world,
-        'leader-completeness',
-        [node, other.node],
-        other.term,
-        index,
-      );
+      if (logContainsEntry(other.log, index, firstSeen)) continue;
+      const nodes = [node, other.node];
+      state = withViolation(state, world, 'leader-completeness', nodes, other.term, index);
     }
   }
   return state;
@@ -254,14 +229,8 @@ function checkLogMatching(
         index <= state.stored.length ? state.stored.with(index, all) : state.stored.append(all);
       state = { ...state, stored };
     } else if (!isSameEntry(sameTerm.entry, entry) || sameTerm.previousTerm !== previousTerm) {
-      state = withViolation(
-        state,
-        world,
-        'log-matching',
-        [sameTerm.node, after.id],
-        entry.term,
-        index,
-      );
+      const nodes = [sameTerm.node, after.id];
+      state = withViolation(state, world, 'log-matching', nodes, entry.term, index);
     }
   }
   return state;

@@ -28,10 +28,8 @@ export function checkSameKvState(
   server: SafetyCheckedServer,
   world: SafetyCheckedCluster,
 ): SafetyCheckerState {
-  const {
-    node: { id, lastApplied: index },
-    machine,
-  } = server;
+  const { machine } = server;
+  const { id, lastApplied: index } = server.node;
   if (machine === undefined || index > safety.applied.length) return safety;
   const first = safety.applied.at(index);
   if (first === COMPACTED_ENTRY_PLACEHOLDER) return safety;
@@ -44,21 +42,11 @@ export function checkSameKvState(
   if (firstMachine === machine || safety.violations.length > 0) return safety;
   const key = firstMachine.findDifferentKey(machine);
   if (key === null) return safety;
-  const differs = {
-    key,
-    values: [getKvValue(firstMachine, key), getKvValue(machine, key)],
-  } as const;
-  return withViolation(
-    safety,
-    world,
-    'state-machine-safety',
-    [first.node, id],
-    first.entry.term,
-    index,
-    {
-      differs,
-    },
-  );
+  const values = [getKvValue(firstMachine, key), getKvValue(machine, key)] as const;
+  const nodes = [first.node, id];
+  return withViolation(safety, world, 'state-machine-safety', nodes, first.entry.term, index, {
+    differs: { key, values },
+  });
 }
 
 /** D§6.3: a retry is not executed again. If it is, the server's session names its index. */
@@ -128,7 +116,7 @@ export function checkFreshReads(
 /** The key that a command reads or writes; null if it does not. */
 function accessedKey(text: string, access: 'read' | 'write'): string | null {
   const parsed = parseKvCommand(text);
-  return parsed.ok && (parsed.command.do === 'GET') === (access === 'read')
-    ? parsed.command.key
-    : null;
+  if (!parsed.ok) return null;
+  const commandAccess = parsed.command.do === 'GET' ? 'read' : 'write';
+  return commandAccess === access ? parsed.command.key : null;
 }

@@ -40,14 +40,17 @@ export function findDiskProblems({ disks = [], nodes = 3, members }: Origin): Di
     if (currentTerm < term)
       problems.push({ kind: 'current-term-too-low', disk, node, currentTerm, term });
     // A currentTerm that is too low has its own problem, so it counts as corrected here.
-    if (term > 0 && !holdsForMajority((v) => Math.max(v.currentTerm, highestTermIn(v)) >= term)) {
+    const hasReachedTerm = (voter: NamedDisk) =>
+      Math.max(voter.currentTerm, highestTermIn(voter)) >= term;
+    if (term > 0 && !holdsForMajority(hasReachedTerm)) {
       const index = log.findIndex((entry) => entry.term === term) + 1;
       problems.push({ kind: 'term-without-majority', disk, node, index, term });
     }
     const [difference] = named.slice(0, disk).flatMap((other) => compareLogs(one, other) ?? []);
     if (difference !== undefined) problems.push(difference);
     const committedTerm = log[committed - 1]?.term;
-    if (committed > 0 && !holdsForMajority((v) => v.log[committed - 1]?.term === committedTerm))
+    const hasCommitted = (voter: NamedDisk) => voter.log[committed - 1]?.term === committedTerm;
+    if (committed > 0 && !holdsForMajority(hasCommitted))
       problems.push({ kind: 'committed-without-majority', disk, node, index: committed });
     return problems;
   });

@@ -142,15 +142,8 @@ export function withViolation(
   index: number | null,
   details?: Pick<SafetyViolation, 'differs' | 'first'>,
 ): SafetyCheckerState {
-  const violation = {
-    property,
-    at: world.time,
-    event: world.events,
-    nodes,
-    term,
-    index,
-    ...details,
-  };
+  const { time: at, events: event } = world;
+  const violation = { property, at, event, nodes, term, index, ...details };
   return { ...safety, violations: [...safety.violations, violation] };
 }
 
@@ -161,14 +154,14 @@ export const COMPACTED_ENTRY_PLACEHOLDER: FirstSeenEntry = {
   term: 0,
 };
 
-export const matchesFirstSeenEntry = (witnessed: FirstSeenEntry, entry: Entry): boolean =>
-  witnessed === COMPACTED_ENTRY_PLACEHOLDER || isSameEntry(witnessed.entry, entry);
+export const matchesFirstSeenEntry = (firstSeen: FirstSeenEntry, entry: Entry): boolean =>
+  firstSeen === COMPACTED_ENTRY_PLACEHOLDER || isSameEntry(firstSeen.entry, entry);
 
 /** True if a log has this entry at an index. A snapshot can only contain it if it ends in that term or a later one. */
-export function logContainsEntry(log: Log, index: number, witnessed: FirstSeenEntry): boolean {
-  if (witnessed === COMPACTED_ENTRY_PLACEHOLDER) return true;
+export function logContainsEntry(log: Log, index: number, firstSeen: FirstSeenEntry): boolean {
+  if (firstSeen === COMPACTED_ENTRY_PLACEHOLDER) return true;
   if (index > log.start)
-    return index <= log.length && matchesFirstSeenEntry(witnessed, log.at(index));
-  const [snapshotTerm, { term }] = [log.snapshot?.lastIncludedTerm ?? 0, witnessed.entry];
+    return index <= log.length && matchesFirstSeenEntry(firstSeen, log.at(index));
+  const [snapshotTerm, { term }] = [log.snapshot?.lastIncludedTerm ?? 0, firstSeen.entry];
   return index === log.start ? snapshotTerm === term : snapshotTerm >= term;
 }

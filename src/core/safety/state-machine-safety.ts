@@ -41,39 +41,25 @@ export function checkStateMachineSafety(
     index = after.log.start;
     const first = state.applied.at(index);
     if (!logContainsEntry(after.log, index, first)) {
-      state = withViolation(
-        state,
-        world,
-        'state-machine-safety',
-        [first.node, after.id],
-        termAt(after.log, index),
-        index,
-      );
+      const term = termAt(after.log, index);
+      const nodes = [first.node, after.id];
+      state = withViolation(state, world, 'state-machine-safety', nodes, term, index);
     }
   }
   while (++index <= after.lastApplied) {
     // A buggy node can apply an entry that it does not have.
     const entry = index <= after.log.length ? after.log.at(index) : { term: 0, command: '' };
     if (index > state.applied.length) {
-      const settled = { entry, node: after.id, term: after.currentTerm };
-      state = { ...state, applied: state.applied.append(settled) };
+      const firstSeen = { entry, node: after.id, term: after.currentTerm };
+      state = { ...state, applied: state.applied.append(firstSeen) };
     } else if (!matchesFirstSeenEntry(state.applied.at(index), entry)) {
-      const first = state.applied.at(index).node;
-      state = withViolation(
-        state,
-        world,
-        'state-machine-safety',
-        [first, after.id],
-        entry.term,
-        index,
-      );
+      const nodes = [state.applied.at(index).node, after.id];
+      state = withViolation(state, world, 'state-machine-safety', nodes, entry.term, index);
     }
   }
-  if (
-    startsFromEmpty &&
-    state.violations === safety.violations &&
-    after.lastApplied <= after.log.length
-  )
+  const isVerified =
+    state.violations === safety.violations && after.lastApplied <= after.log.length;
+  if (startsFromEmpty && isVerified)
     verifiedLogs.set(state.applied.at(after.lastApplied), after.log.truncate(after.lastApplied));
   return state;
 }

@@ -35,7 +35,8 @@ export function applyCommittedEntries(
   const answers: ReplyToWaitingClient[] = [];
   const facts: RaftFact[] = [];
   let index = oldLastApplied;
-  if (oldLastApplied === 0 && lastApplied > REAPPLIED_ENTRIES && lastApplied <= log.length) {
+  const replaysLongLog = oldLastApplied === 0 && lastApplied > REAPPLIED_ENTRIES;
+  if (replaysLongLog && lastApplied <= log.length) {
     index = waiting.reduce(
       (lowest, client) => Math.min(lowest, client.index - 1),
       lastApplied - REAPPLIED_ENTRIES,

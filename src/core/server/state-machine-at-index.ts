@@ -24,11 +24,8 @@ const checkpoints = new WeakMap<Entry, Checkpoint>();
 export function stateMachineStateAt(log: Log, index: number): ReplicatedState {
   const checkpoint = findLastCheckpoint(log, index);
   let state = checkpoint?.state ?? stateInSnapshot(log.snapshot);
-  for (
-    let entryIndex = (checkpoint?.log.length ?? log.start) + 1;
-    entryIndex <= index;
-    entryIndex++
-  ) {
+  const first = (checkpoint?.log.length ?? log.start) + 1;
+  for (let entryIndex = first; entryIndex <= index; entryIndex++) {
     state = executeEntry(state, log.at(entryIndex), entryIndex, FIGURE_2_RULES);
     if (entryIndex % ENTRIES_PER_CHECKPOINT === 0 && index - entryIndex < ENTRIES_WITH_CHECKPOINTS)
       checkpoints.set(log.at(entryIndex), { log: log.truncate(entryIndex), state });
@@ -37,11 +34,8 @@ export function stateMachineStateAt(log: Log, index: number): ReplicatedState {
 }
 
 function findLastCheckpoint(log: Log, index: number): Checkpoint | null {
-  for (
-    let entryIndex = index - (index % ENTRIES_PER_CHECKPOINT);
-    entryIndex > log.start;
-    entryIndex -= ENTRIES_PER_CHECKPOINT
-  ) {
+  const last = index - (index % ENTRIES_PER_CHECKPOINT);
+  for (let entryIndex = last; entryIndex > log.start; entryIndex -= ENTRIES_PER_CHECKPOINT) {
     const checkpoint = checkpoints.get(log.at(entryIndex));
     if (checkpoint?.log.length !== entryIndex || checkpoint.log.snapshot !== log.snapshot) continue;
     if (log.extends(checkpoint.log)) return checkpoint;

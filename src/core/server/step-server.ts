@@ -1,5 +1,6 @@
-import { Log } from '../raft/log.js';
+import type { Log } from '../raft/log.js';
 import type { StepClockAndTimeouts, RaftInput } from '../raft/messages.js';
+import type { NodeId } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 import { step } from '../raft/step.js';
 import { applyCommittedEntries, type ServerStepDraft } from './apply-entries.js';
@@ -53,11 +54,7 @@ function buildCompactInput(
   const stateIndex = rules.snapshotStateAt(index, lastApplied);
   const state = stateIndex >= lastApplied ? server : stateMachineStateAt(log, stateIndex);
   const { sessions } = rules.snapshotHasSessions() ? state : EMPTY_STATE_MACHINE_STATE;
-  return {
-    kind: 'compact',
-    index,
-    data: toPlainState({ machine: state.machine, sessions }),
-  };
+  return { kind: 'compact', index, data: toPlainState({ machine: state.machine, sessions }) };
 }
 
 /** Adds to a node's step its effects on the state machine and on the clients. */
@@ -82,13 +79,9 @@ function completeStep(
     applyCommittedEntries(result, server.node.lastApplied, rules);
   }
   if (reads.length > 0) replyToReads(result, reads);
-  if (
-    waiting.length > 0 &&
-    node.leadership === null &&
-    facts.some(({ kind }) => kind === 'stepped-down')
-  ) {
+  const isFollowerWithClients = waiting.length > 0 && node.leadership === null;
+  if (isFollowerWithClients && facts.some(({ kind }) => kind === 'stepped-down'))
     failWaitingClients(result, Infinity);
-  }
   return result;
 }
 
@@ -103,15 +96,9 @@ function handleClientInput(
   if (by === 'log')
     return completeStep(server, step(server.node, input, time, rules), rules, input);
   if (by === 'local') {
-    const { id, lastApplied } = server.node;
+    const { id: node, lastApplied } = server.node;
     const body = buildReadReply(server.node, server.machine, command, lastApplied);
-    const fact = {
-      kind: 'read-locally',
-      rule: 'read-index',
-      node: id,
-      command,
-      lastApplied,
-    } as const;
+    const fact = { kind: 'read-locally', rule: 'read-index', node, command, lastApplied } as const;
     const answers = [{ call, status: 200, body } as const];
     return { server, sends: [], reply: null, answers, forward: null, facts: [fact] };
   }
@@ -139,38 +126,30 @@ function routeClientCommand(result: ServerStepDraft, input: ClientInput, oldLog:
   } else if (leader !== null && !forwarded) {
     const { kind: _kind, forwarded: _forwarded, ...request } = input;
     result.forward = { ...request, to: leader };
-  } else {
-    const body: ClientReply =
-      leader === null ? { error: 'no-leader' } : { error: 'not-leader', leader };
-    result.answers = [{ call, status: 503, body }];
-  }
+  } else result.answers = [{ call, status: 503, body: notLeaderError(leader) }];
 }
+
+const notLeaderError = (leader: NodeId | null): ClientReply =>
+  leader === null ? { error: 'no-leader' } : { error: 'not-leader', leader };
 
 /** Replies to the reads that the leader has confirmed, and to those that it can no longer confirm. */
 function replyToReads(result: ServerStepDraft, reads: readonly ResolvedRead[]): void {
   const { node, machine } = result.server;
-  const { leaderId: leader } = node;
-  const answers = reads.map(({ call, command, readIndex }): ReplyToWaitingClient => {
-    if (readIndex !== null) {
-      return { call, status: 200, body: buildReadReply(node, machine, command, readIndex) };
-    }
-    const error: ClientReply =
-      leader === null ? { error: 'no-leader' } : { error: 'not-leader', leader };
-    return { call, status: 503, body: error };
-  });
+  const answers = reads.map(({ call, command, readIndex }): ReplyToWaitingClient =>
+    readIndex === null
+      ? { call, status: 503, body: notLeaderError(node.leaderId) }
+      : { call, status: 200, body: buildReadReply(node, machine, command, readIndex) },
+  );
   result.answers = [...result.answers, ...answers];
 }
 
 /** D§6.2: tells the clients that wait for entries up to an index that the node does not know the outcome. */
 function failWaitingClients(result: ServerStepDraft, upTo: number): void {
   const { server } = result;
+  const body = { error: 'outcome-unknown' } as const;
   const failures = server.waiting
     .filter(({ index }) => index <= upTo)
-    .map(({ call }): ReplyToWaitingClient => ({
-      call,
-      status: 503,
-      body: { error: 'outcome-unknown' },
-    }));
+    .map(({ call }): ReplyToWaitingClient => ({ call, status: 503, body }));
   result.answers = [...result.answers, ...failures];
   server.waiting = server.waiting.filter(({ index }) => index > upTo);
 }

@@ -36,11 +36,7 @@ export function advanceWorldOneEvent(world: World): World {
 function fireNextTimer(world: World, draft: WorldDraft): World {
   const index = world.servers.findIndex((server) => serverDeadline(server) <= draft.now);
   draft.stepServer(index, { kind: 'deadline' });
-  return draft.toWorld({
-    kind: 'timer',
-    node: world.servers[index]?.id as string,
-    facts: draft.facts,
-  });
+  return draft.toWorld({ kind: 'timer', node: world.servers[index]!.id, facts: draft.facts });
 }
 
 /** Includes the events at exactly `time`. */

@@ -11,7 +11,7 @@ import {
   type SimulationCommand,
   type TimedCommand,
 } from './command.js';
-import { WorldDraft, failedExchangeOutcome, type CommandWorldChanges } from './world-draft.js';
+import { WorldDraft, failedExchangeOutcome } from './world-draft.js';
 import { CLIENT_SENDER_ID, type ClientExchange } from './exchange.js';
 import type { Fact } from './facts.js';
 import {
@@ -41,7 +41,6 @@ import {
   forceElectionTimeout,
   wipeProcess,
 } from './process-commands.js';
-import { refuseCommand } from './refuse-command.js';
 import {
   isInRange,
   SETTING_LIMITS,
@@ -58,7 +57,6 @@ import {
   findLeader,
   nextEventAt,
   rulesOf,
-  type LinkAndNodeOverrides,
   type World,
 } from './world.js';
 
@@ -79,13 +77,12 @@ export function applyCommand(
   const now = Math.max(world.time, Math.min(Math.floor(at), nextEventAt(world)));
   if (command.do === 'cluster') return replaceCluster(world, now, command, by);
   const draft = new WorldDraft(world, now, by);
-  const changes = dispatchCommand(world, draft, command);
-  return draft.toWorld({ kind: 'command', command, by, facts: draft.facts }, changes);
+  dispatchCommand(world, draft, command);
+  return draft.toWorld({ kind: 'command', command, by, facts: draft.facts });
 }
 
-const UNCHANGED: CommandWorldChanges = {};
-
 type ClusterCommand = Extract<SimulationCommand, { do: 'cluster' }>;
+type RequestCommand = Extract<SimulationCommand, { do: 'request' }>;
 
 /** The old cluster stays in the run's past; the new nodes know nothing about it. */
 function replaceCluster(
@@ -96,92 +93,67 @@ function replaceCluster(
 ): World {
   const { nodes, preset, capabilities = [], members } = command;
   const { seed, settings, edits, exchanges } = world;
+  const withFacts = (facts: readonly Fact[]): World => ({
+    ...world,
+    time: now,
+    events: world.events + 1,
+    event: { kind: 'command', command, by, facts },
+  });
   const isValid =
     isValidClusterSize(nodes) &&
     Object.hasOwn(RULE_PRESETS, preset) &&
     areValidCapabilities(capabilities) &&
     areValidMembers(members, nodes);
-  const facts: Fact[] = isValid
-    ? [
-        {
-          kind: 'cluster-begun',
-          by,
-          nodes,
-          preset,
-          ...(capabilities.length > 0 && { capabilities }),
-        },
-      ]
-    : [{ kind: 'command-refused', reason: 'wrong-setting', node: null }];
-  for (const { id, from, to, path, request, abandoned } of isValid ? exchanges : []) {
+  if (!isValid)
+    return withFacts([{ kind: 'command-refused', reason: 'wrong-setting', node: null }]);
+  const facts: Fact[] = [
+    { kind: 'cluster-begun', by, nodes, preset, ...(capabilities.length > 0 && { capabilities }) },
+  ];
+  for (const { id, from, to, path, request, abandoned } of exchanges) {
     if (from !== CLIENT_SENDER_ID || path !== '/request' || abandoned) continue;
     const answer = { failure: 'connection-reset' } as const;
     facts.push({ kind: 'client-answered', call: id, node: to, command: request.command, answer });
   }
-  return {
-    ...world,
-    ...(isValid &&
-      createClusterState(
-        seed,
-        settings,
-        { nodes, preset, capabilities, edits, disks: [] },
-        now,
-        members,
-      )),
-    time: now,
-    events: world.events + 1,
-    event: { kind: 'command', command, by, facts },
-  };
+  const cluster = { nodes, preset, capabilities, edits, disks: [] };
+  return { ...withFacts(facts), ...createClusterState(seed, settings, cluster, now, members) };
 }
 
 function dispatchCommand(
   world: World,
   draft: WorldDraft,
   command: Exclude<SimulationCommand, ClusterCommand>,
-): CommandWorldChanges {
+): void {
   switch (command.do) {
     case 'request':
-      sendClientRequest(world, draft, command);
-      return UNCHANGED;
+      return sendClientRequest(world, draft, command);
     case 'stream':
       return setStream(draft, command);
     case 'kill':
-      killProcess(draft, command);
-      return UNCHANGED;
+      return killProcess(draft, command);
     case 'restart':
-      restartProcess(world, draft, command.node);
-      return UNCHANGED;
+      return restartProcess(world, draft, command.node);
     case 'wipe':
-      wipeProcess(draft, command.node);
-      return UNCHANGED;
+      return wipeProcess(draft, command.node);
     case 'freeze':
-      pauseProcess(draft, command.node);
-      return UNCHANGED;
+      return pauseProcess(draft, command.node);
     case 'thaw':
-      resumeProcess(draft, command.node);
-      return UNCHANGED;
+      return resumeProcess(draft, command.node);
     case 'transfer':
-      transferLeadership(world, draft, command.to);
-      return UNCHANGED;
+      return transferLeadership(world, draft, command.to);
     case 'compact':
-      compactNodeLog(world, draft, command);
-      return UNCHANGED;
+      return compactNodeLog(world, draft, command);
     case 'reconfigure':
-      requestMembershipChange(world, draft, command);
-      return UNCHANGED;
+      return requestMembershipChange(world, draft, command);
     case 'time-out':
-      forceElectionTimeout(draft, command.node);
-      return UNCHANGED;
+      return forceElectionTimeout(draft, command.node);
     case 'beat':
-      forceHeartbeat(draft, command.node);
-      return UNCHANGED;
+      return forceHeartbeat(draft, command.node);
     case 'clock':
       return setClockRate(world, draft, command);
     case 'meet':
-      alignElectionTimers(draft);
-      return UNCHANGED;
+      return alignElectionTimers(draft);
     case 'spread':
-      spreadElectionTimers(draft, world.settings.electionTimeout);
-      return UNCHANGED;
+      return spreadElectionTimers(draft, world.settings.electionTimeout);
     case 'cut':
       return cutLink(world, draft, command);
     case 'heal':
@@ -193,14 +165,12 @@ function dispatchCommand(
     case 'link':
       return setLinkLatencyAndLoss(world, draft, command);
     case 'send':
-      sendSomeEntries(draft, command);
-      return UNCHANGED;
+      return sendSomeEntries(draft, command);
     case 'drop':
     case 'delay':
     case 'duplicate':
     case 'deliver':
-      tamperWithMessage(world, draft, command);
-      return UNCHANGED;
+      return tamperWithMessage(world, draft, command);
     case 'configure':
       return changeSettings(world, draft, command.settings);
     case 'weather':
@@ -212,26 +182,14 @@ function dispatchCommand(
   }
 }
 
-function sendClientRequest(
-  world: World,
-  draft: WorldDraft,
-  request: Extract<SimulationCommand, { do: 'request' }>,
-): void {
+function sendClientRequest(world: World, draft: WorldDraft, request: RequestCommand): void {
   const { to, read, client, sequence } = request;
   const command = toLogCommand(request);
-  if (command === null) {
-    refuseCommand(draft, 'not-a-command');
-    return;
-  }
+  if (command === null) return draft.refuse('not-a-command');
   const id = to === CURRENT_LEADER_ALIAS ? findLeader(world)?.id : to;
-  if (id === undefined) {
-    refuseCommand(draft, 'no-leader');
-    return;
-  }
-  if (read !== undefined && !supportsReadMode(read, rulesOf(world))) {
-    refuseCommand(draft, 'capability-off');
-    return;
-  }
+  if (id === undefined) return draft.refuse('no-leader');
+  if (read !== undefined && !supportsReadMode(read, rulesOf(world)))
+    return draft.refuse('capability-off');
   let body: ClientRequest = read === undefined ? { command } : { command, read };
   if (client !== undefined && sequence !== undefined) body = { ...body, client, sequence };
   runOnExistingServer(draft, id, (index, { status }) => {
@@ -259,10 +217,7 @@ function sendClientRequest(
 }
 
 /** A client's command in its log form; null if the key-value store does not know it. */
-function toLogCommand({
-  command,
-  foreign,
-}: Pick<Extract<SimulationCommand, { do: 'request' }>, 'command' | 'foreign'>): string | null {
+function toLogCommand({ command, foreign }: RequestCommand): string | null {
   if (foreign === true) return command;
   const parsed = parseKvCommand(command);
   return parsed.ok ? formatKvCommand(parsed.command) : null;
@@ -271,66 +226,65 @@ function toLogCommand({
 function setStream(
   draft: WorldDraft,
   { to, every }: Extract<SimulationCommand, { do: 'stream' }>,
-): CommandWorldChanges {
-  if (to !== CURRENT_LEADER_ALIAS && draft.indexOf(to) < 0)
-    return refuseCommand(draft, 'no-such-node', to);
-  if (every !== null && !(Number.isInteger(every) && isInRange(every, SETTING_LIMITS.every))) {
-    return refuseCommand(draft, 'wrong-setting');
-  }
+): void {
+  if (to !== CURRENT_LEADER_ALIAS && draft.indexOf(to) < 0) return draft.refuse('no-such-node', to);
+  const isValid =
+    every === null || (Number.isInteger(every) && isInRange(every, SETTING_LIMITS.every));
+  if (!isValid) return draft.refuse('wrong-setting');
   draft.emit({ kind: 'stream-set', by: draft.by, to, every });
-  return { stream: every === null ? null : { to, every, next: draft.now + every, sent: 0 } };
+  draft.change({ stream: every === null ? null : { to, every, next: draft.now + every, sent: 0 } });
 }
 
 function changeSettings(
   world: World,
   draft: WorldDraft,
   changed: Partial<SimulationSettings>,
-): CommandWorldChanges {
+): void {
   const settings = { ...world.settings, ...changed };
-  if (findInvalidSetting(settings) !== null) return refuseCommand(draft, 'wrong-setting');
+  if (findInvalidSetting(settings) !== null) return draft.refuse('wrong-setting');
   draft.emit({ kind: 'settings-changed', by: draft.by, settings });
-  return { settings };
+  draft.change({ settings });
 }
 
 /** Strength 0 ends the faults, starts every node and repairs every link. */
-function setRandomFaults(world: World, draft: WorldDraft, strength: number): CommandWorldChanges {
-  if (!isInRange(strength, SETTING_LIMITS.strength)) return refuseCommand(draft, 'wrong-setting');
+function setRandomFaults(world: World, draft: WorldDraft, strength: number): void {
+  if (!isInRange(strength, SETTING_LIMITS.strength)) return draft.refuse('wrong-setting');
   draft.emit({ kind: 'weather-set', by: draft.by, strength });
   if (strength > 0) {
-    return { weather: { strength, next: nextFaultAt(world.seed, strength, draft.now) } };
+    const next = nextFaultAt(world.seed, strength, draft.now);
+    return draft.change({ weather: { strength, next } });
   }
   for (const { id, status } of world.servers) {
     if (status === 'down') restartProcess(world, draft, id);
     if (status === 'paused') resumeProcess(draft, id);
   }
-  return { weather: null, ...(world.cuts.length > 0 && healAllLinks(draft)) };
+  if (world.cuts.length > 0) healAllLinks(draft);
+  draft.change({ weather: null });
 }
 
-function setEdits(world: World, draft: WorldDraft, edits: LineEdits): CommandWorldChanges {
+function setEdits(world: World, draft: WorldDraft, edits: LineEdits): void {
   const isEmpty = Object.keys(edits).length === 0;
   const changed = { edits: isEmpty ? NO_EDITS : edits };
   try {
     rulesOf({ ...world, ...changed });
   } catch {
-    return refuseCommand(draft, 'unreadable-line');
+    return draft.refuse('unreadable-line');
   }
   draft.emit({ kind: 'lines-edited', by: draft.by, edits });
-  return changed;
+  draft.change(changed);
 }
 
 function setBug(
   world: World,
   draft: WorldDraft,
   { mistake, node }: Extract<SimulationCommand, { do: 'mistake' }>,
-): CommandWorldChanges {
-  if (node !== null && draft.indexOf(node) < 0) return refuseCommand(draft, 'no-such-node', node);
-  if (mistake !== null && !isBugName(mistake)) return refuseCommand(draft, 'no-such-mistake');
+): void {
+  if (node !== null && draft.indexOf(node) < 0) return draft.refuse('no-such-node', node);
+  if (mistake !== null && !isBugName(mistake)) return draft.refuse('no-such-mistake');
   draft.emit({ kind: 'mistake-set', by: draft.by, mistake, node });
   const ids = node === null ? world.servers.map(({ id }) => id) : [node];
   const others = Object.entries(world.oddities.mistakes).filter(([id]) => !ids.includes(id));
   const added = mistake === null ? [] : ids.map((id) => [id, mistake] as const);
-  const changed: Pick<LinkAndNodeOverrides, 'mistakes'> = {
-    mistakes: Object.fromEntries([...others, ...added]),
-  };
-  return { oddities: { ...world.oddities, ...changed } };
+  const mistakes = Object.fromEntries([...others, ...added]);
+  draft.change({ oddities: { ...world.oddities, mistakes } });
 }

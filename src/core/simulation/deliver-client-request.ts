@@ -9,10 +9,6 @@ export function deliverClientRequest(
 ): void {
   draft.addExchange(exchange);
   const { id: call, from, request } = exchange;
-  draft.stepServer(index, {
-    kind: 'command',
-    call,
-    forwarded: from !== CLIENT_SENDER_ID,
-    ...request,
-  });
+  const forwarded = from !== CLIENT_SENDER_ID;
+  draft.stepServer(index, { kind: 'command', call, forwarded, ...request });
 }

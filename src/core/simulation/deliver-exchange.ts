@@ -1,6 +1,11 @@
-import type { RaftInput } from '../raft/messages.js';
+import type { ServerInput } from '../server/raft-server.js';
 import { deliverClientRequest } from './deliver-client-request.js';
-import { failedExchangeOutcome, toMessageRef, type WorldDraft } from './world-draft.js';
+import {
+  failedExchangeOutcome,
+  toMessageRef,
+  type ExchangeOutcome,
+  type WorldDraft,
+} from './world-draft.js';
 import {
   arrivalTimeOf,
   CLIENT_SENDER_ID,
@@ -40,9 +45,7 @@ function deliverRequest(draft: WorldDraft, exchange: Exchange, callee: number): 
     return;
   }
   const { path, request } = exchange;
-  const result = draft.stepServer(callee, { kind: 'request', path, body: request } as RaftInput & {
-    kind: 'request';
-  });
+  const result = draft.stepServer(callee, { kind: 'request', path, body: request } as ServerInput);
   draft.replyWith(
     exchange,
     result?.reply == null
@@ -60,26 +63,17 @@ function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): vo
     relayForwardedReply(draft, exchange, failedExchangeOutcome(reply.failure));
     return;
   }
-  if (exchange.path === '/request') {
-    relayForwardedReply(draft, exchange, reply);
-    return;
-  }
-  const { to, path, request, sentAt } = exchange;
-  draft.stepServer(caller, {
-    kind: 'reply',
-    from: to,
-    path,
-    request,
-    sentAt,
-    body: reply.body,
-  } as RaftInput & { kind: 'reply' });
+  if (exchange.path === '/request') return relayForwardedReply(draft, exchange, reply);
+  const { to: from, path, request, sentAt } = exchange;
+  const { body } = reply;
+  draft.stepServer(caller, { kind: 'reply', from, path, request, sentAt, body } as ServerInput);
 }
 
 /** Passes the result of a forwarded command to the call that it was made for. */
 function relayForwardedReply(
   draft: WorldDraft,
   exchange: Exchange,
-  outcome: ReturnType<typeof failedExchangeOutcome>,
+  outcome: ExchangeOutcome,
 ): void {
   if (exchange.onBehalfOf === null) return;
   draft.replyToCall(
@@ -92,7 +86,7 @@ function relayForwardedReply(
 
 /** A lost message is noticed when it should have arrived; its caller keeps waiting. */
 function loseMessage(draft: WorldDraft, exchange: Exchange, loss: MessageLossReason): void {
-  draft.emit({ kind: 'message-lost', loss: loss, ...toMessageRef(exchange) });
+  draft.emit({ kind: 'message-lost', loss, ...toMessageRef(exchange) });
   if (exchange.abandoned) draft.removeExchange(exchange);
   else draft.replaceExchange(exchange, { ...exchange, phase: 'silent' });
 }

@@ -1,39 +1,35 @@
 import type { NodeId } from '../raft/node.js';
 import { deliverExchange } from './deliver-exchange.js';
 import type { SimulationCommand, NetworkLink } from './command.js';
-import { toMessageRef, type CommandWorldChanges, type WorldDraft } from './world-draft.js';
+import { toMessageRef, type WorldDraft } from './world-draft.js';
 import { arrivalTimeOf, withArrivalTime, isInFlight, type Exchange } from './exchange.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
-import { refuseCommand } from './refuse-command.js';
 import { DEFAULT_SETTINGS, findInvalidSetting } from './settings.js';
 import { linkName, type LinkQuality, type World } from './world.js';
 
 /** Cuts a link, one way or both. Messages on it are lost. */
-export function cutLink(world: World, draft: WorldDraft, link: NetworkLink): CommandWorldChanges {
-  return withValidLink(draft, link, (names) => {
+export function cutLink(world: World, draft: WorldDraft, link: NetworkLink): void {
+  withValidLink(draft, link, (names) => {
     draft.emit({ kind: 'link-cut', by: draft.by, ...linkFields(link) });
     loseMessagesOn(draft, names);
-    return { cuts: [...without(world.cuts, names), ...names] };
+    draft.change({ cuts: [...without(world.cuts, names), ...names] });
   });
 }
 
-export function healLink(world: World, draft: WorldDraft, link: NetworkLink): CommandWorldChanges {
-  return withValidLink(draft, link, (names) => {
+export function healLink(world: World, draft: WorldDraft, link: NetworkLink): void {
+  withValidLink(draft, link, (names) => {
     draft.emit({ kind: 'link-healed', by: draft.by, ...linkFields(link) });
-    return { cuts: without(world.cuts, names) };
+    draft.change({ cuts: without(world.cuts, names) });
   });
 }
 
 /** Cuts all links between groups, and repairs those within them. */
-export function partitionNetwork(
-  draft: WorldDraft,
-  groups: readonly (readonly NodeId[])[],
-): CommandWorldChanges {
+export function partitionNetwork(draft: WorldDraft, groups: readonly (readonly NodeId[])[]): void {
   const ids = groups.flat();
   const unknown = ids.find((id) => draft.indexOf(id) < 0);
-  if (unknown !== undefined) return refuseCommand(draft, 'no-such-node', unknown);
+  if (unknown !== undefined) return draft.refuse('no-such-node', unknown);
   const duplicate = ids.find((id, i) => ids.indexOf(id) < i);
-  if (duplicate !== undefined) return refuseCommand(draft, 'node-in-two-groups', duplicate);
+  if (duplicate !== undefined) return draft.refuse('node-in-two-groups', duplicate);
   const rest = draft.servers.map(({ id }) => id).filter((id) => !ids.includes(id));
   const allGroups = [...groups, rest].filter(({ length }) => length > 0);
   const cuts = allGroups.flatMap((group) =>
@@ -43,32 +39,33 @@ export function partitionNetwork(
   );
   draft.emit({ kind: 'partitioned', by: draft.by, groups: allGroups });
   loseMessagesOn(draft, cuts);
-  return { cuts };
+  draft.change({ cuts });
 }
 
-export function healAllLinks(draft: WorldDraft): CommandWorldChanges {
+export function healAllLinks(draft: WorldDraft): void {
   draft.emit({ kind: 'network-healed', by: draft.by });
-  return { cuts: [] };
+  draft.change({ cuts: [] });
 }
 
 export function setLinkLatencyAndLoss(
   world: World,
   draft: WorldDraft,
   { from, to, latency, loss }: Extract<SimulationCommand, { do: 'link' }>,
-): CommandWorldChanges {
-  return withValidLink(draft, { from, to }, ([name]) => {
-    const { latency: defaultLatency, loss: defaultLoss } = DEFAULT_SETTINGS;
+): void {
+  withValidLink(draft, { from, to }, ([name]) => {
     const asSettings = {
       ...DEFAULT_SETTINGS,
-      latency: latency ?? defaultLatency,
-      loss: loss ?? defaultLoss,
+      latency: latency ?? DEFAULT_SETTINGS.latency,
+      loss: loss ?? DEFAULT_SETTINGS.loss,
     };
-    if (findInvalidSetting(asSettings) !== null) return refuseCommand(draft, 'wrong-setting');
+    if (findInvalidSetting(asSettings) !== null) return draft.refuse('wrong-setting');
     draft.emit({ kind: 'link-set', by: draft.by, from, to, latency, loss });
     const others = Object.entries(world.oddities.links).filter(([link]) => link !== name);
     const override: [string, LinkQuality][] =
       latency === null && loss === null ? [] : [[name as string, { latency, loss }]];
-    return { oddities: { ...world.oddities, links: Object.fromEntries([...others, ...override]) } };
+    draft.change({
+      oddities: { ...world.oddities, links: Object.fromEntries([...others, ...override]) },
+    });
   });
 }
 
@@ -76,13 +73,13 @@ export function setLinkLatencyAndLoss(
 function withValidLink(
   draft: WorldDraft,
   link: NetworkLink,
-  action: (names: readonly string[]) => CommandWorldChanges,
-): CommandWorldChanges {
+  action: (names: readonly string[]) => void,
+): void {
   const { from, to, both } = link;
   const unknown = [from, to].find((id) => draft.indexOf(id) < 0);
-  if (unknown !== undefined) return refuseCommand(draft, 'no-such-node', unknown);
-  if (from === to) return refuseCommand(draft, 'no-such-link', from);
-  return action(both === true ? [linkName(from, to), linkName(to, from)] : [linkName(from, to)]);
+  if (unknown !== undefined) return draft.refuse('no-such-node', unknown);
+  if (from === to) return draft.refuse('no-such-link', from);
+  action(both === true ? [linkName(from, to), linkName(to, from)] : [linkName(from, to)]);
 }
 
 const linkFields = ({ from, to, both = false }: NetworkLink) => ({ from, to, both });
@@ -105,10 +102,7 @@ export function tamperWithMessage(
   command: Extract<SimulationCommand, { do: 'drop' | 'delay' | 'duplicate' | 'deliver' }>,
 ): void {
   const exchange = draft.exchanges.find(({ id }) => id === command.exchange);
-  if (exchange === undefined || !isInFlight(exchange)) {
-    refuseCommand(draft, 'no-such-message');
-    return;
-  }
+  if (exchange === undefined || !isInFlight(exchange)) return draft.refuse('no-such-message');
   const common = { by: draft.by, ...toMessageRef(exchange) };
   switch (command.do) {
     case 'drop':
@@ -120,13 +114,8 @@ export function tamperWithMessage(
       draft.emit({ kind: 'message-delayed', ms: command.by, ...common });
       break;
     case 'duplicate': {
-      const random = seededRandom(
-        world.seed,
-        RandomPurpose.duplicate,
-        exchange.id,
-        world.events,
-        draft.now,
-      );
+      const { seed, events } = world;
+      const random = seededRandom(seed, RandomPurpose.duplicate, exchange.id, events, draft.now);
       const copy = delayedBy(exchange, scaleToIntegerRange(world.settings.latency, random));
       draft.addExchange({ ...copy, id: draft.newExchangeId() });
       draft.emit({ kind: 'message-duplicated', ...common });

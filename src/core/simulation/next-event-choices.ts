@@ -40,10 +40,10 @@ function timersOf(node: RaftNode): ExpirableTimer[] {
   if (leadership !== null && followersOf(node).length > 0) {
     timers.push({ node: id, kind: 'heartbeat', timer: leadership.heartbeatTimer, command: beat });
   }
-  if (
+  const awaitsReplies =
     candidacy !== null &&
-    candidacy.granted.length + candidacy.refused.length <= otherVotersOf(node).length
-  ) {
+    candidacy.granted.length + candidacy.refused.length <= otherVotersOf(node).length;
+  if (awaitsReplies) {
     timers.push({ node: id, kind: 'retry', timer: candidacy.retryTimer, command: beat });
   }
   return timers;

@@ -1,13 +1,12 @@
 import type { NodeId, Timer } from '../raft/node.js';
 import {
   startRaftServer,
-  wipeServer as wiped,
+  wipeServer,
   withServerStatus,
   type RaftServer,
 } from '../server/raft-server.js';
 import type { SimulationCommand } from './command.js';
-import type { CommandWorldChanges, WorldDraft } from './world-draft.js';
-import { refuseCommand } from './refuse-command.js';
+import type { WorldDraft } from './world-draft.js';
 import { isInRange, SETTING_LIMITS, type NumberRange } from './settings.js';
 import { rulesOf, type World } from './world.js';
 
@@ -19,18 +18,18 @@ export function runOnExistingServer(
 ): void {
   const index = draft.indexOf(id);
   const server = draft.servers[index];
-  if (server === undefined) refuseCommand(draft, 'no-such-node', id);
+  if (server === undefined) draft.refuse('no-such-node', id);
   else action(index, server);
 }
 
 /** The same for a server that has not crashed, even if it is frozen. */
-function withRunningServer(
+function runOnRunningServer(
   draft: WorldDraft,
   id: NodeId,
   action: (index: number, server: RaftServer) => void,
 ): void {
   runOnExistingServer(draft, id, (index, server) => {
-    if (server.status === 'down') refuseCommand(draft, 'node-down', id);
+    if (server.status === 'down') draft.refuse('node-down', id);
     else action(index, server);
   });
 }
@@ -41,8 +40,8 @@ export function runOnActiveServer(
   id: NodeId,
   action: (index: number, server: RaftServer) => void,
 ): void {
-  withRunningServer(draft, id, (index, server) => {
-    if (server.status === 'paused') refuseCommand(draft, 'node-paused', id);
+  runOnRunningServer(draft, id, (index, server) => {
+    if (server.status === 'paused') draft.refuse('node-paused', id);
     else action(index, server);
   });
 }
@@ -51,15 +50,12 @@ export function killProcess(
   draft: WorldDraft,
   { node, loses = 0 }: Extract<SimulationCommand, { do: 'kill' }>,
 ): void {
-  withRunningServer(draft, node, (index) => draft.kill(index, loses));
+  runOnRunningServer(draft, node, (index) => draft.kill(index, loses));
 }
 
 export function restartProcess(world: World, draft: WorldDraft, id: NodeId): void {
   runOnExistingServer(draft, id, (index, stopped) => {
-    if (stopped.status !== 'down') {
-      refuseCommand(draft, 'node-up', id);
-      return;
-    }
+    if (stopped.status !== 'down') return draft.refuse('node-up', id);
     const server = startRaftServer(stopped, draft.stepTime(index), rulesOf(world, id));
     draft.setServer(index, server);
     draft.emit({
@@ -75,7 +71,7 @@ export function restartProcess(world: World, draft: WorldDraft, id: NodeId): voi
 export function wipeProcess(draft: WorldDraft, id: NodeId): void {
   runOnExistingServer(draft, id, (index, server) => {
     draft.emit({ kind: 'wiped', by: draft.by, node: id });
-    draft.stopServer(index, wiped(server));
+    draft.stopServer(index, wipeServer(server));
   });
 }
 
@@ -89,10 +85,7 @@ export function pauseProcess(draft: WorldDraft, id: NodeId): void {
 /** Delivers the queued messages in the order of their arrival. Overdue timers expire after that. */
 export function resumeProcess(draft: WorldDraft, id: NodeId): void {
   runOnExistingServer(draft, id, (index, server) => {
-    if (server.status !== 'paused') {
-      refuseCommand(draft, 'node-not-paused', id);
-      return;
-    }
+    if (server.status !== 'paused') return draft.refuse('node-not-paused', id);
     draft.setServer(index, withServerStatus(server, 'up'));
     const queued = draft.exchanges.filter(
       ({ held, phase, from, to }) => held && (phase === 'reply' ? from : to) === id,
@@ -106,15 +99,9 @@ export function resumeProcess(draft: WorldDraft, id: NodeId): void {
 /** Makes the election timer expire. A leader has none. */
 export function forceElectionTimeout(draft: WorldDraft, id: NodeId): void {
   runOnActiveServer(draft, id, (index, server) => {
-    const { electionTimer } = server.node;
-    if (electionTimer === null) {
-      refuseCommand(
-        draft,
-        server.node.leadership === null ? 'not-a-voter' : 'leader-has-no-election-timer',
-        id,
-      );
-      return;
-    }
+    const { electionTimer, leadership } = server.node;
+    const reason = leadership === null ? 'not-a-voter' : 'leader-has-no-election-timer';
+    if (electionTimer === null) return draft.refuse(reason, id);
     draft.emit({ kind: 'timed-out-by-hand', by: draft.by, node: id });
     setElectionTimer(draft, index, withDeadline(electionTimer, draft.now));
     draft.stepServer(index, { kind: 'deadline' });
@@ -124,10 +111,8 @@ export function forceElectionTimeout(draft: WorldDraft, id: NodeId): void {
 /** Makes a leader send its heartbeats, and a candidate ask again. */
 export function forceHeartbeat(draft: WorldDraft, id: NodeId): void {
   runOnActiveServer(draft, id, (index, { node }) => {
-    if (node.leadership === null && node.candidacy === null) {
-      refuseCommand(draft, 'no-heartbeat-timer', id);
-      return;
-    }
+    if (node.leadership === null && node.candidacy === null)
+      return draft.refuse('no-heartbeat-timer', id);
     draft.emit({ kind: 'beat-by-hand', by: draft.by, node: id });
     draft.stepServer(index, { kind: 'deadline' });
   });
@@ -137,13 +122,13 @@ export function setClockRate(
   world: World,
   draft: WorldDraft,
   { node, rate }: Extract<SimulationCommand, { do: 'clock' }>,
-): CommandWorldChanges {
-  if (draft.indexOf(node) < 0) return refuseCommand(draft, 'no-such-node', node);
-  if (!isInRange(rate, SETTING_LIMITS.rate)) return refuseCommand(draft, 'wrong-setting');
+): void {
+  if (draft.indexOf(node) < 0) return draft.refuse('no-such-node', node);
+  if (!isInRange(rate, SETTING_LIMITS.rate)) return draft.refuse('wrong-setting');
   draft.emit({ kind: 'clock-set', by: draft.by, node, rate });
   const { [node]: _, ...others } = world.oddities.clocks;
   const clocks = rate === 1 ? others : { ...others, [node]: rate };
-  return { oddities: { ...world.oddities, clocks } };
+  draft.change({ oddities: { ...world.oddities, clocks } });
 }
 
 /** Makes all running election timers expire together. A split vote follows, unless a leader sends a message first. */
@@ -154,7 +139,7 @@ export function alignElectionTimers(draft: WorldDraft): void {
     setElectionTimer(draft, index, withDeadline(timer, at));
   }
   const nodes = timers.map(({ id }) => id);
-  if (nodes.length === 0) refuseCommand(draft, 'no-election-timers');
+  if (nodes.length === 0) draft.refuse('no-election-timers');
   else draft.emit({ kind: 'timers-met', by: draft.by, at, nodes });
 }
 
@@ -166,7 +151,7 @@ export function spreadElectionTimers(draft: WorldDraft, [min, max]: NumberRange)
     setElectionTimer(draft, index, { deadline: draft.now + duration, duration });
   });
   const nodes = timers.map(({ id }) => id);
-  if (nodes.length === 0) refuseCommand(draft, 'no-election-timers');
+  if (nodes.length === 0) draft.refuse('no-election-timers');
   else draft.emit({ kind: 'timers-spread', by: draft.by, nodes });
 }
 

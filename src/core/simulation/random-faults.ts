@@ -32,14 +32,19 @@ export function drawRandomFault(
   { strength }: RandomFaultSchedule,
   now: number,
 ): { readonly command: SimulationCommand; readonly next: number } {
-  const faults = possibleFaults(world, now);
-  const total = faults.reduce((sum, { do: kind }) => sum + weightOf(kind), 0);
-  let remaining = total * seededRandom(world.seed, RandomPurpose.weather, 1, 0, now);
-  const command = faults.find(({ do: kind }) => (remaining -= weightOf(kind)) < 0) ?? faults[0];
-  return {
-    command: command ?? { do: 'heal-all' },
-    next: nextFaultAt(world.seed, strength, now),
-  };
+  const random = seededRandom(world.seed, RandomPurpose.weather, 1, 0, now);
+  const command = pickByWeight(possibleFaults(world, now), random);
+  return { command, next: nextFaultAt(world.seed, strength, now) };
+}
+
+/** `random` is from 0 to 1. */
+function pickByWeight(faults: readonly SimulationCommand[], random: number): SimulationCommand {
+  let remaining = random * faults.reduce((sum, { do: kind }) => sum + weightOf(kind), 0);
+  for (const fault of faults) {
+    remaining -= weightOf(fault.do);
+    if (remaining < 0) return fault;
+  }
+  return faults[0] ?? { do: 'heal-all' };
 }
 
 function weightOf(kind: SimulationCommand['do']): number {
@@ -68,7 +73,8 @@ function possibleFaults(world: World, now: number): readonly SimulationCommand[]
     faults.push({ do: 'heal', from: cutFrom, to: cutTo });
   }
   const victim = pick(up, 4);
-  if (victim !== undefined && 2 * (up.length - 1) > servers.length) {
+  const leavesMajority = 2 * (up.length - 1) > servers.length;
+  if (victim !== undefined && leavesMajority) {
     faults.push({ do: 'kill', node: victim.id }, { do: 'freeze', node: victim.id });
   }
   const [down, paused] = [pick(serversWithStatus('down'), 5), pick(serversWithStatus('paused'), 6)];

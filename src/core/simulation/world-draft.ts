@@ -1,13 +1,15 @@
 import type { StepClockAndTimeouts, OutgoingRequest } from '../raft/messages.js';
 import type { NodeId } from '../raft/node.js';
-import type {
-  ForwardedCommand,
-  RaftServer,
-  ServerInput,
-  ServerStepResult,
+import {
+  crashServer,
+  findDiskLosses,
+  dropNewestEntries,
+  type ForwardedCommand,
+  type RaftServer,
+  type ServerInput,
+  type ServerStepResult,
 } from '../server/raft-server.js';
 import { stepServer } from '../server/step-server.js';
-import { crashServer, findDiskLosses, dropNewestEntries } from '../server/raft-server.js';
 import type { CommandSource } from './command.js';
 import {
   CLIENT_SENDER_ID,
@@ -19,13 +21,13 @@ import {
   type MessageLossReason,
   type ExchangeReply,
 } from './exchange.js';
-import type { Fact, MessageRef } from './facts.js';
+import type { CommandRefusalReason, Fact, MessageRef } from './facts.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
 import { stepTimeFor } from './step-time.js';
 import { linkName, rulesOf, type WorldEvent, type World } from './world.js';
 
 /** The parts of a world that only commands change. */
-export type CommandWorldChanges = Partial<
+type CommandWorldChanges = Partial<
   Pick<World, 'edits' | 'settings' | 'cuts' | 'oddities' | 'stream' | 'weather'>
 >;
 
@@ -41,6 +43,7 @@ export class WorldDraft {
   facts: readonly Fact[] = [];
   readonly #base: World;
   #nextExchangeId: number;
+  #changes: CommandWorldChanges | null = null;
 
   constructor(base: World, now: number, by: CommandSource = 'you') {
     this.#base = base;
@@ -51,9 +54,9 @@ export class WorldDraft {
     this.#nextExchangeId = base.nextExchangeId;
   }
 
-  /** `changes` are the parts that only commands change. */
-  toWorld(event: WorldEvent, changes?: CommandWorldChanges): World {
+  toWorld(event: WorldEvent): World {
     const base = this.#base;
+    const changes = this.#changes;
     return {
       seed: base.seed,
       preset: base.preset,
@@ -76,6 +79,16 @@ export class WorldDraft {
 
   emit(fact: Fact): void {
     this.facts = this.facts.concat(fact);
+  }
+
+  /** Takes effect after this event. */
+  change(changes: CommandWorldChanges): void {
+    this.#changes = { ...this.#changes, ...changes };
+  }
+
+  /** Reports why a command cannot be carried out. */
+  refuse(reason: CommandRefusalReason, node: NodeId | null = null): void {
+    this.emit({ kind: 'command-refused', reason, node });
   }
 
   indexOf(id: NodeId): number {
@@ -187,10 +200,7 @@ export class WorldDraft {
   replyWith(exchange: Exchange, answer: ExchangeOutcome): void {
     this.removeExchange(exchange);
     if (exchange.abandoned) return;
-    if (exchange.from === CLIENT_SENDER_ID) {
-      this.#replyToClient(exchange, answer);
-      return;
-    }
+    if (exchange.from === CLIENT_SENDER_ID) return this.#replyToClient(exchange, answer);
     const { id, from, to, path, request, sentAt, arrivesAt, onBehalfOf } = exchange;
     const { status, body, failure } = answer;
     const replyArrivesAt = this.now + this.#latency(to, from);

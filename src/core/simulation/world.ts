@@ -136,19 +136,14 @@ export function createWorld(origin: Origin): World {
   if (!areValidCapabilities(capabilities))
     throw new RangeError(`a cluster cannot have the capabilities ${capabilities.join(', ')}`);
   const settings = { ...DEFAULT_SETTINGS, ...origin.settings };
+  const cluster = { nodes, preset, capabilities, edits, disks };
   return {
     seed,
     settings,
     time: 0,
     events: 0,
     nextExchangeId: 1,
-    ...createClusterState(
-      seed,
-      settings,
-      { nodes, preset, capabilities, edits, disks },
-      0,
-      members,
-    ),
+    ...createClusterState(seed, settings, cluster, 0, members),
     agenda: agenda.toSorted((a, b) => a.at - b.at),
     event: { kind: 'start', facts: [] },
   };
@@ -175,17 +170,12 @@ const NODE_IDS: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', '
 export function createClusterState(
   seed: number,
   settings: SimulationSettings,
-  {
-    nodes,
-    preset,
-    disks,
-    edits,
-    ...requested
-  }: Required<Pick<Origin, 'nodes' | 'preset' | 'capabilities' | 'edits' | 'disks'>>,
+  cluster: Required<Pick<Origin, 'nodes' | 'preset' | 'capabilities' | 'edits' | 'disks'>>,
   now: number,
   members?: readonly NodeId[],
 ) {
-  const capabilities = resolveCapabilities(requested.capabilities) ?? [];
+  const { nodes, preset, disks, edits } = cluster;
+  const capabilities = resolveCapabilities(cluster.capabilities) ?? [];
   const ids = NODE_IDS.slice(0, nodes);
   const peersOf = (id: NodeId) => ids.filter((other) => other !== id);
   const voters = ids.filter((id) => members?.includes(id) ?? true);
@@ -220,11 +210,8 @@ export function rulesOf(
   { preset, capabilities, edits, oddities, servers }: World,
   id?: NodeId,
 ): Rules {
-  const rules = withEdits(
-    withCapabilities(RULE_PRESETS[preset], capabilities),
-    edits,
-    servers.length,
-  );
+  const base = withCapabilities(RULE_PRESETS[preset], capabilities);
+  const rules = withEdits(base, edits, servers.length);
   const bug = id === undefined ? undefined : oddities.mistakes[id];
   return bug === undefined ? rules : withBug(rules, bug);
 }

@@ -48,11 +48,9 @@ export function copyPagedWithItem<T>(
 export function haveSamePagedPrefix<T>(a: PagedArray<T>, b: PagedArray<T>, count: number): boolean {
   // From the end, where logs differ.
   for (let i = (count - 1) >> PAGE_BITS; i >= 0; i--) {
-    if (
-      a[i] !== b[i] &&
-      !haveSamePagePrefix(a[i] as T[], b[i] as T[], Math.min(PAGE_SIZE, count - i * PAGE_SIZE))
-    )
-      return false;
+    if (a[i] === b[i]) continue;
+    const length = Math.min(PAGE_SIZE, count - i * PAGE_SIZE);
+    if (!haveSamePagePrefix(a[i] as T[], b[i] as T[], length)) return false;
   }
   return true;
 }
@@ -78,7 +76,7 @@ function haveSamePagePrefix(a: readonly unknown[], b: readonly unknown[], length
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  if (isPersistentList(a) && !(a.constructor === b.constructor && a.extends(b))) return false;
+  if (isPersistentList(a) && (a.constructor !== b.constructor || !a.extends(b))) return false;
   const keys = Object.keys(a);
   return (
     keys.length === Object.keys(b).length &&

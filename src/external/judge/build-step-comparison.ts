@@ -1,10 +1,10 @@
 import type { RaftFact } from '../../core/raft/facts.js';
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
-import type { StepResult as Taken } from '../../core/raft/step-context.js';
+import type { StepResult } from '../../core/raft/step-context.js';
 import type { TraceFieldName, TraceEventName, TraceStep } from '../traces/trace.js';
 import type { StepComparison } from './step-comparison.js';
 import { findDivergences } from './find-divergences.js';
-import type { Divergence } from './finding.js';
+import type { Divergence, RejectionFact } from './finding.js';
 import {
   isSuccessOrVoteGranted,
   latestLateVote,
@@ -43,26 +43,19 @@ export function buildStepComparison(
 ): ComparisonResult {
   const { before, step } = context;
   const { event, reply } = step;
-  const result = compareWith(
-    stepReferenceNode(before, step, rules),
-    context,
-    recordedFields,
-    rules,
-  );
+  const outcome = stepReferenceNode(before, step, rules);
+  const result = compareWith(outcome, context, recordedFields, rules);
   const { divergences } = result;
-  if (divergences.length === 0 || event !== 'request' || reply !== null) return result;
+  const lacksReply = event === 'request' && reply === null;
+  if (divergences.length === 0 || !lacksReply) return result;
   // The reply, if there was one, is unknown. Some implementations don't reply when they reject a request.
-  const ifRejected = compareWith(
-    referenceStateIfRejected(before, step, rules),
-    context,
-    recordedFields,
-    rules,
-  );
+  const rejection = referenceStateIfRejected(before, step, rules);
+  const ifRejected = compareWith(rejection, context, recordedFields, rules);
   return ifRejected.divergences.length <= divergences.length ? ifRejected : result;
 }
 
 function compareWith(
-  outcome: Taken | null,
+  outcome: StepResult | null,
   { before, step }: TraceStepWithPriorState,
   recordedFields: ReadonlySet<TraceFieldName>,
   rules: Rules,
@@ -80,16 +73,8 @@ function compareWith(
     recordedFields,
     rules,
   };
-  const wrongAcceptance = outcome === null ? null : findWrongAcceptance(comparison, outcome);
   const isJudged = outcome !== null || EVENTS_WITHOUT_MESSAGE.includes(step.event);
-  const wrongReply = wrongAcceptance ?? findWithheldVote(comparison);
-  const divergences = hasUnrecordedSnapshotInstall(comparison)
-    ? []
-    : wrongReply !== null
-      ? [wrongReply]
-      : isJudged
-        ? findDivergences(comparison)
-        : [];
+  const divergences = divergencesOf(comparison, outcome, isJudged);
   const maxCommitIndex = Math.max(maxCommittableIndex(comparison), actual.commitIndex);
   const lateVote = latestLateVote(before, step, actual.currentTerm);
   // A term that is reported for the first time may not be new.
@@ -101,19 +86,25 @@ function compareWith(
   return { isJudged, divergences, after };
 }
 
+/** A wrong reply is reported alone, because the rest of the step follows from it. */
+function divergencesOf(
+  comparison: StepComparison,
+  outcome: StepResult | null,
+  isJudged: boolean,
+): readonly Divergence[] {
+  if (hasUnrecordedSnapshotInstall(comparison)) return [];
+  const wrongReply = findWrongAcceptance(comparison, outcome) ?? findWithheldVote(comparison);
+  if (wrongReply !== null) return [wrongReply];
+  return isJudged ? findDivergences(comparison) : [];
+}
+
 /** Finds a request that the server accepted although correct Raft would reject it. */
 function findWrongAcceptance(
   { step: { reply }, previous, recordedFields }: StepComparison,
-  outcome: Taken,
+  outcome: StepResult | null,
 ): Divergence | null {
-  if (
-    reply === null ||
-    !isSuccessOrVoteGranted(reply) ||
-    outcome.reply === null ||
-    isSuccessOrVoteGranted(outcome.reply)
-  ) {
-    return null;
-  }
+  if (reply === null || outcome?.reply == null) return null;
+  if (!isSuccessOrVoteGranted(reply) || isSuccessOrVoteGranted(outcome.reply)) return null;
   const refusal = outcome.facts.find(isRejection);
   // Its own commands may have extended its log while it led.
   const dependsOnLog = refusal?.reason !== 'stale-term' && refusal?.reason !== 'already-voted';
@@ -134,20 +125,10 @@ function findWithheldVote({ before, step, previous }: StepComparison): Divergenc
   const hasVote = before.state.votedFor === candidate && before.state.currentTerm === term;
   const isElectionOpen =
     previous.leaderId === null && before.firstSeenTerm !== term && before.state.log !== undefined;
-  return hasVote &&
-    isElectionOpen &&
-    !isSuccessOrVoteGranted(reply) &&
-    wouldReferenceNodeAccept(before, step)
-    ? { kind: 'vote-withheld', candidate, term }
-    : null;
+  if (!hasVote || !isElectionOpen || isSuccessOrVoteGranted(reply)) return null;
+  return wouldReferenceNodeAccept(before, step) ? { kind: 'vote-withheld', candidate, term } : null;
 }
 
-/** A rejection by the rules of Figure 2. */
-type RejectionFact = Exclude<
-  Extract<RaftFact, { kind: 'vote-refused' | 'append-refused' }>,
-  { rule: 'check-quorum' | 'learners' }
->;
-
-const isRejection = (fact: RaftFact): fact is RejectionFact =>
+const isRejection = (fact: RaftFact): fact is RejectionFact<'vote-refused' | 'append-refused'> =>
   (fact.kind === 'vote-refused' && fact.rule.startsWith('request-vote')) ||
   fact.kind === 'append-refused';

@@ -13,10 +13,8 @@ export class AcknowledgementTracker {
     if (event !== 'reply' || peer === null || request === null || reply === null) return;
     if (!isSuccessOrVoteGranted(reply)) return;
     const key = exchangeKey(peer, node, request);
-    this.#confirmedIndexes.set(
-      key,
-      Math.max(this.#confirmedIndexes.get(key) ?? 0, confirmedIndex(request, reply)),
-    );
+    const known = this.#confirmedIndexes.get(key) ?? 0;
+    this.#confirmedIndexes.set(key, Math.max(known, confirmedIndex(request, reply)));
   }
 
   /** The part of a state that another server has learned from a reply; null if there is none. */
@@ -72,14 +70,9 @@ function findLoss(before: TraceNodeState, after: TraceNodeState): Divergence | n
     if (after.currentTerm < term)
       return { kind: 'term-forgotten', was: term, is: after.currentTerm };
     if (after.currentTerm > term) return null;
-    const { votedFor } = after;
-    if (
-      votedFor !== undefined &&
-      typeof before.votedFor === 'string' &&
-      votedFor !== before.votedFor
-    ) {
-      return { kind: 'vote-forgotten', term, was: before.votedFor, is: votedFor };
-    }
+    const [was, is] = [before.votedFor, after.votedFor];
+    const hasLostVote = typeof was === 'string' && is !== undefined && is !== was;
+    if (hasLostVote) return { kind: 'vote-forgotten', term, was, is };
   }
   const hasUnknownEntries = before.unknownUpTo > 0 || after.unknownUpTo > 0;
   if (before.log === undefined || after.log === undefined || hasUnknownEntries) return null;

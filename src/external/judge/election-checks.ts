@@ -1,7 +1,6 @@
 import { canLead } from '../../core/raft/quorum.js';
 import type { TraceFieldName } from '../traces/trace.js';
-import type { StepComparison, StepCheck } from './step-comparison.js';
-import type { Divergence } from './finding.js';
+import type { StepCheck } from './step-comparison.js';
 import { latestLateVote } from './known-trace-node-state.js';
 import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 
@@ -9,14 +8,8 @@ import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 export const TERM_CHANGING_EVENTS: readonly TraceFieldName[] = ['request', 'reply', 'timeout'];
 
 /** All servers 2: a term only rises, and only to one that the server has heard of. */
-export function checkTerm({
-  before,
-  step,
-  previous,
-  expected,
-  actual,
-  recordedFields,
-}: StepComparison): Divergence | null {
+export const checkTerm: StepCheck = (comparison) => {
+  const { before, step, previous, expected, actual, recordedFields } = comparison;
   const { currentTerm: term } = actual;
   if (term === expected.currentTerm || before.state.currentTerm === undefined) return null;
   if (term < previous.currentTerm)
@@ -34,7 +27,7 @@ export function checkTerm({
   }
   if (step.event === 'timeout') return { kind: 'term-reused', term };
   return { kind: 'term-ignored', heard: expected.currentTerm, term };
-}
+};
 
 /** RequestVote 2: one recorded vote per term. A follower may record its leader as its vote. */
 export const checkVote: StepCheck = ({ step, recordedState, previous, expected }) => {
@@ -46,9 +39,8 @@ export const checkVote: StepCheck = ({ step, recordedState, previous, expected }
   if (expected.votedFor !== null) {
     return { kind: 'vote-changed', term, from: expected.votedFor, to: votedFor };
   }
-  return votedFor === previous.votedFor && votedFor !== null && votedFor !== step.peer
-    ? { kind: 'vote-kept', term, votedFor }
-    : null;
+  const keepsOldVote = votedFor !== null && votedFor === previous.votedFor;
+  return keepsOldVote && votedFor !== step.peer ? { kind: 'vote-kept', term, votedFor } : null;
 };
 
 /** Candidates 2 and 3, All servers 2: winning an election, and stepping down. */
@@ -66,9 +58,8 @@ export const checkRole: StepCheck = (comparison) => {
       ? { kind: 'candidate-goes-on', leader: request.body.leaderId, term }
       : null;
   }
-  const wasElected = previous.leadership !== null;
-  if (before.firstSeenTerm === term) return null;
-  if (wasElected) return null;
+  const mayHaveWonEarlier = previous.leadership !== null || before.firstSeenTerm === term;
+  if (mayHaveWonEarlier) return null;
   const granted = expected.candidacy?.granted ?? [];
   const shortfalls = possibleVoterSets(comparison).map((voters) =>
     findQuorumShortfall(voters, granted, rules),
@@ -83,14 +74,8 @@ export const checkRole: StepCheck = (comparison) => {
  * Followers 2: events that reset the election timer, and events that must not. Its duration is free, and so is a reset
  * by a new term.
  */
-export const checkElectionTimer: StepCheck = ({
-  before,
-  step,
-  recordedState,
-  previous,
-  expected,
-  actual,
-}) => {
+export const checkElectionTimer: StepCheck = (comparison) => {
+  const { before, step, recordedState, previous, expected, actual } = comparison;
   const { deadline } = recordedState;
   const previousDeadline = before.state.deadline;
   if (deadline === undefined || previousDeadline === undefined || actual.leadership !== null)
@@ -105,7 +90,8 @@ export const checkElectionTimer: StepCheck = ({
     // An expired timer is reset for the election, which some programs do after they have recorded it.
     if (previousDeadline <= step.at) return null;
     const { currentTerm: term } = previous;
-    return event === 'request' && term === actual.currentTerm && peer !== null
+    const isRequestInTerm = event === 'request' && term === actual.currentTerm;
+    return isRequestInTerm && peer !== null
       ? { kind: 'timer-restarted', by: peer, term: request?.body.term ?? term }
       : null;
   }

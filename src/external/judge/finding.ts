@@ -21,7 +21,7 @@ const isUnnumberedRule = (rule: JudgedRuleId): rule is UnnumberedRuleId =>
   rule === 'persistent-state' || rule === 'rpc-results';
 
 /** A rejection by the rules of Figure 2. */
-type RejectionFact<Kind extends RaftFact['kind']> = Exclude<
+export type RejectionFact<Kind extends RaftFact['kind']> = Exclude<
   Extract<RaftFact, { kind: Kind }>,
   { rule: 'check-quorum' | 'learners' }
 >;
@@ -323,11 +323,6 @@ const RULE_BY_KIND: Readonly<
 export function createFinding(step: TraceStep, divergence: Divergence): JudgeFinding {
   const rule = brokenRuleOf(divergence);
   const sections = isUnnumberedRule(rule) ? 'Figure 2' : PAPER_SECTION_BY_RULE[rule];
-  return {
-    step,
-    rule,
-    sections,
-    weight: LOWER_SEVERITIES[divergence.kind] ?? 'promise',
-    divergence,
-  };
+  const weight = LOWER_SEVERITIES[divergence.kind] ?? 'promise';
+  return { step, rule, sections, weight, divergence };
 }

@@ -12,7 +12,7 @@ import {
 } from '../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import { Log } from '../../core/raft/log.js';
-import { step as take } from '../../core/raft/step.js';
+import { step as stepNode } from '../../core/raft/step.js';
 import type { TraceFieldName, TraceNodeState, TraceStep } from '../traces/trace.js';
 import type { RaftReply } from '../../core/raft/messages.js';
 
@@ -45,7 +45,7 @@ export const EXPIRED_TIMER: Timer = { deadline: -Infinity, duration: 0 };
 const NO_INDEXES: LogIndexByNode = {};
 
 /** The initial state of a new leader. Created by a cluster of one node, which elects itself. */
-const INITIAL_LEADERSHIP = take(
+const INITIAL_LEADERSHIP = stepNode(
   { ...createEmptyNode('', []), electionTimer: EXPIRED_TIMER },
   { kind: 'deadline' },
   { now: 0, electionTimeout: 1, heartbeatInterval: 1 },
@@ -84,7 +84,8 @@ export function latestLateVote(
   term: number,
 ): LateVote | null {
   const { event, peer, request, reply } = step;
-  if (event === 'reply' && request?.path === '/request_vote' && reply !== null && peer !== null) {
+  const isVoteReply = event === 'reply' && request?.path === '/request_vote';
+  if (isVoteReply && reply !== null && peer !== null) {
     const requestTerm = request.body.term;
     if (isSuccessOrVoteGranted(reply) && requestTerm < term)
       return { voter: peer, term: requestTerm };
@@ -108,28 +109,19 @@ export function withTraceNodeState(
   node.lastApplied = node.commitIndex;
   const isSameTerm = node.currentTerm === expected.currentTerm;
   const role = state.role ?? roleOf(expected);
-  const { id } = node;
   const isPreVoting =
     state.role === undefined ? isPreCandidate(expected) : state.isPreCandidate === true;
   const term = node.currentTerm + (isPreVoting ? 1 : 0);
-  node.candidacy =
-    role === 'candidate' || isPreVoting
-      ? ((isSameTerm && expected.candidacy?.term === term ? expected.candidacy : null) ?? {
-          term,
-          granted: [id],
-          refused: [],
-          retryTimer: EXPIRED_TIMER,
-        })
-      : null;
+  if (role !== 'candidate' && !isPreVoting) node.candidacy = null;
+  else if (!isSameTerm || expected.candidacy?.term !== term)
+    node.candidacy = { term, granted: [node.id], refused: [], retryTimer: EXPIRED_TIMER };
+  const provenIndexes = isSameTerm ? expected.leadership?.matchIndex : undefined;
   node.leadership =
     role === 'leader'
       ? {
           ...INITIAL_LEADERSHIP,
           nextIndex: state.nextIndex ?? NO_INDEXES,
-          matchIndex: maxIndexes(
-            isSameTerm ? expected.leadership?.matchIndex : undefined,
-            state.matchIndex,
-          ),
+          matchIndex: maxIndexes(provenIndexes, state.matchIndex),
           heartbeatTimer: EXPIRED_TIMER,
         }
       : null;

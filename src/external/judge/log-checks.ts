@@ -7,7 +7,7 @@ import {
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
-import { countEntryReplicas, firstConflictIndex, type Rules } from '../../core/raft/rules.js';
+import { firstConflictIndex, type Rules } from '../../core/raft/rules.js';
 import {
   lastUnsendableIndex,
   isEntryUnknown,
@@ -29,29 +29,23 @@ import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 /** AppendEntries 3 and 4, and for a leader §5.3: it only appends, and only entries from its own term. */
 export const checkLog: StepCheck = (comparison) => {
   const { step, recordedState, previous, expected, actual, before, recordedFields } = comparison;
-  if (
-    recordedState.log === undefined ||
-    before.state.log === undefined ||
-    recordedState.log === expected.log
-  )
-    return null;
+  const { log } = recordedState;
+  if (log === undefined || before.state.log === undefined || log === expected.log) return null;
   if (snapshotReceivedIn(step) !== null) return null;
   if (actual.leadership !== null) return checkLeaderLog(previous.log, actual);
   // Commands may have extended it while it led.
   if (previous.leadership !== null && !recordedFields.has('command')) return null;
-  if (recordedState.log.length === expected.log.length && recordedState.log.extends(expected.log))
-    return null;
+  if (log.length === expected.log.length && log.extends(expected.log)) return null;
   if (step.event === 'request' && step.request?.path === '/append_entries') {
     const { body } = step.request;
     const conflict = findConflictIndex(previous.log, trimRequestToSnapshot(previous.log, body));
     // Conflicting entries may be deleted before the leader sends their replacement.
-    const isTruncatedAtConflict =
-      conflict === recordedState.log.length + 1 && previous.log.extends(recordedState.log);
+    const isTruncatedAtConflict = conflict === log.length + 1 && previous.log.extends(log);
     const isRejected = step.reply !== null && !isSuccessOrVoteGranted(step.reply);
     if (isTruncatedAtConflict && isRejected && body.term >= previous.currentTerm) return null;
-    return classifyFollowerLogError(previous.log, expected.log, recordedState.log, conflict);
+    return classifyFollowerLogError(previous.log, expected.log, log, conflict);
   }
-  const index = commonPrefixLength(expected.log, recordedState.log) + 1;
+  const index = commonPrefixLength(expected.log, log) + 1;
   return step.event === 'command'
     ? { kind: 'command-taken', index }
     : { kind: 'log-unexplained', index, since: before.step };
@@ -99,14 +93,8 @@ function classifyFollowerLogError(
 }
 
 /** Leaders 3: a leader's matchIndex needs a confirmation from its own term. */
-export const checkMatchIndex: StepCheck = ({
-  before,
-  step,
-  recordedState,
-  previous,
-  expected,
-  actual,
-}) => {
+export const checkMatchIndex: StepCheck = (comparison) => {
+  const { before, step, recordedState, previous, expected, actual } = comparison;
   const { matchIndex } = recordedState;
   if (matchIndex === undefined || actual.leadership === null) return null;
   const previousMatches = previous.leadership === null ? undefined : before.state.matchIndex;
@@ -115,11 +103,9 @@ export const checkMatchIndex: StepCheck = ({
   const confirmation = confirmationOf(step);
   for (const follower of actual.peers) {
     const matched = matchIndex[follower];
-    const members = [
-      ...(recordedState.voters?.flat() ?? [follower]),
-      ...(recordedState.learners ?? []),
-    ];
-    if (matched === undefined || !members.includes(follower)) continue;
+    const { voters, learners = [] } = recordedState;
+    const isMember = voters === undefined || [...voters.flat(), ...learners].includes(follower);
+    if (matched === undefined || !isMember) continue;
     const known = previousMatches?.[follower] ?? 0;
     if (matched < known && previous.currentTerm === actual.currentTerm) {
       return { kind: 'match-lowered', follower, from: known, to: matched };
@@ -179,15 +165,10 @@ function votersForCommit(comparison: StepComparison, leader: RaftNode): readonly
 function majorityMatchIndex(node: RaftNode, voters: VoterSets, rules: Rules): number {
   const { leadership, log, currentTerm } = node;
   if (leadership === null || log.length === 0) return 0;
-  const committable = voters.map((group) =>
-    rules.leaderCommit(
-      log.start,
-      matchIndexesOf(node, group),
-      rules.majority(group.length),
-      log,
-      currentTerm,
-    ),
-  );
+  const committable = voters.map((group) => {
+    const matches = matchIndexesOf(node, group);
+    return rules.leaderCommit(log.start, matches, rules.majority(group.length), log, currentTerm);
+  });
   return Math.min(...committable);
 }
 
@@ -203,39 +184,30 @@ function matchIndexesOf(
 }
 
 /** AppendEntries 5 and Leaders 4: entries must not be committed too early. */
-export const checkCommitIndex: StepCheck = (item) => {
-  const { recordedState, previous, expected, actual, rules } = item;
+export const checkCommitIndex: StepCheck = (comparison) => {
+  const { recordedState, previous, expected, actual, rules } = comparison;
   const { commitIndex: to } = actual;
   if (recordedState.commitIndex === undefined || to === previous.commitIndex) return null;
   if (to < previous.commitIndex) return { kind: 'commit-lowered', from: previous.commitIndex, to };
-  const allowed = maxCommittableIndex(item);
+  const allowed = maxCommittableIndex(comparison);
   if (to <= allowed) return null;
   // It may have received more before it was first seen.
-  const { firstSeenTerm, state } = item.before;
-  if (
-    firstSeenTerm === actual.currentTerm ||
-    (firstSeenTerm !== null && state.commitIndex === undefined)
-  ) {
-    return null;
-  }
+  const { firstSeenTerm, state } = comparison.before;
+  const isFirstCommitIndex = firstSeenTerm !== null && state.commitIndex === undefined;
+  if (firstSeenTerm === actual.currentTerm || isFirstCommitIndex) return null;
   const leader = actual.leadership === null ? expected : actual;
   if (leader.leadership === null) return { kind: 'committed-beyond', to, allowed };
   if (recordedState.log === undefined || isEntryUnknown(recordedState, to)) return null;
   const { log, currentTerm: term } = actual;
-  const [groups] = votersForCommit(item, leader);
+  const [groups] = votersForCommit(comparison, leader);
   if (groups === undefined) return null;
   const voters = [...new Set(groups.flat())];
-  const holders = voters.filter(
-    (item) => countEntryReplicas(to, matchIndexesOf(leader, [item])) > 0,
-  );
+  const matches = matchIndexesOf(leader, voters);
+  const holders = voters.filter((_, i) => matches[i]! >= to);
   const shortfall = findQuorumShortfall(groups, holders, rules);
   if (shortfall !== null) {
-    return {
-      kind: 'committed-by-few',
-      index: to,
-      copies: shortfall.of.length,
-      needed: shortfall.needed,
-    };
+    const { of, needed } = shortfall;
+    return { kind: 'committed-by-few', index: to, copies: of.length, needed };
   }
   // A buggy count can point past the end of the log.
   const entryTerm = to <= log.length ? termAt(log, to) : term;
@@ -243,14 +215,10 @@ export const checkCommitIndex: StepCheck = (item) => {
 };
 
 /** All servers 1: only committed entries are applied. */
-export const checkLastApplied: StepCheck = ({
-  before,
-  recordedState,
-  recordedState: { lastApplied, commitIndex },
-}) =>
-  lastApplied === undefined ||
-  commitIndex === undefined ||
-  lastApplied <= Math.max(commitIndex, lastUnavailableIndex(recordedState)) ||
-  lastApplied === before.state.lastApplied
-    ? null
-    : { kind: 'applied-beyond', lastApplied, commitIndex };
+export const checkLastApplied: StepCheck = ({ before, recordedState }) => {
+  const { lastApplied, commitIndex } = recordedState;
+  if (lastApplied === undefined || commitIndex === undefined) return null;
+  const isBeyond = lastApplied > Math.max(commitIndex, lastUnavailableIndex(recordedState));
+  const isNew = lastApplied !== before.state.lastApplied;
+  return isBeyond && isNew ? { kind: 'applied-beyond', lastApplied, commitIndex } : null;
+};

@@ -12,12 +12,8 @@ export const isSameEntryOrNull = (a: Entry | null, b: Entry | null): boolean =>
 /** The last index up to which two logs are equal. Snapshots count as equal to everything. */
 export function commonPrefixLength(a: Log, b: Log): number {
   let index = Math.max(a.start, b.start);
-  while (
-    index < a.length &&
-    index < b.length &&
-    isSameEntryOrNull(a.at(index + 1), b.at(index + 1))
-  )
-    index++;
+  const end = Math.min(a.length, b.length);
+  while (index < end && isSameEntryOrNull(a.at(index + 1), b.at(index + 1))) index++;
   return index;
 }
 

@@ -1,4 +1,4 @@
-import { FIGURE_2_BUG_NAMES as names, withBug, type BugName } from '../../core/edits/bugs.js';
+import { FIGURE_2_BUG_NAMES, withBug, type BugName } from '../../core/edits/bugs.js';
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
 import type { TraceFieldName, TraceStep } from '../traces/trace.js';
 import type { JudgeFinding } from './finding.js';
@@ -20,7 +20,7 @@ export function findMatchingBugs(
   recordedFields: ReadonlySet<TraceFieldName>,
 ): readonly BugName[] {
   const { kind } = first.divergence;
-  const directMatch = names.find((name) => name === kind) ?? bugFromSymptom(first);
+  const directMatch = FIGURE_2_BUG_NAMES.find((name) => name === kind) ?? bugFromSymptom(first);
   if (directMatch !== undefined) return [directMatch];
   const wrongSteps = new Set(
     findings.filter(({ divergence }) => divergence.kind === kind).map(({ step }) => step),
@@ -30,7 +30,7 @@ export function findMatchingBugs(
     .slice(0, MAX_COMPARED_STEPS);
   const [sample] = cases;
   if (sample?.step !== first.step || behavesLike(sample, recordedFields, FIGURE_2_RULES)) return [];
-  const candidates = names.filter((name) =>
+  const candidates = FIGURE_2_BUG_NAMES.filter((name) =>
     behavesLike(sample, recordedFields, withBug(FIGURE_2_RULES, name)),
   );
   const bestMatches = withHighestScore(candidates, (name) => {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { TraceRpcRequest, TraceStep } from '../traces/trace.js';
+import { isHeartbeatSend, type TraceRpcRequest, type TraceStep } from '../traces/trace.js';
 import { createFinding, type JudgeFinding } from './finding.js';
 
 /*
@@ -53,7 +53,7 @@ export function findMissingHeartbeats(steps: readonly TraceStep[]): readonly Jud
   if (pairs.filter((pair) => isOverdue(pair, timeoutMs)).length >= silences.length) return [];
   const isRepeated = silences.length >= MIN_SILENT_TERMS;
   // A recording without any heartbeat may just leave them out. If there really are none, few leaders last.
-  const isCertain = steps.some(isHeartbeat)
+  const isCertain = steps.some(isHeartbeatSend)
     ? isRepeated || silences.some(({ wasRunning }) => wasRunning)
     : isRepeated && silences.length > leaderships.length / 2;
   if (!isCertain) return [];
@@ -142,13 +142,10 @@ function finalSilence(
     ({ at }) => at > start.at + intervalMs && at < start.at + 0.9 * silenceMs,
   );
   const hadFrequentHeartbeats = sent.some(
-    (step, i) => isHeartbeat(step) && step.at - (sent[i - 1]?.at ?? -Infinity) < intervalMs,
+    (step, i) => isHeartbeatSend(step) && step.at - (sent[i - 1]?.at ?? -Infinity) < intervalMs,
   );
   return hadFrequentHeartbeats && !wasRunning ? null : { term, start, timeout, wasRunning };
 }
-
-const isHeartbeat = ({ event, request }: TraceStep): boolean =>
-  event === 'send' && request?.path === '/append_entries' && request.body.entries.length === 0;
 
 /** True if one of these leaders' requests arrived more often than its sending was recorded. */
 function hasUnrecordedSends(

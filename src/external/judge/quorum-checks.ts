@@ -7,18 +7,13 @@ import type { StepComparison } from './step-comparison.js';
  * The voters that a server may have counted in a step: those after it, and those before if they changed. None if the
  * file names voters, but not this server's.
  */
-export function possibleVoterSets({
-  before,
-  recordedState,
-  actual,
-  recordedFields,
-}: StepComparison): readonly VoterSets[] {
-  if (recordedState.voters === undefined)
+export function possibleVoterSets(comparison: StepComparison): readonly VoterSets[] {
+  const { before, recordedState, actual, recordedFields } = comparison;
+  const { voters } = recordedState;
+  if (voters === undefined)
     return recordedFields.has('voters') ? [] : [[[actual.id, ...actual.peers]]];
-  const { voters: earlier = recordedState.voters } = before.state;
-  return earlier === recordedState.voters
-    ? [recordedState.voters]
-    : [recordedState.voters, earlier];
+  const { voters: earlier = voters } = before.state;
+  return earlier === voters ? [voters] : [voters, earlier];
 }
 
 /** The first group without a majority among the nodes that agree; null if all have one. */

@@ -39,11 +39,11 @@ export class TraceSafetyMonitor {
     const known = this.#cluster.servers[position]?.node;
     const { log, unknownUpTo } = step.state;
     // Entries known only from a snapshot cannot be compared with other logs.
-    if (known === undefined || log === undefined || unknownUpTo > 0 || isSameForSafety(known, node))
-      return;
+    const isLogKnown = log !== undefined && unknownUpTo === 0;
+    if (known === undefined || !isLogKnown || isSameForSafety(known, node)) return;
     const previous = this.#capCommitIndex(withoutOverwrittenCommits(known, node.log));
     const commitIndex = Math.min(node.commitIndex, node.log.length);
-    const current = { ...node, commitIndex: commitIndex, lastApplied: commitIndex };
+    const current = { ...node, commitIndex, lastApplied: commitIndex };
     this.#recordCommit(step, previous, current);
     const before = this.#clusterWith(position, previous, step);
     const after = this.#clusterWith(position, current, step);
@@ -118,22 +118,17 @@ export class TraceSafetyMonitor {
     if (earlierStep === undefined) this.#leaders.set(term, step);
     else if (earlierStep.node !== node) {
       const nodes = [earlierStep.node, node];
-      this.#addIfFirst({
-        ...NO_ENTRY,
-        property: 'election-safety',
-        step,
-        earlierStep,
-        nodes,
-        term,
-      });
+      const property = 'election-safety';
+      this.#addIfFirst({ ...NO_ENTRY, property, step, earlierStep, nodes, term });
     }
   }
 
   #checkOneVote(step: TraceStep): void {
     const { event, node: id, request, reply, state } = step;
     const isVote = event === 'request' && request?.path === '/request_vote' && reply !== null;
-    if (!(isVote && isSuccessOrVoteGranted(reply)) && (event !== 'timeout' || state.isPreCandidate))
-      return;
+    const grantsVote = isVote && isSuccessOrVoteGranted(reply);
+    const votesForItself = event === 'timeout' && !state.isPreCandidate;
+    if (!grantsVote && !votesForItself) return;
     const { candidateId: candidate, term } = isVote
       ? request.body
       : { candidateId: id, term: state.currentTerm };
@@ -141,14 +136,8 @@ export class TraceSafetyMonitor {
     const before = this.#votes.get(id);
     if (before?.term === term && before.candidate !== candidate) {
       const nodes = [id, before.candidate, candidate];
-      this.#addIfFirst({
-        ...NO_ENTRY,
-        property: 'one-vote',
-        step,
-        earlierStep: before.step,
-        nodes,
-        term,
-      });
+      const earlierStep = before.step;
+      this.#addIfFirst({ ...NO_ENTRY, property: 'one-vote', step, earlierStep, nodes, term });
     } else this.#votes.set(id, { term, candidate, step });
   }
 

@@ -60,11 +60,8 @@ function checkAppendEntries(
     const sent = [{ term: prevLogTerm, command: '' }, ...entries];
     const firstMismatch = sent.findIndex((entry, i) => !hasEntry(log, prevLogIndex + i, entry));
     if (firstMismatch >= 0) {
-      return {
-        kind: 'entries-misstated',
-        index: prevLogIndex + firstMismatch,
-        term: sent[firstMismatch]?.term ?? 0,
-      };
+      const { term } = sent[firstMismatch]!;
+      return { kind: 'entries-misstated', index: prevLogIndex + firstMismatch, term };
     }
   }
   const { commitIndex } = state;

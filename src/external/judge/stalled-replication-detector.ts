@@ -63,11 +63,8 @@ export class StalledReplicationDetector {
     const isCertain = this.#recordsSends
       ? series.resent >= MIN_REPETITIONS - 1
       : next !== undefined;
-    return this.#extendSeries(series, step, isCertain, {
-      kind: 'refused-again',
-      follower: peer,
-      prevLogIndex,
-    });
+    const divergence = { kind: 'refused-again', follower: peer, prevLogIndex } as const;
+    return this.#extendSeries(series, step, isCertain, divergence);
   }
 
   /** Leaders 3: requests start at nextIndex. Once or twice, it may have been lowered in the meantime. */
@@ -79,19 +76,12 @@ export class StalledReplicationDetector {
     const key = `${step.node} ${follower} sent`;
     const { role, nextIndex: nextIndexes } = step.state;
     const nextIndex = nextIndexes?.[follower] ?? Infinity;
-    if (
-      role !== 'leader' ||
-      prevLogIndex < Math.max(nextIndex, lastUnsendableIndex(step.state) + 1)
-    )
-      return this.#endSeries(key);
+    const skipsEntries = prevLogIndex >= Math.max(nextIndex, lastUnsendableIndex(step.state) + 1);
+    if (role !== 'leader' || !skipsEntries) return this.#endSeries(key);
     const series = this.#series.get(key) ?? newSeries(null);
     this.#series.set(key, series);
-    return this.#extendSeries(series, step, true, {
-      kind: 'entries-skipped',
-      follower,
-      prevLogIndex,
-      nextIndex,
-    });
+    const divergence = { kind: 'entries-skipped', follower, prevLogIndex, nextIndex } as const;
+    return this.#extendSeries(series, step, true, divergence);
   }
 
   /** Leaders 3: a leader must record a confirmation, at the latest with the next reply. */
@@ -108,32 +98,22 @@ export class StalledReplicationDetector {
     if (matchIndex >= confirmed) return [];
     series.confirmed = confirmed;
     this.#series.set(key, series);
-    return this.#extendSeries(series, step, true, {
-      kind: 'matched-short',
-      follower,
-      matchIndex,
-      confirmed,
-    });
+    const divergence = { kind: 'matched-short', follower, matchIndex, confirmed } as const;
+    return this.#extendSeries(series, step, true, divergence);
   }
 
   /** AppendEntries 2: matching entries must be accepted. `wouldAccept` asks whether correct Raft would. */
   checkFollower(step: TraceStep, wouldAccept: () => boolean): readonly JudgeFinding[] {
     const { event, request, reply, node } = step;
     if (event !== 'request' || request?.path !== '/append_entries' || reply === null) return [];
-    // Many programs reject a request that starts in their snapshot.
-    if (
-      isSuccessOrVoteGranted(reply) ||
-      request.body.prevLogIndex < lastUnsendableIndex(step.state) ||
-      !wouldAccept()
-    )
-      return this.#endSeries(node);
     const { leaderId: leader, prevLogIndex } = request.body;
+    // Many programs reject a request that starts in their snapshot.
+    const startsInSnapshot = prevLogIndex < lastUnsendableIndex(step.state);
+    const isNeedless = !isSuccessOrVoteGranted(reply) && !startsInSnapshot && wouldAccept();
+    if (!isNeedless) return this.#endSeries(node);
     const series = this.#seriesFor(node, request.body);
-    return this.#extendSeries(series, step, true, {
-      kind: 'refused-needlessly',
-      leader,
-      prevLogIndex,
-    });
+    const divergence = { kind: 'refused-needlessly', leader, prevLogIndex } as const;
+    return this.#extendSeries(series, step, true, divergence);
   }
 
   #endSeries(key: string): readonly JudgeFinding[] {

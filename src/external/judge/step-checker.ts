@@ -149,15 +149,13 @@ export class TraceStepChecker {
     return this.#options.noDisk && this.hasEmptyRestart;
   }
 
-  #checkRestart(step: TraceStep, stepsBeforeCrash: readonly TraceStep[]): void {
+  #checkRestart(step: TraceStep, earlierSteps: readonly TraceStep[]): void {
     const { logsBeforeSaving, noDisk } = this.#options;
-    const termBefore = stepsBeforeCrash.at(-1)?.state.currentTerm ?? 0;
+    const termBefore = earlierSteps.at(-1)?.state.currentTerm ?? 0;
     this.hasEmptyRestart ||= termBefore > 0 && (step.state.currentTerm ?? 0) === 0;
-    if (!noDisk)
-      this.#report(
-        step,
-        findLostPersistentState(stepsBeforeCrash, step, this.#acknowledged, logsBeforeSaving),
-      );
+    if (noDisk) return;
+    const lost = findLostPersistentState(earlierSteps, step, this.#acknowledged, logsBeforeSaving);
+    this.#report(step, lost);
   }
 
   /** Compares a step with correct Raft, and returns the known state after it. */
@@ -169,8 +167,8 @@ export class TraceStepChecker {
     if (step.hasPanicked) return after;
     for (const divergence of divergences) {
       // A follower without a disk does lose entries.
-      if (!this.#hasLostState || divergence.kind !== 'match-lowered')
-        this.#report(step, divergence);
+      const isByDesign = this.#hasLostState && divergence.kind === 'match-lowered';
+      if (!isByDesign) this.#report(step, divergence);
     }
     if (this.#options.hasExactMessages) {
       if (!this.#options.recordedFields.has('replyWithoutTerm'))

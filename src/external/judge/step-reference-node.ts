@@ -1,6 +1,6 @@
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
-import { step as take } from '../../core/raft/step.js';
-import type { StepResult as Taken } from '../../core/raft/step-context.js';
+import { step as stepNode } from '../../core/raft/step.js';
+import type { StepResult } from '../../core/raft/step-context.js';
 import { isEntryUnknown, type TraceStep } from '../traces/trace.js';
 import { raftInputOfStep } from './to-raft-input.js';
 import {
@@ -48,15 +48,12 @@ export function stepReferenceNode(
   known: KnownTraceNodeState,
   step: TraceStep,
   rules = FIGURE_2_RULES,
-): Taken | null {
+): StepResult | null {
   if (step.reply !== null && !isSuccessOrVoteGranted(step.reply))
     return referenceStateIfRejected(known, step, rules);
   const { withoutMajority, withoutLogChecks } = variantsOf(rules);
-  return stepWithRules(
-    known,
-    step,
-    step.state.log === undefined ? withoutLogChecks : withoutMajority,
-  );
+  const variant = step.state.log === undefined ? withoutLogChecks : withoutMajority;
+  return stepWithRules(known, step, variant);
 }
 
 /** The state of a node with these rules if it had rejected the message. */
@@ -64,7 +61,7 @@ export function referenceStateIfRejected(
   known: KnownTraceNodeState,
   step: TraceStep,
   rules = FIGURE_2_RULES,
-): Taken | null {
+): StepResult | null {
   const outcome = stepWithRules(known, step, variantsOf(rules).alwaysRejecting);
   const { request, state } = step;
   // Some implementations ignore candidates and their term while they hear from a leader (dissertation, §4.2.3).
@@ -96,7 +93,11 @@ const isPreVoteOrTransfer = ({ event, request, state }: TraceStep) =>
   request?.path === '/timeout_now' ||
   (event === 'timeout' && state.isPreCandidate === true);
 
-function stepWithRules({ node }: KnownTraceNodeState, step: TraceStep, rules: Rules): Taken | null {
+function stepWithRules(
+  { node }: KnownTraceNodeState,
+  step: TraceStep,
+  rules: Rules,
+): StepResult | null {
   const input = raftInputOfStep(step);
   if (input === null || followsUnknownEntry(step) || isPreVoteOrTransfer(step)) return null;
   const timing = { now: step.at, electionTimeout: 1, heartbeatInterval: 1 };
@@ -106,7 +107,7 @@ function stepWithRules({ node }: KnownTraceNodeState, step: TraceStep, rules: Ru
       ? { ...node, leadership: null, electionTimer: EXPIRED_TIMER }
       : withPeerIndexes(node, step);
   try {
-    return take(prepared, input, timing, rules);
+    return stepNode(prepared, input, timing, rules);
   } catch (error) {
     // A foreign state can be impossible, with an index past the end of the log.
     if (error instanceof RangeError) return null;

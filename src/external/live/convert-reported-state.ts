@@ -1,5 +1,6 @@
 import { membersOf, EMPTY_CONFIGURATION } from '../../core/raft/configuration.js';
-import { Log, isSameEntry } from '../../core/raft/log.js';
+import { withEntriesFrom } from '../../core/raft/diff-logs.js';
+import { Log } from '../../core/raft/log.js';
 import { mutableCopyOfNode, type LeaderCapabilityState, type Timer } from '../../core/raft/node.js';
 import type { NodeStepEventState } from '../../core/server/node-step-event.js';
 import { isServerRunning, type RaftServer } from '../../core/server/raft-server.js';
@@ -52,7 +53,8 @@ export function serverFromReportedState(
   const isMachineUnchanged =
     isServerRunning(before) && before.node.lastApplied === state.lastApplied;
   const { machine, sessions } = isMachineUnchanged ? before : fromPlainState(state);
-  const status = state.down === true ? 'down' : state.paused ? 'paused' : 'up';
+  const runningStatus = state.paused ? 'paused' : 'up';
+  const status = state.down === true ? 'down' : runningStatus;
   return { id, status, node, machine, sessions, waiting: [], panic: null };
 }
 
@@ -80,12 +82,8 @@ export function applyLogUpdate(known: Log, update: NodeStepEventState['log']): L
   const { length, from, entries, start = 0, snapshot = null } = update;
   const entriesAfterSnapshot = () => (start < known.start ? [] : known.slice(start + 1));
   const before = start === known.start ? known : Log.of(entriesAfterSnapshot(), snapshot);
-  if (before.start !== start || from <= start || from - 1 > before.length) return null;
-  const firstDifference = entries.findIndex(
-    (entry, i) => !before.has(from + i) || !isSameEntry(before.at(from + i), entry),
-  );
-  const kept = firstDifference === -1 ? entries.length : firstDifference;
-  let log = before.truncate(from - 1 + kept);
-  for (const entry of entries.slice(kept)) log = log.append(entry);
+  const continuesLog = before.start === start && from > start && from <= before.length + 1;
+  if (!continuesLog) return null;
+  const log = withEntriesFrom(before, from, entries);
   return log.length === length ? log : null;
 }

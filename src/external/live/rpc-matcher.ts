@@ -1,5 +1,6 @@
 import type {
   ObservedExchange,
+  ObservedExchangeResult,
   ObservedRequest,
   ObservedReply,
 } from '../observed/open-exchange-tracker.js';
@@ -162,12 +163,11 @@ export class RpcMatcher {
       case 'request':
         return this.#receiveRequest(node, input, { path: input.path, request: input.body });
       case 'command':
-        return input.from === CLIENT_SENDER_ID
-          ? { kind: 'start' }
-          : this.#receiveRequest(node, input, {
-              path: '/request',
-              request: clientRequestOf(input),
-            });
+        if (input.from === CLIENT_SENDER_ID) return { kind: 'start' };
+        return this.#receiveRequest(node, input, {
+          path: '/request',
+          request: clientRequestOf(input),
+        });
       case 'reply':
         return this.#receiveResult(input.exchange, { ...input, failure: null });
       case 'failure':
@@ -191,15 +191,7 @@ export class RpcMatcher {
   /** The result of a call at its caller. */
   #receiveResult(
     name: string,
-    {
-      status,
-      body,
-      failure,
-    }: {
-      readonly status: number | null;
-      readonly body: unknown;
-      readonly failure: ExchangeFailure | null;
-    },
+    { status, body, failure }: Omit<ObservedExchangeResult, 'call'>,
   ): ObservedEventTrigger {
     const call = this.#calls.get(name);
     if (call === undefined) return { kind: 'start' };
@@ -233,15 +225,10 @@ export class RpcMatcher {
       const forwarded = { call: call.id, node: from, leader: to, command };
       this.#facts.push({ kind: 'client-forwarded', ...forwarded });
     }
-    return [
-      {
-        call,
-        arrivesAt: arrival ?? end,
-        lost: arrival === null ? loss : null,
-        // The messages that an unseen receiver got are unknown.
-        isUnseen: arrival === null && loss === null && !this.#isReachable(to),
-      },
-    ];
+    if (arrival !== null) return [{ call, arrivesAt: arrival, lost: null, isUnseen: false }];
+    // The messages that an unseen receiver got are unknown.
+    const isUnseen = loss === null && !this.#isReachable(to);
+    return [{ call, arrivesAt: end, lost: loss, isUnseen }];
   }
 
   /** Uses the arrival time that the sender reports, if there is one. */
@@ -258,11 +245,12 @@ export class RpcMatcher {
     const call = this.#calls.get(name);
     if (call === undefined) return [];
     const outcome = this.#lookahead.outcomeOf(name);
+    const mayBeSeen = outcome !== null || arrives !== undefined || this.#isReachable(call.from);
     if (call.from === CLIENT_SENDER_ID && 'command' in call.request) {
       const { command } = call.request;
       const answer = toClientReply(status, body);
       this.#facts.push({ kind: 'client-answered', call: call.id, node, command, answer });
-    } else if (outcome !== null || arrives !== undefined || this.#isReachable(call.from)) {
+    } else if (mayBeSeen) {
       const arrivesAt = outcome?.at ?? this.#expectedArrival(arrives);
       return [{ call, status, body, arrivesAt, lost: this.#lossOn(node, call.from, outcome) }];
     }

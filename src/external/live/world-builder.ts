@@ -49,11 +49,8 @@ export class LiveWorldBuilder {
     preset: RulePresetName = 'memory-only',
   ) {
     for (const id of ids) {
-      const server = neverReachedServer(
-        id,
-        ids.filter((other) => other !== id),
-      );
-      this.#known.set(id, { server, boot: null, seq: 0, cut: [], how: 'first' });
+      const peers = ids.filter((other) => other !== id);
+      this.#known.set(id, neverSeenProcess(neverReachedServer(id, peers)));
     }
     const servers = [...this.#known.values()].map(({ server }) => server);
     this.#world = { ...createWorld({ seed: 0, preset, settings }), servers };
@@ -68,7 +65,7 @@ export class LiveWorldBuilder {
   addNode(id: NodeId): World {
     if (this.#known.has(id)) return this.#world;
     const server = neverReachedServer(id, [...this.#known.keys()]);
-    this.#known.set(id, { server, boot: null, seq: 0, cut: [], how: 'first' });
+    this.#known.set(id, neverSeenProcess(server));
     this.#world = { ...this.#world, servers: [...this.#world.servers, server] };
     return this.#advanceWorld(this.#world.time, id, []);
   }
@@ -110,14 +107,8 @@ export class LiveWorldBuilder {
     const after = afterReportedStep(before, event.step, toRunTime);
     if (after === before) return this.#world;
     this.#known.set(node, after);
-    const appearanceFacts = this.#appearanceFacts(node);
-    const matched = this.#rpcMatcher.matchStep(
-      event.step,
-      at,
-      this.#world,
-      appearanceFacts,
-      toRunTime,
-    );
+    const facts = this.#appearanceFacts(node);
+    const matched = this.#rpcMatcher.matchStep(event.step, at, this.#world, facts, toRunTime);
     return this.#advanceWorld(at, node, matched.facts, matched);
   }
 
@@ -187,6 +178,10 @@ function withSetups(world: World, setups: readonly LiveNodeSetup[]): World {
   return { ...world, capabilities, ...(disks.length > 0 && { preset }) };
 }
 
+function neverSeenProcess(server: RaftServer): KnownProcess {
+  return { server, boot: null, seq: 0, cut: [], how: 'first' };
+}
+
 function afterDisconnect(known: KnownProcess): KnownProcess {
   return {
     ...known,
@@ -203,21 +198,20 @@ function afterReportedStep(
   toRunTime: RunTimeConverter,
 ): KnownProcess {
   const { boot, seq, state, input } = step;
-  const isSameRun = known.boot === boot;
-  if (isSameRun && seq !== known.seq + 1 && input.kind !== 'snapshot') return known;
+  const isSameBoot = known.boot === boot;
+  const canBeApplied = seq === known.seq + 1 || input.kind === 'snapshot';
+  if (isSameBoot && !canBeApplied) return known;
   const { id, node } = known.server;
   const times = new Map<number, number>();
   const convertOnce: RunTimeConverter = (at) => {
-    const runTime = (isSameRun ? known.times?.get(at) : undefined) ?? toRunTime(at);
+    const runTime = (isSameBoot ? known.times?.get(at) : undefined) ?? toRunTime(at);
     times.set(at, runTime);
     return runTime;
   };
-  const server = serverFromReportedState(
-    isSameRun ? known.server : neverReachedServer(id, node.peers),
-    state,
-    convertOnce,
-  );
+  const before = isSameBoot ? known.server : neverReachedServer(id, node.peers);
+  const server = serverFromReportedState(before, state, convertOnce);
   if (server === null) return known;
-  const how = isSameRun ? known.how : known.boot === null ? 'first' : 'restarted';
+  const howIfNew = known.boot === null ? 'first' : 'restarted';
+  const how = isSameBoot ? known.how : howIfNew;
   return { server, boot, seq, times, cut: state.cut, how };
 }

@@ -5,7 +5,7 @@ import {
   type NumberRange,
   type SimulationSettings,
 } from '../../core/simulation/settings.js';
-import type { SingleClusterTrace, TraceStep } from '../traces/trace.js';
+import type { SingleClusterTrace, TraceStep, VoterSets } from '../traces/trace.js';
 import { sampleLatencies, type RpcsByTraceStep } from './match-trace-rpcs.js';
 
 /** Number of steps used to estimate the settings. */
@@ -46,16 +46,13 @@ export function detectTraceCapabilities(steps: readonly TraceStep[]): readonly C
     if (log?.last()?.session) seen.add('sessions');
     if (learners.length > 0) seen.add('learners');
     if (voters !== undefined && voters.length > 1) seen.add('joint-consensus');
-    else if (
-      voters !== first &&
-      String(voters?.[0]?.toSorted()) !== String(first?.[0]?.toSorted())
-    ) {
-      seen.add('single-server');
-    }
+    else if (voters !== first && namesOf(voters) !== namesOf(first)) seen.add('single-server');
   }
   if (seen.has('joint-consensus')) seen.delete('single-server');
   return withRequiredCapabilities([...seen]);
 }
+
+const namesOf = (voters: VoterSets | undefined) => String(voters?.[0]?.toSorted());
 
 export const medianOfSorted = (numbers: readonly number[]): number | undefined =>
   numbers[Math.floor(numbers.length / 2)];

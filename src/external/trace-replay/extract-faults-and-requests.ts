@@ -7,7 +7,7 @@ import {
   type TimedCommand,
 } from '../../core/simulation/command.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { findServer, type World } from '../../core/simulation/world.js';
+import { findServer, linkName, type World } from '../../core/simulation/world.js';
 
 /**
  * The client requests, crashes, restarts and cut links of a recorded run between an event and a time in ms, as commands
@@ -85,9 +85,10 @@ class CutDetector {
   }
 
   #recordDelivery(from: NodeId, to: NodeId, at: number, isLost: boolean): void {
-    const link = `${from}>${to}`;
+    const link = linkName(from, to);
     const since = this.#cutSince.get(link);
-    if (isLost === (since !== undefined) || at < (since ?? 0)) return;
+    const isCut = since !== undefined;
+    if (isLost === isCut || at < (since ?? 0)) return;
     if (isLost) this.#cutSince.set(link, at);
     else this.#cutSince.delete(link);
     this.commands.push({ at, command: { do: isLost ? 'cut' : 'heal', from, to } });

@@ -13,12 +13,8 @@ export function groupStepsWithSends(steps: readonly TraceStep[]): readonly StepW
   const latestGroups = new Map<NodeId, [TraceStep, ...TraceStep[]]>();
   for (const step of steps) {
     const open = latestGroups.get(step.node);
-    const before = open?.at(-1);
-    if (
-      step.event === 'send' &&
-      before !== undefined &&
-      step.at - before.at < SAME_STEP_WITHIN_MS
-    ) {
+    const msSinceStep = step.at - (open?.at(-1)?.at ?? -Infinity);
+    if (step.event === 'send' && msSinceStep < SAME_STEP_WITHIN_MS) {
       open?.push(step);
       continue;
     }

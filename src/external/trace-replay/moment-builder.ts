@@ -8,6 +8,7 @@ import { initialKnownState } from '../judge/known-trace-node-state.js';
 import { nodeSeenFact, neverReachedServer } from '../observed/unreachable-servers.js';
 import { applyObservedEvent } from '../observed/observed-event.js';
 import { scaleProgress } from '../../core/util/progress-generators.js';
+import { msSinceTimerReset } from '../../core/raft/election.js';
 import { mutableCopyOfNode, type NodeId, type RaftNode, type Timer } from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
@@ -26,7 +27,7 @@ import {
   type WorldEvent,
   type World,
 } from '../../core/simulation/world.js';
-import type { SingleClusterTrace, TraceStep } from '../traces/trace.js';
+import { isHeartbeatSend, type SingleClusterTrace, type TraceStep } from '../traces/trace.js';
 import { replayRecordedStep } from './replay-step.js';
 import { matchTraceRpcs, assignTraceRpcIds } from './match-trace-rpcs.js';
 import { groupStepsWithSends, type StepWithSends } from './group-steps.js';
@@ -52,14 +53,8 @@ export function* prepareTraceReplay(
   assignTraceRpcIds(calls, groups);
   const events = yield* scaleProgress(orderReplayEvents(groups, delivery, toRunTime), 0.5, 1);
   const settings = estimateTraceSettings(recording, calls);
-  return new TraceMomentBuilder(recording, {
-    violations,
-    firstStep,
-    toRunTime,
-    delivery,
-    events,
-    settings,
-  });
+  const analysis = { violations, firstStep, toRunTime, delivery, events, settings };
+  return new TraceMomentBuilder(recording, analysis);
 }
 
 /** Number of steps after which the run begins without servers that were not seen. */
@@ -138,11 +133,8 @@ export class TraceMomentBuilder {
     const { at } = replayEvent;
     if ('call' in replayEvent) {
       const traffic = { input: { kind: 'loss', call: replayEvent.call } } as const;
-      return momentFromWorldAndSafety(
-        before,
-        applyObservedEvent(world, { at, server: null, facts: [], traffic }),
-        before.safety,
-      );
+      const after = applyObservedEvent(world, { at, server: null, facts: [], traffic });
+      return momentFromWorldAndSafety(before, after, before.safety);
     }
     const { group } = replayEvent;
     const [{ node: id }] = group;
@@ -153,7 +145,8 @@ export class TraceMomentBuilder {
       server = this.#applyStep(server, step, last, facts);
       last = step;
     }
-    if (facts.length === 0 && isHeartbeat(group, server)) {
+    const isHeartbeat = server.node.leadership !== null && group.every(isHeartbeatSend);
+    if (facts.length === 0 && isHeartbeat) {
       const { currentTerm: term } = server.node;
       facts.push({ kind: 'heartbeat-sent', rule: 'leaders-1', node: id, term });
     }
@@ -176,17 +169,8 @@ export class TraceMomentBuilder {
     if (event === 'stop') {
       const stopped = crashServer(server, FIGURE_2_RULES);
       const { currentTerm: term, log } = stopped.node;
-      const entries = log.length;
-      if (server.status === 'up')
-        facts.push({
-          kind: 'killed',
-          by: 'script',
-          node: id,
-          loses: [],
-          term,
-          entries,
-          recorded: true,
-        });
+      const disk = { loses: [], term, entries: log.length, recorded: true } as const;
+      if (server.status === 'up') facts.push({ kind: 'killed', by: 'script', node: id, ...disk });
       return stopped;
     }
     if (step.incarnation !== last?.incarnation) {
@@ -199,8 +183,7 @@ export class TraceMomentBuilder {
     }
     const { electionTimer } = server.node;
     const at = this.#analysis.toRunTime(step.at);
-    const waited =
-      electionTimer === null ? 0 : at - electionTimer.deadline + electionTimer.duration;
+    const waited = msSinceTimerReset(electionTimer, at);
     const { deadline } = step.state;
     // A former leader restarts the timer, whatever the message.
     const recordsDeadline = deadline !== undefined && last.state.role !== 'leader';
@@ -228,7 +211,7 @@ export class TraceMomentBuilder {
     const event = world.events + 1;
     const broken = violations.flatMap(({ property, step, nodes, term, index }): SafetyViolation[] =>
       property !== 'one-vote' && group.includes(step)
-        ? [{ property: property, at, event, nodes, term, index }]
+        ? [{ property, at, event, nodes, term, index }]
         : [],
     );
     if (broken.length === 0) return safety;
@@ -250,19 +233,6 @@ function restartFact({ id, log }: RaftNode, { event, state }: TraceStep): Fact {
     ...(log.start > 0 && { snapshot: log.start }),
     recorded: { commitIndex: showsDisk ? (state.commitIndex ?? null) : null },
   };
-}
-
-/** True if a leader did nothing but send empty requests. */
-function isHeartbeat(group: StepWithSends, { node }: RaftServer): boolean {
-  return (
-    node.leadership !== null &&
-    group.every(
-      ({ event, request }) =>
-        event === 'send' &&
-        request?.path === '/append_entries' &&
-        request.body.entries.length === 0,
-    )
-  );
 }
 
 function runningServer(

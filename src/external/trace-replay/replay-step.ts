@@ -9,7 +9,7 @@ import type { RaftFact } from '../../core/raft/facts.js';
 import { mutableCopyOfNode, type Log, type RaftNode } from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
-import { step as take } from '../../core/raft/step.js';
+import { step as stepNode } from '../../core/raft/step.js';
 import { UNKNOWN_LOG_ENTRY, type TraceStep } from '../traces/trace.js';
 import { factsForUnexplainedChanges } from './unexplained-change-facts.js';
 
@@ -80,12 +80,8 @@ function runNodeStep(
   const isElected = step.state.role === 'leader' && before.leadership === null;
   if (isElected) prepared.rememberedMatch = step.state.matchIndex ?? null;
   try {
-    const { node, facts, reply } = take(
-      prepared,
-      input,
-      timing,
-      rulesMatchingStep(before, step, resetsTimer),
-    );
+    const rules = rulesMatchingStep(before, step, resetsTimer);
+    const { node, facts, reply } = stepNode(prepared, input, timing, rules);
     // It rejected something without a known reason, or supported a candidate in a way that our node does not.
     const isReplyUnexplained =
       step.reply !== null &&
@@ -103,10 +99,11 @@ function runNodeStep(
 }
 
 /** Only the recording can show that a snapshot is sent, and a new one may just be installed later. */
-const isCertain = (fact: RaftFact) =>
-  fact.kind !== 'snapshot-sent' &&
-  (fact.kind !== 'next-index-lowered' || fact.snapshot === undefined) &&
-  (fact.kind !== 'snapshot-ignored' || fact.lastIncludedIndex <= fact.commitIndex);
+function isCertain(fact: RaftFact): boolean {
+  if (fact.kind === 'next-index-lowered') return fact.snapshot === undefined;
+  if (fact.kind === 'snapshot-ignored') return fact.lastIncludedIndex <= fact.commitIndex;
+  return fact.kind !== 'snapshot-sent';
+}
 
 const isTermFact = ({ kind }: RaftFact) => kind === 'term-adopted' || kind === 'leader-recognised';
 
@@ -146,12 +143,10 @@ function rulesMatchingStep(
     isNewer: (term, own) => termRises && FIGURE_2_RULES.isNewer(term, own),
     replyHasNewerTerm: (...terms) =>
       termRises && !grantsPreVote && FIGURE_2_RULES.replyHasNewerTerm(...terms),
-    majority: (size) =>
-      role === undefined || (isPreVote && termRises)
-        ? FIGURE_2_RULES.majority(size)
-        : role === 'leader'
-          ? 0
-          : Infinity,
+    majority: (size) => {
+      if (role === undefined || (isPreVote && termRises)) return FIGURE_2_RULES.majority(size);
+      return role === 'leader' ? 0 : Infinity;
+    },
     // A late vote counts if it made a leader.
     isCurrentReply: (requestTerm, own, path) =>
       FIGURE_2_RULES.isCurrentReply(requestTerm, own, path) ||
@@ -165,13 +160,8 @@ function rulesMatchingStep(
     followerCommit: (own, request, now) =>
       recordedCommit(own, FIGURE_2_RULES.followerCommit(own, request, now)),
     leaderCommit: (own, matches, _, now, term) => {
-      const byPaper = FIGURE_2_RULES.leaderCommit(
-        own,
-        matches,
-        FIGURE_2_RULES.majority(matches.length),
-        now,
-        term,
-      );
+      const majority = FIGURE_2_RULES.majority(matches.length);
+      const byPaper = FIGURE_2_RULES.leaderCommit(own, matches, majority, now, term);
       const to = recordedCommit(own, byPaper);
       // Entries that it appends in the same step are reported afterwards.
       return to > now.length && log?.has(to) === true ? byPaper : to;
@@ -182,10 +172,10 @@ function rulesMatchingStep(
         FIGURE_2_RULES.nextIndexAfterRejection(...args),
       ),
     matchAfter: (request, now) => {
-      const vouched = FIGURE_2_RULES.matchAfter(request, now);
-      const known = Math.max(vouched, before.leadership?.matchIndex[peer ?? ''] ?? 0);
+      const confirmed = FIGURE_2_RULES.matchAfter(request, now);
+      const known = Math.max(confirmed, before.leadership?.matchIndex[peer ?? ''] ?? 0);
       const recordedMatch = matchIndex?.[peer ?? ''] ?? 0;
-      return event === 'reply' && recordedMatch > known ? recordedMatch : vouched;
+      return event === 'reply' && recordedMatch > known ? recordedMatch : confirmed;
     },
   };
 }

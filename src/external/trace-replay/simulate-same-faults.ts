@@ -109,16 +109,14 @@ function findWinningTimeout(
     if (world.event.facts.some(({ kind }) => kind === 'became-leader')) end = world.time;
   }
   const start = justBefore(from, end - electionMs);
-  return Array.from({ length: MAX_TIMEOUT_TRIES }, (_, i): TimedCommand => {
-    return {
-      at: Math.round(end - ((i + 1) * electionMs) / MAX_TIMEOUT_TRIES),
-      command: { do: 'time-out', node },
-    };
-  }).find((timeout) => {
-    if (timeout.at <= start.time) return false;
+  for (let tries = 1; tries <= MAX_TIMEOUT_TRIES; tries++) {
+    const at = Math.round(end - (tries * electionMs) / MAX_TIMEOUT_TRIES);
+    if (at <= start.time) continue;
+    const timeout: TimedCommand = { at, command: { do: 'time-out', node } };
     const soon = justBefore(withScheduled(start, timeout), Math.min(until, end + electionMs));
-    return findLeader(soon)?.id === node && leadsAt(node, soon, until);
-  });
+    if (findLeader(soon)?.id === node && leadsAt(node, soon, until)) return timeout;
+  }
+  return undefined;
 }
 
 const byTime = (a: TimedCommand, b: TimedCommand) => a.at - b.at;
@@ -152,41 +150,33 @@ function firstLeaderIn(run: RunSource): RaftServer | undefined {
 }
 
 function externalCommandsIn(run: RunSource): readonly ExternalCommand[] {
-  const pendingRequests: string[] = [];
-  const worlds = [...worldsOf(run)];
-  return worlds.flatMap((world, i) => {
-    const leader = findLeader(worlds[i - 1] ?? world)?.id;
-    return world.event.facts.flatMap((fact) =>
-      commandsFor(fact, world, pendingRequests).map((command) => ({
-        at: world.time,
-        command,
-        leader,
-      })),
-    );
-  });
+  const commands: ExternalCommand[] = [];
+  /** Commands that clients of the page have sent, and that no leader has stored yet. */
+  const unstored: string[] = [];
+  let before: World | undefined;
+  for (const world of worldsOf(run)) {
+    const leader = findLeader(before ?? world)?.id;
+    for (const fact of world.event.facts) {
+      if (fact.kind === 'client-asked') unstored.push(fact.command);
+      const position = fact.kind === 'entry-stored' ? unstored.indexOf(fact.command) : -1;
+      if (position >= 0) unstored.splice(position, 1);
+      const caused = position >= 0 ? [] : commandsFor(fact, world);
+      for (const command of caused) commands.push({ at: world.time, command, leader });
+    }
+    before = world;
+  }
+  return commands;
 }
 
-function commandsFor(
-  fact: Fact,
-  world: World,
-  pendingRequests: string[],
-): readonly SimulationCommand[] {
+function commandsFor(fact: Fact, world: World): readonly SimulationCommand[] {
   if (fact.kind === 'snapshot-taken' || fact.kind === 'configured')
     return adminCommandsForFact(fact, world);
   if (fact.kind === 'timeout-now-sent') return [{ do: 'transfer', to: fact.to }];
-  if (fact.kind === 'client-asked') {
-    pendingRequests.push(fact.command);
+  if (fact.kind === 'client-asked')
     return [{ do: 'request', to: fact.node, command: fact.command }];
-  }
-  if (fact.kind === 'entry-stored') {
-    const { command } = fact;
-    const position = pendingRequests.indexOf(command);
-    if (position !== -1) pendingRequests.splice(position, 1);
-    // From another client, such as etcdctl; other entries are the cluster's own.
-    return position === -1 && parseKvCommand(command).ok
-      ? [{ do: 'request', to: CURRENT_LEADER_ALIAS, command }]
-      : [];
-  }
+  // From another client, such as etcdctl; other entries are the cluster's own.
+  if (fact.kind === 'entry-stored' && parseKvCommand(fact.command).ok)
+    return [{ do: 'request', to: CURRENT_LEADER_ALIAS, command: fact.command }];
   if (fact.kind !== 'fault-used') return [];
   const { node, fault, peer } = fact;
   const peers =

@@ -4,6 +4,7 @@ import {
   configurationOf,
   hasFixedMembers,
   isPreCandidate,
+  roleOf,
   type Entry,
   type RaftNode,
 } from '../../core/raft/node.js';
@@ -52,14 +53,10 @@ function membershipFacts(expected: RaftNode, actual: RaftNode): readonly RaftFac
   const how = index > expected.log.length && actual.leadership !== null ? 'appended' : 'reported';
   const isNew = formatConfiguration(before) !== formatConfiguration(configuration);
   const isRemoved = expected.leadership !== null && actual.leadership === null && !canLead(actual);
-  return [
-    ...(isNew
-      ? [{ kind: 'configured', ...common, how, index, configuration, before } as const]
-      : []),
-    ...(isRemoved
-      ? [{ kind: 'stepped-down', ...common, term: expected.currentTerm } as const]
-      : []),
-  ];
+  const facts: RaftFact[] = [];
+  if (isNew) facts.push({ kind: 'configured', ...common, how, index, configuration, before });
+  if (isRemoved) facts.push({ kind: 'stepped-down', ...common, term: expected.currentTerm });
+  return facts;
 }
 
 /**
@@ -81,16 +78,14 @@ export function snapshotSentFacts(
 /** The reason for a later term: its own election, or a message. */
 function newTermFact(expected: RaftNode, actual: RaftNode): RaftFact {
   const { id: node, currentTerm: to, candidacy } = actual;
-  const { currentTerm: from, leadership } = expected;
+  const { currentTerm: from } = expected;
   if (candidacy !== null && !isPreCandidate(actual)) {
     const retryRule = isPreCandidate(expected) ? 'pre-vote' : 'candidates-4';
     const rule = expected.candidacy === null ? 'followers-2' : retryRule;
     const asked = otherVotersOf(actual).length;
     return { kind: 'election-started', rule, node, term: to, before: from, waited: 0, asked };
   }
-  const role =
-    leadership !== null ? 'leader' : expected.candidacy === null ? 'follower' : 'candidate';
-  return { kind: 'term-adopted', rule: 'all-servers-2', node, from, to, role };
+  return { kind: 'term-adopted', rule: 'all-servers-2', node, from, to, role: roleOf(expected) };
 }
 
 function entryStoredFact(leader: RaftNode, index: number, entry: Entry): RaftFact {
@@ -113,11 +108,8 @@ function commitFact({ commitIndex: from }: RaftNode, actual: RaftNode): RaftFact
   if (leadership === null) {
     return { kind: 'commit-learned', rule: 'append-entries-5', node, from, to, leaderCommit: to };
   }
-  const {
-    count: copies,
-    size: clusterSize,
-    joint,
-  } = tallyQuorum(actual, nodesWithEntry(actual, to));
+  const holders = nodesWithEntry(actual, to);
+  const { count: copies, size: clusterSize, joint } = tallyQuorum(actual, holders);
   const committed = { kind: 'committed', rule: 'leaders-4', node, from, to, copies } as const;
   const despite = whyNotCommittable(actual, to, copies);
   const fact = { ...committed, clusterSize, ...joint };

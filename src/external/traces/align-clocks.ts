@@ -1,4 +1,4 @@
-import { estimateClockOffset, withShiftedClock } from './merge-files.js';
+import { estimateClockOffset, withShiftedClocks } from './merge-files.js';
 import type { TraceStep } from './trace.js';
 
 /** Lines written at the same time can be out of order by this many ms. */
@@ -29,12 +29,7 @@ export function splitIntoOrderedStreams(
  */
 function alignProcessClocks(steps: readonly TraceStep[]): readonly TraceStep[] {
   const offsets = clockOffsets(minGapsBetweenProcesses(steps));
-  let latest = -Infinity;
-  return steps.map((step) => {
-    const offset = offsets.get(processKey(step)) ?? 0;
-    latest = Math.max(latest, step.at + offset);
-    return withShiftedClock(step, latest, offset);
-  });
+  return withShiftedClocks(steps, (step) => offsets.get(processKey(step)) ?? 0);
 }
 
 const processKey = ({ node, incarnation }: TraceStep) => `${node} ${incarnation}`;

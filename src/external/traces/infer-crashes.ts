@@ -14,12 +14,9 @@ export function withInferredCrashes(steps: readonly TraceStep[]): readonly Trace
     const { node, event, peer } = step;
     const before = last.get(node);
     const failedContact = firstUnreachable.get(node);
-    if (
-      event === 'start' &&
-      before !== undefined &&
-      before.event !== 'stop' &&
-      failedContact !== undefined
-    ) {
+    const restartsWithoutStop =
+      event === 'start' && before !== undefined && before.event !== 'stop';
+    if (restartsWithoutStop && failedContact !== undefined) {
       const { incarnation, state } = before;
       const { place, at } = failedContact;
       const crash = { place, at, node, incarnation, state, event: 'stop', ...NO_MESSAGE } as const;

@@ -11,13 +11,7 @@ export function mergeTraceFiles(files: readonly (readonly TraceStep[])[]): reado
   if (files.length <= 1) return first;
   const senders = findSenders(files);
   const offsets = clockOffsets(files, senders);
-  const aligned = files.map((steps, file) => {
-    let latest = -Infinity;
-    return steps.map((step) => {
-      latest = Math.max(latest, step.at + (offsets[file] ?? 0));
-      return withShiftedClock(step, latest, offsets[file] ?? 0);
-    });
-  });
+  const aligned = files.map((steps, file) => withShiftedClocks(steps, () => offsets[file] ?? 0));
   return interleave(aligned, (file, i) => senders.get(files[file]?.[i] as TraceStep));
 }
 
@@ -46,11 +40,20 @@ function interleave(
   }
 }
 
-/** Moves a step to a clock that is ahead by a number of ms. */
-export function withShiftedClock(step: TraceStep, at: number, offset: number): TraceStep {
-  const { state } = step;
-  if (state.deadline === undefined) return { ...step, at };
-  return { ...step, at, state: { ...state, deadline: state.deadline + offset } };
+/** Moves each step to a clock that is ahead by its offset in ms. No step gets an earlier time than the one before. */
+export function withShiftedClocks(
+  steps: readonly TraceStep[],
+  offsetOf: (step: TraceStep) => number,
+): readonly TraceStep[] {
+  const shifted: TraceStep[] = [];
+  for (const step of steps) {
+    const offset = offsetOf(step);
+    const at = Math.max(shifted.at(-1)?.at ?? -Infinity, step.at + offset);
+    const { state } = step;
+    if (state.deadline === undefined) shifted.push({ ...step, at });
+    else shifted.push({ ...step, at, state: { ...state, deadline: state.deadline + offset } });
+  }
+  return shifted;
 }
 
 /** For each pair of files, the shortest time from sending to arrival, by their two clocks. */
@@ -125,8 +128,8 @@ function findSenders(files: readonly (readonly TraceStep[])[]): Senders {
   files.forEach((steps, file) => {
     for (const step of steps) {
       const { event, node, peer, request } = step;
-      if (request === null || peer === null || !(event === 'request' || event === 'reply'))
-        continue;
+      const isArrival = event === 'request' || event === 'reply';
+      if (!isArrival || request === null || peer === null) continue;
       const [from, to] = event === 'request' ? [peer, node] : [node, peer];
       const sender = sent.get(messageKey(event, from, to, request)) ?? null;
       if (sender !== null && sender.file !== file) senders.set(step, sender);

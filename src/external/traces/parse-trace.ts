@@ -8,7 +8,7 @@ import { etcdServerLogFormat } from './parsers/etcd-server.js';
 import { etcdRaftTraceFormat } from './parsers/etcd-raft.js';
 import { eventStreamTraceFormat } from './parsers/event-stream.js';
 import { hashicorpLogFormat } from './parsers/hashicorp.js';
-import { withoutMisindexedLogs } from './drop-misindexed-logs.js';
+import { hasMisindexedLogs, withoutLogs } from './drop-misindexed-logs.js';
 import { mergeTraceFiles } from './merge-files.js';
 import { TraceBuilder } from './trace-builder.js';
 import { raftariumTraceFormat } from './parsers/raftarium.js';
@@ -78,11 +78,8 @@ export function* parseTraceWithProgress(
       const format = detectFormat(lines);
       if (format === undefined) continue;
       const place = (line: number) => ({ file: i + 1, ...(places?.[line - 1] ?? { line }) });
-      const builder = new TraceBuilder(
-        builders.length + fileBuilders.length + 1,
-        place,
-        recordedFields,
-      );
+      const id = builders.length + fileBuilders.length + 1;
+      const builder = new TraceBuilder(id, place, recordedFields);
       let done = 0;
       for (const _ of format.read(lines, builder, options)) {
         yield (i + (j + done++ / lines.length) / outputs.length) / files.length;
@@ -99,11 +96,16 @@ export function* parseTraceWithProgress(
   );
   if (hasOnlyBlankReplies(steps))
     return { ok: false, problem: { file: files[0]?.name ?? '', why: 'unanswered' } };
+  const dropsLogs = hasMisindexedLogs(steps);
+  if (dropsLogs) {
+    recordedFields.delete('log');
+    recordedFields.add('snapshot');
+  }
   return {
     ok: true,
     trace: {
       sources: [...sources],
-      recordings: splitIntoClusters(withoutMisindexedLogs(steps, recordedFields)),
+      recordings: splitIntoClusters(dropsLogs ? withoutLogs(steps) : steps),
       lines: builders.reduce((sum, { lines }) => sum + lines, 0),
       recordedFields,
       unread: builders.flatMap(({ unread }) => unread),

@@ -1,4 +1,5 @@
-import { Log, isSameEntry, type Entry, type Snapshot } from '../../core/raft/log.js';
+import { withEntriesFrom } from '../../core/raft/diff-logs.js';
+import { Log, type Entry, type Snapshot } from '../../core/raft/log.js';
 import { termAt } from '../../core/raft/node.js';
 import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
 import { toPlainState, UNKNOWN_SNAPSHOT_DATA } from '../../core/server/state-machine-state.js';
@@ -69,24 +70,15 @@ export function replaceLogSuffix(
   const gap = Math.max(0, from - 1 - known.length);
   if (gap > MAX_UNKNOWN_ENTRIES) return { log: undefined, unknownUpTo: 0 };
   const lastUnknown = entries.findLastIndex(({ term }) => term < 0);
-  const newUnknownUpTo = lastUnknown >= 0 ? from + lastUnknown : gap > 0 ? from - 1 : 0;
+  const endOfGap = gap > 0 ? from - 1 : 0;
+  const newUnknownUpTo = lastUnknown >= 0 ? from + lastUnknown : endOfGap;
   // Appended one by one, the entries share memory with the previous log.
   let filled = known;
   for (let i = 0; i < gap; i++) filled = filled.append(UNKNOWN_LOG_ENTRY);
   // Some programs keep entries that their snapshot covers.
   const covered = Math.max(0, known.start + 1 - from);
   return {
-    log: withEntries(filled, from + covered, entries.slice(covered)),
+    log: withEntriesFrom(filled, from + covered, entries.slice(covered)),
     unknownUpTo: Math.max(Math.min(unknownUpTo, from - 1), newUnknownUpTo),
   };
-}
-
-/** Replaces everything from an index on; the same object if nothing changed. */
-function withEntries(log: Log, from: number, entries: readonly Entry[]): Log {
-  const differs = entries.findIndex(
-    (entry, i) => !log.has(from + i) || !isSameEntry(log.at(from + i), entry),
-  );
-  const same = differs < 0 ? entries.length : differs;
-  const kept = log.truncate(from - 1 + same);
-  return entries.slice(same).reduce((all, entry) => all.append(entry), kept);
 }

@@ -12,23 +12,22 @@ export function splitIntoClusters(steps: readonly TraceStep[]): readonly SingleC
   let started: Set<NodeId> | null = null;
   let active = new Set<NodeId>();
   let startsEndAt = 0;
-  steps.forEach((step, i) => {
-    if (i >= startsEndAt && active.has(step.node) && isBlankStart(step)) {
-      const end = endOfBlankStarts(steps, i);
-      if (end !== null) {
-        startsEndAt = end;
-        clusters.push(cluster);
-        cluster = [];
-        started = new Set();
-        active = new Set();
-      }
+  for (const [i, step] of steps.entries()) {
+    const mayBeginCluster = i >= startsEndAt && active.has(step.node) && isBlankStart(step);
+    const end = mayBeginCluster ? endOfBlankStarts(steps, i) : null;
+    if (end !== null) {
+      startsEndAt = end;
+      clusters.push(cluster);
+      cluster = [];
+      started = new Set();
+      active = new Set();
     }
     // A server that waits to be added restarts with an empty disk too.
     if (step.state.currentTerm !== 0) active.add(step.node);
     if (step.event === 'start') started?.add(step.node);
     // Servers of the previous cluster may continue for a while.
     if (started === null || started.has(step.node)) cluster.push(step);
-  });
+  }
   return [...clusters, cluster].map((clusterSteps) => ({
     servers: serverIdsInSteps(clusterSteps),
     steps: clusterSteps,

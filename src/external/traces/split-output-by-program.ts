@@ -85,13 +85,8 @@ const COLLECTORS: readonly Unwrap[] = [
   stripPrefix(/^\s*\w+\.go:\d+: (?=\{)/),
   // Docker's own files, and journalctl -o json
   (line) => {
-    const {
-      log,
-      stream,
-      MESSAGE: message,
-      _HOSTNAME: host,
-      _COMM: name,
-    } = parseJsonLine(line) ?? {};
+    const fields = parseJsonLine(line) ?? {};
+    const { log, stream, MESSAGE: message, _HOSTNAME: host, _COMM: name } = fields;
     if (typeof log === 'string' && stream !== undefined) {
       return { program: '', text: stripEscapes(log.trimEnd()) };
     }
@@ -119,26 +114,20 @@ const OBJECT_START = /^(?<indent>[ \t]*)(?:\[[ \t]*)?\{[ \t]*$/;
 /** Joins objects that span several lines into their first line. They end at a line with the same indentation. */
 function joinMultilineObjects(raw: readonly string[]): string[] {
   const lines = raw.map(() => '');
-  let firstLine = -1;
-  let indent = '';
-  let parts: string[] = [];
-  const end = () => {
-    if (firstLine >= 0) lines[firstLine] = parts.join(' ');
-    firstLine = -1;
-  };
+  const objects = new Map<number, string[]>();
+  let open: { readonly indent: string; readonly parts: string[] } | null = null;
   for (const [i, line] of raw.entries()) {
-    const opens = OBJECT_START.exec(line)?.groups?.['indent'];
-    if (firstLine >= 0 && (opens === undefined || opens.length > indent.length)) {
-      parts.push(line.trim());
-      if (line.startsWith(`${indent}}`)) end();
-    } else if (opens === undefined) lines[i] = line.trim();
+    const indent = OBJECT_START.exec(line)?.groups?.['indent'];
+    if (open !== null && (indent?.length ?? Infinity) > open.indent.length) {
+      open.parts.push(line.trim());
+      if (line.startsWith(`${open.indent}}`)) open = null;
+    } else if (indent === undefined) lines[i] = line.trim();
     else {
-      end();
-      [firstLine, indent, parts] = [i, opens, [line.trim()]];
+      open = { indent, parts: [line.trim()] };
+      objects.set(i, open.parts);
     }
   }
-  end();
-  return lines;
+  return lines.map((line, i) => objects.get(i)?.join(' ') ?? line);
 }
 
 /** The separate objects of a list, or of lines with several objects. */
@@ -161,10 +150,12 @@ function splitObjects(line: string): readonly string[] {
   let depth = 0;
   let from = 0;
   for (const { 0: mark, index } of line.matchAll(/"(?:[^"\\]|\\.)*"|[{}]/g)) {
-    if (mark === '{' && depth++ === 0) from = index;
-    else if (mark === '}' && depth > 0 && --depth === 0) {
-      objects.push(line.slice(from, index + 1));
-      from = index + 1;
+    if (mark === '{') {
+      if (depth === 0) from = index;
+      depth++;
+    } else if (mark === '}' && depth > 0) {
+      depth--;
+      if (depth === 0) objects.push(line.slice(from, index + 1));
     }
   }
   if (depth > 0) objects.push(line.slice(from));

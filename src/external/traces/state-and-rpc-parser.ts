@@ -23,13 +23,7 @@ import {
 import type { ParsedTraceLine } from './trace-builder.js';
 import type { RecordedSnapshot } from './reconstruct-logs.js';
 import { TIME_UNITS_PER_MS, parseTimestamp } from './parse-timestamps.js';
-import type {
-  TraceFieldName,
-  OptionalMessageField,
-  TraceRpcReply,
-  TraceRpcRequest,
-  TraceNodeState,
-} from './trace.js';
+import type { TraceFieldName, TraceRpcReply, TraceRpcRequest, TraceNodeState } from './trace.js';
 
 /** The part of a line that is about its server's state. */
 export type ParsedStateFields = Pick<ParsedTraceLine, 'changes' | 'snapshot' | 'rewrites'>;
@@ -94,13 +88,13 @@ export class TraceStateAndRpcParser {
         case 'prevlogindex':
           path = name === 'prevlogindex' ? '/append_entries' : '/request_vote';
           lastIndex = this.index(field) ?? 0;
-          this.#markRecorded(name === 'prevlogindex' ? 'prevLogIndex' : 'lastLogIndex');
+          this.#recordedFields.add(name === 'prevlogindex' ? 'prevLogIndex' : 'lastLogIndex');
           break;
         case 'lastlogterm':
         case 'prevlogterm':
           // There is no entry before the first, whatever a program writes there.
-          lastTerm = Math.max(0, parseNonNegativeInteger(field) ?? 0);
-          this.#markRecorded(name === 'prevlogterm' ? 'prevLogTerm' : 'lastLogTerm');
+          lastTerm = parseNonNegativeInteger(field) ?? 0;
+          this.#recordedFields.add(name === 'prevlogterm' ? 'prevLogTerm' : 'lastLogTerm');
           break;
         case 'entries':
           path = '/append_entries';
@@ -115,7 +109,7 @@ export class TraceStateAndRpcParser {
           break;
         case 'leadercommit':
           commit = this.index(field) ?? 0;
-          this.#markRecorded('leaderCommit');
+          this.#recordedFields.add('leaderCommit');
           break;
       }
     }
@@ -125,31 +119,17 @@ export class TraceStateAndRpcParser {
     if (snapshot !== undefined) {
       const { lastIncludedTerm } = snapshot;
       if (lastIncludedTerm === undefined) return null;
-      const content = {
-        lastConfig: null,
-        data: UNKNOWN_SNAPSHOT_DATA,
-        ...snapshot,
-        lastIncludedTerm,
-      };
-      return { path: '/install_snapshot', body: { term, leaderId: from, ...content } };
+      const content = { lastConfig: null, data: UNKNOWN_SNAPSHOT_DATA, ...snapshot };
+      const body = { term, leaderId: from, ...content, lastIncludedTerm };
+      return { path: '/install_snapshot', body };
     }
     if (path === null) return null;
-    return path === '/request_vote'
-      ? {
-          path: isPreVote ? '/pre_vote' : path,
-          body: { term, candidateId: from, lastLogIndex: lastIndex, lastLogTerm: lastTerm },
-        }
-      : {
-          path,
-          body: {
-            term,
-            leaderId: from,
-            prevLogIndex: lastIndex,
-            prevLogTerm: lastTerm,
-            entries,
-            leaderCommit: commit,
-          },
-        };
+    if (path === '/request_vote') {
+      const body = { term, candidateId: from, lastLogIndex: lastIndex, lastLogTerm: lastTerm };
+      return { path: isPreVote ? '/pre_vote' : path, body };
+    }
+    const previous = { prevLogIndex: lastIndex, prevLogTerm: lastTerm };
+    return { path, body: { term, leaderId: from, ...previous, entries, leaderCommit: commit } };
   }
 
   /** A struct with the names of Figure 13, or just an index. Many programs write -1 while they have no snapshot. */
@@ -232,28 +212,27 @@ export class TraceStateAndRpcParser {
     if (all === undefined) return {};
     const [first] = all;
     const [head] = log as readonly unknown[];
-    if (from === 0 || first?.term === 0) this.#hasDummy = true;
+    const startsAtZero = from === 0 || first?.term === 0;
+    if (startsAtZero) this.#hasDummy = true;
     else if (from === undefined && first === undefined) this.#hasDummy = false;
-    const firstEntryIndex = this.#toPaperIndex(
-      parseNonNegativeInteger(
-        fieldByNormalizedName(isJsonObjectFields(head) && unwrapTypeName(head), 'index'),
-      ) ?? -1,
+    const headIndex = fieldByNormalizedName(
+      isJsonObjectFields(head) && unwrapTypeName(head),
+      'index',
     );
+    const firstIndex = this.#toPaperIndex(parseNonNegativeInteger(headIndex) ?? -1);
     const isBlank = first?.command === '' && fieldByNormalizedName(head, 'command') === null;
-    const isDummy =
-      from === undefined
-        ? (this.#hasDummy ??
-          (isBlank && (snapshot ? first.term === snapshot.lastIncludedTerm : firstEntryIndex > 0)))
-        : from === 0 || first?.term === 0;
+    const looksLikeSnapshot =
+      isBlank && (snapshot ? first.term === snapshot.lastIncludedTerm : firstIndex > 0);
+    const isDummy = from === undefined ? (this.#hasDummy ?? looksLikeSnapshot) : startsAtZero;
     const entries = isDummy ? all.slice(1) : all;
     if (from !== undefined) return { rewrites: { from: Math.max(1, from), entries } };
-    const start =
-      firstEntryIndex > (isDummy && first?.term ? 0 : 1)
-        ? firstEntryIndex - (isDummy ? 0 : 1)
-        : snapshot?.lastIncludedIndex;
+    const snapshotTerm = isDummy ? (first?.term ?? 0) : 0;
+    const showsStart = firstIndex > (snapshotTerm > 0 ? 0 : 1);
+    const indexBeforeEntries = isDummy ? firstIndex : firstIndex - 1;
+    const start = showsStart ? indexBeforeEntries : snapshot?.lastIncludedIndex;
     const rewrites = { from: (start ?? 0) + 1, entries, isWhole: start === undefined };
-    if (start === undefined || !isDummy || !first?.term) return { rewrites };
-    const dummy = { lastIncludedIndex: start, lastIncludedTerm: first.term };
+    if (start === undefined || snapshotTerm === 0) return { rewrites };
+    const dummy = { lastIncludedIndex: start, lastIncludedTerm: snapshotTerm };
     return { rewrites, snapshot: { ...dummy, ...snapshot } };
   }
 
@@ -272,7 +251,7 @@ export class TraceStateAndRpcParser {
     if (path === '/install_snapshot' || path === '/timeout_now') return { term };
     if (recordedTerm === undefined && accepted !== undefined)
       this.#recordedFields.add('replyWithoutTerm');
-    if (typeof accepted === 'boolean') this.#markRecorded('answer');
+    if (typeof accepted === 'boolean') this.#recordedFields.add('answer');
     // Some programs omit false values.
     else if (accepted !== undefined || !this.#recordedFields.has('answer')) return null;
     if (path !== '/append_entries') return { term, voteGranted: accepted === true };
@@ -290,9 +269,5 @@ export class TraceStateAndRpcParser {
       if (name !== undefined && index !== undefined) indexes[name] = this.#toPaperIndex(index);
     }
     return Object.keys(indexes).length === 0 ? undefined : indexes;
-  }
-
-  #markRecorded(field: OptionalMessageField): void {
-    this.#recordedFields.add(field);
   }
 }

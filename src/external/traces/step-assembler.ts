@@ -14,7 +14,7 @@ type MutableLine = { -readonly [Field in keyof ParsedTraceLine]: ParsedTraceLine
  * later lines, up to its next message.
  */
 export class TraceStepAssembler {
-  readonly #lines: (readonly [line: number, note: MutableLine])[] = [];
+  readonly #lines: (readonly [line: number, parsed: MutableLine])[] = [];
   readonly #open = new Map<NodeId, MutableLine>();
 
   /** Starts a step, for example with a received message. `before` is the state until then. */

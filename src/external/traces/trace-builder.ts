@@ -72,7 +72,7 @@ export class TraceBuilder {
   constructor(
     id: number,
     placeOf: (line: number) => TraceFileLocation,
-    recordedFields = new Set<TraceFieldName>(),
+    recordedFields: Set<TraceFieldName>,
   ) {
     this.id = id;
     this.#placeOf = placeOf;
@@ -93,14 +93,8 @@ export class TraceBuilder {
     // Values reported before the gap may be outdated.
     const state = this.#applyChanges(isAfterGap ? UNKNOWN_TRACE_NODE_STATE : record.state, parsed);
     const { boot, incarnationCount, incarnation } = record;
-    this.#servers.set(node, {
-      boot,
-      incarnationCount,
-      incarnation,
-      state,
-      hasStopped: event === 'stop',
-      line,
-    });
+    const hasStopped = event === 'stop';
+    this.#servers.set(node, { boot, incarnationCount, incarnation, state, hasStopped, line });
     if (isComplete(parsed)) this.recordedFields.add(event);
     if (parsed.at !== undefined) this.recordedFields.add('time');
     this.steps.push({
@@ -127,12 +121,9 @@ export class TraceBuilder {
   }
 
   #hasUnreadLineBetween(last: number, line: number): boolean {
-    const next = binarySearch(
-      0,
-      this.#unreadLines.length,
-      (i) => (this.#unreadLines[i] ?? 0) > last,
-    );
-    return (this.#unreadLines[next] ?? Infinity) < line;
+    const lines = this.#unreadLines;
+    const next = binarySearch(0, lines.length, (i) => lines[i]! > last);
+    return (lines[next] ?? Infinity) < line;
   }
 
   /** The known state of a server before the line; null if the line belongs to an ended incarnation. */

@@ -114,6 +114,9 @@ export function indexBeyondLog({ event, request, state: { log } }: TraceStep): n
   return request.body.prevLogIndex > log.length ? request.body.prevLogIndex : null;
 }
 
+export const isHeartbeatSend = ({ event, request }: TraceStep): boolean =>
+  event === 'send' && request?.path === '/append_entries' && request.body.entries.length === 0;
+
 /** True if a reply has only Go's zero values. */
 export const isBlankReply = (reply: TraceRpcReply): boolean =>
   reply.term === 0 &&
@@ -140,7 +143,7 @@ export type TraceFieldName =
   | 'estimates';
 
 /** Message fields that some programs omit. */
-export type OptionalMessageField =
+type OptionalMessageField =
   | 'lastLogIndex'
   | 'lastLogTerm'
   | 'prevLogIndex'

@@ -55,11 +55,9 @@ const ALWAYS_RECORDED = [
 function parseEvent(line: string): EtcdTraceEvent | null {
   const fields = parseJsonLine(line);
   const event = fields?.['event'];
-  if (fields === null || !isJsonObjectFields(event) || !isJsonObjectFields(event['state']))
-    return null;
-  const { name, nid, state, role, log, conf, msg } = event as JsonObjectFields & {
-    readonly state: JsonObjectFields;
-  };
+  if (fields === null || !isJsonObjectFields(event)) return null;
+  const { name, nid, state, role, log, conf, msg } = event;
+  if (!isJsonObjectFields(state)) return null;
   const node = parseServerName(nid);
   const term = parseNonNegativeInteger(state['term']);
   if (typeof name !== 'string' || node === undefined || term === undefined) return null;

@@ -7,7 +7,7 @@ import {
   type LastLogPosition,
 } from './etcd-server-lines.js';
 import { isDamagedJsonLine, parseServerName, stringifyValue } from '../parse-json-fields.js';
-import type { TraceBuilder, LogSuffixReplacement } from '../trace-builder.js';
+import type { ParsedTraceLine, TraceBuilder, LogSuffixReplacement } from '../trace-builder.js';
 import { TraceStepAssembler } from '../step-assembler.js';
 import type { TraceFormat } from '../trace-format.js';
 import type { TraceRpcRequest } from '../trace.js';
@@ -58,37 +58,39 @@ class EtcdLogParser {
   /** The latest server to start, and its name. */
   #self: NodeId | undefined;
   #name: NodeId | undefined;
+  /** The number and the time of the current line. */
+  #line = 0;
   #at = -Infinity;
 
-  readonly #handlers: readonly (readonly [RegExp, (line: number, captures: Captures) => void])[] = [
-    [STARTED, (line, captures) => this.#onStart(line, captures)],
+  readonly #handlers: readonly (readonly [RegExp, (captures: Captures) => void])[] = [
+    [STARTED, (captures) => this.#onStart(captures)],
     [
       /^(?<id>\S+) became (?<role>follower|candidate|leader) at term (?<term>\d+)/,
-      (line, captures) => this.#onRoleChange(line, captures),
+      (captures) => this.#onRoleChange(captures),
     ],
     [
       /^(?<id>\S+) \[term: \d+\] received a Msg(?<kind>\w+) message with higher term from (?<peer>\S+) \[term: (?<term>\d+)\]/,
-      (line, captures) => this.#onHigherTerm(line, captures),
+      (captures) => this.#onHigherTerm(captures),
     ],
     [
       /^(?<id>\S+) \[logterm: (?<ownTerm>\d+), index: (?<ownIndex>\d+), vote: \S+\] (?<verdict>cast|rejected|ignored) MsgVote (?:for|from) (?<peer>\S+) \[logterm: (?<logTerm>\d+), index: (?<index>\d+)\] at term (?<term>\d+)/,
-      (line, captures) => this.#onVoteDecision(line, captures),
+      (captures) => this.#onVoteDecision(captures),
     ],
     [
       /^(?<id>\S+) \[logterm: (?<logTerm>\d+), index: (?<index>\d+)\] sent MsgVote request to (?<peer>\S+) at term (?<term>\d+)/,
-      (line, captures) => this.#onVoteRequestSent(line, captures),
+      (captures) => this.#onVoteRequestSent(captures),
     ],
     [
       /^(?<id>\S+) received MsgVoteResp (?<refused>rejection )?from (?<peer>\S+) at term (?<term>\d+)/,
-      (line, captures) => this.#onVoteReply(line, captures),
+      (captures) => this.#onVoteReply(captures),
     ],
     [
       /^raft\.node: (?<id>\S+) (?:elected leader|changed leader from \S+ to) (?<peer>\S+) at term (?<term>\d+)/,
-      (line, captures) => this.#onLeaderElected(line, captures),
+      (captures) => this.#onLeaderElected(captures),
     ],
     [
       /^(?<id>\S+) switched to configuration voters=(?<voters>\([\d ]+\)(?:&&\([\d ]+\))?)/,
-      (line, captures) => this.#onConfigurationChange(line, captures),
+      (captures) => this.#onConfigurationChange(captures),
     ],
   ];
 
@@ -101,30 +103,33 @@ class EtcdLogParser {
 
   addLine(line: number, logged: EtcdLogLine, next: EtcdLogLine | undefined): void {
     const { at, text, fields } = logged;
+    this.#line = line;
     // Lines with whole seconds are not earlier than those before them.
-    if (at !== undefined) this.#at = at < this.#at && this.#at < at + 1000 ? this.#at : at;
+    const isRoundedDown = at !== undefined && at < this.#at && this.#at < at + 1000;
+    if (at !== undefined && !isRoundedDown) this.#at = at;
     this.#learnName(logged);
     if (text === 'closed etcd server' && this.#self !== undefined) {
-      this.#assembler.beginStep(line, { node: this.#self, at: this.#at, event: 'stop' });
+      this.#beginStep({ node: this.#self, event: 'stop' });
     }
     const lost = /^peer (?<id>\S* ?)became inactive/.exec(text)?.groups?.['id'];
     const peer = parseServerName(fields['peer-id'] ?? lost?.trim());
     if (lost !== undefined && peer !== undefined && this.#self !== undefined) {
-      this.#assembler.beginStep(line, { node: this.#self, at: this.#at, event: 'other', peer });
+      this.#beginStep({ node: this.#self, event: 'other', peer });
     }
     // etcd logs "became follower" before it logs its start.
     if (next !== undefined && STARTED.test(next.text)) return;
     for (const [pattern, handle] of this.#handlers) {
       const captures = pattern.exec(text)?.groups;
-      if (captures !== undefined) {
-        handle(line, captures);
-        return;
-      }
+      if (captures !== undefined) return handle(captures);
     }
   }
 
   flush(): void {
     this.#assembler.flushTo(this.#builder);
+  }
+
+  #beginStep(parsed: Omit<ParsedTraceLine, 'at'>): void {
+    this.#assembler.beginStep(this.#line, { ...parsed, at: this.#at });
   }
 
   /** A server starts under a name, while others know it by its ID. */
@@ -144,19 +149,19 @@ class EtcdLogParser {
     if (name !== undefined && name !== 'default' && name !== id) this.#builder.names.set(id, name);
   }
 
-  #onStart(line: number, captures: Captures): void {
+  #onStart(captures: Captures): void {
     const node = idIn(captures, 'id');
     this.#self = node;
     this.#leaders.delete(node);
     this.#setName(node, this.#name);
     const changes = { role: 'follower', currentTerm: termIn(captures) } as const;
     const rewrites = this.#logEndingAt(node, positionIn(captures));
-    this.#assembler.beginStep(line, { node, at: this.#at, event: 'start', changes, rewrites });
+    this.#beginStep({ node, event: 'start', changes, rewrites });
     // Its first role belongs to its start.
     this.#newTermSenders.set(node, node);
   }
 
-  #onRoleChange(line: number, captures: Captures): void {
+  #onRoleChange(captures: Captures): void {
     const node = idIn(captures, 'id');
     const currentTerm = termIn(captures);
     const role = captures['role'] as 'follower' | 'candidate' | 'leader';
@@ -168,24 +173,18 @@ class EtcdLogParser {
     if (role === 'candidate') {
       this.#newTermSenders.delete(node);
       this.#deciding.delete(node);
-      const candidateState = { ...changes, votedFor: node };
-      this.#assembler.beginStep(line, {
-        node,
-        at: this.#at,
-        event: 'timeout',
-        changes: candidateState,
-      });
+      this.#beginStep({ node, event: 'timeout', changes: { ...changes, votedFor: node } });
       return;
     }
     // The later line with its vote contains all changes.
     if (this.#deciding.has(node)) return;
     const continuesStep = role === 'leader' || sender !== undefined;
     if (continuesStep && this.#assembler.updateState(node, changes)) return;
-    this.#assembler.beginStep(line, { node, at: this.#at, event: 'other', changes });
+    this.#beginStep({ node, event: 'other', changes });
   }
 
   /** Records new members, including those read from the log. Numbers stand for IDs. */
-  #onConfigurationChange(line: number, captures: Captures): void {
+  #onConfigurationChange(captures: Captures): void {
     const node = idIn(captures, 'id');
     const text = captures['voters'] ?? '';
     if (this.#members.get(node) === text) return;
@@ -195,17 +194,15 @@ class EtcdLogParser {
       .map((group) => group.match(/\d+/g) ?? [])
       .map((group) => group.flatMap((id) => parseServerName(BigInt(id).toString(16)) ?? []));
     if (this.#newTermSenders.get(node) === node) this.#assembler.updateState(node, { voters });
-    else
-      this.#assembler.beginStep(line, { node, at: this.#at, event: 'other', changes: { voters } });
+    else this.#beginStep({ node, event: 'other', changes: { voters } });
   }
 
   /** Records a message from a later term. The line with the decision contains the candidate's values. */
-  #onHigherTerm(line: number, captures: Captures): void {
+  #onHigherTerm(captures: Captures): void {
     const node = idIn(captures, 'id');
     const peer = idIn(captures, 'peer');
     const term = termIn(captures);
     const kind = captures['kind'] ?? '';
-    const common = { node, at: this.#at, peer };
     if (kind === 'Vote') {
       this.#deciding.add(node);
       return;
@@ -217,22 +214,17 @@ class EtcdLogParser {
         request.path === '/request_vote'
           ? { term, voteGranted: false }
           : { term, success: false, matchIndex: 0 };
-      this.#assembler.beginStep(line, { ...common, event: 'reply', request, reply });
+      this.#beginStep({ node, peer, event: 'reply', request, reply });
     } else {
-      this.#assembler.beginStep(line, {
-        ...common,
-        event: 'request',
-        request: placeholderHeartbeat(peer, term),
-      });
+      this.#beginStep({ node, peer, event: 'request', request: placeholderHeartbeat(peer, term) });
     }
   }
 
-  #onVoteDecision(line: number, captures: Captures): void {
+  #onVoteDecision(captures: Captures): void {
     const node = idIn(captures, 'id');
     const peer = idIn(captures, 'peer');
     const term = termIn(captures);
     const { verdict } = captures;
-    const common = { node, at: this.#at, peer };
     const request = voteRequestFrom(peer, term, positionIn(captures));
     const own = { index: Number(captures['ownIndex']), term: Number(captures['ownTerm']) };
     const voteGranted = verdict === 'cast';
@@ -246,36 +238,32 @@ class EtcdLogParser {
     if (isNewTerm) this.#leaders.delete(node);
     const end = this.#lastEntries.get(node);
     // Entries that a leader stored since its election would have been reported one by one.
-    if (!this.#leaders.has(node) && (end?.index !== own.index || end.term !== own.term)) {
+    const hasLogChanged = end?.index !== own.index || end.term !== own.term;
+    if (hasLogChanged && !this.#leaders.has(node)) {
       const rewrites = this.#logEndingAt(node, own);
       const roleChange = isNewTerm ? ({ role: 'follower' } as const) : {};
-      this.#assembler.beginStep(line, {
-        node,
-        at: this.#at,
-        event: 'other',
-        changes: roleChange,
-        rewrites,
-      });
+      this.#beginStep({ node, event: 'other', changes: roleChange, rewrites });
     }
-    this.#assembler.beginStep(line, { ...common, event: 'request', request, reply, changes });
+    this.#beginStep({ node, peer, event: 'request', request, reply, changes });
   }
 
-  #onVoteRequestSent(line: number, captures: Captures): void {
+  #onVoteRequestSent(captures: Captures): void {
     const node = idIn(captures, 'id');
     const last = positionIn(captures);
     const request = voteRequestFrom(node, termIn(captures), last);
     this.#campaigns.set(node, request);
     this.#assembler.updateState(node, {}, this.#logEndingAt(node, last));
-    this.#assembler.addSend(line, { node, at: this.#at, peer: idIn(captures, 'peer'), request });
+    const peer = idIn(captures, 'peer');
+    this.#assembler.addSend(this.#line, { node, at: this.#at, peer, request });
   }
 
-  #onVoteReply(line: number, captures: Captures): void {
+  #onVoteReply(captures: Captures): void {
     const node = idIn(captures, 'id');
     const peer = idIn(captures, 'peer');
     const request = this.#campaigns.get(node);
     if (peer === node || request === undefined) return;
     const reply = { term: termIn(captures), voteGranted: captures['refused'] === undefined };
-    this.#assembler.beginStep(line, { node, at: this.#at, event: 'reply', peer, request, reply });
+    this.#beginStep({ node, event: 'reply', peer, request, reply });
   }
 
   /** Only the last entry of a log is known. */
@@ -287,14 +275,14 @@ class EtcdLogParser {
   }
 
   /** A server recognizes its leader by the first message from it. */
-  #onLeaderElected(line: number, captures: Captures): void {
+  #onLeaderElected(captures: Captures): void {
     const node = idIn(captures, 'id');
     const peer = idIn(captures, 'peer');
     const isAlreadyRecorded = peer === node || this.#newTermSenders.get(node) === peer;
     this.#newTermSenders.delete(node);
     if (isAlreadyRecorded) return;
     const request = placeholderHeartbeat(peer, termIn(captures));
-    this.#assembler.beginStep(line, { node, at: this.#at, event: 'request', peer, request });
+    this.#beginStep({ node, event: 'request', peer, request });
   }
 }
 

@@ -51,27 +51,11 @@ class EventStreamParser {
   }
 
   addEvent(line: number, data: string): void {
-    const {
-      node: id,
-      at,
-      boot,
-      seq,
-      input,
-      sends,
-      answers,
-      facts,
-      state,
-    } = parseJsonLine(data) ?? {};
-    const node = parseServerName(id);
-    if (
-      node === undefined ||
-      !isJsonObjectFields(input) ||
-      !isJsonObjectFields(state) ||
-      typeof at !== 'number'
-    ) {
-      this.#builder.addUnreadableLine(line);
-      return;
-    }
+    const event = parseJsonLine(data) ?? {};
+    const { at, boot, seq, input, sends, answers, facts, state } = event;
+    const node = parseServerName(event['node']);
+    const isStep = isJsonObjectFields(input) && isJsonObjectFields(state) && typeof at === 'number';
+    if (node === undefined || !isStep) return this.#builder.addUnreadableLine(line);
     const run = stringifyValue(boot);
     // An address that outlives its process also reports its disk after a crash, and that it starts again.
     const begins =
@@ -89,12 +73,8 @@ class EventStreamParser {
       const request = this.#parseRequest(sent, node);
       this.#calls.set(stringifyValue(exchange), request);
       if (request === null) continue;
-      this.#builder.addLine(line, {
-        ...common,
-        event: 'send',
-        peer: parseServerName(to) ?? null,
-        request,
-      });
+      const peer = parseServerName(to) ?? null;
+      this.#builder.addLine(line, { ...common, event: 'send', peer, request });
     }
   }
 

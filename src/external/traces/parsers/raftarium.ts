@@ -54,6 +54,8 @@ function parseLine(
     : { snapshot: takenSnapshot };
   const finalState =
     event === 'request' ? withInstalledSnapshot(parsedState, request) : parsedState;
+  // A handler that panics sends no reply.
+  const hasNoReply = panic === true && event === 'request';
   return {
     node,
     event,
@@ -61,11 +63,7 @@ function parseLine(
     boot: boot === undefined ? undefined : stringifyValue(boot),
     peer,
     request,
-    // A handler that panics sends no reply.
-    reply:
-      request === null || (panic === true && event === 'request')
-        ? null
-        : structs.reply(res, request),
+    reply: request === null || hasNoReply ? null : structs.reply(res, request),
     hasPanicked: panic === true,
     countsFromZero: structs.countsFromZero,
     command: event === 'command' ? stringifyValue(req) : null,
