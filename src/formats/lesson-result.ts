@@ -2,7 +2,10 @@ import { loadScenario } from '../teaching/scenarios/load-scenario.js';
 import { textInFirstLanguage } from '../teaching/scenarios/lesson-steps.js';
 import { isBuiltInChallenge } from '../teaching/scenarios/scenario-names.js';
 import { playScenario } from '../teaching/scenarios/play-scenario.js';
-import type { TimedCommand } from '../core/simulation/command.js';
+import type { Expectation } from '../teaching/scenarios/expectation.js';
+import type { ScenarioDocument } from '../teaching/scenarios/scenario-document.js';
+import type { RunData } from '../core/history/run.js';
+import type { UserCommandAtEvent } from '../core/history/run-source.js';
 import {
   integerRangeValidator,
   objectValidator,
@@ -167,23 +170,34 @@ export async function replayChallengeSolution({
   const originJson = JSON.stringify(data.origin);
   if (builtIn !== null && JSON.stringify(builtIn.run.origin) !== originJson) return null;
   const task = builtIn === null ? resultChecksum(`${originJson} ${JSON.stringify(goals)}`) : null;
-  try {
-    const { statuses } = playScenario(parsed.value, goals);
-    if (statuses.some(({ is }) => is !== 'met')) return { steps: null, task };
-  } catch (error) {
-    if (error instanceof RangeError) return { steps: null, task };
-    throw error;
-  }
-  let steps = 0;
-  const moves: TimedCommand[] = [];
-  let forkEvent = Infinity;
-  for (let at: number | null = view.branch; at !== null; at = data.branches[at]?.parent ?? null) {
-    const { actions = [], fork = 0 } = data.branches[at] ?? {};
-    steps += actions.length;
-    moves.unshift(...actions.filter(({ after }) => after < forkEvent).map(({ timed }) => timed));
-    forkEvent = Math.min(forkEvent, fork);
-  }
+  const solvedAt = findSolvingEvent(parsed.value, goals);
+  if (solvedAt === null) return { steps: null, task };
+  const actions = actionsLeadingTo(data, view.branch);
+  const steps = actions.filter(({ after }) => after < solvedAt).length;
+  const moves = actions.map(({ timed }) => timed);
   const opensAt = (builtIn ?? challenge)?.from ?? 0;
   const isDistinctive = moves.some(({ at }) => at > opensAt);
   return { steps, task, ...(isDistinctive && { moves: JSON.stringify(moves) }) };
+}
+
+/** The event at which the last goal is met; null if one is missed, or if the run is too long. */
+function findSolvingEvent(
+  document: ScenarioDocument,
+  goals: readonly Expectation[],
+): number | null {
+  try {
+    const { statuses } = playScenario(document, goals);
+    if (statuses.some(({ is }) => is !== 'met')) return null;
+    return Math.max(0, ...statuses.map(({ event }) => event ?? 0));
+  } catch (error) {
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+}
+
+/** A branch's actions, after those that it shares with its ancestors. */
+function actionsLeadingTo(run: RunData, branch: number): readonly UserCommandAtEvent[] {
+  const { parent, fork, actions } = run.branches[branch]!;
+  const inherited = parent === null ? [] : actionsLeadingTo(run, parent);
+  return [...inherited.filter(({ after }) => after < fork), ...actions];
 }

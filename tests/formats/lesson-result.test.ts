@@ -130,6 +130,26 @@ describe('A result', () => {
     expect(await countSolutionSteps(result)).toBeNull();
   });
 
+  it('of a challenge counts neither abandoned steps nor those after the goal', async () => {
+    const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    const subject = { name: NAME, title: null, watch: null, expect: [] } as const;
+    openRunDocument(raftarium, { ...loadScenario(NAME), subject });
+    const seekTo = (time: number) => raftarium.seekBy(time - raftarium.playhead().time);
+    const { steps, by } = CHALLENGE_SOLUTIONS[NAME];
+    seekTo(by);
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    for (const [at, command] of steps) {
+      seekTo(at);
+      raftarium.dispatch(command);
+    }
+    seekTo(by);
+    raftarium.dispatch({ do: 'heal-all' });
+    const run = await encodeRunLink(toRunDocument(raftarium));
+    const solution = await replayChallengeSolution({ about: NAME, run });
+    expect(solution?.steps).toBe(steps.length);
+    expect(solution?.moves).not.toContain('kill');
+  });
+
   it('of a challenge from a file counts only if its run reaches the goal', async () => {
     const task = loadScenario(NAME);
     const read = parseScenario({
