@@ -142,6 +142,15 @@ describe('A client', () => {
     expect([end?.result, end?.isStale]).toEqual(['5', isStale]);
   });
 
+  it('is not stale if the write that its read missed was confirmed only afterwards', () => {
+    const writing = sendRequest(playFor(firstLeaderMoment(), 50));
+    const to = otherThan(writing, leaderIn(writing));
+    const read = applyUserCommand(writing, { do: 'request', to, command: 'GET x', read: 'local' });
+    const [write, get] = visibleClientRequests(untilAllReplied(read));
+    expect(write?.end?.answer).toBe('done');
+    expect(get?.end).toEqual({ at: read.world.time, answer: 'done', result: null });
+  });
+
   it('is also shown for a scripted request', () => {
     const to = { do: 'request', to: 'S1', command: 'SET x = 1' } as const;
     const moment = playUntil(
