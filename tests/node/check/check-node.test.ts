@@ -260,6 +260,21 @@ describe('checkNode', () => {
     expect(namesOf(results, 'broken')).toContain('wins-election');
   });
 
+  it.each([
+    ['S2', ['heartbeats']],
+    ['S3', []],
+  ])('ends when a leader never sends to %s', async (forgotten, broken) => {
+    const startWhole = simulatedNodes();
+    const results = await check((servers, onCall) => {
+      let calls = 0;
+      return startWhole(servers, (call) => {
+        if (++calls > 5000) throw new Error('The case does not end.');
+        if (call.path === '/request_vote' || call.to !== forgotten) onCall(call);
+      });
+    });
+    expect(namesOf(results, 'broken')).toEqual(broken);
+  });
+
   it('reports a leader that steps down on a reply and never times out again', async () => {
     const startWhole = simulatedNodes();
     const results = await check((servers, onCall) => {

@@ -77,11 +77,11 @@ export const LEADER_CASES: readonly Case[] = [
       const usualTimeout = quantile(timeouts, 0.5);
       const until = node.now + 2 * node.longestTimeout;
       while ((heartbeats().length <= 16 || node.now < until) && election() === undefined) {
-        const before = node.sent.all.length;
+        const before = heartbeats().length;
         node.expect(
-          (await node.waitFor(() => node.sent.all.length > before)) === true,
-          'Your node became leader, but then stopped sending heartbeats.',
-          'A leader repeats its AppendEntries while it is idle, so that followers do not time out.',
+          (await node.waitFor(() => heartbeats().length > before || election())) !== undefined,
+          'Your node became leader, but did not keep sending heartbeats to S2.',
+          'A leader repeats its AppendEntries to every server while it is idle, so that followers do not time out.',
         );
       }
       const silence = (election()?.at ?? Infinity) - (heartbeats().at(-1)?.at ?? 0);
