@@ -47,7 +47,7 @@ export class Translator {
     }
     // Only the first request counts, because the node's log is still empty then.
     if (this.heard.vote === undefined && this.heard[kind] === undefined) {
-      const dialect = learnDialect(body, 0, listen);
+      const dialect = learnDialect(body, listen);
       const ofVote = kind === 'vote' && { voteRoute: route, voteTags: tagsOf(body) };
       this.language = { ...this.language, dialect, ...ofVote };
       this.heard[kind] = sent;

@@ -66,12 +66,12 @@ const idOfServer = (server: NodeId): number => Number(server.slice(1)) - 1;
 
 // Learning
 
-/** Takes the first RequestVote of a node with an empty log, with the id and the address that the node was given. */
-export function learnDialect(request: JsonObject, id: number, listen: string): Dialect {
-  const candidateId = fieldOf(request, 'candidateId') ?? id;
+/** Takes the first RequestVote of a node with an empty log, which was given the id 0 and the address `listen`. */
+export function learnDialect(request: JsonObject, listen: string): Dialect {
+  const candidateId = fieldOf(request, 'candidateId') ?? 0;
   return {
     ...learnSpelling(request),
-    idPattern: idPatternOf(textOf(candidateId), id, listen),
+    idPattern: idPatternOf(textOf(candidateId), listen),
     firstIndex: fieldOf(request, 'lastLogIndex') === -1 ? 0 : 1,
     emptyLogTerm: fieldOf(request, 'lastLogTerm') === -1 ? -1 : 0,
     omitsZeros:
@@ -138,12 +138,14 @@ export function namingOf(body: JsonObject): Naming {
   return (Object.keys(NAMINGS) as Naming[]).reduce((a, b) => (score(b) > score(a) ? b : a));
 }
 
-function idPatternOf(text: string, id: number, listen: string): string {
+function idPatternOf(text: string, listen: string): string {
   const port = listen.replace(/.*:/, '');
   if (text.includes(listen)) return text.replace(listen, '{listen}');
   if (text.includes(port)) return text.replace(port, '{port}');
-  if (text.includes(`${id}`)) return text.replace(`${id}`, '{id}');
-  return text.includes(`${id + 1}`) ? text.replace(`${id + 1}`, '{id+1}') : '{id}';
+  // In `node01` and `100`, only the last digit differs between servers.
+  const at = Math.max(text.lastIndexOf('0'), text.lastIndexOf('1'));
+  if (at === -1) return '{id}';
+  return text.slice(0, at) + (text[at] === '0' ? '{id}' : '{id+1}') + text.slice(at + 1);
 }
 
 // Writing

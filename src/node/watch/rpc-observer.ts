@@ -86,7 +86,7 @@ export class RpcObserver {
     const json = parseBody(text);
     if (path === '/request_vote') {
       // Only the spelling and the first index matter here, because the link shows who the sender is.
-      this.#dialect ??= learnDialect(json, 0, '');
+      this.#dialect ??= learnDialect(json, '');
       return { path, body: withoutNegatives(readRequestVote(json, from, this.dialect)) };
     }
     const body = withoutNegatives(readAppendEntries(json, from, this.dialect));

@@ -16,7 +16,7 @@ import {
 import { learnReplyExtras } from '../../../src/node/check/reply-extras.js';
 
 const ADDRESSES = ['127.0.0.1:21000', '127.0.0.1:40001', '127.0.0.1:40002'] as const;
-const learn = (request: object) => learnDialect({ ...request }, 0, ADDRESSES[0]);
+const learn = (request: object) => learnDialect({ ...request }, ADDRESSES[0]);
 const EMPTY_LOG_VOTE = { term: 1, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 };
 
 const append = (term: number, prevLogIndex: number, count: number): AppendEntries => ({
@@ -48,6 +48,9 @@ describe('a dialect', () => {
     ['0', '2'],
     ['node-0', 'node-2'],
     ['S1', 'S3'],
+    ['node00', 'node02'],
+    ['node01', 'node03'],
+    [101, 103],
     [21_000, 40_002],
     ['localhost:21000', 'localhost:40002'],
     ['http://127.0.0.1:21000', 'http://127.0.0.1:40002'],
