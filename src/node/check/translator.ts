@@ -24,6 +24,7 @@ export interface WireRequest {
 export class Translator {
   /** The program's first RequestVote changes it, and the probes complete it. */
   language: Language = DEFAULT_LANGUAGE;
+  #isProbed = false;
   /** The first request of each kind that the program has sent. */
   readonly heard: Partial<Record<'pre-vote' | 'vote' | 'heartbeat' | 'entries', WireRequest>> = {};
   readonly #bodies = new WeakMap<object, JsonObject>();
@@ -31,6 +32,12 @@ export class Translator {
 
   get dialect(): Dialect {
     return this.language.dialect;
+  }
+
+  /** Sets a language that the probes have proved. The program's requests no longer change it. */
+  adopt(language: Language): void {
+    this.language = language;
+    this.#isProbed = true;
   }
 
   /** `listen` is the sender's address. Throws an `UnreadableBodyError`. */
@@ -46,7 +53,8 @@ export class Translator {
       return this.#rememberRequest(request, sent);
     }
     // Only the first request counts, because the node's log is still empty then.
-    if (this.heard.vote === undefined && this.heard[kind] === undefined) {
+    const isFirst = this.heard.vote === undefined && this.heard[kind] === undefined;
+    if (isFirst && !this.#isProbed) {
       const dialect = learnDialect(body, listen);
       const ofVote = kind === 'vote' && { voteRoute: route, voteTags: tagsOf(body) };
       this.language = { ...this.language, dialect, ...ofVote };

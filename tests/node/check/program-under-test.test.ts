@@ -1,32 +1,36 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ProgramUnderTest } from '../../../src/node/check/program-under-test.js';
-import { editedExampleCommand } from './example-node.js';
+import { editedExampleCommand, OTHER_LANGUAGES } from './example-node.js';
 
 /** Starts the program as the first case does, and then as the others do. */
-async function startSecondNode(command: readonly string[]) {
+async function startSecondNode(command: readonly string[], onCall = () => {}) {
   const program = new ProgramUnderTest(command, null);
   onTestFinished(() => program.close());
   await (await program.startNode(3, () => undefined)).stop();
-  return program.startNode(3, () => undefined);
+  return program.startNode(3, onCall);
 }
 
 const SILENT = ['hostname, resetElectionTimer)', 'hostname)'] as const;
 const VOTE = { term: 100, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0 };
+const HEARTBEAT = {
+  term: 100,
+  leaderId: 'S2',
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  entries: [],
+  leaderCommit: 0,
+};
 
 describe("a user's program", () => {
-  it('is understood by its replies when it sends no requests yet', async () => {
-    const node = await startSecondNode(
-      editedExampleCommand(
-        SILENT,
-        ['voteGranted', 'vote_granted'],
-        ['lastLogIndex', 'last_log_index'],
-        ['lastLogTerm', 'last_log_term'],
-        ['candidateId', 'candidate_id'],
-        ['prevLogIndex', 'prev_log_index'],
-        ['prevLogTerm', 'prev_log_term'],
-      ),
-    );
+  it('is understood by its replies, also after a late first request that omits its zeros', async () => {
+    const command = editedExampleCommand(SILENT, ...OTHER_LANGUAGES['snake_case without zeros']);
+    const onCall = vi.fn<() => void>();
+    const node = await startSecondNode(command, onCall);
+    // The vote starts its election timer.
     expect(await node.requestVote(VOTE)).toEqual({ term: 100, voteGranted: true });
+    while (onCall.mock.calls.length === 0) await node.waitForCall(1000);
+    const afterGap = { ...HEARTBEAT, term: 5000, prevLogIndex: 5, prevLogTerm: 1 };
+    expect(await node.appendEntries(afterGap)).toMatchObject({ success: false });
   });
 
   it('is reported with its output when it crashes in a handler', async () => {
@@ -41,15 +45,7 @@ describe("a user's program", () => {
 
   it('is not blamed for a route that it does not have yet', async () => {
     const node = await startSecondNode(editedExampleCommand(["['/append_entries'", "['/later'"]));
-    const heartbeat = {
-      term: 100,
-      leaderId: 'S2',
-      prevLogIndex: 0,
-      prevLogTerm: 0,
-      entries: [],
-      leaderCommit: 0,
-    };
-    await expect(node.appendEntries(heartbeat)).rejects.toMatchObject({
+    await expect(node.appendEntries(HEARTBEAT)).rejects.toMatchObject({
       reason: 'no-route',
       message: expect.stringMatching(/does not serve that route yet\.$/),
     });

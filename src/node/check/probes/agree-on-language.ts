@@ -1,10 +1,9 @@
 import type { JsonObject } from '../../dialect/dialect.js';
 import { HttpNode, type HttpNodeContext } from '../http-node.js';
-import type { Language } from '../language.js';
 import { ProgramError, type NodeProcess } from '../node-process.js';
 import { agreeOnAppends } from './append-probes.js';
 import { probeTexts } from './probe-texts.js';
-import { isFailure, orFailure, type ProbeFailure, type WithFreshNode } from './probe.js';
+import { isFailure, orFailure, type WithFreshNode } from './probe.js';
 import { agreeOnVotes, WAIT_FOR_ELECTION } from './vote-probes.js';
 
 /** In ms. The time for a candidate to use its votes, and for a leader to send a client's command. */
@@ -22,23 +21,24 @@ export async function agreeOnLanguage(
   const { translator, routes } = context;
   const { heard } = translator;
   const voteRoute = routes.vote ?? translator.language.voteRoute;
-  translator.language = agreed(
-    await agreeOnVotes(withFreshNode, { ...translator.language, voteRoute }, heard.vote?.body),
-    heard.vote
-      ? probeTexts.notUnderstood('RequestVote')
-      : context.withFirstOutput(probeTexts.speaksNoRaft(context.notes.values())),
+  const ofVotes = await agreeOnVotes(
+    withFreshNode,
+    { ...translator.language, voteRoute },
+    heard.vote?.body,
   );
+  if (isFailure(ofVotes)) {
+    const conclusion = heard.vote
+      ? probeTexts.notUnderstood('RequestVote')
+      : context.withFirstOutput(probeTexts.speaksNoRaft(context.notes.values()));
+    throw new ProgramError(`${ofVotes.message}\n${conclusion}`);
+  }
+  translator.adopt(ofVotes);
   // A crash is left to the cases.
   if (heard.vote) await orFailure(withFreshNode((process) => listenToLeader(process, context)));
-  translator.language = agreed(
-    await agreeOnAppends(withFreshNode, translator.language, heard, routes, sampleEntry),
-    probeTexts.notUnderstood('AppendEntries'),
-  );
-}
-
-function agreed(result: Language | ProbeFailure, conclusion: string): Language {
-  if (isFailure(result)) throw new ProgramError(`${result.message}\n${conclusion}`);
-  return result;
+  const language = await agreeOnAppends(withFreshNode, ofVotes, heard, routes, sampleEntry);
+  if (isFailure(language))
+    throw new ProgramError(`${language.message}\n${probeTexts.notUnderstood('AppendEntries')}`);
+  translator.adopt(language);
 }
 
 /** Elects the node, so that the translator hears its heartbeats and, with `--submit`, its entries. */
