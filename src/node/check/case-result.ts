@@ -57,7 +57,8 @@ export const firstLineOf = (text: string): string => text.split('\n')[0] ?? '';
 
 export type CaseResult = CaseDescription & CaseOutcome;
 
-/** The argument of `checkNode(start: StartNode, options): Promise<CaseResult[]>` in `check-node.ts`. */
+export type BrokenCase = Extract<CaseResult, { verdict: 'broken' }>;
+
 export interface CheckOptions {
   /** True if `NodeUnderTest.submit` works. */
   readonly canSubmit: boolean;

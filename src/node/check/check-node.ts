@@ -1,9 +1,8 @@
-import { AttemptQueue } from './attempt-queue.js';
+import { CaseDecider } from './case-decider.js';
 import type { CaseOutcome, CaseResult, CheckOptions } from './case-result.js';
 import { CASES } from './cases.js';
 import type { Case } from './cases/case.js';
 import { FIRST_CASE } from './cases/first-case.js';
-import { decideCase, type LearnedTimers } from './decide-case.js';
 import type { StartNode } from './node-under-test.js';
 
 interface Decision {
@@ -14,9 +13,8 @@ interface Decision {
 
 /** Decides all cases. If a node cannot be started, it rejects with that error once all other nodes have stopped. */
 export async function checkNode(start: StartNode, options: CheckOptions): Promise<CaseResult[]> {
-  const timers: LearnedTimers = { electionTimeouts: [] };
   const decisions = new Map<string, Promise<Decision>>();
-  const queue = new AttemptQueue(options.concurrency);
+  const decider = new CaseDecider(start, options.concurrency);
 
   async function decide(testCase: Case): Promise<Decision> {
     const { title, needs = [], mustPass } = testCase;
@@ -26,12 +24,16 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
       const reason = `Needs ${missing.join(' and ')}.`;
       return { outcome: { verdict: 'undecided', reason, isLeftOut: true }, obstacle: null };
     }
-    for (const needed of [FIRST_CASE.name, ...needs]) {
+    // The first case runs alone.
+    if (testCase !== FIRST_CASE) await decisions.get(FIRST_CASE.name);
+    const needsElections = testCase !== FIRST_CASE && !testCase.needsOnlyReplies;
+    for (const needed of needsElections ? [FIRST_CASE.name, ...needs] : needs) {
       const obstacle = (await decisions.get(needed))?.obstacle;
-      if (needed === FIRST_CASE.name && testCase.needsOnlyReplies) continue;
-      if (obstacle) return skip(`Needs “${obstacle}” to pass first.`, obstacle);
+      if (!obstacle) continue;
+      const reason = `Needs “${obstacle}” to pass first.`;
+      return { outcome: { verdict: 'undecided', reason }, obstacle };
     }
-    const outcome = await decideCase(testCase, start, timers, queue);
+    const outcome = await decider.decide(testCase);
     await options.agreeOnLanguage?.();
     const isObstacle = mustPass ? outcome.verdict !== 'passed' : outcome.verdict === 'broken';
     return { outcome, obstacle: isObstacle ? title : null };
@@ -52,8 +54,3 @@ export async function checkNode(start: StartNode, options: CheckOptions): Promis
   }
   return results;
 }
-
-const skip = (reason: string, obstacle: string): Decision => ({
-  outcome: { verdict: 'undecided', reason },
-  obstacle,
-});

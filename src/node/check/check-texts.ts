@@ -48,7 +48,6 @@ The checker learns the routes and the format from your program. If it cannot, na
 The exit code is 0 if no rule is broken, 1 if one is, and 2 if the check could not be done.
 docs/your-own-run.md shows the requests and replies.`,
   noCommand: `Put the command that starts your node after "--": ${invocation} -- ./node -id {id} -peers {all}`,
-  badRoute: '--submit needs a route that starts with a slash, such as /submit.',
   badEntry: `--entry needs a JSON object, such as '{"command": {"key": "x", "value": "1"}}'.`,
 
   doesNotStart: (how: string) => `Your program ${how}, so it never listened for requests.`,
@@ -58,6 +57,7 @@ docs/your-own-run.md shows the requests and replies.`,
   crashed: (how: string) => `Your program ${how} in the middle of the case.`,
   crashedInHandler: (path: string, how: string) =>
     `Your program ${how} instead of replying to POST ${path}.`,
+  mustReply: 'A server replies to every request, also to one that it must reject.',
   noReplyInTime: (path: string, ms: number) =>
     `Your program did not reply to POST ${path} within ${ms / 1000} seconds.`,
   failures: {

@@ -1,6 +1,6 @@
 import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
-import type { CaseResult } from './case-result.js';
+import { firstLineOf, type BrokenCase } from './case-result.js';
 import { CASES } from './cases.js';
 import type { Case } from './cases/case.js';
 import { SIMULATED_ELECTION_TIMEOUT, type StoryNote } from './cases/other-servers.js';
@@ -27,7 +27,7 @@ export async function simulateCase(testCase: Case) {
 
 /** The run of a broken case with a correct server in the node's place. It ends where the node did something else. */
 export async function buildFailureStory(
-  failure: Extract<CaseResult, { verdict: 'broken' }>,
+  failure: BrokenCase,
 ): Promise<ScenarioDocument> {
   const testCase = CASES.find(({ name }) => name === failure.name) as Case;
   const { origin, notes, checkedAt, endsAt } = await simulateCase(testCase);
@@ -47,7 +47,7 @@ export async function buildFailureStory(
       stops: selectStops(notes.filter((note) => note.at < at)),
       end: {
         at,
-        title: shorten(failure.observed),
+        title: shorten(firstLineOf(failure.observed)),
         why: `Correct Raft, as S1 shows: ${failure.correct}`,
       },
     },
@@ -62,7 +62,6 @@ function selectStops(notes: readonly StoryNote[]): StoryNote[] {
     .slice(-MAX_STORY_STOPS);
 }
 
-function shorten(text: string): string {
-  const [line = ''] = text.split('\n');
+function shorten(line: string): string {
   return line.length <= MAX_TITLE_LENGTH ? line : `${line.slice(0, MAX_TITLE_LENGTH - 1)}…`;
 }

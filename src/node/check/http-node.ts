@@ -23,7 +23,7 @@ export interface HttpNodeContext {
   readonly translator: Translator;
   readonly routes: NamedRoutes;
   readonly submitRoute: string | null;
-  /** Sentences about oddities that break no rule, but may explain a result. The first for each route is kept. */
+  /** Sentences about calls that break no rule, but may explain a result. The first for each route is kept. */
   readonly notes: Map<string, string>;
 }
 

@@ -1,4 +1,4 @@
-import { firstLineOf, STAGES, type CaseExchange, type CaseResult } from './case-result.js';
+import { firstLineOf, STAGES, type BrokenCase, type CaseExchange, type CaseResult } from './case-result.js';
 import { checkTexts } from './check-texts.js';
 import { openCasesOf } from './missing-evidence.js';
 import { TESTED_SERVER } from './node-under-test.js';
@@ -11,8 +11,6 @@ export interface CheckReport {
   readonly notes: readonly string[];
   readonly translator: Pick<Translator, 'bodyOf' | 'routeOf' | 'dialect'>;
 }
-
-export type BrokenCase = Extract<CaseResult, { verdict: 'broken' }>;
 
 export const brokenCasesOf = ({ results }: CheckReport): readonly BrokenCase[] =>
   results.filter((result) => result.verdict === 'broken');

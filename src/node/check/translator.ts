@@ -77,8 +77,8 @@ export class Translator {
     addresses: readonly string[],
   ): JsonObject {
     const { voteExtras, successExtras, rejectionExtras } = this.language;
-    const extras =
-      'voteGranted' in reply ? voteExtras : reply.success ? successExtras : rejectionExtras;
+    const appendExtras = 'success' in reply && reply.success ? successExtras : rejectionExtras;
+    const extras = 'voteGranted' in reply ? voteExtras : appendExtras;
     const body = {
       ...spellFields(reply, this.dialect),
       ...extras(request, spellId(from, this.dialect, addresses)),

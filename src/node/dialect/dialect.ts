@@ -98,10 +98,11 @@ export const senderNamedIn = (request: JsonObject): unknown =>
 export const tagsOf = (request: JsonObject): JsonObject =>
   Object.fromEntries(Object.entries(request).filter(isTag));
 
-const isTag = ([name, value]: readonly [string, unknown]): boolean =>
-  value === false ||
-  PRE_VOTE_FIELDS.some((field) => normalizeName(field) === normalizeName(name)) ||
-  (typeof value === 'string' && !/id$/i.test(name) && /vote|append/i.test(value));
+function isTag([name, value]: readonly [string, unknown]): boolean {
+  const isPreVoteFlag = PRE_VOTE_FIELDS.map(normalizeName).includes(normalizeName(name));
+  const namesRpc = typeof value === 'string' && /vote|append/i.test(value) && !/id$/i.test(name);
+  return value === false || isPreVoteFlag || namesRpc;
+}
 
 const isIndex = (name: string, value: unknown) =>
   isInteger(value) && /index$|idx$|^id$/i.test(name);

@@ -5,17 +5,19 @@ import { withEdits } from '../../../src/core/edits/with-edits.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { keepPersistentState, type RaftNode } from '../../../src/core/raft/node.js';
 import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../../../src/core/raft/rules.js';
-import { AttemptQueue } from '../../../src/node/check/attempt-queue.js';
+import { CaseDecider } from '../../../src/node/check/case-decider.js';
 import { STAGES, type CaseResult, type CheckOptions } from '../../../src/node/check/case-result.js';
 import { CASES } from '../../../src/node/check/cases.js';
 import type { Case } from '../../../src/node/check/cases/case.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
-import { decideCase } from '../../../src/node/check/decide-case.js';
 import { NoReplyError, type StartNode } from '../../../src/node/check/node-under-test.js';
 import { simulatedNodes, type SimulatedNodeOptions } from './simulated-node.js';
 
 const check = (start: StartNode, options: Partial<CheckOptions> = {}) =>
   checkNode(start, { canSubmit: true, isDurable: true, concurrency: 1, ...options });
+
+const decide = (name: string, start: StartNode, electionTimeouts: readonly number[]) =>
+  new CaseDecider(start, 1, electionTimeouts).decide(CASES.find((one) => one.name === name) as Case);
 
 const namesOf = (results: readonly CaseResult[], verdict: CaseResult['verdict']) =>
   results.filter((result) => result.verdict === verdict).map(({ name }) => name);
@@ -178,12 +180,7 @@ describe('checkNode', () => {
   });
 
   it('does not blame an outdated leader for a follower that never times out', async () => {
-    const outcome = await decideCase(
-      CASES.find(({ name }) => name === 'old-leader-keeps-timer') as Case,
-      simulatedNodes({ electionTimeout: [1e6, 2e6] }),
-      { electionTimeouts: [150, 300] },
-      new AttemptQueue(1),
-    );
+    const outcome = await decide('old-leader-keeps-timer', simulatedNodes({ electionTimeout: [1e6, 2e6] }), [150, 300]);
     expect(outcome).toMatchObject({ reason: expect.stringContaining('waits as a follower') });
   });
 
@@ -193,12 +190,7 @@ describe('checkNode', () => {
   });
 
   it.each([1, 2, 3, 4, 5])('does not take stalls for random timeouts (seed %i)', async (seed) => {
-    const outcome = await decideCase(
-      CASES.find(({ name }) => name === 'random-timeouts') as Case,
-      simulatedNodes({ electionTimeout: [200, 200], stalls: [1, 30], seed: 7919 * seed }),
-      { electionTimeouts: [200, 200] },
-      new AttemptQueue(1),
-    );
+    const outcome = await decide('random-timeouts', simulatedNodes({ electionTimeout: [200, 200], stalls: [1, 30], seed: 7919 * seed }), [200, 200]);
     expect(outcome).toMatchObject({
       verdict: 'undecided',
       reason: expect.stringContaining('noise'),
@@ -331,12 +323,7 @@ describe('checkNode', () => {
   it('gives up a case after two long attempts without a verdict', async () => {
     const startWhole = simulatedNodes({ electionTimeout: [3000, 4000], rpcTimeout: 500 });
     let attempts = 0;
-    const outcome = await decideCase(
-      CASES.find(({ name }) => name === 'late-vote') as Case,
-      (servers, onCall) => (attempts++, startWhole(servers, onCall)),
-      { electionTimeouts: [3000, 4000] },
-      new AttemptQueue(1),
-    );
+    const outcome = await decide('late-vote', (servers, onCall) => (attempts++, startWhole(servers, onCall)), [3000, 4000]);
     expect(outcome).toEqual({ verdict: 'undecided', reason: expect.stringContaining('hangs up') });
     expect(attempts).toBe(2);
   });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RequestVote } from '../../../src/core/raft/messages.js';
-import { AttemptQueue } from '../../../src/node/check/attempt-queue.js';
+import { CaseDecider } from '../../../src/node/check/case-decider.js';
 import { CASES } from '../../../src/node/check/cases.js';
 import type { Case } from '../../../src/node/check/cases/case.js';
-import { decideCase } from '../../../src/node/check/decide-case.js';
 import { buildFailureStory, simulateCase } from '../../../src/node/check/failure-story.js';
+import type { StartNode } from '../../../src/node/check/node-under-test.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 import {
   parseScenario,
@@ -30,22 +30,16 @@ function normalize(requests: readonly Request[]): string[] {
 async function requestsInCheck(testCase: Case): Promise<Request[]> {
   const start = simulatedNodes();
   let requests: Request[] = [];
-  await decideCase(
-    testCase,
-    async (servers, onCall) => {
-      const node = await start(servers, onCall);
-      const [requestVote, appendEntries] = [
-        node.requestVote.bind(node),
-        node.appendEntries.bind(node),
-      ];
-      requests = [];
-      node.requestVote = (request) => (requests.push(request), requestVote(request));
-      node.appendEntries = (request) => (requests.push(request), appendEntries(request));
-      return node;
-    },
-    { electionTimeouts: [150, 225, 300] },
-    new AttemptQueue(1),
-  );
+  const startRecorded: StartNode = async (servers, onCall) => {
+    const node = await start(servers, onCall);
+    const requestVote = node.requestVote.bind(node);
+    const appendEntries = node.appendEntries.bind(node);
+    requests = [];
+    node.requestVote = (request) => (requests.push(request), requestVote(request));
+    node.appendEntries = (request) => (requests.push(request), appendEntries(request));
+    return node;
+  };
+  await new CaseDecider(startRecorded, 1, [150, 225, 300]).decide(testCase);
   return requests;
 }
 

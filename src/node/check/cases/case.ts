@@ -17,5 +17,6 @@ export interface Case extends CaseDescription {
   readonly dependsOnTiming?: true;
   /** True if the case also helps with a node that does not start elections yet. */
   readonly needsOnlyReplies?: true;
-  play(node: TestedNode, others: OtherServers): Promise<void>;
+  /** Only the first case resolves with a value: the node's election timeouts in ms. */
+  play(node: TestedNode, others: OtherServers): Promise<readonly number[] | void>;
 }

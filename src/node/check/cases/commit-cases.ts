@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import { Disturbed, Undecided } from './case-errors.js';
 import type { Case } from './case.js';
 import { startWithEntries } from './log-cases.js';
-import { lastIndexOf, type NetworkAction, type SentAppend } from './node-link.js';
+import { isAppend, lastIndexOf, type NetworkAction, type SentAppend } from './node-link.js';
 import type { OtherServers } from './other-servers.js';
 import type { TestedNode } from './tested-node.js';
 
@@ -27,13 +27,9 @@ export function announces(node: TestedNode, term: number, index: number): Promis
 
 /** Elects the node, delays its first AppendEntries to S2, and drops all others. */
 async function leadWithDelayedRequest(node: TestedNode): Promise<SentAppend> {
-  let delayed: SentAppend | undefined;
-  await node.lead((sent) => {
-    if (sent.to !== 'S2' || delayed !== undefined) return 'drop';
-    delayed = sent;
-    return 'delay';
-  });
-  const sent = await node.waitFor(() => delayed);
+  const firstToS2 = () => node.sent.all.filter(isAppend).find(({ to }) => to === 'S2');
+  await node.lead((sent) => (sent === firstToS2() ? 'delay' : 'drop'));
+  const sent = await node.waitFor(firstToS2);
   if (sent === undefined) throw new Disturbed('Your node sent no AppendEntries to S2.');
   return sent;
 }

@@ -16,13 +16,12 @@ export const FIRST_CASE: Case = {
   mustPass: true,
   dependsOnTiming: true,
   async play(node) {
-    const startedAt = node.now;
     const first = await node.waitFor(() => node.sent.all[0], WAIT_FOR_FIRST_ELECTION);
     if (first === undefined)
       throw new Undecided(
         'Your node sent no request in 15 seconds. When its election timer runs out, it must send RequestVote to the other servers.',
       );
-    const patience = 5000 + 10 * (node.now - startedAt);
+    const patience = 5000 + 10 * node.uptime;
     node.sent.show(first);
     node.expect(
       first.request.term > 0,
@@ -50,6 +49,6 @@ export const FIRST_CASE: Case = {
       );
       elections.push(next as SentRequest);
     }
-    node.electionTimeouts = gapsBetween(elections);
+    return gapsBetween(elections);
   },
 };

@@ -76,7 +76,8 @@ export const LEADER_CASES: readonly Case[] = [
       const election = () => node.sent.firstAfter(term, isVoteRequest);
       const usualTimeout = quantile(timeouts, 0.5);
       const until = node.now + 2 * node.longestTimeout;
-      while ((heartbeats().length <= 16 || node.now < until) && election() === undefined) {
+      const needsMoreSamples = () => heartbeats().length <= 16 || node.now < until;
+      while (needsMoreSamples() && election() === undefined) {
         const before = heartbeats().length;
         node.expect(
           (await node.waitFor(() => heartbeats().length > before || election())) !== undefined,
@@ -118,10 +119,9 @@ export const LEADER_CASES: readonly Case[] = [
       others.timeOut('S3', node.freshTerm());
       const hasNewTerm = () => node.term > term;
       const hasSteppedDown = await node.reaches(term, 'S3', hasNewTerm).catch((error: unknown) => {
-        const sawHigherTerm = node.sent
-          .appends(term)
-          .some(({ reply }) => (reply?.term ?? 0) > term);
-        if (error instanceof StoppedLeading && sawHigherTerm && node.isSilent) return true;
+        const hasFallenSilent = error instanceof StoppedLeading && node.isSilent;
+        const sawHigherTerm = node.sent.appends(term).some(({ reply }) => reply && reply.term > term);
+        if (hasFallenSilent && sawHigherTerm) return true;
         throw error;
       });
       node.expect(

@@ -233,13 +233,16 @@ export const LOG_CASES: readonly Case[] = [
       others.elect('S2', term);
       await node.receive(others.heartbeat('S2'));
       const until = node.now + 2 * node.longestTimeout;
-      let [previousSentAt, longestSilence, hasTimedOut] = [node.now, 0, false];
+      let previousSentAt = node.now;
+      let longestSilence = 0;
+      let hasTimedOut = false;
       while (node.now < until && !hasTimedOut) {
         await node.sleep(node.shortestTimeout / 10);
         const sentAt = node.now;
         const reply = await node.receive(others.heartbeat('S2'), { mayTimeOut: true });
         longestSilence = Math.max(longestSilence, node.now - previousSentAt);
-        [previousSentAt, hasTimedOut] = [sentAt, reply.term > term];
+        previousSentAt = sentAt;
+        hasTimedOut = reply.term > term;
       }
       if (hasTimedOut && longestSilence > node.shortestTimeout / 2)
         throw new Disturbed('This machine was too busy to send heartbeats in time.');

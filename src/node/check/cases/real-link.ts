@@ -5,7 +5,7 @@ import {
   type NodeUnderTest,
   type StartNode,
 } from '../node-under-test.js';
-import { type AppendReply } from '../../dialect/dialect.js';
+import type { AppendReply } from '../../dialect/dialect.js';
 import {
   toFigure2Reply,
   type NetworkAction,

@@ -1,6 +1,6 @@
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { TESTED_SERVER } from '../node-under-test.js';
-import { type AppendReply } from '../../dialect/dialect.js';
+import type { AppendReply } from '../../dialect/dialect.js';
 import {
   toFigure2Reply,
   type NetworkAction,

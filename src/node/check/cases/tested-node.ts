@@ -29,15 +29,14 @@ const ROUNDS = 20;
 export class TestedNode {
   readonly sent: SentRequests;
   /** The times between its elections when nobody replies. The first case measures them for all others. */
-  electionTimeouts: readonly number[];
+  readonly #electionTimeouts: readonly number[];
   /** The times from a heartbeat to its next election. Null until they are measured, and empty if that failed. */
   readonly #followerTimeouts: readonly number[] | null;
   /** Called before each expectation, with its sentence about correct Raft. */
   onExpectation: (correct: string) => void = () => {};
   readonly #link: NodeLink;
   readonly #others: OtherServers;
-  /** The highest term of a request that it has received. */
-  #toldTerm = 0;
+  #highestReceivedTerm = 0;
   readonly #startedAt: number;
 
   constructor(
@@ -51,7 +50,7 @@ export class TestedNode {
     this.#startedAt = link.now();
     this.#others = others;
     this.sent = sent;
-    this.electionTimeouts = electionTimeouts;
+    this.#electionTimeouts = electionTimeouts;
     this.#followerTimeouts = followerTimeouts;
   }
 
@@ -66,8 +65,12 @@ export class TestedNode {
     return this.#link.now();
   }
 
+  get uptime(): number {
+    return this.now - this.#startedAt;
+  }
+
   get #allTimeouts(): readonly number[] {
-    return [...this.electionTimeouts, ...(this.#followerTimeouts ?? [])];
+    return [...this.#electionTimeouts, ...(this.#followerTimeouts ?? [])];
   }
 
   get shortestTimeout(): number {
@@ -82,7 +85,7 @@ export class TestedNode {
   requireFollowerTimeouts(): readonly number[] {
     if (this.#followerTimeouts?.length === 0)
       throw new Undecided('The checker could not measure how long your node waits as a follower.');
-    return this.#followerTimeouts ?? this.electionTimeouts;
+    return this.#followerTimeouts ?? this.#electionTimeouts;
   }
 
   /** Enough time for anything that a node does by itself. */
@@ -114,7 +117,7 @@ export class TestedNode {
 
   /** The highest term that it is known to have seen. */
   get term(): number {
-    return Math.max(this.#toldTerm, this.sent.highestTerm);
+    return Math.max(this.#highestReceivedTerm, this.sent.highestTerm);
   }
 
   /** A term that no server has reached. */
@@ -131,11 +134,11 @@ export class TestedNode {
     const { path, from, to } = request;
     const exchange = { path, from, to, request: request.request, reply: null as unknown };
     this.sent.show(exchange as CaseExchange);
-    this.#toldTerm = Math.max(this.#toldTerm, request.request.term);
+    this.#highestReceivedTerm = Math.max(this.#highestReceivedTerm, request.request.term);
     const reply = await this.#link.deliver(request, isReplyLost);
     exchange.reply = reply;
     this.#others.note(...describeExchange(exchange as CaseExchange));
-    if (reply.term > this.#toldTerm && !mayTimeOut)
+    if (reply.term > this.#highestReceivedTerm && !mayTimeOut)
       throw new Disturbed(
         'Your node kept starting elections in the middle of the case. This machine may be too busy.',
       );
@@ -157,7 +160,7 @@ export class TestedNode {
 
   /** Its next election. The request shows where its log ends, and that it no longer waits for a leader (§6). */
   async timeOut(): Promise<SentVoteRequest> {
-    if (this.electionTimeouts.length === 0)
+    if (this.#electionTimeouts.length === 0)
       throw new Undecided('Its replies were right, but the rest of the case needs elections.');
     const { term } = this;
     const sent = await this.waitFor(() => this.sent.firstAfter(term, isVoteRequest));
@@ -172,7 +175,7 @@ export class TestedNode {
   }
 
   async timeOutIfAble(): Promise<void> {
-    if (this.electionTimeouts.length > 0) await this.timeOut();
+    if (this.#electionTimeouts.length > 0) await this.timeOut();
   }
 
   /** Delivers a request that was delayed. */
@@ -202,10 +205,10 @@ export class TestedNode {
       return voters.includes(sent.to) ? 'deliver' : 'drop';
     };
     const first = await this.waitFor(() => this.sent.firstAfter(term, isAppend));
-    const won = first?.request.term;
+    const wonTerm = first?.request.term;
     this.sent.actionFor = (sent) =>
-      isAppend(sent) && sent.request.term === won ? actionFor(sent) : 'drop';
-    if (first !== undefined) this.#others.note('S1 is elected', `S1 wins term ${won}.`);
+      isAppend(sent) && sent.request.term === wonTerm ? actionFor(sent) : 'drop';
+    if (first !== undefined) this.#others.note('S1 is elected', `S1 wins term ${wonTerm}.`);
     return first;
   }
 

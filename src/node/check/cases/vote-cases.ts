@@ -105,9 +105,8 @@ export const VOTE_CASES: readonly Case[] = [
       node.sent.actionFor = ({ to }) => (to === 'S2' ? 'deliver' : 'drop');
       const refusedTerms = () =>
         new Set(node.sent.all.flatMap(({ request, reply }) => (reply ? request.term : [])));
-      if (
-        !(await node.waitFor(() => node.term > term || refusedTerms().size > 4, 2 * node.patience))
-      )
+      const isDecided = () => node.term > term || refusedTerms().size > 4;
+      if (!(await node.waitFor(isDecided, 2 * node.patience)))
         throw new Disturbed('Your node did not wait for S2’s replies.');
       node.expect(
         node.term > term,

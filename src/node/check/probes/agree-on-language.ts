@@ -1,6 +1,7 @@
 import type { JsonObject } from '../../dialect/dialect.js';
 import { HttpNode, type HttpNodeContext } from '../http-node.js';
 import { ProgramError, type NodeProcess } from '../node-process.js';
+import type { NodeCall } from '../node-under-test.js';
 import { agreeOnAppends } from './append-probes.js';
 import { probeTexts } from './probe-texts.js';
 import { isFailure, orFailure, type WithFreshNode } from './probe.js';
@@ -44,10 +45,10 @@ export async function agreeOnLanguage(
 /** Elects the node, so that the translator hears its heartbeats and, with `--submit`, its entries. */
 async function listenToLeader(process: NodeProcess, context: HttpNodeContext): Promise<void> {
   const { heard } = context.translator;
-  let isCandidate = false;
+  const calls: NodeCall[] = [];
   const node = new HttpNode(process, context, (call) => {
     const { term } = call.request;
-    isCandidate = true;
+    calls.push(call);
     if (call.path === '/request_vote') call.reply({ term, voteGranted: true });
     else call.reply({ term, success: true });
   });
@@ -57,7 +58,7 @@ async function listenToLeader(process: NodeProcess, context: HttpNodeContext): P
     return isDone();
   };
   const leads = () => (heard.heartbeat ?? heard.entries) !== undefined;
-  if (!(await waitUntil(() => isCandidate, WAIT_FOR_ELECTION))) return;
+  if (!(await waitUntil(() => calls.length > 0, WAIT_FOR_ELECTION))) return;
   if (!(await waitUntil(leads, WAIT_FOR_LEADER)) || context.submitRoute === null) return;
   node.submit('SET x = 1');
   await waitUntil(() => heard.entries !== undefined, WAIT_FOR_LEADER);

@@ -68,14 +68,12 @@ export async function agreeOnAppends(
   if (isFailure(ofHeartbeats)) return ofHeartbeats;
 
   const [ownEntry] = (fieldOf(heard.entries?.body ?? {}, 'entries') ?? []) as JsonObject[];
-  const tryFormats = (formats: readonly EntryFormat[], isProofNeeded: boolean) =>
-    firstThatWorks(formats, (entries) =>
-      withFreshNode((node) => probeEntries(node, { ...ofHeartbeats, entries }, isProofNeeded)),
-    );
   const sample = sampleEntry ?? ownEntry;
-  const ofEntries = await (sample === undefined
-    ? tryFormats(usualFormats(ofHeartbeats), true)
-    : tryFormats(entryFormatsLike(sample, ownEntry), ownEntry === undefined));
+  const formats = sample ? entryFormatsLike(sample, ownEntry) : usualFormats(ofHeartbeats);
+  const isProofNeeded = ownEntry === undefined;
+  const ofEntries = await firstThatWorks(formats, (entries) =>
+    withFreshNode((node) => probeEntries(node, { ...ofHeartbeats, entries }, isProofNeeded)),
+  );
   if (isFailure(ofEntries)) {
     ofEntries.message += `\n${probeTexts.entryAdvice}`;
     return ofEntries;
@@ -109,7 +107,8 @@ async function findRoute(node: NodeProcess, language: Language, routes: readonly
   for (const appendRoute of routes) {
     const heartbeat = appendIn(FIRST_TERM, 0, 0);
     const result = await orFailure(sendProbe(node, { ...language, appendRoute }, heartbeat));
-    if (!(result instanceof NoReplyError && result.reason === 'no-route')) return appendRoute;
+    const isMissing = result instanceof NoReplyError && result.reason === 'no-route';
+    if (!isMissing) return appendRoute;
   }
   return undefined;
 }

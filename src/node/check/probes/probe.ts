@@ -37,7 +37,7 @@ export const isFailure = (result: unknown): result is ProbeFailure =>
 export const orFailure = <T>(promise: Promise<T>): Promise<T | ProbeFailure> =>
   promise.catch((error: unknown) => (isFailure(error) ? error : Promise.reject(error)));
 
-/** Returns the first result that is no failure, or else the first failure. Other bodies cannot mend a route. */
+/** Returns the first result that is no failure, or else the first failure. Another body cannot fix a missing route. */
 export async function firstThatWorks<Guess, T>(
   guesses: readonly Guess[],
   attempt: (guess: Guess) => Promise<T>,
@@ -64,7 +64,8 @@ export async function sendProbe(
   const body = bodyFor(request, language, node.addresses);
   const sent = probeTexts.request(route, body);
   const read = (reply: JsonObject): Probe => {
-    const answer = ('entries' in request ? readAppendReply : readVoteReply)(reply, mayOmitFalse);
+    const readReply = 'entries' in request ? readAppendReply : readVoteReply;
+    const answer = readReply(reply, mayOmitFalse);
     const isAccepted = 'success' in answer ? answer.success : answer.voteGranted;
     const transcript = `${sent}\n${probeTexts.reply(reply)}`;
     return { request, reply, term: answer.term, isAccepted, transcript };
