@@ -6,7 +6,7 @@ import {
   DESCRIPTION_META_PATTERN,
   addLinkPreviewTags,
   renderLessonPage,
-  renderRecordedRunPage,
+  renderNestedPage,
   renderScenarioPage,
   type LessonLinkPreviewTexts,
 } from '../../src/node/cli/link-preview-pages.js';
@@ -33,8 +33,8 @@ export const scenarioPagesPlugin: Plugin = {
         const source = renderScenarioPage(html, name);
         this.emitFile({ type: 'asset', fileName: `scenario/${name}/index.html`, source });
       }
-      for (const [name, story] of Object.entries(enScenarios.recorded.descriptions)) {
-        const source = renderRecordedRunPage(html, story);
+      for (const [name, texts] of Object.entries(enScenarios.recorded.descriptions)) {
+        const source = renderNestedPage(html, texts);
         this.emitFile({ type: 'asset', fileName: `scenario/${name}/index.html`, source });
       }
       for (const file of readdirSync(LESSONS_FOLDER)) {

@@ -22,7 +22,6 @@ import type { Translator } from './translator.js';
 export interface HttpNodeContext {
   readonly translator: Translator;
   readonly routes: NamedRoutes;
-  readonly submitRoute: string | null;
   /** Sentences about calls that break no rule, but may explain a result. The first for each route is kept. */
   readonly notes: Map<string, string>;
 }
@@ -83,8 +82,9 @@ export class HttpNode implements NodeUnderTest {
   }
 
   submit(command: string): void {
-    const { submitRoute: route, translator } = this.#context;
-    if (route === null) return;
+    const { routes, translator } = this.#context;
+    const route = routes.submit;
+    if (route === undefined) return;
     this.#mayHaveEntries = true;
     const body = JSON.stringify(spellFields({ command }, translator.dialect));
     void this.#process.post(route, body).then((result) => {

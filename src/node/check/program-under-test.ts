@@ -23,7 +23,6 @@ export class ProgramUnderTest implements HttpNodeContext {
   readonly translator = new Translator();
   readonly notes = new Map<string, string>();
   readonly routes: NamedRoutes;
-  readonly submitRoute: string | null;
   /** True once any of its processes has listened. */
   hasStarted = false;
   readonly #command: readonly string[];
@@ -34,11 +33,10 @@ export class ProgramUnderTest implements HttpNodeContext {
   #probing: Promise<void> | null = null;
   #isClosed = false;
 
-  constructor(command: readonly string[], submitRoute: string | null, hints: LanguageHints = {}) {
+  constructor(command: readonly string[], hints: LanguageHints = {}) {
     this.routes = hints.routes ?? {};
     this.#sampleEntry = hints.sampleEntry;
     this.#command = command;
-    this.submitRoute = submitRoute;
     deleteFolderOnExit(this.#folder);
   }
 

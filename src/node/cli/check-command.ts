@@ -1,7 +1,6 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import type { CaseResult } from '../check/case-result.js';
 import { checkNode } from '../check/check-node.js';
@@ -19,7 +18,7 @@ import {
   type CheckReport,
 } from '../check/report.js';
 import { parseBody, type JsonObject } from '../dialect/dialect.js';
-import { rethrowAsUsageError } from '../http/cli-options.js';
+import { parseCommandLine } from '../http/cli-options.js';
 import { requireUnix } from '../processes/user-program.js';
 import { UsageError } from '../terminal/usage-error.js';
 import type { CliOutput } from './output.js';
@@ -35,7 +34,6 @@ const CONCURRENT_NODES = 4;
 const SLOW_START_MS = 5000;
 
 const options = {
-  submit: { type: 'string' },
   ...ROUTE_OPTIONS,
   entry: { type: 'string' },
   durable: { type: 'boolean', default: false },
@@ -46,7 +44,6 @@ const options = {
 
 interface CheckArguments {
   readonly command: readonly string[];
-  readonly submitRoute: string | null;
   readonly hints: LanguageHints;
   readonly isDurable: boolean;
   readonly isStrict: boolean;
@@ -84,12 +81,10 @@ function parseCheckArguments(args: readonly string[]): CheckArguments | null {
   const own = args.slice(0, end);
   if (own.includes('--help') || own.includes('-h')) return null;
   if (!command[0]) throw new UsageError(checkTexts.noCommand);
-  const { values } = rethrowAsUsageError(() => parseArgs({ args: own, options }));
-  if (values.submit?.startsWith('/') === false) throw new UsageError(checkTexts.badRoute);
+  const { values } = parseCommandLine({ args: own, options });
   requireUnix();
   return {
     command,
-    submitRoute: values.submit ?? null,
     hints: { routes: parseRouteOptions(values), sampleEntry: parseEntryOption(values.entry) },
     isDurable: values.durable,
     isStrict: values.strict,
@@ -106,10 +101,10 @@ function parseEntryOption(text: string | undefined): JsonObject | undefined {
 }
 
 async function checkProgram(
-  { command, submitRoute, hints, isDurable, isStrict }: CheckArguments,
+  { command, hints, isDurable, isStrict }: CheckArguments,
   showProgress: (line: string) => void,
 ): Promise<CheckReport> {
-  const program = new ProgramUnderTest(command, submitRoute, hints);
+  const program = new ProgramUnderTest(command, hints);
   const results: CaseResult[] = [];
   let problem: string | null = null;
   showProgress(checkTexts.starting);
@@ -119,13 +114,11 @@ async function checkProgram(
   }, SLOW_START_MS);
   try {
     await checkNode(program.startNode, {
-      canSubmit: submitRoute !== null,
+      canSubmit: program.routes.submit !== undefined,
       isDurable,
       agreeOnLanguage: program.agreeOnLanguage,
       concurrency: CONCURRENT_NODES,
       onResult(result) {
-        // Cases that were still running fail when their nodes are stopped.
-        if (problem !== null) return;
         progress.show(result);
         results.push(result);
       },

@@ -1,6 +1,5 @@
 import { rmSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { parseArgs } from 'node:util';
 import {
   checkStoredPorts,
   createClusterFolder,
@@ -9,7 +8,7 @@ import {
 } from '../http/cluster-folder.js';
 import { LocalCluster, consecutiveEndpoints, type NodeEndpoint } from '../http/local-cluster.js';
 import {
-  rethrowAsUsageError,
+  parseCommandLine,
   RAFT_FLAGS,
   parseDataFlag,
   parseRaftFlags,
@@ -40,7 +39,7 @@ const NODE_FLAG_NAMES = ['heartbeat', 'election', 'capabilities', 'snapshot-afte
 const SAVED_FLAG_NAMES = [...NODE_FLAG_NAMES, 'nodes', 'members', 'port'] as const;
 
 const parseFlags = (...args: string[]) =>
-  rethrowAsUsageError(() => parseArgs({ args, options }).values);
+  parseCommandLine({ args, options }).values;
 
 /** `raftarium cluster`: starts several processes on this machine, and prints the link to watch them. */
 export async function runClusterCommand(args: readonly string[], cliFile: string): Promise<number> {
@@ -87,21 +86,15 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   }
   saveClusterOptions(folder, toArgs(SAVED_FLAG_NAMES));
   cluster.onExit = (id) => printLine(httpNodeTexts.nodeStopped(id));
-  printLine(
-    httpNodeTexts.clusterStarted(
-      endpoints,
-      folder,
-      `${page.href}#attach=${endpoints.map(({ url }) => url).join(',')}`,
-    ),
-  );
+  const link = `${page.href}#attach=${endpoints.map(({ url }) => url).join()}`;
+  printLine(httpNodeTexts.clusterStarted(endpoints, folder, link));
 
+  const ids = endpoints.map(({ id }) => id);
   input.on('line', (line) => {
     const id = line.trim().toUpperCase();
-    if (!endpoints.some((endpoint) => endpoint.id === id)) {
-      printLine(httpNodeTexts.whichNode(endpoints.map((endpoint) => endpoint.id)));
-    } else {
-      void (cluster.isRunning(id) ? cluster.stopNode(id, 'SIGKILL') : cluster.startNode(id));
-    }
+    if (!ids.includes(id)) printLine(httpNodeTexts.whichNode(ids));
+    else if (cluster.isRunning(id)) void cluster.stopNode(id, 'SIGKILL');
+    else void cluster.startNode(id);
   });
   return 0;
 }

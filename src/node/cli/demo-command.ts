@@ -1,7 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { parseArgs } from 'node:util';
 import { LocalCluster, findFreeEndpoints, pollUntil } from '../http/local-cluster.js';
-import { rethrowAsUsageError, parseTimingFlags, TIMING_FLAGS } from '../http/cli-options.js';
+import { parseCommandLine, parseTimingFlags, TIMING_FLAGS } from '../http/cli-options.js';
 import type { NodeStateResponse } from '../http/state-response.js';
 import { printLine } from '../terminal/terminal-output.js';
 import { httpNodeTexts } from '../http/user-facing-texts.js';
@@ -19,7 +18,7 @@ const STABLE_LEADER_MS = 1500;
  * checked.
  */
 export async function runDemoCommand(args: readonly string[], cliFile: string): Promise<number> {
-  const { values } = rethrowAsUsageError(() => parseArgs({ args: [...args], options }));
+  const { values } = parseCommandLine({ args: [...args], options });
   if (values.help) {
     printLine(httpNodeTexts.demo.help);
     return 0;
@@ -43,10 +42,10 @@ async function runDemoSteps(cluster: LocalCluster): Promise<void> {
   const { leader, followers } = await waitForStableLeader(cluster);
   printLine(demo.elected(leader.id, leader.currentTerm));
 
-  const [follower] = followers;
-  const first = await sendCommand(cluster, follower as NodeStateResponse, 'SET x = 5');
+  const [follower] = followers as [NodeStateResponse];
+  const first = await sendCommand(cluster, follower, 'SET x = 5');
   await waitUntilApplied(cluster, 3, first);
-  printLine(demo.replicated(first, (follower as NodeStateResponse).id));
+  printLine(demo.replicated(first, follower.id));
 
   await cluster.stopNode(leader.id, 'SIGKILL');
   const { leader: newLeader } = await cluster.waitForLeader();

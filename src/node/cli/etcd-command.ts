@@ -1,5 +1,4 @@
-import { parseArgs } from 'node:util';
-import { rethrowAsUsageError, parseIntegerFlag, parsePageUrlFlag } from '../http/cli-options.js';
+import { parseCommandLine, parseIntegerFlag, parsePageUrlFlag } from '../http/cli-options.js';
 import { printLine } from '../terminal/terminal-output.js';
 import { EtcdCluster, MAX_ETCD_SERVERS } from '../etcd/cluster.js';
 import { prepareEtcdDataFolder } from '../etcd/data-folder.js';
@@ -28,7 +27,7 @@ const SLOW_SPEED = {
 
 /** `raftarium etcd`: starts real members of etcd on this machine, and prints the link to watch them. */
 export async function runEtcdCommand(args: readonly string[]): Promise<number> {
-  const { values } = rethrowAsUsageError(() => parseArgs({ args: [...args], options }));
+  const { values } = parseCommandLine({ args: [...args], options });
   if (values.help) {
     printLine(etcdCliTexts.help);
     return 0;
@@ -42,9 +41,9 @@ export async function runEtcdCommand(args: readonly string[]): Promise<number> {
     count === undefined ? null : parseIntegerFlag('--snapshot-count', count, 1, 1e9);
   const page = parsePageUrlFlag(values.page);
   const program = await findEtcd(values.etcd ?? null);
-  const place = await prepareEtcdDataFolder(values.data ?? null, nodes);
+  const dataFolder = await prepareEtcdDataFolder(values.data ?? null, nodes);
   const speed = values.slow ? SLOW_SPEED : DEFAULT_SPEED;
-  const settings = { program, place, snapshotCount, origins: [page.origin], print: printLine };
+  const settings = { program, dataFolder, snapshotCount, origins: [page.origin], print: printLine };
   const cluster = await EtcdCluster.start({ ...settings, ...speed });
   const link = `${page.href}#attach=${cluster.origins.join()}`;
   const clientUrls = cluster.members
@@ -54,7 +53,7 @@ export async function runEtcdCommand(args: readonly string[]): Promise<number> {
 
   const shutDown = async () => {
     await cluster.end();
-    place.cleanUp();
+    dataFolder.cleanUp();
     process.exit();
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)

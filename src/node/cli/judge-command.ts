@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import { findEtcdDataDirectories } from '../etcd/compare-logs.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import { LANGUAGE_NAMES, loadLanguage, loadedWords, type Language } from '../../i18n/languages.js';
@@ -23,6 +22,7 @@ import type { TraceFileLocation, Trace } from '../../external/traces/trace.js';
 import { listRecordingsInFolder, readInputFile } from './read-input-file.js';
 import { judgeEtcdDataFolders } from './judge-etcd-data.js';
 import type { CliOutput } from './output.js';
+import { parseArguments } from './parse-arguments.js';
 import { resolveUserPath } from '../terminal/user-path.js';
 
 /* `raftarium judge FILE…`: compares a recorded run with the paper, and reports where it goes wrong. */
@@ -52,43 +52,36 @@ export async function runJudgeCommand(args: readonly string[], output: CliOutput
 }
 
 async function judgeArguments(args: readonly string[], { out, err }: CliOutput): Promise<number> {
-  let parsed;
-  try {
-    parsed = parseArgs({ args: [...args], options, allowPositionals: true });
-  } catch (error) {
-    err(`${error instanceof Error ? error.message : String(error)}\n${usage.seeHelp}`);
+  const parsed = parseArguments(args, options, err);
+  if (parsed === null) return EXIT_UNREADABLE;
+  const { values, positionals: names } = parsed;
+  if (values.help) {
+    out(usage.help);
+    return EXIT_CORRECT;
+  }
+  const language = parseLanguage(values.language);
+  if (language === null || names.length === 0) {
+    err(language === null ? usage.language : usage.noFile);
     return EXIT_UNREADABLE;
   }
-  const { values, positionals: names } = parsed;
-  const language = parseLanguage(values.language);
-  if (values.help === true) out(usage.help);
-  else if (language === null) err(usage.language);
-  else if (names.length === 0) err(usage.noFile);
-  else {
-    await loadLanguage(language);
-    const folders = names.flatMap((name) => findEtcdDataDirectories(resolveUserPath(name)));
-    if (
-      folders.length > 0 &&
-      names.every((name) => findEtcdDataDirectories(resolveUserPath(name)).length > 0)
-    ) {
-      const { lines, isConsistent } = judgeEtcdDataFolders(folders, language, values);
-      for (const line of lines) out(line.replaceAll('\n', '\\n'));
-      return isConsistent ? EXIT_CORRECT : EXIT_INCORRECT;
-    }
+  await loadLanguage(language);
+  const etcdFolders = names.map((name) => findEtcdDataDirectories(resolveUserPath(name)));
+  if (etcdFolders.some((folders) => folders.length === 0))
     return judgeFiles(names, values, language, { out, err });
-  }
-  return values.help === true ? EXIT_CORRECT : EXIT_UNREADABLE;
+  const { lines, isConsistent } = judgeEtcdDataFolders(etcdFolders.flat(), language, values);
+  for (const line of lines) out(asOneLine(line));
+  return isConsistent ? EXIT_CORRECT : EXIT_INCORRECT;
 }
+
+/** A name in a file must not look like a line of the report. */
+const asOneLine = (text: string) => text.replaceAll('\n', '\\n');
 
 const parseLanguage = (name = 'en'): Language | null =>
   Object.hasOwn(LANGUAGE_NAMES, name) ? (name as Language) : null;
 
 async function judgeFiles(
   paths: readonly string[],
-  {
-    json: asJson = false,
-    'no-disk': noDisk,
-  }: { readonly json?: boolean; readonly 'no-disk'?: boolean },
+  flags: { readonly json?: boolean; readonly 'no-disk'?: boolean },
   language: Language,
   { out, err }: CliOutput,
 ): Promise<number> {
@@ -117,13 +110,10 @@ async function judgeFiles(
     return EXIT_UNREADABLE;
   }
   const { trace } = parsedTrace;
-  const verdict = judgeTrace(trace, { noDisk });
+  const verdict = judgeTrace(trace, { noDisk: flags['no-disk'] });
   const checked = isAnythingChecked(trace, verdict);
-  if (asJson) out(JSON.stringify({ ...toJsonReport(trace, verdict, names), checked }));
-  // A name in the file must not look like a line of the report.
-  else
-    for (const line of formatReport(trace, verdict, names, language))
-      out(line.replaceAll('\n', '\\n'));
+  if (flags.json) out(JSON.stringify({ ...toJsonReport(trace, verdict, names), checked }));
+  else for (const line of formatReport(trace, verdict, names, language)) out(asOneLine(line));
   if (checked) return hasWrongStep(verdict) ? EXIT_INCORRECT : EXIT_CORRECT;
   err(traceFindingWords[language].tooLittleDetail(trace.lines));
   return EXIT_UNREADABLE;
@@ -199,9 +189,10 @@ function formatReport(
   if (findings.length === 0)
     lines.push(wasNotChecked ? words.tooLittleDetail(steps) : words.nothing(steps));
   const [first] = unread;
-  if (first !== undefined) lines.push(words.unread(unread.length, formatLocation(first)));
-  if (first !== undefined && wasNotChecked && sources.includes('own'))
-    lines.push(words.overwritten);
+  if (first !== undefined) {
+    lines.push(words.unread(unread.length, formatLocation(first)));
+    if (wasNotChecked && sources.includes('own')) lines.push(words.overwritten);
+  }
   if (noDisk) lines.push(words.noDisk);
   else if (hasEmptyRestart && findings.length > 0) lines.push(words.suggestNoDisk);
   for (const { aspect, record } of gaps) lines.push(words.gap(aspect, record, sources));
@@ -226,7 +217,6 @@ members agree, where they first differ, and what each member lacks. Values can b
 
 The exit code is 0 if nothing is wrong, 1 if something is, and 2 if nothing could be checked.`,
   emptyFolder: 'this folder has no recordings. Their names must end with .ndjson, .jsonl or .log.',
-  seeHelp: 'See --help.',
   noFile: 'Which run? Name one or more trace files. See --help.',
   language: `--language must be one of ${Object.keys(LANGUAGE_NAMES).join(', ')}.`,
 };

@@ -8,19 +8,8 @@ export const DESCRIPTION_META_PATTERN = /<meta\s+name="description"\s+content="(
 /** The HTML for `scenario/NAME/`. */
 export function renderScenarioPage(html: string, name: ScenarioName): string {
   const { descriptions, challengeDescriptions } = enScenarios;
-  const title = escapeHtml(`${scenarioTitle(name, enScenarios)} · Raftarium`);
-  const description = escapeHtml(
-    isBuiltInChallenge(name) ? challengeDescriptions[name].goal : descriptions[name].about,
-  );
-  return renderNestedPage(html, title, description);
-}
-
-/** The HTML for `scenario/NAME/`, if that is a recorded run. */
-export function renderRecordedRunPage(
-  html: string,
-  { title, about: description }: Readonly<Record<'title' | 'about', string>>,
-): string {
-  return renderNestedPage(html, escapeHtml(`${title} · Raftarium`), escapeHtml(description));
+  const about = isBuiltInChallenge(name) ? challengeDescriptions[name].goal : descriptions[name].about;
+  return renderNestedPage(html, { title: scenarioTitle(name, enScenarios), about });
 }
 
 /** The fields of a lesson file that link previews show. */
@@ -28,12 +17,13 @@ export type LessonLinkPreviewTexts = Readonly<Record<'title' | 'watch', { readon
 
 /** The HTML for `lesson/NAME/`. */
 export function renderLessonPage(html: string, { title, watch }: LessonLinkPreviewTexts): string {
-  return renderNestedPage(html, escapeHtml(`${title.en} · Raftarium`), escapeHtml(watch.en));
+  return renderNestedPage(html, { title: title.en, about: watch.en });
 }
 
 /** Adapts the page to an address two folders below the site's root. */
-function renderNestedPage(html: string, title: string, description: string): string {
-  return addLinkPreviewTags(html, title, description)
+export function renderNestedPage(html: string, texts: Readonly<Record<'title' | 'about', string>>): string {
+  const title = escapeHtml(`${texts.title} · Raftarium`);
+  return addLinkPreviewTags(html, title, escapeHtml(texts.about))
     .replace('<base href="./"', '<base href="../../"')
     .replace(/<title>.*<\/title>/, `<title>${title}</title>`);
 }

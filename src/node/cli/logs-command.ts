@@ -59,10 +59,10 @@ export function runLogsCommand(args: readonly string[], { out, err }: CliOutput)
   const { question, notes } = parsed;
   for (const note of notes) err(say(logNotePhrase(note)));
   const answer = answerLogQuestion(question);
-  if (args.includes('--json') && answer.possible)
-    for (const note of runNamePhrases(question)) err(say(note));
-  if (args.includes('--json')) out(JSON.stringify(toJsonReport(question, answer)));
-  else for (const line of formatReport(question, answer)) out(line);
+  if (args.includes('--json')) {
+    if (answer.possible) for (const note of runNamePhrases(question)) err(say(note));
+    out(JSON.stringify(toJsonReport(question, answer)));
+  } else for (const line of formatReport(question, answer)) out(line);
   return EXIT_ANSWERED;
 }
 

@@ -4,9 +4,8 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { argv, stderr, stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { version } from '../../../package.json';
-import { rethrowAsUsageError, parseIntegerFlag } from '../http/cli-options.js';
+import { parseCommandLine, parseIntegerFlag } from '../http/cli-options.js';
 import { UsageError } from '../terminal/usage-error.js';
 import { printError, printLine } from '../terminal/terminal-output.js';
 import { openInBrowser } from './open-browser.js';
@@ -104,9 +103,7 @@ const options = {
 
 /** `raftarium` without a subcommand. */
 async function runDefaultCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = rethrowAsUsageError(() =>
-    parseArgs({ args: [...args], options, allowPositionals: true }),
-  );
+  const { values, positionals } = parseCommandLine({ args: [...args], options, allowPositionals: true });
   const [unknown] = positionals;
   if (values.help) printLine(help);
   else if (values.version) printLine(version);

@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import { EDITABLE_LINES, capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
 import { isEditableLineName, validateEditedLine } from '../../core/edits/validate-line.js';
 import { toRunFileJson } from '../../core/history/run-file-json.js';
@@ -40,6 +39,7 @@ import {
   type ModelCheckResult,
 } from '../../teaching/model-check/find-counterexample.js';
 import type { CliOutput } from './output.js';
+import { parseArguments } from './parse-arguments.js';
 
 /*
  * `raftarium survives LINE='…'`: edits lines of Figure 2, and looks for a run that breaks a safety property.
@@ -57,13 +57,8 @@ const DEFAULT_SIZES = clusterSizesWith(7).join();
 
 /** Returns the exit code. */
 export function runModelCheckCommand(args: readonly string[], { out, err }: CliOutput): number {
-  let parsed;
-  try {
-    parsed = parseArgs({ args: [...args], options, allowPositionals: true });
-  } catch (error) {
-    err(`${error instanceof Error ? error.message : String(error)}\n${words.seeHelp}`);
-    return EXIT_BAD_ARGUMENTS;
-  }
+  const parsed = parseArguments(args, options, err);
+  if (parsed === null) return EXIT_BAD_ARGUMENTS;
   const { values, positionals } = parsed;
   if (values.help === true) {
     out(words.help);
@@ -100,23 +95,12 @@ function parseQuery(
   capabilityList?: string,
 ): ModelCheckQuery | { readonly errors: readonly string[] } {
   const edits: Record<string, string> = {};
-  const errors = editArgs.flatMap((item) => {
-    const equalsAt = item.indexOf('=');
-    const name = equalsAt < 0 ? item : item.slice(0, equalsAt).trim();
-    if (!isEditableLineName(name))
-      return words.noLine(name, findSimilarName(name, Object.keys(EDITABLE_LINES)));
-    const expression = equalsAt < 0 ? '' : item.slice(equalsAt + 1);
-    const parsed = validateEditedLine(name, expression);
-    if (!parsed.ok)
-      return words.expressionError(
-        name,
-        expression,
-        parsed.error.from,
-        enExpressionErrors(parsed.error.reason, suggestNameForError(parsed.error)),
-      );
-    edits[name] = parsed.text;
-    return [];
-  });
+  const errors: string[] = [];
+  for (const item of editArgs) {
+    const edit = parseEdit(item);
+    if ('error' in edit) errors.push(edit.error);
+    else edits[edit.name] = edit.text;
+  }
   const nodes = sizes.split(',').map(Number);
   if (!nodes.every((size) => Number.isInteger(size) && size >= 1 && size <= MAX_NODES)) {
     errors.push(words.nodes);
@@ -129,13 +113,25 @@ function parseQuery(
   if (capabilities.length < names.length) errors.push(words.capabilities);
   if (!areCapabilitiesCompatible(capabilities)) errors.push(words.excluded);
   if (editArgs.length === 0) errors.push(words.noEdit);
-  return errors.length > 0
-    ? { errors }
-    : {
-        edits,
-        capabilities: withRequiredCapabilities(capabilities),
-        nodes: [...new Set(nodes)].toSorted((a, b) => a - b),
-      };
+  if (errors.length > 0) return { errors };
+  return {
+    edits,
+    capabilities: withRequiredCapabilities(capabilities),
+    nodes: [...new Set(nodes)].toSorted((a, b) => a - b),
+  };
+}
+
+/** Reads `NAME=EXPRESSION`. */
+function parseEdit(item: string): { name: string; text: string } | { error: string } {
+  const equalsAt = item.indexOf('=');
+  const name = equalsAt < 0 ? item : item.slice(0, equalsAt).trim();
+  if (!isEditableLineName(name))
+    return { error: words.noLine(name, findSimilarName(name, Object.keys(EDITABLE_LINES))) };
+  const expression = equalsAt < 0 ? '' : item.slice(equalsAt + 1);
+  const parsed = validateEditedLine(name, expression);
+  if (parsed.ok) return { name, text: parsed.text };
+  const message = enExpressionErrors(parsed.error.reason, suggestNameForError(parsed.error));
+  return { error: words.expressionError(name, expression, parsed.error.from, message) };
 }
 
 const toRunFile = (origin: Origin) =>
@@ -146,14 +142,7 @@ function toJsonReport(result: ModelCheckResult, cost: EditPerformanceComparison)
   const verdict = verdictOf(result);
   if (broken !== null) {
     const { violation: property, steps, origin } = broken;
-    return {
-      survives: false,
-      verdict,
-      property,
-      steps: steps.length,
-      run: toRunFile(origin),
-      cost,
-    };
+    return { survives: false, verdict, property, steps: steps.length, run: toRunFile(origin), cost };
   }
   return {
     survives: true,
@@ -199,7 +188,6 @@ Without it, the cluster has the capabilities that the edited lines belong to.
 --json prints the result as JSON; its "run" is a file that the page can open.
 
 The exit code is 1 if a run breaks a safety property or crashes a server, 2 if the arguments cannot be read, and otherwise 0, even if a run gets stuck.`,
-  seeHelp: 'See --help.',
   noEdit: `Which line do you want to change? For example: majority='floor(n / 2)'. --list shows all lines.`,
   noLine: (name: string, nearest: string | null) =>
     `${formatUntrustedName(name)}: there is no such line. ${nearest === null ? '--list shows all lines.' : `Did you mean ${nearest}?`}`,

@@ -2,6 +2,7 @@ import { constants } from 'node:buffer';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { stdin } from 'node:process';
+import { buffer } from 'node:stream/consumers';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { decodeTextFile } from '../../formats/decode-text-file.js';
 import { selectRecordings } from '../../external/traces/folder-files.js';
@@ -18,7 +19,7 @@ export const STDIN_FILE_NAME = '-';
 export async function readInputFile(name: string): Promise<InputFileResult> {
   try {
     const bytes =
-      name === STDIN_FILE_NAME ? await readStdin() : readFileSync(resolveUserPath(name));
+      name === STDIN_FILE_NAME ? await buffer(stdin) : readFileSync(resolveUserPath(name));
     const decoded = await decodeTextFile(new Uint8Array(bytes), constants.MAX_STRING_LENGTH);
     if ('text' in decoded) return { text: decoded.text, size: bytes.length };
     return { error: decoded.why === 'packed' ? fileProblemWords.en.unreadable.packed : TOO_LARGE };
@@ -42,12 +43,6 @@ export function listRecordingsInFolder(folder: string): readonly string[] | null
     // Reading it as a file gives the reason.
     return null;
   }
-}
-
-async function readStdin(): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of stdin) chunks.push(Buffer.from(chunk as Buffer));
-  return Buffer.concat(chunks);
 }
 
 const TOO_LARGE =

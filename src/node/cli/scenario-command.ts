@@ -1,5 +1,4 @@
 import { statSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { RUN_FILE_DEFAULTS, RUN_FILE_LIMITS } from '../../core/history/run-validators.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { ValidationProblem, ValidationResult } from '../../core/history/json-validators.js';
@@ -34,6 +33,7 @@ import { findUndecodableCharacter } from '../../formats/diagnose-json-errors.js'
 import { SimulationTraceWriter } from '../../external/traces/trace-writer.js';
 import { readInputFile, STDIN_FILE_NAME } from './read-input-file.js';
 import type { CliOutput } from './output.js';
+import { parseArguments } from './parse-arguments.js';
 import { findDiskProblems } from '../../core/safety/disk-problems.js';
 import { resolveUserPath } from '../terminal/user-path.js';
 
@@ -52,21 +52,19 @@ export async function runScenarioCommand(
   args: readonly string[],
   { out, err }: CliOutput,
 ): Promise<number> {
-  let parsed;
-  try {
-    parsed = parseArgs({ args: [...args], options, allowPositionals: true });
-  } catch (error) {
-    err(`${error instanceof Error ? error.message : String(error)}\n${words.seeHelp}`);
-    return EXIT_UNUSABLE;
-  }
+  const parsed = parseArguments(args, options, err);
+  if (parsed === null) return EXIT_UNUSABLE;
   const { values, positionals } = parsed;
+  if (values.help || values.list) {
+    out(values.help ? words.help : SCENARIO_NAMES.join('\n'));
+    return EXIT_MET;
+  }
   const until = Number(values.until ?? 0);
-  if (values.help === true) out(words.help);
-  else if (values.list === true) out(SCENARIO_NAMES.join('\n'));
-  else if (positionals.length !== 1) err(words.oneFile);
-  else if (!(Number.isInteger(until) && until >= 0 && until <= MAX_UNTIL_MS)) err(words.until);
+  const isValidUntil = Number.isInteger(until) && until >= 0 && until <= MAX_UNTIL_MS;
+  if (positionals.length !== 1) err(words.oneFile);
+  else if (!isValidUntil) err(words.until);
   else return playOne(positionals[0] ?? '', until, values.trace === true, { out, err });
-  return values.help === true || values.list === true ? EXIT_MET : EXIT_UNUSABLE;
+  return EXIT_UNUSABLE;
 }
 
 const options = {
@@ -108,9 +106,8 @@ async function playOne(
     return code;
   });
   const code = Math.max(...codes);
-  return code === EXIT_UNUSABLE || asTrace
-    ? code
-    : Math.max(code, checkLessonSteps(name, lesson, garbled !== null, err));
+  if (code === EXIT_UNUSABLE || asTrace) return code;
+  return Math.max(code, checkLessonSteps(name, lesson, garbled !== null, err));
 }
 
 /** Checks the claims of the stops in a run of their own, so that they do not change the printed events. */
@@ -255,7 +252,6 @@ The expectations of a scenario's stops are checked too; those that fail are list
 --trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/reference/recordings.md).
 
 The exit code is 0 if everything is as expected, 1 if not, and 2 if there was nothing to play.`,
-  seeHelp: 'See --help.',
   oneFile: 'Which scenario? Name one file, or one scenario from --list. See --help.',
   until: `--until must be a whole number of ms, at most ${MAX_UNTIL_MS}.`,
   noFile: 'there is no file or scenario with this name. --list lists the scenarios.',

@@ -7,9 +7,8 @@ import { UsageError } from '../terminal/usage-error.js';
 import { enScenarios } from '../../i18n/en/scenarios.js';
 import { LESSON_LOADERS } from '../../teaching/scenarios/lesson-loaders.js';
 import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
-import {
-  renderLessonPage,
-  renderRecordedRunPage,
+import { renderLessonPage,
+  renderNestedPage,
   renderScenarioPage,
 } from './link-preview-pages.js';
 
@@ -40,8 +39,8 @@ function createPageRoutes(folder: string): Hono {
   for (const name of SCENARIO_NAMES) {
     app.get(`/scenario/${name}/`, (c) => c.html(renderScenarioPage(page, name)));
   }
-  for (const [name, story] of Object.entries(enScenarios.recorded.descriptions)) {
-    app.get(`/scenario/${name}/`, (c) => c.html(renderRecordedRunPage(page, story)));
+  for (const [name, texts] of Object.entries(enScenarios.recorded.descriptions)) {
+    app.get(`/scenario/${name}/`, (c) => c.html(renderNestedPage(page, texts)));
   }
   for (const [name, fetchLesson] of Object.entries(LESSON_LOADERS)) {
     app.get(`/lesson/${name}/`, async (c) =>

@@ -1,5 +1,4 @@
-import { parseArgs } from 'node:util';
-import { parsePageUrlFlag, rethrowAsUsageError } from '../http/cli-options.js';
+import { parsePageUrlFlag, parseCommandLine } from '../http/cli-options.js';
 import { requireUnix } from '../processes/user-program.js';
 import { UsageError } from '../terminal/usage-error.js';
 import { printLine } from '../terminal/terminal-output.js';
@@ -8,7 +7,6 @@ import { WatchedCluster } from '../watch/watched-cluster.js';
 import { parseRouteOptions, ROUTE_OPTIONS } from './route-options.js';
 
 const options = {
-  submit: { type: 'string' },
   ...ROUTE_OPTIONS,
   durable: { type: 'boolean', default: false },
   page: { type: 'string', default: 'http://localhost:5173/' },
@@ -20,19 +18,16 @@ export async function runWatchCommand(
   args: readonly string[],
   command: readonly string[],
 ): Promise<number> {
-  const { values } = rethrowAsUsageError(() => parseArgs({ args: [...args], options }));
+  const { values } = parseCommandLine({ args: [...args], options });
   if (values.help) {
     printLine(watchCliTexts.help);
     return 0;
   }
-  const { submit = null, durable: isDurable } = values;
   if (!command[0]) throw new UsageError(watchCliTexts.noCommand);
-  if (submit !== null && !/^\/\S*$/.test(submit))
-    throw new UsageError(watchCliTexts.badRoute(submit));
+  const routes = parseRouteOptions(values);
   requireUnix();
   const page = parsePageUrlFlag(values.page);
-  const routes = parseRouteOptions(values);
-  const cluster = new WatchedCluster({ command, routes, submit, isDurable, print: printLine });
+  const cluster = new WatchedCluster({ command, routes, isDurable: values.durable, print: printLine });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.on(signal, () => void cluster.end().then(() => process.exit()));
   try {

@@ -11,6 +11,8 @@ import {
 
 /** The routes that the user has named. */
 export interface NamedRoutes {
+  /** For a client's command. */
+  readonly submit?: string | undefined;
   readonly vote?: string | undefined;
   readonly append?: string | undefined;
   readonly heartbeat?: string | undefined;

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { parseArgs } from 'node:util';
+import { parseArgs, type ParseArgsConfig } from 'node:util';
 import {
   areCapabilitiesCompatible,
   CAPABILITY_NAMES,
@@ -44,10 +44,10 @@ export function rethrowFsAsUsageError<T>(folder: string, action: () => T): T {
   }
 }
 
-/** Turns errors from `parseArgs` into usage errors. */
-export function rethrowAsUsageError<T>(parse: () => T): T {
+/** Like `parseArgs`, but throws a usage error. */
+export function parseCommandLine<Config extends ParseArgsConfig>(config: Config) {
   try {
-    return parse();
+    return parseArgs(config);
   } catch (error) {
     // Node's first sentence, without its advice about arguments that start with a dash.
     const [message = ''] = (error as Error).message.split('. ');
@@ -118,9 +118,7 @@ const NODE_FLAGS = {
 
 /** Returns null for `--help`. */
 export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOptions | null> {
-  const values = rethrowAsUsageError(
-    () => parseArgs({ args: [...args], options: NODE_FLAGS }).values,
-  );
+  const { values } = parseCommandLine({ args: [...args], options: NODE_FLAGS });
   if (values.help) return null;
   const id = parseNodeId(values.id ?? throwUsageError(httpNodeTexts.noId));
   const peers = parsePeers(values.peers, id);
@@ -129,22 +127,15 @@ export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOpt
   const needsDisk = raft.capabilities.find(
     (name) => name === 'snapshots' || isMembershipCapability(name),
   );
-  if (values.data === undefined && (values.join || needsDisk !== undefined)) {
-    throwUsageError(
-      httpNodeTexts.needsData(values.join ? '--join' : `--capabilities ${needsDisk}`),
-    );
+  if (values.data === undefined) {
+    if (values.join) throwUsageError(httpNodeTexts.needsData('--join'));
+    if (needsDisk) throwUsageError(httpNodeTexts.needsData(`--capabilities ${needsDisk}`));
   }
   if (values.join && !raft.capabilities.some(isMembershipCapability))
     throwUsageError(httpNodeTexts.needsMembershipCapability('--join'));
   await checkPeersReachable(peers, listen);
   return {
-    settings: {
-      id,
-      peers,
-      ...parseTimingFlags(values),
-      ...raft,
-      joins: values.join,
-    },
+    settings: { id, peers, ...parseTimingFlags(values), ...raft, joins: values.join },
     listen,
     origins: values.cors.map(parseOrigin),
     faults: values['allow-faults'],
@@ -227,10 +218,7 @@ function parseElectionRange(text: string): readonly [number, number] {
 }
 
 export function parseOrigin(text: string): string {
-  const url = URL.canParse(text) ? new URL(text) : null;
-  return url !== null && url.origin === text
-    ? text
-    : throwUsageError(httpNodeTexts.badOrigin(text));
+  return parsePageUrlFlag(text).origin === text ? text : throwUsageError(httpNodeTexts.badOrigin(text));
 }
 
 export function parseIntegerFlag(option: string, text: string, min: number, max: number): number {

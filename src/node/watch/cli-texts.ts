@@ -16,7 +16,6 @@ export const watchCliTexts = {
 The routes are learned from the requests. --vote-route, --append-route and --heartbeat-route name them.
 The command gets the same placeholders and environment variables as with “check”. Ctrl-C stops all nodes.`,
   noCommand: 'Write the command that starts one of your nodes after “--”.',
-  badRoute: (route: string) => `--submit must be a route like /submit, not “${route}”.`,
   running: (
     link: string,
   ) => `Three of your nodes are running. S1, S2 and S3 have the ids 0, 1 and 2.

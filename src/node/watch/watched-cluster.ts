@@ -30,7 +30,7 @@ export class WatchedCluster {
 
   constructor(program: WatchedProgram) {
     this.#program = program;
-    this.#observer = new RpcObserver(program.routes ?? {}, program.print);
+    this.#observer = new RpcObserver(program.routes, program.print);
   }
 
   /** Resolves, once all nodes listen, with the addresses at which pages from these origins can watch them. */

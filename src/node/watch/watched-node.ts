@@ -25,9 +25,7 @@ import type { RpcObserver } from './rpc-observer.js';
 /** The user's program, and what the user has said about it. */
 export interface WatchedProgram {
   readonly command: readonly string[];
-  readonly routes?: NamedRoutes;
-  /** The route for a client's command; null if there is none. */
-  readonly submit: string | null;
+  readonly routes: NamedRoutes;
   readonly isDurable: boolean;
   readonly print: (line: string) => void;
 }
@@ -160,8 +158,8 @@ export class WatchedNode implements NodeRoutesBackend {
 
   /** Every node replies to clients in its own way, so success is taken from the inferred log. */
   async handleCommand(from: NodeId, command: string, exchange: string): Promise<JsonResponse> {
-    const { submit } = this.#program;
-    if (submit === null) return badRequestResponse(watchCliTexts.noSubmitRoute);
+    const { submit } = this.#program.routes;
+    if (submit === undefined) return badRequestResponse(watchCliTexts.noSubmitRoute);
     const parsed = parseKvCommand(command);
     if (!parsed.ok || parsed.command.do === 'GET') return badRequestResponse(watchCliTexts.noReads);
     if (this.faults.down) return { status: 503, body: { error: 'unreachable' } };

@@ -10,7 +10,7 @@ import { simulatedNodes } from './simulated-node.js';
 
 /** Listens to the program's first election, as the first case does, and then probes it. */
 async function agreeWith(edits: readonly Edit[], hints: LanguageHints = {}) {
-  const program = new ProgramUnderTest(editedExampleCommand(...edits), null, hints);
+  const program = new ProgramUnderTest(editedExampleCommand(...edits), hints);
   onTestFinished(() => program.close());
   const terms: number[] = [];
   const node = await program.startNode(3, ({ request }) => terms.push(request.term));

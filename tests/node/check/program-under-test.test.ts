@@ -4,7 +4,7 @@ import { editedExampleCommand, OTHER_LANGUAGES } from './example-node.js';
 
 /** Starts the program as the first case does, and then as the others do. */
 async function startSecondNode(command: readonly string[], onCall = () => {}) {
-  const program = new ProgramUnderTest(command, null);
+  const program = new ProgramUnderTest(command);
   onTestFinished(() => program.close());
   await (await program.startNode(3, () => undefined)).stop();
   return program.startNode(3, onCall);

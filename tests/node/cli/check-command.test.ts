@@ -58,7 +58,7 @@ describe('raftarium check', () => {
   it.each([
     [['./node'], checkTexts.noCommand],
     [['--'], checkTexts.noCommand],
-    [['--submit', 'submit', '--', './node'], checkTexts.badRoute],
+    [['--submit', 'submit', '--', './node'], '--submit needs a route'],
     [['--vote-route', 'vote', '--', './node'], '--vote-route needs a route'],
     [['--entry', 'x', '--', './node'], checkTexts.badEntry],
     [['--fast', '--', './node'], '--fast'],

@@ -15,13 +15,8 @@ import { editedExampleCommand, OTHER_LANGUAGES } from '../check/example-node.js'
 function createCluster(command: readonly string[], routes: NamedRoutes = {}) {
   const lines: string[] = [];
   const print = (line: string) => void lines.push(line);
-  const cluster = new WatchedCluster({
-    command,
-    routes,
-    submit: '/submit',
-    isDurable: true,
-    print,
-  });
+  const program = { command, routes: { submit: '/submit', ...routes }, isDurable: true, print };
+  const cluster = new WatchedCluster(program);
   onTestFinished(() => cluster.end());
   return { cluster, lines };
 }

@@ -59,7 +59,7 @@ async function listenToLeader(process: NodeProcess, context: HttpNodeContext): P
   };
   const leads = () => (heard.heartbeat ?? heard.entries) !== undefined;
   if (!(await waitUntil(() => calls.length > 0, WAIT_FOR_ELECTION))) return;
-  if (!(await waitUntil(leads, WAIT_FOR_LEADER)) || context.submitRoute === null) return;
+  if (!(await waitUntil(leads, WAIT_FOR_LEADER)) || !context.routes.submit) return;
   node.submit('SET x = 1');
   await waitUntil(() => heard.entries !== undefined, WAIT_FOR_LEADER);
 }
