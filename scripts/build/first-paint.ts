@@ -39,7 +39,7 @@ const prerenderPlugin: Plugin = {
  * them.
  */
 const preloadWordsPlugin: Plugin = {
-  name: 'words-of-first-paint',
+  name: 'preload-words',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',

@@ -3,7 +3,7 @@ import { minifySync, type Plugin } from 'vite';
 
 /** Vite leaves classic scripts and comments in the page as they are. These scripts share their top-level names. */
 export const minifyHtmlPlugin: Plugin = {
-  name: 'small-page',
+  name: 'minify-html',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
@@ -23,7 +23,7 @@ export const minifyHtmlPlugin: Plugin = {
  * are relative to that file.
  */
 export const inlineStylesPlugin: Plugin = {
-  name: 'styles-in-page',
+  name: 'inline-styles',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
@@ -45,7 +45,7 @@ export const inlineStylesPlugin: Plugin = {
  * send HTTP requests anywhere, because real nodes can be anywhere, and other sites may embed it.
  */
 export const securityPolicyPlugin: Plugin = {
-  name: 'policy-in-page',
+  name: 'security-policy',
   apply: 'build',
   generateBundle: {
     order: 'post',

@@ -20,7 +20,7 @@ const LESSONS_FOLDER = 'src/teaching/scenarios/lessons';
  * addresses, as on GitHub Pages.
  */
 export const scenarioPagesPlugin: Plugin = {
-  name: 'addresses',
+  name: 'scenario-pages',
   transformIndexHtml: (html, { server }) =>
     html.replace('<link', `<base href="${server === undefined ? './' : '/'}" />\n    <link`),
   generateBundle: {

@@ -4,31 +4,31 @@
  * an old one is deleted when its last tab has been closed.
  */
 const scope = new URL('./', location.href).href;
-const kept = `${scope} VERSION`;
+const cacheName = `${scope} VERSION`;
 const files = FILES;
 
 addEventListener('install', (event) => {
-  event.waitUntil(keep());
+  event.waitUntil(storeFiles());
 });
 
 /**
  * Bypasses the browser's HTTP cache, which may still have the previous release's page. If the page names files of
  * another release, nothing is stored, and the browser tries again on the next visit.
  */
-async function keep() {
-  const cache = await caches.open(kept);
+async function storeFiles() {
+  const cache = await caches.open(cacheName);
   await cache.addAll(files.map((file) => new Request(file, { cache: 'reload' })));
   const html = await (await cache.match(scope, { ignoreVary: true })).text();
   const named = html.match(/assets\/[\w.-]+/g) ?? [];
   if (named.every((file) => files.includes(file))) return;
-  await caches.delete(kept);
+  await caches.delete(cacheName);
   throw new Error('the page is of another release');
 }
 
 addEventListener('activate', (event) => {
   event.waitUntil(
     caches.keys().then((names) => {
-      const old = names.filter((name) => name.startsWith(`${scope} `) && name !== kept);
+      const old = names.filter((name) => name.startsWith(`${scope} `) && name !== cacheName);
       return Promise.all([clients.claim(), ...old.map((name) => caches.delete(name))]);
     }),
   );
@@ -37,29 +37,28 @@ addEventListener('activate', (event) => {
 addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
-  event.respondWith(request.mode === 'navigate' ? page(request) : part(request));
+  event.respondWith(request.mode === 'navigate' ? fetchPage(request) : fetchAsset(request));
 });
 
 /** The newest version, or the stored one if there is no reply in time. The stored page opens any address. */
-async function page(request) {
+async function fetchPage(request) {
   try {
-    return await Promise.race([fetch(request), late()]);
+    return await Promise.race([fetch(request), timeout(3000)]);
   } catch {
-    const cache = await caches.open(kept);
+    const cache = await caches.open(cacheName);
     const response = await cache.match(scope, { ignoreVary: true });
     const html = (await response.text()).replace('<base href="./"', `<base href="${scope}"`);
     return new Response(html, { headers: { 'content-type': 'text/html; charset=utf-8' } });
   }
 }
 
-/** Rejects after a time in ms. */
-function late() {
-  return new Promise((_, fail) => {
-    setTimeout(fail, 3000);
+function timeout(ms) {
+  return new Promise((_, reject) => {
+    setTimeout(reject, ms);
   });
 }
 
 /** Named after their content, these files never change. */
-async function part(request) {
+async function fetchAsset(request) {
   return (await caches.match(request, { ignoreVary: true })) ?? fetch(request);
 }

@@ -3,7 +3,7 @@ import type { Plugin } from 'vite';
 
 /** Builds the whole page as one HTML file, which opens with a double click. */
 export const singleFilePlugin: Plugin = {
-  name: 'one-file',
+  name: 'single-file',
   config: () => ({
     publicDir: false,
     build: {

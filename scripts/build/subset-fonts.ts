@@ -40,7 +40,7 @@ async function subsetFontCached(font: Buffer): Promise<Buffer> {
 
 /** Removes unused characters, weights and features from the fonts, which more than halves them. */
 export const subsetFontsPlugin: Plugin = {
-  name: 'small-fonts',
+  name: 'subset-fonts',
   apply: 'build',
   async generateBundle(_, bundle) {
     for (const file of Object.values(bundle)) {

@@ -99,6 +99,8 @@ export class CaseDecider {
   }
 }
 
+const withoutVerdict = (reason: string): CaseOutcome => ({ verdict: 'undecided', reason });
+
 /** Rethrows an error that ends the whole check. */
 function judgeError(
   error: unknown,
@@ -108,25 +110,28 @@ function judgeError(
 ): Pick<Attempt, 'outcome' | 'isFinal'> {
   const broken = (observed: string, correct: string) =>
     ({ verdict: 'broken', observed, correct, exchanges: node.sent.evidence() }) as const;
-  const undecided = (reason: string) => ({ verdict: 'undecided', reason }) as const;
 
   if (error instanceof NoReplyError) {
     const { reason, message } = error;
     if (reason === 'failed')
-      return { outcome: { ...broken(message, checkTexts.mustReply), isCrash: true }, isFinal: false };
-    if (reason === 'timed-out') return { outcome: undecided(withOutput(message)), isFinal: false };
-    return { outcome: undecided(message), isFinal: true };
+      return {
+        outcome: { ...broken(message, checkTexts.mustReply), isCrash: true },
+        isFinal: false,
+      };
+    if (reason === 'timed-out')
+      return { outcome: withoutVerdict(withOutput(message)), isFinal: false };
+    return { outcome: withoutVerdict(message), isFinal: true };
   }
   if (!(error instanceof BrokenRule || error instanceof Undecided)) throw error;
   // A process can outlive the thread that crashed, so only its output explains a silence.
   const sentence = node.isSilent ? withOutput(error.message) : error.message;
   if (error instanceof BrokenRule)
     return { outcome: broken(sentence, error.correct), isFinal: !dependsOnTiming };
-  if (!(error instanceof Disturbed)) return { outcome: undecided(sentence), isFinal: true };
+  if (!(error instanceof Disturbed)) return { outcome: withoutVerdict(sentence), isFinal: true };
   const awaited = node.isSilent ? node.sent.lastIfDelayed : undefined;
-  if (awaited === undefined) return { outcome: undecided(sentence), isFinal: false };
+  if (awaited === undefined) return { outcome: withoutVerdict(sentence), isFinal: false };
   return {
-    outcome: undecided(withOutput(checkTexts.waitsForPeer(awaited.to))),
+    outcome: withoutVerdict(withOutput(checkTexts.waitsForPeer(awaited.to))),
     isFinal: node.patience > LONGEST_STALL,
   };
 }

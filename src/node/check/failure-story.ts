@@ -26,9 +26,7 @@ export async function simulateCase(testCase: Case) {
 }
 
 /** The run of a broken case with a correct server in the node's place. It ends where the node did something else. */
-export async function buildFailureStory(
-  failure: BrokenCase,
-): Promise<ScenarioDocument> {
+export async function buildFailureStory(failure: BrokenCase): Promise<ScenarioDocument> {
   const testCase = CASES.find(({ name }) => name === failure.name) as Case;
   const { origin, notes, checkedAt, endsAt } = await simulateCase(testCase);
   const at = checkedAt.get(failure.correct) ?? endsAt;

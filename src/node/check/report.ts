@@ -1,4 +1,10 @@
-import { firstLineOf, STAGES, type BrokenCase, type CaseExchange, type CaseResult } from './case-result.js';
+import {
+  firstLineOf,
+  STAGES,
+  type BrokenCase,
+  type CaseExchange,
+  type CaseResult,
+} from './case-result.js';
 import { checkTexts } from './check-texts.js';
 import { openCasesOf } from './missing-evidence.js';
 import { TESTED_SERVER } from './node-under-test.js';

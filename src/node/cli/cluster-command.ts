@@ -38,8 +38,7 @@ const options = {
 const NODE_FLAG_NAMES = ['heartbeat', 'election', 'capabilities', 'snapshot-after'] as const;
 const SAVED_FLAG_NAMES = [...NODE_FLAG_NAMES, 'nodes', 'members', 'port'] as const;
 
-const parseFlags = (...args: string[]) =>
-  parseCommandLine({ args, options }).values;
+const parseFlags = (...args: string[]) => parseCommandLine({ args, options }).values;
 
 /** `raftarium cluster`: starts several processes on this machine, and prints the link to watch them. */
 export async function runClusterCommand(args: readonly string[], cliFile: string): Promise<number> {

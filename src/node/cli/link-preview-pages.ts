@@ -8,7 +8,9 @@ export const DESCRIPTION_META_PATTERN = /<meta\s+name="description"\s+content="(
 /** The HTML for `scenario/NAME/`. */
 export function renderScenarioPage(html: string, name: ScenarioName): string {
   const { descriptions, challengeDescriptions } = enScenarios;
-  const about = isBuiltInChallenge(name) ? challengeDescriptions[name].goal : descriptions[name].about;
+  const about = isBuiltInChallenge(name)
+    ? challengeDescriptions[name].goal
+    : descriptions[name].about;
   return renderNestedPage(html, { title: scenarioTitle(name, enScenarios), about });
 }
 
@@ -21,7 +23,10 @@ export function renderLessonPage(html: string, { title, watch }: LessonLinkPrevi
 }
 
 /** Adapts the page to an address two folders below the site's root. */
-export function renderNestedPage(html: string, texts: Readonly<Record<'title' | 'about', string>>): string {
+export function renderNestedPage(
+  html: string,
+  texts: Readonly<Record<'title' | 'about', string>>,
+): string {
   const title = escapeHtml(`${texts.title} · Raftarium`);
   return addLinkPreviewTags(html, title, escapeHtml(texts.about))
     .replace('<base href="./"', '<base href="../../"')

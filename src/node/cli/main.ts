@@ -103,7 +103,11 @@ const options = {
 
 /** `raftarium` without a subcommand. */
 async function runDefaultCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseCommandLine({ args: [...args], options, allowPositionals: true });
+  const { values, positionals } = parseCommandLine({
+    args: [...args],
+    options,
+    allowPositionals: true,
+  });
   const [unknown] = positionals;
   if (values.help) printLine(help);
   else if (values.version) printLine(version);

@@ -142,7 +142,14 @@ function toJsonReport(result: ModelCheckResult, cost: EditPerformanceComparison)
   const verdict = verdictOf(result);
   if (broken !== null) {
     const { violation: property, steps, origin } = broken;
-    return { survives: false, verdict, property, steps: steps.length, run: toRunFile(origin), cost };
+    return {
+      survives: false,
+      verdict,
+      property,
+      steps: steps.length,
+      run: toRunFile(origin),
+      cost,
+    };
   }
   return {
     survives: true,

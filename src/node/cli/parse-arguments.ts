@@ -6,7 +6,7 @@ export function parseArguments<Options extends NonNullable<ParseArgsConfig['opti
   args: readonly string[],
   options: Options,
   err: CliOutput['err'],
-) {
+): ReturnType<typeof parseArgs<{ options: Options; allowPositionals: true }>> | null {
   try {
     return parseArgs({ args: [...args], options, allowPositionals: true });
   } catch (error) {

@@ -7,10 +7,7 @@ import { UsageError } from '../terminal/usage-error.js';
 import { enScenarios } from '../../i18n/en/scenarios.js';
 import { LESSON_LOADERS } from '../../teaching/scenarios/lesson-loaders.js';
 import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
-import { renderLessonPage,
-  renderNestedPage,
-  renderScenarioPage,
-} from './link-preview-pages.js';
+import { renderLessonPage, renderNestedPage, renderScenarioPage } from './link-preview-pages.js';
 
 const MAX_PORT_ATTEMPTS = 20;
 

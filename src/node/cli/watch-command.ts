@@ -27,7 +27,12 @@ export async function runWatchCommand(
   const routes = parseRouteOptions(values);
   requireUnix();
   const page = parsePageUrlFlag(values.page);
-  const cluster = new WatchedCluster({ command, routes, isDurable: values.durable, print: printLine });
+  const cluster = new WatchedCluster({
+    command,
+    routes,
+    isDurable: values.durable,
+    print: printLine,
+  });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.on(signal, () => void cluster.end().then(() => process.exit()));
   try {

@@ -75,8 +75,8 @@ export class EtcdClusterObserver {
     if (message.type === 'PreVote') this.#reportPreVote(sender, message);
     if (message.type === 'Vote') this.#reportElection(sender, message.term);
     // A leader never grants a pre-vote, so it has stepped down, even if its log line has not been read yet.
-    if (message.type === 'PreVoteResp' && !message.reject && message.term > sender.node.currentTerm)
-      this.onStepDown(sender);
+    const grantsPreVote = message.type === 'PreVoteResp' && !message.reject;
+    if (grantsPreVote && message.term > sender.node.currentTerm) this.onStepDown(sender);
     this.#reportRequest(sender, message, arrives);
     const covered = this.#calls.matchReply(message);
     for (const call of covered)
@@ -91,11 +91,9 @@ export class EtcdClusterObserver {
     if (call === undefined || tracker?.isActive !== true) return;
     const { id, node } = tracker;
     const granted = [...(node.candidacy?.granted ?? []), message.from];
-    const hasWonPreVote =
-      message.type === 'PreVoteResp' &&
-      isPreCandidate(node) &&
-      (this.#electionTriggers.has(id) ||
-        (!message.reject && hasQuorum(voterSetsOf(node), granted)));
+    const isAwaitedPreVote = message.type === 'PreVoteResp' && isPreCandidate(node);
+    const completesQuorum = !message.reject && hasQuorum(voterSetsOf(node), granted);
+    const hasWonPreVote = isAwaitedPreVote && (this.#electionTriggers.has(id) || completesQuorum);
     if (message.type === 'TimeoutNow' || hasWonPreVote) {
       this.#electionTriggers.set(id, [...(this.#electionTriggers.get(id) ?? []), call]);
     } else reportReceivedReply(tracker, call, indexesAfterRejection(tracker, message));

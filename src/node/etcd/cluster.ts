@@ -22,7 +22,7 @@ import { etcdCliTexts } from './cli-texts.js';
 /** How a cluster is started. */
 export interface EtcdClusterOptions extends Pick<EtcdMemberConfig, 'timing' | 'snapshotCount'> {
   readonly program: EtcdBinary;
-  readonly place: EtcdDataFolder;
+  readonly dataFolder: EtcdDataFolder;
   /** Range of the travel time of a message, in ms. */
   readonly latency: readonly [number, number];
   /** The origins of the pages that may attach. */
@@ -55,22 +55,22 @@ export class EtcdCluster implements EtcdClusterContext {
   readonly #timer = setInterval(() => this.#poll(), POLL_INTERVAL_MS);
 
   private constructor(options: EtcdClusterOptions) {
-    const roster = new EtcdRoster(options.place.seats);
-    const witness = new EtcdClusterObserver(roster.founders);
-    const faultsOf = (id: NodeId) => witness.trackers.get(id)?.faults;
+    const roster = new EtcdRoster(options.dataFolder.servers);
+    const observer = new EtcdClusterObserver(roster.founders);
+    const faultsOf = (id: NodeId) => observer.trackers.get(id)?.faults;
     const cuts = (a: NodeId, b: NodeId) => faultsOf(a)?.cut.includes(b) === true;
     this.#options = options;
     this.#roster = roster;
-    this.observer = witness;
+    this.observer = observer;
     this.proxy = new EtcdPeerProxy(options.latency, {
       names: roster.names,
       pollDisks: () => this.#poll(),
       isPaused: (id) => faultsOf(id)?.paused === true,
       isRunning: (id) => faultsOf(id)?.down === false,
       isCut: (a, b) => cuts(a, b) || cuts(b, a),
-      onSend: (message, arrives) => witness.onSend(message, arrives),
-      onDeliver: (message) => witness.onDeliver(message),
-      onLoss: (message) => witness.onLoss(message),
+      onSend: (message, arrives) => observer.onSend(message, arrives),
+      onDeliver: (message) => observer.onDeliver(message),
+      onLoss: (message) => observer.onLoss(message),
     });
     roster.onNewMember = (id) => void this.#admitMember(id);
   }
@@ -103,7 +103,7 @@ export class EtcdCluster implements EtcdClusterContext {
   }
 
   readonly memberOf = (id: NodeId): string =>
-    this.#roster.seats[id]?.member ?? this.observer.trackers.get(id)?.disk.member ?? '';
+    this.#roster.servers[id]?.member ?? this.observer.trackers.get(id)?.disk.member ?? '';
 
   /** Stops all members. */
   async end(): Promise<void> {
@@ -139,20 +139,16 @@ export class EtcdCluster implements EtcdClusterContext {
   }
 
   async #admitMember(id: NodeId): Promise<void> {
-    const { place, print } = this.#options;
-    place.saveRoster(this.#roster.seats);
+    const { dataFolder, print } = this.#options;
+    dataFolder.saveRoster(this.#roster.servers);
     const member = await this.#createMember(id);
     const tracker = this.observer.trackers.get(id);
     tracker?.resync();
     // Gives pages time to find it, so that they see its first messages.
     await delay(this.#options.origins.length > 0 ? ATTACH_DELAY_MS : 0);
     if (member !== null) this.#joining.add(member);
-    else
-      print(
-        tracker
-          ? etcdCliTexts.cannotJoin(id, this.#roster.urlOf(id))
-          : etcdCliTexts.tooMany(id, MAX_ETCD_SERVERS),
-      );
+    else if (tracker) print(etcdCliTexts.cannotJoin(id, this.#roster.urlOf(id)));
+    else print(etcdCliTexts.tooMany(id, MAX_ETCD_SERVERS));
   }
 
   #describeExit({ id, disk }: EtcdMemberTracker, reason: string): string {
@@ -168,8 +164,8 @@ export class EtcdCluster implements EtcdClusterContext {
   /** Prepares a server. Returns null if the others cannot reach it. */
   async #createMember(id: NodeId): Promise<EtcdMember | null> {
     if (this.members.length === MAX_ETCD_SERVERS) return null;
-    const { program, place, timing, snapshotCount, latency, origins, print } = this.#options;
-    const { folder } = place;
+    const { program, dataFolder, timing, snapshotCount, latency, origins, print } = this.#options;
+    const { folder } = dataFolder;
     const roster = this.#roster;
     const { server, port } = await openHttpServer({ host: '127.0.0.1', port: 0 });
     const [peerUrl = '', client = ''] = await findFreeAddresses(2);
@@ -184,11 +180,8 @@ export class EtcdCluster implements EtcdClusterContext {
       etcdCommandLineFlags(config, roster, this.#currentMembers),
     );
     process.onUnexpectedExit = (reason) => print(this.#describeExit(tracker, reason));
-    const member = new EtcdMember(tracker, process, this, {
-      version: program.version,
-      client,
-      latency,
-    });
+    const info = { version: program.version, client, latency };
+    const member = new EtcdMember(tracker, process, this, info);
     const url = new URL(`http://127.0.0.1:${port}`);
     for (const [other, endpoint] of this.#endpoints) {
       other.addPeer(id, url);

@@ -26,7 +26,7 @@ interface SavedEntry {
   readonly command: string;
 }
 
-/** The result of comparing the logs of several members. `judge --json` prints it is. */
+/** The result of comparing the logs of several members. `judge --json` prints it as it is. */
 export interface EtcdLogComparison {
   readonly logs: readonly SavedLog[];
   /** False if the directories belong to different clusters. */

@@ -21,9 +21,9 @@ import { resolveUserPath } from '../terminal/user-path.js';
 /** The folder with the data of a cluster. */
 export interface EtcdDataFolder {
   readonly folder: string;
-  readonly seats: RosterEntries;
+  readonly servers: RosterEntries;
   /** Remembers the announced addresses, which the members have saved too. */
-  readonly saveRoster: (seats: RosterEntries) => void;
+  readonly saveRoster: (servers: RosterEntries) => void;
   /** Deletes the data, unless the user named the folder. */
   readonly cleanUp: () => void;
 }
@@ -52,16 +52,16 @@ export async function prepareEtcdDataFolder(
     const folder = mkdtempSync(join(tmpdir(), 'raftarium-etcd-'));
     deleteFolderOnExit(folder);
     const cleanUp = () => rmSync(folder, { recursive: true, force: true });
-    return { folder, seats: await newRosterEntries(nodes), saveRoster: () => undefined, cleanUp };
+    return { folder, servers: await newRosterEntries(nodes), saveRoster: () => undefined, cleanUp };
   }
   const folder = resolveUserPath(data);
   const rosterFile = join(folder, ROSTER_FILE);
-  const saveRoster = (seats: RosterEntries) => writeFileSync(rosterFile, JSON.stringify(seats));
+  const saveRoster = (servers: RosterEntries) => writeFileSync(rosterFile, JSON.stringify(servers));
   if (!existsSync(rosterFile)) {
-    const seats = await newRosterEntries(nodes);
+    const servers = await newRosterEntries(nodes);
     try {
       mkdirSync(folder, { recursive: true });
-      if (readdirSync(folder).length === 0) saveRoster(seats);
+      if (readdirSync(folder).length === 0) saveRoster(servers);
     } catch {
       throw new UsageError(etcdCliTexts.notAFolder(folder));
     }
@@ -71,11 +71,11 @@ export async function prepareEtcdDataFolder(
     existsSync(rosterFile) && readFileSync(rosterFile, 'utf8'),
   );
   if (!parsed.success) throw new UsageError(etcdCliTexts.foreignData(folder));
-  const seats = parsed.output;
-  const founderCount = Object.values(seats).filter(({ member }) => member === undefined).length;
+  const servers = parsed.output;
+  const founderCount = Object.values(servers).filter(({ member }) => member === undefined).length;
   if (nodes !== null && nodes !== founderCount)
     throw new UsageError(etcdCliTexts.nodeCountMismatch(data, founderCount));
-  return { folder, seats, saveRoster, cleanUp: () => undefined };
+  return { folder, servers, saveRoster, cleanUp: () => undefined };
 }
 
 async function newRosterEntries(nodes: number | null): Promise<RosterEntries> {
@@ -89,9 +89,9 @@ const assignedUrls = new Set<string>();
 /** Addresses on this machine with random ports where nobody listens now, below those of our own nodes. */
 export async function findFreeAddresses(count: number): Promise<readonly string[]> {
   // `fetch` refuses port 10080.
-  const places = consecutiveEndpoints(randomInt(10_100, 14_990), count);
-  const urls = places.map(({ url }) => url);
-  if (!(await areEndpointsFree(places)) || urls.some((url) => assignedUrls.has(url)))
+  const endpoints = consecutiveEndpoints(randomInt(10_100, 14_990), count);
+  const urls = endpoints.map(({ url }) => url);
+  if (!(await areEndpointsFree(endpoints)) || urls.some((url) => assignedUrls.has(url)))
     return findFreeAddresses(count);
   for (const url of urls) assignedUrls.add(url);
   return urls;

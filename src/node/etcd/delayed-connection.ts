@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { epochNowMs } from '../transport/clock-and-timer.js';
+import type { EtcdMessage } from './decode-messages.js';
 import type { RaftHttpFrame } from './rafthttp-frames.js';
 
 /** The callbacks through which a connection sees the faults and reports its messages. */
@@ -7,9 +8,9 @@ export interface DelayedConnectionHooks {
   /** Travel time of the next message, in ms. */
   readonly latency: () => number;
   /** Reports a sent message and its arrival time. Returns false if it cannot leave yet. */
-  readonly onSend: (message: NonNullable<RaftHttpFrame['message']>, arrives: number) => boolean;
-  readonly onDeliver: (message: NonNullable<RaftHttpFrame['message']>) => void;
-  readonly onLoss: (message: NonNullable<RaftHttpFrame['message']>) => void;
+  readonly onSend: (message: EtcdMessage, arrives: number) => boolean;
+  readonly onDeliver: (message: EtcdMessage) => void;
+  readonly onLoss: (message: EtcdMessage) => void;
   /** True while the receiver is paused: its messages queue up. */
   readonly isReceiverPaused: () => boolean;
   readonly isCut: () => boolean;

@@ -101,7 +101,8 @@ function describeDelete(request: ProtobufFields): string {
  */
 function describeTransaction(request: ProtobufFields): string {
   const [only, ...more] = request.all(2).map((bytes) => new ProtobufFields(bytes));
-  if (!request.has(1) && more.length === 0 && only !== undefined) {
+  const hasConditions = request.has(1);
+  if (!hasConditions && only && more.length === 0) {
     if (only.has(2)) return describePut(only.message(2));
     if (only.has(3)) return describeDelete(only.message(3));
   }

@@ -92,12 +92,12 @@ export function gatewayRequestForAdminInput(
     return ['maintenance/transfer-leadership', { targetID: decimalIdOf(adminRequest.to) }];
   if (adminRequest.kind !== 'reconfigure') return null;
   const configuration = configurationOf(leader);
-  const [current, wanted] = [
-    { ...configuration, voters: newestVoterSet(configuration) },
-    adminRequest.members,
-  ];
-  const roleIn = ({ voters, learners }: typeof wanted, id: NodeId) =>
-    voters.includes(id) ? 'voter' : learners.includes(id) ? 'learner' : null;
+  const current = { ...configuration, voters: newestVoterSet(configuration) };
+  const wanted = adminRequest.members;
+  const roleIn = ({ voters, learners }: typeof wanted, id: NodeId) => {
+    if (voters.includes(id)) return 'voter';
+    return learners.includes(id) ? 'learner' : null;
+  };
   const all = new Set(
     [current, wanted].flatMap(({ voters, learners }) => [...voters, ...learners]),
   );

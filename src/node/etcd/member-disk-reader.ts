@@ -103,11 +103,9 @@ export class EtcdMemberDiskReader {
     const change = parseConfChange(raw);
     if (change === null) return { term, command: describeEtcdEntry(raw, names) };
     const earlier = this.log.slice(1).flatMap(({ configuration }) => configuration ?? []);
-    if (
-      isConfChangeRejected(change, names.nameOf(change.member), earlier, (id) => roster.urlOf(id))
-    ) {
+    const urlOf = (id: NodeId) => roster.urlOf(id);
+    if (isConfChangeRejected(change, names.nameOf(change.member), earlier, urlOf))
       return { term, command: 'refused change' };
-    }
     names.learn(change.member, change.name);
     const before = earlier.at(-1) ?? EMPTY_CONFIGURATION;
     const configuration = applyConfChange(change, roster.admit(change.member, change.url), before);

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { epochNowMs } from '../transport/clock-and-timer.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
-import { encodeNodeState, type ActiveFaults } from '../http/event-encoding.js';
+import { encodeFullStateEvent } from '../http/event-encoding.js';
+import { statusOf, type ActiveFaults } from '../http/fault-injector.js';
 import { EMPTY_CONFIGURATION } from '../../core/raft/configuration.js';
 import type { RaftFact } from '../../core/raft/facts.js';
 import { Log } from '../../core/raft/log.js';
@@ -55,8 +56,8 @@ export class EtcdMemberTracker {
     this.#node = createEmptyNode(id, [], EMPTY_CONFIGURATION);
   }
 
-  get past(): NodeEventBuffer {
-    return this.#steps.past;
+  get eventBuffer(): NodeEventBuffer {
+    return this.#steps.eventBuffer;
   }
 
   get node(): RaftNode {
@@ -74,27 +75,16 @@ export class EtcdMemberTracker {
 
   /** The member as a node of this page. */
   get server(): RaftServer {
-    const { down, paused } = this.#faults;
-    const node = down ? { ...this.#node, electionTimer: null } : this.timers.applyTo(this.#node);
-    const status = down ? 'down' : paused ? 'paused' : 'up';
+    const status = statusOf(this.#faults);
+    const node =
+      status === 'down' ? { ...this.#node, electionTimer: null } : this.timers.applyTo(this.#node);
     const state = stateMachineStateAt(node.log, node.lastApplied);
     return { id: this.id, status, node, ...state, waiting: [], panic: null };
   }
 
-  /** The whole state, for a reader who missed earlier events. */
-  snapshot(): NodeStepEvent {
+  fullStateEvent(): NodeStepEvent {
     this.#steps.flush();
-    return {
-      seq: this.past.lastSeq,
-      boot: this.boot,
-      node: this.id,
-      at: epochNowMs(),
-      input: { kind: 'snapshot' },
-      sends: [],
-      answers: [],
-      facts: [],
-      state: encodeNodeState(this.server, 1, this.#faults),
-    };
+    return encodeFullStateEvent(this);
   }
 
   /** The followers that have replied within this many ms. */
@@ -114,17 +104,15 @@ export class EtcdMemberTracker {
     const { node, facts } = replayMemberStep(before, observed, at, at - this.timers.resetAt);
     const plausibleFacts = facts.filter((fact) => this.timers.isPlausible(fact, before, at));
     this.#node = node;
-    // etcd also resets it in every new term and role.
-    const isNew = roleOf(node) !== roleOf(before) || node.currentTerm > before.currentTerm;
-    if (isNew || node.leaderHeardAt === at || facts.some(resetsTimer)) this.timers.reset(at);
-    if (isNew || facts[0]?.kind === 'heartbeat-sent') this.timers.recordHeartbeat(at);
+    // etcd also resets its election timer in every new term and role.
+    const isNewTermOrRole =
+      roleOf(node) !== roleOf(before) || node.currentTerm > before.currentTerm;
+    const hasHeardLeader = node.leaderHeardAt === at;
+    if (isNewTermOrRole || hasHeardLeader || facts.some(resetsTimer)) this.timers.reset(at);
+    if (isNewTermOrRole || facts[0]?.kind === 'heartbeat-sent') this.timers.recordHeartbeat(at);
     if (input.kind === 'reply') this.#lastReplyAt.set(input.from, at);
-    return this.#openStep(
-      input,
-      at,
-      input.kind === 'snapshot' ? resetToEmptyNode(before) : before,
-      plausibleFacts,
-    );
+    const known = input.kind === 'snapshot' ? resetToEmptyNode(before) : before;
+    return this.#openStep(input, at, known, plausibleFacts);
   }
 
   /** Adds a sent request to the step that caused it. Heartbeats to several followers are one step. */
@@ -137,18 +125,14 @@ export class EtcdMemberTracker {
       if (fact.kind === 'next-index-lowered') return fact.follower === sent.to;
       return fact.kind === 'entry-stored' && fact.index === lastSentEntryIndex(sent);
     };
-    const step =
-      this.#steps.find(
-        ({ facts, sends, commitIndex, after }) =>
-          facts.some(isCause) &&
-          (after?.node ?? this.#node).log.length >= lastSentEntryIndex(sent) &&
-          commitIndex >= commit &&
-          !sends.some(({ to }) => to === sent.to),
-      ) ??
-      (isHeartbeat
-        ? this.#recordHeartbeat()
-        : (this.#steps.find(() => true) ?? this.recordInput(TIMER_INPUT)));
-    step.sends.push(sent);
+    const cause = this.#steps.find(({ facts, sends, commitIndex, after }) => {
+      const hasEntries = (after?.node ?? this.#node).log.length >= lastSentEntryIndex(sent);
+      const isFirstToPeer = sends.every(({ to }) => to !== sent.to);
+      return facts.some(isCause) && hasEntries && commitIndex >= commit && isFirstToPeer;
+    });
+    if (cause !== undefined) cause.sends.push(sent);
+    else if (isHeartbeat) this.#recordHeartbeat().sends.push(sent);
+    else (this.#steps.latest ?? this.recordInput(TIMER_INPUT)).sends.push(sent);
   }
 
   #recordHeartbeat(): UnpublishedMemberStep {
@@ -177,7 +161,8 @@ export class EtcdMemberTracker {
   pollDisk(isFounder: boolean): void {
     const { disk } = this;
     if (!disk.update() || !this.#isStarting) return;
-    if (isFounder ? disk.term === 0 : disk.member === '') return;
+    const hasWritten = isFounder ? disk.term > 0 : disk.member !== '';
+    if (!hasWritten) return;
     this.#isStarting = false;
     this.#resetFromDisk({ kind: 'fault', fault: 'start', peer: null }, { down: false });
     this.timers.reset(epochNowMs(), true);
@@ -188,10 +173,8 @@ export class EtcdMemberTracker {
     this.#isStarting = false;
     this.disk.update();
     const stop = { kind: 'fault', fault: 'stop', peer: null } as const;
-    this.#resetFromDisk(wasKilled && !this.#faults.down ? stop : { kind: 'snapshot' }, {
-      down: true,
-      paused: false,
-    });
+    const isCrash = wasKilled && !this.#faults.down;
+    this.#resetFromDisk(isCrash ? stop : { kind: 'snapshot' }, { down: true, paused: false });
     this.timers.pause(false);
   }
 

@@ -1,14 +1,18 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { JsonResponse } from '../http/client-response-queue.js';
+import {
+  TIMED_OUT_RESPONSE,
+  UNREACHABLE_RESPONSE,
+  type ClientResponse,
+  type JsonResponse,
+} from '../http/client-response-queue.js';
 import { epochNowMs } from '../transport/clock-and-timer.js';
-import type { NodeFaultKind } from '../http/node-driver.js';
+import { cutAfter, type NodeFaultKind } from '../http/fault-injector.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
 import type { NodeRoutesBackend } from '../http/node-routes-backend.js';
 import { formatKvCommand, parseKvCommand, type KvCommand } from '../../core/kv/command.js';
 import { ETCD_CAPABILITIES } from '../../core/raft/capabilities.js';
 import { termAt, type NodeId } from '../../core/raft/node.js';
 import type {
-  NodeStepEventReply,
   NodeStepEvent,
   AdminInput,
   ClientRequestOptions,
@@ -21,6 +25,7 @@ import {
   gatewayRequestForAdminInput,
   responseToRefusal,
   resultOfGatewayReply,
+  type EtcdGatewayRequest,
 } from './gateway-client.js';
 import type { EtcdPeerProxy } from './proxy.js';
 import type { EtcdProcess } from './process.js';
@@ -51,11 +56,9 @@ export interface EtcdClusterContext {
 export class EtcdMember implements NodeRoutesBackend {
   readonly tracker: EtcdMemberTracker;
   readonly settings: NodeRoutesBackend['settings'];
-  /** Its peers speak etcd's own protocol. */
-  readonly handleRpc = null;
   readonly #process: EtcdProcess;
   readonly #cluster: EtcdClusterContext;
-  readonly #about: MemberInfo;
+  readonly #info: MemberInfo;
   readonly #timeoutMs: number;
   /** The addresses of the others, for `settings`. */
   readonly #peers = new Map<NodeId, URL>();
@@ -69,13 +72,13 @@ export class EtcdMember implements NodeRoutesBackend {
     tracker: EtcdMemberTracker,
     process: EtcdProcess,
     cluster: EtcdClusterContext,
-    about: MemberInfo,
+    info: MemberInfo,
   ) {
     const { heartbeatInterval, electionTimeout } = tracker.timers.timing;
     this.tracker = tracker;
     this.#process = process;
     this.#cluster = cluster;
-    this.#about = about;
+    this.#info = info;
     // Long enough for a new leader.
     this.#timeoutMs = Math.max(3000, 3 * electionTimeout);
     this.settings = {
@@ -100,7 +103,7 @@ export class EtcdMember implements NodeRoutesBackend {
   }
 
   get eventBuffer(): NodeEventBuffer {
-    return this.tracker.past;
+    return this.tracker.eventBuffer;
   }
 
   get server(): RaftServer {
@@ -116,19 +119,19 @@ export class EtcdMember implements NodeRoutesBackend {
   }
 
   get client(): string {
-    return this.#about.client;
+    return this.#info.client;
   }
 
   get extraStateFields(): object {
     return {
       capabilities: ETCD_CAPABILITIES,
       disk: this.boot,
-      etcd: { ...this.#about, member: this.#cluster.memberOf(this.tracker.id) },
+      etcd: { ...this.#info, member: this.#cluster.memberOf(this.tracker.id) },
     };
   }
 
   fullStateEvent(): NodeStepEvent {
-    return this.tracker.snapshot();
+    return this.tracker.fullStateEvent();
   }
 
   newExchangeId(): string {
@@ -160,17 +163,16 @@ export class EtcdMember implements NodeRoutesBackend {
   }
 
   #pause(fault: 'pause' | 'resume'): void {
-    if (this.faults.down || this.faults.paused === (fault === 'pause')) return;
+    const paused = fault === 'pause';
+    if (this.faults.down || this.faults.paused === paused) return;
     this.#process[fault]();
-    this.tracker.recordInput({ kind: 'fault', fault, peer: null }, { paused: fault === 'pause' });
+    this.tracker.recordInput({ kind: 'fault', fault, peer: null }, { paused });
   }
 
   #cut(fault: 'cut' | 'heal', peer: NodeId | null): void {
-    const { tracker } = this;
     const peers = peer === null ? [...this.#peers.keys()] : [peer];
-    const others = tracker.faults.cut.filter((item) => !peers.includes(item));
-    const cut = fault === 'cut' ? [...others, ...peers] : others;
-    tracker.recordInput({ kind: 'fault', fault, peer }, { cut });
+    const cut = cutAfter(fault, peers, this.faults);
+    this.tracker.recordInput({ kind: 'fault', fault, peer }, { cut });
     this.#cluster.proxy.heal();
   }
 
@@ -180,15 +182,15 @@ export class EtcdMember implements NodeRoutesBackend {
   }
 
   /** Forwards an admin request to the leader. */
-  async handleAdminRequest(_: NodeId, order: AdminInput): Promise<JsonResponse> {
+  async handleAdminRequest(_: NodeId, request: AdminInput): Promise<JsonResponse> {
     const { members, memberOf } = this.#cluster;
     const leader = members.find(({ tracker }) => tracker.id === this.tracker.node.leaderId) ?? this;
-    const call = gatewayRequestForAdminInput(order, leader.tracker.node, memberOf);
+    const call = gatewayRequestForAdminInput(request, leader.tracker.node, memberOf);
     if (call === null)
       return { status: 409, body: { error: etcdCliTexts.unsupportedAdminRequest } };
     const reply = await callEtcdGateway(leader.client, call, this.#timeoutMs);
     const { code, message: error = '' } = reply ?? {};
-    if (reply === null || /timed out|stopped/.test(error)) return TIMED_OUT;
+    if (reply === null || /timed out|stopped/.test(error)) return TIMED_OUT_RESPONSE;
     if (code !== undefined) return { status: 409, body: { error } };
     const { commitIndex: index, currentTerm: term } = leader.tracker.node;
     return { status: 200, body: { index, term, result: null } };
@@ -206,7 +208,7 @@ export class EtcdMember implements NodeRoutesBackend {
     const call = parsed.ok ? gatewayRequestForKvCommand(parsed.command, read === 'local') : null;
     if (!parsed.ok || call === null)
       return { status: 400, body: { error: etcdCliTexts.unsupportedCommand } };
-    if (this.faults.down === true) return UNREACHABLE;
+    if (this.faults.down === true) return UNREACHABLE_RESPONSE;
     tracker.recordInput({
       kind: 'command',
       exchange,
@@ -217,24 +219,27 @@ export class EtcdMember implements NodeRoutesBackend {
     const replied =
       read === 'local' ? [] : this.#cluster.members.map((item) => item.#highestRepliedIndex);
     const before = Math.max(tracker.node.commitIndex, ...replied);
-    const sentAt = epochNowMs();
-    const reply = await callEtcdGateway(this.client, call, this.#timeoutMs);
-    const isTimedOut = reply === null && epochNowMs() - sentAt > this.#timeoutMs / 2;
-    let response: ClientResponse = isTimedOut
-      ? TIMED_OUT
-      : (responseToRefusal(reply ?? {}) ?? UNKNOWN);
-    if (reply !== null && reply.code === undefined) {
-      const index = await this.#indexOf(parsed.command, before);
-      const term = termAt(tracker.disk.log, index);
-      response = {
-        status: 200,
-        body: { index, term, result: resultOfGatewayReply(parsed.command, reply) },
-      };
-      this.#highestRepliedIndex = Math.max(this.#highestRepliedIndex, index);
-    }
+    const response = await this.#submit(call, parsed.command, before);
     if (!tracker.faults.down)
       tracker.recordInput({ kind: 'deadline' }).answers.push({ exchange, ...response });
     return response;
+  }
+
+  /** Entries up to the index `before` were committed earlier. */
+  async #submit(
+    call: EtcdGatewayRequest,
+    command: KvCommand,
+    before: number,
+  ): Promise<ClientResponse> {
+    const sentAt = epochNowMs();
+    const reply = await callEtcdGateway(this.client, call, this.#timeoutMs);
+    if (reply === null)
+      return epochNowMs() - sentAt > this.#timeoutMs / 2 ? TIMED_OUT_RESPONSE : UNKNOWN_RESPONSE;
+    if (reply.code !== undefined) return responseToRefusal(reply) ?? UNKNOWN_RESPONSE;
+    const index = await this.#indexOf(command, before);
+    this.#highestRepliedIndex = Math.max(this.#highestRepliedIndex, index);
+    const term = termAt(this.tracker.disk.log, index);
+    return { status: 200, body: { index, term, result: resultOfGatewayReply(command, reply) } };
   }
 
   /**
@@ -258,8 +263,4 @@ export class EtcdMember implements NodeRoutesBackend {
 /** A leader that hears from no majority steps down (D§6.2). Only its log output shows this. */
 const STEP_DOWN_LOG_LINE = 'stepped down to follower since quorum is not active';
 
-type ClientResponse = Omit<NodeStepEventReply, 'exchange' | 'arrives'>;
-
-const TIMED_OUT: ClientResponse = { status: 503, body: { error: 'timed-out' } };
-const UNKNOWN: ClientResponse = { status: 503, body: { error: 'outcome-unknown' } };
-const UNREACHABLE: ClientResponse = { status: 503, body: { error: 'unreachable' } };
+const UNKNOWN_RESPONSE: ClientResponse = { status: 503, body: { error: 'outcome-unknown' } };

@@ -39,7 +39,6 @@ export class EtcdProcess {
   }
 
   start(): void {
-    if (this.#child !== null) return;
     const child = spawn('/bin/sh', ['-c', WATCHDOG_SCRIPT, 'sh', this.#program, ...this.#args()], {
       // Ctrl-C is for this program, which then ends the others.
       detached: true,
@@ -53,8 +52,8 @@ export class EtcdProcess {
       const lines = (rest + text).split('\n');
       rest = lines.pop() ?? '';
       for (const line of lines) {
-        reason =
-          (line.includes('"level":"info"') ? null : errorInLogLine(line)) ?? (reason || line);
+        const error = line.includes('"level":"info"') ? undefined : errorInLogLine(line);
+        reason = error ?? (reason || line);
         this.onLine(line);
       }
     });

@@ -62,8 +62,10 @@ export class EtcdPeerProxy {
   /** Opens the address that a member announces. Returns false if it is taken, or not on loopback. */
   async open(member: NodeId, announced: string, own: string): Promise<boolean> {
     const port = portOf(announced);
+    if (!port) return false;
     // A new member can have the address of one that was removed.
-    if (!this.#targets.has(port) && !(port > 0 && (await this.#listen(port)))) return false;
+    const isOpen = this.#targets.has(port) || (await this.#listen(port));
+    if (!isOpen) return false;
     this.#targets.set(port, [member, portOf(own)]);
     return true;
   }
@@ -86,10 +88,7 @@ export class EtcdPeerProxy {
   close(): void {
     for (const stream of this.#streams) stream.end();
     this.#agent.destroy();
-    for (const server of this.#servers) {
-      server.close();
-      server.closeAllConnections();
-    }
+    for (const server of this.#servers) server.close().closeAllConnections();
   }
 
   /** Ends the streams of repaired links that have lost a message. They cannot be continued, so etcd opens new ones. */
@@ -111,11 +110,12 @@ export class EtcdPeerProxy {
     const body = await buffer(incoming);
     const bytes = messageBytesOf(url, body);
     const message = bytes && decodeEtcdMessage(bytes, this.#hooks.names);
-    if (message !== null && !(await this.#delaySingleMessage(message))) {
-      response.destroy();
-      return;
-    }
-    if (message === null && kind === undefined && this.#hooks.isCut(from, to)) {
+    // A stream opens across a cut, and then loses its messages.
+    const isLost =
+      message === null
+        ? kind === undefined && this.#hooks.isCut(from, to)
+        : !(await this.#delaySingleMessage(message));
+    if (isLost) {
       response.destroy();
       return;
     }

@@ -64,8 +64,8 @@ export class RaftHttpFrameReader {
 
   #readAppend(cursor: Cursor): EtcdMessage | null | undefined {
     const type = cursor.byte();
-    if (type === undefined || type === FRAME_KEEP_ALIVE)
-      return type === undefined ? undefined : null;
+    if (type === undefined) return undefined;
+    if (type === FRAME_KEEP_ALIVE) return null;
     if (type === FRAME_ENTRIES) return this.#readEntries(cursor);
     const message = this.#readMessage(cursor);
     if (message) {

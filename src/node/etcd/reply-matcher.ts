@@ -98,11 +98,8 @@ function matchesReply({ message: request }: PendingEtcdRpc, reply: EtcdMessage):
     case 'AppResp':
       // The reply to any message from a leader whose term is over.
       if (reply.term !== request.term) {
-        return (
-          reply.index === 0 &&
-          reply.term > request.term &&
-          ['App', 'Heartbeat'].includes(request.type)
-        );
+        const isFromLeader = request.type === 'App' || request.type === 'Heartbeat';
+        return isFromLeader && reply.term > request.term && reply.index === 0;
       }
       if (request.type !== 'App' && request.type !== 'Snap') return false;
       return reply.reject

@@ -14,26 +14,27 @@ export type RosterEntries = Readonly<Record<NodeId, RosterEntry>>;
 /** All servers that a cluster has ever had. */
 export class EtcdRoster {
   readonly names = new EtcdMemberNameResolver();
-  seats: RosterEntries;
+  servers: RosterEntries;
   /** Called for a new server. */
   onNewMember: (id: NodeId) => void = () => undefined;
 
-  constructor(seats: RosterEntries) {
-    this.seats = seats;
-    for (const [id, { member }] of Object.entries(seats)) if (member) this.names.learn(member, id);
+  constructor(servers: RosterEntries) {
+    this.servers = servers;
+    for (const [id, { member }] of Object.entries(servers))
+      if (member) this.names.learn(member, id);
   }
 
   get ids(): readonly NodeId[] {
-    return Object.keys(this.seats);
+    return Object.keys(this.servers);
   }
 
   /** The members that the cluster was started with. */
   get founders(): readonly NodeId[] {
-    return this.ids.filter((id) => this.seats[id]?.member === undefined);
+    return this.ids.filter((id) => this.servers[id]?.member === undefined);
   }
 
   urlOf(id: NodeId): string {
-    return this.seats[id]?.url ?? '';
+    return this.servers[id]?.url ?? '';
   }
 
   /** The name of an added member. `etcdctl member add` does not pass one on, so it gets the next number. */
@@ -41,7 +42,7 @@ export class EtcdRoster {
     if (this.names.has(member)) return this.names.nameOf(member);
     const id = `S${this.ids.length + 1}`;
     this.names.learn(member, id);
-    this.seats = { ...this.seats, [id]: { url, member } };
+    this.servers = { ...this.servers, [id]: { url, member } };
     this.onNewMember(id);
     return id;
   }

@@ -4,7 +4,7 @@ import type { Context, MiddlewareHandler } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
 import { cors } from 'hono/cors';
 import { MAX_BODY_BYTES } from '../transport/post-json.js';
-import type { NodeFaultKind } from './node-driver.js';
+import type { NodeFaultKind } from './fault-injector.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
 /** Gives handlers the request and response objects of Node.js. */
@@ -36,9 +36,8 @@ export function originAndHostGuard(
     const { method, headers } = c.env.incoming;
     const { host = '', origin } = headers;
     const isPeer = method === 'POST' && isPeerId(headers['x-from']);
-    if (!isPeer && !isIpAddress(host) && !hostnames.includes(hostnameOf(host))) {
-      return c.json({ error: httpNodeTexts.unknownHost(host) }, 403);
-    }
+    const isKnownHost = isIpAddress(host) || hostnames.includes(hostnameOf(host));
+    if (!isPeer && !isKnownHost) return c.json({ error: httpNodeTexts.unknownHost(host) }, 403);
     if (origin === undefined) return next();
     return origins.includes(origin)
       ? allowCors(c, next)

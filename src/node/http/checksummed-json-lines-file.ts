@@ -41,7 +41,8 @@ export class ChecksummedJsonLinesFile {
       const json = line.slice(CHECKSUM_DIGITS + 1, -1);
       if (json === '' || line !== formatRecordLine(json)) {
         // The first line is never torn, because `replace` has written it.
-        if (start > 0 && end === bytes.length && !continuesAfterRecord(line)) break;
+        const mayBeTorn = start > 0 && end === bytes.length;
+        if (mayBeTorn && !continuesAfterRecord(line)) break;
         throw new UsageError(httpNodeTexts.disk.damaged(this.path, records.length + 1));
       }
       records.push(JSON.parse(json));

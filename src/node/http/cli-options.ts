@@ -45,7 +45,9 @@ export function rethrowFsAsUsageError<T>(folder: string, action: () => T): T {
 }
 
 /** Like `parseArgs`, but throws a usage error. */
-export function parseCommandLine<Config extends ParseArgsConfig>(config: Config) {
+export function parseCommandLine<Config extends ParseArgsConfig>(
+  config: Config,
+): ReturnType<typeof parseArgs<Config>> {
   try {
     return parseArgs(config);
   } catch (error) {
@@ -218,7 +220,9 @@ function parseElectionRange(text: string): readonly [number, number] {
 }
 
 export function parseOrigin(text: string): string {
-  return parsePageUrlFlag(text).origin === text ? text : throwUsageError(httpNodeTexts.badOrigin(text));
+  return parsePageUrlFlag(text).origin === text
+    ? text
+    : throwUsageError(httpNodeTexts.badOrigin(text));
 }
 
 export function parseIntegerFlag(option: string, text: string, min: number, max: number): number {

@@ -7,7 +7,7 @@ export interface JsonResponse {
   readonly body: object;
 }
 
-type ClientResponse = Pick<NodeStepEventReply, 'status' | 'body'>;
+export type ClientResponse = Pick<NodeStepEventReply, 'status' | 'body'>;
 
 /** A client gets 503 if its command has no result after this time. */
 export const CLIENT_TIMEOUT_MS = 3000;
@@ -18,6 +18,8 @@ export const badRequestResponse = (error: string): JsonResponse => ({
 });
 
 export const TIMED_OUT_RESPONSE: ClientResponse = { status: 503, body: { error: 'timed-out' } };
+
+export const UNREACHABLE_RESPONSE: ClientResponse = { status: 503, body: { error: 'unreachable' } };
 
 /** The response to a client whose request could not be forwarded to the leader. */
 export function forwardingFailureResponse(

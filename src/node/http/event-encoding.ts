@@ -1,6 +1,6 @@
 import type { RaftFact } from '../../core/raft/facts.js';
 import type { Snapshot } from '../../core/raft/log.js';
-import type { LeaderVolatileState, Log, NodeId, RaftNode } from '../../core/raft/node.js';
+import type { LeaderVolatileState, Log, RaftNode } from '../../core/raft/node.js';
 import type {
   NodeStepEventReply,
   NodeStepEventState,
@@ -10,13 +10,9 @@ import type {
 } from '../../core/server/node-step-event.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { EMPTY_STATE_MACHINE_STATE } from '../../core/server/state-machine-state.js';
-
-export interface ActiveFaults {
-  readonly paused: boolean;
-  readonly cut: readonly NodeId[];
-  /** True if the process has exited, and another one responds for it. */
-  readonly down?: boolean;
-}
+import { epochNowMs } from '../transport/clock-and-timer.js';
+import type { NodeEventBuffer } from './event-buffer.js';
+import type { ActiveFaults } from './fault-injector.js';
 
 /** A step that waits for the driver's next flush, when it is known which of `sends` were sent. */
 export interface UnflushedStep {
@@ -35,6 +31,23 @@ export function encodeStepEvent(step: UnflushedStep, boot: string, seq: number):
   const from = commonLogPrefixLength(before.log, after.node.log) + 1;
   const state = encodeNodeState(after, from, faults, before.log.snapshot);
   return { seq, boot, node: after.id, at, input, sends, answers, facts, state };
+}
+
+interface PublishedNode {
+  readonly boot: string;
+  readonly eventBuffer: NodeEventBuffer;
+  readonly server: RaftServer;
+  readonly faults: ActiveFaults;
+}
+
+/** The whole state, for a reader that has missed earlier events. */
+export function encodeFullStateEvent(
+  { boot, eventBuffer, server, faults }: PublishedNode,
+  input: NodeStepEventInput = { kind: 'snapshot' },
+): NodeStepEvent {
+  const [seq, at] = [eventBuffer.lastSeq, epochNowMs()];
+  const state = encodeNodeState(server, 1, faults);
+  return { seq, boot, node: server.id, at, input, sends: [], answers: [], facts: [], state };
 }
 
 /** Includes the log entries from index `from` on, and the snapshot unless it is `previousSnapshot`. */

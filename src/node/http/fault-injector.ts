@@ -1,8 +1,31 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { NodeStepEventInput } from '../../core/server/node-step-event.js';
-import type { ActiveFaults } from './event-encoding.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
 
 export type NodeFaultKind = Extract<NodeStepEventInput, { kind: 'fault' }>['fault'];
+
+export interface ActiveFaults {
+  readonly paused: boolean;
+  readonly cut: readonly NodeId[];
+  /** True if the process has exited, and another one responds for it. */
+  readonly down?: boolean;
+}
+
+export function statusOf({ down, paused }: ActiveFaults): RaftServer['status'] {
+  if (down) return 'down';
+  return paused ? 'paused' : 'up';
+}
+
+/** The peers that are cut off after the links to `peers` are cut or healed. */
+export function cutAfter(
+  fault: 'cut' | 'heal',
+  peers: readonly NodeId[],
+  { cut }: ActiveFaults,
+): readonly NodeId[] {
+  return fault === 'cut'
+    ? [...new Set([...cut, ...peers])]
+    : cut.filter((id) => !peers.includes(id));
+}
 
 /** Limit for messages queued for a paused process, like the operating system's limit for a frozen one. */
 const MAX_HELD_MESSAGES = 100;
@@ -47,10 +70,8 @@ export class FaultInjector {
       this.#faults = { paused: false, cut };
       this.#resumed = null;
       this.#resume();
-    } else if (fault === 'cut') {
-      this.#faults = { paused, cut: [...new Set([...cut, ...peers])] };
-    } else if (fault === 'heal') {
-      this.#faults = { paused, cut: cut.filter((peer) => !peers.includes(peer)) };
+    } else if (fault === 'cut' || fault === 'heal') {
+      this.#faults = { paused, cut: cutAfter(fault, peers, this.#faults) };
     }
   }
 }

@@ -100,8 +100,8 @@ export class LocalCluster {
         ({ currentTerm, leaderId }) =>
           currentTerm === leader?.currentTerm && leaderId === leader.id,
       );
-      if (leader === undefined || !isFollowed || 2 * states.length <= this.endpoints.length)
-        return null;
+      const isMajority = 2 * states.length > this.endpoints.length;
+      if (leader === undefined || !isFollowed || !isMajority) return null;
       return { leader, followers: states.filter(({ id }) => id !== leader.id) };
     });
   }

@@ -4,7 +4,6 @@ import type { StepClockAndTimeouts, RaftRequest } from '../../core/raft/messages
 import { configurationOf, nextDeadline, type NodeId } from '../../core/raft/node.js';
 import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../../core/raft/rules.js';
 import type {
-  NodeStepEventReply,
   NodeStepEvent,
   NodeStepEventInput,
   AdminInput,
@@ -17,12 +16,13 @@ import {
   ClientResponseQueue,
   forwardingFailureResponse,
   TIMED_OUT_RESPONSE,
+  type ClientResponse,
   type JsonResponse,
 } from './client-response-queue.js';
 import { ClusterId } from './cluster-id.js';
 import { DeadlineTimer, epochNowMs } from '../transport/clock-and-timer.js';
 import type { PersistentStateStore } from './persistent-state-store.js';
-import { FaultInjector, type NodeFaultKind } from './fault-injector.js';
+import { FaultInjector, type ActiveFaults, type NodeFaultKind } from './fault-injector.js';
 import { rejectUnsupportedRead, planAdminRequest } from './plan-admin-requests.js';
 import { PeerOutbox, type OutgoingRpc } from './peer-outbox.js';
 import { NodeEventBuffer } from './event-buffer.js';
@@ -30,17 +30,10 @@ import { PeerClient } from './peer-client.js';
 import { parseClientReply, parseAdminReply } from './schemas.js';
 import type { NodeRoutesBackend } from './node-routes-backend.js';
 import { initialRaftServerState, type HttpNodeSettings } from './node-settings.js';
-import {
-  encodeStepEvent,
-  encodeNodeState,
-  type ActiveFaults,
-  type UnflushedStep,
-} from './event-encoding.js';
-
-export type { NodeFaultKind };
+import { encodeFullStateEvent, encodeStepEvent, type UnflushedStep } from './event-encoding.js';
 
 /** The services that a driver needs from its process. */
-export interface NodeDriverDependencies {
+export interface NodeDriverServices {
   /** Null if everything stays in memory. */
   readonly disk: Pick<PersistentStateStore, 'name' | 'clusterId' | 'saved' | 'save'> | null;
   /** The URL at which peers reach the node; missing if it listens on several addresses. */
@@ -66,9 +59,9 @@ export class NodeDriver implements NodeRoutesBackend {
   #pendingSteps: UnflushedStep[] = [];
   #exchangeCount = 0;
   #stopped = false;
-  readonly #host: NodeDriverDependencies;
+  readonly #services: NodeDriverServices;
   readonly #rules: Rules;
-  readonly #gate = new FaultInjector();
+  readonly #faultInjector = new FaultInjector();
   readonly #peers: PeerClient;
   /** Null without a disk: nodes that forget entry 1 could choose a second ID. */
   readonly #clusterId: ClusterId | null;
@@ -76,23 +69,23 @@ export class NodeDriver implements NodeRoutesBackend {
   readonly #clients: ClientResponseQueue;
   readonly #deadlineTimer = new DeadlineTimer(() => this.#handleDeadline());
 
-  constructor(settings: HttpNodeSettings, host: NodeDriverDependencies) {
+  constructor(settings: HttpNodeSettings, services: NodeDriverServices) {
     const { capabilities, snapshotAfter } = settings;
-    this.extraStateFields = { capabilities, disk: host.disk?.name ?? null, snapshotAfter };
-    this.#host = host;
-    this.#clients = new ClientResponseQueue(host.clientTimeout);
+    this.extraStateFields = { capabilities, disk: services.disk?.name ?? null, snapshotAfter };
+    this.#services = services;
+    this.#clients = new ClientResponseQueue(services.clientTimeout);
     this.#rules = withCapabilities(
-      host.disk === null ? MEMORY_ONLY_RULES : FIGURE_2_RULES,
+      services.disk === null ? MEMORY_ONLY_RULES : FIGURE_2_RULES,
       capabilities,
     );
-    this.#clusterId = host.disk && new ClusterId(host.disk.clusterId, host.disk.name);
-    this.#peers = new PeerClient(settings, this.#gate, host.warn, () =>
+    this.#clusterId = services.disk && new ClusterId(services.disk.clusterId, services.disk.name);
+    this.#peers = new PeerClient(settings, this.#faultInjector, services.warn, () =>
       this.#clusterId?.forCallsOf(this.#server.node),
     );
     this.settings = { ...settings, peers: this.#peers.addresses };
     const emptyServer = initialRaftServerState(settings);
     const at = this.#timing();
-    this.#server = startRaftServer(host.disk?.saved ?? emptyServer, at, this.#rules);
+    this.#server = startRaftServer(services.disk?.saved ?? emptyServer, at, this.#rules);
     this.#peers.updateAddresses(this.#server.node.log.configured);
     this.#recordStep(this.#initialInput('start'), emptyServer, at.now);
     this.#deadlineTimer.set(nextDeadline(this.#server.node));
@@ -111,22 +104,12 @@ export class NodeDriver implements NodeRoutesBackend {
   }
 
   get faults(): ActiveFaults {
-    return this.#gate.faults;
+    return this.#faultInjector.faults;
   }
 
   fullStateEvent(): NodeStepEvent {
     this.#flush();
-    return {
-      seq: this.eventBuffer.lastSeq,
-      boot: this.boot,
-      node: this.settings.id,
-      at: epochNowMs(),
-      input: this.#initialInput('snapshot'),
-      sends: [],
-      answers: [],
-      facts: [],
-      state: encodeNodeState(this.#server, 1, this.faults),
-    };
+    return encodeFullStateEvent(this, this.#initialInput('snapshot'));
   }
 
   /** Resolves with null if the peer is cut off and must not get a reply. */
@@ -136,7 +119,7 @@ export class NodeDriver implements NodeRoutesBackend {
     exchange: string,
     callerClusterId?: string,
   ): Promise<JsonResponse | null> {
-    if (!(await this.#gate.admits(from))) return null;
+    if (!(await this.#faultInjector.admits(from))) return null;
     const observed = { kind: 'request', exchange, from, ...request } as const;
     const { reply } = this.#runStep({ kind: 'request', ...request }, observed);
     this.#clusterId?.learnFrom(request, callerClusterId, this.#server.node);
@@ -153,7 +136,7 @@ export class NodeDriver implements NodeRoutesBackend {
     exchange: string,
     requestOptions: ClientRequestOptions = {},
   ): Promise<JsonResponse | null> {
-    if (!(await this.#gate.admits(from))) return null;
+    if (!(await this.#faultInjector.admits(from))) return null;
     const rejection = rejectUnsupportedRead(requestOptions, this.#rules);
     if (rejection !== null) return rejection;
     const response = await new Promise<JsonResponse>((respond) => {
@@ -164,19 +147,19 @@ export class NodeDriver implements NodeRoutesBackend {
       );
       const clientInput = { kind: 'command', command, ...requestOptions } as const;
       const input = { ...clientInput, call, forwarded: from !== 'client' };
-      const { forward, taken: step } = this.#runStep(input, { ...clientInput, exchange, from });
+      const { forward, step } = this.#runStep(input, { ...clientInput, exchange, from });
       if (forward !== null) void this.#forward(forward, step);
     });
-    return this.#gate.isCut(from) ? null : response;
+    return this.#faultInjector.isCut(from) ? null : response;
   }
 
   /** A follower forwards an admin request like a command. Resolves when its outcome is known. */
   async handleAdminRequest(from: NodeId, adminRequest: AdminInput): Promise<JsonResponse | null> {
-    if (!(await this.#gate.admits(from))) return null;
+    if (!(await this.#faultInjector.admits(from))) return null;
     const { node } = this.#server;
     const addressOf = (id: NodeId) =>
       configurationOf(node).addresses?.[id] ??
-      (id === node.id ? this.#host.address : this.#peers.addresses.get(id)?.origin);
+      (id === node.id ? this.#services.address : this.#peers.addresses.get(id)?.origin);
     const plan = planAdminRequest(adminRequest, {
       node,
       rules: this.#rules,
@@ -196,7 +179,7 @@ export class NodeDriver implements NodeRoutesBackend {
 
   /** Without a peer, the fault applies to all peers. */
   applyFault(fault: NodeFaultKind, peer: NodeId | null): void {
-    this.#gate.apply(fault, peer === null ? [...this.settings.peers.keys()] : [peer]);
+    this.#faultInjector.apply(fault, peer === null ? [...this.settings.peers.keys()] : [peer]);
     this.#recordStep({ kind: 'fault', fault, peer });
     this.#deadlineTimer.set(nextDeadline(this.#server.node));
   }
@@ -245,7 +228,7 @@ export class NodeDriver implements NodeRoutesBackend {
       outbox.enqueue({ send, step });
     }
     this.#deadlineTimer.set(nextDeadline(this.#server.node));
-    return { reply: result.reply, forward: result.forward, taken: step };
+    return { reply: result.reply, forward: result.forward, step };
   }
 
   #handleDeadline(): void {
@@ -263,7 +246,8 @@ export class NodeDriver implements NodeRoutesBackend {
   ): UnflushedStep {
     const [after, faults] = [this.#server, this.faults];
     const step = { at, input, sends: [], answers: [], facts, before: before.node, after, faults };
-    if (this.#pendingSteps.push(step) === 1) setImmediate(() => this.#flush());
+    if (this.#pendingSteps.length === 0) setImmediate(() => this.#flush());
+    this.#pendingSteps.push(step);
     return step;
   }
 
@@ -275,11 +259,11 @@ export class NodeDriver implements NodeRoutesBackend {
     this.#pendingSteps = [];
     if (steps.length === 0 || this.#stopped) return;
     try {
-      this.#host.disk?.save(this.#server, this.clusterId);
+      this.#services.disk?.save(this.#server, this.clusterId);
     } catch (error) {
       // After a failed sync, the disk's contents are unknown, so trying again would be unsafe.
       this.stop();
-      this.#host.onDiskFailure(error);
+      this.#services.onDiskFailure(error);
       return;
     }
     for (const outbox of this.#outboxes.values()) {
@@ -293,17 +277,13 @@ export class NodeDriver implements NodeRoutesBackend {
     );
   }
 
-  #respondToClient(
-    call: number,
-    response: Omit<NodeStepEventReply, 'exchange'>,
-    step: UnflushedStep,
-  ): void {
+  #respondToClient(call: number, response: ClientResponse, step: UnflushedStep): void {
     const sentResponse = this.#clients.queueResponse(call, response);
     if (sentResponse !== null) step.answers.push(sentResponse);
   }
 
   async #timeOutClient(call: number): Promise<void> {
-    await this.#gate.resumed;
+    await this.#faultInjector.resumed;
     const before = this.#server;
     this.#server = removeWaitingClient(before, call);
     const step = this.#recordStep({ kind: 'deadline' }, before);

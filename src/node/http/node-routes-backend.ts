@@ -8,8 +8,7 @@ import type {
 import type { RaftServer } from '../../core/server/raft-server.js';
 import type { JsonResponse } from './client-response-queue.js';
 import type { NodeEventBuffer } from './event-buffer.js';
-import type { ActiveFaults } from './event-encoding.js';
-import type { NodeFaultKind } from './fault-injector.js';
+import type { ActiveFaults, NodeFaultKind } from './fault-injector.js';
 import type { HttpNodeSettings } from './node-settings.js';
 import type { PeerClient } from './peer-client.js';
 
@@ -40,15 +39,13 @@ export interface NodeRoutesBackend extends EventPublisher {
   readonly extraStateFields?: object;
   /** Missing if its peers do not call these routes. */
   readonly peerClient?: Pick<PeerClient, 'dialects' | 'warnOnce'>;
-  /** Null if its peers do not call these routes. */
-  readonly handleRpc:
-    | ((
-        from: NodeId,
-        rpc: RaftRequest,
-        exchange: string,
-        callerClusterId?: string,
-      ) => Promise<JsonResponse | null>)
-    | null;
+  /** Missing if its peers do not call these routes. */
+  handleRpc?(
+    from: NodeId,
+    rpc: RaftRequest,
+    exchange: string,
+    callerClusterId?: string,
+  ): Promise<JsonResponse | null>;
   handleCommand(
     from: NodeId,
     command: string,

@@ -30,21 +30,21 @@ export class PeerClient {
   readonly dialects = new PeerDialects();
   #lastConfigured: ConfigurationWithIndex | null = null;
   readonly #settings: HttpNodeSettings;
-  readonly #gate: FaultInjector;
+  readonly #faultInjector: FaultInjector;
   readonly #warn: (message: string) => void;
   readonly #getClusterId: () => string | undefined;
   readonly #warned = new Set<string>();
 
   constructor(
     settings: HttpNodeSettings,
-    gate: FaultInjector,
+    faultInjector: FaultInjector,
     warn: (message: string) => void,
     getClusterId: () => string | undefined,
   ) {
     this.#getClusterId = getClusterId;
     this.#settings = settings;
     this.addresses = new Map(settings.peers);
-    this.#gate = gate;
+    this.#faultInjector = faultInjector;
     this.#warn = warn;
   }
 
@@ -95,11 +95,11 @@ export class PeerClient {
     const address = this.addresses.get(to);
     if (address === undefined) return { failure: 'connection-refused' };
     const url = new URL(path, address);
-    const result = this.#gate.isCut(to)
+    const result = this.#faultInjector.isCut(to)
       ? null
       : await postJsonWithTimeout(url, JSON.stringify(body), headers, timeoutMs);
-    await this.#gate.resumed;
-    if (result !== null && !this.#gate.isCut(to)) {
+    await this.#faultInjector.resumed;
+    if (result !== null && !this.#faultInjector.isCut(to)) {
       this.#warnIfIncompatible(to, path, result);
       return result;
     }

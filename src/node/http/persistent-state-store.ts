@@ -131,13 +131,9 @@ function checkIdentity(
   if (found.id !== expected.id)
     throw new UsageError(httpNodeTexts.disk.belongsToOtherNode(path, found.id, expected.id));
   // Once the log has a configuration, `--peers` no longer defines the members.
-  if (
-    log.configured === null &&
-    found.peers !== null &&
-    found.peers.join() !== expected.peers?.join()
-  ) {
+  if (log.configured !== null || found.peers === null) return;
+  if (found.peers.join() !== expected.peers?.join())
     throw new UsageError(httpNodeTexts.disk.otherPeers(path, found.peers));
-  }
 }
 
 function toStateRecord({ currentTerm, votedFor, log }: PersistentState, from: number): StateRecord {
@@ -162,7 +158,8 @@ function replayRecords(
     log.length = kept;
     for (const entry of entries) log.push(entry);
   }
-  const [{ snapshot }, { currentTerm, votedFor }] = [first, records.at(-1) ?? first];
+  const { snapshot } = first;
+  const { currentTerm, votedFor } = records.at(-1) ?? first;
   return {
     identity: first,
     contents: { currentTerm, votedFor, log, ...(snapshot && { snapshot }) },

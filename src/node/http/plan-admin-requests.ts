@@ -38,12 +38,8 @@ export function rejectUnsupportedRead(
   rules: Rules,
 ): JsonResponse | null {
   if (read === undefined || supportsReadMode(read, rules)) return null;
-  return badRequestResponse(
-    httpNodeTexts.needsCapability(
-      `A read by ${read}`,
-      read === 'lease' ? 'lease-reads' : 'read-index',
-    ),
-  );
+  const capability = read === 'lease' ? 'lease-reads' : 'read-index';
+  return badRequestResponse(httpNodeTexts.needsCapability(`A read by ${read}`, capability));
 }
 
 export function planAdminRequest(request: AdminInput, ctx: AdminContext): AdminPlan {
@@ -73,16 +69,14 @@ function forwardToLeader(
 }
 
 function planTransfer(input: AdminRequestOf<'transfer'>, ctx: AdminContext): AdminPlan {
-  const [{ to }, { node, rules }] = [input, ctx];
+  const { to } = input;
+  const { node, rules } = ctx;
   if (!rules.transfers())
     return badRequestResponse(httpNodeTexts.needsCapability('A transfer', 'transfer'));
   if (node.leadership === null) return forwardToLeader('/transfer', { to }, ctx);
   if (!isVoter(configurationOf(node), to)) return badRequestResponse(httpNodeTexts.notAVoter(to));
-  const findResponse = ({
-    leaderId: leader,
-    currentTerm: term,
-    leadership,
-  }: RaftNode): JsonResponse | null => {
+  const findResponse = (laterNode: RaftNode): JsonResponse | null => {
+    const { leaderId: leader, currentTerm: term, leadership } = laterNode;
     if (leader === to) return { status: 200, body: { leader, term } };
     const isInProgress = leader === null || leadership?.beyond?.transfer?.to === to;
     return isInProgress ? null : unavailable('given-up', leader);
@@ -108,7 +102,8 @@ function planMembershipChange(
   request: AdminRequestOf<'reconfigure'>,
   ctx: AdminContext,
 ): AdminPlan {
-  const [{ members, catchUp }, { node, rules, addressOf }] = [request, ctx];
+  const { members, catchUp } = request;
+  const { node, rules, addressOf } = ctx;
   if (rules.changesVoters() === null && !rules.hasLearners())
     return badRequestResponse(httpNodeTexts.change['fixed-voters']);
   const reason = whyCannotChangeMembers(node, members, rules);

@@ -85,7 +85,7 @@ export function createNodeRoutes(
       const { 'x-to': to = id } = c.env.incoming.headers;
       if (to !== id) return c.json({ error: httpNodeTexts.misdirected(id) }, 421);
       const [own, callers] = [servedNode.clusterId, nameInHeader(c, CLUSTER_ID_HEADER)];
-      if (own !== undefined && callers !== undefined && own !== callers)
+      if (own && callers && own !== callers)
         return c.json({ error: httpNodeTexts.otherCluster(own, callers) }, 421);
       const text = await c.req.text();
       const body = parseJsonBody(schema, text, hasQuery ? c.req.query() : null);
@@ -130,7 +130,8 @@ export function createNodeRoutes(
       ? handleRpc('/install_snapshot', assembled.value, c)
       : { status: 200, body: { term } };
   };
-  for (const path of servedNode.handleRpc === null ? [] : (Object.keys(rpcSchemas) as RpcPath[])) {
+  const rpcPaths = servedNode.handleRpc ? (Object.keys(rpcSchemas) as RpcPath[]) : [];
+  for (const path of rpcPaths) {
     post<RaftRequest['body'] | SnapshotChunk>(
       path,
       rpcSchemas[path].request(peerSchema),

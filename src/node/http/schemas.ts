@@ -19,7 +19,6 @@ import {
   type RpcFieldSchemas,
 } from '../../external/observed/rpc-schemas.js';
 import type { HttpRequestFailure, HttpResponseOrFailure } from '../transport/post-json.js';
-import type { JsonResponse } from './client-response-queue.js';
 import {
   addressesSchema,
   clientIdSchema,
@@ -215,22 +214,20 @@ export function parseRpcReply(
 }
 
 /** A leader's reply to a forwarded command. */
-export function parseClientReply(
-  outcome: HttpResponseOrFailure,
-):
-  | { readonly status: number; readonly body: ClientReply | { readonly error: string } }
-  | HttpRequestFailure {
-  if ('failure' in outcome) return outcome;
-  const { status, text } = outcome;
-  const reply = parseJsonBody(clientReplySchema, text);
-  return reply.ok && FORWARDED_STATUSES.has(status) ? { status, body: reply.value } : BAD_REPLY;
-}
+export const parseClientReply = (outcome: HttpResponseOrFailure) =>
+  parseForwardedReply<ClientReply | { readonly error: string }>(clientReplySchema, outcome);
 
 /** A leader's reply to a forwarded admin request. */
-export function parseAdminReply(outcome: HttpResponseOrFailure): JsonResponse | HttpRequestFailure {
+export const parseAdminReply = (outcome: HttpResponseOrFailure) =>
+  parseForwardedReply(v.looseObject({}), outcome);
+
+function parseForwardedReply<Body>(
+  schema: v.GenericSchema<unknown, Body>,
+  outcome: HttpResponseOrFailure,
+): { readonly status: number; readonly body: Body } | HttpRequestFailure {
   if ('failure' in outcome) return outcome;
   const { status, text } = outcome;
-  const reply = parseJsonBody(v.looseObject({}), text);
+  const reply = parseJsonBody(schema, text);
   return reply.ok && FORWARDED_STATUSES.has(status) ? { status, body: reply.value } : BAD_REPLY;
 }
 
@@ -265,14 +262,9 @@ export function parseJsonBody<T>(
   const parsed = v.safeParse(schema, value, { abortEarly: true });
   if (parsed.success) return { ok: true, value: parsed.output };
   const [issue] = parsed.issues;
-  return {
-    ok: false,
-    error: httpNodeTexts.invalidField(
-      formatIssuePath(issue),
-      issue.message,
-      issue.input === undefined,
-    ),
-  };
+  const isMissing = issue.input === undefined;
+  const error = httpNodeTexts.invalidField(formatIssuePath(issue), issue.message, isMissing);
+  return { ok: false, error };
 }
 
 /** `entries[0].term` */

@@ -5,7 +5,8 @@ import type { AllowedOriginsAndHosts } from './access-control.js';
 import { CLIENT_TIMEOUT_MS } from './client-response-queue.js';
 import { createNodeRoutes } from './routes.js';
 import { PersistentStateStore } from './persistent-state-store.js';
-import { NodeDriver, type NodeFaultKind } from './node-driver.js';
+import type { NodeFaultKind } from './fault-injector.js';
+import { NodeDriver } from './node-driver.js';
 import {
   rethrowFsAsUsageError,
   isWildcardAddress,

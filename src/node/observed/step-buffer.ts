@@ -20,10 +20,9 @@ const STEP_WINDOW_MS = 30;
 
 /** Holds a member's steps until their messages have left, then publishes them. */
 export class MemberStepBuffer {
-  readonly past = new NodeEventBuffer();
+  readonly eventBuffer = new NodeEventBuffer();
   readonly #boot: string;
   #open: UnpublishedMemberStep[] = [];
-
   readonly #server: () => RaftServer;
 
   /** `server` returns the member's present state. */
@@ -41,6 +40,10 @@ export class MemberStepBuffer {
     return open;
   }
 
+  get latest(): UnpublishedMemberStep | undefined {
+    return this.#open.at(-1);
+  }
+
   /** The latest open step that matches. */
   find(matches: (step: UnpublishedMemberStep) => boolean): UnpublishedMemberStep | undefined {
     return this.#open.findLast(matches);
@@ -48,8 +51,7 @@ export class MemberStepBuffer {
 
   /** Records the state after the latest step. */
   finish(): void {
-    const last = this.#open.at(-1);
-    if (last?.after === null) last.after = this.#server();
+    if (this.latest?.after === null) this.latest.after = this.#server();
   }
 
   #flushUpTo(last: UnpublishedMemberStep): void {
@@ -59,8 +61,8 @@ export class MemberStepBuffer {
     const flushed = this.#open.slice(0, end + 1);
     const sends = this.#open.flatMap((step) => step.sends);
     this.#open = this.#open.slice(end + 1);
-    const first = this.past.lastSeq + 1;
-    this.past.add(
+    const first = this.eventBuffer.lastSeq + 1;
+    this.eventBuffer.add(
       flushed.map((step, i) => {
         const facts = step.facts.map((fact) => withSentCount(fact, sends, step));
         const finished = { ...step, facts, after: step.after as RaftServer };
@@ -71,8 +73,7 @@ export class MemberStepBuffer {
   }
 
   flush(): void {
-    const last = this.#open.at(-1);
-    if (last !== undefined) this.#flushUpTo(last);
+    if (this.latest !== undefined) this.#flushUpTo(this.latest);
   }
 }
 

@@ -56,7 +56,7 @@ const POLL_MS = 10;
 /** The longest wait for the output and the port to close, which a process that has left the group can hold open. */
 const CLOSE_TIMEOUT_MS = 2000;
 
-/** One life of the user's program. Create another to restart it. */
+/** One process of the user's program. Create another to restart it. */
 export class UserProgram {
   /** Resolves when the program has ended, with the end of a sentence about it: "exited with code 1". */
   readonly ended: Promise<string>;

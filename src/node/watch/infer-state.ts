@@ -51,7 +51,8 @@ function afterRequestingVote(
   knownLogs: readonly Log[],
 ): Inference {
   // One of its replies may have shown the new term first.
-  const isNewElection = term > node.currentTerm || (node.votedFor ?? node.leaderId) === null;
+  const knowsOnlyTerm = node.votedFor === null && node.leaderId === null;
+  const isNewElection = term > node.currentTerm || knowsOnlyTerm;
   if (!isNewElection) return { node, facts: [] };
   const log = logContaining(node.log, lastLogIndex, lastLogTerm, knownLogs).truncate(lastLogIndex);
   const currentTerm = Math.max(0, Math.min(node.currentTerm, term - 1));
@@ -95,17 +96,22 @@ export function afterReplying(
   const { peer, request, reply } = answered;
   const { term } = reply;
   if (term < node.currentTerm) return { node, facts: [] };
-  const entered = term > node.currentTerm && ({ role: 'follower', votedFor: null } as const);
-  const voted = 'voteGranted' in reply && reply.voteGranted && { votedFor: peer };
-  const state = { currentTerm: term, ...entered, ...voted };
+  const isNewTerm = term > node.currentTerm;
+  const hasVoted = 'voteGranted' in reply && reply.voteGranted;
+  const hasAccepted = 'success' in reply && reply.success;
+  const state = {
+    currentTerm: term,
+    ...(isNewTerm && ({ role: 'follower', votedFor: null } as const)),
+    ...(hasVoted && { votedFor: peer }),
+  };
   // The request cannot have caused a term above its own.
-  if (entered && term > request.body.term)
+  if (isNewTerm && term > request.body.term)
     return replay({ ...node, leaderId: null }, { event: 'other', state, facts: [] });
   const log =
-    request.path === '/append_entries' && 'success' in reply && reply.success
+    request.path === '/append_entries' && hasAccepted
       ? logContaining(node.log, request.body.prevLogIndex, request.body.prevLogTerm, knownLogs)
       : node.log;
-  const before = withLog(entered ? { ...node, leaderId: null } : node, log);
+  const before = withLog(isNewTerm ? { ...node, leaderId: null } : node, log);
   return replay(before, { event: 'request', ...answered, state });
 }
 

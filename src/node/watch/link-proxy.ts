@@ -4,9 +4,8 @@ import type { HttpRequestFailure } from '../transport/post-json.js';
 
 /** Learns how a call ends. */
 export interface CallListener {
-  /** The receiver has replied. A cut can still keep the reply from the caller. */
-  readonly onReply: (status: number, text: string) => void;
-  readonly onReplyDelivered: () => void;
+  /** The receiver has replied. `onDelivered` is called unless a cut keeps the reply from the caller. */
+  readonly onReply: (status: number, text: string) => { readonly onDelivered: () => void };
   readonly onFailure: (failure: HttpRequestFailure['failure']) => void;
 }
 
@@ -51,10 +50,10 @@ export async function forwardCall(
     const response = await sendToReceiver(link.port, incoming, body);
     const replyBody = await buffer(response);
     const { statusCode = 502 } = response;
-    listener?.onReply(statusCode, String(replyBody));
+    const reply = listener?.onReply(statusCode, String(replyBody));
     if (link.isCut()) return lose();
     if (outgoing.destroyed) return;
-    listener?.onReplyDelivered();
+    reply?.onDelivered();
     outgoing.writeHead(statusCode, headersFor(response, replyBody)).end(replyBody);
   } catch (error) {
     const isRefused = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED';

@@ -9,12 +9,17 @@ import {
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
-import type { NodeStepEvent, NodeStepEventInput } from '../../core/server/node-step-event.js';
+import type {
+  NodeStepEvent,
+  NodeStepEventInput,
+  NodeStepEventRequest,
+} from '../../core/server/node-step-event.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
 import { epochNowMs } from '../transport/clock-and-timer.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
-import { encodeNodeState, type ActiveFaults } from '../http/event-encoding.js';
+import { encodeFullStateEvent } from '../http/event-encoding.js';
+import { statusOf, type ActiveFaults } from '../http/fault-injector.js';
 import type { EventPublisher } from '../http/node-routes-backend.js';
 import { MemberStepBuffer, type UnpublishedMemberStep } from '../observed/step-buffer.js';
 import {
@@ -53,7 +58,7 @@ export class InferredNodeTracker implements EventPublisher {
   }
 
   get eventBuffer(): NodeEventBuffer {
-    return this.#steps.past;
+    return this.#steps.eventBuffer;
   }
 
   get faults(): ActiveFaults {
@@ -66,15 +71,14 @@ export class InferredNodeTracker implements EventPublisher {
 
   get server(): RaftServer {
     const { id, log, lastApplied, candidacy, leadership } = this.#node;
-    const { down, paused } = this.#faults;
+    const status = statusOf(this.#faults);
     const node = {
       ...this.#node,
-      electionTimer: down || leadership ? null : UNKNOWN_TIMER,
+      electionTimer: status === 'down' || leadership ? null : UNKNOWN_TIMER,
       candidacy: candidacy && { ...candidacy, retryTimer: UNKNOWN_TIMER },
       leadership: leadership && { ...leadership, heartbeatTimer: UNKNOWN_TIMER },
       leaderHeardAt: null,
     };
-    const status = down ? 'down' : paused ? 'paused' : 'up';
     return { id, status, node, ...stateMachineStateAt(log, lastApplied), waiting: [], panic: null };
   }
 
@@ -84,39 +88,27 @@ export class InferredNodeTracker implements EventPublisher {
 
   fullStateEvent(): NodeStepEvent {
     this.#steps.flush();
-    return {
-      seq: this.eventBuffer.lastSeq,
-      boot: this.boot,
-      node: this.#node.id,
-      at: epochNowMs(),
-      input: { kind: 'snapshot' },
-      sends: [],
-      answers: [],
-      facts: [],
-      state: encodeNodeState(this.server, 1, this.#faults),
-    };
+    return encodeFullStateEvent(this);
   }
 
   /** Requests of one kind that leave together for different peers are one step. */
   recordSentRequest(exchange: string, to: NodeId, request: VoteOrAppendRequest): void {
     const { path, body } = request;
     const { node, facts } = afterSendingRequest(this.#node, to, request, this.#knownLogs());
-    const latest = this.#steps.find(() => true);
-    const joinsLatest =
-      facts.length === 0 &&
-      node.log === this.#node.log &&
-      latest?.after === null &&
-      latest.sends.some((sent) => sent.path === path) &&
-      latest.sends.every((sent) => sent.to !== to);
-    if (joinsLatest) this.#node = node;
+    const sent = { exchange, to, ...request };
+    const { latest } = this.#steps;
+    const isNothingNew = facts.length === 0 && node.log === this.#node.log;
+    if (isNothingNew && latest !== undefined && canJoin(latest, sent)) {
+      this.#node = node;
+      latest.sends.push(sent);
+      return;
+    }
     const isHeartbeat = path === '/append_entries' && body.entries.length === 0;
     const heartbeat: readonly RaftFact[] = isHeartbeat
       ? [{ kind: 'heartbeat-sent', rule: 'leaders-1', node: node.id, term: body.term }]
       : [];
-    const step = joinsLatest
-      ? latest
-      : this.#record({ kind: 'deadline' }, { node, facts: facts.length > 0 ? facts : heartbeat });
-    step.sends.push({ exchange, to, ...request });
+    const inference = { node, facts: facts.length > 0 ? facts : heartbeat };
+    this.#record({ kind: 'deadline' }, inference).sends.push(sent);
   }
 
   recordSentReply(exchange: string, answered: AnsweredRequest): void {
@@ -168,4 +160,13 @@ export class InferredNodeTracker implements EventPublisher {
     const step = { at: epochNowMs(), input, facts, before, commitIndex: node.commitIndex };
     return this.#steps.begin({ ...step, faults: this.#faults, followers: [] });
   }
+}
+
+/** True if a step is not over, and has sent this kind of request only to other peers. */
+function canJoin(
+  { after, sends }: UnpublishedMemberStep,
+  { to, path }: NodeStepEventRequest,
+): boolean {
+  const hasSameKind = sends.some((sent) => sent.path === path);
+  return after === null && hasSameKind && sends.every((sent) => sent.to !== to);
 }

@@ -46,7 +46,8 @@ export class RpcObserver {
   ): CallListener | null {
     const kind = kindOfRequest(method, route, text, this.#routes);
     // After the first RequestVote, an unknown call is most likely a client's, passed on.
-    if (kind === 'unknown' && this.#dialect === null && !this.#hasSeenUnknownCall) {
+    const mayBeRpc = kind === 'unknown' && this.#dialect === null;
+    if (mayBeRpc && !this.#hasSeenUnknownCall) {
       this.#hasSeenUnknownCall = true;
       this.#warn(watchCliTexts.unknownRoute(caller.id, method, route));
     }
@@ -61,25 +62,20 @@ export class RpcObserver {
     if (request === null) return null;
     const exchange = caller.newExchangeId();
     caller.recordSentRequest(exchange, to, request);
-    let reply: VoteOrAppendReply | null = null;
     const onFailure: CallListener['onFailure'] = (failure) => {
       if (!caller.faults.down) caller.recordInput({ kind: 'failure', exchange, from: to, failure });
     };
-    return {
-      onFailure,
-      onReply: (status, replyText) => {
-        if (receiver.faults.down) return;
-        reply = this.#read(to, `reply to ${route}`, () =>
-          readReply(request, status, replyText, this.dialect),
-        );
-        if (reply !== null) receiver.recordSentReply(exchange, { peer: from, request, reply });
-      },
-      onReplyDelivered: () => {
-        if (reply === null) onFailure('bad-answer');
-        else if (!caller.faults.down)
-          caller.recordReceivedReply(exchange, { peer: to, request, reply });
-      },
+    const onReply: CallListener['onReply'] = (status, replyText) => {
+      const read = () => readReply(request, status, replyText, this.dialect);
+      const reply = receiver.faults.down ? null : this.#read(to, `reply to ${route}`, read);
+      if (reply === null) return { onDelivered: () => onFailure('bad-answer') };
+      receiver.recordSentReply(exchange, { peer: from, request, reply });
+      const onDelivered = () => {
+        if (!caller.faults.down) caller.recordReceivedReply(exchange, { peer: to, request, reply });
+      };
+      return { onDelivered };
     };
+    return { onReply, onFailure };
   }
 
   #readRequest(from: NodeId, path: VoteOrAppendRequest['path'], text: string): VoteOrAppendRequest {

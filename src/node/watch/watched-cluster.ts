@@ -36,7 +36,7 @@ export class WatchedCluster {
   /** Resolves, once all nodes listen, with the addresses at which pages from these origins can watch them. */
   async start(origins: readonly string[]): Promise<readonly string[]> {
     const knownLogs = () => this.#nodes.flatMap(({ tracker }) => tracker.logs);
-    const seats = await Promise.all(
+    const members = await Promise.all(
       NAMES.map(async (name) => {
         const reserved = await reserveAddress();
         this.#reserved.push(reserved);
@@ -46,15 +46,15 @@ export class WatchedCluster {
       }),
     );
     await Promise.all(
-      seats.map(async ({ tracker, listen, forPage }, id) => {
+      members.map(async ({ tracker, listen, forPage }, id) => {
         const addresses = await Promise.all(
-          seats.map(async (to, toId) =>
+          members.map(async (to, toId) =>
             toId === id ? listen : this.#openProxy(tracker, to.tracker, to.listen),
           ),
         );
         const data = join(this.#folder, tracker.id);
         mkdirSync(data);
-        const others = seats.filter((_, otherId) => otherId !== id);
+        const others = members.filter((_, otherId) => otherId !== id);
         const peers = new Map(others.map((other) => [other.tracker.id, other.forPage.url]));
         const place = { id, addresses, data };
         const node = new WatchedNode(tracker, this.#program, place, peers, this.#observer);
@@ -63,7 +63,7 @@ export class WatchedCluster {
       }),
     );
     await Promise.all(this.#nodes.map((node) => this.#startNode(node)));
-    return seats.map(({ forPage }) => forPage.url.origin);
+    return members.map(({ forPage }) => forPage.url.origin);
   }
 
   /** Stops all nodes, and deletes their data. */

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseKvCommand } from '../../core/kv/command.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { NodeStepEvent, NodeStepEventReply } from '../../core/server/node-step-event.js';
+import type { NodeStepEvent } from '../../core/server/node-step-event.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { stateMachineStateAt } from '../../core/server/state-machine-at-index.js';
 import { DEFAULT_SETTINGS } from '../../core/simulation/settings.js';
@@ -9,12 +9,15 @@ import { spellFields } from '../dialect/dialect.js';
 import type { NamedRoutes } from '../dialect/routes.js';
 import {
   CLIENT_TIMEOUT_MS,
+  TIMED_OUT_RESPONSE,
+  UNREACHABLE_RESPONSE,
   badRequestResponse,
+  type ClientResponse,
   type JsonResponse,
 } from '../http/client-response-queue.js';
 import { epochNowMs } from '../transport/clock-and-timer.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
-import type { NodeFaultKind } from '../http/fault-injector.js';
+import { cutAfter, type NodeFaultKind } from '../http/fault-injector.js';
 import type { NodeRoutesBackend } from '../http/node-routes-backend.js';
 import { postJsonWithTimeout } from '../transport/post-json.js';
 import { UserProgram, type ProgramPlace } from '../processes/user-program.js';
@@ -41,8 +44,6 @@ const MAX_LINE_CHARS = 10_000;
 export class WatchedNode implements NodeRoutesBackend {
   readonly tracker: InferredNodeTracker;
   readonly settings: NodeRoutesBackend['settings'];
-  /** Its peers call it through their proxies. */
-  readonly handleRpc = null;
   /** `127.0.0.1:PORT`, where the user's node listens. */
   readonly address: string;
   readonly #program: WatchedProgram;
@@ -148,8 +149,7 @@ export class WatchedNode implements NodeRoutesBackend {
       this.#lastChange = this.#lastChange.then(() => this.#restart());
     } else if (fault === 'cut' || fault === 'heal') {
       const peers = peer === null ? [...this.settings.peers.keys()] : [peer];
-      const others = this.faults.cut.filter((id) => !peers.includes(id));
-      this.tracker.recordInput(input, { cut: fault === 'cut' ? [...others, ...peers] : others });
+      this.tracker.recordInput(input, { cut: cutAfter(fault, peers, this.faults) });
     } else if (this.#process !== null) {
       this.#process[fault]();
       this.tracker.recordInput(input, { paused: fault === 'pause' });
@@ -162,7 +162,7 @@ export class WatchedNode implements NodeRoutesBackend {
     if (submit === undefined) return badRequestResponse(watchCliTexts.noSubmitRoute);
     const parsed = parseKvCommand(command);
     if (!parsed.ok || parsed.command.do === 'GET') return badRequestResponse(watchCliTexts.noReads);
-    if (this.faults.down) return { status: 503, body: { error: 'unreachable' } };
+    if (this.faults.down) return UNREACHABLE_RESPONSE;
     this.tracker.recordInput({ kind: 'command', exchange, from, command });
     const body = JSON.stringify(spellFields({ command }, this.#observer.dialect));
     const refusal = new AbortController();
@@ -187,7 +187,7 @@ export class WatchedNode implements NodeRoutesBackend {
     command: string,
     key: string,
     refusal: AbortSignal,
-  ): Promise<Omit<NodeStepEventReply, 'exchange'>> {
+  ): Promise<ClientResponse> {
     const first = this.server.node.log.length + 1;
     const deadline = epochNowMs() + CLIENT_TIMEOUT_MS;
     while (epochNowMs() < deadline) {
@@ -201,6 +201,6 @@ export class WatchedNode implements NodeRoutesBackend {
       if (refusal.aborted) return { status: 400, body: { error: String(refusal.reason) } };
       await delay(COMMIT_POLL_MS);
     }
-    return { status: 503, body: { error: 'timed-out' } };
+    return TIMED_OUT_RESPONSE;
   }
 }

@@ -17,7 +17,9 @@ const check = (start: StartNode, options: Partial<CheckOptions> = {}) =>
   checkNode(start, { canSubmit: true, isDurable: true, concurrency: 1, ...options });
 
 const decide = (name: string, start: StartNode, electionTimeouts: readonly number[]) =>
-  new CaseDecider(start, 1, electionTimeouts).decide(CASES.find((one) => one.name === name) as Case);
+  new CaseDecider(start, 1, electionTimeouts).decide(
+    CASES.find((one) => one.name === name) as Case,
+  );
 
 const namesOf = (results: readonly CaseResult[], verdict: CaseResult['verdict']) =>
   results.filter((result) => result.verdict === verdict).map(({ name }) => name);
@@ -180,7 +182,11 @@ describe('checkNode', () => {
   });
 
   it('does not blame an outdated leader for a follower that never times out', async () => {
-    const outcome = await decide('old-leader-keeps-timer', simulatedNodes({ electionTimeout: [1e6, 2e6] }), [150, 300]);
+    const outcome = await decide(
+      'old-leader-keeps-timer',
+      simulatedNodes({ electionTimeout: [1e6, 2e6] }),
+      [150, 300],
+    );
     expect(outcome).toMatchObject({ reason: expect.stringContaining('waits as a follower') });
   });
 
@@ -190,7 +196,11 @@ describe('checkNode', () => {
   });
 
   it.each([1, 2, 3, 4, 5])('does not take stalls for random timeouts (seed %i)', async (seed) => {
-    const outcome = await decide('random-timeouts', simulatedNodes({ electionTimeout: [200, 200], stalls: [1, 30], seed: 7919 * seed }), [200, 200]);
+    const outcome = await decide(
+      'random-timeouts',
+      simulatedNodes({ electionTimeout: [200, 200], stalls: [1, 30], seed: 7919 * seed }),
+      [200, 200],
+    );
     expect(outcome).toMatchObject({
       verdict: 'undecided',
       reason: expect.stringContaining('noise'),
@@ -323,7 +333,11 @@ describe('checkNode', () => {
   it('gives up a case after two long attempts without a verdict', async () => {
     const startWhole = simulatedNodes({ electionTimeout: [3000, 4000], rpcTimeout: 500 });
     let attempts = 0;
-    const outcome = await decide('late-vote', (servers, onCall) => (attempts++, startWhole(servers, onCall)), [3000, 4000]);
+    const outcome = await decide(
+      'late-vote',
+      (servers, onCall) => (attempts++, startWhole(servers, onCall)),
+      [3000, 4000],
+    );
     expect(outcome).toEqual({ verdict: 'undecided', reason: expect.stringContaining('hangs up') });
     expect(attempts).toBe(2);
   });

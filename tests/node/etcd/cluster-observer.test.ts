@@ -83,7 +83,7 @@ describe('The observer of an etcd cluster', () => {
     }
     return (
       trackerOf('S2')
-        .past.eventsAfter(0, Infinity)
+        .eventBuffer.eventsAfter(0, Infinity)
         ?.flatMap(({ facts }) => facts) ?? []
     );
   }
@@ -108,7 +108,7 @@ describe('The observer of an etcd cluster', () => {
     deliver({ type: 'Snap', index: 3, logTerm: 1 });
     factsAfter(100);
     const facts = trackerOf('S1')
-      .past.eventsAfter(0, Infinity)
+      .eventBuffer.eventsAfter(0, Infinity)
       ?.flatMap((step) => step.facts);
     expect(facts?.filter(({ kind }) => kind === 'snapshot-sent')).toMatchObject([
       { follower: 'S2', lastIncludedIndex: 3, nextIndex: null },
@@ -120,7 +120,7 @@ describe('The observer of an etcd cluster', () => {
     // After the hold-up, the timers fire first, and then the sockets are read.
     setTimeout(() => deliver({ type: 'Heartbeat', to: 'S3' }), 30);
     vi.advanceTimersByTime(100);
-    const steps = trackerOf('S1').past.eventsAfter(0, Infinity) ?? [];
+    const steps = trackerOf('S1').eventBuffer.eventsAfter(0, Infinity) ?? [];
     const rounds = steps.filter(({ sends }) => sends.length > 0);
     expect(rounds.map(({ sends }) => sends.map(({ to }) => to))).toEqual([['S2', 'S3']]);
   });
@@ -152,7 +152,7 @@ describe('The observer of an etcd cluster', () => {
     save('S2', stateRecord(3, 3, 2), ...records);
     for (const to of ['S1', 'S3']) deliver({ type: 'Vote', from: 'S2', to, term: 3 });
     factsAfter(100);
-    const events = IDS.flatMap((id) => trackerOf(id).past.eventsAfter(0, Infinity) ?? []);
+    const events = IDS.flatMap((id) => trackerOf(id).eventBuffer.eventsAfter(0, Infinity) ?? []);
     const text = events.map((event) => `data: ${JSON.stringify(event)}\n\n`).join('');
     return judgeTexts(text).findings.map(({ divergence }) => divergence.kind);
   }

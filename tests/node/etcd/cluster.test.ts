@@ -146,7 +146,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
   it('has data directories that agree while it runs', async () => {
     // After an election, logs differ until the new leader has repaired them.
     await expect
-      .poll(() => compareEtcdLogs(findEtcdDataDirectories(live.place.folder), false))
+      .poll(() => compareEtcdLogs(findEtcdDataDirectories(live.dataFolder.folder), false))
       .toMatchObject({ differs: null, logs: IDS.map((name) => ({ name })) });
   });
 
@@ -169,7 +169,11 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
   let folder: string;
   let live: LiveEtcdCluster;
   async function start(): Promise<void> {
-    const options = { place: await prepareEtcdDataFolder(folder, 1), snapshotCount: 4, timing };
+    const options = {
+      dataFolder: await prepareEtcdDataFolder(folder, 1),
+      snapshotCount: 4,
+      timing,
+    };
     live = await LiveEtcdCluster.start(program as EtcdBinary, 1, options);
   }
   /** Each test starts with enough entries for a snapshot. */
@@ -255,7 +259,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     writeFileSync(failing, `#!/bin/sh\necho '${line}' >&2\nexit 2\n`, { mode: 0o755 });
     const printed: string[] = [];
     live = await LiveEtcdCluster.start({ path: failing, version: '3.99.0' }, 1, {
-      place: await prepareEtcdDataFolder(folder, 1),
+      dataFolder: await prepareEtcdDataFolder(folder, 1),
       print: (sentence) => printed.push(sentence),
     });
     const minor = version.split('.', 2).join('.');
@@ -267,7 +271,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
   });
 
   it('ignores a change that etcd logs and then rejects', async () => {
-    expect(await live.add('S1', true, live.place.seats['S1']?.url)).toBe(false);
+    expect(await live.add('S1', true, live.dataFolder.servers['S1']?.url)).toBe(false);
     const { disk } = live.member('S1').tracker;
     await expect
       .poll(() => disk.entries(1).map(({ command }) => command))

@@ -52,7 +52,7 @@ export class LiveEtcdCluster {
   readonly run: LiveRun;
   /** The output of all `GET /events`. */
   readonly saved: string[] = [];
-  readonly place: EtcdDataFolder;
+  readonly dataFolder: EtcdDataFolder;
   /** The requests in the run that were heartbeats on the wire. */
   readonly heartbeats = new WeakSet<object>();
   readonly #stalls: (readonly [from: number, to: number])[] = [];
@@ -68,9 +68,9 @@ export class LiveEtcdCluster {
   /** Time in ms for which this program stands still after the next heartbeat. */
   #stall = 0;
 
-  private constructor(cluster: EtcdCluster, place: EtcdDataFolder) {
+  private constructor(cluster: EtcdCluster, dataFolder: EtcdDataFolder) {
     this.cluster = cluster;
-    this.place = place;
+    this.dataFolder = dataFolder;
     const { observer } = cluster;
     const leaves = observer.onSend.bind(observer);
     observer.onSend = (message, arrives) => {
@@ -92,11 +92,11 @@ export class LiveEtcdCluster {
     nodes: number,
     options: Partial<EtcdClusterOptions> = {},
   ): Promise<LiveEtcdCluster> {
-    const place = options.place ?? (await prepareEtcdDataFolder(null, nodes));
+    const dataFolder = options.dataFolder ?? (await prepareEtcdDataFolder(null, nodes));
     const timing = { heartbeatInterval: 100, electionTimeout: 1000 };
     const defaults = { timing, latency: [12, 18], snapshotCount: null, origins: [] } as const;
-    const all = { program, place, print: () => undefined, ...defaults, ...options };
-    return new LiveEtcdCluster(await EtcdCluster.start(all), place);
+    const all = { program, dataFolder, print: () => undefined, ...defaults, ...options };
+    return new LiveEtcdCluster(await EtcdCluster.start(all), dataFolder);
   }
 
   /** The periods of the run, in ms, in which this program stood still and saw no message. */
@@ -192,7 +192,7 @@ export class LiveEtcdCluster {
   async end(): Promise<void> {
     clearInterval(this.#timer);
     await this.cluster.end();
-    this.place.cleanUp();
+    this.dataFolder.cleanUp();
   }
 
   #poll(): void {

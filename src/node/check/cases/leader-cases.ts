@@ -120,7 +120,9 @@ export const LEADER_CASES: readonly Case[] = [
       const hasNewTerm = () => node.term > term;
       const hasSteppedDown = await node.reaches(term, 'S3', hasNewTerm).catch((error: unknown) => {
         const hasFallenSilent = error instanceof StoppedLeading && node.isSilent;
-        const sawHigherTerm = node.sent.appends(term).some(({ reply }) => reply && reply.term > term);
+        const sawHigherTerm = node.sent
+          .appends(term)
+          .some(({ reply }) => reply && reply.term > term);
         if (hasFallenSilent && sawHigherTerm) return true;
         throw error;
       });
