@@ -66,6 +66,17 @@ describe('The inferred state of a sender', () => {
     expect(afterSendingRequest(later, 'S3', append(), []).node).toBe(later);
   });
 
+  it('keeps its commitIndex when an overtaken heartbeat has a lower one', () => {
+    const overtaken = append({ prevLogIndex: 1, prevLogTerm: 1 });
+    const { node } = afterSendingRequest(
+      leader,
+      'S2',
+      append({ ...overtaken.body, leaderCommit: 1 }),
+      [],
+    );
+    expect(afterSendingRequest(node, 'S3', overtaken, []).node.commitIndex).toBe(1);
+  });
+
   it('gets the entries that it refers to from other logs, or else as placeholders', () => {
     expect(logAfter([Log.of([X, X])])).toEqual([X]);
     expect(logAfter([])).toEqual([{ term: 1, command: '?' }]);
