@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, type TestContext } from 'vitest';
 import { CASES } from '../../../src/node/check/cases.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
 import {
@@ -8,10 +8,15 @@ import {
 import { editedExampleCommand, OTHER_LANGUAGES, type Edit } from './example-node.js';
 import { simulatedNodes } from './simulated-node.js';
 
-/** Listens to the program's first election, as the first case does, and then probes it. */
-async function agreeWith(edits: readonly Edit[], hints: LanguageHints = {}) {
+function programOf({ onTestFinished }: TestContext, edits: readonly Edit[], hints?: LanguageHints) {
   const program = new ProgramUnderTest(editedExampleCommand(...edits), hints);
   onTestFinished(() => program.close());
+  return program;
+}
+
+/** Listens to the program's first election, as the first case does, and then probes it. */
+async function agreeWith(test: TestContext, edits: readonly Edit[], hints?: LanguageHints) {
+  const program = programOf(test, edits, hints);
   const terms: number[] = [];
   const node = await program.startNode(3, ({ request }) => terms.push(request.term));
   while (terms.length === 0) await node.waitForCall(1000);
@@ -61,9 +66,9 @@ const refusing = (condition: string): Edit => [
   `if (!handle || !body || ${condition})`,
 ];
 
-describe('a node that has understood the probes', { timeout: 120_000 }, () => {
-  it('may say no with an error status, and is not blamed for a request that it calls bad', async () => {
-    const { program } = await agreeWith([
+describe.concurrent('a node that has understood the probes', () => {
+  it('may say no with an error status, and is not blamed for a request that it calls bad', async (test) => {
+    const { program } = await agreeWith(test, [
       ONE_ELECTION,
       refusing('body.term === 7'),
       ['JSON.stringify(handle(body))', 'withStatus(JSON.stringify(handle(body)))'],
@@ -79,8 +84,8 @@ describe('a node that has understood the probes', { timeout: 120_000 }, () => {
     });
   });
 
-  it('is not judged by heartbeats that leave out its log', async () => {
-    const { program } = await agreeWith([
+  it('is not judged by heartbeats that leave out its log', async (test) => {
+    const { program } = await agreeWith(test, [
       [
         "call(peer, '/append_entries', body)",
         "call(peer, '/heartbeat', { term: currentTerm, leaderId: id })",
@@ -105,71 +110,72 @@ describe('a node that has understood the probes', { timeout: 120_000 }, () => {
   });
 });
 
-describe('the probes', { timeout: 120_000 }, () => {
-  it.each(Object.entries(OTHER_LANGUAGES))('learn the language of %s', async (_, edits) => {
-    const { program, firstTerm } = await agreeWith([ONE_ELECTION, ...edits]);
+describe.concurrent('the probes', () => {
+  it.for(Object.entries(OTHER_LANGUAGES))('learn the language of %s', async ([, edits], test) => {
+    const { program, firstTerm } = await agreeWith(test, [ONE_ELECTION, ...edits]);
     expect(firstTerm).toBe(1);
     expect(await answersOf(program)).toEqual(RIGHT_ANSWERS);
   });
 
-  it("use the user's route and sample entry", async () => {
+  it("use the user's route and sample entry, and add an index to it", async (test) => {
     const { program } = await agreeWith(
+      test,
       [ONE_ELECTION, ["['/append_entries'", "['/in'"], refusing('body.entries?.some((e) => !e.k)')],
       { routes: { append: '/in' }, sampleEntry: { k: 'x' } },
     );
     expect(await answersOf(program)).toEqual(RIGHT_ANSWERS);
+    expect(program.translator.language.entries.hasIndex).toBe(true);
   });
 
-  it.each<readonly [string, boolean, readonly Edit[]]>([
-    ['accepts', true, []],
-    ['rejects', false, [refusing("body.entries?.some((e) => 'index' in e)")]],
-  ])('add an index to a sample entry if the node %s it: %s', async (_, hasIndex, edits) => {
-    const { program } = await agreeWith([ONE_ELECTION, ...edits], { sampleEntry: { k: 'x' } });
-    expect(program.translator.language.entries.hasIndex).toBe(hasIndex);
+  it('leave the index out of a sample entry if the node rejects it', async (test) => {
+    const edits = [ONE_ELECTION, refusing("body.entries?.some((e) => 'index' in e)")];
+    const { program } = await agreeWith(test, edits, { sampleEntry: { k: 'x' } });
+    expect(program.translator.language.entries.hasIndex).toBe(false);
   });
 
-  it.each<readonly [string, Edit]>([
+  it.for<readonly [string, Edit]>([
     ['/request_vote with status 404', ['routes.get(incoming.url)', 'undefined']],
     ['/append_entries with status 400', refusing('body.entries?.length')],
     ['a lower term than the request’s', ['handle(body)', '{ term: 0, voteGranted: true }']],
     ['not the ones after them', ['handle(body)', 'handle({ ...body, entries: [] })']],
-  ])('give up first with "%s"', async (cause, edit) => {
-    await expect(agreeWith([edit])).rejects.toThrow(new RegExp(`^.*${cause}[^]*no verdict`));
+  ])('give up first with "%s"', async ([cause, edit], test) => {
+    await expect(agreeWith(test, [edit])).rejects.toThrow(new RegExp(`^.*${cause}[^]*no verdict`));
   });
 
-  it('leave one note for each unknown route', async () => {
-    const { program } = await agreeWith([
+  it('leave one note for each unknown route', async (test) => {
+    const program = programOf(test, [
       [
         'const { hostname',
         `await Promise.all(['/sync', '/sync', '/sync?from=2', '/stats'].map((route, n) => call(peers[0], route, { n })));
         const { hostname`,
       ],
     ]);
+    await program.startNode(3, () => undefined);
     expect([...program.notes.values()].toSorted()).toEqual([
       expect.stringContaining('POST /stats'),
       expect.stringContaining('POST /sync'),
     ]);
   });
 
-  it('doubt a second vote if the node has never shown a candidate’s id', async () => {
+  it('doubt a second vote if the node has never shown a candidate’s id', async (test) => {
     const edits: Edit[] = [
       ['    candidateId: id,\n', ''],
       ['votedFor === null ||', 'true ||'],
     ];
-    await expect(agreeWith(edits)).rejects.toThrow('cannot read the candidate’s id');
+    await expect(agreeWith(test, edits)).rejects.toThrow('cannot read the candidate’s id');
   });
 
-  it('doubt a refusal if the other servers’ ids cannot be derived', async () => {
+  it('doubt a refusal if the other servers’ ids cannot be derived', async (test) => {
     const edits: Edit[] = [
       ['Number(RAFT_ID)', "'alpha'"],
       ['&& canVote', "&& canVote && ['beta', 'gamma'].includes(candidateId)"],
     ];
-    await expect(agreeWith(edits)).rejects.toThrow('may not know its id');
+    await expect(agreeWith(test, edits)).rejects.toThrow('may not know its id');
   });
 
-  it('notice a node that keeps its state outside its data folder', async () => {
+  it('notice a node that keeps its state outside its data folder', async (test) => {
     const edit: Edit = ['join(RAFT_DATA,', 'join(import.meta.dirname,'];
-    await expect(agreeWith([edit])).rejects.toThrow('a term from an earlier process');
+    await expect(agreeWith(test, [edit])).rejects.toThrow('a term from an earlier process');
   });
 
   it('come before every verdict', async () => {

@@ -1,20 +1,32 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createTempFolder } from '../http/in-process-cluster.js';
+import { deleteFolderOnExit } from '../../../src/node/processes/delete-folder-on-exit.js';
+
+export type Edit = readonly [string, string];
+
+/** Not deleted with `onTestFinished`, which cannot tell concurrent tests apart. */
+const folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
+deleteFolderOnExit(folder);
+
+/** No test cuts the power. The first timeouts are short, and grow to the usual ones for a busy machine. */
+const LESS_WAITING: readonly Edit[] = [
+  ['flush: true', 'flush: false'],
+  ['const MIN_ELECTION_MS = 150;', 'let resets = 0;'],
+  ['MIN_ELECTION_MS', 'Math.min(150, 10 * 2 ** resets++)'],
+];
 
 /** The command that starts a copy of the example node, with each text replaced by the other of its pair. */
-export function editedExampleCommand(...edits: readonly (readonly [string, string])[]): string[] {
+export function editedExampleCommand(...edits: readonly Edit[]): string[] {
   let source = readFileSync('examples/node.mjs', 'utf8');
-  for (const [text, replacement] of edits) {
+  for (const [text, replacement] of [...edits, ...LESS_WAITING]) {
     if (!source.includes(text)) throw new Error(`The example does not contain "${text}".`);
     source = source.replaceAll(text, replacement);
   }
-  const file = join(createTempFolder(), 'node.mjs');
+  const file = join(mkdtempSync(join(folder, 'node-')), 'node.mjs');
   writeFileSync(file, source);
   return [process.execPath, file];
 }
-
-export type Edit = readonly [string, string];
 
 const OMIT_ZEROS = `
 const snake = (name) => name.replaceAll(/[A-Z]/g, (letter) => '_' + letter.toLowerCase());

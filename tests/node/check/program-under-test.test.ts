@@ -63,11 +63,8 @@ describe("a user's program", () => {
         const { hostname`,
       ],
     );
-    await expect(startSecondNode(command)).rejects.toThrow('| cannot reach a peer');
-  });
-
-  it('ends the check when it neither sends nor serves RequestVote', async () => {
-    const command = editedExampleCommand(SILENT, ["['/request_vote'", "['/vote'"]);
-    await expect(startSecondNode(command)).rejects.toThrow('/request_vote with status 404');
+    await expect(startSecondNode(command)).rejects.toThrow(
+      /request_vote with status 404[^]*\| cannot reach a peer/,
+    );
   });
 });

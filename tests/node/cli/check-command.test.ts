@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { checkTexts } from '../../../src/node/check/check-texts.js';
 import { runCheckCommand } from '../../../src/node/cli/check-command.js';
 import { runWatchCommand } from '../../../src/node/cli/watch-command.js';
@@ -9,17 +10,33 @@ import { buildCli } from '../../support/real-processes.js';
 import { editedExampleCommand } from '../check/example-node.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
 
+// The stories outlast the command.
+beforeAll(() => {
+  const folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
+  vi.stubEnv('TMPDIR', folder);
+  return () => {
+    vi.unstubAllEnvs();
+    rmSync(folder, { recursive: true });
+  };
+});
+
+/** The cases about logs and leaders are then left out. */
+const NO_APPEND_ROUTE = ["['/append_entries', handleAppendEntries],", ''] as const;
+
+const QUICK_RETRIES = [
+  '(1 + Math.random())',
+  "(1 + Math.random()) / (role === 'candidate' ? 2 : 1)",
+] as const;
+
 async function check(...args: readonly string[]) {
-  vi.stubEnv('TMPDIR', createTempFolder());
-  onTestFinished(() => void vi.unstubAllEnvs());
   const [out, err]: [string[], string[]] = [[], []];
   const code = await runCheckCommand(args, { out: (t) => out.push(t), err: (t) => err.push(t) });
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 
-describe('raftarium check', () => {
+describe.concurrent('raftarium check, which mostly waits for its node,', () => {
   it('finds no broken rule in the example node', async () => {
-    const command = editedExampleCommand();
+    const command = [process.execPath, 'examples/node.mjs'];
     const { code, out } = await check('--submit', '/submit', '--durable', '--', ...command);
     expect(out).toContain('No rule is broken');
     expect(code).toBe(0);
@@ -27,6 +44,8 @@ describe('raftarium check', () => {
 
   it("reports a second vote first, in the node's own spelling, with a story", async () => {
     const command = editedExampleCommand(
+      NO_APPEND_ROUTE,
+      QUICK_RETRIES,
       ['votedFor === null || votedFor === candidateId', 'true'],
       ['candidateId', 'candidate_id'],
       ['voteGranted', 'vote_granted'],
@@ -45,7 +64,7 @@ describe('raftarium check', () => {
   });
 
   it('exits with 2 for a half-written node with --strict', async () => {
-    const command = editedExampleCommand(["['/append_entries', handleAppendEntries],", '']);
+    const command = editedExampleCommand(NO_APPEND_ROUTE, QUICK_RETRIES);
     const { code, out } = await check('--strict', '--json', '--', ...command);
     expect(JSON.parse(out)).toMatchObject({
       verdict: 'unchecked',
@@ -55,6 +74,14 @@ describe('raftarium check', () => {
     expect(code).toBe(2);
   });
 
+  it('says so when the program calls its peers but listens elsewhere', async () => {
+    const { code, out } = await check('--', ...editedExampleCommand(['Number(port)', '0']));
+    expect(out).toContain('does not listen at 127.0.0.1:');
+    expect(code).toBe(2);
+  });
+});
+
+describe('raftarium check', () => {
   it.each([
     [['./node'], checkTexts.noCommand],
     [['--'], checkTexts.noCommand],
@@ -101,12 +128,6 @@ describe('raftarium check', () => {
     const { code, out } = await check('--', 'sh', '-c', script);
     expect(out).toContain('exited with code 3');
     expect(out).toContain(String.raw`| id 0=0\u000d!`);
-    expect(code).toBe(2);
-  });
-
-  it('says so when the program calls its peers but listens elsewhere', async () => {
-    const { code, out } = await check('--', ...editedExampleCommand(['Number(port)', '0']));
-    expect(out).toContain('does not listen at 127.0.0.1:');
     expect(code).toBe(2);
   });
 

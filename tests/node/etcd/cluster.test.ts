@@ -222,16 +222,6 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     });
   }
 
-  /** Adds the learner S2, replaces it with S3 at the same address, and promotes S3. */
-  async function replaceAndPromoteLearner(): Promise<void> {
-    const url = await addLearner();
-    await expect.poll(() => membersAt('S2')).toEqual({ voters: [['S1']], learners: ['S2'] });
-    await changeVoters(['S1']);
-    await addLearner(url);
-    await changeVoters(['S1', 'S3']);
-    await expect.poll(() => membersAt('S3')).toEqual({ voters: [['S1', 'S3']], learners: [] });
-  }
-
   it('takes a snapshot, which an added learner installs, and the learner refuses writes', async () => {
     await expect
       .poll(() => live.shown('S1')?.node.log.snapshot?.data)
@@ -280,14 +270,15 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     expect(live.falseAlarms()).toEqual([]);
   });
 
-  it('replaces a learner at the same address, and promotes the new one', async () => {
-    await replaceAndPromoteLearner();
+  it('replaces a learner at the same address, promotes the new one, and restarts only these members', async () => {
+    const url = await addLearner();
+    await expect.poll(() => membersAt('S2')).toEqual({ voters: [['S1']], learners: ['S2'] });
+    await changeVoters(['S1']);
+    await addLearner(url);
+    await changeVoters(['S1', 'S3']);
+    await expect.poll(() => membersAt('S3')).toEqual({ voters: [['S1', 'S3']], learners: [] });
     await expect.poll(() => live.disagreements()).toEqual([]);
     expect(live.falseAlarms()).toEqual([]);
-  });
-
-  it('restarts only the current members from its data folder', async () => {
-    await replaceAndPromoteLearner();
     await live.end();
     await start();
     expect(live.cluster.members.map(({ isRunning }) => isRunning)).toEqual([true, false, true]);

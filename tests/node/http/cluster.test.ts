@@ -5,13 +5,15 @@ import { pollUntil, type LocalCluster } from '../../../src/node/http/local-clust
 import type { NodeStateResponse } from '../../../src/node/http/state-response.js';
 import {
   createNodeClient,
+  electLeader,
   SLOW_ELECTION_ARGS,
   startCluster,
 } from '../../support/real-processes.js';
+import { InProcessCluster } from './in-process-cluster.js';
 
 /** Runs a test with three separate processes. */
 async function withCluster(test: (cluster: LocalCluster) => Promise<void>): Promise<void> {
-  const cluster = await startCluster(3, [...SLOW_ELECTION_ARGS, '--allow-faults']);
+  const cluster = await startCluster(3, SLOW_ELECTION_ARGS);
   try {
     await test(cluster);
   } finally {
@@ -57,24 +59,6 @@ function waitUntilApplied(
   });
 }
 
-/** Cuts off or pauses the leader, and returns its state. Tries again if it was deposed just before. */
-function isolateLeader(cluster: LocalCluster, fault: 'cut' | 'pause'): Promise<NodeStateResponse> {
-  return pollUntil(`a leader to ${fault}`, async () => {
-    const { id } = (await cluster.waitForLeader()).leader;
-    expect(await post(cluster, id, `/fault/${fault}`)).toMatchObject({ status: 200 });
-    const state = await createNodeClient(cluster.urlOf(id)).state();
-    if (state.role === 'leader') return state;
-    await post(cluster, id, fault === 'cut' ? '/fault/heal' : '/fault/resume');
-    return null;
-  });
-}
-
-const waitForLeaderAfter = (cluster: LocalCluster, term: number) =>
-  pollUntil(`the leader of a term after ${term}`, async () => {
-    const states = await cluster.fetchStates();
-    return states.find(({ role, currentTerm }) => role === 'leader' && currentTerm > term) ?? null;
-  });
-
 describe.concurrent('three processes', () => {
   it('elect one leader that the others follow (§5.2)', () =>
     withCluster(async (cluster) => {
@@ -113,24 +97,6 @@ describe.concurrent('three processes', () => {
       expect(machines).toEqual([{ x: '5' }, { x: '5' }, { x: '5' }]);
     }));
 
-  it('elect a new leader after kill -9, and catch the old one up when it restarts', () =>
-    withCluster(async (cluster) => {
-      const { leader } = await cluster.waitForLeader();
-      const first = await sendUntilCommitted(cluster, leader.id, 'SET x = 1');
-      await waitUntilApplied(cluster, first.index);
-      await cluster.stopNode(leader.id, 'SIGKILL');
-      const { leader: next } = await cluster.waitForLeader();
-      expect(next.currentTerm).toBeGreaterThan(leader.currentTerm);
-      const { index } = await sendUntilCommitted(cluster, next.id, 'SET y = 1');
-      const log = await waitUntilApplied(cluster, index, 2);
-      expect([log[first.index - 1], log[index - 1]]).toMatchObject([
-        { command: 'SET x = 1' },
-        { command: 'SET y = 1' },
-      ]);
-      await cluster.startNode(leader.id);
-      expect(await waitUntilApplied(cluster, index)).toEqual(log);
-    }));
-
   it('replicate a long log in full when a follower restarts with an empty one', () =>
     withCluster(async (cluster) => {
       const { leader, followers } = await cluster.waitForLeader();
@@ -147,65 +113,61 @@ describe.concurrent('three processes', () => {
       await cluster.startNode(id);
       expect(await waitUntilApplied(cluster, log.length)).toEqual(log);
     }));
+});
 
-  it('overwrite a partitioned leader’s uncommitted entry when it rejoins (§5.3)', () =>
-    withCluster(async (cluster) => {
-      const leader = await isolateLeader(cluster, 'cut');
-      const lost = post(cluster, leader.id, '/request', { command: 'SET x = lost' });
-      const others = cluster.endpoints.filter(({ id }) => id !== leader.id);
-      const next = await waitForLeaderAfter(cluster, leader.currentTerm);
-      const { index } = await sendUntilCommitted(cluster, next.id, 'SET x = kept');
-      const cutOff = createNodeClient(cluster.urlOf(leader.id));
-      await pollUntil('the entry', async () => (await cutOff.state()).lastLogIndex > 0 || null);
-      expect(await cutOff.state()).toMatchObject({
-        role: 'leader',
-        currentTerm: leader.currentTerm,
-        cut: others.map(({ id }) => id),
-        log: [{ command: 'SET x = lost' }],
-        commitIndex: 0,
-      });
+describe('three nodes', () => {
+  const waitForValue = (nodes: InProcessCluster, x: string) =>
+    Promise.all(
+      nodes.endpoints.map(({ id }) => nodes.waitForState(id, ({ machine }) => machine['x'] === x)),
+    );
 
-      await post(cluster, leader.id, '/fault/heal');
-      const log = await waitUntilApplied(cluster, index);
-      expect(log.map(({ command }) => command)).not.toContain('SET x = lost');
-      const { status, body } = await lost;
-      expect(status).toBe(503);
-      expect(['overwritten', 'timed-out']).toContain((body as { error: string }).error);
-    }));
+  it('overwrite a partitioned leader’s uncommitted entry when it rejoins (§5.3)', async () => {
+    const nodes = await InProcessCluster.startWithLeader('');
+    await nodes.client('S1').post('/fault/cut', {});
+    const lost = nodes.client('S1').post('/request', { command: 'SET x = lost' });
+    await electLeader(nodes.client('S2'));
+    await nodes.sendCommand('S2', 'SET x = kept');
+    expect(await nodes.waitForState('S1', ({ lastLogIndex }) => lastLogIndex > 0)).toMatchObject({
+      role: 'leader',
+      currentTerm: 1,
+      cut: ['S2', 'S3'],
+      log: [{ command: 'SET x = lost' }],
+      commitIndex: 0,
+    });
+    await nodes.client('S1').post('/fault/heal', {});
+    // Its calls across the cut do not time out here, so S2 cannot reach it.
+    await electLeader(nodes.client('S3'));
+    await nodes.sendCommand('S3', 'GET x');
+    const [{ log } = { log: [] }] = await waitForValue(nodes, 'kept');
+    expect(log.map(({ command }) => command)).not.toContain('SET x = lost');
+    expect(await lost).toMatchObject({ status: 503, body: { error: 'overwritten' } });
+  });
 
-  it('keep committing after an RPC with the highest accepted term', () =>
-    withCluster(async (cluster) => {
-      const { leader, followers } = await cluster.waitForLeader();
-      const { id } = followers[0] as NodeStateResponse;
-      const maxTerm = Date.now();
-      const requestVote = (term: number) =>
-        post(cluster, id, '/request_vote', {
-          term,
-          candidateId: leader.id,
-          lastLogIndex: 0,
-          lastLogTerm: 0,
-        });
-      expect(await requestVote(2 * maxTerm)).toMatchObject({ status: 400 });
-      expect(await requestVote(maxTerm)).toMatchObject({
-        body: { term: maxTerm, voteGranted: true },
-      });
-      const { index, term } = await sendUntilCommitted(cluster, id, 'SET x = 1');
-      expect(term).toBeGreaterThan(maxTerm);
-      await waitUntilApplied(cluster, index);
-    }));
+  it('keep committing after an RPC with the highest accepted term', async () => {
+    const nodes = await InProcessCluster.startWithLeader('');
+    const maxTerm = Date.now();
+    const requestVote = (term: number) =>
+      nodes
+        .client('S2')
+        .post('/request_vote', { term, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 });
+    expect(await requestVote(2 * maxTerm)).toMatchObject({ status: 400 });
+    expect(await requestVote(maxTerm)).toMatchObject({
+      body: { term: maxTerm, voteGranted: true },
+    });
+    await electLeader(nodes.client('S2'));
+    expect(await nodes.sendCommand('S2', 'SET x = 1')).toMatchObject({ term: maxTerm + 1 });
+    await waitForValue(nodes, '1');
+  });
 
-  it('replace a paused leader, and catch it up when it resumes', () =>
-    withCluster(async (cluster) => {
-      const leader = await isolateLeader(cluster, 'pause');
-      const next = await waitForLeaderAfter(cluster, leader.currentTerm);
-      const { index } = await sendUntilCommitted(cluster, next.id, 'SET x = 1');
-      expect(await createNodeClient(cluster.urlOf(leader.id)).state()).toMatchObject({
-        paused: true,
-        lastApplied: 0,
-      });
-      await post(cluster, leader.id, '/fault/resume');
-      await waitUntilApplied(cluster, index);
-    }));
+  it('replace a paused leader, and catch it up when it resumes', async () => {
+    const nodes = await InProcessCluster.startWithLeader('');
+    await nodes.client('S1').post('/fault/pause', {});
+    await electLeader(nodes.client('S2'));
+    await nodes.sendCommand('S2', 'SET x = 1');
+    expect(await nodes.client('S1').state()).toMatchObject({ paused: true, lastApplied: 0 });
+    await nodes.client('S1').post('/fault/resume', {});
+    await waitForValue(nodes, '1');
+  });
 });
 
 describe.concurrent('200 requests from 8 concurrent clients, with the leader killed midway', () => {

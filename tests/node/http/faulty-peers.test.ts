@@ -230,7 +230,7 @@ describe.concurrent('a leader that cannot replicate to a majority', () => {
         if (incoming.url === '/request_vote') agreeablePeer(incoming, reply);
         else reply(500, '');
       });
-      const node = await peers.start({});
+      const node = await peers.start({ ...NO_TIMEOUT_LIMITS, clientTimeout: 100 });
       const response = await electAndWrite(node);
       expect(response).toMatchObject({ status: 503, body: { error: 'timed-out' } });
       expect(await node.state()).toMatchObject({ log: [{ command: 'SET x = 1' }], commitIndex: 0 });
