@@ -233,6 +233,15 @@ describe('raftarium cluster', () => {
     },
   );
 
+  it('accepts a folder in which only one member has another port', async () => {
+    const nodes = await InProcessCluster.startWithLeader('joint-consensus');
+    await nodes.sendCommand('S1', 'SET x = 1');
+    await nodes.client('S1').post('/members', { voters: ['S1', 'S2'] });
+    const [, moved] = await reserveEndpoints(2);
+    const endpoints = nodes.endpoints.map((one) => (one.id === moved?.id ? moved : one));
+    expect(() => checkStoredPorts(nodes.folder, endpoints)).not.toThrow();
+  });
+
   it('serves the page that it links to, and uses the user’s folder, when run from a checkout', async () => {
     const [endpoint] = await reserveEndpoints(1);
     const folder = createTempFolder();

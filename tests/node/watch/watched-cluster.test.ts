@@ -68,6 +68,18 @@ it.each(Object.entries(OTHER_LANGUAGES).filter(([name]) => !name.includes('pre-v
   },
 );
 
+it('does not confirm a repeated write with the entry of the first', async () => {
+  const { cluster } = createCluster(editedExampleCommand());
+  const nodes = (await cluster.start([])).map(createNodeClient);
+  const { commitIndex } = await (await commit(nodes, 'SET x = 1')).state();
+  const reply = await pollUntil('the second write', async () => {
+    const leader = await commit(nodes, 'SET x = 2');
+    const { status, body } = await leader.post('/request', { command: 'SET x = 1' });
+    return status === 200 ? (body as { index: number }) : null;
+  });
+  expect(reply.index).toBeGreaterThan(commitIndex);
+});
+
 /** Neither the route nor the fields say which RPC this is. */
 const asksOnlyWithTerm = () =>
   editedExampleCommand([
