@@ -115,12 +115,12 @@ describe.concurrent('three processes', () => {
     }));
 });
 
-describe('three nodes', () => {
-  const waitForValue = (nodes: InProcessCluster, x: string) =>
-    Promise.all(
-      nodes.endpoints.map(({ id }) => nodes.waitForState(id, ({ machine }) => machine['x'] === x)),
-    );
+const waitForValue = (nodes: InProcessCluster, x: string) =>
+  Promise.all(
+    nodes.endpoints.map(({ id }) => nodes.waitForState(id, ({ machine }) => machine['x'] === x)),
+  );
 
+describe('three nodes', () => {
   it('overwrite a partitioned leader’s uncommitted entry when it rejoins (§5.3)', async () => {
     const nodes = await InProcessCluster.startWithLeader('');
     await nodes.client('S1').post('/fault/cut', {});
@@ -135,7 +135,7 @@ describe('three nodes', () => {
       commitIndex: 0,
     });
     await nodes.client('S1').post('/fault/heal', {});
-    // Its calls across the cut do not time out here, so S2 cannot reach it.
+    // S2's calls across the cut never time out here, so another leader must reach S1.
     await electLeader(nodes.client('S3'));
     await nodes.sendCommand('S3', 'GET x');
     const [{ log } = { log: [] }] = await waitForValue(nodes, 'kept');
