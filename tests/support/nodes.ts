@@ -1,3 +1,4 @@
+import type { FactOfKind } from '../../src/core/simulation/facts.js';
 import type { RaftFact } from '../../src/core/raft/facts.js';
 import type {
   AppendEntries,
@@ -101,11 +102,9 @@ export function stepNode(
 export function findFact<K extends RaftFact['kind']>(
   result: StepResult,
   kind: K,
-): FactOf<K> | undefined {
-  return result.facts.find((fact): fact is FactOf<K> => fact.kind === kind);
+): FactOfKind<K> | undefined {
+  return result.facts.find((fact): fact is FactOfKind<K> => fact.kind === kind);
 }
-
-type FactOf<K extends RaftFact['kind']> = RaftFact & { readonly kind: K };
 
 // Inputs
 

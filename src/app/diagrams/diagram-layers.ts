@@ -24,13 +24,13 @@ export interface DiagramLayers {
   readonly StageFaultLayer: Layer<NetworkLinksProps & { onTaken: (boxes: readonly Box[]) => void }>;
   readonly FrozenAndClockRateMarks: StageLayer<{ world: World }>;
   readonly PartitionGroupNumbers: StageLayer<{ groups: readonly (readonly NodeId[])[] }>;
-  readonly StageCauseHighlights: StageLayer<{ trail: CausalChain }>;
-  readonly StageCauseNumbers: StageLayer<{ trail: CausalChain }>;
+  readonly StageCauseHighlights: StageLayer<{ chain: CausalChain }>;
+  readonly StageCauseNumbers: StageLayer<{ chain: CausalChain }>;
   readonly NodeViewNodes: StageLayer<{ view: NodePerspective; onPress: (id: NodeId) => void }>;
   readonly NodeViewScreenReaderLists: Layer<{ view: NodePerspective }>;
-  readonly SpaceTimeCauseHighlights: SpaceTimeLayer<{ trail: CausalChain }>;
-  readonly SpaceTimeCauseNumbers: SpaceTimeLayer<{ trail: CausalChain }>;
-  readonly LogCauseHighlights: LogRowLayer<{ trail: CausalChain }>;
+  readonly SpaceTimeCauseHighlights: SpaceTimeLayer<{ chain: CausalChain }>;
+  readonly SpaceTimeCauseNumbers: SpaceTimeLayer<{ chain: CausalChain }>;
+  readonly LogCauseHighlights: LogRowLayer<{ chain: CausalChain }>;
   readonly ConflictingEntryMark: LogRowLayer<{ violation: SafetyViolation }>;
   readonly NodeViewLogRow: Layer<LogRowProps & { known: PeerKnowledge; view: NodePerspective }>;
   readonly SafetyPropertyList: Layer<Record<'properties' | 'broken', readonly SafetyProperty[]>>;

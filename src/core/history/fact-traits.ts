@@ -1,6 +1,6 @@
 import type { Candidacy, LeaderVolatileState, NodeId, RaftNode } from '../raft/node.js';
 import type { Exchange } from '../simulation/exchange.js';
-import type { Fact } from '../simulation/facts.js';
+import type { Fact, FactOfKind } from '../simulation/facts.js';
 
 /** Everything that the timeline, the list of events and the explanations need to know about a fact. */
 interface FactTraits {
@@ -64,7 +64,6 @@ export type ExplainableField =
   | keyof LeaderVolatileState;
 
 type Kind = Fact['kind'];
-type FactOfKind<K extends Kind> = Extract<Fact, { kind: K }>;
 
 /** All traits but `does` can depend on the fact itself. */
 type Row<F extends Fact> = Pick<FactTraits, 'does'> & {

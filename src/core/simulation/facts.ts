@@ -213,3 +213,4 @@ export type WorldFact =
     };
 
 export type Fact = RaftFact | WorldFact;
+export type FactOfKind<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;

@@ -1,14 +1,14 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
-import type { FactOf } from './phrase-parts.js';
 
 /** Phrases about nodes that are not correct simulated ones: edited, buggy or real. */
 export const bugAndRealNodePhrases = {
-  'lines-edited': (fact: FactOf<'lines-edited'>) => {
+  'lines-edited': (fact: FactOfKind<'lines-edited'>) => {
     const count = Object.keys(fact.edits).length;
     if (count === 0) return [phrase('no-line-edited', fact)];
     return [count === 1 ? phrase('line-edited', fact) : phrase('lines-edited', { ...fact, count })];
   },
-  'mistake-set': (fact: FactOf<'mistake-set'>) => {
+  'mistake-set': (fact: FactOfKind<'mistake-set'>) => {
     if (fact.mistake === null) {
       return fact.node === null
         ? [phrase('no-bugs', fact)]
@@ -19,7 +19,7 @@ export const bugAndRealNodePhrases = {
       ? [phrase('bug-in-all', values)]
       : [phrase('bug-in', { ...values, node: fact.node })];
   },
-  'node-seen': (fact: FactOf<'node-seen'>) => {
+  'node-seen': (fact: FactOfKind<'node-seen'>) => {
     const log = phrase(fact.entries === 0 ? 'empty-log' : 'so-many-entries', fact);
     const values = { ...fact, log };
     if (fact.how === 'restarted') {
@@ -30,12 +30,12 @@ export const bugAndRealNodePhrases = {
     }
     return [phrase(fact.how === 'first' ? 'seen' : 'seen-again', values)];
   },
-  'node-out-of-reach': (fact: FactOf<'node-out-of-reach'>) => [
+  'node-out-of-reach': (fact: FactOfKind<'node-out-of-reach'>) => [
     phrase('out-of-reach', fact),
     phrase('process-or-way-gone', fact),
     phrase('shown-as-last-seen', fact),
   ],
-  'fault-used': (fact: FactOf<'fault-used'>) => {
+  'fault-used': (fact: FactOfKind<'fault-used'>) => {
     const action = phrase(fact.fault);
     return fact.peer === null
       ? [phrase('fault-requested', { ...fact, action })]

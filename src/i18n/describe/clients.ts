@@ -1,25 +1,25 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
-import type { FactOf } from './phrase-parts.js';
 
 /** Phrases about clients and their commands. */
 export const clientPhrases = {
-  'not-leader': (fact: FactOf<'not-leader'>) => {
+  'not-leader': (fact: FactOfKind<'not-leader'>) => {
     if (fact.successor !== undefined)
       return [phrase('takes-none-now', { ...fact, successor: fact.successor })];
     return fact.leader === null
       ? [phrase('knows-no-leader', fact)]
       : [phrase('does-not-lead', { ...fact, leader: fact.leader })];
   },
-  'client-asked': ({ client, sequence, ...fact }: FactOf<'client-asked'>) =>
+  'client-asked': ({ client, sequence, ...fact }: FactOfKind<'client-asked'>) =>
     client === undefined || sequence === undefined
       ? [phrase('client-asks', fact)]
       : [phrase('sends-numbered', { ...fact, client, sequence })],
-  'client-forwarded': (fact: FactOf<'client-forwarded'>) => [
+  'client-forwarded': (fact: FactOfKind<'client-forwarded'>) => [
     phrase('passes-on', { ...fact, command: commandInSentence(fact.command) }),
     phrase(fact.command.startsWith('GET ') ? 'values-may-be-old' : 'only-leader-takes', fact),
   ],
-  'client-answered': (fact: FactOf<'client-answered'>) => {
+  'client-answered': (fact: FactOfKind<'client-answered'>) => {
     const { answer } = fact;
     if ('index' in answer) {
       const values = { ...fact, index: answer.index };

@@ -1,7 +1,7 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { VoteDecision } from '../../teaching/marks/election-marks.js';
 import type { LogEnd, MarkedEvent } from '../../teaching/marks/mark-types.js';
 import { phrase } from '../phrases.js';
-import type { FactOf } from './phrase-parts.js';
 
 type NamedLogEnd = LogEnd & { readonly node: string };
 
@@ -37,7 +37,7 @@ function voteReasons(fact: VoteDecision, event: MarkedEvent) {
 }
 
 function timeoutReasons(
-  fact: FactOf<'election-started' | 'pre-vote-started'>,
+  fact: FactOfKind<'election-started' | 'pre-vote-started'>,
   { after }: MarkedEvent,
 ) {
   if (after.event.facts.some(({ kind }) => kind === 'timed-out-by-hand'))
@@ -46,56 +46,56 @@ function timeoutReasons(
   return fact.waited > 0 ? [phrase('timer-ran-out', { ms: Math.round(fact.waited) })] : [];
 }
 
-const splitVoteNote = (fact: FactOf<'vote-counted'>, { marks }: MarkedEvent) =>
+const splitVoteNote = (fact: FactOfKind<'vote-counted'>, { marks }: MarkedEvent) =>
   marks.some((mark) => mark.kind === 'tally' && mark.result === 'split' && mark.term === fact.term)
     ? [phrase('split-vote'), phrase('nobody-can-win', fact)]
     : [];
 
 /** For each kind of fact, the verdict of its note and then its reasons. A tally needs no note. */
 export const electionNotes = {
-  'election-started': (fact: FactOf<'election-started'>, event: MarkedEvent) => [
+  'election-started': (fact: FactOfKind<'election-started'>, event: MarkedEvent) => [
     phrase('asks-for-votes', fact),
     ...(event.marks.some(({ kind }) => kind === 'ring')
       ? timeoutReasons(fact, event)
       : [phrase(fact.rule === 'transfer' ? 'leader-asked' : 'pre-vote-won')]),
   ],
-  'pre-vote-started': (fact: FactOf<'pre-vote-started'>, event: MarkedEvent) => [
+  'pre-vote-started': (fact: FactOfKind<'pre-vote-started'>, event: MarkedEvent) => [
     phrase('asks-first', fact),
     ...timeoutReasons(fact, event),
   ],
-  'vote-granted': (fact: FactOf<'vote-granted'>, event: MarkedEvent) => [
+  'vote-granted': (fact: FactOfKind<'vote-granted'>, event: MarkedEvent) => [
     phrase('vote-for', fact),
     ...(fact.votedFor === null ? [phrase('vote-free', fact)] : []),
     ...voteReasons(fact, event),
   ],
-  'vote-refused': (fact: FactOf<'vote-refused'>, event: MarkedEvent) => [
+  'vote-refused': (fact: FactOfKind<'vote-refused'>, event: MarkedEvent) => [
     phrase('no-vote-for', fact),
     ...voteReasons(fact, event),
   ],
-  'pre-vote-granted': (fact: FactOf<'pre-vote-granted'>, event: MarkedEvent) => [
+  'pre-vote-granted': (fact: FactOfKind<'pre-vote-granted'>, event: MarkedEvent) => [
     phrase('would-vote-for', fact),
     ...voteReasons(fact, event),
   ],
-  'pre-vote-refused': (fact: FactOf<'pre-vote-refused'>, event: MarkedEvent) => [
+  'pre-vote-refused': (fact: FactOfKind<'pre-vote-refused'>, event: MarkedEvent) => [
     phrase('would-not-vote-for', fact),
     ...voteReasons(fact, event),
   ],
   'vote-counted': splitVoteNote,
-  'term-adopted': (fact: FactOf<'term-adopted'>) => [
+  'term-adopted': (fact: FactOfKind<'term-adopted'>) => [
     phrase('steps-down', fact),
     phrase('term-is-higher', fact),
   ],
-  'leader-recognised': (fact: FactOf<'leader-recognised'>) => [
+  'leader-recognised': (fact: FactOfKind<'leader-recognised'>) => [
     phrase('follows', fact),
     phrase('has-won', fact),
   ],
-  'stepped-down': (fact: FactOf<'stepped-down'>) => [
+  'stepped-down': (fact: FactOfKind<'stepped-down'>) => [
     phrase('steps-down', fact),
     phrase(fact.rule === 'check-quorum' ? 'no-majority-heard' : 'no-longer-voter', fact),
   ],
-  'reply-ignored': (fact: FactOf<'reply-ignored'>) => [
+  'reply-ignored': (fact: FactOfKind<'reply-ignored'>) => [
     phrase('reply-too-late', fact),
     ...oldTermReasons({ ...fact, term: fact.requestTerm }),
   ],
-  'transfer-started': (fact: FactOf<'transfer-started'>) => [phrase('hands-over', fact)],
+  'transfer-started': (fact: FactOfKind<'transfer-started'>) => [phrase('hands-over', fact)],
 };

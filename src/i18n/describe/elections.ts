@@ -1,3 +1,4 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
@@ -6,10 +7,9 @@ import {
   lastHeardPhrase,
   countOfVotersPhrase,
   withLogEnds,
-  type FactOf,
 } from './phrase-parts.js';
 
-const electionReason = (fact: FactOf<'election-started'>) => {
+const electionReason = (fact: FactOfKind<'election-started'>) => {
   if (fact.rule === 'pre-vote') return phrase('has-support', fact);
   if (fact.rule === 'transfer') return phrase('was-asked-to-lead', fact);
   const values = { ...fact, ms: Math.round(fact.waited) };
@@ -18,7 +18,7 @@ const electionReason = (fact: FactOf<'election-started'>) => {
     : phrase(fact.waited > 0 ? 'timer-ran-out' : 'timer-ran-out-at-once', values);
 };
 
-const winAmongVoters = (fact: FactOf<'became-leader'>) => {
+const winAmongVoters = (fact: FactOfKind<'became-leader'>) => {
   const title = phrase('wins-among', {
     ...fact,
     share: countOfVotersPhrase(fact.votes, fact.clusterSize, fact),
@@ -29,7 +29,7 @@ const winAmongVoters = (fact: FactOf<'became-leader'>) => {
     : [title, phrase(fact.despite ? 'one-majority-wrong' : 'both-majorities', fact)];
 };
 
-const rejectionPhrases = (fact: FactOf<'vote-refused'>) => {
+const rejectionPhrases = (fact: FactOfKind<'vote-refused'>) => {
   if (fact.reason === 'not-a-voter')
     return [phrase('denies-non-voter', fact), phrase('non-voter-wrong', fact)];
   if (fact.reason === 'has-leader') {
@@ -54,7 +54,7 @@ const rejectionPhrases = (fact: FactOf<'vote-refused'>) => {
     : [phrase('log-up-to-date-wrong', fact), phrase('logs-ended-wrong', logs)];
 };
 
-const winPhrases = (fact: FactOf<'became-leader'>) => {
+const winPhrases = (fact: FactOfKind<'became-leader'>) => {
   if (isAmongVoters(fact) && (fact.votes > 0 || fact.despite !== undefined))
     return winAmongVoters(fact);
   if (fact.votes === 0) return [phrase('leads', fact)];
@@ -74,18 +74,18 @@ const NEW_TERM_TITLE_BY_ROLE = {
 
 /** Phrases about elections: a title for each fact, then its reasons. */
 export const electionPhrases = {
-  'election-started': (fact: FactOf<'election-started'>) => [
+  'election-started': (fact: FactOfKind<'election-started'>) => [
     phrase('starts-election', fact),
     electionReason(fact),
     fact.term === fact.before
       ? phrase('same-term', fact)
       : phrase(fact.asked === 0 ? 'new-term-alone' : 'new-term', fact),
   ],
-  'votes-requested-again': (fact: FactOf<'votes-requested-again'>) =>
+  'votes-requested-again': (fact: FactOfKind<'votes-requested-again'>) =>
     fact.isPreVote
       ? [phrase('asks-for-support-again', fact)]
       : [phrase('asks-again', fact), phrase('no-answer-yet', fact)],
-  'vote-granted': (fact: FactOf<'vote-granted'>) => {
+  'vote-granted': (fact: FactOfKind<'vote-granted'>) => {
     const title = phrase(fact.votedFor === fact.candidate ? 'confirms-vote' : 'votes-for', fact);
     if (fact.despite === 'already-voted') {
       return [title, phrase('voted-already-wrong', { ...fact, votedFor: fact.votedFor ?? '' })];
@@ -94,11 +94,11 @@ export const electionPhrases = {
     const why = phrase(fact.votedFor === null ? 'vote-was-free' : 'had-asked', fact);
     return fact.restartsTimer ? [title, why, phrase('timer-reset', fact)] : [title, why];
   },
-  'vote-refused': (fact: FactOf<'vote-refused'>) =>
+  'vote-refused': (fact: FactOfKind<'vote-refused'>) =>
     fact.resetsTimer === undefined || fact.reason === 'has-leader' || fact.reason === 'not-a-voter'
       ? rejectionPhrases(fact)
       : [...rejectionPhrases(fact), phrase('timer-reset-wrong', fact)],
-  'vote-counted': (fact: FactOf<'vote-counted'>) => {
+  'vote-counted': (fact: FactOfKind<'vote-counted'>) => {
     const isRepeat = fact.again && fact.despite !== 'twice';
     const grant = isRepeat ? 'hears-vote-again' : 'counts-vote';
     const title = phrase(fact.granted ? grant : 'hears-refusal', fact);
@@ -108,20 +108,20 @@ export const electionPhrases = {
       ? [...count, phrase('counted-twice-wrong', fact)]
       : [...count, phrase('old-vote-wrong', { ...fact, requestTerm: fact.despite.requestTerm })];
   },
-  'became-leader': (fact: FactOf<'became-leader'>) => [
+  'became-leader': (fact: FactOfKind<'became-leader'>) => [
     ...winPhrases(fact),
     ...(fact.byTransfer ? [phrase('completes-transfer', fact)] : []),
   ],
-  'term-adopted': (fact: FactOf<'term-adopted'>) => [
+  'term-adopted': (fact: FactOfKind<'term-adopted'>) => [
     phrase(NEW_TERM_TITLE_BY_ROLE[fact.role], fact),
     phrase('was-in-term', fact),
     phrase('higher-term-wins', fact),
   ],
-  'leader-recognised': (fact: FactOf<'leader-recognised'>) => [
+  'leader-recognised': (fact: FactOfKind<'leader-recognised'>) => [
     phrase('follows', fact),
     phrase(fact.bySnapshot ? 'sent-snapshot' : 'is-leader', fact),
   ],
-  'reply-ignored': (fact: FactOf<'reply-ignored'>) => {
+  'reply-ignored': (fact: FactOfKind<'reply-ignored'>) => {
     switch (fact.reason) {
       case 'older-term':
         return [phrase('ignores-late-reply', fact), phrase('reply-of-older-term', fact)];

@@ -1,3 +1,4 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
@@ -6,12 +7,11 @@ import {
   countOfVotersPhrase,
   withLogEnds,
   withShortCommand,
-  type FactOf,
 } from './phrase-parts.js';
 
 /** Phrases about pre-vote, CheckQuorum, leadership transfer and reads. */
 export const leadershipPhrases = {
-  'pre-vote-started': (fact: FactOf<'pre-vote-started'>) =>
+  'pre-vote-started': (fact: FactOfKind<'pre-vote-started'>) =>
     fact.term <= fact.currentTerm
       ? [phrase('starts-election', fact), phrase('same-term', fact)]
       : [
@@ -22,13 +22,13 @@ export const leadershipPhrases = {
           }),
           phrase('stays-in-term', fact),
         ],
-  'pre-vote-granted': (fact: FactOf<'pre-vote-granted'>) => [
+  'pre-vote-granted': (fact: FactOfKind<'pre-vote-granted'>) => [
     phrase('would-vote', fact),
     phrase(fact.despite === undefined ? 'would-vote-because' : 'would-vote-wrong', fact),
     phrase('is-no-vote', fact),
     ...(fact.resetsTimer ? [phrase('timer-reset-wrong', fact)] : []),
   ],
-  'pre-vote-refused': (fact: FactOf<'pre-vote-refused'>) => {
+  'pre-vote-refused': (fact: FactOfKind<'pre-vote-refused'>) => {
     switch (fact.reason) {
       case 'stale-term':
         return [phrase('would-not-vote-term', fact)];
@@ -47,14 +47,14 @@ export const leadershipPhrases = {
         ];
     }
   },
-  'pre-vote-counted': (fact: FactOf<'pre-vote-counted'>) => [
+  'pre-vote-counted': (fact: FactOfKind<'pre-vote-counted'>) => [
     ...(jointVoteCountPhrases(fact) ?? [
       phrase(fact.granted ? 'counts-support' : 'hears-no-support', fact),
     ]),
     ...(fact.despite === undefined ? [] : [phrase('support-as-vote-wrong', fact)]),
   ],
 
-  'stepped-down': (fact: FactOf<'stepped-down'>) =>
+  'stepped-down': (fact: FactOfKind<'stepped-down'>) =>
     fact.rule === 'members'
       ? [phrase('steps-down-removed', fact), phrase('led-until-committed', fact)]
       : [
@@ -66,23 +66,23 @@ export const leadershipPhrases = {
           phrase('could-not-commit', fact),
         ],
 
-  'transfer-by-hand': (fact: FactOf<'transfer-by-hand'>) => [
+  'transfer-by-hand': (fact: FactOfKind<'transfer-by-hand'>) => [
     phrase(fact.by === 'you' ? 'you-transfer' : 'is-to-transfer', fact),
   ],
-  'transfer-started': (fact: FactOf<'transfer-started'>) => [
+  'transfer-started': (fact: FactOfKind<'transfer-started'>) => [
     phrase('hands-over', fact),
     phrase(fact.missing === 0 ? 'successor-is-ready' : 'successor-lacks', fact),
     phrase('takes-no-commands', fact),
   ],
-  'timeout-now-sent': (fact: FactOf<'timeout-now-sent'>) => [
+  'timeout-now-sent': (fact: FactOfKind<'timeout-now-sent'>) => [
     phrase('tells-to-start', fact),
     phrase(fact.despite === undefined ? 'need-not-wait' : 'successor-behind-wrong', fact),
   ],
-  'timeout-now-ignored': (fact: FactOf<'timeout-now-ignored'>) => [
+  'timeout-now-ignored': (fact: FactOfKind<'timeout-now-ignored'>) => [
     phrase('ignores-transfer', fact),
     phrase(fact.term === fact.currentTerm ? 'has-no-timer' : 'is-in-other-term', fact),
   ],
-  'transfer-given-up': (fact: FactOf<'transfer-given-up'>) =>
+  'transfer-given-up': (fact: FactOfKind<'transfer-given-up'>) =>
     fact.stepsDown
       ? [phrase('ends-transfer', fact), phrase('leads-no-longer', fact)]
       : [
@@ -90,16 +90,16 @@ export const leadershipPhrases = {
           phrase('has-not-taken-over', { ...fact, ms: Math.round(fact.waited) }),
         ],
 
-  'read-taken': (fact: FactOf<'read-taken'>) => [
+  'read-taken': (fact: FactOfKind<'read-taken'>) => [
     phrase('notes-read-index', withShortCommand(fact)),
     ...(fact.noLease === undefined ? [] : [phrase(`no-lease-${fact.noLease}`, fact)]),
     phrase('confirms-first', fact),
   ],
-  'read-waits': (fact: FactOf<'read-waits'>) => [
+  'read-waits': (fact: FactOfKind<'read-waits'>) => [
     phrase('cannot-read-yet', withShortCommand(fact)),
     phrase('knows-no-commit', fact),
   ],
-  'read-confirmed': (fact: FactOf<'read-confirmed'>) => [
+  'read-confirmed': (fact: FactOfKind<'read-confirmed'>) => [
     phrase('can-read', {
       ...withShortCommand(fact),
       share: countOfVotersPhrase(fact.heard, fact.clusterSize, fact),
@@ -109,7 +109,7 @@ export const leadershipPhrases = {
       fact,
     ),
   ],
-  'read-by-lease': (fact: FactOf<'read-by-lease'>) => [
+  'read-by-lease': (fact: FactOfKind<'read-by-lease'>) => [
     phrase('reads-by-lease', { ...withShortCommand(fact), left: Math.floor(fact.left) }),
     phrase(
       fact.despite === undefined
@@ -118,7 +118,7 @@ export const leadershipPhrases = {
       fact,
     ),
   ],
-  'read-locally': (fact: FactOf<'read-locally'>) => [
+  'read-locally': (fact: FactOfKind<'read-locally'>) => [
     phrase('reads-locally', withShortCommand(fact)),
     phrase('may-be-stale', fact),
   ],

@@ -1,9 +1,10 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { OldVotersTallyField } from '../../core/raft/quorum.js';
 import type { Beat, MarkedEvent, NamedEntry } from '../../teaching/marks/mark-types.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { oldTermReasons } from './election-notes.js';
-import { entryRangePhrase, nodeIn, withShortCommand, type FactOf } from './phrase-parts.js';
+import { entryRangePhrase, nodeIn, withShortCommand } from './phrase-parts.js';
 
 const appendRequestOf = ({ exchange }: MarkedEvent) =>
   exchange?.path === '/append_entries' ? exchange.request : null;
@@ -16,7 +17,7 @@ const copiesPhrase = (count: number, size: number, { old }: OldVotersTallyField)
     ? phrase('copies', { count, size })
     : phrase('copies-in-both', { count, size, oldCount: old.count, oldSize: old.size });
 
-function acceptedNote(fact: FactOf<'append-accepted'>, event: MarkedEvent) {
+function acceptedNote(fact: FactOfKind<'append-accepted'>, event: MarkedEvent) {
   const { marks, before, after } = event;
   const isChecked = marks.some(({ kind }) => kind === 'compare') && fact.despite !== 'no-match';
   const check = { ...fact, prevLogTerm: appendRequestOf(event)?.prevLogTerm ?? 0 };
@@ -32,7 +33,7 @@ function acceptedNote(fact: FactOf<'append-accepted'>, event: MarkedEvent) {
   return [stores, phrase('sent-by', fact)];
 }
 
-function refusedNote(fact: FactOf<'append-refused'>) {
+function refusedNote(fact: FactOfKind<'append-refused'>) {
   if (fact.reason === 'stale-term') return [phrase('rejects', fact), ...oldTermReasons(fact)];
   const { ownTerm, prevLogTerm } = fact;
   const verdict = phrase('no-match', fact);
@@ -43,7 +44,7 @@ function refusedNote(fact: FactOf<'append-refused'>) {
 }
 
 /** The copies are counted from before the beat's first overwrite. */
-function overwriteNote(fact: FactOf<'entries-deleted'>, event: MarkedEvent, { events }: Beat) {
+function overwriteNote(fact: FactOfKind<'entries-deleted'>, event: MarkedEvent, { events }: Beat) {
   const count = fact.to - fact.from + 1;
   const strike = strikeOf(event);
   const isConflict = fact.leaderTerm !== null && fact.leaderTerm !== fact.ownTerm;
@@ -68,7 +69,7 @@ function overwriteNote(fact: FactOf<'entries-deleted'>, event: MarkedEvent, { ev
   ];
 }
 
-function committedNote(fact: FactOf<'committed'>, { after, marks }: MarkedEvent) {
+function committedNote(fact: FactOfKind<'committed'>, { after, marks }: MarkedEvent) {
   const nodes = marks.find((mark) => mark.kind === 'count')?.unconfirmed ?? [];
   const copies = copiesPhrase(fact.copies, fact.clusterSize, fact);
   const term = nodeIn(after, fact.node)?.currentTerm ?? 0;
@@ -83,7 +84,7 @@ function committedNote(fact: FactOf<'committed'>, { after, marks }: MarkedEvent)
 }
 
 /** Empty if a recording does not show the entry's term, which is the only reason. */
-function withheldNote(fact: FactOf<'commit-withheld'>) {
+function withheldNote(fact: FactOfKind<'commit-withheld'>) {
   if (fact.term < 0) return [];
   const copies = copiesPhrase(fact.copies, fact.clusterSize, fact);
   return [phrase('may-not-commit', { ...fact, copies }), phrase('from-earlier-term', fact)];
@@ -110,18 +111,18 @@ function namedEntryNote(named: NamedEntry) {
 
 /** For each kind of fact, the verdict of its note and then its reasons. */
 export const logNotes = {
-  'heartbeat-sent': (fact: FactOf<'heartbeat-sent'>) => [
+  'heartbeat-sent': (fact: FactOfKind<'heartbeat-sent'>) => [
     phrase('sends-heartbeats', fact),
     phrase('heartbeat-due'),
   ],
-  'entry-stored': (fact: FactOf<'entry-stored'>) => [
+  'entry-stored': (fact: FactOfKind<'entry-stored'>) => [
     phrase('leader-stores', withShortCommand(fact)),
     phrase('only-copy'),
   ],
   'append-accepted': acceptedNote,
   'append-refused': refusedNote,
   'entries-deleted': overwriteNote,
-  'next-index-lowered': (fact: FactOf<'next-index-lowered'>, event: MarkedEvent) => {
+  'next-index-lowered': (fact: FactOfKind<'next-index-lowered'>, event: MarkedEvent) => {
     const index = appendRequestOf(event)?.prevLogIndex ?? 0;
     return [
       phrase('goes-back', fact),
@@ -130,7 +131,7 @@ export const logNotes = {
   },
   committed: committedNote,
   'commit-withheld': withheldNote,
-  'commit-learned': (fact: FactOf<'commit-learned'>, { exchange }: MarkedEvent) =>
+  'commit-learned': (fact: FactOfKind<'commit-learned'>, { exchange }: MarkedEvent) =>
     fact.from < fact.to && fact.to <= fact.leaderCommit && exchange !== null
       ? [
           phrase('learns-commit', fact),
@@ -138,19 +139,19 @@ export const logNotes = {
         ]
       : [],
   'entry-named': namedEntryNote,
-  'snapshot-taken': (fact: FactOf<'snapshot-taken'>) => [
+  'snapshot-taken': (fact: FactOfKind<'snapshot-taken'>) => [
     phrase('takes-snapshot', fact),
     phrase('snapshot-covers', fact),
   ],
-  'snapshot-sent': ({ nextIndex, ...fact }: FactOf<'snapshot-sent'>) => [
+  'snapshot-sent': ({ nextIndex, ...fact }: FactOfKind<'snapshot-sent'>) => [
     phrase('sends-snapshot', fact),
     ...(nextIndex === null ? [] : [phrase('entry-compacted', { ...fact, nextIndex })]),
   ],
-  'snapshot-installed': (fact: FactOf<'snapshot-installed'>) => [
+  'snapshot-installed': (fact: FactOfKind<'snapshot-installed'>) => [
     phrase('installs-snapshot', fact),
     phrase('snapshot-covers', fact),
   ],
-  configured: (fact: FactOf<'configured'>) =>
+  configured: (fact: FactOfKind<'configured'>) =>
     fact.how === 'appended' || fact.how === 'received'
       ? [phrase('new-members', fact), phrase('counts-once-stored')]
       : [],

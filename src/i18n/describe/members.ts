@@ -1,12 +1,17 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
-import type { FactOf } from './phrase-parts.js';
 
 const withLearnerCount = <F extends { readonly learners: readonly string[] }>(fact: F) => ({
   ...fact,
   count: fact.learners.length,
 });
 
-const configurationChangePhrases = ({ node, how, configuration, before }: FactOf<'configured'>) => {
+const configurationChangePhrases = ({
+  node,
+  how,
+  configuration,
+  before,
+}: FactOfKind<'configured'>) => {
   const {
     voters: [voters = [], next],
     learners,
@@ -43,27 +48,27 @@ const REASONS = {
 
 /** Phrases about membership changes (§6, D§4). */
 export const membershipPhrases = {
-  'reconfigure-by-hand': (fact: FactOf<'reconfigure-by-hand'>) => [
+  'reconfigure-by-hand': (fact: FactOfKind<'reconfigure-by-hand'>) => [
     phrase(fact.by === 'you' ? 'you-reconfigure' : 'is-to-reconfigure', fact),
   ],
-  configured: (fact: FactOf<'configured'>) =>
+  configured: (fact: FactOfKind<'configured'>) =>
     fact.how === 'reported'
       ? configurationChangePhrases(fact)
       : [...configurationChangePhrases(fact), phrase(REASONS[fact.how], fact)],
-  'configuration-refused': (fact: FactOf<'configuration-refused'>) => [
+  'configuration-refused': (fact: FactOfKind<'configuration-refused'>) => [
     phrase('refuses-change', fact),
     phrase(`change-${fact.reason}`, fact),
   ],
   // A learner that has caught up already is promoted in the same event.
-  'catch-up-started': (fact: FactOf<'catch-up-started'>) => [
+  'catch-up-started': (fact: FactOfKind<'catch-up-started'>) => [
     phrase('promotes-once-caught-up', withLearnerCount(fact)),
     phrase('learners-do-not-count', fact),
   ],
-  'caught-up': (fact: FactOf<'caught-up'>) => [
+  'caught-up': (fact: FactOfKind<'caught-up'>) => [
     phrase('have-caught-up', withLearnerCount(fact)),
     phrase('round-was-short', fact),
   ],
-  'catch-up-failed': (fact: FactOf<'catch-up-failed'>) => [
+  'catch-up-failed': (fact: FactOfKind<'catch-up-failed'>) => [
     phrase('gives-up-change', fact),
     phrase(`learners-${fact.reason}`, withLearnerCount(fact)),
   ],

@@ -1,8 +1,7 @@
 import type { ExchangePath, CLIENT_SENDER_ID } from '../../core/simulation/exchange.js';
-import type { MessageRef } from '../../core/simulation/facts.js';
+import type { MessageRef, FactOfKind } from '../../core/simulation/facts.js';
 import { RPC_NAMES } from '../rpc-names.js';
 import { phrase } from '../phrases.js';
-import type { FactOf } from './phrase-parts.js';
 import { formatMsRange } from '../format-ms.js';
 
 const callNamePhrase = (path: ExchangePath) =>
@@ -46,16 +45,16 @@ const FAILURE_REASONS = {
 
 /** Phrases about links and messages in flight. */
 export const networkPhrases = {
-  'link-cut': (fact: FactOf<'link-cut'>) => [
+  'link-cut': (fact: FactOfKind<'link-cut'>) => [
     phrase(fact.by === 'you' ? 'you-cut-link' : 'link-is-cut', { ...fact, link: formatLink(fact) }),
   ],
-  'link-healed': (fact: FactOf<'link-healed'>) => [
+  'link-healed': (fact: FactOfKind<'link-healed'>) => [
     phrase(fact.by === 'you' ? 'you-healed-link' : 'link-is-healed', {
       ...fact,
       link: formatLink(fact),
     }),
   ],
-  partitioned: (fact: FactOf<'partitioned'>) => {
+  partitioned: (fact: FactOfKind<'partitioned'>) => {
     if (fact.groups.length === 1) return [phrase('one-group', fact), phrase('no-link-cut', fact)];
     const groups = fact.groups.map((ids) => ids.join(', ')).join(' | ');
     return [
@@ -67,11 +66,11 @@ export const networkPhrases = {
       phrase('lost-between-groups', fact),
     ];
   },
-  'network-healed': (fact: FactOf<'network-healed'>) => [
+  'network-healed': (fact: FactOfKind<'network-healed'>) => [
     phrase(fact.by === 'you' ? 'you-healed-network' : 'network-is-healed', fact),
     phrase('no-link-cut', fact),
   ],
-  'link-set': (fact: FactOf<'link-set'>) => {
+  'link-set': (fact: FactOfKind<'link-set'>) => {
     const { latency, loss } = fact;
     if (latency === null) {
       return loss === null
@@ -83,49 +82,49 @@ export const networkPhrases = {
       ? [phrase('link-takes', values)]
       : [phrase('link-takes-and-loses', { ...values, percent: percent(loss) })];
   },
-  'message-dropped': (fact: FactOf<'message-dropped'>) => [
+  'message-dropped': (fact: FactOfKind<'message-dropped'>) => [
     phrase(fact.by === 'you' ? 'you-dropped' : 'is-dropped', {
       ...fact,
       message: messagePhrase(fact),
     }),
     phrase('may-lose', fact),
   ],
-  'message-delayed': (fact: FactOf<'message-delayed'>) => [
+  'message-delayed': (fact: FactOfKind<'message-delayed'>) => [
     phrase(fact.by === 'you' ? 'you-delayed' : 'is-delayed', {
       ...fact,
       message: messagePhrase(fact),
     }),
     phrase('may-delay', fact),
   ],
-  'message-duplicated': (fact: FactOf<'message-duplicated'>) => [
+  'message-duplicated': (fact: FactOfKind<'message-duplicated'>) => [
     phrase(fact.by === 'you' ? 'you-duplicated' : 'is-duplicated', {
       ...fact,
       message: messagePhrase(fact),
     }),
     phrase('may-duplicate', fact),
   ],
-  'message-delivered': (fact: FactOf<'message-delivered'>) => [
+  'message-delivered': (fact: FactOfKind<'message-delivered'>) => [
     phrase(fact.by === 'you' ? 'you-delivered' : 'is-delivered', {
       ...fact,
       message: messagePhrase(fact),
     }),
   ],
-  'message-held': (fact: FactOf<'message-held'>) => [
+  'message-held': (fact: FactOfKind<'message-held'>) => [
     phrase('is-held', {
       ...fact,
       message: messagePhrase(fact),
       receiver: fact.leg === 'reply' ? fact.from : fact.to,
     }),
   ],
-  'message-lost': (fact: FactOf<'message-lost'>) => [
+  'message-lost': (fact: FactOfKind<'message-lost'>) => [
     phrase('message-lost', { ...fact, message: messagePhrase(fact) }),
     phrase(LOSS_REASONS[fact.loss], fact),
   ],
-  'call-refused': (fact: FactOf<'call-refused'>) => [
+  'call-refused': (fact: FactOfKind<'call-refused'>) => [
     phrase('cannot-be-delivered', withCallNames(fact)),
     phrase('nothing-listens', fact),
   ],
-  'call-failed': (fact: FactOf<'call-failed'>) => [
+  'call-failed': (fact: FactOfKind<'call-failed'>) => [
     phrase('call-failed', withCallNames(fact)),
     // A real server that sends an unreadable reply is neither down nor late.
     ...(fact.failure === 'bad-answer' ? [] : [phrase(FAILURE_REASONS[fact.failure], fact)]),

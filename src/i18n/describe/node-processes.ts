@@ -1,6 +1,6 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { DiskLoss } from '../../core/server/raft-server.js';
 import { phrase } from '../phrases.js';
-import type { FactOf } from './phrase-parts.js';
 
 const DISK_PARTS = { currentTerm: 'the-term', votedFor: 'the-vote', log: 'the-log' } as const;
 
@@ -15,7 +15,7 @@ export const diskLossPhrase = (loses: readonly DiskLoss[]) => {
   return phrase('is-lost', { loses, parts: loses.map(diskPartPhrase), count });
 };
 
-function restoredStatePhrases(fact: FactOf<'restarted'>) {
+function restoredStatePhrases(fact: FactOfKind<'restarted'>) {
   const { entries, snapshot, recorded } = fact;
   if (recorded === undefined) {
     if (snapshot !== undefined)
@@ -35,7 +35,7 @@ function restoredStatePhrases(fact: FactOf<'restarted'>) {
 
 /** Phrases about processes, their disks, clocks and timers. */
 export const nodeProcessPhrases = {
-  killed: (fact: FactOf<'killed'>) => {
+  killed: (fact: FactOfKind<'killed'>) => {
     const title = phrase(fact.by === 'you' ? 'you-crashed' : 'crashes', fact);
     if (fact.recorded) return [title];
     const { snapshot } = fact;
@@ -45,44 +45,44 @@ export const nodeProcessPhrases = {
         : phrase('keeps-snapshot', { ...fact, snapshot, entries: fact.entries - snapshot });
     return [title, fact.loses.length === 0 ? phrase('is-silent') : diskLossPhrase(fact.loses), log];
   },
-  panicked: (fact: FactOf<'panicked'>) => [phrase('panicked', fact), phrase('own-error', fact)],
-  restarted: (fact: FactOf<'restarted'>) => [
+  panicked: (fact: FactOfKind<'panicked'>) => [phrase('panicked', fact), phrase('own-error', fact)],
+  restarted: (fact: FactOfKind<'restarted'>) => [
     phrase(fact.by === 'you' ? 'you-restarted' : 'is-restarted', fact),
     ...restoredStatePhrases(fact),
   ],
-  wiped: (fact: FactOf<'wiped'>) => [
+  wiped: (fact: FactOfKind<'wiped'>) => [
     phrase(fact.by === 'you' ? 'you-wiped' : 'is-wiped', fact),
     phrase('disk-gone', fact),
     phrase('not-survived', fact),
   ],
-  frozen: (fact: FactOf<'frozen'>) => [
+  frozen: (fact: FactOfKind<'frozen'>) => [
     phrase(fact.by === 'you' ? 'you-froze' : 'is-frozen', fact),
     phrase('stands-still', fact),
   ],
-  thawed: (fact: FactOf<'thawed'>) => [
+  thawed: (fact: FactOfKind<'thawed'>) => [
     phrase(fact.by === 'you' ? 'you-thawed' : 'is-thawed', fact),
     phrase(fact.waiting === 0 ? 'nothing-queued' : 'queue-arrives', fact),
   ],
-  'timed-out-by-hand': (fact: FactOf<'timed-out-by-hand'>) => [
+  'timed-out-by-hand': (fact: FactOfKind<'timed-out-by-hand'>) => [
     phrase(fact.by === 'you' ? 'you-expired-timer' : 'timer-expired', fact),
   ],
 
-  'beat-by-hand': (fact: FactOf<'beat-by-hand'>) => [
+  'beat-by-hand': (fact: FactOfKind<'beat-by-hand'>) => [
     phrase(fact.by === 'you' ? 'you-made-beat' : 'made-to-beat', fact),
   ],
-  'sent-by-hand': (fact: FactOf<'sent-by-hand'>) => [
+  'sent-by-hand': (fact: FactOfKind<'sent-by-hand'>) => [
     phrase('sends-up-to', fact),
     phrase('request-may-end-early', fact),
   ],
-  'clock-set': (fact: FactOf<'clock-set'>) => [
+  'clock-set': (fact: FactOfKind<'clock-set'>) => [
     phrase(fact.rate === 1 ? 'clock-is-usual' : 'clock-runs-at', fact),
     phrase('new-timers-follow', fact),
   ],
-  'timers-met': (fact: FactOf<'timers-met'>) =>
+  'timers-met': (fact: FactOfKind<'timers-met'>) =>
     fact.nodes.length === 1
       ? [phrase('one-timer-set', fact)]
       : [phrase('timers-meet', fact), phrase('unless-reset', fact)],
-  'timers-spread': (fact: FactOf<'timers-spread'>) =>
+  'timers-spread': (fact: FactOfKind<'timers-spread'>) =>
     fact.nodes.length === 1
       ? [phrase('one-timer-drawn', fact)]
       : [phrase('timers-spread', fact), phrase('first-may-win', fact)],

@@ -1,13 +1,14 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { Beat, MarkedEvent } from '../../teaching/marks/mark-types.js';
 import { phrase, type Phrase, type PhrasesReturnedBy } from '../phrases.js';
 import { electionNotes } from './election-notes.js';
 import { logNotes } from './log-notes.js';
-import { nodeIn, type FactOf } from './phrase-parts.js';
+import { nodeIn } from './phrase-parts.js';
 
 const subjectsOf = ({ events }: Beat) => events.flatMap(({ subjects }) => subjects);
 
 const processAndClientNotes = {
-  killed: (fact: FactOf<'killed'>, { before }: MarkedEvent, beat: Beat) => {
+  killed: (fact: FactOfKind<'killed'>, { before }: MarkedEvent, beat: Beat) => {
     const nodes = subjectsOf(beat);
     const wasLeader = nodeIn(before, fact.node)?.leadership != null;
     const keepsAll = beat.events.every(
@@ -19,46 +20,46 @@ const processAndClientNotes = {
       ...(keepsAll && !fact.recorded ? [phrase('logs-stay', { nodes, count: nodes.length })] : []),
     ];
   },
-  restarted: (fact: FactOf<'restarted'>, { after }: MarkedEvent, beat: Beat) => {
+  restarted: (fact: FactOfKind<'restarted'>, { after }: MarkedEvent, beat: Beat) => {
     const term = nodeIn(after, fact.node)?.currentTerm ?? 0;
     return [
       phrase('restarted', { nodes: subjectsOf(beat) }),
       ...(fact.recorded ? [] : [phrase('read-from-disk', { ...fact, term })]),
     ];
   },
-  wiped: (fact: FactOf<'wiped'>) => [phrase('wiped', fact), phrase('all-gone', fact)],
-  frozen: (fact: FactOf<'frozen'>) => [phrase('frozen', fact), phrase('messages-wait', fact)],
-  'clock-set': (fact: FactOf<'clock-set'>) => [phrase('clock-rate', fact)],
-  'message-lost': (fact: FactOf<'message-lost'>) => [phrase('lost-message', fact)],
-  'client-forwarded': (fact: FactOf<'client-forwarded'>) => [
+  wiped: (fact: FactOfKind<'wiped'>) => [phrase('wiped', fact), phrase('all-gone', fact)],
+  frozen: (fact: FactOfKind<'frozen'>) => [phrase('frozen', fact), phrase('messages-wait', fact)],
+  'clock-set': (fact: FactOfKind<'clock-set'>) => [phrase('clock-rate', fact)],
+  'message-lost': (fact: FactOfKind<'message-lost'>) => [phrase('lost-message', fact)],
+  'client-forwarded': (fact: FactOfKind<'client-forwarded'>) => [
     phrase('forwards', fact),
     phrase(fact.command.startsWith('GET ') ? 'values-may-be-old' : 'not-leader', fact),
   ],
-  'client-answered': (fact: FactOf<'client-answered'>, { after }: MarkedEvent) =>
+  'client-answered': (fact: FactOfKind<'client-answered'>, { after }: MarkedEvent) =>
     after.event.facts.some((item) => item.kind === 'not-leader' && item.leader === null)
       ? [phrase('cannot-serve', fact), phrase('knows-no-leader', fact)]
       : [],
-  'duplicate-skipped': (fact: FactOf<'duplicate-skipped'>) => [
+  'duplicate-skipped': (fact: FactOfKind<'duplicate-skipped'>) => [
     phrase('skips-entry', fact),
     phrase('number-used', fact),
   ],
-  'read-taken': (fact: FactOf<'read-taken'>) => [
+  'read-taken': (fact: FactOfKind<'read-taken'>) => [
     phrase('read-waits', fact),
     phrase('must-confirm-leadership'),
   ],
-  'read-waits': (fact: FactOf<'read-waits'>) => [
+  'read-waits': (fact: FactOfKind<'read-waits'>) => [
     phrase('read-waits', fact),
     phrase('no-commit-in-term', fact),
   ],
-  'read-confirmed': (fact: FactOf<'read-confirmed'>) => [
+  'read-confirmed': (fact: FactOfKind<'read-confirmed'>) => [
     phrase('serves-read', fact),
     phrase('still-follow', fact),
   ],
-  'read-by-lease': (fact: FactOf<'read-by-lease'>) => [
+  'read-by-lease': (fact: FactOfKind<'read-by-lease'>) => [
     phrase('serves-read', fact),
     phrase('asks-nobody'),
   ],
-  'read-locally': (fact: FactOf<'read-locally'>) => [
+  'read-locally': (fact: FactOfKind<'read-locally'>) => [
     phrase('serves-read', fact),
     phrase('asks-nobody'),
   ],

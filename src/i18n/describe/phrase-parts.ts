@@ -1,10 +1,8 @@
 import type { OldVotersTallyField } from '../../core/raft/quorum.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
-
-export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 
 export const nodeIn = ({ servers }: World, id: string) =>
   servers.find((server) => server.id === id)?.node;
@@ -28,7 +26,7 @@ export const countOfVotersPhrase = (
 export const jointVoteCountPhrases = ({
   old,
   ...fact
-}: FactOf<'vote-counted' | 'pre-vote-counted'>) => {
+}: FactOfKind<'vote-counted' | 'pre-vote-counted'>) => {
   if (old === undefined) return null;
   const [hasOld, hasNew] = [old.count >= old.needed, fact.votes >= fact.needed];
   const reply = phrase(fact.granted ? 'says-yes' : 'says-no', fact);

@@ -1,13 +1,13 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
 import {
   isAmongVoters,
   entryRangePhrase,
   countOfVotersPhrase,
   withShortCommand,
-  type FactOf,
 } from './phrase-parts.js';
 
-const acceptanceTitle = (fact: FactOf<'append-accepted'>) => {
+const acceptanceTitle = (fact: FactOfKind<'append-accepted'>) => {
   const sent = entryRangePhrase(fact.prevLogIndex + 1, fact.prevLogIndex + fact.entries);
   if (fact.entries === 0) return phrase('accepts-heartbeat', fact);
   return fact.stored === 0
@@ -18,7 +18,7 @@ const acceptanceTitle = (fact: FactOf<'append-accepted'>) => {
       });
 };
 
-const commitTitle = (fact: FactOf<'committed'>) => {
+const commitTitle = (fact: FactOfKind<'committed'>) => {
   if (isAmongVoters(fact))
     return phrase('commits-among', {
       ...fact,
@@ -30,7 +30,7 @@ const commitTitle = (fact: FactOf<'committed'>) => {
 
 /** Phrases about logs: a title for each fact, then its reasons. */
 export const replicationPhrases = {
-  'append-refused': (fact: FactOf<'append-refused'>) => {
+  'append-refused': (fact: FactOfKind<'append-refused'>) => {
     if (fact.reason === 'stale-term') {
       const phrases = [phrase('append-term-over', fact), phrase('says-its-term', fact)];
       return fact.resetsTimer === undefined
@@ -51,7 +51,7 @@ export const replicationPhrases = {
         : phrase('tells-conflict', { ...values, conflictIndex: fact.conflictIndex }),
     ];
   },
-  'entries-deleted': (fact: FactOf<'entries-deleted'>) => {
+  'entries-deleted': (fact: FactOfKind<'entries-deleted'>) => {
     const title = phrase(fact.from === fact.to ? 'deletes-entry' : 'deletes-entries', fact);
     if (fact.despite !== undefined) {
       return [
@@ -62,7 +62,7 @@ export const replicationPhrases = {
     const conflict = phrase('conflict', { ...fact, leaderTerm: fact.leaderTerm ?? 0 });
     return [title, conflict, phrase('leader-log-wins', fact)];
   },
-  'append-accepted': (fact: FactOf<'append-accepted'>) => {
+  'append-accepted': (fact: FactOfKind<'append-accepted'>) => {
     const title = acceptanceTitle(fact);
     const { snapshot } = fact;
     if (snapshot !== undefined && fact.despite === undefined) {
@@ -84,8 +84,8 @@ export const replicationPhrases = {
       phrase(fact.prevLogIndex === 0 ? 'nothing-to-compare' : 'entry-before-matches', fact),
     ];
   },
-  'heartbeat-sent': (fact: FactOf<'heartbeat-sent'>) => [phrase('sends-heartbeats', fact)],
-  'entry-stored': (fact: FactOf<'entry-stored'>) => {
+  'heartbeat-sent': (fact: FactOfKind<'heartbeat-sent'>) => [phrase('sends-heartbeats', fact)],
+  'entry-stored': (fact: FactOfKind<'entry-stored'>) => {
     if (fact.rule === 'members') return [phrase('stores-configuration', fact)];
     if (fact.rule === 'no-op')
       return [
@@ -105,7 +105,7 @@ export const replicationPhrases = {
     });
     return [title, phrase('appends', fact), waits];
   },
-  'append-acknowledged': (fact: FactOf<'append-acknowledged'>) => {
+  'append-acknowledged': (fact: FactOfKind<'append-acknowledged'>) => {
     const title = phrase(fact.matchIndex === fact.before ? 'hears-from' : 'match-grows', fact);
     if (fact.despite === undefined) {
       const hasGrown = fact.matchIndex > fact.before;
@@ -116,7 +116,7 @@ export const replicationPhrases = {
       ? [title, phrase('older-reply-wrong', fact)]
       : [title, phrase('vouches-for-less-wrong', { ...fact, vouched: fact.despite.vouched })];
   },
-  'commit-withheld': (fact: FactOf<'commit-withheld'>) => [
+  'commit-withheld': (fact: FactOfKind<'commit-withheld'>) => [
     isAmongVoters(fact)
       ? phrase('withholds-among', {
           ...withShortCommand(fact),
@@ -125,7 +125,7 @@ export const replicationPhrases = {
       : phrase('does-not-commit', withShortCommand(fact)),
     phrase('from-earlier-term', fact),
   ],
-  'next-index-lowered': (fact: FactOf<'next-index-lowered'>) =>
+  'next-index-lowered': (fact: FactOfKind<'next-index-lowered'>) =>
     fact.snapshot === undefined
       ? [
           phrase('next-index-lowered', fact),
@@ -133,7 +133,7 @@ export const replicationPhrases = {
           phrase('gets-from', fact),
         ]
       : [phrase('next-index-lowered', fact), phrase('entry-is-gone', fact)],
-  committed: (fact: FactOf<'committed'>) => {
+  committed: (fact: FactOfKind<'committed'>) => {
     const title = commitTitle(fact);
     if (fact.old !== undefined && fact.despite !== 'earlier-term')
       return [title, phrase(fact.despite ? 'one-majority-wrong' : 'both-majorities', fact)];
@@ -152,7 +152,7 @@ export const replicationPhrases = {
       ? [title, phrase('earlier-term-wrong', fact)]
       : [title, phrase('too-few-copies-wrong', fact)];
   },
-  'commit-learned': (fact: FactOf<'commit-learned'>) => {
+  'commit-learned': (fact: FactOfKind<'commit-learned'>) => {
     const title = phrase(fact.despite === undefined ? 'learns-commit' : 'marks-committed', {
       ...fact,
       count: fact.to - fact.from,
@@ -162,7 +162,7 @@ export const replicationPhrases = {
       ? [title, phrase('leader-commit', fact), phrase('applies-up-to', fact)]
       : [title, phrase('commits-beyond-wrong', { ...fact, vouched: fact.despite.vouched })];
   },
-  applied: (fact: FactOf<'applied'>) => [
+  applied: (fact: FactOfKind<'applied'>) => [
     phrase('applies', { ...fact, range: entryRangePhrase(fact.from + 1, fact.to) }),
   ],
 };

@@ -1,15 +1,15 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
-import type { FactOf } from './phrase-parts.js';
 import { formatMsRange } from '../format-ms.js';
 
 /** Phrases about the whole run, and about rejected commands. */
 export const runSettingPhrases = {
-  'stream-set': (fact: FactOf<'stream-set'>) => {
+  'stream-set': (fact: FactOfKind<'stream-set'>) => {
     if (fact.every === null) return [phrase('no-stream', fact)];
     const values = { ...fact, every: fact.every };
     return [phrase(fact.to === 'leader' ? 'stream-to-leader' : 'stream-to-node', values)];
   },
-  'cluster-begun': (fact: FactOf<'cluster-begun'>) => {
+  'cluster-begun': (fact: FactOfKind<'cluster-begun'>) => {
     const consequences = [phrase('new-nodes', fact), phrase('old-cluster-stays', fact)];
     if (fact.capabilities === undefined) {
       const title = phrase(
@@ -21,7 +21,7 @@ export const runSettingPhrases = {
     const names = fact.capabilities.map((name) => phrase(name));
     return [phrase('extended-cluster', { ...fact, names }), ...consequences];
   },
-  'settings-changed': (fact: FactOf<'settings-changed'>) => {
+  'settings-changed': (fact: FactOfKind<'settings-changed'>) => {
     const { heartbeatInterval, electionTimeout, latency, loss } = fact.settings;
     return [
       phrase(fact.by === 'you' ? 'you-set' : 'is-set', {
@@ -33,10 +33,10 @@ export const runSettingPhrases = {
       }),
     ];
   },
-  'weather-set': (fact: FactOf<'weather-set'>) => [
+  'weather-set': (fact: FactOfKind<'weather-set'>) => [
     phrase(fact.strength === 0 ? 'random-faults-off' : 'random-faults-on', fact),
   ],
-  'command-refused': (fact: FactOf<'command-refused'>) => {
+  'command-refused': (fact: FactOfKind<'command-refused'>) => {
     const values = { ...fact, node: fact.node ?? '' };
     if (fact.reason === 'node-down')
       return [phrase('node-down', values), phrase('restart-first', fact)];

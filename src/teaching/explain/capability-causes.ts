@@ -1,3 +1,4 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { CapabilityFact } from '../../core/raft/capability-facts.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { findServer } from '../../core/simulation/world.js';
@@ -13,7 +14,6 @@ import {
   findStoredEntryCause,
   type OptionalCauses,
   type CauseFinder,
-  type FactOfKind,
 } from './cause-finders.js';
 
 const clientRequestCause = (search: CauseSearcher) =>

@@ -12,11 +12,10 @@ import {
   votersExcept,
   voterSetsOf,
 } from '../../core/raft/quorum.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findServer, stepTimeFor, type World } from '../../core/simulation/world.js';
 import { tallyPerVoterSet, isShortOfMajority } from './voter-tallies.js';
 import { entryOrNullAt } from './log-lookup.js';
-import type { FactOfKind } from './cause-finders.js';
 
 const MISSING_MAJORITY_OUTCOMES = ['lacks-old', 'lacks-new', 'lacks-both'] as const;
 

@@ -1,13 +1,12 @@
 import { formatConfiguration } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
 import type { EventCause, CauseSearcher } from './cause-searcher.js';
 import { hasEntryOrSnapshotAt, termOrNullAt } from './log-lookup.js';
 
 /* Finds the events that set the values that rules compare. */
 
-export type FactOfKind<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
 export type OptionalCauses = readonly (EventCause | null)[];
 export type CauseFinder<F extends Fact> = (fact: F, search: CauseSearcher) => OptionalCauses;
 

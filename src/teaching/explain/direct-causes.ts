@@ -1,6 +1,6 @@
 import { isPreCandidate, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { otherVotersOf } from '../../core/raft/quorum.js';
-import type { CommandFactFields, Fact } from '../../core/simulation/facts.js';
+import type { CommandFactFields, Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { linkName, findServer } from '../../core/simulation/world.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import {
@@ -18,7 +18,6 @@ import {
   findStoredEntryCause,
   type OptionalCauses,
   type CauseFinder,
-  type FactOfKind,
 } from './cause-finders.js';
 import type { BranchWorldCache } from './branch-world-cache.js';
 

@@ -2,7 +2,7 @@ import type { BugName } from '../../core/edits/bugs.js';
 import type { Entry, NodeId, RaftNode } from '../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import { findDiskLosses, type DiskLoss } from '../../core/server/raft-server.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { entryOrNullAt } from './log-lookup.js';
 
@@ -80,8 +80,6 @@ export interface NodeAndIndex {
   readonly node: NodeId;
   readonly index: number;
 }
-
-type FactOfKind<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
 
 /** A node becomes the leader. Counted votes can be invalid, so the actual voters are included. */
 export function electionWonEvidenceStep(

@@ -1,7 +1,7 @@
 import type { RuleId } from '../../core/raft/facts.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { AppendExchange, Exchange, VoteExchange } from '../../core/simulation/exchange.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { hasFactPurpose, type FactKindWithPurpose } from '../../core/history/fact-traits.js';
 
 /** A rule that the receiver of a request checked: whether its condition held, and the compared values. */
@@ -45,8 +45,6 @@ export interface IndexAndTerm {
   readonly index: number;
   readonly term: number;
 }
-
-type FactOfKind<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 
 /** The fact with the decision about a request. */
 export function findRpcDecision(

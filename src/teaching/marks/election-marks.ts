@@ -1,15 +1,9 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { isPreCandidate, termAt, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { voterSetsOf } from '../../core/raft/quorum.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/classify-cluster-situation.js';
-import type {
-  CompareMark,
-  FactOfKind,
-  LogEnd,
-  Mark,
-  TallyMark,
-  WorldChange,
-} from './mark-types.js';
+import type { CompareMark, LogEnd, Mark, TallyMark, WorldChange } from './mark-types.js';
 
 export type VoteDecision = FactOfKind<
   'vote-granted' | 'vote-refused' | 'pre-vote-granted' | 'pre-vote-refused'

@@ -1,9 +1,10 @@
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { Moment } from '../../core/history/moment.js';
 import { hasQuorum, nodesWithEntry, voterSetsOf } from '../../core/raft/quorum.js';
 import { findServer } from '../../core/simulation/world.js';
 import { holdersOf, isEntryCommitted } from '../explain/entry-status.js';
 import { compareTerms, hasEntry } from './election-marks.js';
-import type { FactOfKind, Mark, WorldChange } from './mark-types.js';
+import type { Mark, WorldChange } from './mark-types.js';
 
 /** The consistency check. It is left out where there is no entry to compare. */
 export function consistencyCheckMarks(

@@ -4,8 +4,6 @@ import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
 
-export type FactOfKind<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
-
 /** A place in a server's row: the slot at an index, where 0 stands for an empty log, or its term or vote. */
 export interface RowPlace {
   readonly node: NodeId;

@@ -73,7 +73,7 @@ export const LogRow = memo(function LogRow(props: Props) {
       <div className="log-cells">
         <Suspense>
           {causalChain !== null && (
-            <LogCauseHighlights trail={causalChain} node={id} columns={columns} />
+            <LogCauseHighlights chain={causalChain} node={id} columns={columns} />
           )}
         </Suspense>
         <LogEntries

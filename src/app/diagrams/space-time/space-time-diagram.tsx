@@ -179,7 +179,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
             )}
             <Suspense>
               {causalChain !== null && (
-                <SpaceTimeCauseHighlights trail={causalChain} layout={layout} x={x} />
+                <SpaceTimeCauseHighlights chain={causalChain} layout={layout} x={x} />
               )}
             </Suspense>
           </svg>
@@ -235,7 +235,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
             />
             <Suspense>
               {causalChain !== null && (
-                <SpaceTimeCauseNumbers trail={causalChain} layout={layout} x={x} />
+                <SpaceTimeCauseNumbers chain={causalChain} layout={layout} x={x} />
               )}
             </Suspense>
           </svg>

@@ -130,7 +130,7 @@ export function ClusterDiagram({
               </RenderWhenIdle>
               <Suspense>
                 {causalChain !== null && (
-                  <layers.StageCauseHighlights trail={causalChain} geometry={geometry} />
+                  <layers.StageCauseHighlights chain={causalChain} geometry={geometry} />
                 )}
               </Suspense>
               {nodeView !== null && (
@@ -175,7 +175,7 @@ export function ClusterDiagram({
               <BandLetters groups={groups} geometry={geometry} />
               <Suspense>
                 {causalChain !== null && (
-                  <layers.StageCauseNumbers trail={causalChain} geometry={geometry} />
+                  <layers.StageCauseNumbers chain={causalChain} geometry={geometry} />
                 )}
                 {hasNodeOverrides && (
                   <layers.FrozenAndClockRateMarks

@@ -5,11 +5,11 @@ import './causes.css';
 
 /** Highlights the cells of a node's log that the causes refer to. */
 export function LogCauseHighlights({
-  trail: { steps },
+  chain: { steps },
   node,
   columns,
 }: {
-  readonly trail: CausalChain;
+  readonly chain: CausalChain;
   readonly node: string;
   readonly columns: LogColumns;
 }) {

@@ -6,14 +6,14 @@ import { causeNumberOf, causeStepNodePairs } from './chain-queries.js';
 import './causes.css';
 
 interface Props {
-  readonly trail: CausalChain;
+  readonly chain: CausalChain;
   readonly layout: SpaceTimeLayout;
   readonly x: (time: number) => number;
 }
 
 /** Highlights the causes in the space-time diagram. */
-export function SpaceTimeCauseHighlights({ trail, layout, x }: Props) {
-  return causeStepNodePairs(trail).map(({ step, node }) => (
+export function SpaceTimeCauseHighlights({ chain, layout, x }: Props) {
+  return causeStepNodePairs(chain).map(({ step, node }) => (
     <circle
       key={`${step.event} ${node}`}
       className="lit-node"
@@ -25,17 +25,17 @@ export function SpaceTimeCauseHighlights({ trail, layout, x }: Props) {
 }
 
 /** The numbers of the causes in the space-time diagram, below each lane and before its time. */
-export function SpaceTimeCauseNumbers({ trail, layout, x }: Props) {
+export function SpaceTimeCauseNumbers({ chain, layout, x }: Props) {
   const currentEvent = useAppState((state) => state.moment.world.events);
   return (
     <g className="lit-lanes" aria-hidden="true">
-      {causeStepNodePairs(trail).map(({ step, node }) => {
+      {causeStepNodePairs(chain).map(({ step, node }) => {
         const middle = nodeLaneY(layout, node);
         return (
           middle !== null && (
             <CauseNumberBadge
               key={`${step.event} ${node}`}
-              number={causeNumberOf(trail, step.event)}
+              number={causeNumberOf(chain, step.event)}
               isCurrent={step.event === currentEvent}
               x={x(step.at) - CAUSE_BADGE_WIDTH_PX / 2 - 5}
               y={middle + layout.thick / 2 + 13}

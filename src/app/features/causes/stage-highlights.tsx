@@ -34,17 +34,17 @@ const PAST_MESSAGE_PROGRESS = 0.66;
 const BASE_TEXT_SIZE_PX = 14;
 
 interface Props {
-  readonly trail: CausalChain;
+  readonly chain: CausalChain;
   readonly geometry: StageGeometry;
 }
 
 /** The causes in the cluster diagram, under the nodes: the highlight, and the messages involved. */
-export function StageCauseHighlights({ trail, geometry }: Props) {
+export function StageCauseHighlights({ chain, geometry }: Props) {
   const { outerRadius, em } = geometry;
-  const paths = messagePaths(trail, geometry);
+  const paths = messagePaths(chain, geometry);
   return (
     <g className="lit-stage" aria-hidden="true">
-      {nodesInChain(trail).map((id) => {
+      {nodesInChain(chain).map((id) => {
         const spot = findNodePlacement(geometry, id);
         return (
           spot && (
@@ -69,15 +69,15 @@ export function StageCauseHighlights({ trail, geometry }: Props) {
 }
 
 /** The numbers of the steps on the rings of their nodes, on the side that faces the others. */
-export function StageCauseNumbers({ trail, geometry }: Props) {
-  return nodesInChain(trail).map((id) => {
+export function StageCauseNumbers({ chain, geometry }: Props) {
+  return nodesInChain(chain).map((id) => {
     const spot = findNodePlacement(geometry, id);
-    const events = causeStepNodePairs(trail)
+    const events = causeStepNodePairs(chain)
       .filter(({ node }) => node === id)
       .map(({ step }) => step.event);
     return (
       spot && (
-        <NodeCauseNumbers key={id} events={events} trail={trail} spot={spot} geometry={geometry} />
+        <NodeCauseNumbers key={id} events={events} chain={chain} spot={spot} geometry={geometry} />
       )
     );
   });
@@ -145,12 +145,12 @@ function PastMessage({
 /** The numbers of a node's steps along its ring. The one at the playhead is filled. */
 function NodeCauseNumbers({
   events,
-  trail,
+  chain,
   spot,
   geometry: { ring, centre, em },
 }: {
   readonly events: readonly number[];
-  readonly trail: CausalChain;
+  readonly chain: CausalChain;
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
 }) {
@@ -171,7 +171,7 @@ function NodeCauseNumbers({
     return (
       <CauseNumberBadge
         key={event}
-        number={causeNumberOf(trail, event)}
+        number={causeNumberOf(chain, event)}
         isCurrent={event === currentEvent}
         x={spot.x + x}
         y={spot.y + y}
