@@ -37,10 +37,12 @@ export function captureHtmlText(
       const run = { ...font, text, x: box.left, end: box.right, paint };
       const line = lines.at(-1);
       const last = line?.runs.at(-1);
-      if (line === undefined || last === undefined || Math.abs(line.y - y) > 2)
-        lines.push({ y, runs: [run], box });
-      else if (box.left - last.end < 1) line.runs.push(run);
-      else line.runs.push({ ...run, text: ` ${text}`, x: last.end });
+      const gap = last === undefined ? Infinity : box.left - last.end;
+      // A gap that is wider than a space holds something else, such as an icon.
+      const continuesLine = line !== undefined && Math.abs(line.y - y) <= 2 && gap < box.height / 2;
+      if (!continuesLine) lines.push({ y, runs: [run], box });
+      else if (gap < 1) line.runs.push(run);
+      else line.runs.push({ ...run, text: ` ${text}`, x: box.left - gap });
     }
   }
   const anchor = ANCHOR_BY_TEXT_ALIGN[style.textAlign] ?? 'start';
