@@ -9,10 +9,12 @@ import {
   type CapabilityName,
 } from '../../../src/core/raft/capabilities.js';
 import { comparisonForCapability } from '../../../src/teaching/scenarios/capability-comparisons.js';
+import { Run } from '../../../src/core/history/run.js';
 import { initialMembersOf } from '../../../src/core/simulation/initial-members.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { startRunWithNewSeed } from '../../../src/app/features/settings/start-run-with-new-seed.js';
 import { layOutClientRequests } from '../../../src/app/features/capabilities/client-request-layout.js';
+import { collectChartData } from '../../../src/app/features/capabilities/comparison-chart-data.js';
 import { layOutComparisonChart } from '../../../src/app/features/capabilities/comparison-chart-layout.js';
 import {
   withCapabilityToggled,
@@ -119,6 +121,25 @@ it('A stale read is marked, and keeps its label in a narrow chart', () => {
     ),
   );
   expect(stale).toEqual([[enCapabilities.stale('→ 1')], []]);
+});
+
+it.each([
+  ['x', true],
+  ['y', false],
+])('A read of x that misses a write to %s is stale: %s', (key, isStale) => {
+  const run = new Run({
+    seed: 1,
+    agenda: [
+      { at: 0, command: { do: 'time-out', node: 'S1' } },
+      { at: 100, command: { do: 'partition', groups: [['S3']] } },
+      { at: 100, command: { do: 'request', to: 'S1', command: `SET ${key} = 1` } },
+      { at: 180, command: { do: 'request', to: 'S3', command: 'GET x', read: 'local' } },
+    ],
+  });
+  expect(collectChartData(run, 50, 200).calls.map((call) => call.isStale)).toEqual([
+    false,
+    isStale,
+  ]);
 });
 
 it('Requests that wait at the same time have their own lines, labelled at their start', () => {

@@ -5,7 +5,10 @@ import {
   startRemoveServerDraft,
 } from '../../../src/app/features/members/draft-actions.js';
 import { summarizeMembershipDraft } from '../../../src/app/features/members/draft-headline.js';
-import type { MembershipDraft } from '../../../src/app/features/members/draft-plan.js';
+import {
+  writesToRepeat,
+  type MembershipDraft,
+} from '../../../src/app/features/members/draft-plan.js';
 import {
   memberSelectionOf,
   toggleSelectedMember,
@@ -128,4 +131,14 @@ describe('A membership draft', () => {
     startRemoveServerDraft(raftarium, 'S1');
     expect(summaryOf(raftarium)).toMatchObject({ why: text.noLeader, button: null });
   });
+});
+
+it('A new cluster does not repeat a request that was skipped as a duplicate', () => {
+  const raftarium = ledCluster('sessions');
+  const add = { do: 'request', to: 'S1', command: 'ADD x 1', client: 'C1', sequence: 1 } as const;
+  raftarium.dispatch(add);
+  raftarium.dispatch(add);
+  advance(raftarium, 200);
+  expect(commandsOnS1(raftarium).slice(-2)).toEqual(['ADD x 1', 'ADD x 1']);
+  expect(writesToRepeat(worldOf(raftarium))).toEqual(['SET x = 2']);
 });

@@ -86,6 +86,14 @@ it('A snapshot preview does not mark a follower while the compacted entry is in 
   expect(indexNeedingSnapshot(server({ world }, 'S3'), world)).toBeNull();
 });
 
+it('A snapshot preview marks a follower if the message with the compacted entry is lost', () => {
+  const cut = applyUserCommand(ledByS1(['snapshots']), { do: 'partition', groups: [['S3']] });
+  let moment = applyUserCommand(cut, { do: 'request', to: 'S1', command: 'SET x = 1' });
+  while (server(moment, 'S1').node.lastApplied === 0) moment = nextMoment(moment);
+  const world = worldAfterSnapshot(moment.world, server(moment, 'S1'), 1);
+  expect(indexNeedingSnapshot(server({ world }, 'S3'), world)).toBe(1);
+});
+
 describe('The log diagram', () => {
   it.each([
     [null, 'skipped', '1'],

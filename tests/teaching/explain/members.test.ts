@@ -243,6 +243,14 @@ describe('The quorum quiz', () => {
     }
   });
 
+  it('thaws a frozen server for the trial run, and restarts a crashed one', () => {
+    const { world } = after(quizMoment, { do: 'freeze', node: 'S2' });
+    expect(commandsToTryQuizAnswer(['S1', 'S2', 'S5'], world).slice(1, 3)).toEqual([
+      { do: 'thaw', node: 'S2' },
+      { do: 'restart', node: 'S5' },
+    ]);
+  });
+
   it('reports “helped” when unselected servers contributed to the commit', () => {
     expect(quizOutcome(question, NEW, after(quizMoment, { do: 'heal-all' }, 400).world)).toBe(
       'helped',
