@@ -2,6 +2,7 @@ import { BUILT_IN_TRACE_NAMES } from '../../teaching/scenarios/built-in-trace-lo
 import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
+import { decodeIfEncoded } from '../urls/decode-if-encoded.js';
 import {
   COMPARISON_HASH_PREFIX,
   EXERCISE_HASH_PREFIX,
@@ -133,12 +134,3 @@ const findRecordingName = (name: string | null) => BUILT_IN_TRACE_NAMES.find((on
 
 /** Whether a saved run is a lesson. */
 const isLesson = (file: string) => /^ {2}"steps": /m.test(file);
-
-/** An address as it was before someone put it into another one. */
-function decodeIfEncoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}

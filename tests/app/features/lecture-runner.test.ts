@@ -88,6 +88,15 @@ describe('A lecture', () => {
     expect([at, unknown]).toEqual([0, ['lesson/nope']]);
   });
 
+  it('reports a name with a stray percent sign as unknown, and keeps the other items', () => {
+    expect(parsePlaylistHash('#class=%')).toEqual({ items: [], at: 0, unknown: ['%'] });
+    expect(parsePlaylistHash('#class=scenario/split-vote,100%')).toEqual({
+      items: [{ scenario: 'split-vote' }],
+      at: 0,
+      unknown: ['100%'],
+    });
+  });
+
   it('opens paused in presenter mode, and steps to the next and the previous item', async () => {
     const raftarium = newPage();
     expect(await openLectureFromHash(raftarium, LINK)).toBe(true);

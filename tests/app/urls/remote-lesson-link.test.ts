@@ -24,3 +24,10 @@ it('An embedded page links to a remote lesson’s URL only while that lesson is 
   await openLessonByName(raftarium, 'one-two');
   expect((await createRunLink(toRunDocument(raftarium))) ?? '').not.toContain('course.example');
 });
+
+it('A remote lesson opens if the name of its file has a stray percent sign', async () => {
+  const file = readFileSync('src/teaching/scenarios/lessons/majority.json', 'utf8');
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response(file)));
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  expect(await openRemoteLesson(raftarium, 'https://course.example/100%.json')).toBe(true);
+});

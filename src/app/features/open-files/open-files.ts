@@ -9,6 +9,7 @@ import type { Raftarium } from '../../store/store.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
 import type { TraceInputFile } from '../../../external/traces/parse-trace.js';
 import { precompressTraceFiles } from '../../store/stored-trace-files.js';
+import { decodeIfEncoded } from '../../urls/decode-if-encoded.js';
 import { rememberRemoteLessonUrl } from '../../urls/remote-lesson-link.js';
 import { loadLesson } from '../lesson/lazy.js';
 
@@ -144,7 +145,7 @@ async function fetchFile(url: string): Promise<InputFile | null> {
     });
     if (!response.ok) return null;
     const blob = await response.blob();
-    const name = decodeURIComponent(url.split(/[?#]/)[0]?.split('/').at(-1) ?? url);
+    const name = decodeIfEncoded(url.split(/[?#]/)[0]?.split('/').at(-1) ?? url);
     return { name, size: blob.size, arrayBuffer: () => blob.arrayBuffer() };
   } catch {
     return null;

@@ -5,6 +5,7 @@ import {
   SCENARIO_NAMES,
   type ScenarioName,
 } from '../../../teaching/scenarios/scenario-names.js';
+import { decodeIfEncoded } from '../../urls/decode-if-encoded.js';
 import { PLAYLIST_HASH_PREFIX } from '../../urls/page-urls.js';
 
 export type PlaylistItem =
@@ -39,9 +40,9 @@ export const findPlaylistItem = (name: string): PlaylistItem | undefined =>
   ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name);
 
 export function parsePlaylistHash(hash: string): LecturePlaylist {
-  const [names = '', ...options] = decodeURIComponent(
-    hash.slice(PLAYLIST_HASH_PREFIX.length),
-  ).split('&');
+  const [names = '', ...options] = decodeIfEncoded(hash.slice(PLAYLIST_HASH_PREFIX.length)).split(
+    '&',
+  );
   const requested = names.split(',').filter((name) => name !== '');
   const found = requested.map(findPlaylistItem);
   const items = found.filter((item) => item !== undefined);
