@@ -1,4 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
+import type { Log } from '../../../core/raft/log.js';
 import { branchesWords } from '../../../i18n/catalogs/branches.js';
 import type { BranchesWords } from '../../../i18n/en/branches.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
@@ -97,7 +98,7 @@ function comparisonRows(
         compareWords.roleIn(words.roles[roleOrStatusOf(server)], server.node.currentTerm),
       ),
       nodeRow(id, 'votedFor', ({ node }) => node.votedFor ?? words.stage.nobody),
-      nodeRow(id, 'log[]', ({ node }) => formatLog(node, compareWords)),
+      nodeRow(id, 'log[]', ({ node }) => formatLog(node.log, compareWords)),
       nodeRow(id, 'commitIndex', (server) =>
         isServerRunning(server) ? `${server.node.commitIndex}` : '—',
       ),
@@ -105,9 +106,9 @@ function comparisonRows(
   ];
 }
 
-function formatLog({ log }: RaftServer['node'], compareWords: CompareWords): string {
+export function formatLog(log: Log, compareWords: CompareWords): string {
   if (log.length === 0) return compareWords.empty;
-  const from = Math.max(1, log.length - MAX_ENTRIES_SHOWN + 1);
+  const from = Math.max(log.start, log.length - MAX_ENTRIES_SHOWN) + 1;
   const shown = log.slice(from).map(({ term, command }) => `${shortCommand(command)} t${term}`);
-  return `${from > 1 ? '… ' : ''}${shown.join(', ')}`;
+  return `${from > 1 ? '… ' : ''}${shown.join(', ')}`.trimEnd();
 }
