@@ -6,7 +6,7 @@ import reasons from '../../../teaching/scenarios/reasons.json';
 import { useApp } from '../../ui/app-context.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
 import { continueOrRestartLesson } from './open-lesson.js';
-import { questionsWithSavedAnswers } from './progress-storage.js';
+import { questionsWithSavedAnswers, type AnsweredQuestion } from './progress-storage.js';
 import { loadCourseLessons } from './syllabus.js';
 import { useLessonWords, useLocalizer } from './words.js';
 
@@ -17,9 +17,7 @@ import { useLessonWords, useLocalizer } from './words.js';
 export function WrongAnswersReview({ subject }: { readonly subject: RunSubject }) {
   const words = useLessonWords();
   const localize = useLocalizer();
-  const wrong = questionsWithSavedAnswers(subject).filter(
-    ({ answerId, answers }) => answers.find(({ right }) => right)?.id !== answerId,
-  );
+  const wrong = questionsWithSavedAnswers(subject).filter(isAnsweredWrongly);
   return (
     <ol className="wrong-answers">
       {wrong.map(({ id, ask, figure, answerId, answers }) => {
@@ -47,6 +45,12 @@ export function WrongAnswersReview({ subject }: { readonly subject: RunSubject }
       })}
     </ol>
   );
+}
+
+/** As in the score, each correct answer counts, and a question without one is left out. */
+function isAnsweredWrongly({ answerId, answers }: AnsweredQuestion): boolean {
+  const correct = answers.filter(({ right }) => right);
+  return correct.length > 0 && correct.every(({ id }) => id !== answerId);
 }
 
 /** Both tests of the page ask about the same topics in the same order. Tests made by users have no reasons. */
