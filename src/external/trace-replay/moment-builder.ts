@@ -205,10 +205,11 @@ export class TraceMomentBuilder {
   }
 
   /** Uses the violations found by the judge. */
-  #safetyAfter({ safety, world }: Moment, group: StepWithSends, at: number): SafetyCheckerState {
+  #safetyAfter({ safety }: Moment, group: StepWithSends, at: number): SafetyCheckerState {
     const { violations } = this.#analysis;
     if (violations.length === 0) return safety;
-    const event = world.events + 1;
+    // A step before the run begins belongs to event 0.
+    const event = this.eventNumberOf(group[0]) ?? 0;
     const broken = violations.flatMap(({ property, step, nodes, term, index }): SafetyViolation[] =>
       property !== 'one-vote' && group.includes(step)
         ? [{ property, at, event, nodes, term, index }]

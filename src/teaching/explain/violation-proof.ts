@@ -123,6 +123,7 @@ function expectedEntryAt(
     case 'state-machine-safety':
       return at <= applied.length ? applied.at(at).entry : null;
     case 'log-matching':
+      if (at > stored.length) return null;
       return stored.at(at).find(({ entry }) => entry.term === term)?.entry ?? null;
     default:
       return null;

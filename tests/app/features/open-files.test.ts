@@ -1,9 +1,12 @@
 import { Buffer } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
+import { collectViolationEvidence } from '../../../src/teaching/explain/violation-evidence.js';
+import { buildViolationProof } from '../../../src/teaching/explain/violation-proof.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
+import * as lazyLesson from '../../../src/app/features/lesson/lazy.js';
 import { openUserFiles } from '../../../src/app/features/open-files/open-files.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
@@ -56,4 +59,41 @@ it.each([
 it('Opening a run with a JSON syntax error reports its line and column', async () => {
   const { problems } = await openFile('x', '{\n  "raftarium": 1\n  "seed": 5\n}');
   expect(problems).toEqual([{ kind: 'no-json', line: 3, column: 3, mistake: 'missing-comma' }]);
+});
+
+it('A violation before the last server of a recording appears belongs to the first moment', async () => {
+  const lateStart = '{"t":1000,"node":5,"boot":6,"ev":"start"}';
+  const { raftarium } = await openFile('run.ndjson', `${trace}${lateStart}`);
+  const { world, safety } = raftarium.playhead().moment;
+  expect(world.events).toBe(0);
+  expect(safety.violations).toMatchObject([{ property: 'election-safety', event: 0, at: 0 }]);
+  expect(collectViolationEvidence(raftarium.run(), 0, safety.violations[0]!)).toEqual([]);
+});
+
+it('A violation of Log Matching in a recording has a proof', async () => {
+  const lines = ['SET x = 1', 'SET x = 2'].map((command, node) => {
+    const state = { currentTerm: 1, role: 'follower', votedFor: -1, log: [{ term: 1, command }] };
+    return JSON.stringify({ t: 0, node, ev: 'start', state });
+  });
+  const { raftarium } = await openFile('run.ndjson', lines.join('\n'));
+  const { moment } = raftarium.playhead();
+  const violation = moment.safety.violations.find(({ property }) => property === 'log-matching');
+  expect(buildViolationProof(moment, violation!)).toMatchObject({ kind: 'entries', index: 1 });
+});
+
+it.each(['__proto__', 'constructor'])('A lesson named %s opens', async (name) => {
+  const { isOpen } = await openFile('x', JSON.stringify({ ...JSON.parse(lesson), lesson: name }));
+  expect(isOpen).toBe(true);
+});
+
+it('A lesson whose code arrives late leaves a run that was opened in the meantime', async () => {
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  const { loadLesson } = lazyLesson;
+  const spy = vi.spyOn(lazyLesson, 'loadLesson').mockImplementationOnce(() => {
+    raftarium.startNewRun({ seed: 5 });
+    return loadLesson();
+  });
+  await openUserFiles(raftarium, [new File([lesson], 'lesson.json')]);
+  spy.mockRestore();
+  expect(raftarium.run().origin.seed).toBe(5);
 });

@@ -84,7 +84,8 @@ export function loadLessonProgress(subject: RunSubject): StoredProgress {
     'answers' in stored ? stored : migrateProgress(stored, legacy ?? currentLayout(subject));
   const key = storageKeyOf(subject);
   // Progress under an old title belongs to the lesson's first version.
-  const stored = all[key] ?? (key === name && legacy ? all[legacy.title] : undefined);
+  const ownProgress = Object.hasOwn(all, key) ? all[key] : undefined;
+  const stored = ownProgress ?? (key === name && legacy ? all[legacy.title] : undefined);
   if (stored !== undefined) return inCurrentFormat(stored);
   const done = Object.entries(all).some(
     ([otherKey, other]) =>

@@ -156,6 +156,9 @@ async function fetchFile(url: string): Promise<InputFile | null> {
 async function resumeIfLesson(raftarium: Raftarium): Promise<boolean> {
   const { subject } = raftarium.store.getState();
   if (subject?.lesson === undefined) return false;
-  (await loadLesson()).resumeLesson(raftarium, subject);
+  const run = raftarium.run();
+  const { resumeLesson } = await loadLesson();
+  // Another run can be opened while the code is fetched.
+  if (raftarium.run() === run) resumeLesson(raftarium, subject);
   return true;
 }
