@@ -1,45 +1,86 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { deflateRawSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
 import { scenarioToJson } from '../src/teaching/scenarios/scenario-document.js';
 import { seededRandom, RandomPurpose } from '../src/core/simulation/random.js';
 import type { ConsoleApi } from '../src/app/store/console-api.js';
 import { runLinkCodec } from '../src/formats/run-link-codec.js';
-import { openMeasuredTab, startBenchBrowser } from './bench-browser.js';
-import type { Measurement } from './measurements.js';
+import { waitForConsole, type BenchBrowser } from './bench-browser.js';
+import { reportProgress, type Measurement } from './measurements.js';
 import { buildRunWithCommands } from './link-length.js';
-import { reportProgress } from './progress.js';
+
+const INPUTS_PER_TRACE = 500;
+const ANSWER_TIMEOUT_MS = 30_000;
+/** With more, the page is probably broken for every input. */
+const MAX_FAULTS = 20;
+
+/** `stopped`: cancelled while it was opening. `lost`: refused or stopped, but the page's run is gone. */
+type Outcome = 'opened' | 'refused' | 'stopped' | 'lost' | 'thrown';
 
 /**
- * Gives the page damaged links and files, made by changing values in valid runs. Each must be rejected, opened or
- * stopped, while the page stays responsive and keeps its current run.
+ * Gives the page damaged links and files, made by changing values in valid ones. It must open or refuse each, stay
+ * responsive, and keep its run unless it opens another.
  */
-
-const INPUT_COUNT = 10_000;
-const BATCH_SIZE = 100;
-
-export async function measureDamagedInputs(): Promise<readonly Measurement[]> {
-  const bench = await startBenchBrowser();
-  try {
-    const { page } = await openMeasuredTab(bench);
-    let thrown = 0;
-    page.on('pageerror', () => thrown++);
-    await page.waitForFunction(() => 'raftarium' in window);
-    let lost = 0;
-    let longest = 0;
-    for (let from = 0; from < INPUT_COUNT; from += BATCH_SIZE) {
-      if (from % 1000 === 0) reportProgress(`damaged inputs: ${from} of ${INPUT_COUNT}`);
-      const batch = Array.from({ length: BATCH_SIZE }, (_, i) => createDamagedInput(from + i));
-      await bench.browser.startTracing(page, { categories: ['toplevel'] });
-      lost += await page.evaluate(openInputs, batch);
-      longest = Math.max(longest, longestTaskMs(await bench.browser.stopTracing()));
+export async function measureDamagedInputs(
+  bench: BenchBrowser,
+  count = 3000,
+): Promise<readonly Measurement[]> {
+  const counts: Record<Outcome, number> = { opened: 0, refused: 0, stopped: 0, lost: 0, thrown: 0 };
+  const documents = readValidDocuments();
+  let longestTask = 0;
+  let tab = await openWatchedTab(bench);
+  for (let from = 0; from < count; from += INPUTS_PER_TRACE) {
+    reportProgress(`strangers: ${from} of ${count}`);
+    await bench.browser.startTracing(undefined, { categories: ['toplevel'] });
+    for (let seed = from; seed < Math.min(count, from + INPUTS_PER_TRACE); seed++) {
+      const outcome = await Promise.race([
+        tab.thrown,
+        tab.page.evaluate(openInput, createDamagedInput(documents, seed)),
+        delay(ANSWER_TIMEOUT_MS, null, { ref: false }),
+      ]);
+      if (outcome === null) throw new Error(`The page neither opened nor refused input ${seed}.`);
+      counts[outcome]++;
+      if (outcome !== 'lost' && outcome !== 'thrown') continue;
+      reportProgress(`strangers: input ${seed}: ${outcome}`);
+      if (counts.lost + counts.thrown > MAX_FAULTS) throw new Error('Too many inputs failed.');
+      await tab.page.close();
+      tab = await openWatchedTab(bench);
     }
-    return [
-      { name: `strangers.${INPUT_COUNT}.thrown`, value: thrown, unit: '', atMost: 0 },
-      { name: `strangers.${INPUT_COUNT}.lost`, value: lost, unit: '', atMost: 0 },
-      { name: `strangers.${INPUT_COUNT}.longest_task_ms`, value: longest, unit: 'ms', atMost: 100 },
-    ];
-  } finally {
-    await bench.close();
+    longestTask = Math.max(longestTask, longestTaskMs(await bench.browser.stopTracing()));
   }
+  await tab.page.close();
+  const name = `strangers.${count}`;
+  return [
+    { name: `${name}.opened`, value: counts.opened, unit: '', atLeast: 1 },
+    { name: `${name}.refused`, value: counts.refused, unit: '', atLeast: 1 },
+    { name: `${name}.stopped`, value: counts.stopped, unit: '' },
+    { name: `${name}.thrown`, value: counts.thrown, unit: '', atMost: 0 },
+    { name: `${name}.lost`, value: counts.lost, unit: '', atMost: 0 },
+    { name: `${name}.longest_task_ms`, value: longestTask, unit: 'ms', atMost: 100 },
+  ];
+}
+
+/** The page, and a promise that resolves at its first error. */
+async function openWatchedTab({
+  browser,
+  url,
+}: BenchBrowser): Promise<{ readonly page: Page; readonly thrown: Promise<'thrown'> }> {
+  const page = await browser.newPage();
+  const error = new Promise<string>((resolve) => {
+    page.on('pageerror', ({ stack, message }) => resolve(stack ?? message));
+    // React only logs an error that a boundary has caught.
+    page.on('console', (message) => message.type() === 'error' && resolve(message.text()));
+  });
+  // The first lesson moves to its step only when its code has arrived, which would look like a lost run.
+  await page.goto(`${url}#lesson=leader`);
+  await waitForConsole(page);
+  const thrown = error.then((text) => {
+    reportProgress(text);
+    return 'thrown' as const;
+  });
+  return { page, thrown };
 }
 
 /** An input for the page: the text of a file, or of a link after `#run=`. */
@@ -50,42 +91,64 @@ interface DamagedInput {
 
 type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
 
-const VALID_RUNS = [3, 20, 60].map((commands) =>
-  JSON.stringify(scenarioToJson(buildRunWithCommands(commands))),
-);
+/** The texts of saved runs, scenarios, lessons and challenges, and of recordings with one JSON value in each line. */
+type ValidDocuments = Readonly<
+  Record<'runs' | 'scenarios' | 'lessons' | 'challenges' | 'recordings', readonly string[]>
+>;
+
+function readValidDocuments(): ValidDocuments {
+  return {
+    runs: [3, 20, 60].map((count) => JSON.stringify(scenarioToJson(buildRunWithCommands(count)))),
+    scenarios: readFolder('src/teaching/scenarios/library'),
+    lessons: readFolder('src/teaching/scenarios/lessons'),
+    challenges: readFolder('src/teaching/scenarios/challenges'),
+    recordings: readFolder('tests/external/judge/samples'),
+  };
+}
+
+const readFolder = (folder: string): readonly string[] =>
+  readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8'));
 
 const REPLACEMENT_VALUES: readonly Json[] = [
   null,
   true,
   '',
+  'S2',
   'S9',
+  '__proto__',
   'x'.repeat(300),
   [],
   {},
   -1,
   0,
   0.5,
+  1,
   9,
   600_000,
   2 ** 53 - 1,
   1e308,
 ];
 
-function createDamagedInput(seed: number): DamagedInput {
+function createDamagedInput(documents: ValidDocuments, seed: number): DamagedInput {
   let draws = 0;
   const randomBelow = (end: number) =>
     Math.floor(seededRandom(seed, RandomPurpose.weather, draws++, 0, 0) * end);
-  const run = JSON.parse(VALID_RUNS[seed % VALID_RUNS.length] ?? '') as Json;
-  for (let changes = 0; changes <= seed % 3; changes++) damageValue(run, randomBelow);
-  const isFile = seed % 2 === 0;
+  const pick = <Item>(items: readonly Item[]) => items[randomBelow(items.length)]!;
+  const [kind, texts] = pick(Object.entries(documents));
+  const isRecording = kind === 'recordings';
+  const lines = isRecording ? pick(texts).trim().split('\n') : [pick(texts)];
+  const values = lines.map((line) => JSON.parse(line) as Json);
+  for (let changes = randomBelow(3); changes >= 0; changes--)
+    damageValue(pick(values), randomBelow);
+  const isFile = isRecording || randomBelow(2) === 0;
   const text = isFile
-    ? JSON.stringify(run)
-    : deflateRawSync(JSON.stringify(runLinkCodec.pack(run))).toString('base64url');
+    ? values.map((value) => JSON.stringify(value)).join('\n')
+    : deflateRawSync(JSON.stringify(runLinkCodec.pack(values[0]))).toString('base64url');
   // Some arrive incomplete.
-  return { isFile, text: seed % 10 < 2 ? text.slice(0, randomBelow(text.length)) : text };
+  return { isFile, text: randomBelow(10) === 0 ? text.slice(0, randomBelow(text.length)) : text };
 }
 
-/** Replaces or removes a value somewhere in a run. */
+/** Replaces or removes a value somewhere in a document. */
 function damageValue(value: Json, randomBelow: (end: number) => number): void {
   if (typeof value !== 'object' || value === null) return;
   const keys = Object.keys(value);
@@ -120,45 +183,40 @@ function longestTaskMs(trace: Buffer): number {
     .reduce((longest, { tdur = 0 }) => Math.max(longest, tdur / 1000), 0);
 }
 
-/** Runs in the page: opens the inputs one by one, and counts how often the current run was lost. */
-async function openInputs(inputs: readonly DamagedInput[]): Promise<number> {
+/** Runs in the page: drops a file or enters a link, and plays a little of a run that opens. */
+async function openInput({ isFile, text }: DamagedInput): Promise<Outcome> {
+  const PATIENCE_MS = 300;
+  const [DISMISS_REFUSAL, STOP_OPENING] = [
+    '.banner[role=alert]:has(b) button',
+    '.banner progress + button',
+  ];
   const raftarium = Reflect.get(window, 'raftarium') as ConsoleApi;
   // Only this function is sent to the page.
   /* oxlint-disable unicorn/consistent-function-scoping */
-  const fileInput = () => document.querySelector<HTMLInputElement>('input[type=file]');
-  const errorBanner = () => document.querySelector<HTMLElement>('.banner');
-  const yieldToBrowser = () =>
-    new Promise((resolve) => {
-      setTimeout(resolve);
-    });
+  const find = (selector: string) => document.querySelector<HTMLElement>(selector);
+  const waitFor = (schedule: (done: () => void) => unknown) =>
+    new Promise<void>((resolve) => void schedule(resolve));
   /* oxlint-enable unicorn/consistent-function-scoping */
-  const waitUntil = async (condition: () => boolean) => {
-    const end = performance.now() + 5000;
-    while (!condition() && performance.now() < end) await yieldToBrowser();
-    return condition();
-  };
-  const share = [...document.querySelectorAll('button')].find((one) => one.innerText === 'Share');
   raftarium.pause();
-  let lost = 0;
-  for (const { isFile, text } of inputs) {
-    const before = raftarium.world();
-    if (fileInput() === null) share?.click();
-    await waitUntil(() => fileInput() !== null);
-    const field = fileInput();
-    if (isFile && field !== null) {
-      const transfer = new DataTransfer();
-      transfer.items.add(new File([text], 'run.json'));
-      field.files = transfer.files;
-      field.dispatchEvent(new Event('change', { bubbles: true }));
-    } else window.location.hash = `#run=${text}`;
-    // Either it was rejected, or it is still opening after a while (both can be cancelled), or there is a new run.
-    const isAnswered = await waitUntil(
-      () => errorBanner() !== null || raftarium.world() !== before,
-    );
-    const rejection = errorBanner();
-    rejection?.querySelector('button')?.click();
-    const isDismissed = await waitUntil(() => errorBanner() === null);
-    if (!isAnswered || !isDismissed || (rejection !== null && raftarium.world() !== before)) lost++;
+  const [before, start] = [raftarium.world(), performance.now()];
+  if (isFile) {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], 'run.json'));
+    window.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  } else window.location.hash = `#run=${text}`;
+
+  const findStop = () => (performance.now() - start > PATIENCE_MS ? find(STOP_OPENING) : null);
+  while (raftarium.world() === before && (find(DISMISS_REFUSAL) ?? findStop()) === null)
+    await waitFor(setTimeout);
+  if (raftarium.world() !== before) {
+    await waitFor(requestAnimationFrame);
+    await raftarium.advance(300);
+    await waitFor(requestAnimationFrame);
+    return find(DISMISS_REFUSAL) === null ? 'opened' : 'lost';
   }
-  return lost;
+  const refusal = find(DISMISS_REFUSAL);
+  (refusal ?? findStop())?.click();
+  while ((find(DISMISS_REFUSAL) ?? find(STOP_OPENING)) !== null) await waitFor(setTimeout);
+  if (raftarium.world() !== before) return 'lost';
+  return refusal === null ? 'stopped' : 'refused';
 }

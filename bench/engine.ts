@@ -1,51 +1,48 @@
 import { createWorld, type World } from '../src/core/simulation/world.js';
-import type { Measurement } from './measurements.js';
-import {
-  runMessageRound,
-  hasLeader,
-  measureAlternately,
-  runWorkload,
-  writeEvery70Ms,
-  type Workload,
-} from './workload.js';
+import { cpuTimeOf, medianOfRounds, type Measurement } from './measurements.js';
+import { runWorkload, writeEvery70Ms, type Workload } from './workload.js';
+
+const FULL_SIZE = { rounds: 25, messages: 8000, fewEntries: 300, manyEntries: 10_000 };
+
+const WORKLOADS: readonly Workload[] = [3, 5, 9].flatMap((nodes) => [
+  { name: `${nodes}.idle`, nodes, writeEvery: Infinity },
+  writeEvery70Ms(nodes),
+]);
 
 /** Measures the engine: CPU time of a run per delivered message, where a request and its reply are two. */
+export function measureEngine(size = FULL_SIZE): readonly Measurement[] {
+  return [...WORKLOADS.map((workload) => measureMessages(workload, size)), measureLongLog(size)];
+}
 
-const FEW_ENTRIES = 300;
-const MANY_ENTRIES = 10_000;
+function measureMessages(workload: Workload, { rounds, messages }: typeof FULL_SIZE): Measurement {
+  const { name, nodes } = workload;
+  const world = runWorkload(createWorld({ seed: 1, nodes }), workload, hasLeader);
+  const value = medianOfRounds(rounds, () => timeMessages(world, workload, messages) / messages);
+  return { name: `engine.${name}.us_per_message`, value, unit: 'µs' };
+}
 
-const idleWorkload = (nodes: number): Workload => ({
-  name: `${nodes}.idle`,
-  nodes,
-  writeEvery: Infinity,
-});
+/** A message must not cost more in a long run than in a short one. */
+function measureLongLog(size: typeof FULL_SIZE): Measurement {
+  const workload = writeEvery70Ms(3);
+  const few = runWorkload(createWorld({ seed: 1 }), workload, hasEntries(size.fewEntries));
+  const many = runWorkload(few, workload, hasEntries(size.manyEntries));
+  const timeFrom = (world: World) => timeMessages(world, workload, size.messages);
+  const value = medianOfRounds(size.rounds, () => timeFrom(many) / timeFrom(few));
+  return { name: 'engine.3.write70.long_log_ratio', value, unit: '×', atMost: 1.1 };
+}
 
-const WRITE_WORKLOAD = writeEvery70Ms(3);
-const workloads = [3, 5, 9].flatMap((nodes) => [idleWorkload(nodes), writeEvery70Ms(nodes)]);
+function hasLeader({ servers }: World): boolean {
+  return servers.some(({ node }) => node.leadership !== null);
+}
 
 function hasEntries(entries: number): (world: World) => boolean {
   return ({ servers }) => servers.every(({ node }) => node.commitIndex >= entries);
 }
 
-function measureMessages(workload: Workload): Measurement {
-  const { name, nodes } = workload;
-  const world = runWorkload(createWorld({ seed: 1, nodes }), workload, hasLeader);
-  const { cost } = measureAlternately({ engine: () => runMessageRound(world, workload) });
-  return { name: `engine.${name}.us_per_message`, value: cost('engine'), unit: 'µs' };
-}
-
-/** A message must not cost more in a long run than in a short one. */
-function measureLongLogCost(): Measurement {
-  const few = runWorkload(createWorld({ seed: 1 }), WRITE_WORKLOAD, hasEntries(FEW_ENTRIES));
-  const many = runWorkload(few, WRITE_WORKLOAD, hasEntries(MANY_ENTRIES));
-  const { ratio } = measureAlternately({
-    few: () => runMessageRound(few, WRITE_WORKLOAD),
-    many: () => runMessageRound(many, WRITE_WORKLOAD),
-  });
-  const value = ratio('many', 'few');
-  return { name: 'engine.3.write70.long_log_ratio', value, unit: '×', atMost: 1.1 };
-}
-
-export function measureEngine(): readonly Measurement[] {
-  return [...workloads.map(measureMessages), measureLongLogCost()];
+/** The CPU time in µs until this number of messages have arrived. */
+function timeMessages(from: World, workload: Workload, messages: number): number {
+  let arrived = 0;
+  return cpuTimeOf(() =>
+    runWorkload(from, workload, ({ event }) => event.kind === 'message' && ++arrived === messages),
+  );
 }

@@ -1,14 +1,20 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { Run } from '../src/core/history/run.js';
+import type { Run } from '../src/core/history/run.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../src/core/simulation/command.js';
-import { nextEventAt } from '../src/core/simulation/world.js';
 import { layOutTermSegments } from '../src/app/diagrams/timeline/term-segments.js';
 import {
   createTimeScale,
   timelineLengthFor,
 } from '../src/app/diagrams/timeline/timeline-layout.js';
-import { cpuTimeMicros, median, type Measurement } from './measurements.js';
+import {
+  cpuTimeOf,
+  median,
+  medianOfRounds,
+  percentile99,
+  type Measurement,
+} from './measurements.js';
+import { buildRun } from './workload.js';
 
 /**
  * Measures time travel: the memory of a run, and the time to seek and to draw the timeline. The runs have 3 nodes and a
@@ -16,46 +22,29 @@ import { cpuTimeMicros, median, type Measurement } from './measurements.js';
  * 9,400 log entries, 2,400 terms and 21,000 marks.
  */
 
-const RUN_LENGTHS = [10_000, 100_000, 1_000_000];
+const FULL_SIZE = { runLengths: [10_000, 100_000, 1_000_000], seeks: 4000 };
 const COMMAND_INTERVAL_MS = 1600;
-
-/** Number of measured seeks, after some that warm up the compiler. */
-const SEEKS = 4000;
-const WARM_UP_SEEKS = 500;
-/** Number of drags of the playhead, and of seeks in each. */
-const DRAGS = 80;
 const SEEKS_PER_DRAG = 50;
-/** Frames before the measurement, while the drawing code is compiled. */
-const WARM_UP_FRAMES = 240;
-const MEASURED_FRAMES = 120;
+const DRAWN_FRAMES = 300;
 
-export function measureHistory(): readonly Measurement[] {
-  return RUN_LENGTHS.flatMap(measureLength);
+export function measureHistory({ runLengths, seeks } = FULL_SIZE): readonly Measurement[] {
+  return runLengths.flatMap((events) => measureLength(events, seeks));
 }
 
-function measureLength(events: number): readonly Measurement[] {
+function measureLength(events: number, seeks: number): readonly Measurement[] {
   const name = `history.${events}`;
   const before = usedHeapBytes();
-  const run = buildRun(events);
+  const run = buildRun(
+    (n) => ({ at: n * COMMAND_INTERVAL_MS, command: nthCommand(n) }),
+    (world) => world.events >= events,
+  );
   const value = (usedHeapBytes() - before) / 2 ** 20;
   const limit = events === 1_000_000 ? { atMost: 64 } : {};
   return [
     { name: `${name}.heap_mb`, value, unit: 'MiB', ...limit },
-    ...measureSeeking(name, run),
+    ...measureSeeking(name, run, seeks),
     measureDrawing(name, run),
   ];
-}
-
-/** A run with this number of events, as described above. */
-function buildRun(events: number): Run {
-  const run = new Run({ seed: 1 });
-  let moment = run.at(0, 0);
-  for (let count = 1; moment.world.events < events; count++) {
-    const at = count * COMMAND_INTERVAL_MS;
-    while (nextEventAt(moment.world) < at) moment = run.next(0, moment);
-    moment = run.addAction(0, moment, { at, command: nthCommand(count) }).tip;
-  }
-  return run;
 }
 
 function nthCommand(count: number): SimulationCommand {
@@ -73,12 +62,15 @@ function usedHeapBytes(): number {
   return process.memoryUsage().heapUsed;
 }
 
-function measureSeeking(name: string, run: Run): readonly Measurement[] {
+function measureSeeking(name: string, run: Run, seeks: number): readonly Measurement[] {
   const { events } = run.branch(0).tip.world;
   const randomEvent = () => Math.floor(Math.random() * events);
-  for (let i = 0; i < WARM_UP_SEEKS; i++) run.at(0, randomEvent());
-  const seek = Array.from({ length: SEEKS }, () => timeSeek(run, randomEvent()));
-  const drag = Array.from({ length: DRAGS }, () => timeDrag(run, randomEvent())).flat();
+  // Warms up the compiler.
+  for (let i = 0; i < seeks / 8; i++) run.at(0, randomEvent());
+  const seek = Array.from({ length: seeks }, () => timeSeek(run, randomEvent()));
+  const drag = Array.from({ length: seeks / SEEKS_PER_DRAG }, () =>
+    timeDrag(run, randomEvent()),
+  ).flat();
   return [
     { name: `${name}.seek_p50_ms`, value: median(seek), unit: 'ms' },
     { name: `${name}.seek_p99_ms`, value: percentile99(seek), unit: 'ms', atMost: 2 },
@@ -96,9 +88,8 @@ function timeSeek(run: Run, event: number): number {
  * time, which includes other processes.
  */
 function measureMs(work: () => void): number {
-  const [cpu, clock] = [cpuTimeMicros(), performance.now()];
-  work();
-  return Math.min((cpuTimeMicros() - cpu) / 1000, performance.now() - clock);
+  const start = performance.now();
+  return Math.min(cpuTimeOf(work) / 1000, performance.now() - start);
 }
 
 /** Drags back from an event, one to twenty events at a time. */
@@ -109,17 +100,12 @@ function timeDrag(run: Run, event: number): readonly number[] {
   );
 }
 
-function percentile99(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length * 0.99)] ?? NaN;
-}
-
 /** Lays out the whole run's band of terms for a wide screen. */
 function measureDrawing(name: string, run: Run): Measurement {
   const { world, timeline } = run.branch(0).tip;
   const edges = [0, 1440] as const;
   const scale = createTimeScale([0, timelineLengthFor(world.time)], edges);
   const layOutBand = () => layOutTermSegments(timeline, scale, edges);
-  for (let i = 0; i < WARM_UP_FRAMES; i++) layOutBand();
-  const times = Array.from({ length: MEASURED_FRAMES }, () => measureMs(layOutBand));
-  return { name: `${name}.timeline_ms`, value: median(times), unit: 'ms', atMost: 4 };
+  const value = medianOfRounds(DRAWN_FRAMES, () => measureMs(layOutBand));
+  return { name: `${name}.timeline_ms`, value, unit: 'ms', atMost: 4 };
 }

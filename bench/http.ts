@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { buildProgram, CLI_ENTRY } from '../scripts/bundle.mjs';
 import { LocalCluster, findFreeEndpoints } from '../src/node/http/local-cluster.js';
-import { median, type Measurement } from './measurements.js';
+import { median, percentile99, type Measurement } from './measurements.js';
 
 /**
  * Measures consensus over HTTP: commands that three processes commit, by number of simultaneous clients, compared with
@@ -12,12 +12,9 @@ import { median, type Measurement } from './measurements.js';
  * Clients and nodes share the machine.
  */
 
-const CLIENT_COUNTS = [1, 8, 64];
-const ROUNDS = 7;
-const MEASURE_MS = 1500;
-const WARM_UP_MS = 3000;
+const FULL_SIZE = { clientCounts: [1, 8, 64], rounds: 7, measureMs: 1500 };
 
-export async function measureHttp(): Promise<readonly Measurement[]> {
+export async function measureHttp(size = FULL_SIZE): Promise<readonly Measurement[]> {
   const cliFile = await buildProgram(CLI_ENTRY);
   const echoFile = await buildProgram('bench/echo.ts');
   const [echoEndpoint, ...endpoints] = await findFreeEndpoints(7);
@@ -29,21 +26,17 @@ export async function measureHttp(): Promise<readonly Measurement[]> {
   const durable = new LocalCluster(cliFile, endpoints.slice(3), [], folder);
   try {
     await Promise.all([once(echo, 'message'), cluster.startAll(), durable.startAll()]);
-    const leaderUrl = async (target = cluster) =>
-      target.urlOf((await target.waitForLeader()).leader.id);
-    await runLoad(64, WARM_UP_MS, echoUrl);
-    await runLoad(64, WARM_UP_MS, await leaderUrl());
-    await runLoad(64, WARM_UP_MS, await leaderUrl(durable));
+    const runRound = async (clients: number, ms: number): Promise<Round> => ({
+      echo: await runLoad(clients, ms, echoUrl),
+      raft: await runLoad(clients, ms, await leaderUrl(cluster)),
+      disk: await runLoad(clients, ms, await leaderUrl(durable)),
+    });
+    // Warms up the compilers.
+    await runRound(Math.max(...size.clientCounts), 2 * size.measureMs);
     const figures: Measurement[] = [];
-    for (const clients of CLIENT_COUNTS) {
+    for (const clients of size.clientCounts) {
       const rounds: Round[] = [];
-      for (let round = 0; round < ROUNDS; round++) {
-        rounds.push({
-          echo: await runLoad(clients, MEASURE_MS, echoUrl),
-          raft: await runLoad(clients, MEASURE_MS, await leaderUrl()),
-          disk: await runLoad(clients, MEASURE_MS, await leaderUrl(durable)),
-        });
-      }
+      while (rounds.length < size.rounds) rounds.push(await runRound(clients, size.measureMs));
       figures.push(...summarizeRounds(clients, rounds));
     }
     return figures;
@@ -52,6 +45,10 @@ export async function measureHttp(): Promise<readonly Measurement[]> {
     await Promise.all([cluster.stopAll(), durable.stopAll()]);
     rmSync(folder, { recursive: true });
   }
+}
+
+async function leaderUrl(cluster: LocalCluster): Promise<string> {
+  return cluster.urlOf((await cluster.waitForLeader()).leader.id);
 }
 
 type Round = Readonly<Record<'echo' | 'raft' | 'disk', LoadResult>>;
@@ -67,21 +64,23 @@ async function runLoad(clients: number, duration: number, url: string): Promise<
   const agent = new Agent({ keepAlive: true, maxSockets: clients });
   const latencies: number[] = [];
   const startedAt = performance.now();
+  const isDone = () => latencies.length > 0 && performance.now() >= startedAt + duration;
   const runClient = async (number: number) => {
-    for (let i = 0; performance.now() < startedAt + duration; i++) {
+    for (let i = 0; !isDone(); i++) {
       const sentAt = performance.now();
       const status = await post(agent, url, JSON.stringify({ command: `SET k${number} = ${i}` }));
       if (status === 200) latencies.push(performance.now() - sentAt);
+      // A cluster replies with 503 during an election.
+      else if (status !== 503) throw new Error(`${url} replied with status ${status}`);
     }
   };
   await Promise.all(Array.from({ length: clients }, (_, number) => runClient(number)));
   const elapsed = performance.now() - startedAt;
   agent.destroy();
-  latencies.sort((a, b) => a - b);
   return {
     perSecond: (1000 * latencies.length) / elapsed,
     median: median(latencies),
-    p99: latencies[Math.floor(0.99 * latencies.length)] ?? NaN,
+    p99: percentile99(latencies),
   };
 }
 

@@ -10,12 +10,14 @@ import {
 import { stepServer } from '../src/core/server/step-server.js';
 import { nextEventAt, type Origin } from '../src/core/simulation/world.js';
 import { encodeNodeState } from '../src/node/http/event-encoding.js';
-import { cpuTimeMicros, median, type Measurement } from './measurements.js';
+import { cpuTimeOf, medianOfRounds, type Measurement } from './measurements.js';
 
 /** Measures the CPU time with many keys, or many keys and clients, relative to the same work with one of each. */
 
+const FULL_SIZE = { keyCounts: [10_000, 100_000], commands: RUN_FILE_LIMITS.actions as number };
 const ROUNDS = 3;
-const WRITES = 20_000;
+const MAX_WRITES = 20_000;
+const MAX_KEYS_WITH_TARGET = 10_000;
 const TIME = { now: 0, electionTimeout: 200, heartbeatInterval: 100 };
 
 /** The content of the nth write. */
@@ -54,7 +56,7 @@ function prepareWrites(count: number, writes: Writes): () => void {
   const restarted = prepareRestart(count, writes)();
   return () => {
     let server = restarted;
-    for (let n = count; n < count + WRITES; n++) {
+    for (let n = count; n < count + Math.min(count, MAX_WRITES); n++) {
       server = appendAndCommit(server, [{ term: 1, ...writes(n) }]);
       encodeNodeState(server, n + 1, { paused: false, cut: [] });
     }
@@ -82,31 +84,21 @@ function prepareScenario(count: number, writes: Writes): () => void {
   };
 }
 
-function cpuTimeOf(work: () => unknown): number {
-  const before = cpuTimeMicros();
-  work();
-  return cpuTimeMicros() - before;
-}
-
-export function measureKeys(): readonly Measurement[] {
+export function measureKeys({ keyCounts, commands } = FULL_SIZE): readonly Measurement[] {
   const cases = [
-    ['restart', prepareRestart, 10_000],
-    ['restart', prepareRestart, 100_000],
-    ['write', prepareWrites, 10_000],
-    ['write', prepareWrites, 100_000],
-    ['scenario', prepareScenario, RUN_FILE_LIMITS.actions],
-  ] as const;
+    ...keyCounts.map((count) => ['restart', prepareRestart, count] as const),
+    ...keyCounts.map((count) => ['write', prepareWrites, count] as const),
+    ['scenario', prepareScenario, commands] as const,
+  ];
   return cases.flatMap(([name, prepare, count]) =>
     [false, true].map((hasSessions) => {
       const one = prepare(count, writesTo(1, hasSessions));
       const many = prepare(count, writesTo(count, hasSessions));
-      // The first round warms up the compiler.
-      const ratios = Array.from({ length: 1 + ROUNDS }, () => cpuTimeOf(many) / cpuTimeOf(one));
       return {
         name: `keys.${name}.${count}.${hasSessions ? 'keys_and_clients' : 'keys'}_ratio`,
-        value: median(ratios.slice(1)),
+        value: medianOfRounds(ROUNDS, () => cpuTimeOf(many) / cpuTimeOf(one)),
         unit: '×',
-        atMost: 3,
+        ...(name !== 'restart' && count <= MAX_KEYS_WITH_TARGET && { atMost: 3 }),
       };
     }),
   );

@@ -1,10 +1,9 @@
-import { Run } from '../src/core/history/run.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../src/core/simulation/command.js';
-import { nextEventAt } from '../src/core/simulation/world.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../src/app/store/playback-speeds.js';
 import type { ScenarioDocument } from '../src/teaching/scenarios/scenario-document.js';
 import { encodeRunLink } from '../src/formats/run-link.js';
 import type { Measurement } from './measurements.js';
+import { buildRun } from './workload.js';
 
 /** Measures the length of a run's link, with a user command every 70 ms: requests, crashes, restarts, cut links. */
 export async function measureLinks(): Promise<readonly Measurement[]> {
@@ -21,14 +20,11 @@ const COMMAND_INTERVAL_MS = 70;
 
 /** A run with this number of user commands. */
 export function buildRunWithCommands(commands: number): ScenarioDocument {
-  const run = new Run({ seed: 1 });
-  let moment = run.at(0, 0);
-  for (let i = 1; i <= commands; i++) {
-    const at = 400 + i * COMMAND_INTERVAL_MS;
-    while (nextEventAt(moment.world) < at) moment = run.next(0, moment);
-    moment = run.addAction(0, moment, { at, command: nthCommand(i) }).tip;
-  }
-  const { events, time } = moment.world;
+  const run = buildRun(
+    (n) => ({ at: 400 + n * COMMAND_INTERVAL_MS, command: nthCommand(n) }),
+    (_, count) => count === commands,
+  );
+  const { events, time } = run.branch(0).tip.world;
   const view = { branch: 0, events, time, speed: DEFAULT_PLAYBACK_SPEED, selected: 'S1' };
   return { run: run.toData(), view };
 }

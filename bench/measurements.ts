@@ -13,11 +13,33 @@ export function cpuTimeMicros(): number {
   return user + system;
 }
 
+/** In µs. Never 0, because ratios divide by it, and some systems count CPU time in ticks of several ms. */
+export function cpuTimeOf(work: () => unknown): number {
+  const before = cpuTimeMicros();
+  work();
+  return Math.max(1, cpuTimeMicros() - before);
+}
+
+/** Repeats a measurement, after some more rounds that warm up the compiler. */
+export function medianOfRounds(rounds: number, measure: () => number): number {
+  const warmUpRounds = Math.ceil(rounds / 3);
+  return median(Array.from({ length: warmUpRounds + rounds }, measure).slice(warmUpRounds));
+}
+
+export function percentile99(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[Math.floor(values.length * 0.99)] ?? NaN;
+}
+
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = sorted.length >> 1;
   const upper = sorted[middle] ?? NaN;
   return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? NaN) + upper) / 2;
+}
+
+/** Says what is being measured, with the seconds since the start. The results go to stdout, so this goes to stderr. */
+export function reportProgress(activity: string): void {
+  console.error(`[${process.uptime().toFixed(0).padStart(4)} s] ${activity}`);
 }
 
 /** One line for each value, with its target and whether it is met. */

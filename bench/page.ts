@@ -1,338 +1,284 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import type { Page } from '@playwright/test';
+import type { CDPSession, Frame, Page } from '@playwright/test';
 import type { ConsoleApi } from '../src/app/store/console-api.js';
-import {
-  EMPTY_PAGE,
-  MINIMAL_PAGE,
-  openMeasuredTab,
-  startBenchBrowser,
-  type BenchBrowser,
-  type MeasuredTab,
-} from './bench-browser.js';
-import { median, type Measurement } from './measurements.js';
-import { reportProgress } from './progress.js';
+import { waitForConsole, type BenchBrowser } from './bench-browser.js';
+import { median, reportProgress, type Measurement } from './measurements.js';
+
+const FULL_SIZE = {
+  rounds: 3,
+  loads: 9,
+  entries: 10_000,
+  events: 1_000_000,
+  /** Real time until a page has fetched and drawn what it needs. */
+  settleMs: 2000,
+  /** Real time of one measurement: two heartbeat intervals at the default speed. */
+  measureMs: 10_000,
+  /** Real time in which a leak can grow. */
+  leakMs: 60_000,
+};
+
+type PageBench = BenchBrowser & typeof FULL_SIZE;
+
+const VIEWPORT = { width: 1440, height: 900 };
+const MINIMAL_PAGE = pathToFileURL('bench/minimal-page.html').href;
+const EMPTY_PAGE = pathToFileURL('bench/empty-page.html').href;
 
 /**
  * Measures the page in a browser: main-thread time per frame, compared with a minimal page that moves the same shapes
- * and an empty one that only requests frames. This takes about six minutes, because the pages play in real time.
+ * and an empty one that only requests frames.
  */
+export async function measurePage(
+  browser: BenchBrowser,
+  size = FULL_SIZE,
+): Promise<readonly Measurement[]> {
+  const bench = { ...browser, ...size };
+  return [
+    ...(await measureFrames(bench)),
+    ...(await measureLeaks(bench)),
+    ...(await measureLoading(bench)),
+    ...(await measureDownloadSizes(bench)),
+  ];
+}
 
-/** An option in the address keeps a newcomer's greeting away. */
-const DEFAULT_RUN = '?play=yes';
-const ROUNDS = 3;
-/** Real time until a page is open and messages are in flight. */
-const SETTLE_MS = 3000;
-/** Real time of one measurement: two heartbeat intervals at the default speed. */
-const MEASURE_MS = 10_000;
-const MINUTE_MS = 60_000;
-const PAGE_LOADS = 9;
+/** A page in the browser, with access to the browser's measurements. */
+interface Tab {
+  readonly page: Page;
+  readonly session: CDPSession;
+}
 
-export async function measurePage(): Promise<readonly Measurement[]> {
-  const bench = await startBenchBrowser();
-  try {
-    return [
-      ...(await measureFrames(bench)),
-      ...(await measureLeaks(bench)),
-      await measurePausedFrames(bench),
-      await measureFirstPaint(bench),
-      ...(await measureControls(bench)),
-      ...(await measureDownloadSizes(bench)),
-    ];
-  } finally {
-    await bench.close();
-  }
+async function openTab({ browser }: PageBench, url: string): Promise<Tab> {
+  const page = await browser.newPage({ viewport: VIEWPORT });
+  await page.addInitScript(countFrames);
+  await page.goto(url);
+  const session = await page.context().newCDPSession(page);
+  // CPU time of the thread itself, independent of other programs.
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  return { page, session };
+}
+
+/** Plays the default run, after a function has run in the page. Options in the address keep the greeting away. */
+async function openRun(
+  bench: PageBench,
+  speed: string,
+  prepare?: (raftarium: ConsoleApi, count: number) => Promise<void>,
+  count = 0,
+): Promise<Tab> {
+  const tab = await openTab(bench, `${bench.url}?speed=${speed}`);
+  await waitForConsole(tab.page);
+  await tab.page.waitForTimeout(bench.settleMs);
+  if (prepare)
+    await (await tab.page.evaluateHandle<ConsoleApi>('raftarium')).evaluate(prepare, count);
+  return tab;
+}
+
+/** Runs in the page before any other script: counts the animation frames that scripts receive. */
+function countFrames(): void {
+  const request = window.requestAnimationFrame.bind(window);
+  let frames = 0;
+  let last = -1;
+  window.requestAnimationFrame = (callback) =>
+    request((now) => {
+      if (now !== last) frames++;
+      last = now;
+      callback(now);
+    });
+  Object.defineProperty(window, 'framesSoFar', { get: () => frames });
+}
+
+/** The browser's metrics by name, and the number of `Frames`. */
+async function readMetrics({ page, session }: Tab): Promise<(name: string) => number> {
+  const { metrics } = await session.send('Performance.getMetrics');
+  metrics.unshift({ name: 'Frames', value: await page.evaluate<number>('framesSoFar') });
+  return (name) => metrics.find((metric) => metric.name === name)?.value ?? NaN;
 }
 
 /** The cost of a frame in ms: the main thread's total, and the browser's values for script, style and layout. */
-interface FrameCost {
-  readonly main: number;
-  readonly script: number;
-  readonly style: number;
-  readonly layout: number;
-  readonly fps: number;
-}
+type FrameCost = Readonly<Record<'main' | 'script' | 'style' | 'layout' | 'fps', number>>;
 
-async function measureFrameCost(tab: MeasuredTab): Promise<FrameCost> {
-  const [before, framesBefore] = [await tab.readMetrics(), await tab.countFrames()];
-  await tab.page.waitForTimeout(MEASURE_MS);
-  const [after, framesAfter] = [await tab.readMetrics(), await tab.countFrames()];
-  const frames = framesAfter - framesBefore;
-  const perFrame = (name: string) => (1000 * (after(name) - before(name))) / frames;
+async function measureFrameCost({ measureMs }: PageBench, tab: Tab): Promise<FrameCost> {
+  const before = await readMetrics(tab);
+  await tab.page.waitForTimeout(measureMs);
+  // Fails if the page no longer plays.
+  await tab.page.waitForFunction(
+    (frames) => Reflect.get(window, 'framesSoFar') > frames,
+    before('Frames'),
+    { polling: 20 },
+  );
+  const after = await readMetrics(tab);
+  const increase = (name: string) => after(name) - before(name);
+  const perFrame = (name: string) => (1000 * increase(name)) / increase('Frames');
   return {
     main: perFrame('TaskDuration'),
     script: perFrame('ScriptDuration'),
     style: perFrame('RecalcStyleDuration'),
     layout: perFrame('LayoutDuration'),
-    fps: frames / (after('Timestamp') - before('Timestamp')),
+    fps: increase('Frames') / increase('Timestamp'),
   };
 }
 
-/** Opens a page, lets it settle and measures it. */
-async function measureNewPage(
-  bench: BenchBrowser,
-  path: string,
-  prepare?: (page: Page) => Promise<void>,
-): Promise<FrameCost> {
-  const tab = await openMeasuredTab(bench, path);
-  await tab.page.waitForTimeout(SETTLE_MS);
-  await prepare?.(tab.page);
-  const cost = await measureFrameCost(tab);
-  await tab.page.close();
-  return cost;
-}
-
-/** Plays a paused page, measures it and pauses it again. */
-async function measureResumedPage(tab: MeasuredTab): Promise<FrameCost> {
-  await tab.page.evaluate('raftarium.play()');
-  await tab.page.waitForTimeout(1000);
-  const cost = await measureFrameCost(tab);
-  await tab.page.evaluate('raftarium.pause()');
-  return cost;
-}
-
-/** Opens the page, makes its run long with a function that runs in the page, and pauses it. */
-async function openLongRun(
-  bench: BenchBrowser,
-  extendRun: (raftarium: ConsoleApi, count: number) => void | Promise<void>,
-  count: number,
-): Promise<MeasuredTab> {
-  const tab = await openMeasuredTab(bench, DEFAULT_RUN);
-  await tab.page.waitForTimeout(SETTLE_MS);
-  const raftarium = await tab.page.evaluateHandle<ConsoleApi>('raftarium');
-  await raftarium.evaluate(extendRun, count);
-  await tab.page.evaluate('raftarium.pause()');
-  return tab;
-}
-
-type Variant =
-  | 'manyEntries'
-  | 'manyEvents'
-  | 'page'
-  | 'beats'
-  | 'minimal'
-  | 'empty'
-  | 'fast'
-  | 'fastMinimal';
-
 /** Measures every variant once in each round, so that a slow spell of the machine affects both sides of a ratio. */
-async function measureRounds(bench: BenchBrowser): Promise<readonly Record<Variant, FrameCost>[]> {
-  reportProgress('page: preparing runs with 10,000 entries and 1,000,000 events');
-  const manyEntries = await openLongRun(bench, writeEntries, 10_000);
-  const manyEvents = await openLongRun(bench, simulateEvents, 1_000_000);
-  const rounds: Record<Variant, FrameCost>[] = [];
-  for (let round = 1; round <= ROUNDS; round++) {
-    const withProgress = (variant: string, cost: Promise<FrameCost>) => {
-      reportProgress(`page: frames, round ${round} of ${ROUNDS}, ${variant}`);
-      return cost;
-    };
-    rounds.push({
-      manyEntries: await withProgress('10,000 entries', measureResumedPage(manyEntries)),
-      manyEvents: await withProgress('1,000,000 events', measureResumedPage(manyEvents)),
-      page: await withProgress('a new run', measureNewPage(bench, DEFAULT_RUN)),
-      beats: await withProgress(
-        'five servers and a write',
-        measureNewPage(bench, DEFAULT_RUN, startWrite),
-      ),
-      minimal: await withProgress('the minimal page', measureNewPage(bench, MINIMAL_PAGE)),
-      empty: await withProgress('the empty page', measureNewPage(bench, EMPTY_PAGE)),
-      fast: await withProgress(
-        'a new run at 20×',
-        measureNewPage(bench, DEFAULT_RUN, setFullSpeed),
-      ),
-      fastMinimal: await withProgress(
-        'the minimal page at 20×',
-        measureNewPage(bench, `${MINIMAL_PAGE}?speed=20`),
-      ),
-    });
+async function measureFrames(bench: PageBench): Promise<readonly Measurement[]> {
+  const measureAndClose = async (tab: Tab) => {
+    const cost = await measureFrameCost(bench, tab);
+    await tab.page.close();
+    return cost;
+  };
+  const measureAndPause = async (tab: Tab) => {
+    await tab.page.evaluate('raftarium.play()');
+    await tab.page.waitForTimeout(bench.settleMs);
+    const cost = await measureFrameCost(bench, tab);
+    await tab.page.evaluate('raftarium.pause()');
+    return cost;
+  };
+  reportProgress('page: preparing long runs');
+  const manyEntries = await openRun(bench, '1/50', writeEntries, bench.entries);
+  const manyEvents = await openRun(bench, '1/50', simulateEvents, bench.events);
+  const measureRound = async () => ({
+    entries: await measureAndPause(manyEntries),
+    events: await measureAndPause(manyEvents),
+    page: await measureAndClose(await openRun(bench, '1/50')),
+    beats: await measureAndClose(await openRun(bench, '1/50', startWrite)),
+    floor: await measureAndClose(await openTab(bench, MINIMAL_PAGE)),
+    empty: await measureAndClose(await openTab(bench, EMPTY_PAGE)),
+    fast: await measureAndClose(await openRun(bench, '20')),
+    fastFloor: await measureAndClose(await openTab(bench, `${MINIMAL_PAGE}?speed=20`)),
+  });
+  type Round = Awaited<ReturnType<typeof measureRound>>;
+  const rounds: Round[] = [];
+  while (rounds.length < bench.rounds) {
+    reportProgress(`page: frames, round ${rounds.length + 1} of ${bench.rounds}`);
+    rounds.push(await measureRound());
   }
   await manyEntries.page.close();
   await manyEvents.page.close();
-  return rounds;
-}
 
-async function measureFrames(bench: BenchBrowser): Promise<readonly Measurement[]> {
-  const rounds = await measureRounds(bench);
-  const msPerFrame = (name: string, variant: Variant, part: keyof FrameCost): Measurement => ({
+  const msPerFrame = (name: string, variant: keyof Round, part: keyof FrameCost): Measurement => ({
     name: `${name}.${part}_ms_per_frame`,
     value: median(rounds.map((round) => round[variant][part])),
     unit: 'ms',
   });
-  const ratio = (
-    name: string,
-    variant: Variant,
-    baseline: Variant,
-    atMost: number,
-  ): Measurement => ({
+  const costOf = (name: string, variant: keyof Round): readonly Measurement[] => [
+    msPerFrame(name, variant, 'main'),
+    { name: `${name}.fps`, value: median(rounds.map((round) => round[variant].fps)), unit: '/s' },
+  ];
+  const ratio = (name: string, of: keyof Round, to: keyof Round, atMost: number): Measurement => ({
     name,
-    value: median(rounds.map((round) => round[variant].main / round[baseline].main)),
+    value: median(rounds.map((round) => round[of].main / round[to].main)),
     unit: '×',
     atMost,
   });
-  const frameRate = (name: string, variant: Variant): Measurement => ({
-    name: `${name}.fps`,
-    value: median(rounds.map((round) => round[variant].fps)),
-    unit: '/s',
-  });
+  const [entries, events] = [`page.${bench.entries}_entries`, `page.${bench.events}_events`];
   return [
-    msPerFrame('page', 'page', 'main'),
-    msPerFrame('page', 'page', 'script'),
-    msPerFrame('page', 'page', 'style'),
-    msPerFrame('page', 'page', 'layout'),
-    msPerFrame('floor', 'minimal', 'main'),
-    msPerFrame('empty', 'empty', 'main'),
-    msPerFrame('page.20x', 'fast', 'main'),
-    msPerFrame('floor.20x', 'fastMinimal', 'main'),
-    ratio('page.per_floor', 'page', 'minimal', 1.5),
-    msPerFrame('page.beats', 'beats', 'main'),
-    ratio('page.beats.per_floor', 'beats', 'minimal', 1.5),
-    ratio('page.20x.per_floor', 'fast', 'fastMinimal', 1.5),
-    frameRate('page', 'page'),
-    frameRate('floor', 'minimal'),
-    frameRate('empty', 'empty'),
-    frameRate('page.20x', 'fast'),
-    msPerFrame('page.10000_entries', 'manyEntries', 'main'),
-    ratio('page.10000_entries.per_page', 'manyEntries', 'page', 1.5),
-    frameRate('page.10000_entries', 'manyEntries'),
-    msPerFrame('page.1000000_events', 'manyEvents', 'main'),
-    ratio('page.1000000_events.per_page', 'manyEvents', 'page', 1.1),
-    frameRate('page.1000000_events', 'manyEvents'),
+    ...costOf('page', 'page'),
+    ...(['script', 'style', 'layout'] as const).map((part) => msPerFrame('page', 'page', part)),
+    ...costOf('page.beats', 'beats'),
+    ...costOf('page.20x', 'fast'),
+    ...costOf(entries, 'entries'),
+    ...costOf(events, 'events'),
+    ...costOf('floor', 'floor'),
+    ...costOf('floor.20x', 'fastFloor'),
+    ...costOf('empty', 'empty'),
+    ratio('page.per_floor', 'page', 'floor', 1.5),
+    ratio('page.beats.per_floor', 'beats', 'floor', 1.5),
+    ratio('page.20x.per_floor', 'fast', 'fastFloor', 1.5),
+    ratio(`${entries}.per_page`, 'entries', 'page', 1.5),
+    ratio(`${events}.per_page`, 'events', 'page', 1.1),
   ];
 }
 
-/** A write to five servers takes about as long as one measurement, with all its beats. */
-async function startWrite(page: Page): Promise<void> {
-  await page.evaluate(`(async () => {
-    raftarium.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2' });
-    await raftarium.advance(1500);
-    raftarium.play();
-    raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET z = 3' });
-  })()`);
+/** Runs in the page. A write to five servers takes about as long as one measurement, with all its beats. */
+async function startWrite(raftarium: ConsoleApi): Promise<void> {
+  raftarium.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2' });
+  await raftarium.advance(1500);
+  raftarium.play();
+  raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET z = 3' });
 }
 
-async function setFullSpeed(page: Page): Promise<void> {
-  for (let i = 0; i < 20; i++) await page.keyboard.press('+');
-  await page.waitForTimeout(1000);
-}
-
-/** Runs in the page, with its console: adds this number of log entries. */
-function writeEntries(raftarium: ConsoleApi, entries: number): void {
+/** Runs in the page: adds this number of log entries, and pauses. */
+async function writeEntries(raftarium: ConsoleApi, entries: number): Promise<void> {
+  await raftarium.advance(1000);
   for (let i = 1; i <= entries; i++) {
     raftarium.dispatch({ do: 'request', to: 'leader', command: `SET x = ${i}` });
     void raftarium.advance(20);
   }
+  if (raftarium.world().servers.every(({ node }) => node.log.length < entries))
+    throw new Error('the writes were not appended');
 }
 
-/** Runs in the page, with its console: lets heartbeats pass, five events each. */
+/** Runs in the page: lets heartbeats pass, five events each, and pauses. */
 async function simulateEvents(raftarium: ConsoleApi, events: number): Promise<void> {
   await raftarium.advance((events / 5) * 100);
 }
 
-/** Finds leaks in a minute of playback: elements and script memory. */
-async function measureLeaks(bench: BenchBrowser): Promise<readonly Measurement[]> {
-  reportProgress('page: memory during a minute of playback');
-  const measureAtSpeed = async (name: string, prepare?: (page: Page) => Promise<void>) => {
-    const tab = await openMeasuredTab(bench);
-    await tab.page.waitForTimeout(SETTLE_MS);
-    await prepare?.(tab.page);
-    const measureMemory = async () => {
-      await tab.collectGarbage();
-      const value = await tab.readMetrics();
-      return { nodes: value('Nodes'), heap: value('JSHeapUsedSize') / 2 ** 20 };
+/** Finds what playback leaves behind: elements, script memory, and frames that are requested after a pause. */
+async function measureLeaks(bench: PageBench): Promise<readonly Measurement[]> {
+  reportProgress('page: memory during playback');
+  const measureAtSpeed = async (name: string, speed: string) => {
+    const tab = await openRun(bench, speed);
+    const readAfter = async (ms: number) => {
+      await tab.page.waitForTimeout(ms);
+      await tab.session.send('HeapProfiler.collectGarbage');
+      const value = await readMetrics(tab);
+      return {
+        nodes: value('Nodes'),
+        heap: value('JSHeapUsedSize') / 2 ** 20,
+        frames: value('Frames'),
+      };
     };
-    const before = await measureMemory();
-    await tab.page.waitForTimeout(MINUTE_MS);
-    const after = await measureMemory();
+    const [before, after] = [await readAfter(0), await readAfter(bench.leakMs)];
+    await tab.page.evaluate('raftarium.pause()');
+    const [paused, later] = [await readAfter(bench.settleMs), await readAfter(bench.settleMs)];
     await tab.page.close();
     return [
       { name: `${name}.dom_nodes`, value: after.nodes, unit: '' },
       { name: `${name}.dom_nodes_more`, value: after.nodes - before.nodes, unit: '' },
       { name: `${name}.heap_mb`, value: after.heap, unit: 'MiB' },
       { name: `${name}.heap_mb_more`, value: after.heap - before.heap, unit: 'MiB' },
+      { name: `${name}.paused_frames`, value: later.frames - paused.frames, unit: '', atMost: 0 },
     ];
   };
   return (
-    await Promise.all([measureAtSpeed('page'), measureAtSpeed('page.20x', setFullSpeed)])
+    await Promise.all([measureAtSpeed('page', '1/50'), measureAtSpeed('page.20x', '20')])
   ).flat();
 }
 
-/** Frames requested within two seconds, once the page is paused and has settled. */
-async function measurePausedFrames(bench: BenchBrowser): Promise<Measurement> {
-  reportProgress('page: frames while paused');
-  const { page, countFrames } = await openMeasuredTab(bench);
-  await page.waitForTimeout(SETTLE_MS);
-  await page.keyboard.press(' ');
-  await page.waitForTimeout(1000);
-  const before = await countFrames();
-  await page.waitForTimeout(2000);
-  const value = (await countFrames()) - before;
-  await page.close();
-  return { name: 'page.paused_frames', value, unit: '', atMost: 0 };
-}
-
-/** First contentful paint with an empty cache. */
-async function measureFirstPaint(bench: BenchBrowser): Promise<Measurement> {
-  reportProgress('page: first paint');
-  const times: number[] = [];
-  for (let i = 0; i < PAGE_LOADS; i++) {
-    const { page } = await openMeasuredTab(bench);
-    times.push(await page.evaluate(waitForFirstPaint));
-    await page.close();
-  }
-  return { name: 'page.first_paint_ms', value: median(times), unit: 'ms', atMost: 250 };
-}
-
-/** Runs in the page. */
-function waitForFirstPaint(): Promise<number> {
-  return new Promise((resolve) => {
-    new PerformanceObserver((list) => {
-      const paint = list.getEntriesByName('first-contentful-paint')[0];
-      if (paint !== undefined) resolve(paint.startTime);
-    }).observe({ type: 'paint', buffered: true });
-  });
-}
-
-/** Time until play and both step buttons are painted, and until they work, with an empty cache. */
-async function measureControls({ browser, url }: BenchBrowser): Promise<readonly Measurement[]> {
-  reportProgress('page: time until the controls appear');
-  const paintedTimes: number[] = [];
-  const readyTimes: number[] = [];
-  for (let i = 0; i < PAGE_LOADS; i++) {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+/** Time until the first paint, until the playback buttons are painted, and until they work, with an empty cache. */
+async function measureLoading({ browser, url, loads }: PageBench): Promise<readonly Measurement[]> {
+  reportProgress('page: loading');
+  const entryNames = ['first-contentful-paint', 'controls', 'ready'];
+  const times: (readonly number[])[] = [];
+  while (times.length < loads) {
+    const page = await browser.newPage({ viewport: VIEWPORT });
     await page.addInitScript(markControlTimes);
     await page.goto(url);
-    await page.waitForFunction(() => performance.getEntriesByName('ready').length > 0);
-    const timeOfMark = (name: string) =>
-      page.evaluate((mark) => performance.getEntriesByName(mark)[0]?.startTime ?? NaN, name);
-    paintedTimes.push(await timeOfMark('controls'));
-    readyTimes.push(await timeOfMark('ready'));
+    const found = await page.waitForFunction((names) => {
+      const entries = names.flatMap((name) => performance.getEntriesByName(name).slice(0, 1));
+      return entries.length === names.length ? entries.map(({ startTime }) => startTime) : null;
+    }, entryNames);
+    times.push((await found.jsonValue()) ?? []);
     await page.close();
   }
+  const medianAt = (i: number) => median(times.map((load) => load[i] ?? NaN));
   return [
-    { name: 'page.controls_ms', value: median(paintedTimes), unit: 'ms', atMost: 280 },
-    { name: 'page.controls_ready_ms', value: median(readyTimes), unit: 'ms' },
+    { name: 'page.first_paint_ms', value: medianAt(0), unit: 'ms', atMost: 250 },
+    { name: 'page.controls_ms', value: medianAt(1), unit: 'ms', atMost: 280 },
+    { name: 'page.controls_ready_ms', value: medianAt(2), unit: 'ms' },
   ];
 }
 
-/**
- * Runs in the page before any other script: marks when the controls are painted, and when they have a run to control.
- */
+/** Runs in the page before any other script: marks when the controls are painted, and when they have a run. */
 function markControlTimes(): void {
-  const marks = { controls: '.transport .buttons button:nth-child(3)', ready: '.stage svg' };
-  const checkFrame = () => {
-    for (const [name, selector] of Object.entries(marks)) {
-      if (
-        document.querySelector(selector) === null ||
-        performance.getEntriesByName(name).length > 0
-      )
-        continue;
+  const marks = { controls: '.transport .play', ready: '.stage svg' };
+  for (const [name, selector] of Object.entries(marks)) {
+    requestAnimationFrame(function checkFrame() {
+      if (document.querySelector(selector) === null) requestAnimationFrame(checkFrame);
       // A frame is painted by the next task.
-      setTimeout(() => performance.mark(name));
-    }
-    if (performance.getEntriesByName('ready').length === 0) requestAnimationFrame(checkFrame);
-  };
-  requestAnimationFrame(checkFrame);
+      else setTimeout(() => performance.mark(name));
+    });
+  }
 }
 
 /**
@@ -343,16 +289,20 @@ async function measureDownloadSizes({
   browser,
   url,
   folder,
-}: BenchBrowser): Promise<readonly Measurement[]> {
+  settleMs,
+}: PageBench): Promise<readonly Measurement[]> {
   reportProgress('page: download sizes');
   const page = await browser.newPage();
   await page.addInitScript(markStageTime);
+  const listFiles = async (frame: Frame) => {
+    await waitForConsole(frame);
+    await page.waitForTimeout(settleMs);
+    return frame.evaluate(listFetchedFiles);
+  };
   await page.goto(url);
-  await page.waitForTimeout(SETTLE_MS);
-  const pageFiles = await page.evaluate(listFetchedFiles);
+  const pageFiles = await listFiles(page.mainFrame());
   await page.setContent(`<iframe src="${url}scenario/figure-8/" width="800" height="580">`);
-  await page.waitForTimeout(SETTLE_MS);
-  const frameFiles = (await page.frames()[1]?.evaluate(listFetchedFiles)) ?? [];
+  const frameFiles = await listFiles(page.frames()[1]!);
   await page.close();
   const kilobytes = (files: readonly { readonly path: string }[]) =>
     ['index.html', ...files.map(({ path }) => path)]
@@ -383,7 +333,7 @@ function initialFiles(files: readonly FetchedFile[]): readonly FetchedFile[] {
 function listFetchedFiles(): readonly FetchedFile[] {
   return performance.getEntriesByType('resource').map(({ name, startTime }) => ({
     path: new URL(name).pathname,
-    isInitial: startTime < (performance.getEntriesByName('stage')[0]?.startTime ?? Infinity),
+    isInitial: startTime < performance.getEntriesByName('stage')[0]!.startTime,
   }));
 }
 

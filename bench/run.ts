@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { withBenchBrowser } from './bench-browser.js';
 import { measureEngine } from './engine.js';
-import { formatMeasurements, type Measurement } from './measurements.js';
+import { formatMeasurements, reportProgress, type Measurement } from './measurements.js';
 import { measureHistory } from './history.js';
 import { measureHttp } from './http.js';
 import { measureKeys } from './keys.js';
 import { measureLinks } from './link-length.js';
 import { measurePage } from './page.js';
-import { reportProgress } from './progress.js';
 import { measureSearch } from './search.js';
 import { measureStartup } from './startup.js';
 import { measureDamagedInputs } from './damaged-inputs.js';
@@ -23,9 +23,9 @@ const groups: Readonly<
   search: measureSearch,
   link: measureLinks,
   traces: measureTraces,
-  page: measurePage,
-  startup: measureStartup,
-  strangers: measureDamagedInputs,
+  page: () => withBenchBrowser(measurePage),
+  startup: () => withBenchBrowser(measureStartup),
+  strangers: () => withBenchBrowser(measureDamagedInputs),
   http: measureHttp,
 };
 

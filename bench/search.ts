@@ -13,18 +13,23 @@ const MAX_SEARCH_SECONDS = 10;
 /** The search has no slow clocks, which this bug needs. */
 const UNREACHABLE_BUG: BugName = 'lease-trusts-clock';
 
-/** Measures the CPU time until the search has its first counterexample, for each bug that breaks safety. */
-export function measureSearch(): readonly Measurement[] {
-  const violations = new Set<string>([...checkedProperties(CAPABILITY_NAMES), 'panic']);
-  return (Object.keys(BUG_EDITS) as BugName[])
-    .filter((bug) => violations.has(BUG_REPROS[bug].breaks) && bug !== UNREACHABLE_BUG)
-    .map((bug) => ({
-      name: `search.${bug}.seconds`,
-      value: secondsToFind(bug),
-      unit: 's',
-      atMost: MAX_SEARCH_SECONDS,
-    }));
+const VIOLATIONS = new Set<string>([...checkedProperties(CAPABILITY_NAMES), 'panic']);
+
+export const SAFETY_BUGS = (Object.keys(BUG_EDITS) as BugName[]).filter(
+  (bug) => VIOLATIONS.has(BUG_REPROS[bug].breaks) && bug !== UNREACHABLE_BUG,
+);
+
+/** Measures the CPU time until the search has its first counterexample. */
+export function measureSearch(bugs: readonly BugName[] = SAFETY_BUGS): readonly Measurement[] {
+  return bugs.map((bug) => ({
+    name: `search.${bug}.seconds`,
+    value: secondsToFind(bug),
+    unit: 's',
+    ...(isInFigure2(bug) && { atMost: MAX_SEARCH_SECONDS }),
+  }));
 }
+
+const isInFigure2 = (bug: BugName) => (BUG_REPROS[bug].capabilities ?? []).length === 0;
 
 /** Infinity if the search ends without a counterexample. */
 function secondsToFind(bug: BugName): number {

@@ -8,31 +8,31 @@ import { join, resolve, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser } from '@playwright/test';
 import { getMimeType } from 'hono/utils/mime';
-import { startBenchBrowser } from './bench-browser.js';
-import { median, type Measurement } from './measurements.js';
-import { reportProgress } from './progress.js';
+import type { BenchBrowser } from './bench-browser.js';
+import { median, reportProgress, type Measurement } from './measurements.js';
 
 /** The release that the page is compared with. It is built from the repository's history. */
 const RELEASE = 'bf63ec66';
-const ROUNDS = 9;
 const CHANGED_FRAMES = 10;
 const CPU_SLOWDOWN = 4;
 /** In bytes per second and ms. */
 const NETWORK = { downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8, latency: 60 };
 
 /** Measures the time from navigation to the tenth frame in which the drawing has changed, with an empty cache. */
-export async function measureStartup(): Promise<readonly Measurement[]> {
-  const bench = await startBenchBrowser();
+export async function measureStartup(
+  bench: BenchBrowser,
+  size = { rounds: 9, buildRelease },
+): Promise<readonly Measurement[]> {
   const releaseFolder = mkdtempSync(join(tmpdir(), 'raftarium-release-'));
   const servers: Server[] = [];
   try {
     const page = await serveCompressed(bench.folder);
     servers.push(page);
-    const release = await serveCompressed(buildRelease(releaseFolder));
+    const release = await serveCompressed(size.buildRelease(releaseFolder));
     servers.push(release);
     const rounds: { readonly page: number; readonly release: number }[] = [];
-    for (let round = 1; round <= ROUNDS; round++) {
-      reportProgress(`startup: round ${round} of ${ROUNDS}`);
+    for (let round = 1; round <= size.rounds; round++) {
+      reportProgress(`startup: round ${round} of ${size.rounds}`);
       rounds.push({
         page: await msUntilMoving(bench.browser, page),
         release: await msUntilMoving(bench.browser, release),
@@ -50,7 +50,6 @@ export async function measureStartup(): Promise<readonly Measurement[]> {
   } finally {
     for (const server of servers) server.close();
     rmSync(releaseFolder, { recursive: true });
-    await bench.close();
   }
 }
 
@@ -93,25 +92,27 @@ async function msUntilMoving(browser: Browser, server: Server): Promise<number> 
   await page.addInitScript(watchDrawing, CHANGED_FRAMES);
   const { port } = server.address() as AddressInfo;
   await page.goto(`http://127.0.0.1:${port}/`, { waitUntil: 'commit' });
-  const ms = await page.evaluate<number>('movingAt');
+  const movingAt = await page.waitForFunction(
+    (): unknown => Reflect.get(window, 'movingAt'),
+    null,
+    { polling: 200 },
+  );
+  const ms = await movingAt.jsonValue();
   await page.close();
-  return ms;
+  return Number(ms);
 }
 
-/** Runs in the page before any other script. `movingAt` resolves once the stage has changed in this many frames. */
+/** Runs in the page before any other script. Sets `movingAt` once the stage has changed in this many frames. */
 function watchDrawing(frames: number): void {
   let hasChanged = false;
   let count = 0;
   new MutationObserver((records) => {
     hasChanged ||= records.some(({ target }) => target.parentElement?.closest('.stage') != null);
   }).observe(document, { attributes: true, childList: true, subtree: true });
-  const movingAt = new Promise<number>((done) => {
-    requestAnimationFrame(function countFrame() {
-      if (hasChanged) count++;
-      hasChanged = false;
-      if (count < frames) requestAnimationFrame(countFrame);
-      else done(performance.now());
-    });
+  requestAnimationFrame(function countFrame() {
+    if (hasChanged) count++;
+    hasChanged = false;
+    if (count < frames) requestAnimationFrame(countFrame);
+    else Reflect.set(window, 'movingAt', performance.now());
   });
-  Reflect.set(window, 'movingAt', movingAt);
 }

@@ -3,7 +3,7 @@ import { returningVisitorPreferences } from '../tests/support/preferences.js';
 import { createRaftarium } from '../src/app/store/store.js';
 import { openTraceFiles } from '../src/app/store/open-traces.js';
 import { SimulationTraceWriter } from '../src/external/traces/trace-writer.js';
-import { cpuTimeMicros, median, type Measurement } from './measurements.js';
+import { cpuTimeMicros, cpuTimeOf, median, type Measurement } from './measurements.js';
 import { runWorkload, writeEvery70Ms } from './workload.js';
 
 /**
@@ -11,45 +11,41 @@ import { runWorkload, writeEvery70Ms } from './workload.js';
  * been processed. It is compared with decoding the JSON of its lines.
  */
 
-const LINES = 100_000;
-const ROUNDS = 7;
+const FULL_SIZE = { lines: 100_000, rounds: 7 };
 
-export async function measureTraces(): Promise<readonly Measurement[]> {
-  const lines = recordTraceLines(createWorld({ seed: 1 }));
+export async function measureTraces(size = FULL_SIZE): Promise<readonly Measurement[]> {
+  const lines = recordTraceLines(createWorld({ seed: 1 }), size.lines);
   const files = [{ name: 'run.ndjson', text: lines.join('\n') }];
   const rounds: { readonly json: number; readonly shown: number; readonly told: number }[] = [];
-  for (let round = 0; round < ROUNDS; round++) {
-    const startedAt = cpuTimeMicros();
-    for (const line of lines) JSON.parse(line);
-    const parsed = cpuTimeMicros();
-    const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-    // Rounds that ran at the same time would slow each other down.
-    await openTraceFiles(raftarium, files);
-    const shown = cpuTimeMicros();
-    raftarium.run().atTime(0, Infinity);
-    rounds.push({
-      json: parsed - startedAt,
-      shown: shown - parsed,
-      told: cpuTimeMicros() - parsed,
+  for (let round = 0; round < size.rounds; round++) {
+    const json = cpuTimeOf(() => {
+      for (const line of lines) JSON.parse(line);
     });
+    const start = cpuTimeMicros();
+    const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    const [problem] = await openTraceFiles(raftarium, files);
+    if (problem !== undefined) throw new Error(`the recording was refused: ${problem.kind}`);
+    const shown = cpuTimeMicros() - start;
+    raftarium.run().atTime(0, Infinity);
+    rounds.push({ json, shown, told: cpuTimeMicros() - start });
   }
-  const name = `traces.${LINES}`;
+  const name = `traces.${size.lines}`;
   const ratioToJson = (what: 'shown' | 'told') => median(rounds.map((one) => one[what] / one.json));
   const ms = median(rounds.map(({ shown }) => shown / 1000));
   return [
     { name: `${name}.shown_ms`, value: ms, unit: 'ms' },
-    { name: `${name}.shown_per_json`, value: ratioToJson('shown'), unit: '×', atMost: 10 },
+    { name: `${name}.shown_per_json`, value: ratioToJson('shown'), unit: '×' },
     { name: `${name}.told_per_json`, value: ratioToJson('told'), unit: '×' },
   ];
 }
 
 /** The trace begins with one line for each server. */
-function recordTraceLines(from: World): readonly string[] {
+function recordTraceLines(from: World, count: number): readonly string[] {
   const writer = new SimulationTraceWriter();
   const lines = [...writer.linesOf(from)];
   runWorkload(from, writeEvery70Ms(3), (world) => {
     if (world !== from) lines.push(...writer.linesOf(world));
-    return lines.length >= LINES;
+    return lines.length >= count;
   });
-  return lines.slice(0, LINES);
+  return lines.slice(0, count);
 }

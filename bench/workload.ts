@@ -1,12 +1,8 @@
+import { Run } from '../src/core/history/run.js';
 import { advanceWorldOneEvent } from '../src/core/simulation/advance-world.js';
 import { applyUserCommand } from '../src/core/simulation/apply-command.js';
+import type { TimedCommand } from '../src/core/simulation/command.js';
 import { nextEventAt, type World } from '../src/core/simulation/world.js';
-import { cpuTimeMicros, median } from './measurements.js';
-
-const ROUNDS = 25;
-const WARM_UP_ROUNDS = 8;
-/** Messages per measurement. */
-const MESSAGES_PER_ROUND = 8000;
 
 export interface Workload {
   readonly name: string;
@@ -45,41 +41,17 @@ export function runWorkload(
   return world;
 }
 
-export function hasLeader(world: World): boolean {
-  return world.servers.some(({ node }) => node.leadership !== null);
-}
-
-/** Advances a world until the messages of one measurement have arrived. */
-export function runMessageRound(from: World, workload: Workload): void {
-  let messages = 0;
-  runWorkload(from, workload, ({ event }) => {
-    if (event.kind === 'message') messages++;
-    return messages === MESSAGES_PER_ROUND;
-  });
-}
-
-/** CPU time per message, in µs. */
-function microsPerMessage(work: () => void): number {
-  const before = cpuTimeMicros();
-  work();
-  return (cpuTimeMicros() - before) / MESSAGES_PER_ROUND;
-}
-
-/** Repeats several measurements in turns, so that a slow machine slows down all of them. */
-export function measureAlternately<Name extends string>(
-  tasks: Record<Name, () => void>,
-): Results<Name> {
-  const names = Object.keys(tasks) as Name[];
-  const rounds = Array.from({ length: WARM_UP_ROUNDS + ROUNDS }, () =>
-    Object.fromEntries(names.map((name) => [name, microsPerMessage(tasks[name])])),
-  ).slice(WARM_UP_ROUNDS) as Record<Name, number>[];
-  return {
-    cost: (name) => median(rounds.map((round) => round[name])),
-    ratio: (name, to) => median(rounds.map((round) => round[name] / round[to])),
-  };
-}
-
-interface Results<Name> {
-  readonly cost: (name: Name) => number;
-  readonly ratio: (name: Name, to: Name) => number;
+/** A run with a user's commands, which are counted from 1 and end once `isDone`. */
+export function buildRun(
+  nthCommand: (n: number) => TimedCommand,
+  isDone: (world: World, commands: number) => boolean,
+): Run {
+  const run = new Run({ seed: 1 });
+  let moment = run.at(0, 0);
+  for (let commands = 0; !isDone(moment.world, commands);) {
+    const timed = nthCommand(++commands);
+    while (nextEventAt(moment.world) < timed.at) moment = run.next(0, moment);
+    moment = run.addAction(0, moment, timed).tip;
+  }
+  return run;
 }

@@ -1,0 +1,38 @@
+import { expect, test as base } from '@playwright/test';
+import type { BenchBrowser } from '../../bench/bench-browser.js';
+import { measureDamagedInputs } from '../../bench/damaged-inputs.js';
+import type { Measurement } from '../../bench/measurements.js';
+import { measurePage } from '../../bench/page.js';
+import { measureStartup } from '../../bench/startup.js';
+
+// The benchmarks open their own pages.
+const test = base.extend<{ bench: BenchBrowser }>({
+  bench: ({ browser, baseURL }, provide) =>
+    provide({ browser, url: `${baseURL}/`, folder: 'dist' }),
+});
+
+function expectFinite(figures: readonly Measurement[]): void {
+  expect(figures).not.toEqual([]);
+  expect(figures.filter(({ value }) => !Number.isFinite(value))).toEqual([]);
+}
+
+test('The benchmark page gives a finite value for each of its figures', async ({ bench }) => {
+  const times = { settleMs: 0, measureMs: 0, leakMs: 0 };
+  expectFinite(await measurePage(bench, { rounds: 1, loads: 1, entries: 5, events: 50, ...times }));
+});
+
+test('The benchmark startup sees the drawing move', async ({ bench }) => {
+  // A shallow clone has no earlier release.
+  expectFinite(await measureStartup(bench, { rounds: 1, buildRelease: () => bench.folder }));
+});
+
+test('The page opens or refuses damaged links and files, without an error or a lost run', async ({
+  bench,
+}) => {
+  const figures = await measureDamagedInputs(bench, 40);
+  const countOf = (outcome: string) => figures.find(({ name }) => name.endsWith(outcome))?.value;
+  expectFinite(figures);
+  expect([countOf('thrown'), countOf('lost')]).toEqual([0, 0]);
+  expect(countOf('opened')).toBeGreaterThan(0);
+  expect(countOf('refused')).toBeGreaterThan(0);
+});
