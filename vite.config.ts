@@ -7,6 +7,7 @@ import { compileHintPlugin } from './scripts/build/compile-hint.js';
 import { firstPaintPlugins } from './scripts/build/first-paint.js';
 import { elementScriptPlugin } from './scripts/build/element-script.js';
 import { offlinePlugin } from './scripts/build/offline.js';
+import { previewPlugin } from './scripts/build/preview.js';
 import { subsetFontsPlugin } from './scripts/build/subset-fonts.js';
 import { singleFilePlugin } from './scripts/build/single-file.js';
 import {
@@ -27,6 +28,7 @@ export default defineConfig(({ mode }) => ({
     inlineStylesPlugin,
     mode === 'file' && singleFilePlugin,
     securityPolicyPlugin,
+    previewPlugin,
     mode !== 'file' && [compileHintPlugin, scenarioPagesPlugin, offlinePlugin, elementScriptPlugin],
   ],
   build: {

@@ -1,16 +1,9 @@
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { lessonTitle, words } from '../support/words.js';
-import { expect, test as base } from './support/fixtures.js';
+import { expect, test } from './support/fixtures.js';
 
-/** These tests cause failed requests, which the browser logs. Only uncaught errors fail them. */
-const test = base.extend<{ quietConsole: void }>({
-  quietConsole: async ({ page }, provide) => {
-    const errors: string[] = [];
-    page.on('pageerror', (error) => errors.push(error.message));
-    await provide();
-    expect(errors, 'uncaught errors').toEqual([]);
-  },
-});
+// These tests cause failed requests, which the browser logs. Only uncaught errors fail them.
+test.use({ expectedErrors: /^(?!uncaught)/ });
 
 /** A short link to 1,000,000 events of nine nodes with thousands of messages in flight, which take minutes to play. */
 const VERY_LONG_RUN = 'HcexCcAwAAPBXVw_QSK48BpphTYw6bJ_wNddjMni_fYmFvEUt1RiXHTNlmQ8gynhM-sgbfsD';

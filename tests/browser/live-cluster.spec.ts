@@ -23,8 +23,8 @@ import { storyPattern } from './support/story-pattern.js';
 
 const NODES = ['S1', 'S2', 'S3'] as const;
 
-/** A real cluster of three nodes for each test. The browser may report that a process is gone. */
-const test = base.extend<{ faults: boolean; real: LocalCluster; quietConsole: void }>({
+/** A real cluster of three nodes for each test. */
+const test = base.extend<{ faults: boolean; real: LocalCluster }>({
   faults: [true, { option: true }],
   real: async ({ baseURL, faults }, provide) => {
     const cors = ['--cors', baseURL ?? ''];
@@ -39,18 +39,10 @@ const test = base.extend<{ faults: boolean; real: LocalCluster; quietConsole: vo
       await cluster.stopAll();
     }
   },
-  // The browser reports an error when a process has gone. All other errors fail the test.
-  quietConsole: async ({ page }, provide) => {
-    const errors: string[] = [];
-    page.on('pageerror', (error) => errors.push(error.message));
-    page.on('console', (message) => {
-      if (message.type() === 'error' && !/net::ERR_|Failed to load resource/.test(message.text()))
-        errors.push(message.text());
-    });
-    await provide();
-    expect(errors, 'errors in the console').toEqual([]);
-  },
 });
+
+// The browser reports an error when a process has gone.
+test.use({ expectedErrors: /^no answer from|^Failed to load resource|net::ERR_/ });
 
 const addressesOf = ({ endpoints }: LocalCluster) => endpoints.map(({ url }) => url).join(',');
 
