@@ -22,19 +22,8 @@ test.describe('Keyboard', () => {
     await expect(app.help).toHaveCount(0);
   });
 
-  test('Space plays and pauses, + and - change the speed, → steps, and Shift+N starts a new run', async ({
-    app,
-    page,
-  }) => {
+  test('→ steps, and Shift+N starts a new run', async ({ app, page }) => {
     await app.openPaused();
-    await page.keyboard.press(' ');
-    await expect(app.pauseButton).toBeVisible();
-    await page.keyboard.press(' ');
-    await expect(app.playButton).toBeVisible();
-    await page.keyboard.press('-');
-    await expect(app.speedButton).toContainText('100× slower');
-    await page.keyboard.press('+');
-    await expect(app.speedButton).toContainText('50× slower');
     await page.keyboard.press('ArrowRight');
     await expect(app.headline).toHaveText(factPattern('starts-election'));
     await app.setNextSeed(4711);

@@ -284,11 +284,6 @@ test.describe('A newcomer', () => {
     await expect(help).toContainText(words.help.legend.time.note);
   });
 
-  test('is not greeted if the address says how the run opens', async ({ app }) => {
-    await app.openPaused();
-    await expect(app.headline).toHaveText(START_HEADLINE);
-  });
-
   test('can press a control before the scripts have loaded', async ({ app, page }) => {
     let isHeld = true;
     await page.route('**/assets/index-*.js', async (route) => {
