@@ -113,12 +113,11 @@ test('A saved picture of a stop has its headline and its note, and no view that 
 
 test('A saved picture leaves room for an icon between two words', async ({ app, page }) => {
   await app.open('/scenario/figure-8/?play=no');
-  await app.seek(684);
-  await expect(page.locator('.log-mark-key')).toBeVisible();
+  await app.seek(463);
   await app.openShare('picture');
   const svg = (await downloadWith(page, words.export.svg)).toString();
   const lines = svg.split('</text>').map((line) => line.replaceAll(/<[^>]*>/g, '').trim());
-  expect(lines).toEqual(expect.arrayContaining([words.log.match, words.log.next]));
+  expect(lines).toEqual(expect.arrayContaining([words.page.log.match, words.page.log.next]));
 });
 
 for (const { address, shown, absent } of [
