@@ -20,6 +20,7 @@ export function useRootFontSizePx(): number {
 
 /** Sizes are remembered, because measuring one makes the browser lay out the whole page. */
 const sizeCache = new WeakMap<HTMLElement, number>();
+const observerCounts = new WeakMap<HTMLElement, number>();
 
 function measureTextSize(root: HTMLElement): number {
   const size = sizeCache.get(root) ?? Number.parseFloat(getComputedStyle(root).fontSize);
@@ -37,9 +38,12 @@ function observeTextSize(root: HTMLElement, onChange: () => void): () => void {
   const observer = new MutationObserver(invalidate);
   observer.observe(root, { attributeFilter: ['data-presenting', 'style'] });
   view?.addEventListener('resize', invalidate);
+  const count = observerCounts.get(root) ?? 0;
+  observerCounts.set(root, count + 1);
   // The size may have changed while nothing observed it.
-  invalidate();
+  if (count === 0) invalidate();
   return () => {
+    observerCounts.set(root, (observerCounts.get(root) ?? 1) - 1);
     observer.disconnect();
     view?.removeEventListener('resize', invalidate);
   };
