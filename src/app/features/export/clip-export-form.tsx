@@ -18,7 +18,7 @@ const FORMAT_NAMES = Object.keys(CLIP_FORMATS) as readonly ClipFormat[];
 export function ClipExportForm({ options }: { readonly options: PictureOptions }) {
   const { clip: words, saved, failed } = useCatalogWords(pictureExportWords);
   const { raftarium } = useApp();
-  const { speed: speedWord, speedName } = useWords().playback;
+  const { playback } = useWords();
   const [speed, setSpeed] = useState(() => raftarium.store.getState().speed);
   const [format, setFormat] = useState<ClipFormat>('gif');
   const { rate, extension } = CLIP_FORMATS[format];
@@ -90,9 +90,9 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
       </div>
       <div className="row">
         <SelectField
-          label={speedWord}
+          label={playback.speed}
           value={`${speed}`}
-          options={PLAYBACK_SPEEDS.map((one) => [`${one}`, speedName(one)])}
+          options={PLAYBACK_SPEEDS.map((one) => [`${one}`, playback.speedName(one)])}
           onChange={(one) => setSpeed(Number(one))}
         />
         <SelectField
