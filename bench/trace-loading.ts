@@ -11,7 +11,7 @@ import { runWorkload, writeEvery70Ms } from './workload.js';
  * been processed. It is compared with decoding the JSON of its lines.
  */
 
-const FULL_SIZE = { lines: 100_000, rounds: 7 };
+const FULL_SIZE = { lines: 100_000, rounds: 3 };
 
 export async function measureTraces(size = FULL_SIZE): Promise<readonly Measurement[]> {
   const lines = recordTraceLines(createWorld({ seed: 1 }), size.lines);
