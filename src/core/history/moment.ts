@@ -92,7 +92,6 @@ export function momentFromWorldAndSafety(
   if (startsNewCluster(world)) votes = PersistentList.empty;
   const { event } = world;
   const isDuplicated = event.kind === 'message' && moment.duplicated.includes(event.exchange.id);
-  const when = { at: world.time, event: world.events, ...(isDuplicated && { isDuplicated }) };
   let isRoutine = true;
   for (const fact of event.facts) {
     const priority = factTrait(fact, 'priority');
@@ -100,7 +99,7 @@ export function momentFromWorldAndSafety(
     isRoutine = false;
     if (factTrait(fact, 'topic') === 'elections')
       votes = addFactToVoteHistory(votes, fact, world.time, world);
-    const timedFact = { ...when, fact };
+    const timedFact = toTimedFact(world, fact, isDuplicated);
     if (priority > 0) {
       feed = feed.append(timedFact);
       timeline = withTimelineMark(timeline, factTrait(fact, 'mark'), world);
@@ -109,7 +108,7 @@ export function momentFromWorldAndSafety(
   const lastFact = event.facts.at(-1);
   const isUnlistedDuplicate = isDuplicated && feed === moment.feed;
   if (isUnlistedDuplicate && lastFact !== undefined)
-    feed = feed.append({ ...when, fact: lastFact });
+    feed = feed.append(toTimedFact(world, lastFact, isDuplicated));
   // Routine heartbeats change no role or term.
   if (!isRoutine) timeline = withUpdatedLanes(timeline, world);
   const commits = startsNewCluster(world)
@@ -133,4 +132,13 @@ function duplicatedExchanges(before: Moment, { event, exchanges }: World): reado
 export function isAtDuplicatedMessage({ feed, world }: Moment): boolean {
   const last = feed.last();
   return last?.event === world.events && last.isDuplicated === true;
+}
+
+/** Without a spread, which would make each of these many objects larger. */
+function toTimedFact(
+  { time: at, events: event }: World,
+  fact: Fact,
+  isDuplicated: boolean,
+): TimedFact {
+  return isDuplicated ? { at, event, isDuplicated, fact } : { at, event, fact };
 }
