@@ -218,7 +218,8 @@ export const checkCommitIndex: StepCheck = (comparison) => {
 export const checkLastApplied: StepCheck = ({ before, recordedState }) => {
   const { lastApplied, commitIndex } = recordedState;
   if (lastApplied === undefined || commitIndex === undefined) return null;
-  const isBeyond = lastApplied > Math.max(commitIndex, lastUnavailableIndex(recordedState));
+  const appliesUncommitted =
+    lastApplied > Math.max(commitIndex, lastUnavailableIndex(recordedState));
   const isNew = lastApplied !== before.state.lastApplied;
-  return isBeyond && isNew ? { kind: 'applied-beyond', lastApplied, commitIndex } : null;
+  return appliesUncommitted && isNew ? { kind: 'applied-beyond', lastApplied, commitIndex } : null;
 };

@@ -11,7 +11,7 @@ import { createRunEventCounter, type RunEventCounts } from './run-event-counts.j
 const ALLOWED_CALLS = ['play', 'pause', 'advance', 'seek', 'dispatch'] as const;
 
 /**
- * Lets the embedding page, whatever its origin, control the run and follow its events (docs/reference/embed.md). It can
+ * Lets an embedding page from any origin control the run and follow its events (docs/reference/embed.md). It can
  * do what a user of the frame could do, and nothing else.
  */
 export function servePostMessageApi(
