@@ -199,3 +199,14 @@ describe('core, teaching and external', () => {
     expect(pure.filter((file) => library.test(readFileSync(file, 'utf8')))).toEqual([]);
   });
 });
+
+// Playwright takes the promise for a truthy result, and does not wait. `expect.poll` does.
+it('no test, benchmark or script passes an async function to waitForFunction', () => {
+  const callers = ['tests', 'bench', 'scripts']
+    .flatMap((folder) =>
+      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)),
+    )
+    .filter((file) => file.endsWith('.ts'))
+    .filter((file) => /\.waitForFunction\(\s*async\b/.test(readFileSync(file, 'utf8')));
+  expect(callers).toEqual([]);
+});

@@ -40,10 +40,13 @@ addEventListener('fetch', (event) => {
   event.respondWith(request.mode === 'navigate' ? fetchPage(request) : fetchAsset(request));
 });
 
-/** The newest version, or the stored one if there is no reply in time. The stored page opens any address. */
+/**
+ * The site's page, or the stored one if there is no reply in time. The stored page opens any address. The browser's HTTP
+ * cache must not answer for the site, because it may have a release's page without its scripts.
+ */
 async function fetchPage(request) {
   try {
-    return await Promise.race([fetch(request), timeout(3000)]);
+    return await Promise.race([fetch(request, { cache: 'no-cache' }), timeout(3000)]);
   } catch {
     const cache = await caches.open(cacheName);
     const response = await cache.match(scope, { ignoreVary: true });

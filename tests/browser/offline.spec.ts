@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
+import type { BrowserContext, Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { ReleaseServer } from './support/release-server.js';
 import { expect, test } from './support/fixtures.js';
@@ -37,34 +38,55 @@ test('The single-file build works from a file: address', async ({ app, page }, t
   await expect((await app.openSetup()).locator('.trial-plot .dot')).toHaveCount(100);
 });
 
-test('After a new release, the new page opens offline although the browser has cached the old one', async ({
-  page,
-  context,
-}) => {
-  const site = await ReleaseServer.open();
-  const { address } = site;
-  const waitUntilCached = (name: string) =>
-    page.waitForFunction(async (one) => {
-      const registration = await navigator.serviceWorker.ready;
-      await registration.update();
-      const names = await caches.keys();
-      const page = await (
-        await caches.open(names.find((cacheName) => cacheName.endsWith(` ${one}`)) ?? '')
-      ).match('./');
-      return registration.installing === null && page !== undefined;
-    }, name);
-  const nodes = (one: typeof page) => one.locator('[data-node]').first();
-  await page.goto(address);
-  await waitUntilCached('first');
-  site.release('second');
-  await waitUntilCached('second');
-  // The old worker ends with its last tab.
-  await page.goto('about:blank');
-  await site.close();
-  await context.setOffline(true);
-  const later = await context.newPage();
-  await later.goto(address);
-  await expect(nodes(later)).toBeVisible();
-  await expect(later.locator('script[src*="index-second"]')).toHaveCount(1);
-  await context.setOffline(false);
+const entryScript = (tab: Page, build: string) => tab.locator(`script[src*="index-${build}"]`);
+
+test.describe('After a new release', () => {
+  let site: ReleaseServer;
+
+  test.beforeEach(async ({ page }) => {
+    site = await ReleaseServer.open();
+    await page.goto(site.address);
+    // From then on, the page gets its scripts from the worker, and no longer from the site.
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  });
+
+  test('the new page opens offline although the browser has cached the old one', async ({
+    page,
+    context,
+  }) => {
+    site.release('second');
+    const [worker] = await Promise.all([
+      context.waitForEvent('serviceworker'),
+      page.evaluate('navigator.serviceWorker.ready.then((registration) => registration.update())'),
+    ]);
+    const workerState = () => worker.evaluate('serviceWorker.state');
+    await expect.poll(workerState).toBe('installed');
+    // The old worker ends with its last tab.
+    await page.goto('about:blank');
+    await expect.poll(workerState).toBe('activated');
+    await expectBuildToOpenOffline(context, 'second');
+  });
+
+  test('the old page opens offline if only a part of the new one has arrived', async ({
+    context,
+  }) => {
+    site.release('second');
+    site.removeEntryScript();
+    const tab = await context.newPage();
+    await tab.goto(site.address);
+    // A reload puts the new page into the browser's cache.
+    await tab.reload();
+    await expect(entryScript(tab, 'second')).toHaveCount(1);
+    await expectBuildToOpenOffline(context, 'first');
+  });
+
+  async function expectBuildToOpenOffline(context: BrowserContext, build: string) {
+    const { address } = site;
+    await site.close();
+    await context.setOffline(true);
+    const tab = await context.newPage();
+    await tab.goto(address);
+    await expect(tab.locator('[data-node]').first()).toBeVisible();
+    await expect(entryScript(tab, build)).toHaveCount(1);
+  }
 });

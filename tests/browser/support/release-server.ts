@@ -48,6 +48,11 @@ export class ReleaseServer {
     this.#files = filesOfBuild(name);
   }
 
+  /** As if the connection broke after the page, and before its script. */
+  removeEntryScript(): void {
+    this.#files = new Map([...this.#files].filter(([path]) => !ENTRY_SCRIPT.test(path)));
+  }
+
   async close(): Promise<void> {
     this.#server.closeAllConnections();
     await new Promise((resolve) => {
