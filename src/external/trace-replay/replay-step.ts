@@ -42,7 +42,13 @@ export function replayRecordedStep(
     ...(outcome?.facts ?? []),
     ...factsForUnexplainedChanges(expected, node, step),
   ];
-  return { node, facts };
+  return { node, facts: facts.filter((fact) => !isAboutUnknownEntry(fact)) };
+}
+
+/** Such a fact would describe the placeholder in the log, and not the entry that the server really has. */
+function isAboutUnknownEntry(fact: RaftFact): boolean {
+  if ('ownTerm' in fact) return fact.ownTerm === UNKNOWN_LOG_ENTRY.term;
+  return 'command' in fact && 'term' in fact && fact.term === UNKNOWN_LOG_ENTRY.term;
 }
 
 /** A server's own snapshot, which may not have a line of its own. */

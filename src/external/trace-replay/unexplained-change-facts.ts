@@ -36,7 +36,8 @@ export function factsForUnexplainedChanges(
     facts.push({ ...elected, clusterSize: size, ...joint, remembers: false });
   }
   if (actual.leadership !== null && log !== expected.log) {
-    for (let index = Math.max(expected.log.length, log.start) + 1; index <= log.length; index++) {
+    const firstNew = Math.max(expected.log.length, log.start, step.state.unknownUpTo) + 1;
+    for (let index = firstNew; index <= log.length; index++) {
       facts.push(entryStoredFact(actual, index, log.at(index)));
     }
   }

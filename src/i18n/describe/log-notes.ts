@@ -39,8 +39,7 @@ function refusedNote(fact: FactOfKind<'append-refused'>) {
   const verdict = phrase('no-match', fact);
   if (ownTerm === null) return [verdict, phrase('entry-missing', fact)];
   // In a recording, a negative number stands for an unknown one.
-  const areKnown = ownTerm >= 0 && prevLogTerm >= 0;
-  return areKnown ? [verdict, phrase('terms-differ', { ...fact, ownTerm })] : [verdict];
+  return prevLogTerm < 0 ? [verdict] : [verdict, phrase('terms-differ', { ...fact, ownTerm })];
 }
 
 /** The copies are counted from before the beat's first overwrite. */
@@ -83,9 +82,7 @@ function committedNote(fact: FactOfKind<'committed'>, { after, marks }: MarkedEv
   ];
 }
 
-/** Empty if a recording does not show the entry's term, which is the only reason. */
 function withheldNote(fact: FactOfKind<'commit-withheld'>) {
-  if (fact.term < 0) return [];
   const copies = copiesPhrase(fact.copies, fact.clusterSize, fact);
   return [phrase('may-not-commit', { ...fact, copies }), phrase('from-earlier-term', fact)];
 }

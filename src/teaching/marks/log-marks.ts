@@ -49,7 +49,6 @@ export function strikeMarks(
   const follower = findServer(before, node)?.node;
   if (follower?.log.has(index) !== true) return [];
   const entry = follower.log.at(index);
-  if (entry.term < 0) return [];
   const sender = exchange?.from ?? null;
   const ownLog = findServer(after, node)?.node.log;
   const holders = ownLog?.has(index) ? holdersOf(after, index, ownLog.at(index)) : [];

@@ -4,17 +4,24 @@ import { expect, it } from 'vitest';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { noteOf } from '../../../src/i18n/describe/notes.js';
+import { enHeadlines } from '../../../src/i18n/en/headlines.js';
 import { enNotes } from '../../../src/i18n/en/notes.js';
+import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
 import { formatPhrase } from '../../../src/i18n/phrases.js';
 import { beatOf } from '../../../src/teaching/marks/beat.js';
 import { markEvent } from '../../../src/teaching/marks/mark-event.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { formatOwnTrace, parseTraceTexts } from '../../support/traces.js';
 
-function notesOfRecording(text: string): readonly string[] {
+function momentsOfRecording(text: string) {
   const replay = runGeneratorToEnd(prepareTraceReplay(parseTraceTexts(text).recordings[0]!));
   const moments = [replay.first];
   for (const moment of moments) moments.push(...[replay.after(moment) ?? []].flat());
+  return moments;
+}
+
+function notesOfRecording(text: string): readonly string[] {
+  const moments = momentsOfRecording(text);
   return moments.slice(1).flatMap((moment, i) => {
     const event = markEvent(moments[i]!.world, moment);
     const note = event && noteOf(beatOf(event, [], moment.world));
@@ -46,4 +53,23 @@ it.each([
   const notes = notesOfRecording(recording());
   expect(notes.length).toBeGreaterThan(0);
   expect(notes.filter((note) => /term (-1|0)\b/.test(note))).toEqual([]);
+});
+
+it.each([
+  ['Figure 8', figure8],
+  [
+    'a follower that always truncates',
+    () => readFileSync('tests/external/judge/samples/always-truncates.ndjson', 'utf8'),
+  ],
+])('The headlines of %s describe no entry that its recording lacks', (_, recording) => {
+  const whole = recording();
+  const lines = whole.trim().split('\n');
+  const lateStarts = range(1, lines.length - 10, 3).map((start) => lines.slice(start).join('\n'));
+  const headlines = [withoutLogs(whole), ...lateStarts]
+    .flatMap(momentsOfRecording)
+    .flatMap(({ world }) => world.event.facts.flatMap(factHeadlinePhrases))
+    .map((phrase) => formatPhrase(enHeadlines, phrase));
+  expect(headlines.some((headline) => / stores /.test(headline))).toBe(true);
+  // An unknown entry has term -1 and no command. Neither run has a real no-op.
+  expect([...new Set(headlines)].filter((headline) => /term -1|no-op/.test(headline))).toEqual([]);
 });
