@@ -4,19 +4,19 @@ import { Download } from 'lucide-react';
 import typeScriptRecorder from '../../../../docs/recorder.ts?raw';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { useCatalogWords } from '../../ui/app-context.js';
+import { OWN_RAFT_GUIDES } from './own-raft-guides.js';
 import './share-form.css';
 
-const GUIDE = new URL('../../../../docs/your-own-run.md', import.meta.url).href;
-const FORMAT = new URL('../../../../docs/reference/recordings.md', import.meta.url).href;
+const toDataUrl = (text: string): string =>
+  `data:application/octet-stream,${encodeURIComponent(text)}`;
+
+const GUIDE = toDataUrl(OWN_RAFT_GUIDES['your-own-run.md']);
+const FORMAT = toDataUrl(OWN_RAFT_GUIDES['recordings.md']);
 
 const RECORDERS = [
   ['Go', 'recorder.go', new URL('../../../../docs/recorder.go', import.meta.url).href],
   ['Python', 'recorder.py', new URL('../../../../docs/recorder.py', import.meta.url).href],
-  [
-    'TypeScript',
-    'recorder.ts',
-    `data:application/octet-stream,${encodeURIComponent(typeScriptRecorder)}`,
-  ],
+  ['TypeScript', 'recorder.ts', toDataUrl(typeScriptRecorder)],
   ['Rust', 'recorder.rs', new URL('../../../../docs/recorder.rs', import.meta.url).href],
   ['Java', 'Recorder.java', new URL('../../../../docs/Recorder.java', import.meta.url).href],
 ] as const;

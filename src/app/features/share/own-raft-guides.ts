@@ -1,0 +1,8 @@
+import recordingFormat from '../../../../docs/reference/recordings.md?raw';
+import guide from '../../../../docs/your-own-run.md?raw';
+
+/** Texts by file name. They are downloaded into one folder, so their links to each other change. */
+export const OWN_RAFT_GUIDES = {
+  'your-own-run.md': guide.replaceAll('](reference/recordings.md', '](recordings.md'),
+  'recordings.md': recordingFormat.replaceAll('](../your-own-run.md', '](your-own-run.md'),
+};
