@@ -209,7 +209,8 @@ async function openInput({ isFile, text }: DamagedInput): Promise<Outcome> {
   while (raftarium.world() === before && (find(DISMISS_REFUSAL) ?? findStop()) === null)
     await waitFor(setTimeout);
   if (raftarium.world() !== before) {
-    await waitFor(requestAnimationFrame);
+    // A lesson moves to its step in a later task. That must not be taken for the next input's run.
+    await waitFor(requestIdleCallback);
     await raftarium.advance(300);
     await waitFor(requestAnimationFrame);
     return find(DISMISS_REFUSAL) === null ? 'opened' : 'lost';
