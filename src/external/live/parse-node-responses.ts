@@ -57,8 +57,8 @@ export interface LiveNodeInfo {
   readonly etcd?: EtcdMemberInfo;
   /** True if a proxy infers its state from its messages. Such a state proves nothing about the node. */
   readonly inferred?: boolean;
-  /** The proxies’ first warning about the nodes’ messages, in English. */
-  readonly warning?: string;
+  /** The proxies’ warnings about the nodes’ messages, oldest first, in English. */
+  readonly warnings?: readonly string[];
 }
 
 export interface EtcdMemberInfo {
@@ -107,7 +107,7 @@ const nodeInfoSchema: SchemaOf<LiveNodeInfo> = objectSchema({
   snapshotAfter: v.optional(naturalNumberSchema),
   configuration: v.optional(lenientConfigurationSchema),
   inferred: v.optional(v.boolean()),
-  warning: v.optional(v.string()),
+  warnings: v.optional(v.array(v.string())),
   etcd: v.optional(
     objectSchema<EtcdMemberInfo>({
       version: v.string(),

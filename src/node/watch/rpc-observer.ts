@@ -19,8 +19,8 @@ import type { InferredNodeTracker } from './node-tracker.js';
 /** Reads the RPCs that pass through the proxies, and reports each to the trackers of its two ends. */
 export class RpcObserver {
   readonly #routes: NamedRoutes;
-  /** For the page. */
-  firstWarning: string | undefined;
+  /** For the page, oldest first: at most one about a route, and one about each node. */
+  readonly warnings: string[] = [];
   readonly #warn: (message: string) => void;
   readonly #warned = new Set<NodeId>();
   #dialect: Dialect | null = null;
@@ -29,7 +29,7 @@ export class RpcObserver {
   constructor(routes: NamedRoutes, warn: (message: string) => void) {
     this.#routes = routes;
     this.#warn = (message) => {
-      this.firstWarning ??= message;
+      this.warnings.push(message);
       warn(message);
     };
   }

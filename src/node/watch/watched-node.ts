@@ -72,7 +72,7 @@ export class WatchedNode implements NodeRoutesBackend {
   }
 
   get extraStateFields(): object {
-    return { inferred: true, warning: this.#observer.firstWarning };
+    return { inferred: true, warnings: this.#observer.warnings };
   }
 
   get boot(): string {

@@ -98,7 +98,7 @@ describe('The connection to a real node', () => {
   });
 });
 
-it('a page that watches a user’s nodes learns of a later warning from their proxies', async () => {
+it('a page that watches a user’s nodes learns of each later warning from their proxies', async () => {
   const info = { ...nodeInfo, inferred: true };
   let state: LiveNodeInfo = info;
   vi.stubGlobal('fetch', () => Promise.resolve({ json: () => state }));
@@ -109,9 +109,12 @@ it('a page that watches a user’s nodes learns of a later warning from their pr
     DEFAULT_SETTINGS,
   );
   await vi.advanceTimersByTimeAsync(3000);
-  expect(attachment.store.getState().warning).toBeNull();
-  state = { ...info, warning: 'Unreadable.' };
+  expect(attachment.store.getState().warnings).toEqual([]);
+  state = { ...info, warnings: ['Unknown route.'] };
   await vi.advanceTimersByTimeAsync(3000);
-  expect(attachment.store.getState().warning).toBe('Unreadable.');
+  expect(attachment.store.getState().warnings).toEqual(['Unknown route.']);
+  state = { ...info, warnings: ['Unknown route.', 'Unreadable.'] };
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(attachment.store.getState().warnings).toEqual(['Unknown route.', 'Unreadable.']);
   attachment.close();
 });

@@ -106,12 +106,9 @@ it('says so if the program ends before it listens', async () => {
   expect(lines.join('\n')).toMatch(/(S\d) \| oops\n\1 exited with code 3\./);
 });
 
-it('passes on a node’s refusal of a write, and the warning about its messages', async () => {
+it('passes on a node’s refusal of a write, and the warnings about its messages', async () => {
   const { cluster, lines } = createCluster(
-    editedExampleCommand(
-      ["['/submit', handleSubmit],", ''],
-      ['leaderCommit: commitIndex,', "leaderCommit: 'none',"],
-    ),
+    editedExampleCommand(["['/submit', handleSubmit],", ''], ['success: true', "success: 'maybe'"]),
   );
   const node = createNodeClient((await cluster.start([]))[0] ?? '');
   const error = expect.stringContaining('S1 replied to POST /submit with status 404');
@@ -120,9 +117,9 @@ it('passes on a node’s refusal of a write, and the warning about its messages'
     body: { error },
   });
   expect(lines).toContainEqual(error);
-  const warning = await pollUntil(
-    'the warning',
-    async () => parseLiveNodeInfo(await node.state())?.warning ?? null,
-  );
-  expect(lines).toContain(warning);
+  const warnings = await pollUntil('two warnings', async () => {
+    const soFar = parseLiveNodeInfo(await node.state())?.warnings ?? [];
+    return soFar.length >= 2 ? soFar : null;
+  });
+  expect(lines).toEqual(expect.arrayContaining([...warnings]));
 });

@@ -9,7 +9,7 @@ import type {
 import { useClusterAttachment } from './use-cluster-attachment.js';
 import { useLiveClusterWords } from './words.js';
 
-/** The reason why an action on a real node failed, or else a warning about the cluster. */
+/** The reason why an action on a real node failed, or else the latest warning about the cluster. */
 export function LiveActionErrorNotice() {
   const attachment = useClusterAttachment();
   return attachment === null ? null : <NoticeBanner attachment={attachment} />;
@@ -19,11 +19,11 @@ function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }
   const words = useLiveClusterWords().notices;
   const notice = useStore(attachment.store, (state) => state.notice);
   const mixed = findCapabilityMismatch(useStore(attachment.store, (state) => state.nodes));
-  const warning = useStore(attachment.store, (state) => state.warning);
-  const [isDismissed, setDismissed] = useState(false);
+  const warning = useStore(attachment.store, (state) => state.warnings.at(-1) ?? null);
+  const [dismissed, setDismissed] = useState<{ readonly warning: string | null } | null>(null);
   if (notice === null) {
     const hasWarning = mixed !== null || warning !== null;
-    if (!hasWarning || isDismissed) return null;
+    if (!hasWarning || dismissed?.warning === warning) return null;
     return (
       <div className="banner" role="alert">
         {mixed !== null && <p>{words.mixed(...mixed)}</p>}
@@ -32,7 +32,7 @@ function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }
             {words.incomplete} <q lang="en">{warning}</q>
           </p>
         )}
-        <button type="button" onClick={() => setDismissed(true)}>
+        <button type="button" onClick={() => setDismissed({ warning })}>
           {words.dismiss}
         </button>
       </div>

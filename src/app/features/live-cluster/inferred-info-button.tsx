@@ -7,7 +7,7 @@ import { useLiveClusterWords } from './words.js';
 
 /** Says that the servers' state is inferred from their messages. A click explains what that means. */
 export function InferredInfoButton({ attachment }: { readonly attachment: ClusterAttachment }) {
-  const warning = useStore(attachment.store, (state) => state.warning);
+  const warnings = useStore(attachment.store, (state) => state.warnings);
   const words = useLiveClusterWords().inferred;
   const { close } = useWords();
   const [isOpen, setOpen] = useState(false);
@@ -23,7 +23,11 @@ export function InferredInfoButton({ attachment }: { readonly attachment: Cluste
           className="attach explained"
           onClose={() => setOpen(false)}
         >
-          {warning !== null && <p lang="en">{warning}</p>}
+          {warnings.map((warning) => (
+            <p key={warning} lang="en">
+              {warning}
+            </p>
+          ))}
           <p>{words.seen}</p>
           <p>{words.assumed}</p>
           <p>{words.notJudged}</p>

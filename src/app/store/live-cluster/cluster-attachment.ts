@@ -36,8 +36,8 @@ interface AttachmentState {
   readonly nodes: readonly LiveNode[];
   /** A message for the user, until it is closed. */
   readonly notice: LiveActionError | null;
-  /** A warning from the proxies that watch the nodes, in English. */
-  readonly warning: string | null;
+  /** From the proxies that watch the nodes, oldest first, in English. */
+  readonly warnings: readonly string[];
 }
 
 /** Interval between updates of the run in ms, even while it is paused. */
@@ -46,7 +46,7 @@ const UPDATE_INTERVAL_MS = 100;
 /** Shortest interval between two searches for new members, in ms. */
 const DISCOVERY_INTERVAL_MS = 500;
 
-/** Interval between two requests for the proxies' warning, in ms. */
+/** Interval between two requests for the proxies' warnings, in ms. */
 const WARNING_INTERVAL_MS = 2000;
 
 /** Limit for the nodes on the page, including those that have joined since it attached. */
@@ -74,7 +74,7 @@ export class ClusterAttachment implements LiveClusterSource {
     this.#raftarium = raftarium;
     this.settings = settings;
     this.isInferred = nodes.some(isInferred);
-    this.store = createStore<AttachmentState>()(() => ({ nodes, notice: null, warning: null }));
+    this.store = createStore<AttachmentState>()(() => ({ nodes, notice: null, warnings: [] }));
     const ids = nodes.map(({ id }) => id);
     const preset = nodes.some(isBehindProxy) ? 'figure-2' : 'memory-only';
     this.run = new LiveRun(ids, settings, undefined, preset);
@@ -82,15 +82,15 @@ export class ClusterAttachment implements LiveClusterSource {
     this.#connections = nodes.map((node) => this.#connect(node));
     this.#timer = setInterval(() => this.#extendRun(), UPDATE_INTERVAL_MS);
     const inferred = nodes.find(isInferred);
-    if (inferred !== undefined) void this.#pollWarning(inferred.origin);
+    if (inferred !== undefined) void this.#pollWarnings(inferred.origin);
   }
 
   /** An unreadable message causes no step, so the events cannot carry the warning about it. */
-  async #pollWarning(origin: string): Promise<void> {
+  async #pollWarnings(origin: string): Promise<void> {
     if (this.#closed) return;
-    const warning = (await fetchNodeInfo(origin))?.warning;
-    if (warning !== undefined) this.store.setState({ warning });
-    else setTimeout(() => void this.#pollWarning(origin), WARNING_INTERVAL_MS);
+    const warnings = (await fetchNodeInfo(origin))?.warnings;
+    if (warnings !== undefined) this.store.setState({ warnings });
+    setTimeout(() => void this.#pollWarnings(origin), WARNING_INTERVAL_MS);
   }
 
   #connect({ id, origin, info }: LiveNode): NodeConnection {
