@@ -90,28 +90,6 @@ test('A follower forwards a request to the leader, and the client still gets its
   await app.stepUntil('clients', textPattern(`SET x = 5: ${words.clients.done}`));
 });
 
-test('GET and DEL go through the log, and return the committed value', async ({ app }) => {
-  await app.openEmptyRun();
-  const { leader } = await app.stepUntilLeader();
-  await app.stepUntilQuiet();
-  await app.selectNode(leader);
-
-  const story = [
-    ['set x=5', clientReplyText(1, '5')],
-    ['GET x', clientReplyText(2, '5')],
-    ['DEL x', clientReplyText(3, '5')],
-    ['GET x', clientReplyText(4, null)],
-  ] as const;
-  for (const [command, answer] of story) {
-    await app.sendCommand(command);
-    await app.commandField.blur();
-    await app.stepUntil('sentence', /: 200, /);
-    await expect(app.headlineRegion).toContainText(answer);
-  }
-  await expect(app.entries(leader)).toHaveCount(4);
-  await expect(app.panel.getByRole('definition')).toHaveCount(0);
-});
-
 test('A crashed follower shows a dot for each entry that it lacks, and match and next appear while it catches up', async ({
   app,
   page,

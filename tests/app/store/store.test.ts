@@ -1,8 +1,10 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
+import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
+import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const createStore = () =>
@@ -85,6 +87,21 @@ describe('The store', () => {
       term: 1,
       result: '5',
     });
+  });
+
+  it('sends GET and DEL through the log, and the headline gives the committed value', () => {
+    const raftarium = createStore();
+    stepUntil(raftarium, () => findLeader(worldOf(raftarium)) !== null);
+    for (const [command, reply] of [
+      ['set x=5', '200, index 1, value 5'],
+      ['GET x', '200, index 2, value 5'],
+      ['DEL x', '200, index 3, value 5'],
+      ['GET x', '200, index 4, no value'],
+    ] as const) {
+      raftarium.sendClientRequest(command);
+      stepUntil(raftarium, () => raftarium.store.getState().clientRequest?.answer !== null);
+      expect(headlineForMoment(raftarium.store.getState().moment, en).why).toContain(reply);
+    }
   });
 
   it('clears the user’s request when the cluster is replaced', () => {
