@@ -177,7 +177,6 @@ test.describe('Sharing and saving', () => {
     context,
   }) => {
     await app.openEmptyRun();
-    const otherTab = await context.newPage();
     await app.stepUntilLeader();
     await app.stepUntilQuiet();
     await app.sendCommand('SET x = 5');
@@ -189,6 +188,7 @@ test.describe('Sharing and saving', () => {
     const link = await field.inputValue();
     expect(link.length).toBeLessThan(300);
 
+    const otherTab = await context.newPage();
     await otherTab.goto(link);
     await expect(otherTab.getByRole('heading', { level: 1 })).toHaveText(sentence);
     await expect(otherTab.getByRole('timer')).toContainText(`${time}`);
@@ -219,7 +219,6 @@ test.describe('Sharing and saving', () => {
   }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await app.openEmptyRun(2);
-    const otherTab = await context.newPage();
     await app.openShare();
     const link = page.getByRole('textbox', { name: words.share.link });
     const early = await link.inputValue();
@@ -232,7 +231,9 @@ test.describe('Sharing and saving', () => {
     await page.getByRole('button', { name: words.share.copy }).click();
     await expect(page.getByRole('status').filter({ hasText: words.share.copied })).toBeVisible();
     await page.evaluate('raftarium.pause()');
-    await otherTab.goto(await page.evaluate(() => navigator.clipboard.readText()));
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
+    const otherTab = await context.newPage();
+    await otherTab.goto(copied);
     await otherTab.waitForFunction(() => 'raftarium' in window);
     await expect.poll(() => otherTab.evaluate('raftarium.world().seed')).toBe(2);
     expect(await timeOn(otherTab)).toBeGreaterThanOrEqual(before);
