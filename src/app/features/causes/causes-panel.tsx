@@ -146,7 +146,7 @@ function CauseItem({
       aria-current={isCurrent ? 'step' : undefined}
       onClick={() => raftarium.seekEvent(event)}
     >
-      <b className="step-number">{causeNumberOf(chain, event)}</b>
+      <b className="cause-number">{causeNumberOf(chain, event)}</b>
       <span className="what">
         <CauseSentence step={step} words={words} />
         {leads.map((lead) => (

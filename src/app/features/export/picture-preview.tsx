@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { PICTURE_SIZE_PX, type PictureOptions } from './offscreen-page.js';
 import { renderPictureFile } from './render-picture-file.js';
+import './picture-preview.css';
 
 /** The preview is drawn once the options and the moment have not changed for this long. */
 const PREVIEW_DELAY_MS = 100;

@@ -17,7 +17,7 @@ const FIGURES: Readonly<Record<CapabilitySymbol, ReactNode>> = {
   crown: (
     <svg className="gauge" viewBox="-14 -11 28 22" height="2.57rem" aria-hidden="true">
       <path d={CROWN_PATH} />
-      <path className="half" d={CROWN_PATH} />
+      <path className="filled" d={CROWN_PATH} />
     </svg>
   ),
   timeoutNow: <LegendMessageFigure exchange={SAMPLE_CAPABILITY_MESSAGES.timeoutNow} />,

@@ -4,6 +4,7 @@ import { hasRemoteAddress, type AttachProblem } from '../../store/live-cluster/n
 import { attachToCluster } from '../../store/live-cluster/attach-to-cluster.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useLiveClusterWords } from './words.js';
+import '../../ui/warning.css';
 import './live-cluster.css';
 
 export function ConnectSheet() {
@@ -79,7 +80,7 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
           {words.sheet.attach}
         </button>
       </form>
-      <p id="attach-note" className={problem === null ? 'note' : 'panic'} role="status">
+      <p id="attach-note" className={problem === null ? 'note' : 'warning'} role="status">
         {describeStatus()}
       </p>
     </div>

@@ -32,7 +32,7 @@ export function EtcdInfoButton({
         <ModalDialog
           title={words.title(version)}
           closeLabel={close}
-          className="attach explained"
+          className="cluster-info"
           onClose={() => setOpen(false)}
         >
           <p>{words.intro}</p>

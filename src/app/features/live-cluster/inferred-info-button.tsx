@@ -20,7 +20,7 @@ export function InferredInfoButton({ attachment }: { readonly attachment: Cluste
         <ModalDialog
           title={words.title}
           closeLabel={close}
-          className="attach explained"
+          className="cluster-info"
           onClose={() => setOpen(false)}
         >
           {warnings.map((warning) => (

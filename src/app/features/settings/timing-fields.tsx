@@ -9,6 +9,7 @@ import {
 import { randomSeed } from './start-run-with-new-seed.js';
 import { NumberInput, useClusterSetupWords } from './number-field.js';
 import type { SetupDraftProps } from './setup-draft.js';
+import '../../ui/warning.css';
 
 const SEED_LIMIT: NumberRange = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
 

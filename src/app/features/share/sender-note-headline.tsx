@@ -11,7 +11,7 @@ export function SenderNoteHeadline() {
   const text = useAppState(visibleSenderNote);
   const textRef = useAnnouncedRef<HTMLParagraphElement>();
   return (
-    <div className="banner remark">
+    <div className="banner sender-note">
       <p ref={textRef}>
         {words.sendersNote} <q>{text}</q>
       </p>
