@@ -16,7 +16,7 @@ const proof = (page: Page) => page.getByRole('region', { name: words.violationPr
 /** The name of a bug in the list. */
 const bugTitle = (bug: BugName) => capitalizeName(words.page.bugNames[bug]);
 /** The name of the active bug, in red. */
-const bugBadge = (page: Page) => page.locator('.mistake-mark');
+const bugBadge = (page: Page) => page.locator('.bar-badge');
 
 /** Opens the run of a bug and plays it until a property breaks. */
 async function playUntilViolation(app: RaftariumPage, bug: BugName): Promise<void> {

@@ -24,7 +24,7 @@ test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can 
   // A step leads to its moment in the run that was found, and the verdict is still there afterwards.
   await page.locator('.search-steps button').last().click();
   await expect(page.locator('.by-broken')).toBeVisible();
-  await page.locator('.mistake-mark').click();
+  await page.locator('.bar-badge').click();
   await expect(page.getByText('after 2 steps')).toBeVisible();
 
   // Another edit clears the answer.
@@ -65,7 +65,7 @@ test('A slow click on "Find out" starts the search, and "Show it" plays a run th
   await expect(costs).toHaveCount(0);
   await page.getByRole('button', { name: 'Show it' }).click();
   expect(await page.evaluate('raftarium.world().edits')).toEqual({ majority: 'n' });
-  await page.locator('.mistake-mark').click();
+  await page.locator('.bar-badge').click();
   await page.getByRole('button', { name: 'S3 crashes and stays down.' }).click();
   expect(await page.evaluate('raftarium.world().servers[2].status')).toBe('down');
 });
@@ -86,7 +86,7 @@ test('Exit discards a typed rule, and only "Add it to my run" changes the run', 
   await line.fill('n');
   await page.getByRole('button', { name: 'Add it to my run' }).click();
   expect(await edits()).toEqual({ majority: 'n' });
-  await page.locator('.mistake-mark').click();
+  await page.locator('.bar-badge').click();
   await page.getByRole('button', { name: 'Remove it' }).click();
   expect(await edits()).toEqual({});
 });

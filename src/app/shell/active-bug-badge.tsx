@@ -19,7 +19,7 @@ export function ActiveBugBadge() {
   return (
     <button
       type="button"
-      className="mistake-mark"
+      className="bar-badge"
       title={fullText}
       onClick={() => raftarium.toggleSheet('break-it')}
     >

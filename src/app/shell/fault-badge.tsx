@@ -18,7 +18,7 @@ export function FaultBadge() {
   return (
     <button
       type="button"
-      className="mistake-mark fault-mark"
+      className="bar-badge fault-badge"
       title={text}
       onClick={() => raftarium.toggleSheet('setup')}
     >
