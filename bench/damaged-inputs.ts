@@ -209,7 +209,7 @@ async function openInput({ isFile, text }: DamagedInput): Promise<Outcome> {
   while (raftarium.world() === before && (find(DISMISS_REFUSAL) ?? findStop()) === null)
     await waitFor(setTimeout);
   if (raftarium.world() !== before) {
-    // A lesson moves to its step in a later task. That must not be taken for the next input's run.
+    // A lesson moves to its step in a later task. Without this wait, that would count for the next input.
     await waitFor(requestIdleCallback);
     await raftarium.advance(300);
     await waitFor(requestAnimationFrame);

@@ -202,7 +202,7 @@ describe('the style sheets', () => {
         .flatMap((list) => list.split(' '));
       return classes
         .filter(({ sheet, name }) => names.includes(name) && featureOf(sheet) !== featureOf(file))
-        .filter(({ sheet }) => !importsOf(file).some(({ target }) => target === sheet))
+        .filter(({ sheet }) => !imports.some((one) => one.file === file && one.target === sheet))
         .map(({ sheet, name }) => `${file} has .${name} of ${sheet}`);
     });
     expect(accidents).toEqual([]);

@@ -102,6 +102,9 @@ describe('The store', () => {
       stepUntil(raftarium, () => raftarium.store.getState().clientRequest?.answer !== null);
       expect(headlineForMoment(raftarium.store.getState().moment, en).why).toContain(reply);
     }
+    const leader = findLeader(worldOf(raftarium));
+    expect(leader?.node.log.length).toBe(4);
+    expect(leader?.machine.size).toBe(0);
   });
 
   it('clears the user’s request when the cluster is replaced', () => {
