@@ -1,5 +1,5 @@
 import { createFirstMoment, nextMoment } from '../src/core/history/moment.js';
-import { RUN_FILE_LIMITS } from '../src/core/history/run-validators.js';
+import { RUN_FILE_LIMITS } from '../src/core/history/run-file-limits.js';
 import type { Entry } from '../src/core/raft/log.js';
 import { FIGURE_2_RULES } from '../src/core/raft/rules.js';
 import {

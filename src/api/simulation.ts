@@ -1,10 +1,10 @@
 import {
-  RUN_FILE_LIMITS,
   capabilitiesValidator,
   commandValidatorFor,
   settingsValidator,
   withOptionalMembersField,
 } from '../core/history/run-validators.js';
+import { RUN_FILE_LIMITS } from '../core/history/run-file-limits.js';
 import {
   numberRangeValidator,
   objectValidator,

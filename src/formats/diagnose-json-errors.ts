@@ -1,8 +1,5 @@
-import type {
-  JsonSyntaxErrorKind,
-  LineAndColumn,
-  ValidationResult,
-} from '../core/history/json-validators.js';
+import type { ValidationResult } from '../core/history/json-validators.js';
+import type { JsonSyntaxErrorKind, LineAndColumn } from '../core/history/validation-problem.js';
 
 /** On failure, reports the position of the first error and, if possible, its likely cause. */
 export function parseJsonWithDiagnosis(text: string): ValidationResult<unknown> {

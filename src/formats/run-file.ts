@@ -1,9 +1,5 @@
-import {
-  ownField,
-  isJsonObject,
-  type ValidationProblem,
-  type ValidationResult,
-} from '../core/history/json-validators.js';
+import { ownField, isJsonObject, type ValidationResult } from '../core/history/json-validators.js';
+import type { ValidationProblem } from '../core/history/validation-problem.js';
 import {
   parseScenario,
   scenarioToJson,

@@ -1,4 +1,5 @@
-import type { ValidationProblem, ValidationResult } from '../core/history/json-validators.js';
+import type { ValidationResult } from '../core/history/json-validators.js';
+import type { ValidationProblem } from '../core/history/validation-problem.js';
 import {
   parseScenario,
   scenarioToJson,

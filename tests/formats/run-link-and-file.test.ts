@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toRunFileJson, type RunWithSavedView } from '../../src/core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-validators.js';
-import type { JsonSyntaxErrorKind } from '../../src/core/history/json-validators.js';
+import type { JsonSyntaxErrorKind } from '../../src/core/history/validation-problem.js';
 import { Run } from '../../src/core/history/run.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { parseRunFile, MAX_RUN_FILE_BYTES, formatRunFile } from '../../src/formats/run-file.js';

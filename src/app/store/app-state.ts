@@ -5,7 +5,7 @@ import type {
   DecisionOutcome,
   PredictionQuestion,
 } from '../../teaching/explain/prediction-question.js';
-import type { ValidationProblem } from '../../core/history/json-validators.js';
+import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { Run } from '../../core/history/run.js';
 import type { NodePerspectiveGetter } from '../../teaching/explain/node-perspective.js';

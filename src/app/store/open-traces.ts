@@ -1,4 +1,4 @@
-import type { ValidationProblem } from '../../core/history/json-validators.js';
+import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import { mostSevereFinding, judgeTraceWithProgress } from '../../external/judge/judge-trace.js';
 import { scaleProgress } from '../../core/util/progress-generators.js';
 import {

@@ -1,5 +1,5 @@
-import { RUN_FILE_LIMITS } from '../../core/history/run-validators.js';
-import type { ValidationProblem } from '../../core/history/json-validators.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
+import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { Moment } from '../../core/history/moment.js';
 import {
   SavedRunReplayer,

@@ -1,7 +1,7 @@
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { StoreApi } from 'zustand/vanilla';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
-import type { ValidationProblem } from '../../core/history/json-validators.js';
+import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../teaching/explain/causal-chain.js';
 import { findMode, withMode } from './mode-stack.js';

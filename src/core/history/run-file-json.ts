@@ -5,13 +5,13 @@ import type { SimulationCommand, TimedCommand } from '../simulation/command.js';
 import { DEFAULT_SETTINGS, SETTING_LIMITS } from '../simulation/settings.js';
 import type { Origin } from '../simulation/world.js';
 import {
-  RUN_FILE_LIMITS,
   commandsAndViewValidatorFor,
   checkEventLimit,
   originValidator,
   RUN_FILE_DEFAULTS,
   type SavedPlaybackPosition,
 } from './run-validators.js';
+import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import {
   tryValidate,
   ownField,

@@ -15,7 +15,6 @@ import {
 } from '../raft/capabilities.js';
 import { isSameEntry, type ClientIdAndSequence } from '../raft/log.js';
 import type { Entry, NodeId } from '../raft/node.js';
-import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { READ_MODES } from '../server/read-modes.js';
 import type { DiskContents } from '../server/raft-server.js';
 import { MAX_CLIENT_NAME_LENGTH } from '../server/state-machine-state.js';
@@ -60,6 +59,7 @@ import {
 import type { UserCommandAtEvent } from './run-source.js';
 import { formatUntrustedName, suggestNameForError, findSimilarName } from './did-you-mean.js';
 import type { BranchData } from './run.js';
+import { RUN_FILE_LIMITS } from './run-file-limits.js';
 
 /** The position in a run that its user was looking at. */
 export interface SavedPlaybackPosition {
@@ -73,26 +73,6 @@ export interface SavedPlaybackPosition {
   readonly speed: number;
   readonly selected: NodeId | null;
 }
-
-/** Limits for a document. Times in ms; ranges include both ends. */
-export const RUN_FILE_LIMITS = {
-  /** For all branches together, with shared events counted once. */
-  events: 10_000_000,
-  /** For all branches together, and for the agenda. */
-  actions: 10_000,
-  branches: 200,
-  /** For a term on a node's disk. */
-  term: MAX_TERM,
-  /** For entries on a node's disk. */
-  entries: 1000,
-  /** Characters of a name. */
-  characters: 200,
-  /** For the number of a message. */
-  exchange: 1e9,
-  /** Keeps sums of times within safe integers. */
-  time: 1e11,
-  speed: [1 / 1000, 20],
-} as const;
 
 /** Defaults for omitted fields. */
 export const RUN_FILE_DEFAULTS = {

@@ -1,6 +1,7 @@
 import { runGeneratorToEnd } from '../util/progress-generators.js';
 import type { UserCommandAtEvent } from './run-source.js';
-import { RUN_FILE_LIMITS, type SavedPlaybackPosition } from './run-validators.js';
+import type { SavedPlaybackPosition } from './run-validators.js';
+import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import type { Moment } from './moment.js';
 import { Run, type BranchData, type RunData } from './run.js';
 

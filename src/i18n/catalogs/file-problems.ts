@@ -1,4 +1,5 @@
-import type { IgnoredField, ValidationProblem } from '../../core/history/json-validators.js';
+import type { IgnoredField } from '../../core/history/json-validators.js';
+import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replayer.js';
 import type { LessonStepProblem } from '../../teaching/scenarios/validate-lesson.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';

@@ -1,4 +1,7 @@
-import type { JsonSyntaxErrorKind, ValidationProblem } from '../../core/history/json-validators.js';
+import type {
+  JsonSyntaxErrorKind,
+  ValidationProblem,
+} from '../../core/history/validation-problem.js';
 import type { LessonProblemKind } from '../../teaching/scenarios/validate-lesson.js';
 import { enExpressionErrors } from './expression-errors.js';
 

@@ -1,4 +1,4 @@
-import type { JsonSyntaxErrorKind } from '../../core/history/json-validators.js';
+import type { JsonSyntaxErrorKind } from '../../core/history/validation-problem.js';
 import type { LessonProblemKind } from '../../teaching/scenarios/validate-lesson.js';
 import type { FileProblemWords } from '../en/file-problems.js';
 import { zhExpressionErrors } from './expression-errors.js';

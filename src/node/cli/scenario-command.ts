@@ -1,7 +1,9 @@
 import { statSync } from 'node:fs';
-import { RUN_FILE_DEFAULTS, RUN_FILE_LIMITS } from '../../core/history/run-validators.js';
+import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { Moment } from '../../core/history/moment.js';
-import type { ValidationProblem, ValidationResult } from '../../core/history/json-validators.js';
+import type { ValidationResult } from '../../core/history/json-validators.js';
+import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import {
   formatFileWarnings,

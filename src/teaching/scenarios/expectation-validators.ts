@@ -10,14 +10,11 @@ import {
   mergeValidators,
   integerRangeValidator,
   throwUnexpectedValue,
-  type ExpectedValueKind,
   type Validator,
 } from '../../core/history/json-validators.js';
-import {
-  RUN_FILE_LIMITS,
-  kvCommandValidator,
-  nodeIdsForSize,
-} from '../../core/history/run-validators.js';
+import type { ExpectedValueKind } from '../../core/history/validation-problem.js';
+import { kvCommandValidator, nodeIdsForSize } from '../../core/history/run-validators.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import { formatKvCommand } from '../../core/kv/command.js';
 import { CAPABILITY_NAMES } from '../../core/raft/capabilities.js';
 import { checkedProperties, type SafetyProperty } from '../../core/safety/safety-state.js';

@@ -13,7 +13,7 @@ import {
   integerRangeValidator,
   type Validator,
 } from '../../core/history/json-validators.js';
-import { RUN_FILE_LIMITS } from '../../core/history/run-validators.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { RunClaim } from './claim.js';
 import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.js';
 import { claimValidator, SCENARIO_LIMITS } from './expectation-validators.js';

@@ -1,4 +1,5 @@
-import type { IgnoredField, LineAndColumn } from '../../core/history/json-validators.js';
+import type { IgnoredField } from '../../core/history/json-validators.js';
+import type { LineAndColumn } from '../../core/history/validation-problem.js';
 import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replayer.js';
 import type { LessonStepProblem } from './validate-lesson.js';
 import type { DiskProblem } from '../../core/safety/disk-problems.js';

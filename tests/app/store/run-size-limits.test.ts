@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RUN_FILE_LIMITS } from '../../../src/core/history/run-validators.js';
+import { RUN_FILE_LIMITS } from '../../../src/core/history/run-file-limits.js';
 import { findReopenProblems, formatRunFile } from '../../../src/formats/run-file.js';
 import { toRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';

@@ -10,8 +10,9 @@ import {
   type RunWithSavedView,
   type SavedPlaybackPosition,
 } from '../../../src/core/history/run-file-json.js';
-import { RUN_FILE_LIMITS, RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
-import type { ValidationProblem } from '../../../src/core/history/json-validators.js';
+import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
+import { RUN_FILE_LIMITS } from '../../../src/core/history/run-file-limits.js';
+import type { ValidationProblem } from '../../../src/core/history/validation-problem.js';
 import { formatFileWarnings, fileProblemWords } from '../../../src/i18n/catalogs/file-problems.js';
 import { MAX_KV_COMMAND_LENGTH } from '../../../src/core/kv/command.js';
 import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';

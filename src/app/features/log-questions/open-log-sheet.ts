@@ -1,4 +1,4 @@
-import type { ValidationProblem } from '../../../core/history/json-validators.js';
+import type { ValidationProblem } from '../../../core/history/validation-problem.js';
 import type { World } from '../../../core/simulation/world.js';
 import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
 import {
