@@ -217,6 +217,8 @@ export interface AppState {
   readonly moment: Moment;
   /** The marks at the playhead. Like `lastStop`, they also change between events. */
   readonly beat: Beat | null;
+  /** True while the clock stands still for the beat. */
+  readonly isInBeat: boolean;
   /** The deleted entries that are still drawn, also after their beat. */
   readonly strikes: readonly StrikeMark[];
   /** The current branch up to its end. It contains the moment. */

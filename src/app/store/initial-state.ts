@@ -8,6 +8,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
   return {
     moment: branch.tip,
     beat: null,
+    isInBeat: false,
     strikes: [],
     branch,
     branches: run.branches,

@@ -9,9 +9,13 @@ const LOOKING_MS = 1500;
 /** For a stop that shows its event's headline. */
 const UNWRITTEN_STOP_MS = 3500;
 
+/** The real time in ms that it takes to read a text. */
+export const readingTimeMs = (text: string, language: Language): number =>
+  text.length * MS_PER_CHARACTER[language];
+
 /** The real time in ms for which a playing run lingers at a stop. */
 export function stopReadingTimeMs({ title, why = '' }: StoryStop, language: Language): number {
   if (title === undefined) return UNWRITTEN_STOP_MS;
-  const { length } = localizeText(title, language) + localizeText(why, language);
-  return LOOKING_MS + length * MS_PER_CHARACTER[language];
+  const text = localizeText(title, language) + localizeText(why, language);
+  return LOOKING_MS + readingTimeMs(text, language);
 }

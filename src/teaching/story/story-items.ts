@@ -58,6 +58,7 @@ export interface StoryStop {
   /** 0 for the start. */
   readonly number: number;
   readonly name?: LocalizedText;
+  readonly watch?: LocalizedText;
   readonly title?: LocalizedText;
   readonly why?: LocalizedText;
   readonly about?: StopSubject;
