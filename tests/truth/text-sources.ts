@@ -9,7 +9,7 @@ import { listRpcRuleChecks } from '../../src/teaching/explain/rpc-rule-checks.js
 import { explainClickedEntry } from '../../src/teaching/explain/clicked-entry.js';
 import { enPseudocode } from '../../src/i18n/en/pseudocode.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
-import { enNotes } from '../../src/i18n/en/notes.js';
+import { enVerdicts } from '../../src/i18n/en/verdicts.js';
 import {
   rpcCheckPhrase,
   expectedReplyPhrase,
@@ -37,7 +37,7 @@ import { replicationClaims } from './events/replication.js';
 import { snapshotClaims } from './events/snapshots.js';
 import { rpcCheckClaims, expectedReplyClaims } from './message-details.js';
 import { inspectorTexts, inspectorClaims } from './inspector.js';
-import { noteClaims, notesOf } from './notes.js';
+import { verdictClaims, verdictsIn } from './verdicts.js';
 import { outcomeClaims } from './outcomes.js';
 import { headlinePhrasesOf, overviewClaims, overviewsOf } from './overviews.js';
 import { predictionClaims } from './predictions.js';
@@ -76,7 +76,7 @@ const linesOf = Object.fromEntries(
 );
 
 export const TEXT_SOURCES: readonly TextSource[] = [
-  { name: 'notes', claims: noteClaims, texts: enNotes, textsOf: notesOf },
+  { name: 'verdicts', claims: verdictClaims, texts: enVerdicts, textsOf: verdictsIn },
   {
     name: 'facts',
     claims: [

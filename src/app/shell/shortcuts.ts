@@ -7,7 +7,7 @@ import { playbackActionForKey, type PlaybackTarget } from '../features/playback/
 import { startRunWithNewSeed } from '../features/settings/start-run-with-new-seed.js';
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
 import { handleEscapeKey } from './escape-key.js';
-import { isAwaitingQuizAnswer } from '../ui/is-awaiting-quiz-answer.js';
+import { isAwaitingQuizAnswer } from '../store/is-awaiting-quiz-answer.js';
 import { loadPresenter } from '../features/presenter/lazy.js';
 import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadCauses } from '../features/causes/lazy.js';

@@ -1,5 +1,8 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Moment } from '../../core/history/moment.js';
+import { verdictsOf } from '../../i18n/describe/verdicts.js';
+import { enVerdicts } from '../../i18n/en/verdicts.js';
+import { formatPhrase } from '../../i18n/phrases.js';
 import {
   beatAt,
   beatDurationMs,
@@ -26,6 +29,21 @@ export interface BranchPast {
 
 type Marks = Pick<AppState, 'beat' | 'strikes'>;
 
+/** The clock waits at least this long for a verdict with new words, in real ms. It then stays until the next beat. */
+const NEW_VERDICT_MS = 1300;
+
+/** Verdicts that read the same in English do so in every language. */
+const verdictTextsOf = (beat: Beat | null): readonly string[] =>
+  beat === null ? [] : verdictsOf(beat).map(({ phrase }) => formatPhrase(enVerdicts, phrase));
+
+/** True if a moment's event brings a verdict that no row showed before it. */
+function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
+  const latest = recent.at(-1);
+  if (latest?.after.events !== world.events || latest.durationMs === 0) return false;
+  const shown = verdictTextsOf(beatAt(recent.slice(0, -1), latest.before, world.time));
+  return verdictTextsOf(beatOf(latest, recent, world)).some((text) => !shown.includes(text));
+}
+
 /** Finds the marks at a playhead. The result never depends on the way there; the cache only saves replaying. */
 export class MarkFinder {
   readonly #past: BranchPast;
@@ -48,7 +66,9 @@ export class MarkFinder {
 
   /** In real ms at the default speed. */
   beatMs(moment: Moment): number {
-    return beatDurationMs(this.#recentEvents(moment), moment.world);
+    const recent = this.#recentEvents(moment);
+    const readingMs = bringsNewVerdict(recent, moment) ? NEW_VERDICT_MS : 0;
+    return Math.max(readingMs, beatDurationMs(recent, moment.world));
   }
 
   /** `about` is the subject of the stop at the playhead. Marks that equal those `shown` keep their identity. */

@@ -1,7 +1,7 @@
 import { formatDurationRange } from '../short-command-formats.js';
 import { enHeadlines } from './headlines.js';
 import { enMessageLabels } from './message-labels.js';
-import { enNotes } from './notes.js';
+import { enVerdicts } from './verdicts.js';
 import { enBugNames } from './bug-names.js';
 import { enGreeting } from './greeting.js';
 
@@ -13,7 +13,7 @@ export const en = {
   language: 'en' as 'en' | 'zh',
   title: 'Raftarium: Raft, live in your browser',
   facts: enHeadlines,
-  notes: enNotes,
+  verdicts: enVerdicts,
   bugNames: enBugNames,
 
   preset: {

@@ -2,7 +2,7 @@ import type { Words } from '../en/words.js';
 import { formatDurationRange } from '../short-command-formats.js';
 import { zhHeadlines } from './headlines.js';
 import { zhMessageLabels } from './message-labels.js';
-import { zhNotes } from './notes.js';
+import { zhVerdicts } from './verdicts.js';
 import { zhBugNames } from './bug-names.js';
 import { zhGreeting } from './greeting.js';
 
@@ -14,7 +14,7 @@ export const zh: Words = {
   language: 'zh',
   title: 'Raftarium：在浏览器里看 Raft 运行',
   facts: zhHeadlines,
-  notes: zhNotes,
+  verdicts: zhVerdicts,
   bugNames: zhBugNames,
 
   preset: {

@@ -1,6 +1,6 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { Moment } from '../../core/history/moment.js';
-import { hasQuorum, nodesWithEntry, voterSetsOf } from '../../core/raft/quorum.js';
+import { nodesWithEntry, voterSetsOf } from '../../core/raft/quorum.js';
 import { findServer } from '../../core/simulation/world.js';
 import { holdersOf, isEntryCommitted } from '../explain/entry-status.js';
 import { compareTerms, hasEntry } from './election-marks.js';
@@ -36,9 +36,7 @@ export function countedCopiesMarks(
   const voters = voterSetsOf(leader);
   const counted = nodesWithEntry(leader, column).filter((id) => voters.flat().includes(id));
   if (counted.filter((id) => voters.at(-1)?.includes(id)).length !== fact.copies) return [];
-  const holders = leader.log.has(column) ? holdersOf(after, column, leader.log.at(column)) : [];
-  const unconfirmed = holders.filter((id) => voters.flat().includes(id) && !counted.includes(id));
-  return [{ kind: 'count', node: fact.node, column, counted, unconfirmed, isEnough }];
+  return [{ kind: 'count', node: fact.node, column, counted, isEnough }];
 }
 
 export function strikeMarks(
@@ -55,7 +53,6 @@ export function strikeMarks(
   const isReplaced = sender !== null && leaderTerm !== null && holders.includes(sender);
   const oldHolders = holdersOf(before, index, entry);
   const copies = { before: oldHolders.length, after: holdersOf(after, index, entry).length };
-  const wasOnMajority = hasQuorum(voterSetsOf(follower), oldHolders);
   const wasCommitted = isEntryCommitted({ ...moment, world: before }, index, entry);
   return [
     {
@@ -64,7 +61,6 @@ export function strikeMarks(
       index,
       entry,
       wasCommitted,
-      wasOnMajority,
       copies,
       leader: isReplaced ? sender : null,
     },

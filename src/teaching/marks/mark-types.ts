@@ -64,8 +64,6 @@ export interface CountMark {
   readonly node: NodeId;
   readonly column: number | 'term';
   readonly counted: readonly NodeId[];
-  /** The voters that have a copy, too, of which the leader has not heard yet. */
-  readonly unconfirmed?: readonly NodeId[];
   /** False if the count commits or confirms nothing. */
   readonly isEnough: boolean;
 }
@@ -80,8 +78,6 @@ export interface StrikeMark {
   readonly wasCommitted: boolean | null;
   /** The number of logs with this entry, before and after the event. */
   readonly copies: { readonly before: number; readonly after: number };
-  /** True if a majority of the server's voters had it. */
-  readonly wasOnMajority: boolean;
   /** The sender of the entry that replaces it; null if there is none. */
   readonly leader: NodeId | null;
 }
@@ -130,7 +126,7 @@ export interface NamedEntry {
 
 /** An event with its marks. */
 export interface MarkedEvent extends WorldChange {
-  /** The fact that the marks and the note are about. */
+  /** The fact that the marks and the verdict are about. */
   readonly fact: Fact | NamedEntry;
   /** The servers that get a yellow spot. */
   readonly subjects: readonly NodeId[];
@@ -155,4 +151,6 @@ export interface Beat {
   readonly subjects: readonly NodeId[];
   /** The messages that these events sent or that a command changed, the newest first. Some may have arrived. */
   readonly messages: readonly MessageId[];
+  /** The struck entries in view, including those of earlier beats. */
+  readonly strikes: readonly StrikeMark[];
 }

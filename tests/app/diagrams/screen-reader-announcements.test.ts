@@ -16,7 +16,7 @@ import {
 import { describeCountdown } from '../../../src/app/diagrams/stage/screen-reader-lists.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
-import { noteOf } from '../../../src/i18n/describe/notes.js';
+import { verdictsOf } from '../../../src/i18n/describe/verdicts.js';
 import { formatPhrase } from '../../../src/i18n/phrases.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
@@ -214,12 +214,11 @@ describe('The screen reader', () => {
   });
 });
 
-it('A step is announced with the reasons of its note, but not with its verdict', () => {
+it('A step is announced with its verdict and the compared values', () => {
   const raftarium = scenarioAt('stale-candidate', 70);
   const [now, before] = statesAround(raftarium, () => raftarium.stepOver(1));
-  const [verdict, reason] = (now.beat && noteOf(now.beat)?.phrases) ?? [];
+  const [verdict] = verdictsOf(now.beat!);
   const text = describeMomentChange(now, before, en);
-  expect(reason?.text).toBe('one-empty');
-  expect(text).toContain(reason && formatPhrase(en.notes, reason));
-  expect(text).not.toContain(verdict && formatPhrase(en.notes, verdict));
+  expect(text).toContain(formatPhrase(en.verdicts, verdict!.phrase));
+  expect(text).toContain(formatPhrase(en.verdicts, verdict!.compared!));
 });

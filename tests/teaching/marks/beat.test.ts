@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { noteOf } from '../../../src/i18n/describe/notes.js';
+import { verdictsOf } from '../../../src/i18n/describe/verdicts.js';
 import {
   SCENARIOS_BY_TOPIC,
   type ScenarioName,
@@ -101,22 +101,22 @@ describe('A beat', () => {
   it('joins the same mark about the same index, and counts copies from before the first', () => {
     const beat = beatAt('figure-8', 684);
     expect(beat?.subjects).toEqual(['S2', 'S3']);
-    expect(beat && noteOf(beat)?.phrases).toContainEqual({
+    expect(beat && verdictsOf(beat)[0]?.compared).toEqual({
       text: 'copies-left',
-      values: { command: 'x = 2', had: 3, left: 1, size: 5 },
+      values: { had: 3, left: 1, size: 5 },
     });
   });
 
-  it('spots nobody among more than three servers, and its note is about one that said no', () => {
+  it('spots nobody among more than three servers, and gives each that says no its own verdict', () => {
     const beat = beatAt('figure-7', 105);
     expect(beat?.events).toHaveLength(6);
     expect(beat?.subjects).toEqual([]);
-    expect(beat && noteOf(beat)?.tone).toBe('refusal');
+    expect(beat && verdictsOf(beat).filter(({ tone }) => tone === 'refusal')).toHaveLength(4);
   });
 
-  it('has a red note when a bug decided', () => {
+  it('has a red verdict when a bug decided', () => {
     const beat = beatAt('figure-8-mistake', 463);
-    expect(beat && noteOf(beat)?.tone).toBe('bug');
+    expect(beat && verdictsOf(beat)[0]?.tone).toBe('bug');
   });
 
   it('leaves a struck entry in view for 200 ms, past later beats', () => {

@@ -3,11 +3,11 @@ import { range } from 'd3';
 import { expect, it } from 'vitest';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
-import { noteOf } from '../../../src/i18n/describe/notes.js';
+import { verdictsOf } from '../../../src/i18n/describe/verdicts.js';
 import { enHeadlines } from '../../../src/i18n/en/headlines.js';
-import { enNotes } from '../../../src/i18n/en/notes.js';
+import { enVerdicts } from '../../../src/i18n/en/verdicts.js';
 import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
-import { formatPhrase } from '../../../src/i18n/phrases.js';
+import { formatPhrase, formatPhrases } from '../../../src/i18n/phrases.js';
 import { beatOf } from '../../../src/teaching/marks/beat.js';
 import { markEvent } from '../../../src/teaching/marks/mark-event.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
@@ -20,12 +20,13 @@ function momentsOfRecording(text: string) {
   return moments;
 }
 
-function notesOfRecording(text: string): readonly string[] {
+function verdictsOfRecording(text: string): readonly string[] {
   const moments = momentsOfRecording(text);
   return moments.slice(1).flatMap((moment, i) => {
     const event = markEvent(moments[i]!.world, moment);
-    const note = event && noteOf(beatOf(event, [], moment.world));
-    return note?.phrases.map((phrase) => formatPhrase(enNotes, phrase)) ?? [];
+    return (event ? verdictsOf(beatOf(event, [], moment.world)) : []).map(({ phrase, compared }) =>
+      formatPhrases(enVerdicts, compared ? [phrase, compared] : [phrase]),
+    );
   });
 }
 
@@ -49,10 +50,10 @@ it.each([
   ['early entries', () => withGap(figure8())],
   ['logs', () => withoutLogs(figure8())],
   ['early terms', () => withGap(readFileSync('tests/external/judge/samples/right.ndjson', 'utf8'))],
-])('The notes of a recording without %s name no unknown term', (_, recording) => {
-  const notes = notesOfRecording(recording());
-  expect(notes.length).toBeGreaterThan(0);
-  expect(notes.filter((note) => /term (-1|0)\b/.test(note))).toEqual([]);
+])('The verdicts of a recording without %s name no unknown term', (_, recording) => {
+  const verdicts = verdictsOfRecording(recording());
+  expect(verdicts.length).toBeGreaterThan(0);
+  expect(verdicts.filter((verdict) => /term 0|-1/.test(verdict))).toEqual([]);
 });
 
 it.each([

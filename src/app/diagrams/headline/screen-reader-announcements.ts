@@ -10,11 +10,10 @@ import {
   formatSituationHeadline,
   outcomeHeadlinePhrases,
 } from '../../../i18n/format-headlines.js';
-import { noteOf } from '../../../i18n/describe/notes.js';
 import { formatHeadline, formatPhrase } from '../../../i18n/phrases.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
-import { visibleBeat } from '../../store/beats.js';
+import { visibleVerdicts } from '../../store/visible-verdicts.js';
 import { currentPageMode, countActivePageModes } from '../../store/page-modes.js';
 import { formatSpeed } from '../../store/playback-speeds.js';
 import { followsStops } from '../../store/scenario-stops.js';
@@ -49,18 +48,18 @@ export function describeMomentChange(now: AppState, before: AppState, words: Wor
   if (playing) return title;
   const sentences = [
     title,
-    ...noteReasonsOf(now, words),
+    ...describeVerdict(now, words),
     ...describeNewSplitVote(moment, before, words),
   ];
   return words.headline.at(formatMs(moment.world.time), sentences);
 }
 
-/** The reasons in the note on the playhead's event. Its verdict would repeat the headline. */
-function noteReasonsOf(state: AppState, words: Words): readonly string[] {
-  const beat = visibleBeat(state);
-  const note = beat && noteOf(beat);
-  if (note?.event.after.events !== state.moment.world.events) return [];
-  return note.phrases.slice(1).map((reason) => formatPhrase(words.notes, reason));
+/** The verdict on the playhead's event, with the compared values. */
+function describeVerdict(state: AppState, words: Words): readonly string[] {
+  return visibleVerdicts(state)
+    .filter(({ event }) => event.after.events === state.moment.world.events)
+    .flatMap(({ phrase, compared }) => (compared ? [phrase, compared] : [phrase]))
+    .map((item) => formatPhrase(words.verdicts, item));
 }
 
 /** False for a command that a scenario planned. */

@@ -6,7 +6,7 @@ import { detourStartOf, isOnDetour } from '../../store/detour.js';
 import { currentStop } from '../../store/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
 import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
-import { isAwaitingQuizAnswer } from '../../ui/is-awaiting-quiz-answer.js';
+import { isAwaitingQuizAnswer } from '../../store/is-awaiting-quiz-answer.js';
 import {
   replyAnnouncementsBetween,
   describeShortcutEffects,

@@ -40,7 +40,7 @@ function EventSpots({ spots, isLatest }: EventMarks) {
   );
 }
 
-/** The lines, ticks and crosses of comparisons and counts. The note says the same in words. */
+/** The lines, ticks and crosses of comparisons and counts. The verdict says the same in words. */
 export function SignLayer({ checkedColumn, events }: PlacedBeat) {
   return (
     <svg className="log-layer signs" aria-hidden="true">

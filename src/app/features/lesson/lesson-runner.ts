@@ -16,7 +16,7 @@ import {
   type Tool,
 } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { isAwaitingQuizAnswer } from '../../ui/is-awaiting-quiz-answer.js';
+import { isAwaitingQuizAnswer } from '../../store/is-awaiting-quiz-answer.js';
 import {
   lessonStepPhase,
   locateLessonStep,

@@ -1,16 +1,22 @@
-import { isOnDetour } from '../store/detour.js';
-import { lessonProgressOf, predictionStateOf, type AppState } from '../store/app-state.js';
+import { isOnDetour } from './detour.js';
+import { lessonProgressOf, predictionStateOf, type AppState } from './app-state.js';
 
 /**
  * True while a question is unanswered, so that the space bar does not reveal the answer. Always false for a lecturer.
  */
 export function isAwaitingQuizAnswer(state: AppState): boolean {
-  const { tool, subject, moment, presenting } = state;
+  const { tool, moment, presenting } = state;
   if (presenting) return false;
-  const progress = lessonProgressOf(tool);
   const predicting = predictionStateOf(tool);
   if (predicting)
     return predicting.pending?.answer === null && predicting.pending.moment === moment;
+  return hasOpenLessonQuestion(state);
+}
+
+/** True while a lesson's step asks a question that has no answer yet. */
+export function hasOpenLessonQuestion(state: AppState): boolean {
+  const { tool, subject } = state;
+  const progress = lessonProgressOf(tool);
   if (progress === undefined) return false;
   const step = subject?.lesson?.parts.flatMap(({ steps }) => steps)[progress.step];
   return (

@@ -1,0 +1,54 @@
+import { formatPhrase } from '../../../i18n/phrases.js';
+import { visibleVerdicts } from '../../store/visible-verdicts.js';
+import { useWords } from '../../ui/app-context.js';
+import { NamedText } from '../../ui/named-text.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
+import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
+import type { VerdictBelowRows, VerdictInRow, VerdictText } from './verdict-layout.js';
+
+export function useVerdictTexts(): readonly VerdictText[] {
+  const { verdicts } = useWords();
+  return useDeepEqualSlice((state) =>
+    visibleVerdicts(state).map(({ node, tone, phrase, compared }) => ({
+      node,
+      tone,
+      text: formatPhrase(verdicts, phrase),
+      compared: compared === undefined ? '' : formatPhrase(verdicts, compared),
+    })),
+  );
+}
+
+function VerdictWords({ text, compared }: VerdictText) {
+  return (
+    <p>
+      <b>{withNonBreakingPhrases(text)}</b>{' '}
+      {compared !== '' && <span className="compared">{withNonBreakingPhrases(compared)}</span>}
+    </p>
+  );
+}
+
+/** A screen reader cannot see the row, so it gets the server's name. */
+export function RowVerdict({ box, ...verdict }: VerdictInRow) {
+  const { tone, node } = verdict;
+  return (
+    <div className={`log-verdict beside ${tone}`} style={box} role="note" aria-label={node}>
+      <VerdictWords {...verdict} />
+    </div>
+  );
+}
+
+/** `gap` is the unused height under the last row, in px. */
+export function SharedVerdict({
+  nodes,
+  gap,
+  ...verdict
+}: VerdictBelowRows & { readonly gap: number }) {
+  return (
+    <div className={`log-verdict below ${verdict.tone}`} style={{ top: -gap }} role="note">
+      <span>
+        <NamedText text={nodes.join(' ')} />
+      </span>{' '}
+      <VerdictWords {...verdict} />
+    </div>
+  );
+}

@@ -1,0 +1,76 @@
+import type { NodeId } from '../../../core/raft/node.js';
+import type { Verdict } from '../../../i18n/describe/verdicts.js';
+import { textWidthInChars } from '../../ui/text-width.js';
+import type { LogGeometry } from './mark-geometry.js';
+
+/** A verdict in the page's language. A text that is not shown is empty. */
+export interface VerdictText extends Pick<Verdict, 'node' | 'tone'> {
+  readonly text: string;
+  readonly compared: string;
+}
+
+export interface VerdictInRow extends VerdictText {
+  /** In px. */
+  readonly box: Readonly<Record<'left' | 'top' | 'width' | 'height' | 'fontSize', number>>;
+}
+
+export interface VerdictBelowRows extends VerdictText {
+  /** The servers that share it, in the order of their rows. */
+  readonly nodes: readonly NodeId[];
+}
+
+interface VerdictLayout {
+  readonly inRows: readonly VerdictInRow[];
+  readonly below: VerdictBelowRows | null;
+}
+
+/** In em: the distance from the last column, and the free part of the commit column. */
+const ROOM_EM = { gap: 1, commit: 1.6 } as const;
+/** Font sizes in em. A verdict takes the first that fits. */
+const FONT_EM = { verdict: [1.25, 1.1, 1], compared: 0.9 } as const;
+/** As shares of the font size. */
+const [CHARACTER_WIDTH, LINE_HEIGHT] = [0.53, 1.1];
+const MAX_LINES = 2;
+
+/** The estimated height of a text that wraps at spaces and after a Chinese colon; Infinity if it is too long. All in px. */
+function heightOf(text: string, fontSize: number, width: number): number {
+  if (text === '') return 0;
+  const fits = (line: string) =>
+    textWidthInChars(line.trim()) * CHARACTER_WIDTH * fontSize <= width;
+  const lines: string[] = [];
+  for (const word of text.split(/(?<=[ ：])(?!\d)/)) {
+    const line = lines.pop() ?? '';
+    lines.push(...(fits(line + word) ? [line + word] : [line, word]));
+  }
+  const isShortEnough = lines.length <= MAX_LINES && lines.every(fits);
+  return isShortEnough ? lines.length * LINE_HEIGHT * fontSize : Infinity;
+}
+
+const isSameText = (a: VerdictText, b: VerdictText): boolean =>
+  a.text === b.text && a.compared === b.compared;
+
+/** The line under the rows has room for one verdict: the newest words, preferably of a server that said no. */
+function chooseBelow(all: readonly VerdictText[], { logs }: LogGeometry): VerdictBelowRows | null {
+  const distinct = all.filter((one) => one === all.find((other) => isSameText(one, other)));
+  const chosen = distinct.findLast(({ tone }) => tone !== 'plain') ?? distinct.at(-1);
+  if (chosen === undefined) return null;
+  const sharing = new Set(all.filter((one) => isSameText(one, chosen)).map(({ node }) => node));
+  return { ...chosen, nodes: logs.map(({ node }) => node).filter((node) => sharing.has(node)) };
+}
+
+/** Puts each verdict in its server's row, right of the last column. Without room there, one stands under the rows. */
+export function layOutVerdicts(all: readonly VerdictText[], geometry: LogGeometry): VerdictLayout {
+  const { logs, rows, columns, spans, em } = geometry;
+  const used = columns.x(Math.max(1, ...logs.map(({ length }) => length))) + ROOM_EM.gap * em;
+  const [width, height] = [spans.cells.width + ROOM_EM.commit * em - used, rows.row];
+  const fits = ({ text, compared }: VerdictText, size: number) =>
+    heightOf(text, size * em, width) + heightOf(compared, FONT_EM.compared * em, width) <= height;
+  const size = FONT_EM.verdict.find((one) => all.every((verdict) => fits(verdict, one)));
+  if (size === undefined) return { inRows: [], below: chooseBelow(all, geometry) };
+  const inRows = all.map((verdict) => {
+    const top = height * logs.findIndex(({ node }) => node === verdict.node);
+    const box = { left: spans.cells.left + used, top, width, height, fontSize: size * em };
+    return { ...verdict, box };
+  });
+  return { inRows, below: null };
+}

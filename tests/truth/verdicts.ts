@@ -1,0 +1,410 @@
+import type { Entry, Log } from '../../src/core/raft/log.js';
+import type { NodeId } from '../../src/core/raft/node.js';
+import { verdictsOf, type VerdictPhrase } from '../../src/i18n/describe/verdicts.js';
+import type { Phrase } from '../../src/i18n/phrases.js';
+import { beatOf } from '../../src/teaching/marks/beat.js';
+import { markEntry } from '../../src/teaching/marks/mark-entry.js';
+import { markEvent } from '../../src/teaching/marks/mark-event.js';
+import type { Claim } from './claims.js';
+import {
+  configurationIn,
+  entryIn,
+  isQuorum,
+  isSameEntry,
+  majorityOf,
+  termIn,
+} from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
+import type { Scene } from './scene.js';
+
+const claim = createPhraseClaimer<VerdictPhrase | Phrase<'row', { node: NodeId }>>();
+
+/** True if a server is done with a read whose client has given up, so that its reply goes nowhere. */
+function endsAbandonedRead({ before, input, was, is }: Scene, id: NodeId): boolean {
+  const [held, left] = [was(id), is(id)].map(({ leadership }) =>
+    (leadership?.beyond?.reads ?? []).map(({ call }) => call),
+  );
+  const arriving = input?.path === '/request' ? [input.id] : [];
+  const isAwaited = (call: number) =>
+    before.exchanges.some((exchange) => exchange.id === call && !exchange.abandoned);
+  return [...(held ?? []), ...arriving].some((call) => !left?.includes(call) && !isAwaited(call));
+}
+
+const VOTES_WITH_REASON = new Set(['vote', 'no-vote', 'would-vote']);
+
+/** The event's verdict, and that of a stop about one server's last entry. The servers take turns. */
+export function verdictsIn({ before, after, moment }: Scene): readonly (readonly Phrase[])[] {
+  if (moment === null) return [];
+  const server = after.servers[after.events % after.servers.length];
+  const events = [
+    markEvent(before, moment),
+    server && markEntry(moment, server.id, server.node.log.length),
+  ];
+  return events
+    .flatMap((event) => (event ? verdictsOf(beatOf(event, [], after)) : []))
+    .map(({ node, event, phrase, compared }) => {
+      const reason = VOTES_WITH_REASON.has(phrase.text)
+        ? (phrase.values as { reason: Phrase }).reason
+        : undefined;
+      const row = event.fact.kind === 'entry-named' ? undefined : { text: 'row', values: { node } };
+      return [phrase, reason, compared, row].filter((item) => item !== undefined);
+    });
+}
+
+const title = (scene: Scene) => scene.titleValues[0] as { node: NodeId; index: number };
+
+const voteRequest = (scene: Scene) =>
+  (scene.received('/request_vote', 'request') ?? scene.received('/pre_vote', 'request'))?.request;
+const appendRequest = (scene: Scene) => scene.received('/append_entries', 'request')?.request;
+
+/** True if the server's reply to this event's request says yes or no. A reply that is lost at once is not seen. */
+function replies(scene: Scene, field: string, value: boolean): boolean {
+  const reply = scene.after.exchanges.find(({ id }) => id === scene.input?.id)?.reply;
+  const body = (reply?.body ?? { [field]: value }) as Record<string, unknown>;
+  return body[field] === value;
+}
+
+const grants = (path: '/request_vote' | '/pre_vote') => (scene: Scene) =>
+  scene.received(path, 'request') !== null && replies(scene, 'voteGranted', true);
+const refusesVote = (scene: Scene) =>
+  voteRequest(scene) !== undefined && replies(scene, 'voteGranted', false);
+
+/** The last terms and the lengths of two logs: the candidate's as its request gives them, and then the voter's. */
+function logEnds(scene: Scene) {
+  const { log } = scene.was(scene.actor);
+  const { lastLogIndex = NaN, lastLogTerm = NaN } = voteRequest(scene) ?? {};
+  return {
+    terms: [lastLogTerm, termIn(log, log.length) ?? 0],
+    lengths: [lastLogIndex, log.length],
+  } as const;
+}
+
+const holds = (sign: string, [a = NaN, b = NaN]: readonly (number | undefined)[]): boolean =>
+  ({ '<': a < b, '=': a === b, '>': a > b, '≠': a !== b })[sign] === true;
+
+/** Checks `2 < 3` against the two real values. */
+const compares = (
+  { left, sign, right }: { left: number; sign: string; right: number },
+  real: readonly unknown[],
+) => left === real[0] && right === real[1] && holds(sign, [left, right]);
+
+/** The lengths only decide between equal last terms, or against an empty log. */
+const candidateLogIs =
+  (what: 'terms' | 'lengths', sign: string) =>
+  (scene: Scene, { candidate }: { candidate: NodeId }) => {
+    const ends = logEnds(scene);
+    const decides = what === 'terms' || holds('=', ends.terms) || ends.lengths.includes(0);
+    return scene.input?.from === candidate && decides && holds(sign, ends[what]);
+  };
+
+const requestTerm = ({ input }: Scene): number =>
+  input !== null && 'term' in input.request ? Number(input.request.term) : NaN;
+const ownTerm = (scene: Scene): number => scene.was(scene.actor).currentTerm;
+
+/** The terms of the entry before the new ones: the follower's, and the leader's. */
+function previousTerms(scene: Scene) {
+  const { prevLogIndex = 0, prevLogTerm } = appendRequest(scene) ?? {};
+  return [termIn(scene.was(scene.actor).log, prevLogIndex) ?? undefined, prevLogTerm];
+}
+
+const stores = (scene: Scene) =>
+  replies(scene, 'success', true) && scene.was(scene.actor).log !== scene.is(scene.actor).log;
+const rejectsAt = (scene: Scene, index: number) =>
+  replies(scene, 'success', false) && appendRequest(scene)?.prevLogIndex === index;
+
+/** Checks `2 of 3 copies` against the voters of a server. */
+function countsCopies(scene: Scene, node: NodeId, values: unknown, ids: readonly NodeId[]) {
+  const { count, size, oldCount, oldSize } = values as Record<string, number | undefined>;
+  const said = oldCount === undefined ? [count, size] : [oldCount, oldSize, count, size];
+  return [...scene.configurations(node), configurationIn(scene.is(node))].some(
+    ({ voters }) =>
+      voters.flatMap((set) => [set.filter((id) => ids.includes(id)).length, set.length]).join() ===
+      said.join(),
+  );
+}
+
+const copiesIn = (logs: readonly Log[], index: number, own: Log) =>
+  logs.filter((log) => isSameEntry(entryIn(log, index), entryIn(own, index))).length;
+
+const holdersOfNamed = (scene: Scene) => {
+  const { node, index } = title(scene);
+  const entry = entryIn(scene.is(node).log, index);
+  return scene.after.servers
+    .filter((server) => isSameEntry(entryIn(server.node.log, index), entry))
+    .map(({ id }) => id);
+};
+
+const isNamedCommitted = (scene: Scene) => {
+  const { node, index } = title(scene);
+  return scene.isCommitted(index, termIn(scene.is(node).log, index) ?? 0);
+};
+
+/** The entries of the acting server that the event has removed or changed. */
+function deletedIndexes(scene: Scene): readonly number[] {
+  const [was, is] = [scene.was(scene.actor).log, scene.is(scene.actor).log];
+  const indexes = Array.from({ length: was.length - was.start }, (_, i) => was.start + 1 + i);
+  return indexes.filter((index) => !isSameEntry(entryIn(was, index), entryIn(is, index)));
+}
+
+function firstDeleted(scene: Scene) {
+  const [index = 0] = deletedIndexes(scene);
+  const { log } = scene.was(scene.actor);
+  const copies = (world: Scene['after']) =>
+    copiesIn(
+      world.servers.map(({ node }) => node.log),
+      index,
+      log,
+    );
+  return {
+    index,
+    had: copies(scene.before),
+    left: copies(scene.after),
+    wasCommitted: scene.isCommitted(index, termIn(log, index) ?? 0),
+  };
+}
+
+const leads = (scene: Scene, id: NodeId) => scene.is(id).leadership !== null;
+const hasFact = (scene: Scene, kind: string) =>
+  scene.after.event.facts.some((f) => f.kind === kind);
+
+function overwrites(scene: Scene): boolean {
+  const { index } = firstDeleted(scene);
+  const { prevLogIndex = 0, entries = [] } = appendRequest(scene) ?? {};
+  const [was, is] = [scene.was(scene.actor).log, scene.is(scene.actor).log];
+  const sent = entries[index - prevLogIndex - 1];
+  return sent?.term !== termIn(was, index) && isSameEntry(sent, entryIn(is, index));
+}
+
+const countsConfirmed = (scene: Scene, values: { node: NodeId; index: number }) =>
+  countsCopies(scene, values.node, values, scene.holders(values.node, values.index));
+const countsNamed = (scene: Scene, { node, copies }: { node: NodeId; copies: Phrase }) =>
+  countsCopies(scene, node, copies.values, holdersOfNamed(scene));
+
+const holdsRead = ({ is }: Scene, id: NodeId) => (is(id).leadership?.beyond?.reads.length ?? 0) > 0;
+const asksFollowers = (scene: Scene, id: NodeId) => scene.sentBy(id, '/append_entries').length > 0;
+const servesRead = (scene: Scene, id: NodeId) =>
+  hasFact(scene, 'client-answered') ||
+  endsAbandonedRead(scene, id) ||
+  scene.after.exchanges.some(({ path, phase }) => path === '/request' && phase !== 'served');
+const readsAlone = (scene: Scene, { node }: { node: NodeId }) =>
+  servesRead(scene, node) && !asksFollowers(scene, node);
+
+const hasBug = ({ before: { edits, oddities, preset } }: Scene) =>
+  preset !== 'figure-2' || Object.keys({ ...edits, ...oddities.mistakes }).length > 0;
+
+const electionClaims = [
+  claim('votes-yes', grants('/request_vote')),
+  claim('vote', grants('/request_vote')),
+  claim('would-vote-yes', grants('/pre_vote')),
+  claim('would-vote', grants('/pre_vote')),
+  claim('no-vote', refusesVote),
+  claim('log-newer', candidateLogIs('terms', '>')),
+  claim('log-older', candidateLogIs('terms', '<')),
+  claim('log-longer', candidateLogIs('lengths', '>')),
+  claim('log-shorter', candidateLogIs('lengths', '<')),
+  claim('same-log', (scene) => Object.values(logEnds(scene)).every((pair) => holds('=', pair))),
+  claim('last-terms', (scene, values) => compares(values, logEnds(scene).terms)),
+  claim('lengths', (scene, values) => compares(values, logEnds(scene).lengths)),
+  claim('same-end', (scene, { index, term }) => {
+    const { terms, lengths } = logEnds(scene);
+    return terms.every((one) => one === term) && lengths.every((one) => one === index);
+  }),
+  claim('term-too-low', (scene) =>
+    scene.input?.path === '/pre_vote'
+      ? requestTerm(scene) <= ownTerm(scene)
+      : requestTerm(scene) < ownTerm(scene),
+  ),
+  claim('message-term', (scene, values) => {
+    const { currentTerm } = scene.is(scene.actor);
+    const heard = values.sign === '>' ? currentTerm : requestTerm(scene);
+    return compares(values, [heard, ownTerm(scene)]);
+  }),
+  claim('already-voted', ({ was, actor }) => was(actor).votedFor !== null),
+  claim(
+    'voted-for',
+    ({ was, is }, { node, term, votedFor }) =>
+      was(node).votedFor === votedFor && is(node).currentTerm === term,
+  ),
+  claim(
+    'has-leader',
+    ({ was, actor }) => was(actor).leadership !== null || was(actor).leaderHeardAt !== null,
+  ),
+  claim('sees-higher-term', (scene) => scene.is(scene.actor).currentTerm > ownTerm(scene)),
+  claim('no-majority-heard', (scene, { node }) => {
+    const { heardAt = {} } = scene.was(node).leadership?.beyond ?? {};
+    const [shortest] = scene.after.settings.electionTimeout;
+    const recent = Object.keys(heardAt).filter(
+      (id) => scene.now - (heardAt[id] ?? 0) < shortest / 2,
+    );
+    return !isQuorum(configurationIn(scene.was(node)), [node, ...recent]);
+  }),
+  claim(
+    'no-longer-voter',
+    ({ is }, { node }) => !configurationIn(is(node)).voters.flat().includes(node),
+  ),
+  claim('follows', ({ is }, { node, leader }) => is(node).leaderId === leader),
+  claim(
+    'reply-too-late',
+    (scene, { node }) => scene.input?.leg === 'reply' && scene.isUnchanged(node),
+  ),
+  claim('hands-over', ({ is }, { node, to }) => is(node).leadership?.beyond?.transfer?.to === to),
+];
+
+const logClaims = [
+  claim('stored', stores),
+  claim(
+    'entry-matches',
+    (scene, { prevLogIndex }) =>
+      stores(scene) &&
+      appendRequest(scene)?.prevLogIndex === prevLogIndex &&
+      holds('=', previousTerms(scene)),
+  ),
+  claim('entry-terms', (scene, values) => compares(values, previousTerms(scene))),
+  claim(
+    'rejects-old-term',
+    (scene) => replies(scene, 'success', false) && requestTerm(scene) < ownTerm(scene),
+  ),
+  claim(
+    'entry-missing',
+    (scene, { node, prevLogIndex }) =>
+      rejectsAt(scene, prevLogIndex) && scene.was(node).log.length < prevLogIndex,
+  ),
+  claim(
+    'entry-differs',
+    (scene, { prevLogIndex }) => rejectsAt(scene, prevLogIndex) && holds('≠', previousTerms(scene)),
+  ),
+  claim('has-them-already', (scene) => {
+    const { prevLogIndex = 0, entries = [] } = appendRequest(scene) ?? {};
+    const { log } = scene.is(scene.subject);
+    const has = (index: number, term: number) => index <= log.start || termIn(log, index) === term;
+    return entries.length > 0 && entries.every(({ term }, i) => has(prevLogIndex + 1 + i, term));
+  }),
+  claim(
+    'retries',
+    ({ is }, { node, follower, nextIndex }) =>
+      is(node).leadership?.nextIndex[follower] === nextIndex,
+  ),
+  claim('deleted', (scene, { count }) => deletedIndexes(scene).length === count),
+  claim('overwritten', overwrites),
+  claim('committed-overwritten', (scene) => overwrites(scene) && firstDeleted(scene).wasCommitted),
+  claim('copies-left', (scene, { had, left, size }) => {
+    const deleted = firstDeleted(scene);
+    return deleted.had === had && deleted.left === left && size === scene.after.servers.length;
+  }),
+  claim(
+    'committed',
+    (scene, values) =>
+      scene.is(values.node).commitIndex >= values.index && countsConfirmed(scene, values),
+  ),
+  claim(
+    'committed-by-both',
+    (scene, { node, index }) =>
+      scene.is(node).commitIndex >= index &&
+      scene
+        .configurations(node)
+        .some((one) => one.voters.length === 2 && isQuorum(one, scene.holders(node, index))),
+  ),
+  claim('confirmed', countsConfirmed),
+  claim('confirmed-in-both', countsConfirmed),
+  claim('current-term', ({ is, actor }, values) =>
+    compares(values, [termIn(is(actor).log, values.index), is(actor).currentTerm]),
+  ),
+  claim(
+    'may-not-commit',
+    ({ is }, { node, index }) =>
+      is(node).commitIndex < index && (termIn(is(node).log, index) ?? NaN) < is(node).currentTerm,
+  ),
+  claim('entry-copies', countsNamed),
+  claim('is-committed', (scene, values) => countsNamed(scene, values) && isNamedCommitted(scene)),
+  claim('not-committed', (scene, values) => countsNamed(scene, values) && !isNamedCommitted(scene)),
+  claim('learns-commit', ({ was, is }, { node }) => is(node).commitIndex > was(node).commitIndex),
+  claim('committed-unnoticed', (scene) => {
+    const { node, index } = title(scene);
+    return (
+      isNamedCommitted(scene) && !scene.isMarked(index, termIn(scene.is(node).log, index) ?? 0)
+    );
+  }),
+  claim('needs-copies', (scene, { needed }) => {
+    const configuration = configurationIn(scene.is(scene.subject));
+    return (
+      !isNamedCommitted(scene) && needed === majorityOf(configuration.voters.at(-1)?.length ?? 0)
+    );
+  }),
+  claim(
+    'leader-lacks',
+    (scene, { leader }) => leads(scene, leader) && !holdersOfNamed(scene).includes(leader),
+  ),
+  claim('takes-snapshot', ({ was, is }, { node }) => is(node).log.start > was(node).log.start),
+  claim('sends-snapshot', (scene, { node, follower }) =>
+    scene.sentBy(node, '/install_snapshot').some(({ to }) => to === follower),
+  ),
+  claim(
+    'installs-snapshot',
+    (scene, { node }) =>
+      scene.received('/install_snapshot', 'request')?.to === node &&
+      scene.is(node).log !== scene.was(node).log,
+  ),
+  claim(
+    'snapshot-covers',
+    ({ is }, { node, lastIncludedIndex }) => is(node).log.start === lastIncludedIndex,
+  ),
+  claim('entry-compacted', ({ is }, { node, nextIndex }) => nextIndex <= is(node).log.start),
+  claim(
+    'new-members',
+    ({ is }, { node, index }) => entryIn(is(node).log, index)?.configuration !== undefined,
+  ),
+];
+
+const clientClaims = [
+  claim('forwards', (scene, { node, leader }) =>
+    scene.sentBy(node, '/request').some(({ to }) => to === leader),
+  ),
+  claim('knows-no-leader', ({ is }, { node }) => is(node).leaderId === null),
+  claim(
+    'skips-entry',
+    ({ was, is }, { node, index }) =>
+      was(node).lastApplied < index && index <= is(node).lastApplied,
+  ),
+  claim('number-used', ({ is }, { node, index, client, sequence }) => {
+    const { log } = is(node);
+    const isAsLate = ({ session }: Entry) =>
+      session?.client === client && session.sequence >= sequence;
+    return log.start > 0 || log.slice(1, index - 1).some(isAsLate);
+  }),
+  claim(
+    'no-commit-in-term',
+    ({ is }, { node, term }) => termIn(is(node).log, is(node).commitIndex) !== term,
+  ),
+  claim(
+    'read-awaits-majority',
+    (scene, { node }) => holdsRead(scene, node) && asksFollowers(scene, node),
+  ),
+  claim('read-awaits-commit', (scene, { node }) => holdsRead(scene, node)),
+  claim(
+    'reads-confirmed',
+    (scene, { node, heard, clusterSize }) =>
+      servesRead(scene, node) &&
+      clusterSize === scene.voterCount(node) &&
+      heard <= 1 + Object.keys(scene.is(node).leadership?.beyond?.heardAt ?? {}).length,
+  ),
+  claim(
+    'reads-by-lease',
+    (scene, values) => leads(scene, values.node) && readsAlone(scene, values),
+  ),
+  claim('reads-locally', readsAlone),
+];
+
+export const verdictClaims: readonly Claim[] = [
+  // A verdict has no subject, so its row must be that of the server that acted.
+  claim('row', ({ actor }, { node }) => node === actor),
+  claim('forbidden', hasBug),
+  claim('forbidden-vote', (scene) => hasBug(scene) && grants('/request_vote')(scene)),
+  claim(
+    'forbidden-commit',
+    (scene) =>
+      hasBug(scene) && scene.is(scene.actor).commitIndex > scene.was(scene.actor).commitIndex,
+  ),
+  ...electionClaims,
+  ...logClaims,
+  ...clientClaims,
+];
