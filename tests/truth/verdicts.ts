@@ -197,6 +197,7 @@ const electionClaims = [
   claim('vote', grants('/request_vote')),
   claim('would-vote-yes', grants('/pre_vote')),
   claim('would-vote', grants('/pre_vote')),
+  claim('votes-no', refusesVote),
   claim('no-vote', refusesVote),
   claim('log-newer', candidateLogIs('terms', '>')),
   claim('log-older', candidateLogIs('terms', '<')),
@@ -284,7 +285,7 @@ const logClaims = [
     ({ is }, { node, follower, nextIndex }) =>
       is(node).leadership?.nextIndex[follower] === nextIndex,
   ),
-  claim('deleted', (scene, { count }) => deletedIndexes(scene).length === count),
+  claim('deleted', (scene) => deletedIndexes(scene).length > 0 && !overwrites(scene)),
   claim('overwritten', overwrites),
   claim('committed-overwritten', (scene) => overwrites(scene) && firstDeleted(scene).wasCommitted),
   claim('copies-left', (scene, { had, left, size }) => {

@@ -33,7 +33,7 @@ function overwriteVerdict(fact: FactOfKind<'entries-deleted'>, event: MarkedEven
   const isConflict = fact.leaderTerm !== null && fact.leaderTerm !== fact.ownTerm;
   const verdict = isConflict
     ? phrase(strike?.wasCommitted ? 'committed-overwritten' : 'overwritten')
-    : phrase('deleted', { count: fact.to - fact.from + 1 });
+    : phrase('deleted');
   if (strike === undefined) return [verdict];
   const counts = [strike, ...beat.strikes]
     .filter(({ index, entry }) => index === strike.index && entry.term === strike.entry.term)

@@ -35,7 +35,7 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase>()({
   retries: 'will resend from entry {nextIndex}',
   overwritten: 'conflict: overwritten',
   'committed-overwritten': 'committed, yet overwritten',
-  deleted: 'deletes {count} {count|entry|entries}',
+  deleted: 'no conflict, yet deleted',
   committed: '{count} of {size} confirmed: committed',
   'committed-by-both': 'both majorities: committed',
   'may-not-commit': 'old term: copies don’t count',

@@ -33,7 +33,7 @@ export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
   retries: '改从条目 {nextIndex} 重发',
   overwritten: '冲突：被覆盖',
   'committed-overwritten': '已提交，却被覆盖',
-  deleted: '删除 {count} 个条目',
+  deleted: '无冲突，却被删除',
   committed: '{count}/{size} 确认：提交',
   'committed-by-both': '新旧均过半：提交',
   'may-not-commit': '旧任期：副本不算数',
