@@ -1,5 +1,6 @@
 import type { ClusterSituation } from '../teaching/explain/situation-types.js';
-import type { Outcome } from '../teaching/explain/outcome.js';
+import type { Outcome } from '../teaching/episodes/outcome.js';
+import type { RequestOutcome } from '../teaching/episodes/request-outcome.js';
 import type { SafetyViolation } from '../core/safety/check-safety.js';
 import type { EventSummary } from '../teaching/explain/event-summary.js';
 import type { Fact } from '../core/simulation/facts.js';
@@ -15,6 +16,8 @@ import { electionPhrases } from './describe/elections.js';
 import { eventPhrases } from './describe/event-phrases.js';
 import { networkPhrases } from './describe/network.js';
 import { nodeProcessPhrases } from './describe/node-processes.js';
+import type { openingPhrases } from './describe/openings.js';
+import { requestOutcomePhrases } from './describe/request-outcomes.js';
 import { outcomePhrases } from './describe/outcomes.js';
 import { replicationPhrases } from './describe/replication.js';
 import { basicSituationPhrases } from './describe/basic-situations.js';
@@ -51,13 +54,21 @@ const bySituationKind = {
   ...capabilitySituationPhrases,
 } satisfies PhrasesByKind<ClusterSituation>;
 
+const byOutcomeKind = { ...outcomePhrases, ...requestOutcomePhrases };
+
 export type FactPhrase = PhrasesReturnedBy<typeof byFactKind & typeof eventPhrases>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
-export type OutcomePhrase = PhrasesReturnedBy<typeof outcomePhrases>;
+export type OutcomePhrase = PhrasesReturnedBy<typeof byOutcomeKind>;
+export type OpeningPhrase = PhrasesReturnedBy<{ opening: typeof openingPhrases }>;
 export type ViolationPhrase = PhrasesReturnedBy<{ violation: typeof violationHeadlinePhrases }>;
 
 /** Every phrase that a language's headline texts must define. */
-export type HeadlinePhrase = FactPhrase | SituationPhrase | OutcomePhrase | ViolationPhrase;
+export type HeadlinePhrase =
+  | FactPhrase
+  | SituationPhrase
+  | OpeningPhrase
+  | OutcomePhrase
+  | ViolationPhrase;
 
 /** The title, then its reasons. */
 export function factHeadlinePhrases(fact: Fact): readonly Phrase[] {
@@ -86,8 +97,11 @@ export function situationHeadlinePhrases(situation: ClusterSituation): readonly 
 }
 
 /** The title, then its reasons. */
-export function outcomeHeadlinePhrases(outcome: Outcome): readonly Phrase[] {
-  const choose = outcomePhrases[outcome.kind] as (outcome: Outcome) => readonly Phrase[];
+export function outcomeHeadlinePhrases(outcome: Outcome | RequestOutcome): readonly Phrase[] {
+  if (outcome.kind === 'refused') return factHeadlinePhrases(outcome.fact);
+  const choose = byOutcomeKind[outcome.kind] as (
+    outcome: Outcome | RequestOutcome,
+  ) => readonly Phrase[];
   return choose(outcome);
 }
 

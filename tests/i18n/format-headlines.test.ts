@@ -9,6 +9,7 @@ import { enCapabilityNames } from '../../src/i18n/en/capability-names.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
 import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
 import { enBugNames } from '../../src/i18n/en/bug-names.js';
+import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
 import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
@@ -25,6 +26,7 @@ describe('The headline texts', () => {
       enSnapshotHeadlines,
       enViolationHeadlines,
       enCapabilityNames,
+      enOpeningHeadlines,
       enOutcomeHeadlines,
       enBugNames,
     ].flatMap(Object.keys);

@@ -34,6 +34,7 @@ import { enMessageDescriptions } from '../../src/i18n/en/message-descriptions.js
 import { enMessageDetails } from '../../src/i18n/en/message-details.js';
 import type {
   FactPhrase,
+  OpeningPhrase,
   OutcomePhrase,
   SituationPhrase,
   ViolationPhrase,
@@ -124,6 +125,10 @@ export const factPattern = (key: (FactPhrase | ViolationPhrase)['text'], values 
 
 /** The text of a situation. */
 export const situationPattern = (key: SituationPhrase['text'], values = {}): RegExp =>
+  patternOf(en.facts, key, values);
+
+/** A text that opens an episode. */
+export const openingPattern = (key: OpeningPhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
 /** A text about the result of an election, a fault or a request. */

@@ -5,10 +5,11 @@ import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
 import { createWorld, findLeader, type World } from '../../src/core/simulation/world.js';
 import { greetingPhrases } from '../../src/i18n/describe/greeting.js';
 import { enGreeting } from '../../src/i18n/en/greeting.js';
-import { greetingStepIn } from '../../src/teaching/explain/greeting-step.js';
+import { findEpisode } from '../../src/teaching/episodes/episode.js';
+import { greetingStepOf } from '../../src/teaching/episodes/greeting-step.js';
 import { ClaimChecker } from './claim-checker.js';
 import { greetingClaims } from './greeting.js';
-import { scenesOf } from './scene.js';
+import { scenesOf, type Scene } from './scene.js';
 
 /** Late enough for crashes that lead to a split vote. */
 const LAST_CRASH_MS = 8000;
@@ -24,7 +25,7 @@ function playFor(first: World, ms: number): readonly World[] {
 const undisturbed = playFor(createWorld(GREETING_RUN_ORIGIN), LAST_CRASH_MS);
 const leader = findLeader(undisturbed.at(-1)!)!.id;
 const crashes = undisturbed
-  .filter((world) => greetingStepIn(world).kind === 'question')
+  .filter((world) => findLeader(world) !== null)
   .map((world) => {
     const command = { do: 'kill', node: leader } as const;
     return [
@@ -33,10 +34,12 @@ const crashes = undisturbed
     ];
   });
 
+const stepIn = ({ moment, after }: Scene) => greetingStepOf(findEpisode(moment!), after);
+
 const checker = new ClaimChecker(greetingClaims(leader), enGreeting);
 for (const worlds of [undisturbed, ...crashes]) {
   for (const scene of scenesOf(worlds))
-    checker.check(greetingPhrases(greetingStepIn(scene.after)), scene, `${worlds[0]?.time} ms`);
+    checker.check(greetingPhrases(stepIn(scene)), scene, `${worlds[0]?.time} ms`);
 }
 
 describe('The greeting, with a crash of the leader after any event,', () => {
@@ -50,7 +53,7 @@ describe('The greeting, with a crash of the leader after any event,', () => {
   });
 
   it('always reaches its answer', () => {
-    const ends = crashes.map((worlds) => greetingStepIn(worlds.at(-1)!).kind);
+    const ends = crashes.map((worlds) => stepIn([...scenesOf(worlds)].at(-1)!).kind);
     expect(new Set(ends)).toEqual(new Set(['answer']));
   });
 });

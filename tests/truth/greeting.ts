@@ -32,31 +32,44 @@ export const greetingClaims = (firstLeader: string): readonly Claim[] => [
     'will-it-survive',
     (scene, { leader, value }) =>
       leads(scene, leader) &&
-      scene.is(leader).commitIndex === scene.is(leader).log.length &&
+      idsIn(scene).every((id) => scene.is(id).commitIndex === scene.is(leader).log.length) &&
       isOnMajority(scene, value),
   ),
   claim('crash-it', (scene) => idsIn(scene).filter((id) => !isDown(scene, id)).length === 3),
-  claim(
-    'is-it-lost',
-    (scene, { crashed }) =>
-      crashed === firstLeader &&
-      isDown(scene, crashed) &&
-      !idsIn(scene).some((id) => leads(scene, id)),
-  ),
-  claim('watch-timers', (scene, { nodes }) =>
-    nodes.every(
-      (id) =>
-        !isDown(scene, id) &&
-        scene.is(id).electionTimer !== null &&
-        scene.is(id).candidacy === null,
+  ...(['is-it-lost', 'who-is-next'] as const).map((text) =>
+    claim(
+      text,
+      (scene, { crashed }) =>
+        crashed === firstLeader &&
+        isDown(scene, crashed) &&
+        !idsIn(scene).some((id) => leads(scene, id)),
     ),
   ),
-  claim('asks-for-votes', ({ is }, { nodes }) => nodes.every((id) => is(id).candidacy !== null)),
+  claim('watch-timers', (scene) =>
+    idsIn(scene).every((id) => isDown(scene, id) || scene.is(id).electionTimer !== null),
+  ),
+  claim(
+    'nothing-written',
+    (scene, { leader }) =>
+      leads(scene, leader) && idsIn(scene).every((id) => scene.is(id).log.length === 0),
+  ),
+  claim('send-first', (scene, { leader }) => leads(scene, leader)),
+  claim(
+    'was-sent-in-time',
+    (scene, { crashed, leader, value }) =>
+      has(scene, crashed, value) && scene.is(leader).log.at(1).term === 1,
+  ),
+  claim('send-next', (scene, { leader }) => scene.is(leader).commitIndex === 0),
   claim(
     'survived',
     (scene, { leader, value }) =>
       leader !== firstLeader && leads(scene, leader) && has(scene, leader, value),
   ),
-  claim('why-it-survived', (scene, { value }) => isOnMajority(scene, value)),
+  claim(
+    'why-it-survived',
+    (scene, { value }) =>
+      scene.isCommitted(1, 1) &&
+      idsIn(scene).every((id) => has(scene, id, value) || !scene.couldWin(id)),
+  ),
   claim('what-next', (scene, { crashed }) => isDown(scene, crashed)),
 ];

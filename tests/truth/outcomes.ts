@@ -10,13 +10,13 @@ const claim = createPhraseClaimer<OutcomePhrase>();
 
 type IndexedEntry = Entry & { readonly index: number };
 
-const entriesOf = (log: Log): readonly IndexedEntry[] =>
+export const entriesOf = (log: Log): readonly IndexedEntry[] =>
   log.slice(log.start + 1).map((entry, i) => ({ ...entry, index: log.start + 1 + i }));
 
 const holds = (log: Log, { index, term }: Pick<IndexedEntry, 'index' | 'term'>) =>
   index <= log.start || (index <= log.length && log.at(index).term === term);
 
-const leads = ({ is }: Scene, id: NodeId, term = is(id).currentTerm) =>
+export const leads = ({ is }: Scene, id: NodeId, term = is(id).currentTerm) =>
   is(id).leadership !== null && is(id).currentTerm === term;
 
 const isCommitted = (scene: Scene, { index, term }: IndexedEntry) => scene.isCommitted(index, term);
@@ -46,7 +46,7 @@ const hasTakenOver = (scene: Scene, { leader, who }: Takeover) =>
   previousLeaders(scene, leader).length > 0 &&
   previousLeaders(scene, leader).includes(leader) === (who.text === 'elected-again');
 
-const isConnected = ({ after, processIs }: Scene, a: NodeId, b: NodeId) =>
+export const isConnected = ({ after, processIs }: Scene, a: NodeId, b: NodeId) =>
   [a, b].every((id) => processIs(id).status === 'up') &&
   !after.cuts.includes(`${a}>${b}`) &&
   !after.cuts.includes(`${b}>${a}`);
@@ -109,14 +109,14 @@ const droppedEntries = (scene: Scene, { leader, command }: Write) =>
 const hasEntry = ({ is }: Scene, id: NodeId, entry: IndexedEntry) =>
   is(id).log.has(entry.index) && holds(is(id).log, entry);
 
-function canCommit(scene: Scene, leader: NodeId): boolean {
+export function canCommit(scene: Scene, leader: NodeId): boolean {
   const reached = scene.after.servers
     .map(({ id }) => id)
     .filter((id) => isConnected(scene, leader, id));
   return leads(scene, leader) && isQuorum(configurationIn(scene.is(leader)), reached);
 }
 
-/** Claims about the result of an election, a fault or a request. */
+/** Claims about the result of an election, a fault or a repair. */
 export const outcomeClaims: readonly Claim[] = [
   claim(
     'new-leader',
@@ -204,7 +204,16 @@ export const outcomeClaims: readonly Claim[] = [
     return higher - 1 > term && hasAsked(higher) && hasAsked(higher - 1);
   }),
   claim('pre-vote-prevents', ({ after }) => !after.capabilities.includes('pre-vote')),
-  claim('has-all-committed', (scene, { leader }) => hasAllCommitted(scene, leader)),
+  claim('winner-has-committed', (scene) =>
+    scene.after.servers.every(({ id }) => !scene.couldWin(id) || hasAllCommitted(scene, id)),
+  ),
+  claim(
+    'gave-way',
+    (scene, { steppedDown }) =>
+      !leads(scene, steppedDown) && scene.history.changes.has('stepped down', steppedDown),
+  ),
+  // A general rule.
+  claim('leader-resends', (scene, { leader }) => leads(scene, leader)),
   claim('commit-unknown', ({ is }, { leader }) => {
     const { log, commitIndex, currentTerm } = is(leader);
     return entriesOf(log).some(({ index, term }) => index > commitIndex && term < currentTerm);
@@ -221,19 +230,10 @@ export const outcomeClaims: readonly Claim[] = [
       absent.every((id) => !isConnected(scene, leader, id)) &&
       isQuorum(configurationIn(scene.is(leader)), present),
   ),
-  claim('write-committed', (scene, { leader, command }) =>
-    findEntry(scene, leader, command).some(({ index }) => index <= scene.is(leader).commitIndex),
-  ),
-  claim('servers-have-it', ({ after, is }, { leader, copies }) => {
-    const { log, commitIndex: index } = is(leader);
-    const entry = { index, term: log.at(index).term };
-    return after.servers.filter(({ node }) => holds(node.log, entry)).length === copies;
-  }),
   claim(
     'keeps-committing',
     (scene, { leader, term }) => leads(scene, leader, term) && scene.after.stream !== null,
   ),
-  claim('committed-so-far', ({ is }, { leader, count }) => is(leader).commitIndex === count),
   claim(
     'brings-up-to-date',
     (scene, { leader, term, behind }) =>
@@ -251,6 +251,12 @@ export const outcomeClaims: readonly Claim[] = [
     (scene, { leader, absent }) =>
       leads(scene, leader) && absent.every((id) => !isConnected(scene, leader, id)),
   ),
-  claim('all-up-to-date', areAllUpToDate),
+  claim(
+    'all-up-to-date',
+    (scene, values) =>
+      areAllUpToDate(scene, values) &&
+      scene.after.servers.every(({ id }) => hasWholeLog(scene, id, values.leader)),
+  ),
+  claim('members-up-to-date', areAllUpToDate),
   claim('have-whole-log', areAllUpToDate),
 ];

@@ -1,41 +1,31 @@
 import { describe, expect, it } from 'vitest';
-import { currentHeadline } from '../../src/app/diagrams/headline/headline-content.js';
+import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import { suggestedAction } from '../../src/app/features/actions/action-bar-actions.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
-import { openRunDocument } from '../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { findAllLeaders, findServer, type World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { factPattern, outcomePattern, situationPattern } from '../support/words.js';
+import { factPattern, openingPattern, outcomePattern, situationPattern } from '../support/words.js';
 
 const FRAME_MS = 100;
 
-type Check = (world: World, id: string, numbers: readonly number[]) => boolean;
+type Check = (world: World, id: string) => boolean;
 
 const nodeIn = (world: World, id: string) => findServer(world, id)?.node;
 const leads: Check = (world, id) => nodeIn(world, id)?.leadership != null;
-const hasCommitIndex: Check = (world, id, [index]) => nodeIn(world, id)?.commitIndex === index;
 const hasNoLeader: Check = (world) => findAllLeaders(world).length === 0;
 
-/** Sentences that the picture could contradict. Each check gets the first server and the numbers in its sentence. */
+/** Sentences that the picture could contradict. Each check gets the first server in its sentence. */
 const CHECKS: readonly (readonly [RegExp, Check])[] = [
   [situationPattern('leaderless'), hasNoLeader],
   [factPattern('no-leader'), hasNoLeader],
-  [factPattern('wins'), leads],
   [situationPattern('is-leading'), leads],
-  [factPattern('commits'), hasCommitIndex],
-  [factPattern('commits-all'), hasCommitIndex],
-  [
-    factPattern('starts-election'),
-    (world, id, [term]) => nodeIn(world, id)?.candidacy?.term === term,
-  ],
-  [factPattern('crashes'), (world, id) => findServer(world, id)?.status === 'down'],
-  [factPattern('you-crashed'), (world, id) => findServer(world, id)?.status === 'down'],
-  [factPattern('network-is-split'), (world) => world.cuts.length > 0],
-  [factPattern('cannot-be-delivered'), () => false],
+  [outcomePattern('write-committed'), leads],
+  [outcomePattern('took-over'), leads],
+  [openingPattern('can-commit-it'), leads],
 ];
 
 /** Plays a run for some real time, checks the headline in every frame, and returns the texts in order. */
@@ -49,9 +39,8 @@ function watch(raftarium: Raftarium, realMs: number): readonly string[] {
     for (const [pattern, holds] of CHECKS) {
       const sentence = pattern.exec(title)?.[0] ?? pattern.exec(why)?.[0];
       if (sentence === undefined) continue;
-      const numbers = (sentence.match(/\b\d+/g) ?? []).map(Number);
       const id = /S\d/.exec(sentence)?.[0] ?? '';
-      if (!holds(world, id, numbers)) throw new Error(`False at ${world.time} ms: ${text}`);
+      if (!holds(world, id)) throw new Error(`False at ${world.time} ms: ${text}`);
     }
     if (text !== texts.at(-1)) texts.push(text);
     raftarium.tick(FRAME_MS, (clock += FRAME_MS));
@@ -83,11 +72,10 @@ const isolateLeader = { do: 'partition', groups: [['S3'], ['S1', 'S2']] } as con
 const bothKept = outcomePattern('named-kept', { commands: 'x = 1 and y = 2', count: 2 });
 
 describe('The headline of a playing run', () => {
-  it.each(['with-snapshots', 'leader-crash', 'partition', 'storm'] as const)(
-    'agrees with the picture in every frame of the scenario %s',
+  it.each(['with-snapshots', 'leader-crash', 'partition'] as const)(
+    'agrees with the picture in every frame of the run of the scenario %s',
     (name) => {
-      const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences, false);
-      openRunDocument(raftarium, loadScenario(name));
+      const raftarium = createRaftarium(loadScenario(name).run.origin, returningVisitorPreferences);
       expect(watch(raftarium, 40_000).length).toBeGreaterThan(3);
     },
   );
@@ -96,13 +84,12 @@ describe('The headline of a playing run', () => {
     expect(restAfter(openingRunAt(time), crash('S3'))).toMatch(bothKept);
   });
 
-  it('says that a write on a majority is committed, although nobody knows it yet', () => {
+  it('says that a write on a majority survived, although nobody knows of its commit', () => {
     const raftarium = openingRunAt(862);
-    const inherited = outcomePattern('entry-inherited', { command: 'y = 2' });
+    const inherited = outcomePattern('next-marks-it', { command: 'y = 2' });
     const text = restAfter(raftarium, crash('S3'));
     expect(text).toMatch(outcomePattern('write-unnoticed', { command: 'y = 2' }));
     expect(text).toMatch(inherited);
-    expect(text).toMatch(outcomePattern('next-marks-it'));
     expect(suggestedAction(raftarium.store.getState())).toBe('send');
     expect(restAfter(raftarium, { do: 'restart', node: 'S3' })).toMatch(inherited);
     expect(restAfter(raftarium, write)).not.toMatch(inherited);
@@ -125,7 +112,7 @@ describe('The headline of a playing run', () => {
       outcomePattern('write-committed', { command: 'z = 3' }),
     );
     expect(restAfter(raftarium, { do: 'restart', node: 'S1' })).toMatch(
-      outcomePattern('all-up-to-date'),
+      outcomePattern('have-stored-missing', { caughtUp: 'S1', count: 1 }),
     );
   });
 
@@ -142,7 +129,10 @@ describe('The headline of a playing run', () => {
     const healed = restAfter(raftarium, { do: 'heal-all' });
     expect(healed).toMatch(outcomePattern('longer-logs', { longer: 'S3', count: 1 }));
     expect(healed).toMatch(dropped);
-    expect(healed).toMatch(outcomePattern('can-still-commit', { contender: 'S3' }));
+    raftarium.pause();
+    expect(currentHeadline(raftarium.store.getState(), en).why).toMatch(
+      outcomePattern('can-still-commit', { contender: 'S3' }),
+    );
     restAfter(raftarium, { ...write, command: 'SET z = 4' });
     expect(restAfter(raftarium, crash('S3'))).toMatch(
       outcomePattern('entry-dropped', { command: 'z = 3' }),

@@ -4,6 +4,7 @@ import type { World } from '../../src/core/simulation/world.js';
 import { appliedSince } from './applied-entries.js';
 import { Commitment } from './commitment.js';
 import { receivedMessage } from './received-message.js';
+import { ServerChanges } from './server-changes.js';
 
 /** An entry that a node has committed, with its index. */
 interface CommittedEntry {
@@ -13,8 +14,9 @@ interface CommittedEntry {
 
 /** The past of a run, derived from its worlds alone. Data that is lost from disks stays here. */
 export class RunHistory {
-  /** Unlike the rest, it includes the event that is being checked. */
+  /** Unlike the rest, these two include the event that is being checked. */
   readonly commitment = new Commitment();
+  readonly changes = new ServerChanges();
   /** Entries that the page has called safe or lost, as `index term`. The rest of the run must agree. */
   readonly calledSafe = new Set<string>();
   readonly calledLost = new Set<string>();

@@ -231,6 +231,7 @@ export function* scenesOf(worlds: Iterable<World>): Generator<Scene> {
     if (before === null || past === null) past = new RunHistory(after);
     else {
       past.commitment.record(after);
+      past.changes.record(before, after);
       const scene = new Scene(before, after, past, moment);
       yield scene;
       const isNewCluster = scene.command('cluster') !== null && after.servers !== before.servers;

@@ -4,7 +4,8 @@ import type { RaftServer } from '../../src/core/server/raft-server.js';
 import type { World } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
-import { configurationIn, isQuorum, majorityOf } from './paper-rules.js';
+import { canCommit, leads } from './outcomes.js';
+import { configurationIn, isQuorum, majorityOf, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
@@ -65,13 +66,6 @@ const lastWithheld = (scene: Scene, leader: string) => {
 };
 
 const entryAfter = (log: Log, index: number) => (index < log.length ? log.at(index + 1) : null);
-
-/** The followers of a leader among the nodes that have not crashed. */
-const followersOf = ({ after, is }: Scene, leader: string) =>
-  after.servers
-    .filter(({ id, status }) => id !== leader && status !== 'down')
-    .filter(({ node }) => node.leaderId === leader && node.currentTerm === is(leader).currentTerm)
-    .map(({ id }) => id);
 
 const isCandidate = ({ is }: Scene, node: string, term: number) =>
   is(node).candidacy?.term === term && is(node).currentTerm === term;
@@ -155,13 +149,28 @@ export const situationClaims: readonly Claim[] = [
       is(node).leadership !== null && is(node).currentTerm === term,
   ),
   claim('only-node', ({ after }) => after.servers.length === 1),
-  claim(
-    'no-followers',
-    (scene) => followersOf(scene, scene.subject).length === 0 && scene.after.servers.length > 1,
+  claim('hears-too-few', (scene, { leader }) => leads(scene, leader) && !canCommit(scene, leader)),
+  claim('heartbeats-prevent-election', (scene, { leader }) =>
+    isQuorum(
+      configurationIn(scene.is(leader)),
+      reachableServers(scene, leader)
+        .filter(({ node }) => node.currentTerm <= scene.is(leader).currentTerm)
+        .map(({ id }) => id),
+    ),
   ),
-  claim(
-    'followers',
-    (scene, { leader, followers }) => String(followersOf(scene, leader)) === String(followers),
+  claim('change-was-undone', (scene, { nodes }) =>
+    nodes.every((id) => {
+      const { log } = scene.is(id);
+      const index = log.configured?.index ?? 0;
+      return scene.after.servers.some(
+        ({ node }) => node.commitIndex >= index && termIn(node.log, index) !== termIn(log, index),
+      );
+    }),
+  ),
+  claim('still-use-change', ({ is }, { nodes }) =>
+    nodes.every(
+      (id) => configurationIn(is(id)).voters.flat().includes(id) && is(id).electionTimer !== null,
+    ),
   ),
   claim('heartbeats', (scene) => scene.is(scene.subject).leadership !== null),
   claim('withheld', (scene, { leader, command }) => {

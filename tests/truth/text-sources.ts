@@ -1,5 +1,8 @@
 import { isEntryCommitted } from '../../src/teaching/explain/entry-status.js';
-import { findOutcome } from '../../src/teaching/explain/outcome.js';
+import { findOutcome } from '../../src/teaching/episodes/outcome.js';
+import { findOpening } from '../../src/teaching/episodes/opening.js';
+import { findRequestOutcome } from '../../src/teaching/episodes/request-outcome.js';
+import { openingPhrases } from '../../src/i18n/describe/openings.js';
 import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode-procedures.js';
 import { lineExecutionForFacts } from '../../src/teaching/explain/pseudocode-line.js';
 import { findCapabilityDecision } from '../../src/teaching/explain/capability-predictions.js';
@@ -38,6 +41,8 @@ import { snapshotClaims } from './events/snapshots.js';
 import { rpcCheckClaims, expectedReplyClaims } from './message-details.js';
 import { inspectorTexts, inspectorClaims } from './inspector.js';
 import { verdictClaims, verdictsIn } from './verdicts.js';
+import { openingClaims } from './openings.js';
+import { requestOutcomeClaims } from './request-outcomes.js';
 import { outcomeClaims } from './outcomes.js';
 import { headlinePhrasesOf, overviewClaims, overviewsOf } from './overviews.js';
 import { predictionClaims } from './predictions.js';
@@ -117,6 +122,26 @@ export const TEXT_SOURCES: readonly TextSource[] = [
     textsOf({ moment }) {
       const outcome = moment && findOutcome(moment);
       return outcome === null ? [] : [outcomeHeadlinePhrases(outcome)];
+    },
+  },
+  {
+    name: 'the outcomes of requests',
+    claims: requestOutcomeClaims,
+    texts: enHeadlines,
+    textsOf({ moment }) {
+      const outcome = moment && findRequestOutcome(moment);
+      return outcome === null || outcome.kind === 'refused'
+        ? []
+        : [outcomeHeadlinePhrases(outcome)];
+    },
+  },
+  {
+    name: 'open episodes',
+    claims: openingClaims,
+    texts: enHeadlines,
+    textsOf({ moment }) {
+      const opening = moment && findOpening(moment);
+      return opening === null ? [] : [openingPhrases(opening)];
     },
   },
   {

@@ -6,9 +6,6 @@ const BATCH_WINDOW_MS = 150;
 /** An estimate of a screen reader's speed. */
 const MS_PER_WORD = 300;
 
-/** In a burst of events, only the newest still matter. */
-const MAX_QUEUED = 4;
-
 export type ScreenReaderAnnouncer = ReturnType<typeof createAnnouncer>;
 
 /**
@@ -60,8 +57,6 @@ export function createAnnouncer() {
     enqueue(topic: string, text: string): void {
       queued.delete(topic);
       queued.set(topic, text);
-      const [oldest] = queued.keys();
-      if (queued.size > MAX_QUEUED && oldest !== undefined) queued.delete(oldest);
       if (urgent.size === 0) speakAfter(speechEndsAt - Date.now());
     },
 

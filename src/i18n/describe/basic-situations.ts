@@ -55,16 +55,14 @@ export const basicSituationPhrases = {
     ...(situation.isCommitted ? [phrase('committed-before', situation)] : []),
     phrase('entry-from-earlier-term', situation),
   ],
-  steady: (situation: SituationOf<'steady'>) => {
-    if (situation.nodes === 1) return [phrase('is-leading', situation), phrase('only-node')];
-    return situation.followers.length === 0
-      ? [phrase('is-leading', situation), phrase('no-followers', situation)]
-      : [
-          phrase('is-leading', situation),
-          phrase('followers', { ...situation, count: situation.followers.length }),
-          phrase('heartbeats', situation),
-        ];
-  },
+  steady: (situation: SituationOf<'steady'>) => [
+    phrase('is-leading', situation),
+    phrase(situation.nodes === 1 ? 'only-node' : 'heartbeats', situation),
+  ],
+  'no-replies': (situation: SituationOf<'no-replies'>) => [
+    phrase('hears-too-few', situation),
+    phrase('heartbeats-prevent-election', situation),
+  ],
   unheard: (situation: SituationOf<'unheard'>) => [
     phrase('unheard', situation),
     phrase(situation.reached === 0 ? 'leader-frozen' : 'reached', situation),

@@ -98,6 +98,10 @@ export const capabilitySituationPhrases = {
     phrase('removed-campaigns', situation),
     phrase('lacks-removal', situation),
   ],
+  'change-undone': ({ nodes }: SituationOf<'change-undone'>) => [
+    phrase('change-was-undone', { nodes, count: nodes.length }),
+    phrase('still-use-change', { nodes, count: nodes.length }),
+  ],
   'voters-down': (situation: SituationOf<'voters-down'>) => [
     phrase('too-few-voters', situation),
     ...phraseAboutServers('not-running', situation.down, situation),

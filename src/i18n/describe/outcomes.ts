@@ -1,4 +1,4 @@
-import type { Outcome } from '../../teaching/explain/outcome.js';
+import type { Outcome } from '../../teaching/episodes/outcome.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
 
@@ -25,8 +25,8 @@ function pendingPhrases({ leader, pending }: Outcome) {
   if (pending === null) return [];
   const values = { leader, command: commandInSentence(pending.command) };
   return [
-    phrase('entry-inherited', values),
     phrase(pending.isCommitted === false ? 'next-commits-it' : 'next-marks-it', values),
+    phrase('entry-inherited', values),
   ];
 }
 
@@ -40,6 +40,9 @@ const disruptionPhrases = ({ disruption, leader }: OutcomeOf<'took-over'>) =>
 
 const deposedPhrases = ({ deposed, term }: Outcome) =>
   deposed === null ? [] : [phrase('still-thinks-it-leads', { deposed, term })];
+
+const steppedDownPhrases = ({ steppedDown }: OutcomeOf<'still-leads'>) =>
+  steppedDown === null ? [] : [phrase('gave-way', { steppedDown })];
 
 const absentPhrases = (outcome: Outcome) =>
   outcome.absent.length === 0 ? [] : [phrase('majority-remains', withCounts(outcome))];
@@ -68,27 +71,20 @@ function takeoverTitle(outcome: OutcomeOf<'took-over'>) {
 /** Phrases about outcomes: a title, then its reasons, the most important first. */
 export const outcomePhrases = {
   'took-over': (outcome: OutcomeOf<'took-over'>) => {
-    const { leader, count, pending, isUnaware } = outcome;
+    const { leader, count, pending, isUnaware, isGuaranteed } = outcome;
     return [
       takeoverTitle(outcome),
       ...pendingPhrases(outcome),
       ...droppedPhrases(outcome),
-      ...(pending !== null && count > 0 ? [phrase('has-all-committed', { leader })] : []),
+      ...disruptionPhrases(outcome),
       ...deposedPhrases(outcome),
+      ...(count > 0 && isGuaranteed ? [phrase('winner-has-committed', { leader })] : []),
       ...absentPhrases(outcome),
       ...(isUnaware && pending === null ? [phrase('commit-unknown', { leader })] : []),
-      ...disruptionPhrases(outcome),
     ];
   },
-  committed: (outcome: OutcomeOf<'committed'>) => [
-    phrase('write-committed', { ...outcome, command: commandInSentence(outcome.command) }),
-    phrase('servers-have-it', outcome),
-    ...deposedPhrases(outcome),
-    ...absentPhrases(outcome),
-  ],
   committing: (outcome: OutcomeOf<'committing'>) => [
     phrase('keeps-committing', outcome),
-    phrase('committed-so-far', outcome),
     ...deposedPhrases(outcome),
     ...absentPhrases(outcome),
   ],
@@ -98,30 +94,34 @@ export const outcomePhrases = {
       ...pendingPhrases(outcome),
       ...droppedPhrases(outcome),
       ...deposedPhrases(outcome),
+      ...steppedDownPhrases(outcome),
     ];
     if (behind.length > 0)
       return [phrase('brings-up-to-date', outcome), ...reasons, ...absentPhrases(outcome)];
+    if (caughtUp.length > 0 && longer.length === 0)
+      return [
+        phrase('have-stored-missing', { ...outcome, count: caughtUp.length }),
+        ...reasons,
+        phrase('leader-resends', outcome),
+      ];
     if (absent.length > 0)
       return [phrase('keeps-leading', outcome), ...reasons, ...absentPhrases(outcome)];
     if (unmarked !== null) {
       const values = { leader, command: commandInSentence(unmarked) };
       return [
         phrase('leads-unaware', values),
+        ...(pending === null ? [phrase('next-marks-it', values)] : []),
         ...(ahead.length > 0
           ? [phrase('applied-more', { leader, ahead, count: ahead.length })]
           : []),
-        ...(pending === null ? [phrase('next-marks-it', values)] : []),
         ...reasons,
       ];
     }
     if (longer.length > 0)
       return [phrase('longer-logs', { ...outcome, count: longer.length }), ...reasons];
     return [
-      phrase('all-up-to-date', outcome),
+      phrase(outcome.hasNonMembers ? 'members-up-to-date' : 'all-up-to-date', outcome),
       ...reasons,
-      ...(caughtUp.length > 0
-        ? [phrase('have-stored-missing', { ...outcome, count: caughtUp.length })]
-        : []),
       phrase('have-whole-log', outcome),
     ];
   },

@@ -8,6 +8,7 @@ import { enViolationHeadlines } from './headlines/violations.js';
 import { enFactHeadlines } from './headlines/facts.js';
 import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
+import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
 import { enSituationHeadlines } from './headlines/situations.js';
 
@@ -15,6 +16,7 @@ import { enSituationHeadlines } from './headlines/situations.js';
 export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enFactHeadlines,
   ...enSituationHeadlines,
+  ...enOpeningHeadlines,
   ...enOutcomeHeadlines,
   ...enLeadershipHeadlines,
   ...enSnapshotHeadlines,

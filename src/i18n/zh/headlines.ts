@@ -8,6 +8,7 @@ import { zhViolationHeadlines } from './headlines/violations.js';
 import { zhFactHeadlines } from './headlines/facts.js';
 import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
+import { zhOpeningHeadlines } from './headlines/openings.js';
 import { zhOutcomeHeadlines } from './headlines/outcomes.js';
 import { zhSituationHeadlines } from './headlines/situations.js';
 
@@ -15,6 +16,7 @@ import { zhSituationHeadlines } from './headlines/situations.js';
 export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhFactHeadlines,
   ...zhSituationHeadlines,
+  ...zhOpeningHeadlines,
   ...zhOutcomeHeadlines,
   ...zhLeadershipHeadlines,
   ...zhSnapshotHeadlines,

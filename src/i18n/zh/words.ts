@@ -174,6 +174,7 @@ export const zh: Words = {
     at: (ms, sentences) => `${ms} 毫秒：${sentences.join('。')}`,
     broken: (what, why) => `${what}。${why}`,
     several: (title, others) => `${title}，${others.join('、')} 也一样`,
+    verdict: (parts) => `（${parts.join('；')}）`,
     ask: '为什么？',
   },
 

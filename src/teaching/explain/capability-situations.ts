@@ -1,8 +1,9 @@
-import { isVoter, newestVoterSet } from '../../core/raft/configuration.js';
+import { isVoter, membersOf, newestVoterSet } from '../../core/raft/configuration.js';
 import {
   configurationOf,
   hasFixedMembers,
   isPreCandidate,
+  termAt,
   type RaftNode,
 } from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
@@ -35,6 +36,7 @@ export function findCapabilitySituation(world: World): ClusterSituation | null {
     return canElectLeader(running) ? preVoteSituation(candidates) : null;
   if (isFixed) return null;
   return (
+    undoneChangeSituation(world, running) ??
     oneMajoritySituation(candidates) ??
     removedCandidateSituation(world, candidates) ??
     (leader === undefined
@@ -84,13 +86,38 @@ function oneMajoritySituation(candidates: readonly RaftNode[]): ClusterSituation
   return null;
 }
 
+const furthestCommittedIn = ({ servers }: World): RaftNode =>
+  servers.reduce((a, b) => (b.node.commitIndex > a.node.commitIndex ? b : a)).node;
+
+function undoneChangeSituation(
+  world: World,
+  running: readonly RaftNode[],
+): ClusterSituation | null {
+  const reference = furthestCommittedIn(world);
+  const members = membersOf(configurationOf(findLeader(world)?.node ?? reference));
+  const usesOverwrittenEntry = ({ log, commitIndex }: RaftNode) => {
+    const index = log.configured?.index ?? 0;
+    const isComparable =
+      commitIndex < index &&
+      index <= reference.commitIndex &&
+      reference.log.has(index) &&
+      log.has(index);
+    return isComparable && termAt(log, index) !== termAt(reference.log, index);
+  };
+  const nodes = running
+    .filter((node) => !members.includes(node.id) && isVoter(configurationOf(node), node.id))
+    .filter((node) => node.leadership === null && usesOverwrittenEntry(node))
+    .map(({ id }) => id);
+  return nodes.length > 0 && canElectLeader(running)
+    ? { kind: 'change-undone', rule, nodes }
+    : null;
+}
+
 function removedCandidateSituation(
-  { servers }: World,
+  world: World,
   candidates: readonly RaftNode[],
 ): ClusterSituation | null {
-  const { node: furthestCommitted } = servers.reduce((a, b) =>
-    b.node.commitIndex > a.node.commitIndex ? b : a,
-  );
+  const furthestCommitted = furthestCommittedIn(world);
   const committed = furthestCommitted.log.truncate(furthestCommitted.commitIndex).configured;
   if (committed === null) return null;
   const unaware = candidates.find(

@@ -1,6 +1,6 @@
 import { numberOfVoters, termAt, type Entry, type NodeId } from '../../core/raft/node.js';
+import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { countEntryReplicas } from '../../core/raft/rules.js';
-import { isServerRunning } from '../../core/server/raft-server.js';
 import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';
 import { findCapabilitySituation } from './capability-situations.js';
 import { isConnectedToMajority, nodesReachableFrom } from './reachable-nodes.js';
@@ -17,7 +17,8 @@ export function classifySituation(
 ): ClusterSituation {
   const unseen = findUnseenLeader(world);
   if (unseen !== null) return { kind: 'unseen-leader', ...unseen };
-  const special = partlySeenSituation(world) ?? findCapabilitySituation(world);
+  const special =
+    partlySeenSituation(world) ?? noRepliesSituation(world) ?? findCapabilitySituation(world);
   if (special !== null) return special;
   const nodes = world.servers.length;
   const needed = rulesOf(world).majority(nodes);
@@ -35,7 +36,7 @@ export function classifySituation(
   if (index > log.length) {
     return reached < needed
       ? { kind: 'unheard', leader: id, term, reached, nodes }
-      : { kind: 'steady', leader: id, term, followers: activeFollowersOf(world, id, term), nodes };
+      : { kind: 'steady', leader: id, term, nodes };
   }
   const matches = [log.length, ...Object.values(leader.leadership.matchIndex)];
   const isWithheld = (at: number) =>
@@ -45,6 +46,7 @@ export function classifySituation(
     const counts = { copies, needed, nodes: numberOfVoters(leader) };
     return {
       kind: 'replicating',
+      leader: id,
       command,
       ...counts,
       ...(reached < needed && { isUnheard: true }),
@@ -74,11 +76,19 @@ function partlySeenSituation(world: World): ClusterSituation | null {
   return { kind: 'partly-seen', unseen, leading };
 }
 
-function activeFollowersOf({ servers }: World, leader: NodeId, term: number): readonly NodeId[] {
-  return servers
-    .filter((server) => isServerRunning(server) && server.id !== leader)
-    .filter(({ node }) => node.leaderId === leader && node.currentTerm === term)
+function noRepliesSituation(world: World): ClusterSituation | null {
+  const leader = world.cuts.length === 0 ? undefined : findLeader(world)?.node;
+  if (leader === undefined || isConnectedToMajority(world, leader.id)) return null;
+  const reached = nodesReachableFrom(world, leader.id);
+  const followers = world.servers
+    .filter(({ id, node }) => reached.includes(id) && node.currentTerm <= leader.currentTerm)
     .map(({ id }) => id);
+  const hasRival = world.servers.some(
+    ({ id }) => !followers.includes(id) && isConnectedToMajority(world, id),
+  );
+  return hasQuorum(voterSetsOf(leader), followers) && !hasRival
+    ? { kind: 'no-replies', leader: leader.id }
+    : null;
 }
 
 function electionSituation(world: World, needed: number): ClusterSituation {

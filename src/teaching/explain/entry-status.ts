@@ -131,8 +131,8 @@ export function findEntryRisk(state: CommitState, index: number, entry: Entry): 
   return canOthersStillAct(world, leaders) ? null : { kind: 'safe' };
 }
 
-/** True for a simulated cluster with fixed members, correct rules and disks that have lost no committed entry. */
-function isPlainRaft(state: CommitState): boolean {
+/** False with bugs or without disks, after a broken safety rule, and for a recording of another implementation. */
+export function followsCorrectRules(state: CommitState): boolean {
   const { world, safety } = state;
   const hasBugs = Object.keys({ ...world.edits, ...world.oddities.mistakes }).length > 0;
   return (
@@ -140,7 +140,15 @@ function isPlainRaft(state: CommitState): boolean {
     world.preset !== 'memory-only' &&
     safety.violations.length === 0 &&
     !safety.hasImpossibleDisks &&
-    !isRecording(state) &&
+    !isRecording(state)
+  );
+}
+
+/** True for a simulated cluster with fixed members, correct rules and disks that have lost no committed entry. */
+export function isPlainRaft(state: CommitState): boolean {
+  const { world } = state;
+  return (
+    followsCorrectRules(state) &&
     areAllLogsKnown(world) &&
     world.servers.every(({ node }) => hasFixedMembers(node)) &&
     areCommitsIntact(state)

@@ -36,6 +36,8 @@ export type CapabilitySituation = { readonly rule: RuleId } & (
     })
   /** A candidate does not know that it is no longer a voter (D§4.2.3). */
   | { readonly kind: 'removed'; readonly node: NodeId }
+  /** These servers still use the configuration that added them, although another entry was committed in its place. */
+  | { readonly kind: 'change-undone'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'voters-down'; readonly node: NodeId; readonly down: readonly NodeId[] }
 );
 
@@ -77,6 +79,7 @@ export type ClusterSituation =
     }
   | {
       readonly kind: 'replicating';
+      readonly leader: NodeId;
       readonly command: string;
       readonly copies: number;
       /** The leader cannot reach a majority. */
@@ -93,13 +96,13 @@ export type ClusterSituation =
       /** It is committed already, which this leader cannot know. */
       readonly isCommitted: boolean;
     })
-  /** `followers` are the other running nodes that follow the leader. */
   | (HasTerm & {
       readonly kind: 'steady';
       readonly leader: NodeId;
-      readonly followers: readonly NodeId[];
       readonly nodes: number;
     })
+  /** A majority hears the leader and starts no election, but too few replies can get back. */
+  | { readonly kind: 'no-replies'; readonly leader: NodeId }
   /** There is a leader, but it can reach too few nodes. The number includes the leader. */
   | (HasTerm & {
       readonly kind: 'unheard';
@@ -107,3 +110,7 @@ export type ClusterSituation =
       readonly reached: number;
       readonly nodes: number;
     });
+
+/** Such servers force one election after another, so the cause matters more than each winner. */
+export const isCausedByNonMembers = ({ kind }: ClusterSituation): boolean =>
+  kind === 'removed' || kind === 'change-undone';

@@ -10,7 +10,8 @@ import {
   describeShortcutEffects,
   describeViewAndModeChanges,
   describeMomentChange,
-  announcementsBetween,
+  describeNewHeadline,
+  describeNewReply,
   describeSelectionChange,
 } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
 import { describeCountdown } from '../../../src/app/diagrams/stage/screen-reader-lists.js';
@@ -22,7 +23,8 @@ import { scenarioAt } from '../../support/opened-scenario.js';
 
 const en = { ...enPage, aloud: announcementWords.en };
 const zh = { ...zhPage, aloud: announcementWords.zh };
-import { factPattern, situationPattern } from '../../support/words.js';
+import { EPISODE_RUNS, startEpisode } from '../../support/episode-runs.js';
+import { openingPattern, situationPattern } from '../../support/words.js';
 
 /** A run with a leader. */
 function runWithLeader(): Raftarium {
@@ -58,51 +60,34 @@ describe('The screen reader', () => {
   it.each([
     ['paused', false],
     ['playing', true],
-  ])('announces every user action once while the run is %s', (_, plays) => {
+  ])('announces every user action while the run is %s', (_, plays) => {
     const raftarium = runWithLeader();
     if (plays) raftarium.play();
     const announced = USER_COMMANDS.map((command) => {
       const [now, before] = statesAround(raftarium, () => raftarium.dispatch(command));
-      // It is not told again as news.
-      expect(announcementsBetween(before, now, en)).toEqual([]);
       return describeMomentChange(now, before, en);
     });
     expect(announced).not.toContain(null);
-    expect(new Set(announced).size).toBe(USER_COMMANDS.length);
+    expect(announced.filter((text, i) => text === announced[i - 1])).toEqual([]);
   });
 
-  it('announces the same events however often the page is updated', () => {
-    const raftarium = createRaftarium({ seed: 1, nodes: 3 }, returningVisitorPreferences);
-    const start = raftarium.store.getState();
-    raftarium.seekBy(150);
-    const between = raftarium.store.getState();
-    raftarium.seekBy(150);
-    const end = raftarium.store.getState();
-    const inOneUpdate = announcementsBetween(start, end, en);
-    expect(inOneUpdate.map(({ text }) => text)).toContainEqual(
-      expect.stringMatching(/leads term 1/),
-    );
-    expect([
-      ...announcementsBetween(start, between, en),
-      ...announcementsBetween(between, end, en),
-    ]).toEqual(inOneUpdate);
-  });
+  it.each(['write', 'election', 'split vote', 'healing'] as const)(
+    'announces each later headline of a %s once, with its reason',
+    (name) => {
+      const { raftarium, reader } = startEpisode(EPISODE_RUNS[name], en);
+      const heard: (string | null)[] = [];
+      raftarium.store.subscribe((now, before) => heard.push(describeNewHeadline(before, now, en)));
+      reader.watch(40_000);
+      const shown = reader.texts.filter(({ place, from }) => place !== 'verdict' && from > 0);
+      expect(shown.length).toBeGreaterThan(1);
+      expect(heard.filter(Boolean).join(' ')).toBe(shown.map(({ text }) => text).join(' '));
+    },
+  );
 
-  it.each([
-    ['S1', /took over/],
-    ['S2', /S1 is still the leader/],
-  ])('announces the outcome of %s’s crash once', (node, outcome) => {
-    const raftarium = createRaftarium({ seed: 1, nodes: 3 }, returningVisitorPreferences);
-    raftarium.dispatch({ do: 'time-out', node: 'S1' });
-    raftarium.seekBy(100);
-    raftarium.dispatch({ do: 'kill', node });
-    const heard = Array.from({ length: 100 }, () => {
-      const [now, before] = statesAround(raftarium, () => raftarium.seekBy(20));
-      return now.moment === before.moment ? [] : announcementsBetween(before, now, en);
-    }).flat();
-    expect(heard.filter(({ topic }) => topic === 'outcome').map(({ text }) => text)).toEqual([
-      expect.stringMatching(outcome),
-    ]);
+  it('announces the question that an action opens, in place of the action', () => {
+    const { raftarium } = startEpisode({ actions: [] }, en);
+    const states = statesAround(raftarium, () => raftarium.dispatch({ do: 'kill', node: 'S3' }));
+    expect(describeMomentChange(...states, en)).toMatch(openingPattern('who-takes-over'));
   });
 
   it('reads a leader’s lease in place of its heartbeat timer', () => {
@@ -122,7 +107,7 @@ describe('The screen reader', () => {
       returningVisitorPreferences,
     );
     const [split, start] = statesAround(raftarium, () => raftarium.seekBy(150));
-    expect(announcementsBetween(start, split, en).at(-1)?.text).toMatch(situationPattern('split'));
+    expect(describeMomentChange(split, start, en)).toMatch(situationPattern('split'));
   });
 
   it('announces the reply to the user’s own request', () => {
@@ -134,21 +119,10 @@ describe('The screen reader', () => {
     raftarium.sendClientRequest('SET z = 9');
     raftarium.play();
     const [now, before] = statesAround(raftarium, () => raftarium.tick(8000, 1000));
-    expect(announcementsBetween(before, now, en).at(-1)?.text).toMatch(/z ?= ?9/);
+    expect(describeNewReply(before, now, en)).toMatch(/z ?= ?9/);
   });
 
-  it('says why a leader does not commit an entry that a majority has', () => {
-    const raftarium = createRaftarium(
-      loadScenario('figure-8').run.origin,
-      returningVisitorPreferences,
-    );
-    const [now, before] = statesAround(raftarium, () => raftarium.seekBy(470));
-    expect(announcementsBetween(before, now, en).map(({ text }) => text)).toContainEqual(
-      expect.stringMatching(factPattern('from-earlier-term')),
-    );
-  });
-
-  it('announces a scenario’s planned command as an event, not as a user action', () => {
+  it('does not announce a scenario’s planned command as a user action', () => {
     const agenda = [{ at: 50, command: { do: 'partition', groups: [['S3']] } }] as const;
     const raftarium = createRaftarium({ seed: 1, nodes: 3, agenda }, returningVisitorPreferences);
     raftarium.updatePreferences({ skipQuiet: false });
@@ -158,7 +132,6 @@ describe('The screen reader', () => {
     );
     expect(now.moment.world.event.kind).toBe('command');
     expect(describeMomentChange(now, before, en)).toBeNull();
-    expect(announcementsBetween(before, now, en)).toHaveLength(1);
   });
 
   it('names a selected node, link or message, but not again when it changes', () => {

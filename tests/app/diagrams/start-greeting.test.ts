@@ -3,7 +3,8 @@ import { startGreeting } from '../../../src/app/diagrams/headline/start-greeting
 import { suggestedAction } from '../../../src/app/features/actions/action-bar-actions.js';
 import { DEFAULT_RUN_ORIGIN, GREETING_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { greetingStepIn, type GreetingStep } from '../../../src/teaching/explain/greeting-step.js';
+import { currentGreetingStep } from '../../../src/app/store/current-episode.js';
+import type { GreetingStep } from '../../../src/teaching/episodes/greeting-step.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const FRAME_MS = 50;
@@ -20,10 +21,7 @@ function openAsNewcomer(): Raftarium {
   return raftarium;
 }
 
-function stepOf({ store }: Raftarium): GreetingStep['kind'] | null {
-  const { showsGreeting, moment } = store.getState();
-  return showsGreeting ? greetingStepIn(moment.world).kind : null;
-}
+const stepOf = ({ store }: Raftarium) => currentGreetingStep(store.getState())?.kind ?? null;
 
 /** Returns the real time that this took, in ms. Gives up after a minute. */
 function playUntil(raftarium: Raftarium, isDone: () => boolean): number {
@@ -46,13 +44,13 @@ describe('The greeting', () => {
     expect(realMs).toBeLessThanOrEqual(2000);
   });
 
-  it('asks for a crash after about ten seconds, and not before', () => {
+  it('asks for a crash once every server knows of the commit', () => {
     const raftarium = openAsNewcomer();
     const electionMs = playTo(raftarium, 'write');
     expect(suggestionOf(raftarium)).toBeNull();
     const realMs = electionMs + playTo(raftarium, 'question');
     expect(realMs).toBeGreaterThan(7000);
-    expect(realMs).toBeLessThan(12_000);
+    expect(realMs).toBeLessThan(18_000);
     expect(suggestionOf(raftarium)).toBe('crashLeader');
   });
 
@@ -67,18 +65,19 @@ describe('The greeting', () => {
     const raftarium = openAsNewcomer();
     playTo(raftarium, 'question');
     raftarium.dispatch(CRASH_LEADER);
-    expect([stepOf(raftarium), suggestionOf(raftarium)]).toEqual(['timers', null]);
-    expect(playTo(raftarium, 'campaign') + playTo(raftarium, 'answer')).toBeLessThan(15_000);
+    expect([stepOf(raftarium), suggestionOf(raftarium)]).toEqual(['crash', null]);
+    expect(playTo(raftarium, 'answer')).toBeLessThan(15_000);
     expect(suggestionOf(raftarium)).toBe('restart');
     raftarium.dispatch({ do: 'restart', node: 'S3' });
     expect(stepOf(raftarium)).toBeNull();
   });
 
-  it('ends if the leader crashes before the write is committed', () => {
+  it('answers an early crash too, and then asks for a write', () => {
     const raftarium = openAsNewcomer();
     playTo(raftarium, 'write');
     raftarium.dispatch(CRASH_LEADER);
-    expect(stepOf(raftarium)).toBeNull();
+    playTo(raftarium, 'answer');
+    expect([stepOf(raftarium), suggestionOf(raftarium)]).toEqual(['answer', 'send']);
   });
 
   it.each<[string, (raftarium: Raftarium) => void]>([

@@ -58,12 +58,4 @@ describe('The screen reader announcer', () => {
     vi.advanceTimersByTime(10_000);
     expect(spoken).toEqual(['0 ms: Three nodes, no leader yet.']);
   });
-
-  it('keeps only the newest four texts in the queue', () => {
-    announcer.announceNow('Playing.');
-    vi.advanceTimersByTime(200);
-    for (let i = 1; i <= 9; i++) announcer.enqueue(`${i}`, `S${i} crashed.`);
-    vi.advanceTimersByTime(10_000);
-    expect(spoken.slice(1)).toEqual(['S6 crashed. S7 crashed. S8 crashed. S9 crashed.']);
-  });
 });

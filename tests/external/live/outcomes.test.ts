@@ -2,12 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { enHeadlines } from '../../../src/i18n/en/headlines.js';
 import { outcomeHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
-import { findOutcome } from '../../../src/teaching/explain/outcome.js';
+import { findOutcome } from '../../../src/teaching/episodes/outcome.js';
+import { findRequestOutcome } from '../../../src/teaching/episodes/request-outcome.js';
 import { arrivalsWhenAttachedLate } from '../../support/late-attach.js';
 import { liveMoments, playLiveRun } from '../../support/live-runs.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';
 import { ClaimChecker } from '../../truth/claim-checker.js';
 import { outcomeClaims } from '../../truth/outcomes.js';
+import { requestOutcomeClaims } from '../../truth/request-outcomes.js';
 import { scenesOf } from '../../truth/scene.js';
 
 /** A write, the leader's crash, its restart and another write, with 1,000 ms after each. */
@@ -32,14 +34,16 @@ describe('The outcomes of a live cluster', () => {
 
   it.each([0, 1500, 3500])('are true if the page attaches after %i ms', (since) => {
     const moments = liveMoments(playLiveRun(arrivalsWhenAttachedLate(arrivals, since)));
-    const outcomes = new Map(moments.map((moment) => [moment.world, findOutcome(moment)]));
-    const checker = new ClaimChecker(outcomeClaims, enHeadlines);
+    const outcomes = new Map(
+      moments.map((moment) => [moment.world, findRequestOutcome(moment) ?? findOutcome(moment)]),
+    );
+    const checker = new ClaimChecker([...outcomeClaims, ...requestOutcomeClaims], enHeadlines);
     for (const scene of scenesOf(outcomes.keys())) {
       const outcome = outcomes.get(scene.after);
       if (outcome) checker.check(outcomeHeadlinePhrases(outcome), scene, 'live');
     }
     expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
-    expect([...outcomes.values()].at(-1)).toMatchObject({ kind: 'committed', copies: 3 });
+    expect([...outcomes.values()].at(-1)).toMatchObject({ kind: 'committed' });
   });
 
   it('say that the write survived the leader’s crash', () => {

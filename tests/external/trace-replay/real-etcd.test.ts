@@ -6,7 +6,7 @@ import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-bu
 import { BUILT_IN_TRACE_LOADERS } from '../../../src/teaching/scenarios/built-in-trace-loaders.js';
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
 import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
-import { findOutcome } from '../../../src/teaching/explain/outcome.js';
+import { findOutcome } from '../../../src/teaching/episodes/outcome.js';
 import { claimHolds } from '../../../src/teaching/scenarios/claim.js';
 import { expectationDeadline } from '../../../src/teaching/scenarios/expectation.js';
 import { RECORDING_STOPS } from '../../../src/teaching/scenarios/recording-stops.js';

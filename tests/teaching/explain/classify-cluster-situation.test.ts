@@ -97,7 +97,6 @@ describe('The situation of a cluster', () => {
       kind: 'steady',
       leader: run.leader,
       term: 1,
-      followers: run.others,
       nodes: 3,
     });
   });
@@ -122,7 +121,13 @@ describe('The situation of a cluster', () => {
     const run = runWithLeader(5);
     run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 1' });
     run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 2' });
-    const entry = { kind: 'replicating', command: 'SET x = 1', needed: 3, nodes: 5 };
+    const entry = {
+      kind: 'replicating',
+      leader: run.leader,
+      command: 'SET x = 1',
+      needed: 3,
+      nodes: 5,
+    };
     expect(classifySituation(run.world)).toEqual({ ...entry, copies: 1 });
     run.until(() =>
       run.factsOfKind('append-acknowledged').some(({ matchIndex }) => matchIndex >= 1),

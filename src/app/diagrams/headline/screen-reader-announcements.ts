@@ -1,35 +1,23 @@
 import { classifySituation } from '../../../teaching/explain/classify-cluster-situation.js';
-import { findOutcome } from '../../../teaching/explain/outcome.js';
-import { mostImportantFact, factPriority } from '../../../core/history/fact-priority.js';
 import type { Moment } from '../../../core/history/moment.js';
-import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import type { AnnouncementWords } from '../../../i18n/en/screen-reader-announcements.js';
 import type { Words } from '../../../i18n/en/words.js';
-import {
-  formatFactHeadline,
-  formatSituationHeadline,
-  outcomeHeadlinePhrases,
-} from '../../../i18n/format-headlines.js';
-import { formatHeadline, formatPhrase } from '../../../i18n/phrases.js';
-import type { Fact } from '../../../core/simulation/facts.js';
+import { formatFactHeadline, formatSituationHeadline } from '../../../i18n/format-headlines.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
-import { visibleVerdicts } from '../../store/visible-verdicts.js';
 import { currentPageMode, countActivePageModes } from '../../store/page-modes.js';
 import { formatSpeed } from '../../store/playback-speeds.js';
-import { followsStops } from '../../store/scenario-stops.js';
 import { predictionStateOf, type AppState } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { isNarratedByLesson } from '../../store/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { describeMessageInFlight } from '../stage/message-descriptions.js';
-import { currentHeadline } from './headline-content.js';
+import { currentHeadline, hasSameHeadline } from './current-headline.js';
+import { describeVerdict } from './describe-verdict.js';
+import { headlineForMoment } from './headline-content.js';
 
 /** The page's texts, and those for screen readers only. */
 type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
-
-/** Minimum priority for an announcement while the run plays: elections, commits, crashes, failed requests. */
-const MIN_ANNOUNCED_PRIORITY = 9;
 
 /**
  * Describes the moment that the user went to or paused at, or the user's action while the run plays. Null if nothing is
@@ -44,22 +32,25 @@ export function describeMomentChange(now: AppState, before: AppState, words: Wor
   // An event of a playing run can wait, unless the user caused it.
   const shouldAnnounce = playing ? isUserAction : hasMoved || playing !== before.playing;
   if (!shouldAnnounce) return null;
-  const { title } = currentHeadline({ ...now, playing: false }, words);
-  if (playing) return title;
+  if (playing)
+    return describeNewHeadline(before, now, words) ?? headlineForMoment(moment, words).title;
   const sentences = [
-    title,
-    ...describeVerdict(now, words),
+    currentHeadline(now, words).title,
+    describeVerdict(now, words),
     ...describeNewSplitVote(moment, before, words),
   ];
-  return words.headline.at(formatMs(moment.world.time), sentences);
+  return words.headline.at(formatMs(moment.world.time), sentences.filter(Boolean));
 }
 
-/** The verdict on the playhead's event, with the compared values. */
-function describeVerdict(state: AppState, words: Words): readonly string[] {
-  return visibleVerdicts(state)
-    .filter(({ event }) => event.after.events === state.moment.world.events)
-    .flatMap(({ phrase, compared }) => (compared ? [phrase, compared] : [phrase]))
-    .map((item) => formatPhrase(words.verdicts, item));
+/** The parts of a playing run's headline that have changed; null if none has. */
+export function describeNewHeadline(before: AppState, now: AppState, words: Words): string | null {
+  if (isNarratedByLesson(now) || hasSameHeadline(before, now)) return null;
+  const [old, { title, why }] = [currentHeadline(before, words), currentHeadline(now, words)];
+  // The line about the next stop is hidden while the run lingers at a stop.
+  const hasLeftStop = before.isAtStop && !now.isAtStop;
+  const isNewTitle = title !== old.title || hasLeftStop;
+  if (now.isAtStop || (!isNewTitle && why === old.why)) return null;
+  return joinSentences([isNewTitle ? title : [], why ?? []].flat()) || null;
 }
 
 /** False for a command that a scenario planned. */
@@ -156,71 +147,13 @@ function describeNewSplitVote(moment: Moment, before: AppState, words: Words): r
   return [formatSituationHeadline(words.facts, situation).title];
 }
 
-/** Only the latest announcement on each topic matters. */
-export interface EventAnnouncement {
-  readonly topic: string;
-  readonly text: string;
-}
-
-/** A scenario is often about changes of the network. */
-const isWorthAnnouncing = (fact: Fact): boolean =>
-  factPriority(fact) >= MIN_ANNOUNCED_PRIORITY || hasFactPurpose(fact, 'sets cuts');
-
-/** The important events between two moments of a playing run, the oldest first, without the user's own actions. */
-export function announcementsBetween(
-  from: AppState,
-  to: AppState,
-  words: Words,
-): readonly EventAnnouncement[] {
-  if (isNarratedByLesson(to)) return [];
-  const [now, before] = [to.moment, from.moment];
-  const factsByEvent = new Map<number, Fact[]>();
-  for (let i = now.feed.length; i > 0 && now.feed.at(i).event > before.world.events; i--) {
-    const { event, fact } = now.feed.at(i);
-    factsByEvent.set(event, [fact, ...(factsByEvent.get(event) ?? [])]);
-  }
-  if (isAtUserAction(to)) factsByEvent.delete(now.world.events);
-  const announcements = [...factsByEvent.values()].toReversed().flatMap((facts) => {
-    const mainFact = mostImportantFact(facts);
-    if (mainFact === null || !isWorthAnnouncing(mainFact)) return [];
-    const node = 'node' in mainFact ? mainFact.node : '';
-    const { title, why } = formatFactHeadline(words.facts, mainFact);
-    // Without its reason, this one sounds like a bug.
-    const text = mainFact.kind === 'commit-withheld' ? joinSentences([title, why ?? '']) : title;
-    return { topic: `${mainFact.kind} ${node}`, text };
-  });
-
-  return [
-    ...announcements,
-    ...describeNewSplitVote(now, from, words).map((text) => ({ topic: 'split', text })),
-    ...describeNewOutcome(from, to, words).map((text) => ({ topic: 'outcome', text })),
-    ...replyAnnouncementsBetween(from, to, words),
-  ];
-}
-
-/** The headline on which the run comes to rest, when it first applies. A scenario's stops state their own. */
-function describeNewOutcome(from: AppState, to: AppState, words: Words): readonly string[] {
-  const title = followsStops(to) ? null : outcomeTitle(to, words);
-  return title === null || title === outcomeTitle(from, words) ? [] : [title];
-}
-
-/** Null at the action that causes the outcome, because the action is announced first. */
-function outcomeTitle(state: AppState, words: Words): string | null {
-  const outcome = findOutcome(state.moment);
-  if (outcome === null) return null;
-  if (isAtUserAction(state) && outcome.event === state.moment.world.events) return null;
-  return formatHeadline(words.facts, outcomeHeadlinePhrases(outcome)).title;
-}
-
-/** The reply to the user's own request. A failure is left out, because it is announced as an event. */
-export function replyAnnouncementsBetween(
-  from: AppState,
+/** The reply to the user's own request; null if none has arrived since. */
+export function describeNewReply(
+  before: AppState,
   { clientRequest }: AppState,
   words: Words,
-): readonly EventAnnouncement[] {
-  if (clientRequest?.answer == null || clientRequest === from.clientRequest) return [];
+): string | null {
+  if (clientRequest?.answer == null || clientRequest === before.clientRequest) return null;
   const fact = { kind: 'client-answered', ...clientRequest, answer: clientRequest.answer } as const;
-  if (factPriority(fact) >= MIN_ANNOUNCED_PRIORITY) return [];
-  const { title } = formatFactHeadline(words.facts, fact);
-  return [{ topic: 'answer', text: `${clientRequest.command}: ${title}` }];
+  return `${clientRequest.command}: ${formatFactHeadline(words.facts, fact).title}`;
 }

@@ -8,18 +8,18 @@ import type { Raftarium } from '../../store/store.js';
 import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
 import { isAwaitingQuizAnswer } from '../../store/is-awaiting-quiz-answer.js';
 import {
-  replyAnnouncementsBetween,
+  describeNewReply,
   describeShortcutEffects,
   describeViewAndModeChanges,
   describeMomentChange,
-  announcementsBetween,
+  describeNewHeadline,
   describeSelectionChange,
 } from './screen-reader-announcements.js';
 
 /** Controls announce their own state when a key changes it. */
 const CONTROL_SELECTOR = 'button, input, select, textarea, [role="tab"]';
 
-/** Announces the user's actions and the run's important events. */
+/** Announces the user's actions, and the headlines of a playing run. */
 export function startScreenReaderNarration(
   { store }: Raftarium,
   announcer: ScreenReaderAnnouncer,
@@ -59,13 +59,19 @@ export function startScreenReaderNarration(
       return;
     }
     const momentText = describeMomentChange(now, before, words());
-    if (momentText !== null) announcer.announceNow(momentText, 'moment');
-    if (!now.playing)
-      for (const { text } of replyAnnouncementsBetween(before, now, words()))
-        announcer.announceNow(text);
-    if (!now.playing || !hasMoved) return;
-    for (const { topic, text } of announcementsBetween(before, now, words()))
-      announcer.enqueue(topic, text);
+    if (momentText !== null) {
+      announcer.clearQueue();
+      announcer.announceNow(momentText, 'moment');
+    }
+    const reply = describeNewReply(before, now, words());
+    if (!now.playing) {
+      announcer.announceNow(reply ?? '');
+      return;
+    }
+    if (reply !== null) announcer.enqueue('reply', reply);
+    // After an action of the user, the new headline has just been announced.
+    const headline = momentText === null ? describeNewHeadline(before, now, words()) : null;
+    if (headline !== null) announcer.enqueue('headline', headline);
   });
 
   function onKeyDown({ key, target }: KeyboardEvent): void {

@@ -4,12 +4,12 @@ import {
   type CausalChain,
 } from '../../../teaching/explain/causal-chain.js';
 import { explainClickedEntry, type ClickedEntry } from '../../../teaching/explain/clicked-entry.js';
-import { findOutcome } from '../../../teaching/explain/outcome.js';
+import { findOutcome } from '../../../teaching/episodes/outcome.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { AppState } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { headlineEventOf } from '../../diagrams/headline/headline-content.js';
+import { headlineEventOf } from '../../diagrams/headline/current-headline.js';
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';
 
 /** Highlights the causes of an event. `kind` selects one of its facts; by default, the most important one. */

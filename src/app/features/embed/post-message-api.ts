@@ -3,8 +3,9 @@ import { findLeader } from '../../../core/simulation/world.js';
 import type { ConsoleApi } from '../../store/console-api.js';
 import type { AppState } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { currentHeadline } from '../../diagrams/headline/headline-content.js';
-import type { HeadlineContent } from '../../diagrams/headline/headline-content.js';
+import { currentHeadline } from '../../diagrams/headline/current-headline.js';
+import { describeVerdict } from '../../diagrams/headline/describe-verdict.js';
+import type { HeadlineContent } from '../../diagrams/headline/episode-headline.js';
 import { createRunEventCounter, type RunEventCounts } from './run-event-counts.js';
 
 /** The functions that an embedding page can call, named as in the console. */
@@ -22,12 +23,12 @@ export function servePostMessageApi(
   // The messages contain no secrets: the embedding page chose the run itself.
   const post = (message: object) => parentWindow.postMessage(message, '*');
   const countTotals = createRunEventCounter();
-  const describeState = (state: AppState) =>
-    toMessageFields(
-      state,
-      currentHeadline(state, loadedWords(state.preferences.language)),
-      countTotals(state.moment),
-    );
+  function describeState(state: AppState) {
+    const words = loadedWords(state.preferences.language);
+    const { title, why = '' } = currentHeadline(state, words);
+    const headline = { title, why: `${why} ${describeVerdict(state, words)}`.trim() };
+    return toMessageFields(state, headline, countTotals(state.moment));
+  }
 
   async function handleMessage(message: unknown): Promise<void> {
     // reveal.js sends this to the frames of a slide when the slide is left.

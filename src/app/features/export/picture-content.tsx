@@ -6,7 +6,7 @@ import { useWords, useAppState } from '../../ui/app-context.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';
 import { chooseHeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
-import type { HeadlineContent } from '../../diagrams/headline/headline-content.js';
+import type { HeadlineContent } from '../../diagrams/headline/episode-headline.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { SpaceTimeDiagram } from '../../diagrams/space-time/space-time-diagram.js';
 import { Stage } from '../../diagrams/stage/stage.js';

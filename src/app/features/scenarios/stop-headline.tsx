@@ -1,8 +1,6 @@
 import { localizeText } from '../../../i18n/localized-text.js';
-import {
-  headlineForMoment,
-  type HeadlineContent,
-} from '../../diagrams/headline/headline-content.js';
+import { headlineForMoment } from '../../diagrams/headline/headline-content.js';
+import type { HeadlineContent } from '../../diagrams/headline/episode-headline.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../diagrams/headline/why-button.js';
 import { currentStop } from '../../store/scenario-stops.js';

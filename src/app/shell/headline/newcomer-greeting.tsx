@@ -1,29 +1,18 @@
 import { ArrowRight } from 'lucide-react';
 import type { LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
-import { greetingStepIn } from '../../../teaching/explain/greeting-step.js';
-import { greetingPhrases } from '../../../i18n/describe/greeting.js';
-import { formatHeadline } from '../../../i18n/phrases.js';
 import { loadLesson } from '../../features/lesson/lazy.js';
-import { useApp, useWords, useAppState } from '../../ui/app-context.js';
-import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
+import { useApp, useWords } from '../../ui/app-context.js';
+import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 
 const FIRST_LESSON: LessonName = 'one-two';
 
 /** Tells a newcomer what Raft is for and what to watch, asks for a crash, and follows it to its outcome. */
 export function NewcomerGreeting() {
-  const { story, pressPlay } = useWords().greeting;
-  const step = useDeepEqualSlice(({ moment }) => greetingStepIn(moment.world));
-  const playing = useAppState((state) => state.playing);
-  const { title, why = '' } = formatHeadline(story, greetingPhrases(step));
-  const waitsForVisitor = step.kind === 'question' || step.kind === 'answer';
+  const { title, why } = useHeadlineContent();
   return (
     <>
-      <HeadlineText
-        title={title}
-        why={playing || waitsForVisitor ? why : `${pressPlay}${story.grammar.gap}${why}`}
-        isAnnounced={waitsForVisitor}
-      />
+      <HeadlineText title={title} why={why} />
       <FirstLessonOffer />
     </>
   );

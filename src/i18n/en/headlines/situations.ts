@@ -1,4 +1,4 @@
-/** Texts about the state of a cluster without capabilities. */
+/** Texts about the state of a cluster. */
 export const enSituationHeadlines = {
   'one-node': 'One server, no leader yet.',
   'three-nodes': 'Three servers, no leader yet.',
@@ -8,19 +8,18 @@ export const enSituationHeadlines = {
     'A server starts an election if its timer runs out before it hears from a leader.',
 
   'no-majority': 'Too few servers are running for a majority.',
-  'up-and-needed':
-    '{up} up, {needed} needed: no leader can be elected, and nothing can be committed.',
+  'up-and-needed': '{up} up, {needed} needed: new elections and new writes cannot succeed.',
   'up-and-removable':
     '{up} up, {needed} needed: writes must wait until another server runs, or until the leader removes one that does not.',
   'no-connected-majority': 'No leader can be elected: no server can reach {needed} of the {nodes}.',
-  'waits-for-links': 'Nothing can be committed until a majority is connected again.',
+  'waits-for-links': 'New writes must wait until a majority is connected again.',
 
   'split-without':
     'Split vote in term {term}: with {without} down, no candidate can get a majority.',
   split: 'Split vote in term {term}: no candidate can get {needed} of {nodes} votes.',
   'no-winner': 'No candidate can win term {term}: winning takes {needed} of {nodes} votes.',
   'one-left': '{candidate} is the only candidate left, and too few votes remain for it to win.',
-  'votes-split': '{candidates} started elections in the same term, so the votes were split.',
+  'votes-split': '{candidates} each voted for themselves.',
   'next-timer': 'The next server to time out starts a new election.',
 
   campaign: '{candidate} asks for votes in term {term}.',
@@ -33,7 +32,7 @@ export const enSituationHeadlines = {
   'state-unknown': 'The current state of {unseen} is unknown.',
   'progress-needs-majority': 'Raft makes progress only while a majority is running and connected.',
 
-  replicating: '{command} must be on {needed} of {nodes} servers.',
+  replicating: '{leader} needs {needed} of {nodes} servers to confirm {command}.',
   'too-few-reached': 'The write has to wait, because the leader cannot reach a majority.',
   'own-copy': 'So far the leader knows of one copy, its own.',
   copies: 'So far the leader knows of {copies} copies.',
@@ -44,10 +43,14 @@ export const enSituationHeadlines = {
 
   'is-leading': '{leader} leads term {term}.',
   'only-node': 'It is the only server.',
-  'no-followers': 'Nobody follows it yet.',
-  followers: '{followers} {count|follows|follow} it.',
   heartbeats: 'Its heartbeats show that it is still alive.',
   unheard: '{leader} leads term {term}, but cannot reach a majority.',
   'leader-frozen': 'It is frozen and sends nothing.',
   reached: 'Its messages reach {reached} of {nodes} servers, including itself.',
+  'hears-too-few': '{leader} hears too few replies to confirm a new write.',
+  'heartbeats-prevent-election':
+    'Its heartbeats still get through, and keep its followers from starting an election.',
+  'change-was-undone': 'The change was undone: {nodes} {count|is not a member|are not members}.',
+  'still-use-change':
+    '{count|Its log still lists it as a voter, so it keeps|Their logs still list them as voters, so they keep} trying to get elected.',
 } as const;

@@ -1,4 +1,4 @@
-/** Texts about the state of a cluster without capabilities. */
+/** Texts about the state of a cluster. */
 export const zhSituationHeadlines = {
   'one-node': '一台服务器，还没有领导者',
   'three-nodes': '三台服务器，还没有领导者',
@@ -7,18 +7,17 @@ export const zhSituationHeadlines = {
   'timer-starts-election': '服务器如果在选举计时器到期前没收到领导者的消息，就发起选举。',
 
   'no-majority': '运行中的服务器没有过半数',
-  'up-and-needed':
-    '有 {up} 台服务器在运行，至少需要 {needed} 个，所以选不出领导者，也无法提交条目。',
+  'up-and-needed': '需要 {needed} 台，只有 {up} 台在运行，新的选举和写入都无法成功。',
   'up-and-removable':
     '有 {up} 台服务器在运行，至少需要 {needed} 台，所以写入要等到另一台恢复运行，或者领导者移除一台没有运行的服务器。',
   'no-connected-majority': '选不出领导者：共 {nodes} 台服务器，没有一台能连通其中 {needed} 台',
-  'waits-for-links': '多数派恢复连通之前，无法提交条目。',
+  'waits-for-links': '多数派恢复连通之前，新的写入无法提交。',
 
   'split-without': '任期 {term} 选票分裂：{without} 已宕机，没有候选人能得到过半数的票',
   split: '任期 {term} 选票分裂：共 {nodes} 票，没有候选人能得到 {needed} 票',
   'no-winner': '任期 {term} 没有候选人能当选：共 {nodes} 票，当选需要 {needed} 票',
   'one-left': '只有 {candidate} 还是候选人，而剩下的票已不够它当选。',
-  'votes-split': '{candidates} 在同一任期发起选举，结果选票分裂。',
+  'votes-split': '{candidates} 都投给了自己。',
   'next-timer': '选举计时器最先到期的服务器会发起新的选举。',
 
   campaign: '{candidate} 在任期 {term} 请求投票',
@@ -31,7 +30,7 @@ export const zhSituationHeadlines = {
   'state-unknown': '{unseen} 的当前状态未知。',
   'progress-needs-majority': '只有多数派在运行且互相连通，Raft 才能继续工作。',
 
-  replicating: '共 {nodes} 台服务器，{command} 需要存到其中 {needed} 个',
+  replicating: '共 {nodes} 台服务器，{leader} 需要 {needed} 台确认 {command}',
   'too-few-reached': '领导者的消息到不了多数派，所以这次写入只能等待。',
   'own-copy': '领导者目前只知道自己存有这个条目。',
   copies: '领导者目前已确认 {copies} 份副本。',
@@ -42,10 +41,12 @@ export const zhSituationHeadlines = {
 
   'is-leading': '{leader} 是任期 {term} 的领导者',
   'only-node': '它是唯一的服务器。',
-  'no-followers': '它还没有跟随者。',
-  followers: '{followers} 是它的跟随者。',
-  heartbeats: '领导者定期发送心跳，表明自己仍在工作。',
+  heartbeats: '它用心跳表明自己仍在工作。',
   unheard: '{leader} 是任期 {term} 的领导者，但它的消息到不了多数派',
   'leader-frozen': '它已被冻结，不发送消息。',
   reached: '{nodes} 台服务器中有 {reached} 个能收到它的消息，包括它自己。',
+  'hears-too-few': '{leader} 收到的应答太少，无法确认新的写入',
+  'heartbeats-prevent-election': '它的心跳仍能送达，所以跟随者不会发起选举。',
+  'change-was-undone': '成员变更已被撤销：{nodes} 不是成员',
+  'still-use-change': '{nodes} 的日志里还留着那个配置，所以会不断尝试当选。',
 } as const;

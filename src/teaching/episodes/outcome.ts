@@ -1,16 +1,13 @@
-import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import {
   hasFixedMembers,
   termAt,
-  type Entry,
   type Log,
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
 import { logContainsEntry } from '../../core/safety/safety-state.js';
-import type { Fact } from '../../core/simulation/facts.js';
 import { findAllLeaders, findLeader } from '../../core/simulation/world.js';
 import {
   conflictsWithCommitted,
@@ -18,10 +15,13 @@ import {
   hasAllReplicatedEntries,
   holdersOf,
   isEntryCommitted,
+  isPlainRaft,
   isRecording,
   lastCommittedEntry,
-} from './entry-status.js';
-import { isConnectedToMajority, nodesConnectedTo } from './reachable-nodes.js';
+} from '../explain/entry-status.js';
+import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
+import { hasWholeLog, isBehind, isClientEntry, isReplicating } from './leader-log.js';
+import { findLastFact, isFaultOrRepair, recentFacts } from './recent-facts.js';
 
 /** An uncommitted command from the previous leader's term that this leader does not have. */
 export interface DroppedWrite {
@@ -60,7 +60,7 @@ export interface WorkingCluster {
   readonly event: number;
 }
 
-/** The result of the last election, fault or request. */
+/** The result of the last election, fault or repair. */
 export type Outcome = WorkingCluster &
   (
     | {
@@ -73,11 +73,12 @@ export type Outcome = WorkingCluster &
         readonly commands: readonly string[] | null;
         /** The leader does not know yet that all of them are committed. */
         readonly isUnaware: boolean;
+        /** Correct rules and intact disks have ruled out any winner without them. */
+        readonly isGuaranteed: boolean;
         readonly disruption: Disruption | null;
       }
-    | { readonly kind: 'committed'; readonly command: string; readonly copies: number }
-    /** Automatic requests are on. `count` is the leader's commitIndex. */
-    | { readonly kind: 'committing'; readonly count: number }
+    /** Automatic requests are on. */
+    | { readonly kind: 'committing' }
     /** After a fault or its repair. The lists name only servers that are present. */
     | {
         readonly kind: 'still-leads';
@@ -89,13 +90,17 @@ export type Outcome = WorkingCluster &
         readonly ahead: readonly NodeId[];
         /** They have stored entries since the fault or the repair. */
         readonly caughtUp: readonly NodeId[];
+        /** An earlier leader that has seen a higher term since the repair. */
+        readonly steppedDown: NodeId | null;
+        /** Some servers are not members, so their logs may differ. */
+        readonly hasNonMembers: boolean;
         /** The last committed command, if the leader has not marked it as committed. */
         readonly unmarked: string | null;
       }
   );
 
-/** Limits that keep the cost of a headline independent of the length of the run. */
-const [MAX_FACTS_SEARCHED, MAX_ENTRIES_SEARCHED] = [2000, 50];
+/** Keeps the cost of a headline independent of the length of the logs. */
+const MAX_ENTRIES_SEARCHED = 50;
 const MAX_NAMED_ENTRIES = 3;
 
 /** Null if the cluster is still waiting for something, if nothing has happened to it, if a safety property is broken, or in a recording. */
@@ -105,23 +110,18 @@ export function findOutcome(moment: Moment): Outcome | null {
   if (node === undefined || safety.violations.length > 0 || isRecording(moment)) return null;
   if (!isConnectedToMajority(world, node.id) || !hasEveryCommittedEntry(moment, node)) return null;
   const { transfer, catchUp } = node.leadership?.beyond ?? {};
-  if (transfer !== undefined || catchUp !== undefined) return null;
-  const { log, commitIndex, currentTerm } = node;
-  const isReplicating = commitIndex < log.length && termAt(log, log.length) === currentTerm;
-  if (isReplicating && world.stream === null) return null;
+  if (transfer != null || catchUp !== undefined) return null;
+  if (isReplicating(node) && world.stream === null) return null;
   const cause = findCause(moment, node);
-  if (cause === null || cause.fact.kind === 'configured') return null;
+  if (cause === null) return null;
   const cluster = describeCluster(moment, node, cause.event);
   // The leader may still reach a real server that the page cannot, so nothing is said about who is absent.
   const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
-  if (cause.fact.kind === 'became-leader' && previousLeaderOf(moment, node) !== null)
-    return takeover(moment, node, seesAll ? cluster : { ...cluster, absent: [] });
-  if (cause.fact.kind === 'became-leader' || !seesAll) return null;
-  if (world.stream !== null) return { ...cluster, kind: 'committing', count: commitIndex };
-  if (cause.fact.kind !== 'committed') return continuedLeadership(moment, node, cluster);
-  const copies = world.servers.filter((server) => hasEntryOf(server.node.log, log, commitIndex));
-  const { command } = log.at(commitIndex);
-  return { ...cluster, kind: 'committed', command, copies: copies.length };
+  const seen = seesAll ? cluster : { ...cluster, absent: [] };
+  if (world.stream !== null) return { ...seen, kind: 'committing' };
+  if (cause.fact.kind === 'became-leader')
+    return previousLeaderOf(moment, node) === null ? null : takeover(moment, node, seen);
+  return seesAll && isFaultOrRepair(cause.fact) ? continuedLeadership(moment, node, cluster) : null;
 }
 
 /** False after lost disks, and for a leader whose successor has committed more, and has crashed since. */
@@ -135,27 +135,12 @@ function hasEveryCommittedEntry(moment: Moment, { log }: RaftNode) {
   );
 }
 
-const isClientEntry = ({ command, configuration }: Entry) =>
-  command !== '' && configuration === undefined;
-
-/** The last election, fault, repair, membership change or commit of a client's command. */
-function findCause({ feed }: Moment, { id, log, commitIndex }: RaftNode): TimedFact | null {
-  const isCause = (fact: Fact) => {
-    if (fact.kind === 'became-leader' || fact.kind === 'configured') return fact.node === id;
-    if (fact.kind === 'committed')
-      return fact.node === id && log.has(commitIndex) && isClientEntry(log.at(commitIndex));
-    return (
-      fact.kind === 'fault-used' ||
-      fact.kind === 'node-out-of-reach' ||
-      (fact.kind === 'node-seen' && fact.how !== 'first') ||
-      hasFactPurpose(fact, 'sets cuts') ||
-      hasFactPurpose(fact, 'sets status')
-    );
-  };
-  for (let i = feed.length; i > Math.max(0, feed.length - MAX_FACTS_SEARCHED); i--)
-    if (isCause(feed.at(i).fact)) return feed.at(i);
-  return null;
-}
+/** The last fault or repair, the leader's election, or a request that it stored. */
+const findCause = (moment: Moment, { id }: RaftNode): TimedFact | null =>
+  findLastFact(moment, (fact) => {
+    const isRequest = fact.kind === 'entry-stored' && fact.command !== '';
+    return fact.kind === 'became-leader' || isRequest ? fact.node === id : isFaultOrRepair(fact);
+  });
 
 function describeCluster(moment: Moment, node: RaftNode, event: number): WorkingCluster {
   const { world } = moment;
@@ -257,14 +242,9 @@ function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Outc
     count,
     commands: commands !== null && areEasyToList(commands) ? commands : null,
     isUnaware: commitIndex < count,
+    isGuaranteed: isPlainRaft(moment),
     disruption: findDisruption(moment, node),
   };
-}
-
-/** The facts after an event, the newest first. */
-function* factsAfter({ feed }: Moment, event: number): Generator<Fact> {
-  const end = Math.max(0, feed.length - MAX_FACTS_SEARCHED);
-  for (let i = feed.length; i > end && feed.at(i).event > event; i--) yield feed.at(i).fact;
 }
 
 /** Null unless a single server timed out, more than once, while the previous leader led. */
@@ -273,7 +253,7 @@ function findDisruption(moment: Moment, leader: RaftNode): Disruption | null {
   if (previous === null || moment.world.capabilities.includes('pre-vote')) return null;
   const candidates: NodeId[] = [];
   let higherTerm = 0;
-  for (const fact of factsAfter(moment, 0)) {
+  for (const { fact } of recentFacts(moment)) {
     if (fact.kind === 'became-leader' && fact.term <= previous.term) break;
     const isSteppingDown = fact.kind === 'term-adopted' && fact.role === 'leader';
     if (isSteppingDown && fact.from === previous.term) higherTerm = fact.to;
@@ -285,12 +265,6 @@ function findDisruption(moment: Moment, leader: RaftNode): Disruption | null {
   return disruptor !== undefined && isAlone && hasFailedBefore
     ? { disruptor, deposed: previous.node }
     : null;
-}
-
-/** True if a log has the leader's entry at an index, or a snapshot that includes it. */
-function hasEntryOf(log: Log, leaderLog: Log, index: number): boolean {
-  if (index === 0 || index < log.start) return true;
-  return index <= log.length && termAt(log, index) === termAt(leaderLog, index);
 }
 
 /** Null if a server is about to depose the leader with its higher term. */
@@ -305,9 +279,10 @@ function continuedLeadership(
       .filter(({ id, node }) => cluster.present.includes(id) && holds(node))
       .map(({ id }) => id);
   if (presentWhere((node) => node.currentTerm > currentTerm).length > 0) return null;
-  const hasWholeLog = (node: RaftNode) => hasEntryOf(node.log, log, log.length);
+  let steppedDown: NodeId | null = null;
   const storing = new Set<NodeId>();
-  for (const fact of factsAfter(moment, cluster.event)) {
+  for (const { fact } of recentFacts(moment, cluster.event)) {
+    if (fact.kind === 'term-adopted' && fact.role === 'leader') steppedDown = fact.node;
     const isStoring = fact.kind === 'append-accepted' && fact.stored > 0;
     if (isStoring || fact.kind === 'snapshot-installed') storing.add(fact.node);
   }
@@ -315,13 +290,12 @@ function continuedLeadership(
   return {
     ...cluster,
     kind: 'still-leads',
-    behind: presentWhere(
-      (node) =>
-        node.currentTerm < currentTerm || !hasWholeLog(node) || node.commitIndex < commitIndex,
-    ),
-    longer: presentWhere((node) => hasWholeLog(node) && node.log.length > log.length),
+    behind: presentWhere((node) => isBehind(node, leader)),
+    longer: presentWhere((node) => hasWholeLog(node.log, leader) && node.log.length > log.length),
     ahead: presentWhere((node) => node.commitIndex > commitIndex),
     caughtUp: presentWhere(({ id }) => id !== leader.id && storing.has(id)),
+    steppedDown,
+    hasNonMembers: cluster.present.length + cluster.absent.length < moment.world.servers.length,
     unmarked: committed > commitIndex ? log.at(committed).command : null,
   };
 }

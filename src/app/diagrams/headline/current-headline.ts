@@ -1,0 +1,52 @@
+import type { World } from '../../../core/simulation/world.js';
+import { greetingPhrases } from '../../../i18n/describe/greeting.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { formatHeadline } from '../../../i18n/phrases.js';
+import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
+import type { AppState } from '../../store/app-state.js';
+import { hasBeats } from '../../store/beats.js';
+import { currentEpisode, currentGreetingStep } from '../../store/current-episode.js';
+import { differOnlyInAnimatedParts } from '../../store/redraw-throttle.js';
+import { watchLineOf } from '../../store/watch-line.js';
+import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
+import { headlineForMoment, notableFactsOf } from './headline-content.js';
+
+/** The run's own headline. While playing, it follows episodes or stops; when paused, it explains one event. */
+export function currentHeadline(state: AppState, words: Words): HeadlineContent {
+  const step = currentGreetingStep(state);
+  if (step !== null) return greetingHeadline(step, state.playing, words);
+  if (!state.playing)
+    return headlineForMoment(state.moment, words, headlineEventOf(state)?.event.facts ?? []);
+  const title = watchLineOf(state, words);
+  return title === null
+    ? episodeHeadline(currentEpisode(state), words, !hasBeats(state))
+    : { title };
+}
+
+function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): HeadlineContent {
+  const { story, pressPlay } = words.greeting;
+  const { title, why = '' } = formatHeadline(story, greetingPhrases(step));
+  const waitsForVisitor = step.kind === 'question' || step.kind === 'answer';
+  return {
+    title,
+    why: playing || waitsForVisitor ? why : `${pressPlay}${story.grammar.gap}${why}`,
+  };
+}
+
+/**
+ * The world after the event that a paused headline is about. That is the beat's event, unless a later one has a
+ * sentence. A routine heartbeat only counts for users who step through every event.
+ */
+export function headlineEventOf({ moment, preferences, beat }: AppState): World | null {
+  if (preferences.everyEvent || notableFactsOf(moment).length > 0) return moment.world;
+  return beat === null || beat.latest.fact.kind === 'entry-named' ? null : beat.latest.after;
+}
+
+const HEADLINE_FIELDS = ['speed', 'isInBeat', 'lastStop', 'tool', 'showsGreeting'] as const;
+
+/** Heartbeats do not change the headline of a playing run, so it need not be worked out for each of them. */
+export const hasSameHeadline = (before: AppState, now: AppState): boolean =>
+  before.playing &&
+  now.playing &&
+  HEADLINE_FIELDS.every((field) => before[field] === now[field]) &&
+  differOnlyInAnimatedParts(before.moment, now.moment);

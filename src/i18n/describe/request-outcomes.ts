@@ -1,0 +1,43 @@
+import type { RequestOutcome } from '../../teaching/episodes/request-outcome.js';
+import { phrase } from '../phrases.js';
+import { commandInSentence } from '../short-command-formats.js';
+
+type OutcomeOf<Kind extends RequestOutcome['kind']> = Extract<RequestOutcome, { kind: Kind }>;
+
+const READ_REASONS = {
+  committed: 'read-was-logged',
+  'read-confirmed': 'read-was-confirmed',
+  'read-by-lease': 'read-had-lease',
+  'read-locally': 'read-was-local',
+} as const;
+
+/** Phrases about the result of a request: a title, then its reason. A refusal has the phrases of its fact. */
+export const requestOutcomePhrases = {
+  committed: (outcome: OutcomeOf<'committed'>) => {
+    const write = { leader: outcome.leader, command: commandInSentence(outcome.command) };
+    return [
+      phrase(outcome.isLastOfSeveral ? 'writes-committed' : 'write-committed', write),
+      ...(outcome.isSafe ? [phrase('write-is-safe', write)] : []),
+    ];
+  },
+  read: (outcome: OutcomeOf<'read'>) => [
+    phrase('read-answered', outcome),
+    ...(outcome.by === null ? [] : [phrase(READ_REASONS[outcome.by], outcome)]),
+  ],
+  reconfigured: (outcome: OutcomeOf<'reconfigured'>) => {
+    const { leader, voters, learners } = outcome;
+    const count = voters.length;
+    return [
+      phrase('change-committed', { leader, voters, count }),
+      learners.length > 0
+        ? phrase('learners-only-copy', { leader, learners, count: learners.length })
+        : phrase('majority-is-now', { leader, count, needed: outcome.majority }),
+    ];
+  },
+  blocked: ({ leader, command, key }: OutcomeOf<'blocked'>) => [
+    key === null
+      ? phrase('write-blocked', { leader, command: commandInSentence(command) })
+      : phrase('read-blocked', { leader, key }),
+    phrase('majority-out-of-reach', { leader }),
+  ],
+};

@@ -1,0 +1,33 @@
+/** Texts that open an episode: a past fact, and a question. */
+export const enOpeningHeadlines = {
+  'who-is-elected': 'Who will be elected leader?',
+  'leader-crashed': 'The leader, {leader}, crashed.',
+  'leader-froze': 'The leader, {leader}, froze.',
+  'leader-cut-off': '{leader} lost touch with the majority.',
+  'leader-stepped-down': '{leader} stepped down.',
+  'who-takes-over': 'Who takes over?',
+  'term-began': 'A new term began.',
+  'timed-out-again': 'A timer ran out again.',
+  'who-leads': 'Who will lead?',
+  'handover-began': '{leader} began a handover.',
+  'can-take-over': 'Can {to} take over?',
+  'elections-failed': 'Several elections have failed.',
+  'votes-not-in-time': 'Too few votes arrived in time.',
+  'faults-are-on': 'Random faults are on.',
+  'do-entries-survive': 'Do the committed entries survive?',
+
+  'client-wrote': 'A client sent {command}.',
+  'can-commit-it': 'Can {leader} commit it?',
+  'requests-came': 'Several requests came in.',
+  'can-commit-them': 'Can {leader} commit them?',
+  'client-read': 'A client asked for {key}.',
+  'can-answer': 'Can {leader} answer?',
+  'was-elected': '{leader} won.',
+  'can-commit-no-op': 'Can it commit its no-op?',
+  'change-began': 'A membership change began.',
+
+  'came-back': '{node} came back.',
+  'can-catch-up': 'Can it catch up?',
+  'links-repaired': 'Links were repaired.',
+  'can-all-catch-up': 'Can both sides agree?',
+} as const;

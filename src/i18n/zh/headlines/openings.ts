@@ -1,0 +1,33 @@
+/** Texts that open an episode: a past fact, and a question. */
+export const zhOpeningHeadlines = {
+  'who-is-elected': '谁会当选领导者？',
+  'leader-crashed': '领导者 {leader} 宕机了。',
+  'leader-froze': '领导者 {leader} 被冻结了。',
+  'leader-cut-off': '{leader} 与多数派失联了。',
+  'leader-stepped-down': '{leader} 退位了。',
+  'who-takes-over': '谁来接任？',
+  'term-began': '新任期开始了。',
+  'timed-out-again': '再次超时。',
+  'who-leads': '谁会当选？',
+  'handover-began': '{leader} 开始交接。',
+  'can-take-over': '{to} 能接任吗？',
+  'elections-failed': '选举接连失败。',
+  'votes-not-in-time': '及时到达的选票太少。',
+  'faults-are-on': '随机故障已开启。',
+  'do-entries-survive': '已提交的条目会丢失吗？',
+
+  'client-wrote': '收到 {command}。',
+  'can-commit-it': '{leader} 能提交吗？',
+  'requests-came': '收到多个请求。',
+  'can-commit-them': '{leader} 都能提交吗？',
+  'client-read': '客户端要读 {key}。',
+  'can-answer': '{leader} 能应答吗？',
+  'was-elected': '{leader} 当选。',
+  'can-commit-no-op': '空操作能提交吗？',
+  'change-began': '成员变更开始了。',
+
+  'came-back': '{node} 回来了。',
+  'can-catch-up': '它能跟上吗？',
+  'links-repaired': '链路已恢复。',
+  'can-all-catch-up': '两边能一致吗？',
+} as const;

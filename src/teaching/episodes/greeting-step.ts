@@ -1,0 +1,45 @@
+import type { NodeId } from '../../core/raft/node.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import { findLeader, type World } from '../../core/simulation/world.js';
+import type { Episode } from './episode.js';
+
+/** A newcomer's episodes: an election, one write, a crash of the leader, and its outcome. */
+export type GreetingStep =
+  /** `node` is the server that times out first, and wins. */
+  | { readonly kind: 'election'; readonly node: NodeId }
+  | { readonly kind: 'write' | 'question'; readonly command: string; readonly leader: NodeId }
+  /** `command` is null if the leader crashed before the write arrived. */
+  | { readonly kind: 'crash'; readonly command: string | null; readonly crashed: NodeId }
+  | {
+      readonly kind: 'answer';
+      readonly command: string | null;
+      readonly crashed: NodeId;
+      readonly leader: NodeId;
+      /** Without a commit that the new leader knows of, only another write shows that the cluster works. */
+      readonly next: 'restart' | 'send';
+    };
+
+const deadlineOf = ({ node }: RaftServer) => node.electionTimer?.deadline ?? Infinity;
+
+/** Only for the greeting's own run, whose one fault is a crash of the leader. */
+export function greetingStepOf(episode: Episode, world: World): GreetingStep {
+  const { servers } = world;
+  const leader = findLeader(world);
+  const down = servers.find(({ status }) => status === 'down');
+  const command = (down ?? leader)?.node.log.last()?.command ?? null;
+  if (down !== undefined) {
+    const crash = { command, crashed: down.id };
+    if (leader === null || episode.phase === 'open') return { kind: 'crash', ...crash };
+    const next = leader.node.commitIndex > 0 ? 'restart' : 'send';
+    return { kind: 'answer', ...crash, leader: leader.id, next };
+  }
+  if (command !== null && leader !== null) {
+    const isKnownToAll = servers.every(({ node }) => node.commitIndex > 0);
+    return { kind: isKnownToAll ? 'question' : 'write', command, leader: leader.id };
+  }
+  const first =
+    leader ??
+    servers.find(({ node }) => node.candidacy !== null) ??
+    servers.toSorted((a, b) => deadlineOf(a) - deadlineOf(b))[0];
+  return { kind: 'election', node: first?.id ?? '' };
+}

@@ -1,0 +1,141 @@
+import type { Moment } from '../../core/history/moment.js';
+import { newestVoterSet } from '../../core/raft/configuration.js';
+import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import { findServer } from '../../core/simulation/world.js';
+import { followsCorrectRules } from '../explain/entry-status.js';
+import { isConnectedToMajority } from '../explain/reachable-nodes.js';
+import { doRequestsOverlap, isReplicating, keyReadBy } from './leader-log.js';
+import { findLastFact, isFaultOrRepair } from './recent-facts.js';
+
+type ReadFact = FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'>;
+
+/** The result of a write, a read or a change of members. */
+export type RequestOutcome =
+  | {
+      readonly kind: 'committed';
+      readonly leader: NodeId;
+      readonly command: string;
+      /** The command was the last of several that overlapped. */
+      readonly isLastOfSeveral: boolean;
+      /** False if bugs or lost disks may void Raft's guarantee. */
+      readonly isSafe: boolean;
+    }
+  | {
+      readonly kind: 'read';
+      readonly node: NodeId;
+      readonly key: string;
+      /** The fact that allowed the reply; null if a bug did. */
+      readonly by: ReadFact['kind'] | 'committed' | null;
+    }
+  | {
+      readonly kind: 'reconfigured';
+      readonly leader: NodeId;
+      readonly voters: readonly NodeId[];
+      readonly learners: readonly NodeId[];
+      readonly majority: number;
+    }
+  /** The request went to a leader that cannot reach a majority. `key` is null for a write. */
+  | {
+      readonly kind: 'blocked';
+      readonly leader: NodeId;
+      readonly command: string;
+      readonly key: string | null;
+    }
+  | { readonly kind: 'refused'; readonly fact: Fact };
+
+const REFUSAL_KINDS: ReadonlySet<Fact['kind']> = new Set([
+  'command-refused',
+  'configuration-refused',
+  'catch-up-failed',
+  'transfer-given-up',
+]);
+
+const PROGRESS_KINDS: ReadonlySet<Fact['kind']> = new Set([
+  'became-leader',
+  'stepped-down',
+  'transfer-started',
+  'entry-stored',
+  'committed',
+  'read-taken',
+  'read-waits',
+  'read-confirmed',
+  'read-by-lease',
+  'read-locally',
+]);
+
+/** Null unless the last thing that happened to the cluster was a request. Automatic requests are one long episode. */
+export function findRequestOutcome(moment: Moment): RequestOutcome | null {
+  const { world } = moment;
+  if (world.stream !== null || world.weather !== null) return null;
+  const fact = findLastFact(
+    moment,
+    (one) => REFUSAL_KINDS.has(one.kind) || PROGRESS_KINDS.has(one.kind) || isFaultOrRepair(one),
+  )?.fact;
+  if (fact !== undefined && REFUSAL_KINDS.has(fact.kind)) return { kind: 'refused', fact };
+  if (fact?.kind === 'read-locally') return readOutcome(fact);
+  const node = fact && 'rule' in fact ? findServer(world, fact.node)?.node : undefined;
+  if (node?.leadership == null) return null;
+  switch (fact?.kind) {
+    case 'entry-stored':
+    case 'read-taken':
+    case 'read-waits': {
+      const isByClient = fact.rule !== 'no-op' && fact.rule !== 'members';
+      // The leader may still reach a real server that the page cannot.
+      const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
+      const isBlocked = isByClient && seesAll && !isConnectedToMajority(world, node.id);
+      return isBlocked
+        ? { kind: 'blocked', leader: node.id, command: fact.command, key: keyReadBy(fact.command) }
+        : null;
+    }
+    case 'read-confirmed':
+    case 'read-by-lease':
+      return readOutcome(fact);
+    case 'committed':
+      return commitOutcome(moment, node, fact);
+    default:
+      return null;
+  }
+}
+
+const readOutcome = (fact: ReadFact): RequestOutcome => ({
+  kind: 'read',
+  node: fact.node,
+  key: keyReadBy(fact.command) ?? fact.command,
+  by: 'despite' in fact ? null : fact.kind,
+});
+
+function commitOutcome(
+  moment: Moment,
+  node: RaftNode,
+  { from, to }: FactOfKind<'committed'>,
+): RequestOutcome | null {
+  const { id: leader, log, leadership } = node;
+  if (isReplicating(node) || leadership?.beyond?.catchUp !== undefined) return null;
+  // The entry itself may be in a snapshot by now.
+  const stored = findLastFact(
+    moment,
+    (fact) => fact.kind === 'entry-stored' && fact.node === leader,
+  )?.fact;
+  if (stored?.kind !== 'entry-stored' || stored.index !== to || stored.term !== node.currentTerm)
+    return null;
+  if (stored.command === '') return null;
+  const configuredAt = log.configured?.index ?? 0;
+  if (stored.rule === 'members' || (configuredAt > from && log.has(configuredAt))) {
+    const configuration = configurationOf(node);
+    const voters = newestVoterSet(configuration);
+    return {
+      kind: 'reconfigured',
+      leader,
+      voters,
+      majority: FIGURE_2_RULES.majority(voters.length),
+      learners: configuration.learners,
+    };
+  }
+  const { command } = stored;
+  const [key, isLastOfSeveral] = [keyReadBy(command), doRequestsOverlap(moment, node)];
+  return key === null || isLastOfSeveral
+    ? { kind: 'committed', leader, command, isLastOfSeveral, isSafe: followsCorrectRules(moment) }
+    : { kind: 'read', node: leader, key, by: 'committed' };
+}
