@@ -17,18 +17,19 @@ export type ElectionOpening =
   /** No earlier leader is known. */
   | { readonly kind: 'election' };
 
-/** The leader that a fact reveals. A real server may have been elected before the page saw it. */
-const leaderIn = (fact: Fact): NodeId | null =>
-  fact.kind === 'became-leader' || (fact.kind === 'node-seen' && fact.leads) ? fact.node : null;
+/** A real server may have been elected before the page saw it. */
+const revealsLeader = (fact: Fact): boolean =>
+  fact.kind === 'became-leader' || (fact.kind === 'node-seen' && fact.leads);
 
 const isCrash = (fact: Fact): boolean =>
   ['killed', 'wiped', 'panicked'].includes(fact.kind) ||
   (fact.kind === 'fault-used' && fact.fault === 'stop');
 
 export function findElectionOpening(run: WorldWithFacts): ElectionOpening {
-  const elected = findLastFact(run, (fact) => leaderIn(fact) !== null);
-  const leader = elected && leaderIn(elected.fact);
-  if (elected === null || leader === null) return { kind: 'election' };
+  const elected = findLastFact(run, revealsLeader);
+  if (elected?.fact.kind !== 'became-leader' && elected?.fact.kind !== 'node-seen')
+    return { kind: 'election' };
+  const { node: leader, term } = elected.fact;
   const facts = Array.from(recentFacts(run, elected.event), ({ fact }) => fact).filter(
     (fact) => 'node' in fact && fact.node === leader,
   );
@@ -41,15 +42,14 @@ export function findElectionOpening(run: WorldWithFacts): ElectionOpening {
     ({ kind }) => kind === 'transfer-started' || kind === 'transfer-given-up',
   );
   if (transfer?.kind === 'transfer-started') return { kind: 'handover', leader, to: transfer.to };
-  if (end?.kind === 'term-adopted') return { kind: 'higher-term' };
-  const { status, node: own } = findServer(run.world, leader) ?? {};
-  if (status === 'up' && !isConnectedToMajority(run.world, leader))
-    return { ...lost, how: 'cut-off' };
-  if (end !== undefined) return { ...lost, how: 'stepped-down' };
-  if (status === 'paused') return { ...lost, how: 'froze' };
-  const hasHigherTerm = run.world.servers.some(
-    ({ node }) => node.currentTerm > (own?.currentTerm ?? Infinity),
-  );
+  if (end?.kind !== 'term-adopted') {
+    const status = findServer(run.world, leader)?.status;
+    if (status === 'up' && !isConnectedToMajority(run.world, leader))
+      return { ...lost, how: 'cut-off' };
+    if (end !== undefined) return { ...lost, how: 'stepped-down' };
+    if (status === 'paused') return { ...lost, how: 'froze' };
+  }
+  const hasHigherTerm = run.world.servers.some(({ node }) => node.currentTerm > term);
   return { kind: hasHigherTerm ? 'higher-term' : 'election' };
 }
 
@@ -60,7 +60,7 @@ export function countElectionAttempts(run: WorldWithFacts): number {
     : 'election-started';
   const attempts = new Map<NodeId, number>();
   for (const { fact } of recentFacts(run)) {
-    if (leaderIn(fact) !== null || isFaultOrRepair(fact)) break;
+    if (revealsLeader(fact) || fact.kind === 'transfer-started' || isFaultOrRepair(fact)) break;
     if (fact.kind === attempt) attempts.set(fact.node, (attempts.get(fact.node) ?? 0) + 1);
   }
   return Math.max(

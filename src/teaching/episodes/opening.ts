@@ -70,7 +70,7 @@ export function findOpening(run: WorldWithFacts): Opening | null {
 }
 
 function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Opening | null {
-  const attempts = countElectionAttempts(run);
+  const attempts = situation.kind === 'handing-over' ? 0 : countElectionAttempts(run);
   if (attempts > MAX_ATTEMPTS) return { kind: 'failing-elections' };
   // A split can be certain before the picture has shown a single refusal.
   if (situation.kind === 'split' && hasRefusedVote(run, situation.term)) return null;

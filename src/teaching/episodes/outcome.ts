@@ -1,6 +1,7 @@
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import {
   hasFixedMembers,
+  lastLogTerm,
   termAt,
   type Log,
   type NodeId,
@@ -109,6 +110,8 @@ export function findOutcome(moment: Moment): Outcome | null {
   const node = findLeader(world)?.node;
   if (node === undefined || safety.violations.length > 0 || isRecording(moment)) return null;
   if (!isConnectedToMajority(world, node.id) || !hasEveryCommittedEntry(moment, node)) return null;
+  // A server that has forgotten its term can lead an earlier one than that of its own entries.
+  if (lastLogTerm(node.log) > node.currentTerm) return null;
   const { transfer, catchUp } = node.leadership?.beyond ?? {};
   if (transfer != null || catchUp !== undefined) return null;
   if (isReplicating(node) && world.stream === null) return null;

@@ -124,6 +124,8 @@ function commitOutcome(
   const configuredAt = log.configured?.index ?? 0;
   if (stored.rule === 'members' || (configuredAt > from && log.has(configuredAt))) {
     const configuration = configurationOf(node);
+    // A leader that is handing over leaves a joint configuration to its successor.
+    if (configuration.voters.length > 1) return null;
     const voters = newestVoterSet(configuration);
     return {
       kind: 'reconfigured',
