@@ -51,7 +51,8 @@ async function startApp(): Promise<void> {
     urlOptions.hiddenParts.length > 0;
   const greets = preferences.newcomer && !isEmbedded() && !hasRunToOpen() && !hasRunOptions;
   const origin = greets ? GREETING_RUN_ORIGIN : DEFAULT_RUN_ORIGIN;
-  const raftarium = createRaftarium(origin, preferences, !isEmbedded());
+  const lingersAtStops = !isEmbedded() || !urlOptions.hiddenParts.includes('sentence');
+  const raftarium = createRaftarium(origin, preferences, lingersAtStops, !isEmbedded());
 
   if (!isEmbedded()) {
     raftarium.store.subscribe((state, before) => {

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { hasQuorum, voterSetsOf } from '../../src/core/raft/quorum.js';
 import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
@@ -11,7 +11,7 @@ import { SCENARIO_NAMES, SCENARIOS_BY_TOPIC } from '../../src/teaching/scenarios
 import { expectationsOfStops } from '../../src/teaching/scenarios/scenario-stops.js';
 
 /** Characters of English that fit a phone. */
-const LONGEST = { name: 28, title: 70, why: 130 } as const;
+const LONGEST = { name: 28, watch: 32, title: 70, why: 130 } as const;
 
 const textIn = (text: LocalizedText | undefined, language: string): string =>
   typeof text === 'object' ? (text[language] ?? '') : '';
@@ -71,15 +71,28 @@ function hasUncommittedEntry(document: ScenarioDocument, time: number): boolean 
 const wordsOf = (stop: (typeof scenarios)[number]['all'][number]): string =>
   JSON.stringify(['name' in stop ? stop.name : '', stop.title, stop.why]);
 
-it('Every listed scenario has three to five stops after its start, and an end', () => {
+it('Every listed scenario has three to seven stops after its start, and an end', () => {
   const incomplete = Object.values(SCENARIOS_BY_TOPIC)
     .flat()
     .filter((name) => {
       const { subject, from = 0 } = loadScenario(name);
       const { stops = [], end } = subject ?? {};
-      return stops.length < 3 || stops.length > 5 || stops[0]?.at === from || end === undefined;
+      return stops.length < 3 || stops.length > 7 || stops[0]?.at === from || end === undefined;
     });
   expect(incomplete).toEqual([]);
+});
+
+it('No scenario or lesson gives the number of copies as the whole reason for a commit', () => {
+  const concludes =
+    /(majority|(two|three) of (three|four|five)).*(so it is committed|so it can no longer be lost|That commits)/i;
+  // Figure 8 shows that the entry must also be from the leader's current term.
+  const namesTerm = /(own|new) entry|current term|is from term/;
+  const texts = ['src/teaching/scenarios/library', 'src/teaching/scenarios/lessons']
+    .flatMap((folder) => readdirSync(folder).map((file) => `${folder}/${file}`))
+    .flatMap((path) => readFileSync(path, 'utf8').split('\n'))
+    .filter((line) => concludes.test(line));
+  expect(texts.length).toBeGreaterThan(3);
+  expect(texts.filter((text) => !namesTerm.test(text))).toEqual([]);
 });
 
 it('An opening announces forced timeouts, which the timers on the screen do not show', () => {
@@ -116,6 +129,7 @@ describe.each(scenarios)('The stops of $name', ({ document, all }) => {
   it('have short texts in both languages', () => {
     const texts = all.flatMap((stop) => [
       ...('name' in stop ? [{ text: stop.name as LocalizedText, most: LONGEST.name }] : []),
+      ...(stop.watch === undefined ? [] : [{ text: stop.watch, most: LONGEST.watch }]),
       { text: stop.title, most: LONGEST.title },
       { text: stop.why, most: LONGEST.why },
     ]);

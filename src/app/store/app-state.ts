@@ -219,6 +219,10 @@ export interface AppState {
   readonly beat: Beat | null;
   /** True while the clock stands still for the beat. */
   readonly isInBeat: boolean;
+  /** True if the playing scenario passes over the beat without showing it. */
+  readonly isBeatSkipped: boolean;
+  /** True while the playing scenario hurries through routine events. */
+  readonly isFastForwarding: boolean;
   /** The deleted entries that are still drawn, also after their beat. */
   readonly strikes: readonly StrikeMark[];
   /** The current branch up to its end. It contains the moment. */

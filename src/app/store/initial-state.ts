@@ -9,6 +9,8 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     moment: branch.tip,
     beat: null,
     isInBeat: false,
+    isBeatSkipped: false,
+    isFastForwarding: false,
     strikes: [],
     branch,
     branches: run.branches,

@@ -10,7 +10,15 @@ export interface Playhead {
   readonly time: number;
   /** From 0 to 1 while the clock stands still for the beat of the moment's event. Left out once it has finished. */
   readonly beatProgress?: number;
+  /** After leaving a stop: the real ms for which the clock still waits for the headline to be read. */
+  readonly readingMs?: number;
 }
+
+/** A paused run waits for nothing, so its marks are finished. */
+export const pausedPlayhead = (playhead: Playhead): Playhead =>
+  (playhead.beatProgress ?? playhead.readingMs) === undefined
+    ? playhead
+    : { moment: playhead.moment, time: playhead.time };
 
 /** Finds the moments that follow: recorded ones or, at the end of a run, new ones. */
 export interface MomentSource {
@@ -27,7 +35,7 @@ export interface PlaybackSpeeds {
   readonly beatMs: (moment: Moment) => number;
 }
 
-/** A fast-forwarded quiet period ends this long before the next event. */
+/** A skipped quiet period ends this long before the next event. */
 const SLOWDOWN_BEFORE_EVENT_MS = 3;
 
 /** `time-slice` means that there are too many events for the page to keep up, so time passes more slowly. */
@@ -48,7 +56,9 @@ export function advancePlayhead(
   playEvent = (moment: Moment): PlayedEvent => ({ moment: moments.next(moment) }),
 ): Playhead & PlayedEvent {
   let { moment, time, beatProgress } = from;
-  let remainingMs = realMs;
+  let remainingMs = realMs - (from.readingMs ?? 0);
+  if (from.readingMs !== undefined && remainingMs <= 0)
+    return { moment, time, readingMs: -remainingMs };
   for (;;) {
     if (beatProgress !== undefined) {
       const durationMs = beatMs(moment);
@@ -93,6 +103,6 @@ export function advancePlayheadTo(
 }
 
 /** True if there is nothing to watch: no message is in flight, and no timers race to settle a split vote. */
-function isQuietPeriod(world: World): boolean {
+export function isQuietPeriod(world: World): boolean {
   return !world.exchanges.some(isInFlight) && classifySituation(world).kind !== 'split';
 }

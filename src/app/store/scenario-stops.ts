@@ -33,7 +33,7 @@ export function followsStops({ subject, branch, liveSource, tool }: AppState): b
 /** The playhead's place among the stops. `nextEventAt` is in ms. */
 export function stopPositionAt(
   run: OpenRun,
-  { moment, time, beatProgress }: Playhead,
+  { moment, time, beatProgress, readingMs }: Playhead,
   nextEventAt: () => number,
 ): Pick<AppState, 'lastStop' | 'isAtStop'> {
   const outline = run.subject?.outline;
@@ -44,7 +44,7 @@ export function stopPositionAt(
   const isComplete = () => beatProgress === undefined && nextEventAt() > time;
   const isReached = ({ at }: StoryStop) => at < time || (at === time && (hasActed || isComplete()));
   const lastStop = activeStops(run).findLast(isReached) ?? null;
-  return { lastStop, isAtStop: lastStop?.at === time && !hasActed };
+  return { lastStop, isAtStop: lastStop?.at === time && !hasActed && readingMs === undefined };
 }
 
 /** The stop whose text is the headline, or null. A tool, such as Predict, must not give it away. */

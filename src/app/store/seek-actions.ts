@@ -121,12 +121,6 @@ export function createSeekActions(
     /** Goes to the moment after a number of events. Throws a RangeError if this branch has fewer. */
     seekEvent: (events: number) => controller.goToEvent(events),
 
-    /** Goes to a point in the beat of an event, from 0 to 1. */
-    seekBeat(events: number, beatProgress: number): void {
-      const moment = controller.source.at(controller.branch.id, events);
-      controller.moveTo({ moment, time: moment.world.time, beatProgress });
-    },
-
     seekStart: () => controller.goToEvent(0),
 
     seekEnd: () => controller.goToEvent(controller.latestBranch.tip.world.events),

@@ -27,19 +27,21 @@ export type Raftarium = ReturnType<typeof createRaftarium>;
 export function createRaftarium(
   origin: Origin,
   preferences: Preferences,
-  /** True if Play lingers at a scenario's stops, and pauses at its end. */
+  /** True if Play lingers at a scenario's stops. That takes a headline to read. */
   lingersAtStops = true,
+  /** False in a frame, where the host page decides when playing ends. */
+  pausesAtEnd = lingersAtStops,
 ) {
   const run = new Run(origin);
   const store = createStore<AppState>()(() => createInitialState(run, preferences));
   leaveInspectWhenDeselected(store);
-  const controller = new PlayheadController(store, run);
+  const controller = new PlayheadController(store, run, { lingersAtStops, pausesAtEnd });
   const viewActions = createViewActions(store);
   const branchActions = createBranchActions(controller, viewActions);
   const actions = {
     ...viewActions,
     ...branchActions,
-    ...createPlaybackActions(controller, viewActions, lingersAtStops),
+    ...createPlaybackActions(controller, viewActions),
     ...createSeekActions(controller, viewActions, branchActions),
     ...createCommandActions(controller),
     ...createOpenRunActions(controller),

@@ -18,7 +18,7 @@ export const PLACE_BY_QUESTION = {
   'two-leaders': { scenario: 'minority-leader', stop: 3 },
   committed: { lesson: 'write', step: 5 },
   'crash-before-commit': { scenario: 'unanswered', stop: 2 },
-  'previous-term': { scenario: 'figure-8', stop: 5 },
+  'previous-term': { scenario: 'figure-8', stop: 7 },
   paxos: null,
 
   terms: { scenario: 'frozen-leader', stop: 4 },
@@ -52,8 +52,8 @@ export const PLACE_BY_QUESTION = {
 
   'find-leader': { scenario: 'ask-anyone', stop: 2 },
   'follower-read': { scenario: 'follower-read', stop: 3 },
-  linearizable: { scenario: 'with-read-index', stop: 3 },
-  'leader-read': { scenario: 'without-read-index', stop: 2 },
+  linearizable: { scenario: 'with-read-index', stop: 4 },
+  'leader-read': { scenario: 'without-read-index', stop: 3 },
   retry: { scenario: 'without-sessions', stop: 3 },
   'add-server': { lesson: 'fourth-server', step: 4 },
   'joint-consensus': { scenario: 'with-joint-consensus', stop: 3 },

@@ -77,6 +77,7 @@ test('A clip’s frames run from the start to the end of its range, spaced by it
     scenarioAt('replication', 450),
     { from: 200, to: 300, speed: 1 / 10 },
     20,
+    { subject: 'stage', language: 'en' },
   );
   expect(frames).toHaveLength(20 + 1);
   expect([frames[0], frames[1], frames.at(-1)].map((frame) => frame?.time)).toEqual([
@@ -89,11 +90,12 @@ test('A slow clip stands still for the beat of a commit', () => {
     scenarioAt('replication', 450),
     { from: 330, to: 334, speed: 1 / 50 },
     20,
+    { subject: 'stage', language: 'en' },
   );
-  const still = frames.filter(({ beat }) => beat !== undefined);
+  const still = frames.filter(({ beatEvent }) => beatEvent !== undefined);
   expect(still).toHaveLength(2 * 20);
   expect(new Set(still.map(({ time }) => time))).toEqual(new Set([332]));
-  expect(still.at(-1)?.beat?.progress).toBeGreaterThan(0.95);
+  expect(still.at(-1)?.beatProgress).toBeGreaterThan(0.95);
 });
 
 test('The default clip range is centred on the playhead, stays within the run, and lasts at most ten seconds', () => {

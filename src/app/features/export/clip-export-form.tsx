@@ -7,7 +7,13 @@ import { formatMs } from '../../ui/formatting.js';
 import { branchEndTime } from '../../diagrams/timeline/time-window.js';
 import { SelectField } from './select-field.js';
 import { recordClip, CLIP_FORMATS, estimateClipBytes, type ClipFormat } from './record-clip.js';
-import { clipFrames, clipRangeAround, MAX_CLIP_SECONDS, type ClipFrame } from './clip-timing.js';
+import {
+  clipFrames,
+  clipRangeAround,
+  MAX_CLIP_SECONDS,
+  stretchAround,
+  type ClipFrame,
+} from './clip-timing.js';
 import type { PictureOptions } from './offscreen-page.js';
 import { exportFileName } from './render-picture-file.js';
 import { downloadFile } from '../share/download-file.js';
@@ -31,12 +37,15 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   // The available part depends on the playhead.
   useAppState((state) => state.moment);
   const end = branchEndTime(raftarium);
-  const [first, last] = window ?? clipRangeAround(raftarium.playhead().time, end, speed);
+  const { time } = raftarium.playhead();
+  const [first, last] =
+    window ?? stretchAround(raftarium.store.getState(), time) ?? clipRangeAround(time, end, speed);
   const from = Math.round(first);
   const to = Math.round(Math.min(end, last));
+  const { subject, language } = options;
   const frames = useMemo(
-    () => clipFrames(raftarium, { from, to, speed }, rate),
-    [from, raftarium, rate, speed, to],
+    () => clipFrames(raftarium, { from, to, speed }, rate, { subject, language }),
+    [from, language, raftarium, rate, speed, subject, to],
   );
   const seconds = frames.length / rate;
   const tooLong = seconds > MAX_CLIP_SECONDS;

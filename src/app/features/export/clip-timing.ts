@@ -1,8 +1,13 @@
 import type { Moment } from '../../../core/history/moment.js';
+import type { AppState } from '../../store/app-state.js';
+import { hasBeats } from '../../store/beats.js';
 import { MarkFinder } from '../../store/mark-finder.js';
-import { beatScaleAt } from '../../store/playback-speeds.js';
-import { advancePlayhead, type Playhead } from '../../store/playhead.js';
+import { PlaybackPacer } from '../../store/playback-pacer.js';
+import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/playhead.js';
+import { activeStops, followsStops, nextStop, stopPositionAt } from '../../store/scenario-stops.js';
+import { stopReadingTimeMs } from '../../store/stop-reading-time.js';
 import type { Raftarium } from '../../store/store.js';
+import type { PictureOptions } from './offscreen-page.js';
 
 /** A time range of the run in ms, and its speed in simulated ms per ms of the clip. */
 export interface ClipTimeRange {
@@ -11,47 +16,103 @@ export interface ClipTimeRange {
   readonly speed: number;
 }
 
-export interface ClipFrame {
-  /** In simulated ms. */
-  readonly time: number;
+export interface ClipFrame extends Omit<Playhead, 'moment'> {
   readonly speed: number;
-  /** Set while the clock stands still: the number of the beat's event, and its progress from 0 to 1. */
-  readonly beat?: { readonly event: number; readonly progress: number };
+  /** The number of the event for whose beat the clock stands still. */
+  readonly beatEvent?: number;
 }
 
-/** The frames of a clip, with the beats that the page would play at its speed. */
+export const MAX_CLIP_SECONDS = 180;
+
+/** The frames of a clip, as the page would play them at its speed. While it lingers at a stop, one frame repeats. */
 export function clipFrames(
   raftarium: Raftarium,
-  { from, to, speed }: ClipTimeRange,
+  range: ClipTimeRange,
   framesPerSecond: number,
+  { subject: view, language }: Pick<PictureOptions, 'subject' | 'language'>,
 ): readonly ClipFrame[] {
+  const { from, to, speed } = range;
   const frameMs = 1000 / framesPerSecond;
-  const scale = raftarium.store.getState().liveSource === null ? beatScaleAt(speed) : 0;
-  if (scale === 0) {
+  const page = raftarium.store.getState();
+  // Without the headline, a stop has nothing to read, and nothing says that time is skipped.
+  const hasStops = view === 'all' && followsStops({ ...page, tool: null });
+  const skipQuiet = hasStops && page.preferences.skipQuiet;
+  const state: AppState = {
+    ...page,
+    speed,
+    playing: true,
+    tool: null,
+    subject: hasStops ? page.subject : null,
+    preferences: { ...page.preferences, language, skipQuiet },
+  };
+  if (!hasBeats(state) && !hasStops) {
     const length = Math.floor((to - from) / (frameMs * speed)) + 1;
     return Array.from({ length }, (_, i) => ({ time: from + i * frameMs * speed, speed }));
   }
-  const [run, { id }] = [raftarium.run(), raftarium.branch()];
-  const peek = (moment: Moment) => run.peek(id, moment);
-  const marks = new MarkFinder({
-    first: () => run.at(id, 0),
-    atTime: (time) => run.atTime(id, time),
-    peek,
-  });
-  const moments = { nextAt: (moment: Moment) => run.nextAt(id, moment), next: peek };
-  const pace = { speed, quietSpeed: speed, beatMs: (at: Moment) => marks.beatMs(at) * scale };
   const frames: ClipFrame[] = [];
-  let playhead: Playhead = { moment: run.atTime(id, from), time: from };
-  while (playhead.time <= to && frames.length <= MAX_CLIP_SECONDS * framesPerSecond) {
-    const { moment, time, beatProgress: progress } = playhead;
-    const beat = progress === undefined ? {} : { beat: { event: moment.world.events, progress } };
-    frames.push({ time, speed, ...beat });
-    playhead = advancePlayhead(playhead, frameMs, pace, moments);
+  for (const frame of playFrames(raftarium, state, range, frameMs)) {
+    frames.push(frame);
+    if (frames.length > MAX_CLIP_SECONDS * framesPerSecond) break;
   }
   return frames;
 }
 
-export const MAX_CLIP_SECONDS = 60;
+function* playFrames(
+  raftarium: Raftarium,
+  initial: AppState,
+  { from, to, speed }: ClipTimeRange,
+  frameMs: number,
+): Generator<ClipFrame> {
+  const [run, { id }] = [raftarium.run(), raftarium.branch()];
+  const peek = (moment: Moment) => run.peek(id, moment);
+  const nextAt = (moment: Moment) => run.nextAt(id, moment);
+  const past = { first: () => run.at(id, 0), atTime: (ms: number) => run.atTime(id, ms), peek };
+  const marks = new MarkFinder(past);
+  const pacer = new PlaybackPacer({ ...past, nextAt }, marks, nextStop);
+  const stateAt = (at: Playhead): AppState => ({
+    ...initial,
+    ...stopPositionAt(initial, at, () => nextAt(at.moment)),
+    ...marks.marksAt(at, undefined, initial),
+  });
+
+  let playhead: Playhead = { moment: past.atTime(from), time: from };
+  while (playhead.time <= to) {
+    const state = stateAt(playhead);
+    if (state.isAtStop && state.lastStop !== null) {
+      // Like Play, a clip leaves the stop at which it starts at once.
+      const lingerMs =
+        playhead.time > from ? stopReadingTimeMs(state.lastStop, state.preferences.language) : 0;
+      const still = frameAt(playhead, speed);
+      for (let ms = 0; ms < lingerMs; ms += frameMs) yield still;
+      if (lingerMs > 0 && playhead.time === to) return;
+      playhead = pacer.leaveStop(state, playhead);
+    }
+    yield frameAt(playhead, speed);
+    const stopAt = nextStop(state)?.at ?? Infinity;
+    const playEvent = (before: Moment): PlayedEvent => {
+      if (nextAt(before) > stopAt) return { moment: before, interruptedBy: 'scenario-stop' };
+      const moment = peek(before);
+      marks.addEvent(before, moment);
+      return { moment };
+    };
+    const speeds = pacer.speedsAt(state, playhead.time);
+    playhead = advancePlayhead(playhead, frameMs, speeds, { nextAt, next: peek }, playEvent);
+    if (playhead.time > stopAt) playhead = { moment: playhead.moment, time: stopAt };
+  }
+}
+
+function frameAt({ moment, ...position }: Playhead, speed: number): ClipFrame {
+  const isInBeat = position.beatProgress !== undefined;
+  return { ...position, speed, ...(isInBeat && { beatEvent: moment.world.events }) };
+}
+
+/** A scenario's default clip, in ms: from one stop to the next, around or up to a time. Null if there is none. */
+export function stretchAround(state: AppState, time: number): readonly [number, number] | null {
+  const stops = followsStops(state) ? activeStops(state) : [];
+  const [from, to] = [stops.findLast(({ at }) => at < time), stops.find(({ at }) => at >= time)];
+  return from === undefined || to === undefined ? null : [from.at, to.at];
+}
+
 /** Without its beats. */
 const DEFAULT_CLIP_MS = 10_000;
 

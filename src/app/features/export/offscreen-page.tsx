@@ -129,10 +129,17 @@ export async function openOffscreenPage(
 }
 
 /** A copy of the run with its own playhead. */
-function copyRun(raftarium: Raftarium, { theme, language }: PictureOptions): Raftarium {
+function copyRun(
+  raftarium: Raftarium,
+  { theme, language, subject: pictureView }: PictureOptions,
+): Raftarium {
   const { preferences, selection, causalChain, viewpoint, liveSource, view, tab, tool, modeStack } =
     raftarium.store.getState();
-  const copy = createRaftarium(raftarium.run().origin, { ...preferences, theme, language });
+  const copy = createRaftarium(
+    raftarium.run().origin,
+    { ...preferences, theme, language },
+    pictureView === 'all',
+  );
   const { run, branch, playhead, subject } = raftarium.simulatedPosition();
   if (liveSource === null) copy.openRun(run, branch, playhead, subject);
   else copy.attachLiveSource({ ...liveSource, close() {} });
@@ -164,10 +171,11 @@ function shrinkSheetToFit(root: HTMLElement): void {
  * The copy counts as playing, so that it shows the marks and the headline of a run at the clip's speed. A clip can
  * outlast a lesson's step, so it leaves the lesson.
  */
-function showClipFrame(copy: Raftarium, { time, speed, beat }: ClipFrame): void {
-  if (beat === undefined) copy.seekBy(time - copy.playhead().time);
-  else copy.seekBeat(beat.event, beat.progress);
-  copy.store.setState({ playing: true, speed, tool: null });
+function showClipFrame(copy: Raftarium, { speed, beatEvent, ...position }: ClipFrame): void {
+  if (beatEvent === undefined) copy.seekBy(position.time - copy.playhead().time);
+  else copy.seekEvent(beatEvent);
+  copy.store.setState({ speed, tool: null });
+  copy.showAsPlaying(position);
 }
 
 /**

@@ -3,6 +3,7 @@ import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { currentStop } from '../../store/scenario-stops.js';
 import { partsHiddenByLesson } from '../../store/lesson-view.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
+import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';
 import { chooseHeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
@@ -55,6 +56,7 @@ export function PictureContent({
       {subject === 'all' && (
         <section className="sentence">
           <PictureHeadline />
+          <FastForwardNote />
         </section>
       )}
       {shows('stage') && <Stage />}

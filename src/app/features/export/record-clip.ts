@@ -52,7 +52,10 @@ export async function recordClip(
       drawFrame(frames[Math.round(fraction * (frames.length - 1))]),
     );
     for (const [i, frame] of frames.entries()) {
-      await drawFrame(frame);
+      // Waiting lets the page respond while a frame repeats.
+      if (frame === frames[i - 1]) await new Promise((resolve) => setTimeout(resolve));
+      else await drawFrame(frame);
+      signal.throwIfAborted();
       await encoder.add();
       onProgress?.((i + 1) / frames.length);
     }

@@ -53,8 +53,8 @@ export function openSequel(raftarium: Raftarium): void {
   openRelatedScenario(raftarium, sequel.name);
   raftarium.setEarlierScenarios([...state.earlierScenarios, state.subject.name]);
   if (sequel.kind === 'next') return;
-  // Both endings are the same up to (c), the third stop.
-  const shared = activeStops(raftarium.store.getState()).find(({ number }) => number === 3);
+  // Both endings are the same up to (c), the fourth stop.
+  const shared = activeStops(raftarium.store.getState()).find(({ number }) => number === 4);
   if (shared !== undefined) raftarium.goToStop(shared);
   raftarium.playToNextStop();
 }

@@ -3,6 +3,7 @@ import type { AppState } from '../../store/app-state.js';
 import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/live-cluster/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
 import { useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { chooseHeadlineKind, type HeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { HeadlineOfKind } from './headline-of-kind.js';
@@ -36,7 +37,7 @@ export function HeadlineBar() {
       <Suspense fallback={WRITTEN_KINDS.has(name) ? null : <CurrentEventHeadline />}>
         <HeadlineOfKind name={name} />
       </Suspense>
-      <Suspense>{followsScenario && <ScenarioButtons />}</Suspense>
+      <Suspense>{followsScenario ? <ScenarioButtons /> : <FastForwardNote />}</Suspense>
       <Suspense>{isLive && <LiveActionErrorNotice />}</Suspense>
       <Suspense>{isLive && <LiveClusterButtons />}</Suspense>
       <Suspense>{useAppState(isLesson) && <LessonControls />}</Suspense>

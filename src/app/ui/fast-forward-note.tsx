@@ -1,0 +1,15 @@
+import { FastForward } from 'lucide-react';
+import { betweenStopsWords } from '../../i18n/catalogs/between-stops.js';
+import { useAppState, useCatalogWords } from './app-context.js';
+import './fast-forward-note.css';
+
+/** Shown while a scenario hurries through routine events. */
+export function FastForwardNote() {
+  const words = useCatalogWords(betweenStopsWords);
+  if (!useAppState((state) => state.isFastForwarding)) return null;
+  return (
+    <span className="fast-forward">
+      <FastForward size="1em" fill="currentColor" aria-hidden="true" /> {words.fastForward}
+    </span>
+  );
+}
