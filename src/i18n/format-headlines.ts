@@ -10,6 +10,7 @@ import { bugAndRealNodePhrases } from './describe/bugs-and-real-nodes.js';
 import { capabilitySituationPhrases } from './describe/capability-situations.js';
 import { snapshotPhrases } from './describe/snapshots.js';
 import { violationHeadlinePhrases } from './describe/violations.js';
+import type { BriefFormOf } from './describe/brief-forms.js';
 import { clientPhrases } from './describe/clients.js';
 import { runSettingPhrases } from './describe/run-settings.js';
 import { electionPhrases } from './describe/elections.js';
@@ -56,7 +57,9 @@ const bySituationKind = {
 
 const byOutcomeKind = { ...outcomePhrases, ...requestOutcomePhrases };
 
-export type FactPhrase = PhrasesReturnedBy<typeof byFactKind & typeof eventPhrases>;
+type FullFactPhrase = PhrasesReturnedBy<typeof byFactKind & typeof eventPhrases>;
+
+export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
 export type OutcomePhrase = PhrasesReturnedBy<typeof byOutcomeKind>;
 export type OpeningPhrase = PhrasesReturnedBy<{ opening: typeof openingPhrases }>;

@@ -67,7 +67,7 @@ test('Send is disabled while there is no leader, unless a server is chosen', asy
   };
   await sendTo('S1');
   await app.sendCommand('SET x = 5');
-  await expect(app.headline).toHaveText(factPattern('answers-no-leader', { node: 'S1' }));
+  await expect(app.headline).toHaveText(factPattern('rejects-request', { node: 'S1' }));
 
   await sendTo(words.faults.more.leader);
   await app.stepUntilLeader();

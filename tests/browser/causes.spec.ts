@@ -19,7 +19,7 @@ async function openAtCommit(app: RaftariumPage): Promise<{ leader: string; follo
 async function commitFirstEntry(app: RaftariumPage): Promise<void> {
   await app.stepUntilQuiet();
   await app.sendCommand('SET x = 5');
-  await app.stepUntil('headline', factPattern('commits', { to: 1 }));
+  await app.stepUntil('headline', factPattern('commits-entry', { to: 1 }));
 }
 
 /** Presses Escape, and checks that no highlight remains. */
@@ -71,7 +71,7 @@ test.describe('Causes', () => {
     );
     await expect(backButton(app)).toBeDisabled();
     await causeSteps(app).first().getByRole('button').click();
-    await expect(app.headline).toContainText(factPattern('commits', { to: 1 }));
+    await expect(app.headline).toContainText(factPattern('commits-entry', { to: 1 }));
     expect(await app.time()).toBe(commitTime);
     await expectNoAxeViolations(page, 'panel', '.panel');
     await closeCauses(app);
@@ -116,7 +116,7 @@ test.describe('Causes', () => {
     await app.waitForFrame();
     const mark = (await page.locator('.timeline-marks circle').last().boundingBox())!;
     await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
-    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
+    await expect(app.headline).toHaveText(factPattern('commits-entry', { to: 1 }));
     expect(await app.time()).toBe(commitTime);
     await page.getByRole('button', { name: words.page.headline.ask }).click();
     await expect(causeSteps(app)).toHaveCount(3);
@@ -164,7 +164,7 @@ test.describe('Causes', () => {
       .getByRole('button', { name: new RegExp(`S\\d ${words.spaceTime.events.commit(1)}`) })
       .locator('.target')
       .click();
-    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
+    await expect(app.headline).toHaveText(factPattern('commits-entry', { to: 1 }));
     await expect(page.locator('.way.lit')).toHaveCount(2);
     await page.keyboard.press('v');
     await closeCauses(app);
@@ -231,7 +231,7 @@ test.describe('The cluster as one node knows it', () => {
     await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
     await expect(nodeViewButton(app, one)).toHaveAttribute('aria-pressed', 'true');
     await app.exitButton.click();
-    await expect(app.headline).toContainText(factPattern('commits', { to: 1 }));
+    await expect(app.headline).toContainText(factPattern('commits-entry', { to: 1 }));
   });
 
   test('shows only what the node has learned from messages', async ({ app, page }) => {

@@ -184,7 +184,7 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await page.keyboard.press('Escape');
   await app.sendCommand('SET x = 5');
   await app.commandField.blur();
-  await app.stepUntil('sentence', clientReplyText(1, '5'));
+  await app.stepUntil('sentence', clientReplyText('5'));
   await expect(app.entries(frozen)).toHaveCount(0);
   await app.filterStory();
   await expect(app.feed).toContainText(storyPattern('is-held', { receiver: frozen }));
@@ -249,7 +249,7 @@ test('Delivering messages by hand elects a leader and commits an entry while tim
   await pressFirst(deliverThis(`S3 → S2, ${append.yes}`));
   await pressFirst(deliverThis(`S2 → S3, ${append.entries(1)}`));
   await pressFirst(deliverThis(`S3 → S2, ${append.yes}`));
-  await expect(app.headlineRegion).toContainText(clientReplyText(1, '5'));
+  await expect(app.headlineRegion).toContainText(clientReplyText('5'));
   await expect(app.entry('S2', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
   // A click on a node makes its timer expire.
   await app.node('S2').click();

@@ -104,7 +104,7 @@ test.describe('The page attached to a real cluster', () => {
     // The client can have its reply before the display, which is a little behind, shows the commit.
     await expect(async () => {
       await page.keyboard.press('Shift+C');
-      await expect(app.headline).toContainText(factPattern('commits'), { timeout: 1000 });
+      await expect(app.headline).toContainText(factPattern('commits-entry'), { timeout: 1000 });
     }).toPass();
     await expect(liveButton(page)).toHaveAttribute('aria-pressed', 'false');
     const committed = await app.headline.innerText();

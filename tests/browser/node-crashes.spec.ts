@@ -47,7 +47,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
     words.log.votes.won(leader),
   );
   await app.sendCommand('SET x = 7');
-  await app.stepUntil('sentence', clientReplyText(2, '7'));
+  await app.stepUntil('sentence', clientReplyText('7'));
 
   // It returns as a follower with its old log.
   await app.selectNode(oldLeader);

@@ -46,7 +46,7 @@ test.describe('Prediction mode', () => {
       .getByRole('button', { name: words.predict.outcomes.quorum['steps-down'] })
       .click();
     await expect(panel(page)).toContainText(words.predict.right);
-    await expect(app.headline).toContainText(factPattern('steps-down-alone'));
+    await expect(app.headline).toContainText(factPattern('leader-steps-down'));
   });
 
   test('works with the keyboard alone', async ({ app, page }) => {

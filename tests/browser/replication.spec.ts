@@ -36,13 +36,10 @@ test('The leader stores a request, replicates it and commits it, and the followe
   await expect(app.clients).toHaveText(textPattern(words.clients.waits));
 
   // Its reply makes a majority: the leader commits, applies the entry and answers the client.
-  await app.stepUntil(
-    'headline',
-    factPattern('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
-  );
+  await app.stepUntil('headline', factPattern('commits-entry', { node: leader, to: 1 }));
   await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
   await expect(app.entry(first, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-  await expect(app.headlineRegion).toContainText(clientReplyText(1, '5'));
+  await expect(app.headlineRegion).toContainText(clientReplyText('5'));
   await expect(app.panel.getByRole('definition')).toHaveText('5');
   await expect(app.panel.getByRole('term')).toHaveText(/^x/);
   await expect(app.nodeField('commitIndex')).toHaveText('commitIndex1');

@@ -155,7 +155,7 @@ test('A single node elects itself at once and commits alone', async ({ app }) =>
   await expect(app.nodes()).toHaveCount(1);
   await app.stepUntil('headline', factPattern('wins', { node: 'S1', votes: 1, clusterSize: 1 }));
   await app.sendCommand('SET x = 5');
-  await expect(app.headlineRegion).toContainText(clientReplyText(1, '5'));
+  await expect(app.headlineRegion).toContainText(clientReplyText('5'));
   await expect(app.entry('S1', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
   await expect(app.inFlight()).toHaveCount(0);
 });
@@ -187,11 +187,8 @@ test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', as
   await app.advance(60);
   await expect(app.cluster).toContainText(words.page.stage.noMessages);
   await app.sendCommand('SET x = 5');
-  await app.stepUntil(
-    'headline',
-    factPattern('commits', { to: 1, copies: needed, clusterSize: nodes }),
-  );
-  await expect(app.headlineRegion).toContainText(clientReplyText(1, '5'));
+  await app.stepUntil('headline', factPattern('commits-entry', { to: 1 }));
+  await expect(app.headlineRegion).toContainText(clientReplyText('5'));
 });
 
 test('Changed latency and loss apply to the next messages of the same run', async ({ app }) => {

@@ -37,7 +37,7 @@ test.describe('Time travel', () => {
     await page.keyboard.press('Shift+E');
     await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
     await page.keyboard.press('c');
-    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
+    await expect(app.headline).toHaveText(factPattern('commits-entry', { to: 1 }));
     const committedAt = await app.time();
     await page.keyboard.press('Shift+A');
     expect(await app.time()).toBeLessThan(committedAt);

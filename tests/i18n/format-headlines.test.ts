@@ -7,6 +7,7 @@ import { enSnapshotHeadlines } from '../../src/i18n/en/headlines/snapshots.js';
 import { enViolationHeadlines } from '../../src/i18n/en/headlines/violations.js';
 import { enCapabilityNames } from '../../src/i18n/en/capability-names.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
+import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
 import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
 import { enBugNames } from '../../src/i18n/en/bug-names.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
@@ -19,6 +20,7 @@ describe('The headline texts', () => {
   it('define each key in only one file, so that no text replaces another', () => {
     const keys = [
       enFactHeadlines,
+      enBriefHeadlines,
       enSituationHeadlines,
       enLeadershipHeadlines,
       enMembershipHeadlines,

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../src/core/history/moment.js';
 import { findDiskProblems } from '../../src/core/safety/disk-problems.js';
-import { findLeader, type World } from '../../src/core/simulation/world.js';
+import { findLeader, linkName, type World } from '../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { witnessWords } from '../../src/i18n/catalogs/witness.js';
 import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
@@ -95,6 +95,15 @@ function roundIn({ worldAt, facts }: Replay, since: number, at: number) {
   return { ...round, id, before, after, en: en!, zh: zh! };
 }
 
+/** Adds the sentence about the leader's cut links, if it has any. */
+function withCutIn(world: World, language: 'en' | 'zh', text = ''): string {
+  const [words, leader] = [witnessWords[language], findLeader(world)!.id];
+  const ids = world.servers
+    .map(({ id }) => id)
+    .filter((id) => world.cuts.includes(linkName(leader, id)));
+  return ids.length === 0 ? text : words.join(text, words.cutOff(leader, ids)).trim();
+}
+
 /** Compares the sentences of each stop with those of the round that the engine played. */
 function expectTrueStops({ subject }: ScenarioDocument, played: Replay) {
   const stops = subject?.stops ?? [];
@@ -103,7 +112,10 @@ function expectTrueStops({ subject }: ScenarioDocument, played: Replay) {
     expect(stop).toMatchObject({
       name: { en: witnessWords.en.roundName(id, term), zh: witnessWords.zh.roundName(id, term) },
       title: { en: en.title, zh: zh.title },
-      why: { en: en.why, zh: zh.why },
+      why: {
+        en: withCutIn(played.worldAt(stop.at), 'en', en.why),
+        zh: withCutIn(played.worldAt(stop.at), 'zh', zh.why),
+      },
     });
   }
 }
@@ -134,7 +146,11 @@ function expectedFutureStops(
     };
     if (String(before.map(toText)) === String(after.map(toText))) return [win];
     const losers = lost ? losersBetween(before, after, lost) : [];
-    const done = { at: end, title: words.leads(id, term), why: en.why };
+    const done = {
+      at: end,
+      title: words.leads(id, term),
+      why: withCutIn(worldAt(end), 'en', en.why),
+    };
     if (!lost || losers.length === 0) return [win, done];
 
     const losersAfter = (at: number) => losersBetween(before, logsIn(worldAt(at + 1)), lost);
@@ -148,7 +164,11 @@ function expectedFutureStops(
       conflict,
     );
     const overwritten = words.overwritten(lost, losers.map(serverName));
-    return [win, { at, title, why }, { ...done, why: `${en.why} ${overwritten}` }];
+    return [
+      win,
+      { at, title, why },
+      { ...done, why: withCutIn(worldAt(end), 'en', `${en.why} ${overwritten}`) },
+    ];
   });
 }
 

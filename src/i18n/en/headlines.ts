@@ -5,6 +5,7 @@ import { enMembershipHeadlines } from './headlines/members.js';
 import { enBugAndRealNodeHeadlines } from './headlines/bugs-and-real-nodes.js';
 import { enSnapshotHeadlines } from './headlines/snapshots.js';
 import { enViolationHeadlines } from './headlines/violations.js';
+import { enBriefHeadlines } from './headlines/brief.js';
 import { enFactHeadlines } from './headlines/facts.js';
 import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
@@ -15,6 +16,7 @@ import { enSituationHeadlines } from './headlines/situations.js';
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
 export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enFactHeadlines,
+  ...enBriefHeadlines,
   ...enSituationHeadlines,
   ...enOpeningHeadlines,
   ...enOutcomeHeadlines,

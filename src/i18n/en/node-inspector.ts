@@ -25,7 +25,7 @@ export const enNodeInspector = {
   heartbeat: 'heartbeat',
   timeLeft: (left: string, ms: number) => `${left} of ${formatMs(ms)} ms`,
   machine: 'Its values',
-  machineEmpty: 'nothing applied yet',
+  machineEmpty: 'no values in memory',
   none: 'none',
   panic: 'It crashed because of an error in its code:',
   offNotVoter: 'off: not a voter',

@@ -15,6 +15,7 @@ export const enWitness: WitnessWords = {
   watch: 'This is one of many possible runs.',
   timers: 'A script starts the elections, so the timers are set to a minute.',
   overwritten: (entry, servers) => `This overwrites the ${entryName(entry)} on ${list(servers)}.`,
+  cutOff: (leader, servers) => `${leader} is now cut off from ${list(servers)}.`,
   join: (first, second) => `${first} ${second}`,
   roundName: (leader, term) => `${leader} leads term ${term}`,
   winName: (leader, term) => `${leader} wins term ${term}`,

@@ -5,6 +5,7 @@ import { zhMembershipHeadlines } from './headlines/members.js';
 import { zhBugAndRealNodeHeadlines } from './headlines/bugs-and-real-nodes.js';
 import { zhSnapshotHeadlines } from './headlines/snapshots.js';
 import { zhViolationHeadlines } from './headlines/violations.js';
+import { zhBriefHeadlines } from './headlines/brief.js';
 import { zhFactHeadlines } from './headlines/facts.js';
 import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
@@ -15,6 +16,7 @@ import { zhSituationHeadlines } from './headlines/situations.js';
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
 export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhFactHeadlines,
+  ...zhBriefHeadlines,
   ...zhSituationHeadlines,
   ...zhOpeningHeadlines,
   ...zhOutcomeHeadlines,

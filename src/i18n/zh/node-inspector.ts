@@ -25,7 +25,7 @@ export const zhNodeInspector: NodeInspectorWords = {
   heartbeat: '心跳',
   timeLeft: (left, ms) => `${left} / ${formatMs(ms)} 毫秒`,
   machine: '它的键值',
-  machineEmpty: '尚未应用任何条目',
+  machineEmpty: '内存中没有键值',
   none: '无',
   panic: '该服务器因自身代码出错而崩溃：',
   offNotVoter: '未计时：非投票成员',

@@ -13,6 +13,7 @@ export const zhWitness: WitnessWords = {
   watch: '这是许多可能的运行之一。',
   timers: '选举计时器设为一分钟，因此由脚本决定谁发起选举。',
   overwritten: (entry, servers) => `这覆盖了 ${servers.join('、')} 上${entryName(entry)}。`,
+  cutOff: (leader, servers) => `现在 ${leader} 已与 ${servers.join('、')} 隔离。`,
   join: (first, second) => first + second,
   roundName: (leader, term) => `任期 ${term} 的领导者 ${leader}`,
   winName: (leader, term) => `${leader} 在任期 ${term} 当选`,

@@ -34,6 +34,8 @@ export interface PlayedRound extends Round {
   readonly at: number;
   readonly overwrites: readonly Overwrite[];
   readonly logsBefore: TermLogs;
+  /** The servers that its leader cannot reach at the end. */
+  readonly cutOff: readonly number[];
 }
 
 /** Plays rounds in the engine, from empty disks, with timeouts, partitions, crashes and short requests. */
@@ -128,7 +130,10 @@ export class WitnessPlayer {
       return currentTerm === term && votedFor === serverName(leader);
     });
     const overwrites = this.#replicate(round);
-    return { ...round, voters, logsBefore, wonAt, overwrites, at: this.pause() };
+    const cutOff = this.#servers.filter((server) =>
+      this.script.world.cuts.includes(linkName(serverName(leader), serverName(server))),
+    );
+    return { ...round, voters, logsBefore, wonAt, overwrites, cutOff, at: this.pause() };
   }
 
   /** The leader appends its entries one by one, and loses each follower that has all that it should get. */

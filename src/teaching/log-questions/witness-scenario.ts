@@ -43,6 +43,7 @@ export interface WitnessWords {
   readonly watch: string;
   readonly timers: string;
   readonly overwritten: (entry: EntryId, servers: readonly string[]) => string;
+  readonly cutOff: (leader: string, servers: readonly string[]) => string;
   /** Puts one sentence after another. */
   readonly join: (first: string, second: string) => string;
   readonly roundName: (leader: string, term: number) => string;
@@ -96,7 +97,8 @@ export function scenarioFromRounds(
   const stopAfter = (round: PlayedRound) =>
     stopOf(round.at, (words) => ({
       name: words.roundName(serverName(round.leader), round.term),
-      ...words.round(round),
+      title: words.round(round).title,
+      why: withCut(words, round, words.round(round).why),
     }));
   const lostEntry = future?.goal.kind === 'lose' ? future.goal.entry : null;
   const futureStopsOf = (round: PlayedRound): ScenarioStop[] =>
@@ -135,6 +137,12 @@ export function scenarioFromRounds(
       end: { ...end, expect: claimsOfLogs(logs) },
     },
   };
+}
+
+/** The picture at the end of a round shows the partition that kept the leader's entries from spreading. */
+function withCut(words: WitnessWords, { leader, cutOff }: PlayedRound, text: string): string {
+  if (cutOff.length === 0) return text;
+  return words.join(text, words.cutOff(serverName(leader), cutOff.map(serverName))).trim();
 }
 
 function titleOf({ titles }: WitnessWords, goal: WitnessGoal | undefined): string {
@@ -217,7 +225,11 @@ function replicationOf(round: PlayedRound, lostEntry: EntryId | null): RoundMome
       return {
         name: words.roundName(leader, round.term),
         title: words.leads(leader, round.term),
-        why: isOverwritten ? words.join(why, words.overwritten(lostEntry, losers)) : why,
+        why: withCut(
+          words,
+          round,
+          isOverwritten ? words.join(why, words.overwritten(lostEntry, losers)) : why,
+        ),
       };
     },
   };

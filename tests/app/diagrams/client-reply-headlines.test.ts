@@ -43,13 +43,13 @@ it('The headline names the snapshot when installing it ends the waiting requests
   const moment = replyAfterHealing({ at: 200, command: { do: 'compact', node: 'S2' } });
   const { title, why } = headlineForMoment(moment, en);
   expect(title).toMatch(factPattern('installs-snapshot'));
-  expect(why).toMatch(factPattern('answers-unknown'));
+  expect(why).toMatch(factPattern('replies-to-several', { node: 'S1', count: 2 }));
 });
 
 it('The headline does not repeat itself when two clients get the same reply', () => {
   const moment = replyAfterHealing();
   const replies = moment.world.event.facts.filter(({ kind }) => kind === 'client-answered');
   const { title, why } = headlineForMoment(moment, en, replies);
-  expect(title).toMatch(factPattern('answers-overwritten'));
+  expect(title).toMatch(factPattern('replies-overwritten'));
   expect(why).not.toContain(title);
 });

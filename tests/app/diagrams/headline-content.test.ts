@@ -45,13 +45,10 @@ describe('The headline', () => {
     let moment = run.at(0, 0);
     while (!moment.world.event.facts.some(({ kind }) => kind === 'client-answered'))
       moment = run.next(0, moment);
-    const [commit, reply] = ['committed', 'client-answered'].map((kind) =>
-      formatFactHeadline(
-        en.facts,
-        moment.world.event.facts.find((fact) => fact.kind === kind) as Fact,
-      ),
-    );
-    expect(everyEventAt(moment).why).toBe(`${commit?.why} ${reply?.title}`);
+    expect(everyEventAt(moment)).toMatchObject({
+      title: 'S3 commits entry 1.',
+      why: `${en.facts.texts['commit-rule']} S3 replies to the client with the value 1.`,
+    });
   });
 
   it.each([
@@ -86,12 +83,8 @@ describe('The headline', () => {
     ] as const;
     const arrival = step(playFor(createFirstMoment({ seed: 1, agenda }), 290));
     const reply = step(arrival);
-    expect(headlineForMoment(arrival, en).title).toMatch(
-      factPattern('has-already', { entries: 1 }),
-    );
-    expect(headlineForMoment(reply, en).title).toMatch(
-      factPattern('hears-from', { matchIndex: 1 }),
-    );
+    expect(headlineForMoment(arrival, en).title).toMatch(factPattern('keeps-log'));
+    expect(headlineForMoment(reply, en).title).toMatch(factPattern('hears-nothing-new'));
     expect(findPreviousStepEvent(reply)).toBe(arrival.world.events);
     expect(reply.feed.slice(reply.feed.length - 1).map(({ at }) => at)).toEqual([294, 318]);
   });
@@ -108,7 +101,7 @@ describe('The headline', () => {
       headline = headlineForMoment(moment, en);
       if (moment.world.time > 250) break;
     }
-    const decidingTitles = [factPattern('votes-for'), factPattern('voted-for-another')];
+    const decidingTitles = [factPattern('votes-for'), factPattern('denies-vote')];
     expect(decidingTitles.some((title) => title.test(headline.title))).toBe(true);
   });
 
@@ -129,7 +122,7 @@ describe('The headline', () => {
     const { title } = formatFactHeadline(words.facts, fact);
     const headline = headlineForMoment(tip, words);
     expect(headline.title).toBe(words.headline.several(title, ['S3', 'S4']));
-    expect(headline.why).toBe(
+    expect(headline.why?.replace(/。$/, '')).toBe(
       formatSituationHeadline(words.facts, classifySituation(tip.world)).title,
     );
   });

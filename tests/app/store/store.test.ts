@@ -93,10 +93,10 @@ describe('The store', () => {
     const raftarium = createStore();
     stepUntil(raftarium, () => findLeader(worldOf(raftarium)) !== null);
     for (const [command, reply] of [
-      ['set x=5', '200, index 1, value 5'],
-      ['GET x', '200, index 2, value 5'],
-      ['DEL x', '200, index 3, value 5'],
-      ['GET x', '200, index 4, no value'],
+      ['set x=5', 'the value 5'],
+      ['GET x', 'the value 5'],
+      ['DEL x', 'the value 5'],
+      ['GET x', 'no value'],
     ] as const) {
       raftarium.sendClientRequest(command);
       stepUntil(raftarium, () => raftarium.store.getState().clientRequest?.answer !== null);

@@ -15,9 +15,9 @@ export const logCellName = (
   state: keyof typeof log.states,
 ): string => log.cell(index, command, term, log.states[state]);
 
-/** The reply to a client: `200, index 1, value 5`. */
-export const clientReplyText = (index: number, result: string | null): string =>
-  `200, index ${index}, ${result === null ? 'no value' : `value ${result}`}`;
+/** The headline's words for the reply to a client. */
+export const clientReplyText = (result: string): string =>
+  `replies to the client with the value ${result}`;
 
 /** A range of one entry in captions. */
 export const singleIndexPhrase = (last: number) => phrase('one-index', { last });

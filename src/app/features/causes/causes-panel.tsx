@@ -129,7 +129,9 @@ function CauseItem({
   isCurrent,
 }: Props & { readonly step: CausalStep; readonly isCurrent: boolean }) {
   const { raftarium } = useApp();
+  const { facts } = useWords();
   const { event, at, leads, ends } = step;
+  const reason = event === chain.effect && chain.fact && formatFactHeadline(facts, chain.fact).why;
   const button = useRef<HTMLButtonElement>(null);
   const wasCurrent = useRef(isCurrent);
   // Don't scroll when the panel opens, because a violation above the list must be seen first.
@@ -149,6 +151,7 @@ function CauseItem({
       <b className="cause-number">{causeNumberOf(chain, event)}</b>
       <span className="what">
         <CauseSentence step={step} words={words} />
+        {reason && <small className="reason">{reason}</small>}
         {leads.map((lead) => (
           <small key={`${lead.to} ${lead.way.by}`}>
             <b>→ {causeNumberOf(chain, lead.to)}</b> {describeLink(lead, words)}

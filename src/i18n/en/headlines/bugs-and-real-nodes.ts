@@ -21,7 +21,7 @@ export const enBugAndRealNodeHeadlines = {
   'tail-kept-wrong':
     'There is a conflict: correct Raft would also delete every entry that follows.',
   'no-match-wrong':
-    'It does not have the leader’s entry at prevLogIndex {prevLogIndex}: correct Raft would reject this request.',
+    'It does not have the leader’s entry {prevLogIndex}: correct Raft would reject this request.',
   'stored-already-wrong':
     'It appends entries that it already has: correct Raft appends only new ones.',
   'refused-wrong':
@@ -34,7 +34,7 @@ export const enBugAndRealNodeHeadlines = {
   'too-few-copies-wrong':
     'That is not a majority: correct Raft would not mark it as committed yet.',
   'commits-beyond-wrong':
-    'The leader’s commitIndex was {leaderCommit}, but its request confirms the log only up to index {vouched}. Correct Raft would mark nothing past that index as committed.',
+    'The leader had committed up to entry {leaderCommit}, but its request confirms the log only up to index {vouched}. Correct Raft would mark nothing past that index as committed.',
 
   'no-line-edited': 'Every server follows Figure 2 again.',
   'line-edited': 'Every server now follows Figure 2 with one line changed.',
@@ -51,8 +51,9 @@ export const enBugAndRealNodeHeadlines = {
   'empty-log': 'empty log',
   'so-many-entries': '{entries} {entries|entry|entries}',
   'begins-empty': 'It starts with no saved state.',
-  'starts-with': 'Its log ends at index {entries}, and its commitIndex is {commitIndex}.',
-  'saves-commit-index': 'Unlike Figure 2, this implementation saves commitIndex on disk.',
+  'starts-with':
+    'Its log ends at index {entries}, and is marked as committed up to entry {commitIndex}.',
+  'saves-commit-index': 'Unlike Figure 2, this implementation saves that mark on disk.',
   'out-of-reach': '{node} cannot be reached.',
   'process-or-way-gone': 'Either its process or the connection is down.',
   'shown-as-last-seen': 'Its last known state is shown.',

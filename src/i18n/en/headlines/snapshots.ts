@@ -16,7 +16,7 @@ export const enSnapshotHeadlines = {
     '{node} ignores {leader}’s snapshot, which ends at index {lastIncludedIndex}.',
   'snapshot-is-old': 'Its commitIndex is already {commitIndex}, so the snapshot has nothing new.',
   'snapshot-new-wrong':
-    'Its commitIndex is only {commitIndex}: correct Raft would install the snapshot.',
+    'It knows of commits only up to entry {commitIndex}: correct Raft would install the snapshot.',
   'installs-snapshot': '{node} installs {leader}’s snapshot, up to index {lastIncludedIndex}.',
   'loses-log-to-snapshot':
     '{node} wrongly replaces its log with a snapshot up to index {lastIncludedIndex}.',

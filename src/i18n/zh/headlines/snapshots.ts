@@ -13,7 +13,7 @@ export const zhSnapshotHeadlines = {
   'snapshot-term-over': '{node} 拒绝 {leader} 的快照：任期 {term} 已过时',
   'ignores-snapshot': '{node} 忽略 {leader} 发来的快照（到索引 {lastIncludedIndex} 为止）',
   'snapshot-is-old': '它的 commitIndex 已经是 {commitIndex}，快照里没有新的内容。',
-  'snapshot-new-wrong': '它的 commitIndex 只有 {commitIndex}；正确的 Raft 会安装这份快照。',
+  'snapshot-new-wrong': '它只知道日志已提交到索引 {commitIndex}；正确的 Raft 会安装这份快照。',
   'installs-snapshot': '{node} 安装 {leader} 发来的快照（到索引 {lastIncludedIndex} 为止）',
   'loses-log-to-snapshot': '{node} 错误地丢弃日志，换成了快照（到索引 {lastIncludedIndex} 为止）。',
   'keeps-newer': '它存有快照涵盖的最后一个条目，所以保留其后的 {kept} 个条目。',

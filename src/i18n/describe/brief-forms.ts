@@ -1,0 +1,120 @@
+import type { Fact } from '../../core/simulation/facts.js';
+import { clientPhrases } from './clients.js';
+import { phrase, type Phrase } from '../phrases.js';
+
+/**
+ * A fact's full sentences give the compared values and the paper's field names, for Why?, Inspect and Story. The
+ * headline has a verdict beside it, so it uses these replacements: who did what, then Raft's rule.
+ */
+const BRIEF_FORMS = {
+  // Elections
+  'vote-was-free': ['vote-rule'],
+  'vote-term-over': ['denies-vote'],
+  'voted-for-itself': ['denies-vote'],
+  'voted-for-another': ['denies-vote'],
+  'log-behind': ['denies-vote'],
+  'is-in-term': ['old-term-rule'],
+  'says-its-term': ['old-term-rule'],
+  'logs-ended': [],
+  'later-log': ['last-term-rule'],
+  'longer-log': ['log-length-rule'],
+  'would-vote-because': ['pre-vote-rule'],
+  'would-not-vote-term': ['denies-pre-vote', 'pre-vote-term-rule'],
+  'would-not-vote-leads': ['denies-pre-vote'],
+  'would-not-vote-hears': ['denies-pre-vote'],
+  'would-not-vote-log': ['denies-pre-vote'],
+  'ignores-as-leader': ['ignores-candidate'],
+  'ignores-for-leader': ['ignores-candidate'],
+  'steps-down': ['leader-steps-down'],
+  'steps-down-alone': ['leader-steps-down'],
+  'steps-down-removed': ['leader-steps-down'],
+  'was-in-term': [],
+  'higher-term-wins': ['new-term-rule'],
+  'led-until-committed': ['removed-leader-rule'],
+
+  // Logs
+  'append-term-over': ['rejects-message'],
+  'no-entry-there': ['rejects-message'],
+  'other-term-there': ['rejects-message'],
+  'snapshot-term-over': ['rejects-message'],
+  'log-empty-so-earlier': ['mismatch-rule'],
+  'last-index-so-earlier': ['mismatch-rule'],
+  'so-earlier': ['mismatch-rule'],
+  'entry-before-matches': ['match-rule'],
+  'snapshot-matches': ['match-rule'],
+  'nothing-to-compare': ['first-entry-rule'],
+  'has-already': ['keeps-log'],
+  conflict: [],
+  'leader-log-wins': ['overwrite-rule'],
+  'next-index-lowered': ['goes-back'],
+  'refused-from': ['retry-rule'],
+  'gets-from': [],
+  'hears-from': ['hears-nothing-new'],
+  'match-is-set': ['confirmation-rule'],
+  commits: ['commits-entry'],
+  'commits-alone': ['commits-entry'],
+  'commits-all': ['commits-up-to'],
+  'commits-among': ['commits-up-to'],
+  'majority-of-own-term': ['commit-rule'],
+  applied: [],
+  'commits-earlier': ['earlier-entries-rule'],
+  'both-majorities': ['joint-rule'],
+  'from-earlier-term': ['own-term-rule'],
+  'leader-commit': [],
+  'applies-up-to': ['apply-rule'],
+
+  // Snapshots
+  'snapshot-holds': ['snapshot-rule'],
+  'compacts-alone': [],
+  'entry-is-gone': ['send-snapshot-rule'],
+  'snapshot-is-old': ['old-snapshot-rule'],
+
+  // Clients
+  'notes-read-index': ['takes-read'],
+  'can-read': ['answers-read'],
+  'confirms-first': ['read-rule'],
+  'nothing-newer': ['read-rule'],
+  'knows-no-commit': ['first-read-rule'],
+  'executed-before': ['session-rule'],
+  'has-other-number': ['session-rule'],
+  'answers-value': ['replies-value'],
+  'answers-no-value': ['replies-no-value'],
+  'answers-no-leader': ['rejects-request', 'leader-rule'],
+  'answers-not-leader': ['rejects-request', 'leader-rule'],
+  'answers-transferring': ['rejects-request', 'handover-rule'],
+  'answers-old-sequence': ['rejects-request'],
+  'answers-overwritten': ['replies-overwritten'],
+  'answers-unreachable': ['replies-unreachable'],
+  'answers-unknown': ['replies-unknown'],
+} as const;
+
+type Forms = typeof BRIEF_FORMS;
+
+/** A replacement has the values of the phrase that it replaces. */
+type Replacement<Full extends Phrase, Key extends keyof Forms> = ReturnType<
+  typeof phrase<Forms[Key][number], Extract<Full, { text: Key }>['values']>
+>;
+
+export type BriefFormOf<Full extends Phrase> =
+  | { [Key in keyof Forms]: Replacement<Full, Key> }[keyof Forms]
+  | Phrase<'replies-to-several', { readonly node: string; readonly count: number }>;
+
+/** The headline's form of the phrases about a fact. */
+export function briefPhrases(fact: Fact, phrases: readonly Phrase[]): readonly Phrase[] {
+  // The verdict on a bug has no reason, and the server did not follow the rule.
+  if ('despite' in fact && fact.despite !== undefined) return phrases;
+  const forms: Partial<Record<string, readonly string[]>> = BRIEF_FORMS;
+  return phrases.flatMap(({ text, values }) =>
+    (forms[text] ?? [text]).map((key) => phrase(key, values)),
+  );
+}
+
+/** One sentence for all of an event's replies to clients. */
+export function clientReplyPhrases(facts: readonly Fact[]): readonly Phrase[] {
+  const endings = facts.filter((fact) => fact.kind === 'client-answered');
+  const replies = endings.filter(({ answer }) => !('failure' in answer));
+  const [first] = replies;
+  return first !== undefined && replies.length > 1
+    ? [phrase('replies-to-several', { node: first.node, count: replies.length })]
+    : endings.flatMap((fact) => briefPhrases(fact, clientPhrases[fact.kind](fact)).slice(0, 1));
+}

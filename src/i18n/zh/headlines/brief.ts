@@ -1,0 +1,56 @@
+/** Titles without their reason, and Raft's rules. A rule says what a server must do, so no bug makes it false. */
+export const zhBriefHeadlines = {
+  // Elections
+  'denies-vote': '{node} 拒绝在任期 {term} 投票给 {candidate}',
+  'denies-pre-vote': '{node} 不愿投票给 {candidate}',
+  'ignores-candidate': '{node} 不理会 {candidate} 的投票请求',
+  'leader-steps-down': '{node} 退位',
+  'vote-rule': '每台服务器在一个任期内只有一票，且只投给日志至少和自己一样新的候选人。',
+  'pre-vote-rule': '只有最近没收到领导者的消息，且候选人的日志够新，服务器才可以同意。',
+  'pre-vote-term-rule': '预投票的任期必须高于投票者当前的任期。',
+  'last-term-rule': '候选人的日志必须至少和投票者的一样新，首先比较最后一个条目的任期。',
+  'log-length-rule': '最后一个条目的任期相同时，候选人的日志不能比投票者的短。',
+  'old-term-rule': '请求的任期低于自己的任期时，服务器一律拒绝。',
+  'new-term-rule': '服务器一旦得知更高的任期，就必须进入该任期，转为跟随者。',
+  'removed-leader-rule': '被移除的领导者要等到得知变更已提交才退位。',
+
+  // Logs
+  'rejects-message': '{node} 拒绝 {leader} 的消息',
+  'keeps-log': '{node} 没有存储新的条目',
+  'goes-back': '{node} 改从更早的条目开始向 {follower} 发送',
+  'hears-nothing-new': '{follower} 的应答没有给 {node} 带来新的信息',
+  'commits-entry': '{node} 提交条目 {to}',
+  'commits-up-to': '{node} 提交条目 {to} 及之前的全部条目',
+  'match-rule': '跟随者必须存有消息所衔接的前一个条目，才接受这条消息。',
+  'first-entry-rule': '日志开头之前没有条目，所以无需比较。',
+  'mismatch-rule': '跟随者必须存有消息所衔接的前一个条目，所以 {leader} 要从更早的条目重发。',
+  'retry-rule': '每被拒绝一次，领导者就往前回退，直到双方的日志匹配。',
+  'overwrite-rule': '从两份日志不一致的位置起，以领导者的为准。只允许未提交的条目这样丢失。',
+  'confirmation-rule': '应答只能确认到对应请求所涵盖的位置。',
+  'commit-rule': '领导者当前任期的条目，有多数派确认即可，不必等待更多应答。',
+  'earlier-entries-rule': '之前的条目随之提交。',
+  'joint-rule': '联合共识期间，新旧两组投票成员都必须有过半数同意。',
+  'own-term-rule': '旧任期的条目，领导者只能随本任期的条目一起标记为已提交。',
+  'apply-rule': '这是领导者在消息中告知的，{node} 随即把日志应用到条目 {to}。',
+
+  // Snapshots
+  'snapshot-rule': '保存好状态之后，服务器就可以丢弃已应用的条目。',
+  'send-snapshot-rule': '接下来该发的条目已被丢弃时，领导者改发快照。',
+  'old-snapshot-rule': '快照涵盖的条目若已知提交，服务器就不需要这份快照。',
+
+  // Clients
+  'takes-read': '{node} 收到读请求 {command}',
+  'answers-read': '{node} 应答 {command}',
+  'read-rule': '应答读请求之前，领导者必须确认自己没有被取代。',
+  'first-read-rule': '提交本任期的条目之前，领导者无法确定哪些条目已提交。',
+  'session-rule': '带序列号的请求最多生效一次，且不会在同一客户端更新的请求之后生效。',
+  'replies-value': '{node} 应答客户端：值为 {result}',
+  'replies-no-value': '{node} 应答客户端：没有值',
+  'replies-to-several': '{node} 应答了 {count} 个等待中的请求',
+  'rejects-request': '{node} 拒绝客户端的请求',
+  'replies-overwritten': '{node} 告诉客户端：条目已被覆盖',
+  'replies-unreachable': '{node} 告诉客户端：无法连接领导者',
+  'replies-unknown': '{node} 告诉客户端：结果未知',
+  'leader-rule': '请求必须交给领导者处理。',
+  'handover-rule': '转移领导权期间，领导者不接受请求。',
+} as const;

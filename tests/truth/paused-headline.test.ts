@@ -1,0 +1,79 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
+import { isRoutineFact } from '../../src/core/history/fact-priority.js';
+import { briefPhrases, clientReplyPhrases } from '../../src/i18n/describe/brief-forms.js';
+import { factHeadlinePhrases } from '../../src/i18n/format-headlines.js';
+import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
+import { en } from '../../src/i18n/en/words.js';
+import { zh } from '../../src/i18n/zh/words.js';
+import { SEED } from '../support/seed.js';
+import { situationPattern } from '../support/words.js';
+import { ClaimChecker } from './claim-checker.js';
+import { briefClaims } from './events/brief-headlines.js';
+import { knownRuns, randomRuns } from './runs.js';
+import { scenesOf } from './scene.js';
+
+const RUNS = Number(process.env['RUNS'] ?? 40);
+
+const FIELD_OR_STATUS = /\b[a-z]\w*(?:Index|Term|Commit|For|Applied)\b|[:：] ?(?:200|503)[,，]/;
+
+const checker = new ClaimChecker(briefClaims, en.facts);
+const headlines = new Set<string>();
+const titlesWhenStoring = new Set<string>();
+
+// Its length depends on `RUNS`, so it has no time limit.
+beforeAll(() => {
+  for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
+    for (const scene of scenesOf(worlds)) {
+      const { facts } = scene.after.event;
+      const phrases = [
+        ...facts.flatMap((fact) => briefPhrases(fact, factHeadlinePhrases(fact))),
+        ...clientReplyPhrases(facts),
+      ];
+      // truth.test.ts checks the phrases that have no brief form, and the values of all.
+      checker.check(
+        phrases.filter(({ text }) => text in enBriefHeadlines),
+        scene,
+        name,
+      );
+      if (facts.every(isRoutineFact) && scene.after.events % 7 !== 0) continue;
+      // Some bugs are named after a field.
+      if (scene.command('mistake') !== null) continue;
+      for (const words of [en, zh]) {
+        const { title, why = '' } = headlineForMoment(scene.moment!, words, facts);
+        headlines.add(`${title}\n${why}`);
+        if (facts.some((fact) => fact.kind === 'append-accepted' && fact.stored > 0))
+          titlesWhenStoring.add(title);
+      }
+    }
+  }
+}, 0);
+
+function repeatsSentence(text: string): boolean {
+  const sentences = text.split(/\.(?:\s|$)|[。\n]\s*/).filter((sentence) => sentence !== '');
+  return new Set(sentences).size < sentences.length;
+}
+
+describe('The paused headline', () => {
+  it('has no field names or status codes', () => {
+    expect([...headlines].filter((text) => FIELD_OR_STATUS.test(text))).toEqual([]);
+  });
+
+  it('repeats no sentence', () => {
+    expect([...headlines].filter(repeatsSentence)).toEqual([]);
+  });
+
+  it('does not deny progress at a new copy, which may commit its entry', () => {
+    const pattern = situationPattern('no-majority');
+    expect([...titlesWhenStoring].filter((title) => pattern.test(title))).toEqual([]);
+  });
+
+  it('has a claim for each brief sentence, and uses each', () => {
+    expect(checker.unmatched).toEqual([]);
+    expect(checker.results.filter(({ occurrences }) => occurrences === 0)).toEqual([]);
+  });
+
+  it('is true in every event', () => {
+    expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
+  });
+});
