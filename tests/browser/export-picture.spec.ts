@@ -93,14 +93,14 @@ async function downloadWith(page: Page, button: string): Promise<Buffer> {
   return readFile(await (await download).path());
 }
 
-test('A saved picture of a stop has its headline and its note, and no view that was not on the screen', async ({
+test('A saved picture of a stop has its headline and its verdict, and no view that was not on the screen', async ({
   app,
   page,
 }) => {
   await app.open('/scenario/figure-8/?play=no');
   await app.seek(684);
-  const [why, note] = [app.headlineRegion.locator('p'), page.locator('.beat-note')];
-  const shown = `${await why.textContent()} ${await note.textContent()}`.replace(
+  const [why, verdict] = [app.headlineRegion.locator('p'), page.locator('.log-verdict').first()];
+  const shown = `${await why.textContent()} ${await verdict.textContent()}`.replace(
     words.page.headline.ask,
     '',
   );

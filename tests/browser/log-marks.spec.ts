@@ -4,17 +4,17 @@ import { expect, test } from './support/fixtures.js';
 /** Stops with a count, a comparison of two logs, and an overwrite, in ms. */
 const FIGURE_8_STOPS = [463, 623, 684];
 
-/** The texts in the logs that a tick, a cross or the note covers, and whether the note leaves the logs. */
+/** The texts in the logs that a tick, a cross or a verdict covers, and the verdicts that leave their row or the logs. */
 function findCoveredTexts(log: Element): readonly string[] {
   const boxesOf = (element: Element) => {
     const range = document.createRange();
     range.selectNodeContents(element);
     return [...range.getClientRects()];
   };
-  const note = log.querySelector('.beat-note p');
+  const verdicts = [...log.querySelectorAll('.log-verdict p')];
   const marks = [
     ...Array.from(log.querySelectorAll('.badge circle'), (one) => one.getBoundingClientRect()),
-    ...(note === null ? [] : boxesOf(note)),
+    ...verdicts.flatMap(boxesOf),
   ];
   const covers = (a: DOMRect, b: DOMRect) =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
@@ -22,16 +22,22 @@ function findCoveredTexts(log: Element): readonly string[] {
   const covered = [...log.querySelectorAll('.log-row :is(code, small, b), .log-ends')]
     .filter((text) => boxesOf(text).some((box) => marks.some((mark) => covers(box, mark))))
     .map(({ textContent }) => textContent);
-  const overflows =
-    (note?.getBoundingClientRect().bottom ?? 0) > log.getBoundingClientRect().bottom + 1;
-  return overflows ? [...covered, 'the note leaves the logs'] : covered;
+  const misplaced = verdicts.filter((verdict) => {
+    const node = verdict.parentElement?.ariaLabel;
+    const row = [...log.querySelectorAll('.log-row')].find(
+      (one) => node && one.querySelector('.log-name')?.textContent.includes(node),
+    );
+    const [box, room] = [verdict.getBoundingClientRect(), (row ?? log).getBoundingClientRect()];
+    return box.top < room.top - 1 || box.bottom > room.bottom + 1;
+  });
+  return [...covered, ...misplaced.map(({ textContent }) => textContent)];
 }
 
 for (const [width, height] of [
   [1366, 625],
   [390, 664],
 ] as const) {
-  test(`Marks and notes cover no text, and move no row, at ${width} × ${height}`, async ({
+  test(`Marks and verdicts cover no text, and move no row, at ${width} × ${height}`, async ({
     app,
     page,
   }) => {
@@ -44,7 +50,7 @@ for (const [width, height] of [
     const before = await firstColumn();
     for (const time of FIGURE_8_STOPS) {
       await app.seek(time);
-      await expect(page.locator('.beat-note')).toBeVisible();
+      await expect(page.locator('.log-verdict').first()).toBeVisible();
       await expect(page.locator('.log .badge').first()).toBeVisible();
       expect(await page.locator('.log').evaluate(findCoveredTexts)).toEqual([]);
       expect(await firstColumn()).toEqual(before);

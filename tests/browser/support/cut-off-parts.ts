@@ -16,8 +16,8 @@ const PARTS = [
   ['.headline > *, .headline-actions > button', '.page > main'],
   ['.headline > *', '.sentence'],
   ['.log-row', '.log-rows'],
-  ['.beat-note.beside p', '.log-rows'],
-  ['.beat-note.below p', '.log-view'],
+  ['.log-verdict.beside p', '.log-rows'],
+  ['.log-verdict.below p', '.log-view'],
   ['.answers button', '.panel'],
   // Replies scroll in the panel.
   ['.answer-feedback :is(b, p), .seen', '.lesson-card'],
