@@ -57,6 +57,40 @@ describe('The clock', () => {
     expect(Math.abs(waitingMs(raftarium, 333) - ms)).toBeLessThanOrEqual(FRAME_MS);
   });
 
+  it.each([3, 5, 9])(
+    'waits for the request, one copy and the commit of a write on %i servers',
+    (size) => {
+      const raftarium = createRaftarium(
+        { ...DEFAULT_RUN_ORIGIN, nodes: size },
+        returningVisitorPreferences,
+      );
+      raftarium.seekBy(1100);
+      raftarium.play();
+      raftarium.sendClientRequest('SET x = 5');
+      const start = clock;
+      const waits = new Map<number, string | undefined>();
+      playUntil(raftarium, () => {
+        const { latest } = raftarium.store.getState().beat ?? {};
+        if (isInBeat(raftarium))
+          waits.set(raftarium.playhead().moment.world.events, latest?.fact.kind);
+        return latest?.fact.kind === 'committed';
+      });
+      expect([...waits.values()]).toEqual(['entry-stored', 'append-accepted', 'committed']);
+      expect(clock - start).toBeLessThan(6000);
+    },
+  );
+
+  it('waits 1.6 s for the user’s own request', () => {
+    const raftarium = freePlayAt(1100);
+    raftarium.play();
+    raftarium.sendClientRequest('SET x = 5');
+    expect(Math.abs(waitingMs(raftarium, 1101) - 1600)).toBeLessThanOrEqual(FRAME_MS);
+  });
+
+  it('waits until a new verdict can be read, even if its mark is quickly drawn', () => {
+    expect(waitingMs(scenarioAt('catch-up', 1156), 1158)).toBeGreaterThan(1200);
+  });
+
   it('does not wait for heartbeats', () => {
     expect(waitingMs(freePlayAt(1100), 2000)).toBe(0);
   });

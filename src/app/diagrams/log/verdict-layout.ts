@@ -25,7 +25,7 @@ interface VerdictLayout {
 }
 
 /** In em: the distance from the last column, and the free part of the commit column. */
-const ROOM_EM = { gap: 1, commit: 1.6 } as const;
+const ROOM_EM = { gap: 1, commit: 1 } as const;
 /** Font sizes in em. A verdict takes the first that fits. */
 const FONT_EM = { verdict: [1.25, 1.1, 1], compared: 0.9 } as const;
 /** As shares of the font size. */
