@@ -1,5 +1,4 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
-import { termAt } from '../../core/raft/node.js';
 import type { Beat, MarkedEvent, NamedEntry } from '../../teaching/marks/mark-types.js';
 import { phrase } from '../phrases.js';
 import { comparedTerms, comparison } from './election-verdicts.js';
@@ -54,7 +53,7 @@ function committedVerdict(fact: FactOfKind<'committed'>, { after }: MarkedEvent)
     ];
   if (despite === 'too-few') return [verdict, phrase('confirmed', counts)];
   const leader = nodeIn(after, node);
-  const term = leader ? termAt(leader.log, index) : 0;
+  const term = leader?.log.has(index) ? leader.log.at(index).term : 0;
   if (!leader || term <= 0) return [verdict];
   return [verdict, phrase('current-term', { index, ...comparison(term, leader.currentTerm) })];
 }

@@ -35,6 +35,7 @@ export function markEntry(moment: Moment, node: NodeId, index: number): MarkedEv
     exchange: null,
     subjects: [],
     marks: [{ kind: 'count', node, column: index, counted, isEnough: isCommitted === true }],
+    isBug: false,
     durationMs: 0,
   };
 }

@@ -131,6 +131,8 @@ export interface MarkedEvent extends WorldChange {
   /** The servers that get a yellow spot. */
   readonly subjects: readonly NodeId[];
   readonly marks: readonly Mark[];
+  /** True if correct Raft would have decided otherwise. */
+  readonly isBug: boolean;
   /** The time for which the clock stands still at the default speed, in real ms. 0 for a minor event. */
   readonly durationMs: number;
 }
