@@ -73,10 +73,8 @@ for (const [reducedMotion, opacity] of [
     await page.clock.pauseAt(3_600_000);
     await page.evaluate('raftarium.play()');
     await page.clock.runFor(400);
-    await page.evaluate('raftarium.pause()');
-    await page.clock.runFor(5000);
     await expect(page.locator('.landing')).toHaveCSS('opacity', opacity);
-    await page.evaluate('raftarium.advance(0)');
+    await page.evaluate('raftarium.pause()');
     await page.clock.runFor(100);
     await expect(page.locator('.landing')).toHaveCount(0);
   });

@@ -98,7 +98,7 @@ const candidateLogIs =
   };
 
 const requestTerm = ({ input }: Scene): number =>
-  input !== null && 'term' in input.request ? Number(input.request.term) : NaN;
+  input !== null && 'term' in input.request ? input.request.term : NaN;
 const ownTerm = (scene: Scene): number => scene.was(scene.actor).currentTerm;
 
 /** The terms of the entry before the new ones: the follower's, and the leader's. */

@@ -130,12 +130,12 @@ function inCommitBeat(): Raftarium {
 }
 
 describe('A running beat', () => {
-  it('freezes when the run is paused', () => {
+  it('is finished when the run is paused', () => {
     const raftarium = inCommitBeat();
-    const playhead = raftarium.playhead();
+    const { moment, time } = raftarium.playhead();
     raftarium.pause();
     raftarium.tick(500, (clock += 500));
-    expect(raftarium.playhead()).toBe(playhead);
+    expect(raftarium.playhead()).toEqual({ moment, time });
   });
 
   it.each([
