@@ -14,6 +14,7 @@ import {
   type RecentEvents,
 } from '../../teaching/marks/beat.js';
 import { markEntry } from '../../teaching/marks/mark-entry.js';
+import { BEAT_MS, isByUser } from '../../teaching/marks/mark-event.js';
 import type { Beat, MarkedEvent } from '../../teaching/marks/mark-types.js';
 import type { StopSubject } from '../../teaching/scenarios/scenario-stops.js';
 import type { AppState } from './app-state.js';
@@ -67,8 +68,11 @@ export class MarkFinder {
   /** In real ms at the default speed. */
   beatMs(moment: Moment): number {
     const recent = this.#recentEvents(moment);
-    const readingMs = bringsNewVerdict(recent, moment) ? NEW_VERDICT_MS : 0;
-    return Math.max(readingMs, beatDurationMs(recent, moment.world));
+    const marksMs = beatDurationMs(recent, moment.world);
+    if (!bringsNewVerdict(recent, moment)) return marksMs;
+    // The user's own action also opens a headline, which is read first.
+    const headlineMs = isByUser(moment.world.event) ? BEAT_MS.medium : 0;
+    return Math.max(marksMs, headlineMs + NEW_VERDICT_MS);
   }
 
   /** `about` is the subject of the stop at the playhead. Marks that equal those `shown` keep their identity. */
