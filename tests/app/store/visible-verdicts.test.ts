@@ -24,6 +24,14 @@ it.each([
   expect(keysIn({ ...scenarioAt('replication', 332).store.getState(), ...playback })).toEqual(keys);
 });
 
+it('An event for which the clock does not wait has a verdict only while paused', () => {
+  const state = scenarioAt('replication', 332).store.getState();
+  const latest = { ...state.beat!.latest, durationMs: 0 };
+  const paused = { ...state, isAtStop: false, beat: { ...state.beat!, latest, events: [latest] } };
+  expect(keysIn(paused)).toContain('committed');
+  expect(keysIn({ ...paused, playing: true })).toEqual([]);
+});
+
 /** The lesson on Figure 8, at the question whether x = 2 can still be lost. */
 async function atQuestionOnOverwrite() {
   const raftarium = scenarioAt('replication');
