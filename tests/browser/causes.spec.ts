@@ -55,6 +55,8 @@ test.describe('Causes', () => {
       factPattern('stores'),
       factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
     ]);
+    await expect(causeSteps(app).first()).toContainText(factPattern('majority-of-own-term'));
+    await expect(causeSteps(app).first()).toContainText(factPattern('answers-value', { index: 1 }));
     await expect(
       app.panel.getByText(textPattern(words.causes.summary(2, ANY_VALUE))),
     ).toBeVisible();

@@ -42,3 +42,12 @@ test('A name spots its server while it is pointed at or focused, and until it is
   await app.seek(0);
   await expect(spots).toHaveCount(0);
 });
+
+test('A list of servers keeps its spaces when the headline changes', async ({ app, page }) => {
+  await app.openPaused();
+  for (const groups of [[['S1']], [['S1', 'S2']], [['S2', 'S3']], [['S3']]]) {
+    await page.evaluate(`void raftarium.dispatch(${JSON.stringify({ do: 'partition', groups })})`);
+    await app.waitForFrame();
+    await expect(app.headline).toHaveText(/S\d, S\d/, { useInnerText: true });
+  }
+});

@@ -16,7 +16,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   const { leader: oldLeader } = await app.stepUntilLeader();
   await app.stepUntilQuiet();
   await app.sendCommand('SET x = 5');
-  await app.stepUntil('sentence', /200/);
+  await app.stepUntil('sentence', factPattern('replies-value'));
 
   // Killed with the keyboard.
   await app.node(oldLeader).click();

@@ -45,7 +45,8 @@ function matchIn(piece: TextPiece | undefined, pattern: RegExp): string {
 }
 
 function PlainText({ text }: { readonly text: string }): ReactNode {
-  return text !== '' && <span className="between-names">{withNonBreakingPhrases(text)}</span>;
+  const className = text === ' ' ? 'between-names only-space' : 'between-names';
+  return text !== '' && <span className={className}>{withNonBreakingPhrases(text)}</span>;
 }
 
 function Name({

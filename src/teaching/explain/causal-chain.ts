@@ -44,6 +44,8 @@ export interface CausalChain {
   /** Its relevant fact. Null, with no steps, for an entry that was there at the start or cannot be traced. */
   readonly fact: Fact | null;
   readonly steps: readonly CausalStep[];
+  /** The explained event's other replies to clients, which follow from that fact. */
+  readonly replies: readonly Fact[];
   /** The log entry that the user asked about, and the number of events at that moment. */
   readonly entry?: {
     readonly node: NodeId;
@@ -70,7 +72,14 @@ export function buildEventCausalChain(
   const explained =
     facts.find((fact) => fact.kind === kind) ?? mostImportantFact(facts) ?? facts.at(-1);
   if (explained === undefined) return null;
-  return { branch, effect: event, fact: explained, steps: collectSteps(history, event, explained) };
+  const replies = facts.filter((fact) => fact.kind === 'client-answered' && fact !== explained);
+  return {
+    branch,
+    effect: event,
+    fact: explained,
+    replies,
+    steps: collectSteps(history, event, explained),
+  };
 }
 
 /** Explains why an entry is in a node's log: how it was committed if the node knows that, or else how it was stored. */
@@ -93,7 +102,7 @@ export function buildEntryCausalChain(
   });
   const chain = event === null ? null : buildEventCausalChain(run, branch, event);
   return {
-    ...(chain ?? { branch, effect: event ?? world.events, fact: null, steps: [] }),
+    ...(chain ?? { branch, effect: event ?? world.events, fact: null, replies: [], steps: [] }),
     entry: { node, index, events: world.events },
   };
 }

@@ -129,9 +129,7 @@ function CauseItem({
   isCurrent,
 }: Props & { readonly step: CausalStep; readonly isCurrent: boolean }) {
   const { raftarium } = useApp();
-  const { facts } = useWords();
   const { event, at, leads, ends } = step;
-  const reason = event === chain.effect && chain.fact && formatFactHeadline(facts, chain.fact).why;
   const button = useRef<HTMLButtonElement>(null);
   const wasCurrent = useRef(isCurrent);
   // Don't scroll when the panel opens, because a violation above the list must be seen first.
@@ -151,7 +149,7 @@ function CauseItem({
       <b className="cause-number">{causeNumberOf(chain, event)}</b>
       <span className="what">
         <CauseSentence step={step} words={words} />
-        {reason && <small className="reason">{reason}</small>}
+        {event === chain.effect && <FullReason chain={chain} words={words} />}
         {leads.map((lead) => (
           <small key={`${lead.to} ${lead.way.by}`}>
             <b>→ {causeNumberOf(chain, lead.to)}</b> {describeLink(lead, words)}
@@ -161,6 +159,19 @@ function CauseItem({
       </span>
       <time>{formatMs(at)}</time>
     </button>
+  );
+}
+
+/** The details that the headline leaves out: the compared values, and each reply to a client. */
+function FullReason({ chain: { fact, replies }, words }: Props) {
+  const { facts } = useWords();
+  const reason = fact && formatFactHeadline(facts, fact).why;
+  const titles = replies.map((reply) => formatFactHeadline(facts, reply).title);
+  return (
+    <>
+      {reason && <small>{reason}</small>}
+      {titles.length > 0 && <small>{titles.join(words.between)}</small>}
+    </>
   );
 }
 

@@ -36,7 +36,7 @@ export const enBriefHeadlines = {
     'Where two logs differ, the leader’s wins from there on. Only uncommitted entries may be lost this way.',
   'confirmation-rule': 'A reply confirms the log only as far as its request reached.',
   'commit-rule':
-    'For an entry from the leader’s current term, a majority is enough: it need not wait for more.',
+    'A leader commits an entry from its current term as soon as a majority confirms it.',
   'earlier-entries-rule': 'Earlier entries are committed with it.',
   'joint-rule': 'During a joint change, the old and the new voters must each agree by a majority.',
   'own-term-rule':

@@ -27,7 +27,7 @@ export const zhBriefHeadlines = {
   'retry-rule': '每被拒绝一次，领导者就往前回退，直到双方的日志匹配。',
   'overwrite-rule': '从两份日志不一致的位置起，以领导者的为准。只允许未提交的条目这样丢失。',
   'confirmation-rule': '应答只能确认到对应请求所涵盖的位置。',
-  'commit-rule': '领导者当前任期的条目，有多数派确认即可，不必等待更多应答。',
+  'commit-rule': '当前任期的条目一经多数派确认，领导者就提交它。',
   'earlier-entries-rule': '之前的条目随之提交。',
   'joint-rule': '联合共识期间，新旧两组投票成员都必须有过半数同意。',
   'own-term-rule': '旧任期的条目，领导者只能随本任期的条目一起标记为已提交。',
