@@ -39,7 +39,7 @@ test('A memory-only node loses its log when it is killed', async ({ app, page })
   const { followers } = await app.stepUntilLeader();
   await app.sendCommand('SET x = 5');
   await app.commandField.blur();
-  await app.stepUntil('sentence', /200/);
+  await app.stepUntil('sentence', factPattern('replies-value'));
   await app.stepUntilQuiet();
   const [follower = ''] = followers;
   await expect(app.entries(follower)).toHaveCount(1);

@@ -33,7 +33,7 @@ test.describe('Time travel', () => {
     await app.stepUntilLeader();
     await app.stepUntilQuiet();
     await app.sendCommand('SET x = 5');
-    await app.stepUntil('sentence', /200/);
+    await app.stepUntil('sentence', factPattern('replies-value'));
     await page.keyboard.press('Shift+E');
     await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
     await page.keyboard.press('c');
@@ -180,7 +180,7 @@ test.describe('Sharing and saving', () => {
     await app.stepUntilLeader();
     await app.stepUntilQuiet();
     await app.sendCommand('SET x = 5');
-    await app.stepUntil('sentence', /200/);
+    await app.stepUntil('sentence', factPattern('replies-value'));
     const sentence = await app.headline.innerText();
     const time = await app.time();
     await app.openShare();
