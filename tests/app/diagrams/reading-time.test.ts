@@ -12,7 +12,7 @@ import { EPISODE_RUNS, startEpisode, type EpisodeRun } from '../../support/episo
 import { languages } from '../../support/languages.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { Reader } from '../../support/reader.js';
+import { Reader, type ShownText } from '../../support/reader.js';
 
 const MIN_READABLE_SHARE = 0.95;
 const EPISODE_MS = 45_000;
@@ -23,9 +23,9 @@ function readScenario(name: ScenarioName, words: Words): Reader {
   raftarium.updatePreferences({ language: words.language, skipQuiet: true });
   const reader = new Reader(raftarium, words);
   while (nextStop(raftarium.store.getState()) !== null) {
+    reader.watch(AT_STOP_MS);
     raftarium.playToNextStop();
     reader.watch(Infinity, ({ playing }) => !playing);
-    reader.watch(AT_STOP_MS);
   }
   return reader;
 }
@@ -48,29 +48,27 @@ function readFirstVisit(words: Words): Reader {
   return reader;
 }
 
-function expectReadable(readers: readonly Reader[]): void {
-  const texts = readers.flatMap((reader) => reader.texts);
-  const missed = readers.flatMap((reader) => reader.missed).map(({ text }) => text);
-  expect(1 - missed.length / texts.length, missed.join('\n')).toBeGreaterThanOrEqual(
-    MIN_READABLE_SHARE,
-  );
-  // A silent page would pass too.
-  for (const place of ['title', 'verdict'])
-    expect(texts.filter((text) => text.place === place).length).toBeGreaterThan(
-      1.5 * readers.length,
-    );
-}
+const countTexts = (readers: readonly Reader[], place: ShownText['place']) =>
+  readers.flatMap(({ texts }) => texts).filter((text) => text.place === place).length;
 
 describe.each(Object.values(languages))('At the default speed, in $language,', (words) => {
-  it('the headlines and verdicts of all scenarios can be read', () => {
-    expectReadable(SCENARIO_NAMES.map((name) => readScenario(name, words)));
-  });
-
-  it('the headlines and verdicts of free play can be read', () => {
-    expectReadable([
-      readFirstVisit(words),
-      ...Object.values(EPISODE_RUNS).map((run) => readEpisode(run, words)),
-    ]);
+  it.each([
+    ['all scenarios', () => SCENARIO_NAMES.map((name) => readScenario(name, words))],
+    [
+      'free play',
+      () => [
+        readFirstVisit(words),
+        ...Object.values(EPISODE_RUNS).map((run) => readEpisode(run, words)),
+      ],
+    ],
+  ])('the headlines and verdicts of %s can be read', (_, read) => {
+    const readers = read();
+    const shown = readers.flatMap(({ texts }) => texts);
+    const missed = readers.flatMap((reader) => reader.missed);
+    expect(1 - missed.length / shown.length).toBeGreaterThanOrEqual(MIN_READABLE_SHARE);
+    // A silent page would pass too.
+    expect(countTexts(readers, 'title')).toBeGreaterThan(1.5 * readers.length);
+    expect(countTexts(readers, 'verdict')).toBeGreaterThan(1.5 * readers.length);
   });
 
   it('a write commits in about five seconds', () => {
