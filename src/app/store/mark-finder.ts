@@ -8,6 +8,7 @@ import {
   beatDurationMs,
   beatOf,
   beatOfEventAt,
+  majorBeatAt,
   STAYS_MS,
   strikesAt,
   withMarkedEvent,
@@ -76,9 +77,15 @@ export class MarkFinder {
   }
 
   /** `about` is the subject of the stop at the playhead. Marks that equal those `shown` keep their identity. */
-  marksAt({ moment, time }: Playhead, about: StopSubject | undefined, shown: Marks): Marks {
+  marksAt(
+    { moment, time }: Playhead,
+    about: StopSubject | undefined,
+    shown: Marks & Pick<AppState, 'playing' | 'isAtStop'>,
+  ): Marks {
     const recent = this.#recentEvents(moment);
-    const beat = about ? this.#beatAbout(about, moment) : beatAt(recent, moment.world, time);
+    // A frame can fall exactly on a minor event, whose marks would only flash.
+    const findBeat = shown.playing && !shown.isAtStop ? majorBeatAt : beatAt;
+    const beat = about ? this.#beatAbout(about, moment) : findBeat(recent, moment.world, time);
     const strikes = strikesAt(recent, time);
     return {
       beat: shallow(beat?.events, shown.beat?.events) ? shown.beat : beat,

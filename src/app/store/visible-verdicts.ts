@@ -17,7 +17,5 @@ export function visibleVerdicts(state: AppState): readonly Verdict[] {
   if (beat === null || hidesVerdicts(state)) return [];
   if (!state.playing || state.isAtStop) return verdictsOf(beat);
   if (!hasBeats(state) || beatScaleAt(state.speed) < 1) return [];
-  // A frame can fall exactly on a minor event, whose verdict would only flash.
-  if (beat.events.every(({ durationMs }) => durationMs === 0)) return [];
   return verdictsOf(beat).map(({ compared: _, ...verdict }) => verdict);
 }

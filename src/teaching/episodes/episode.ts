@@ -22,7 +22,9 @@ export type ClosedEpisode =
 export function findEpisode(moment: Moment, beforeBeat: World | null = null): Episode {
   const opening =
     (beforeBeat && shownOpening({ ...moment, world: beforeBeat })) ?? shownOpening(moment);
-  return opening === null ? findOutcomeOrSituation(moment) : { phase: 'open', opening };
+  return opening === null
+    ? closedEpisode(moment, findRequestOutcome(moment))
+    : { phase: 'open', opening };
 }
 
 /** A request that fails during an election needs its answer at once. */
@@ -31,15 +33,20 @@ function shownOpening(moment: Moment): Opening | null {
   return kind === 'blocked' || kind === 'refused' ? null : findOpening(moment);
 }
 
-/** The outcome of the last election, fault or request. Without one, the situation says what the cluster waits for. */
+/** For a paused run, in which a refusal is an event like any other. */
 export function findOutcomeOrSituation(moment: Moment): ClosedEpisode {
+  const request = findRequestOutcome(moment);
+  return closedEpisode(moment, request?.kind === 'refused' ? null : request);
+}
+
+/** The outcome of the last request, election or fault. Without one, the situation says what the cluster waits for. */
+function closedEpisode(moment: Moment, request: RequestOutcome | null): ClosedEpisode {
   const situation = classifySituation(
     moment.world,
     (index, entry) => isEntryCommitted(moment, index, entry) === true,
   );
   const waiting = { phase: 'waiting', situation } as const;
   if (situation.kind === 'no-replies' || !canAnyServerLead(moment.world)) return waiting;
-  const outcome =
-    findRequestOutcome(moment) ?? (isCausedByNonMembers(situation) ? null : findOutcome(moment));
+  const outcome = request ?? (isCausedByNonMembers(situation) ? null : findOutcome(moment));
   return outcome === null ? waiting : { phase: 'decided', outcome };
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { EPISODE_RUNS, startEpisode, type EpisodeRun } from '../../support/episode-runs.js';
 import {
@@ -69,6 +70,15 @@ describe('The headline of a playing run', () => {
   it('says why a request during an election is refused', () => {
     const actions = [...EPISODE_RUNS.election.actions, ...EPISODE_RUNS.write.actions];
     expect(titlesOf({ actions })).toEqual(matching([factPattern('no-leader'), kept]));
+  });
+
+  it('does not repeat an earlier refusal once it is paused', () => {
+    const { raftarium } = startEpisode(
+      { actions: [{ do: 'request', to: 'leader', command: 'hello' }] },
+      en,
+    );
+    raftarium.seekBy(300);
+    expect(currentHeadline(raftarium.store.getState(), en).title).toMatch(situation('is-leading'));
   });
 
   it('stops asking who wins if votes never arrive in time', () => {

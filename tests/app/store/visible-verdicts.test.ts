@@ -8,6 +8,8 @@ import { openLessonByName } from '../../../src/app/features/lesson/open-lesson.j
 import type { AppState } from '../../../src/app/store/app-state.js';
 import { visibleVerdicts } from '../../../src/app/store/visible-verdicts.js';
 import { locateLessonStep } from '../../../src/app/features/lesson/step-lookup.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { EPISODE_RUNS, startEpisode } from '../../support/episode-runs.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
 const keysIn = (state: AppState) =>
@@ -24,13 +26,14 @@ it.each([
   expect(keysIn({ ...scenarioAt('replication', 332).store.getState(), ...playback })).toEqual(keys);
 });
 
-it('An event for which the clock does not wait has a verdict only while paused', () => {
-  const state = scenarioAt('replication', 332).store.getState();
-  const latest = { ...state.beat!.latest, durationMs: 0 };
-  const paused = { ...state, isAtStop: false, beat: { ...state.beat!, latest, events: [latest] } };
-  expect(keysIn(paused)).toContain('committed');
-  expect(keysIn({ ...paused, playing: true })).toEqual([]);
-});
+it.each(['automatic requests', 'joint change'] as const)(
+  'No verdict flashes or blinks during a run with %s',
+  (name) => {
+    const { reader } = startEpisode(EPISODE_RUNS[name], en);
+    reader.watch(20_000);
+    expect(reader.texts.filter(({ from, to }) => to - from < 1000)).toEqual([]);
+  },
+);
 
 /** The lesson on Figure 8, at the question whether x = 2 can still be lost. */
 async function atQuestionOnOverwrite() {

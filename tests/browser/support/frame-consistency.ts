@@ -6,8 +6,10 @@ import {
   differOnlyInAnimatedParts,
   REDRAW_INTERVAL_MS,
 } from '../../../src/app/store/redraw-throttle.js';
-import { quietPeriodSpeed } from '../../../src/app/store/playback-speeds.js';
+import { beatScaleAt, quietPeriodSpeed } from '../../../src/app/store/playback-speeds.js';
 import { formatMs, nodeAriaLabel } from '../../../src/app/ui/formatting.js';
+import { findEpisode } from '../../../src/teaching/episodes/episode.js';
+import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
 import {
   remainingTimerMs,
@@ -117,36 +119,13 @@ function mismatchesAt(
   }
   const newestLine = moment.feed.last();
   check('newest event', frame.newest, [newestLine === undefined ? '' : formatMs(newestLine.at)]);
-  const expected = around.map((one) => headlineForMoment(one, en).title);
-  if (!isRecentHeadline(frame.headline, run, branch, moment))
-    check('headline', frame.headline, expected);
+  // The first frames can still be paused.
+  const titles = around.flatMap((one) => [
+    episodeHeadline(findEpisode(one), en, beatScaleAt(speed) === 0).title,
+    headlineForMoment(one, en).title,
+  ]);
+  check('headline', frame.headline, titles);
   return mismatches;
-}
-
-/** A headline stays until it can be read. After this much simulated time, it has been replaced at any speed. */
-const MAX_HEADLINE_AGE_MS = 3000;
-
-/** True if a headline is about a recent event, or about the situation after one. */
-function isRecentHeadline(headline: string, run: Run, branch: number, moment: Moment): boolean {
-  const { feed, world } = moment;
-  const recent = new Set<number>();
-  for (let i = feed.length; i > 0 && feed.at(i).at >= world.time - MAX_HEADLINE_AGE_MS; i--)
-    recent.add(feed.at(i).event);
-  return [...recent].some((event) => titlesAt(run, branch, event).includes(headline));
-}
-
-const titleCache = new Map<number, readonly string[]>();
-
-/** The titles of an event and of the situation after it. Cached, because going to a moment replays the events before it. */
-function titlesAt(run: Run, branch: number, event: number): readonly string[] {
-  const cached = titleCache.get(event);
-  if (cached !== undefined) return cached;
-  const moment = run.at(branch, event);
-  const titles = [moment.world.event.facts, []].map(
-    (facts) => headlineForMoment(moment, en, facts).title,
-  );
-  titleCache.set(event, titles);
-  return titles;
 }
 
 /** Real time. */
