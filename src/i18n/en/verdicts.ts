@@ -38,7 +38,7 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase>()({
   deleted: 'no conflict, yet deleted',
   committed: '{count} of {size} confirmed: committed',
   'committed-by-both': 'both majorities: committed',
-  'may-not-commit': 'old term: copies don’t count',
+  'may-not-commit': 'entry {index} waits: old term',
   'learns-commit': 'learns it is committed',
   copies: '{count} of {size} {size|copy|copies}',
   'copies-in-both': '{oldCount} of {oldSize} old, {count} of {size} new',

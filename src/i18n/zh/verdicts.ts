@@ -36,7 +36,7 @@ export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
   deleted: '无冲突，却被删除',
   committed: '{count}/{size} 确认：提交',
   'committed-by-both': '新旧均过半：提交',
-  'may-not-commit': '旧任期：副本不算数',
+  'may-not-commit': '旧条目 {index}：暂不提交',
   'learns-commit': '得知已提交',
   copies: '{count}/{size} 份副本',
   'copies-in-both': '旧成员 {oldCount}/{oldSize}、新成员 {count}/{size}',
