@@ -75,6 +75,18 @@ test.describe('In a large window', () => {
     );
   });
 
+  test('A phone says that the run is fast-forwarded', async ({ app, page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.clock.install();
+    await app.open('/scenario/figure-8/');
+    const next = page.getByRole('button', { name: words.scenarios.buttons.nextStop });
+    await expect(next).toBeVisible();
+    await page.clock.pauseAt(Date.now() + 60_000);
+    await next.click();
+    await page.clock.runFor(500);
+    await expect(app.headlineRegion.getByText('Fast-forward')).toBeInViewport({ ratio: 0.9 });
+  });
+
   test('The gallery has a search, an index, and the downloads for recording a run', async ({
     app,
   }) => {

@@ -79,8 +79,8 @@ export class PlaybackPacer {
     return { ...playhead, readingMs: Math.max(0, neededMs - freeMs) };
   }
 
-  isFastForwarding(state: AppState, { time, readingMs }: Playhead): boolean {
-    return !state.isAtStop && readingMs === undefined && this.#fastForwardAt(state, time) !== null;
+  isFastForwarding(state: AppState, { time }: Playhead): boolean {
+    return !state.isAtStop && this.#fastForwardAt(state, time) !== null;
   }
 
   /** True for a beat that is fast-forwarded, or that was already shown at the last stop. */

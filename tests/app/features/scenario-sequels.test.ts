@@ -56,7 +56,7 @@ describe('PageUp at the start of a scenario', () => {
     const raftarium = present('figure-8');
     await pageDownAtEnd(raftarium);
     expect(positionOf(raftarium)[0]).toBe('figure-8-saved');
-    for (let i = 0; i < 4; i++) await press(raftarium, 'PageUp');
+    for (let i = 0; i < 5; i++) await press(raftarium, 'PageUp');
     expect(positionOf(raftarium)).toEqual(['figure-8', 'end']);
   });
 

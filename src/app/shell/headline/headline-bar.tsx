@@ -37,7 +37,8 @@ export function HeadlineBar() {
       <Suspense fallback={WRITTEN_KINDS.has(name) ? null : <CurrentEventHeadline />}>
         <HeadlineOfKind name={name} />
       </Suspense>
-      <Suspense>{followsScenario ? <ScenarioButtons /> : <FastForwardNote />}</Suspense>
+      <FastForwardNote />
+      <Suspense>{followsScenario && <ScenarioButtons />}</Suspense>
       <Suspense>{isLive && <LiveActionErrorNotice />}</Suspense>
       <Suspense>{isLive && <LiveClusterButtons />}</Suspense>
       <Suspense>{useAppState(isLesson) && <LessonControls />}</Suspense>
