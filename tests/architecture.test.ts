@@ -162,6 +162,7 @@ it('the first download has only these catalogs, each of which brings both langua
     for (const { target } of staticImports.filter((one) => one.file === file)) loaded.add(target);
   }
   expect([...loaded].filter((file) => file.startsWith('src/i18n/zh/')).toSorted()).toEqual([
+    'src/i18n/zh/between-stops.ts',
     'src/i18n/zh/capability-labels.ts',
     'src/i18n/zh/client-status.ts',
     'src/i18n/zh/message-descriptions.ts',

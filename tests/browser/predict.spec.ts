@@ -163,8 +163,8 @@ test.describe('Prediction mode', () => {
     await app.showControls();
     const stops = app.feed.getByRole('listitem');
     await stops.first().click();
-    // The start, five stops and the end.
-    await expect(stops).toHaveCount(7);
+    // The start, seven stops and the end.
+    await expect(stops).toHaveCount(9);
     await predictSwitch(page).click();
     await expect(stops).toHaveCount(1);
   });

@@ -17,5 +17,5 @@ export function visibleVerdicts(state: AppState): readonly Verdict[] {
   if (beat === null || hidesVerdicts(state)) return [];
   if (!state.playing || state.isAtStop) return verdictsOf(beat);
   if (!hasBeats(state) || beatScaleAt(state.speed) < 1) return [];
-  return verdictsOf(beat).map(({ compared: _, ...verdict }) => verdict);
+  return verdictsOf(beat).map(({ node, event, phrase, tone }) => ({ node, event, phrase, tone }));
 }

@@ -29,7 +29,10 @@ function open(name: ScenarioName, preferences: Partial<AppState['preferences']> 
 }
 
 /** The state in each frame, until the run pauses or a condition holds. */
-function play(page: Raftarium, isDone = (_: AppState) => false): readonly AppState[] {
+function play(
+  page: Raftarium,
+  isDone: (state: AppState) => boolean = () => false,
+): readonly AppState[] {
   const frames: AppState[] = [];
   while (page.store.getState().playing && !isDone(page.store.getState())) {
     page.tick(FRAME_MS, (now += FRAME_MS));

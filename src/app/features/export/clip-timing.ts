@@ -7,7 +7,8 @@ import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/pl
 import { activeStops, followsStops, nextStop, stopPositionAt } from '../../store/scenario-stops.js';
 import { stopReadingTimeMs } from '../../store/stop-reading-time.js';
 import type { Raftarium } from '../../store/store.js';
-import type { PictureOptions } from './offscreen-page.js';
+import type { Language } from '../../../i18n/languages.js';
+import type { PictureView } from './picture-content.js';
 
 /** A time range of the run in ms, and its speed in simulated ms per ms of the clip. */
 export interface ClipTimeRange {
@@ -29,7 +30,7 @@ export function clipFrames(
   raftarium: Raftarium,
   range: ClipTimeRange,
   framesPerSecond: number,
-  { subject: view, language }: Pick<PictureOptions, 'subject' | 'language'>,
+  { subject: view, language }: { readonly subject: PictureView; readonly language: Language },
 ): readonly ClipFrame[] {
   const { from, to, speed } = range;
   const frameMs = 1000 / framesPerSecond;
