@@ -16,13 +16,17 @@ const MAX_WRAPPINGS = 4;
 
 /** The client's command that a value holds in any of these encodings, or else the value as text. */
 export function decodeCommand(value: unknown): string {
+  return findClientCommand(value) ?? (typeof value === 'string' ? value : JSON.stringify(value));
+}
+
+export function findClientCommand(value: unknown): string | undefined {
   let layer = [value];
   for (let depth = 0; depth <= MAX_WRAPPINGS; depth++) {
     const found = layer.find((one) => typeof one === 'string' && parseKvCommand(one).ok);
     if (found !== undefined) return found as string;
     layer = layer.flatMap(contentsOf);
   }
-  return typeof value === 'string' ? value : JSON.stringify(value);
+  return undefined;
 }
 
 function contentsOf(value: unknown): unknown[] {

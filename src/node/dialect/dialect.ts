@@ -1,7 +1,7 @@
 import type { AppendEntries, RequestVote, RequestVoteReply } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { isJsonObject } from '../../external/observed/rpc-schemas.js';
-import { decodeCommand } from './commands.js';
+import { decodeCommand, findClientCommand } from './commands.js';
 
 /* Translates between Figure 2 and the JSON of a user's node. The server with id 0 is S1. */
 
@@ -249,10 +249,22 @@ export function readAppendEntries(body: JsonObject, from: NodeId, dialect: Diale
     entries: fields.list('entries').map((entry) => {
       const term = isJsonObject(entry) ? fieldOf(entry, 'term') : undefined;
       if (!isInteger(term)) throw new UnreadableBodyError('has an entry without a "term"');
-      return { term, command: decodeCommand(fieldOf(entry as JsonObject, 'command') ?? '') };
+      return { term, command: commandOf(entry as JsonObject) };
     }),
     leaderCommit: fields.index('leaderCommit', dialect),
   };
+}
+
+const COMMAND_FIELDS = ['command', 'cmd', 'data', 'payload', 'operation', 'op', 'value'];
+
+/**
+ * Figure 2 does not name an entry's fields, so a client's command may be in any of them. Other content counts only
+ * under a usual name, because a field such as `committed` differs between copies of one entry.
+ */
+function commandOf(entry: JsonObject): string {
+  const named = COMMAND_FIELDS.map((name) => fieldOf(entry, name)).find((value) => value != null);
+  const clientCommands = [named, ...Object.values(entry)].map(findClientCommand);
+  return clientCommands.find((command) => command !== undefined) ?? decodeCommand(named ?? '');
 }
 
 /** `mayOmitFalse` accepts a missing answer even beside unknown fields. */

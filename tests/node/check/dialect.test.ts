@@ -123,3 +123,17 @@ describe('extra fields of replies', () => {
     });
   });
 });
+
+it.each([
+  [{ data: 'SET x = 1' }, 'SET x = 1'],
+  [{ Index: 1, Type: 'normal', Data: btoa('SET x = 1') }, 'SET x = 1'],
+  [{ anything: { text: 'SET x = 1' } }, 'SET x = 1'],
+  [{ op: 'put', body: 'SET x = 1' }, 'SET x = 1'],
+  [{ cmd: 'hello' }, 'hello'],
+  [{ payload: { n: 1 } }, '{"n":1}'],
+  [{ data: 'SET y = 2', command: 'SET x = 1' }, 'SET x = 1'],
+  [{ index: 1, committed: true, data: null }, ''],
+])('An entry with %j has the command "%s"', (fields, command) => {
+  const body = { ...append(1, 0, 0), entries: [{ term: 1, ...fields }] };
+  expect(readAppendEntries(body, 'S1', DEFAULT_DIALECT).entries).toEqual([{ term: 1, command }]);
+});
