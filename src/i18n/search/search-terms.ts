@@ -1,11 +1,13 @@
 import { stemmer } from 'stemmer';
 import { FILLER_WORDS, SYNONYMS } from './synonyms.js';
+import { toSimplified } from './traditional-characters.js';
 
 /** Latin words and numbers. Chinese has no spaces, so each of its characters counts as a word. */
 export const splitIntoWords = (text: string): readonly string[] =>
   text
     .normalize('NFKC')
     .toLowerCase()
+    .replaceAll(/\p{Script=Han}/gu, toSimplified)
     .match(/\p{Script=Han}|[\p{Script=Latin}\d]+/gu) ?? [];
 
 const isChinese = (word: string): boolean => /\p{Script=Han}/u.test(word);

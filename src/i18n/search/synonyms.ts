@@ -3,12 +3,14 @@
  * in any word form. The longest phrase wins, so "log compaction" is not also a "log".
  */
 export const SYNONYMS: Readonly<Record<string, string>> = {
-  server: 'node, replica, peer, machine, instance, host, 服务器, 节点, 机器, 结点',
+  server: 'node, replica, peer, machine, instance, host, 服务器, 伺服器, 节点, 机器, 结点',
+  cluster: '集群, 丛集',
+  network: '网络, 网路',
   leader: 'master, primary, leadership, 领导者, 领导人, 领导, 主节点, 主机, 主库, 领袖',
   follower: 'slave, secondary, standby, backup server, 跟随者, 追随者, 从节点, 备机, 从机, 从库',
   candidate: '候选人, 候选者',
   learner: 'non voting, nonvoter, observer, 学习者',
-  client: 'user, 客户端, 用户',
+  client: 'user, 客户端, 用户端, 使用者, 用户',
   majority: 'quorum, more than half, 多数派, 大多数, 多数, 过半, 半数, 法定人数',
   minority: '少数派',
   election: 'elect, reelect, select, 选举, 选主, 当选, 选出',
@@ -16,7 +18,7 @@ export const SYNONYMS: Readonly<Record<string, string>> = {
   tie: 'split vote, draw, election failure, election fail, 选举失败, 平票, 选票分裂, 瓜分',
   term: 'epoch, 任期',
   heartbeat: 'heart beat, 心跳',
-  timeout: 'time out, 超时',
+  timeout: 'time out, 超时, 逾时',
   timer: '计时器, 定时器',
   random: 'randomize, randomise, randomly, 随机',
   log: 'wal, 日志',
@@ -26,33 +28,33 @@ export const SYNONYMS: Readonly<Record<string, string>> = {
   apply: 'execute, 应用, 执行',
   replicate: 'copy, propagate, sync, synchronize, 复制, 同步',
   overwrite:
-    'overwritten, overwrote, override, truncate, discard, rollback, roll back, 覆盖, 截断, 回滚, 丢弃',
+    'overwritten, overwrote, override, truncate, discard, rollback, roll back, 覆盖, 覆写, 截断, 回滚, 丢弃',
   conflict: 'diverge, inconsistent, mismatch, 冲突, 不一致',
   crash:
-    'fail, failure, die, dies, died, dead, go down, goes down, went down, kill, offline, outage, hang, shut down, shutdown, 宕机, 崩溃, 挂了, 挂掉, 挂起, 掉线, 异常, 故障, 失效',
+    'fail, failure, die, dies, died, dead, go down, goes down, went down, kill, offline, outage, hang, shut down, shutdown, 宕机, 当机, 崩溃, 挂了, 挂掉, 挂起, 掉线, 异常, 故障, 失效',
   restart: 'reboot, recover, recovery, 重启',
   rejoin: 'reconnect, come back, came back, 重新加入, 回来',
   partition:
-    'netsplit, network split, cut off, isolate, disconnect, unreachable, 网络分区, 分区, 隔离, 断网',
+    'netsplit, network split, cut off, isolate, disconnect, unreachable, 网络分区, 网路分区, 网路分割, 分区, 隔离, 断网',
   twoleaders:
     'split brain, two leader, 2 leader, multiple leader, more than one leader, 脑裂, 两个领导者, 多个领导者, 双主, 两个leader',
   persist:
-    'persistent, durable, durability, disk, disc, storage, save, stable storage, nonvolatile, non volatile, fsync, flush, 持久化, 磁盘, 落盘',
+    'persistent, durable, durability, disk, disc, storage, save, stable storage, nonvolatile, non volatile, fsync, flush, 持久化, 磁盘, 磁碟, 落盘',
   outdated: 'stale, out of date, behind, lag, obsolete, 落后, 过期, 过时',
   previous: 'earlier, prior, older, old, former, 之前, 以前, 先前, 旧',
   higher: 'greater, larger, bigger, highest, 更高, 更大',
   lose: 'lost, loss, 丢失',
-  reply: 'respond, response, acknowledge, ack, answer, 应答, 响应, 回复',
+  reply: 'respond, response, acknowledge, ack, answer, 应答, 响应, 回应, 回覆, 回复',
   reject: 'refuse, deny, 拒绝',
   request: 'command, operation, transaction, proposal, 请求, 命令',
-  message: 'rpc, packet, msg, 消息',
+  message: 'rpc, packet, msg, 消息, 讯息',
   read: 'query, 读取, 读',
   write: 'written, wrote, 写入, 写',
   retry: 'resend, 重试, 重发',
   duplicate: 'twice, repeat, deduplicate, 重复, 两次',
   reorder: 'out of order, 乱序',
   snapshot: 'log compaction, compaction, compact, checkpoint, 快照, 日志压缩',
-  membership: 'reconfiguration, configuration, config, member, 成员, 配置',
+  membership: 'reconfiguration, configuration, config, member, 成员, 配置, 组态',
   add: 'join, 添加, 加入, 新增',
   remove: 'leave, decommission, 移除, 下线',
   linearizable: 'linearizability, linearisable, 线性一致',
@@ -95,5 +97,5 @@ export const FILLER_WORDS = `
   we were what when where whether which while who why will with won work works would you your
   best good idea like look say suppose think thinking wonder
   为什么 为何 什么 怎么样 怎么办 怎么 怎样 如何 是否 是不是 会不会 能不能 可以 可能 需要 必须 如果 时候 情况 发生 处理
-  保证 问题 算法 协议 一个 这个 请问 请教 作者 疑问 关于 一下 哪些 的 了 吗 呢 是 会 在 和 与 中 有 时 要 能 被 把 都 就 也 还 它 么
+  保证 问题 算法 演算法 协议 协定 一个 这个 请问 请教 作者 疑问 关于 一下 哪些 的 了 吗 呢 是 会 在 和 与 中 有 时 要 能 被 把 都 就 也 还 它 么
 `;

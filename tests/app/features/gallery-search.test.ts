@@ -105,3 +105,27 @@ describe('The search', () => {
     },
   );
 });
+
+it.each([
+  ['選舉', '选举'],
+  ['領導者', '领导者'],
+  ['跟隨者', '跟随者'],
+  ['候選人', '候选人'],
+  ['日誌複製', '日志复制'],
+  ['狀態機', '状态机'],
+  ['腦裂', '脑裂'],
+  ['聯合共識', '联合共识'],
+  ['成員變更', '成员变更'],
+  ['線性一致', '线性一致'],
+  ['租約', '租约'],
+  ['伺服器當機', '服务器宕机'],
+  ['逾時', '超时'],
+  ['叢集', '集群'],
+  ['為什麼需要多數派', '为什么需要多数派'],
+])(
+  'The search finds the same for the Traditional Chinese %s as for %s',
+  (traditional, simplified) => {
+    expect(subjects(traditional)).not.toEqual([]);
+    expect(subjects(traditional)).toEqual(subjects(simplified));
+  },
+);
