@@ -256,9 +256,9 @@ describe('An invalid link', () => {
   );
 
   it('is reported as newer when it has a later version', async () => {
-    expect(await firstProblemOf(linkWithContent('[4,"other"]'))).toEqual({
+    expect(await firstProblemOf(linkWithContent('[99,"other"]'))).toEqual({
       kind: 'newer',
-      version: 4,
+      version: 99,
     });
   });
 

@@ -86,10 +86,13 @@ const VERSION_2_SCENARIO_NAMES: readonly string[] = [
   'change-the-members',
 ];
 
+const VERSION_3_SCENARIO_NAMES: readonly ScenarioName[] = ['catch-up'];
+
 /** A release refuses a file that names a scenario which it does not have. */
 export function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (name === null || VERSION_1_SCENARIO_NAMES.includes(name)) return 1;
-  return VERSION_2_SCENARIO_NAMES.includes(name) ? 2 : RUN_FILE_VERSION;
+  if (VERSION_2_SCENARIO_NAMES.includes(name)) return 2;
+  return VERSION_3_SCENARIO_NAMES.includes(name) ? 3 : RUN_FILE_VERSION;
 }
 
 const VERSION_2_CLAIMS = ['answered', 'snapshot', 'members', 'changes', 'changesRefused'];

@@ -36,12 +36,13 @@ describe('The stops of a scenario file', () => {
   });
 });
 
-it('A file that names a scenario gets the version of the first release with that name', () => {
+it('A file that names a scenario gets the first version whose releases all have that name', () => {
   const versions = SCENARIO_NAMES.map((scenario) => {
     const parsed = parseScenario({ raftarium: 3, seed: 1, scenario });
     return parsed.ok ? (scenarioToJson(parsed.value) as { raftarium: number }).raftarium : 0;
   });
   const count = (version: number) => versions.filter((one) => one === version).length;
-  // The first release had 46 names, and the second added 35.
-  expect([1, 2, 3].map(count)).toEqual([46, 35, SCENARIO_NAMES.length - 81]);
+  // The count of a released version never changes: a further name needs a new version (`file-versions.ts`).
+  expect([1, 2, 3, 4].map(count)).toEqual([46, 35, 1, 3]);
+  expect(versions).toHaveLength(85);
 });
