@@ -1,5 +1,6 @@
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
+import { shortcutKeyOf } from '../ui/shortcut-key.js';
 import { forwardKeyToParentPage } from '../features/embed/forward-keys.js';
 import { moveFocusOutOfField } from './focus-recovery.js';
 import { shortcutActionFor } from './shortcuts.js';
@@ -17,9 +18,10 @@ export function installKeyboardShortcuts(
    * Lists and sliders keep the arrow keys if they were focused by keyboard.
    */
   function onKeyDownCapture(event: KeyboardEvent): void {
-    const { key, target } = event;
+    const { shiftKey, target } = event;
+    const key = shortcutKeyOf(event);
     if (key === 'Tab') isFocusFromPointer = false;
-    if (hasModifier(event) || page.querySelector('dialog[open]') !== null) return;
+    if (key === null || page.querySelector('dialog[open]') !== null) return;
     const isTyping = isTextField(target);
     const leavesField = isTyping && key === 'Escape';
     const isFreeArrow = isFocusFromPointer && !isTyping && key.startsWith('Arrow');
@@ -33,24 +35,26 @@ export function installKeyboardShortcuts(
       runShortcut(event, () => forwardKeyToParentPage(event));
       return;
     }
-    const action = leavesField ? () => {} : shortcutActionFor(raftarium, event);
+    const action = leavesField ? () => {} : shortcutActionFor(raftarium, { key, shiftKey });
     if (action !== null) runShortcut(event, action);
   }
 
   function onKeyDown(event: KeyboardEvent): void {
-    const { key, target } = event;
-    if (hasModifier(event) || event.defaultPrevented) return;
+    const { shiftKey, target } = event;
+    const key = shortcutKeyOf(event);
+    if (key === null || event.defaultPrevented) return;
     if (page.querySelector('dialog[open], :popover-open') !== null) return;
     if (isTextField(target) || (isChoiceField(target) && key !== 'Escape')) return;
     if (key === ' ' && isPressable(target)) return;
     const isCharacter = key.length === 1 && key !== ' ';
     if (isCharacter && !store.getState().preferences.letterKeys) return;
-    const action = shortcutActionFor(raftarium, event);
+    const action = shortcutActionFor(raftarium, { key, shiftKey });
     if (action !== null) runShortcut(event, action);
   }
 
   /** In a lecture, the next key after a command comes from the clicker. */
-  function onSubmit(): void {
+  function blurAfterSubmit({ target }: MouseEvent): void {
+    if (!matches(target, '[type="submit"], [type="submit"] *')) return;
     if (store.getState().presenting && isTextField(page.activeElement)) blur(page.activeElement);
   }
 
@@ -60,11 +64,12 @@ export function installKeyboardShortcuts(
 
   const listeners = new AbortController();
   const { signal } = listeners;
+  page.defaultView?.addEventListener('keydown', leaveKeyToInputMethod, { capture: true, signal });
   page.addEventListener('keydown', onKeyDownCapture, { capture: true, signal });
   page.addEventListener('keydown', onKeyDown, { signal });
   page.addEventListener('pointerdown', onPointerDown, { capture: true, signal });
   page.addEventListener('click', blurAfterClick, { signal });
-  page.addEventListener('submit', onSubmit, { signal });
+  page.addEventListener('click', blurAfterSubmit, { signal });
   return () => listeners.abort();
 }
 
@@ -74,8 +79,14 @@ function runShortcut(event: KeyboardEvent, action: () => void): void {
   action();
 }
 
-function hasModifier({ ctrlKey, metaKey, altKey, isComposing }: KeyboardEvent): boolean {
-  return ctrlKey || metaKey || altKey || isComposing;
+/** Safari ends a composition before it reports the key that ended it. Only this code identifies that key. */
+const INPUT_METHOD_KEY_CODE = 229;
+
+/** While text is composed, as in Chinese, Enter, Escape and the arrows choose characters. No field may act on them. */
+function leaveKeyToInputMethod(event: KeyboardEvent): void {
+  const { isComposing, keyCode, target } = event;
+  if (isTextField(target) && (isComposing || keyCode === INPUT_METHOD_KEY_CODE))
+    event.stopImmediatePropagation();
 }
 
 /** Works for elements of any window, unlike `instanceof`. */

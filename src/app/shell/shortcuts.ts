@@ -168,5 +168,5 @@ function digitAction(raftarium: Raftarium, digit: number): (() => void) | null {
 }
 
 function submitClientRequest(): void {
-  document.querySelector<HTMLFormElement>('.acts .client-form')?.requestSubmit();
+  document.querySelector<HTMLElement>('.acts .client-form [type="submit"]')?.click();
 }

@@ -80,7 +80,7 @@ export function RuleExpressionField({
               onChange(target.value.replaceAll('\n', ' '));
             }}
             onKeyDown={(event) => {
-              if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+              if (event.key !== 'Enter') return;
               event.preventDefault();
               onFindOut();
             }}

@@ -1,4 +1,5 @@
 import type { Raftarium } from '../../store/store.js';
+import { shortcutKeyOf } from '../../ui/shortcut-key.js';
 import { playbackActionForKey, type PlaybackTarget } from '../playback/playback-keys.js';
 import type { PairedRuns } from './paired-runs.js';
 
@@ -34,10 +35,10 @@ export function interceptComparisonKeys(
   }
   const player: PlaybackTarget = { ...runs, step, stepByStop };
   function onKeyDown(event: KeyboardEvent): void {
-    const { key, target, ctrlKey, metaKey, altKey } = event;
+    const { target } = event;
+    const key = shortcutKeyOf(event);
     const isIn = (selector: string) => (target as Partial<Element>).closest?.(selector) != null;
-    const hasModifier = ctrlKey || metaKey || altKey;
-    if (hasModifier || PAGE_KEYS.test(key) || event.defaultPrevented) return;
+    if (key === null || PAGE_KEYS.test(key) || event.defaultPrevented) return;
     if (isScreenBlack() || isIn('dialog, [popover], .sheet')) return;
     event.stopPropagation();
     if (key === ' ' && isIn('button')) return;

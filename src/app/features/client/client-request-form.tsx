@@ -1,8 +1,9 @@
-import { useId, type SyntheticEvent } from 'react';
+import { useId } from 'react';
 import { MAX_TYPED_COMMAND_LENGTH } from '../../../core/kv/command.js';
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
 import { useCatalogWords, useWords } from '../../ui/app-context.js';
+import { Form } from '../../ui/form.js';
 import type { ClientRequestDraft } from './use-client-request-draft.js';
 
 interface Props {
@@ -19,13 +20,12 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
   const request = (text.trim() || suggestion).replace(/^SET /i, '');
   const valueStart = request.search(/[^ =]*$/);
 
-  function submit(event: SyntheticEvent): void {
-    event.preventDefault();
+  function submit(): void {
     if (draft.send()) onSent?.();
   }
 
   return (
-    <form className="client-form" onSubmit={submit} noValidate>
+    <Form className="client-form" onSubmit={submit}>
       <input
         aria-label={words.command}
         aria-invalid={error !== null}
@@ -56,7 +56,7 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
         </p>
       )}
       {error === null && draft.readModes.length > 0 && <ReadModePicker draft={draft} />}
-    </form>
+    </Form>
   );
 }
 

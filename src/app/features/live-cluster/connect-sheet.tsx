@@ -1,8 +1,9 @@
-import { useCallback, useEffect, useRef, useState, type SyntheticEvent } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import type { LiveClusterWords } from '../../../i18n/en/live-cluster.js';
 import { hasRemoteAddress, type AttachProblem } from '../../store/live-cluster/node-addresses.js';
 import { attachToCluster } from '../../store/live-cluster/attach-to-cluster.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import { Form } from '../../ui/form.js';
 import { useLiveClusterWords } from './words.js';
 import '../../ui/warning.css';
 import './live-cluster.css';
@@ -45,8 +46,7 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
     void tryAttach(initialAddresses);
   }, [needsConfirmation, tryAttach, initialAddresses]);
 
-  function submit(event: SyntheticEvent): void {
-    event.preventDefault();
+  function submit(): void {
     if (busy === null) void tryAttach(text);
   }
 
@@ -60,7 +60,7 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
     <div className="connect">
       <h1>{sheets.connect}</h1>
       <p>{words.sheet.intro}</p>
-      <form onSubmit={submit} noValidate>
+      <Form onSubmit={submit}>
         <label htmlFor="attach-to">{words.sheet.label}</label>
         <input
           id="attach-to"
@@ -79,7 +79,7 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
         <button type="submit" className="primary" disabled={busy !== null}>
           {words.sheet.attach}
         </button>
-      </form>
+      </Form>
       <p id="attach-note" className={problem === null ? 'note' : 'warning'} role="status">
         {describeStatus()}
       </p>

@@ -8,6 +8,7 @@ import {
   parseAssignment,
 } from '../../../teaching/log-questions/exercise-assignment.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { Form } from '../../ui/form.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import { SubmitResultForm } from '../lesson/lazy.js';
 import {
@@ -100,12 +101,9 @@ function NameForm({
       </p>
     );
   return (
-    <form
+    <Form
       className="exercise narrow"
-      onSubmit={(event) => {
-        event.preventDefault();
-        onStart(startOrResumeAttempt(assignment, name));
-      }}
+      onSubmit={() => onStart(startOrResumeAttempt(assignment, name))}
     >
       <h2>{words.title}</h2>
       <p>{words.nameIntro}</p>
@@ -124,7 +122,7 @@ function NameForm({
           {words.start}
         </button>
       </div>
-    </form>
+    </Form>
   );
 }
 

@@ -1,0 +1,35 @@
+type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'ctrlKey' | 'metaKey' | 'altKey'>;
+
+/** Thai and Indic vowel signs are marks. */
+const NON_LATIN_LETTER = /^(?!\p{Script=Latin})[\p{Letter}\p{Mark}]/u;
+
+const ASCII_SYMBOL = /^(?![a-z\d])[!-~]$/i;
+
+/** Greek and Hebrew have punctuation on these letter keys. */
+const PUNCTUATION_BY_CODE: Readonly<Record<string, readonly string[]>> = {
+  KeyQ: [';', '/'],
+  KeyW: ["'"],
+};
+
+const US_SYMBOL_BY_CODE: Readonly<Record<string, string>> = {
+  BracketLeft: '[',
+  BracketRight: ']',
+  Period: '.',
+  Minus: '-',
+  Equal: '=',
+};
+
+/**
+ * The key as shortcuts name it, or null for a combination that belongs to the browser. On a layout without Latin
+ * letters, a key counts as the one at its place on a US keyboard.
+ */
+export function shortcutKeyOf({ key, code, ctrlKey, metaKey, altKey }: KeyPress): string | null {
+  if (metaKey) return null;
+  // Many layouts type symbols with Option, or with AltGr, which Windows reports as Ctrl and Alt.
+  if (altKey) return ASCII_SYMBOL.test(key) ? key : null;
+  if (ctrlKey) return null;
+  const isNonLatin =
+    NON_LATIN_LETTER.test(key) || PUNCTUATION_BY_CODE[code]?.includes(key) === true;
+  if (!isNonLatin) return key;
+  return /^(?:Key|Digit)(.)$/.exec(code)?.[1]?.toLowerCase() ?? US_SYMBOL_BY_CODE[code] ?? key;
+}
