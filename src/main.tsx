@@ -30,7 +30,8 @@ import { loadNavigation } from './app/navigation/lazy.js';
 import './app/ui/styles/fonts.css';
 import './app/ui/styles/index.css';
 
-void startApp();
+// In a browser that is too old, `index.html` has replaced the root with a notice.
+if (document.getElementById('root') !== null) void startApp();
 
 /** A function, because a top-level `await` would block all modules that import from this one. */
 async function startApp(): Promise<void> {

@@ -12,6 +12,8 @@ export const elementScriptPlugin: Plugin = {
       configFile: false,
       logLevel: 'warn',
       build: {
+        // Lower than the page's target, because an older browser must get as far as the page's notice.
+        target: 'es2017',
         write: false,
         copyPublicDir: false,
         lib: { entry: 'src/api/element/element.ts', formats: ['iife'], name: 'raftariumElement' },

@@ -196,3 +196,62 @@ test('An embedded lesson leaves the focus and the scroll position to the page ar
     await frame.locator('main').evaluate((main) => main.scrollHeight - main.clientHeight),
   ).toBe(0);
 });
+
+const sandboxed = (address: string) =>
+  `<iframe sandbox="allow-scripts" src="https://raftarium.example/${address}" width="1200" height="700"></iframe>`;
+
+test.describe('In a frame with sandbox="allow-scripts"', () => {
+  test.beforeEach(async ({ page }) => {
+    await page.route('**/assets/*', async (route) => {
+      const path = `dist${new URL(route.request().url()).pathname}`;
+      await route.fulfill({ path, headers: { 'access-control-allow-origin': '*' } });
+    });
+  });
+
+  test('a click, Enter and R each send one request', async ({ page, serve }) => {
+    await page.goto(await serve(sandboxed('?parts=bar,sentence,stage,actions,log')));
+    const frame = page.frames()[1] as Frame;
+    await waitForRun(frame);
+    const entriesLater = () =>
+      frame.evaluate('raftarium.advance(1000), raftarium.world().servers[0].node.log.length');
+    const before = Number(await entriesLater());
+    const send = frame.locator('.client-form').getByRole('button');
+    await send.click();
+    expect(await entriesLater()).toBe(before + 1);
+    await frame.locator('.client-form').getByRole('textbox').press('Enter');
+    expect(await entriesLater()).toBe(before + 2);
+    await send.press('r');
+    expect(await entriesLater()).toBe(before + 3);
+  });
+
+  for (const way of ['a click', 'Enter']) {
+    test(`${way} starts an exercise`, async ({ page, serve }) => {
+      await page.goto(await serve(sandboxed('#exercise=occur.elect.safe-5-1-m7q2-v2')));
+      const frame = page.frameLocator('iframe');
+      await frame.getByLabel(words.exercise.name).fill('Ann');
+      if (way === 'Enter') await page.keyboard.press('Enter');
+      else await frame.getByRole('button', { name: words.exercise.start, exact: true }).click();
+      await expect(frame.locator('.exercise-task')).toHaveCount(3);
+    });
+  }
+});
+
+test('A browser without popovers is told that it is too old, also in the element', async ({
+  page,
+  serve,
+}) => {
+  await page.addInitScript(`
+    delete URL.canParse;
+    const find = document.querySelector.bind(document);
+    document.querySelector = (selector) => find(selector.replace(':popover-open', ':unknown'));
+  `);
+  await page.goto('/');
+  await expect(page.getByText('This browser is too old')).toBeInViewport();
+  await expect(page.getByRole('button')).toHaveCount(0);
+  await page.goto(
+    await serve(
+      '<script src="https://raftarium.example/element.js"></script><raftarium-run scenario="figure-8"></raftarium-run>',
+    ),
+  );
+  await expect(page.frameLocator('iframe').getByText('This browser is too old')).toBeInViewport();
+});

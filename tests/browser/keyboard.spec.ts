@@ -32,6 +32,46 @@ test.describe('Keyboard', () => {
     await expect(app.headline).toHaveText(situationPattern('three-nodes'));
   });
 
+  test('Letter keys work on a Russian layout', async ({ app, page }) => {
+    await app.openPaused();
+    await app.selectNode('S1');
+    await page.dispatchEvent('body', 'keydown', { key: 'л', code: 'KeyK' });
+    await expect(app.headline).toHaveText(factPattern('you-crashed', { node: 'S1' }));
+  });
+
+  test('Arrows move between tabs without checkVisibility, as in Safari 17.0', async ({
+    app,
+    page,
+  }) => {
+    await page.addInitScript('delete Element.prototype.checkVisibility');
+    await app.openPaused();
+    await page.getByRole('tab').first().press('ArrowRight');
+    await expect(page.getByRole('tab').nth(1)).toBeFocused();
+  });
+
+  test('Enter and Escape stay in a field while an input method uses them', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await app.advance(600);
+    await app.seek(300);
+    await app.selectNode('S1');
+    await page.keyboard.press('k');
+    await app.openBranches();
+    await page
+      .getByRole('button', { name: words.branches.rename(words.page.branches.number(2)) })
+      .click();
+    const field = page.getByRole('textbox', { name: words.branches.name });
+    // As Chrome and as Safari report it.
+    for (const composition of [{ isComposing: true }, { keyCode: 229 }]) {
+      for (const key of ['Enter', 'Escape']) {
+        await field.dispatchEvent('keydown', { key, ...composition });
+        await expect(field).toBeFocused();
+      }
+    }
+  });
+
   test('D drops, L delays and S duplicates the selected message', async ({ app, page }) => {
     await app.openEmptyRun(7);
     await app.stepUntil('headline', factPattern('starts-election'));

@@ -49,6 +49,15 @@ function findPageBesideScript(): string | null {
   return tag === undefined ? null : new URL('./', tag.src).href;
 }
 
+/** Without `URL.canParse`, so that a browser that is too old still opens the page, which tells the visitor so. */
+function parseUrl(address: string): URL | null {
+  try {
+    return new URL(address, document.baseURI);
+  } catch {
+    return null;
+  }
+}
+
 interface PendingCall {
   readonly resolve: (state: RunState) => void;
   readonly reject: (why: Error) => void;
@@ -125,8 +134,8 @@ export class RaftariumRun extends BaseElement {
   /** The page's URL for the current attributes; null if no page is known. */
   #buildUrl(): string | null {
     const page = this.getAttribute('src') ?? findPageBesideScript();
-    if (page === null || !URL.canParse(page, document.baseURI)) return null;
-    const url = new URL(page, document.baseURI);
+    const url = page === null ? null : parseUrl(page);
+    if (url === null) return null;
     for (const kind of ['scenario', 'lesson']) {
       const name = this.getAttribute(kind);
       // The URL of a lesson's file, relative to the embedding page.

@@ -1,3 +1,5 @@
+import { isVisible } from '../ui/is-visible.js';
+
 const FIELD_SELECTOR = 'input:enabled, select:enabled, textarea:enabled';
 
 /** Named parts of the page, which a screen reader announces. */
@@ -76,7 +78,5 @@ function fallbacksFor(target: Element): readonly FocusFallback[] {
 }
 
 function visibleFieldsIn(region: Element): readonly HTMLElement[] {
-  return [...region.querySelectorAll<HTMLElement>(FIELD_SELECTOR)].filter((control) =>
-    control.checkVisibility({ visibilityProperty: true }),
-  );
+  return [...region.querySelectorAll<HTMLElement>(FIELD_SELECTOR)].filter(isVisible);
 }

@@ -1,4 +1,5 @@
 import type { KeyboardEvent } from 'react';
+import { isVisible } from './is-visible.js';
 import './tab-list.css';
 
 interface Props<Name extends string> {
@@ -49,7 +50,7 @@ function onKeyDown(event: KeyboardEvent<HTMLButtonElement>): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const { currentTarget } = event;
   const tabs = [...(currentTarget.parentElement?.children ?? [])].filter(
-    (tab): tab is HTMLElement => tab instanceof HTMLElement && tab.checkVisibility(),
+    (tab): tab is HTMLElement => tab instanceof HTMLElement && isVisible(tab),
   );
   const to = tabIndexForKey(tabs.indexOf(currentTarget), tabs.length, event.key);
   if (to === null) return;

@@ -65,9 +65,12 @@ export function hasRemoteAddress(text: string): boolean {
 function parseOrigin(text: string): string | null {
   const address = /^https?:\/\//.test(text) ? text : `http://${text}`;
   if (address !== text && !/:\d+$/.test(text)) return null;
-  if (!URL.canParse(address)) return null;
-  const { href, origin } = new URL(address);
-  return href === `${origin}/` ? origin : null;
+  try {
+    const { href, origin } = new URL(address);
+    return href === `${origin}/` ? origin : null;
+  } catch {
+    return null;
+  }
 }
 
 /** Null if the address did not reply, undefined if it is not a node. */
