@@ -1,4 +1,4 @@
-import { createContext, useContext, type ReactNode } from 'react';
+import { createContext, useContext } from 'react';
 import type { NodeId } from '../../core/raft/node.js';
 import type { SafetyViolation } from '../../core/safety/check-safety.js';
 import type { SafetyProperty } from '../../core/safety/safety-state.js';
@@ -12,15 +12,16 @@ import type { LogRowProps } from './log/log-row-props.js';
 import type { SpaceTimeLayout } from './space-time/space-time-layout.js';
 import type { Box, StageGeometry } from './stage/geometry.js';
 import type { NetworkLinksProps } from './stage/network-links.js';
+import type { Markup } from '../ui/jsx/jsx-runtime.js';
 
-type Layer<Props> = (props: Readonly<Props>) => ReactNode;
+type Layer<Props> = (props: Readonly<Props>) => Markup;
 type StageLayer<Props> = Layer<Props & { geometry: StageGeometry }>;
 type SpaceTimeLayer<Props> = Layer<Props & { layout: SpaceTimeLayout; x: (ms: number) => number }>;
 type LogRowLayer<Props> = Layer<Props & { node: NodeId; columns: LogColumns }>;
 
 /** What the features draw in the diagrams, and how they explain what is pressed there. The shell provides it. */
 export interface DiagramLayers {
-  readonly CapabilityStage: () => ReactNode;
+  readonly CapabilityStage: () => Markup;
   readonly StageFaultLayer: Layer<NetworkLinksProps & { onTaken: (boxes: readonly Box[]) => void }>;
   readonly FrozenAndClockRateMarks: StageLayer<{ world: World }>;
   readonly PartitionGroupNumbers: StageLayer<{ groups: readonly (readonly NodeId[])[] }>;

@@ -28,6 +28,7 @@ function LanguageSwitch() {
     <div className="switch" role="group" aria-label={words.top.language}>
       {(Object.keys(LANGUAGE_NAMES) as Language[]).map((language) => (
         <button
+          translate="no"
           key={language}
           type="button"
           lang={language}

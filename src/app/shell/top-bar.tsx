@@ -51,7 +51,7 @@ function HomeButton() {
       title={home}
       onClick={() => raftarium.exitAll()}
     >
-      <BrandLogo /> <span>Raftarium</span>
+      <BrandLogo /> <span translate="no">Raftarium</span>
     </button>
   );
 }

@@ -75,11 +75,12 @@ interface Subscriber {
   playhead: Playhead;
 }
 
-/** A text node for frequent updates. Only its data changes, so no nodes are created or removed. */
-export function insertTextNode(element: Element): Text {
-  const text = document.createTextNode('');
-  element.replaceChildren(text);
-  return text;
+/** For frequent updates. It creates no node, unless a browser's translator has replaced the element's text node. */
+export function writeText(element: Element, text: string): void {
+  const { firstChild, lastChild } = element;
+  if (firstChild?.nodeType === Node.TEXT_NODE && firstChild === lastChild)
+    firstChild.nodeValue = text;
+  else element.textContent = text;
 }
 
 /** Wraps a writer so that it only runs when its value has changed. */

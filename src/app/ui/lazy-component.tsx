@@ -1,5 +1,6 @@
 import { Component, lazy, useState, type ReactNode } from 'react';
 import { useWords } from './app-context.js';
+import type { Markup } from './jsx/jsx-runtime.js';
 
 /**
  * A component that is loaded when it is first shown. If that fails, `Fallback` replaces it, and the rest of the page
@@ -7,7 +8,7 @@ import { useWords } from './app-context.js';
  */
 export function lazyComponent<C extends AnyComponent>(
   load: () => Promise<C>,
-  Fallback: ((props: Parameters<C>[0]) => ReactNode) | null = LoadFailedNotice,
+  Fallback: ((props: Parameters<C>[0]) => Markup) | null = LoadFailedNotice,
 ): C {
   const Lazy = lazy(async () => ({ default: withProps(await load()) }));
   const TypedFallback = Fallback && withProps(Fallback);
@@ -20,9 +21,9 @@ export function lazyComponent<C extends AnyComponent>(
 }
 
 /** Props are only passed on, so any type will do. */
-type AnyComponent = (props: never) => ReactNode;
+type AnyComponent = (props: never) => Markup;
 
-const withProps = (component: AnyComponent) => component as (props: object) => ReactNode;
+const withProps = (component: AnyComponent) => component as (props: object) => Markup;
 
 export class ErrorBoundary extends Component<
   { readonly fallback: ReactNode; readonly children: ReactNode },
@@ -34,8 +35,8 @@ export class ErrorBoundary extends Component<
     return { hasError: true };
   }
 
-  override render(): ReactNode {
-    return this.state.hasError ? this.props.fallback : this.props.children;
+  override render(): Markup {
+    return <>{this.state.hasError ? this.props.fallback : this.props.children}</>;
   }
 }
 

@@ -1,9 +1,10 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useState } from 'react';
 import { termColorClass } from './formatting.js';
 import { withNonBreakingPhrases } from './non-breaking-phrases.js';
 import { splitIntoNames, type NamedObject, type TextPiece } from './split-into-names.js';
 import { useDeepEqualSlice } from './use-deep-equal-slice.js';
 import { useSetPointedName } from './use-pointed-name.js';
+import type { Markup } from './jsx/jsx-runtime.js';
 
 const CLASS_BY_KIND = { server: 'server-name', entry: 'entry-name log-entry', term: 'term-name' };
 
@@ -18,7 +19,7 @@ export function NamedText({
 }: {
   readonly text: string;
   readonly hasTabStops?: boolean;
-}): ReactNode {
+}): Markup {
   const pieces = useDeepEqualSlice(({ moment }) => splitIntoNames(text, moment));
   const closingOf = (i: number) => (i === 0 ? '' : matchIn(pieces[i], CLOSING_PUNCTUATION));
   const openingOf = (i: number) =>
@@ -44,7 +45,7 @@ function matchIn(piece: TextPiece | undefined, pattern: RegExp): string {
   return piece?.object === null ? (pattern.exec(piece.text)?.[0] ?? '') : '';
 }
 
-function PlainText({ text }: { readonly text: string }): ReactNode {
+function PlainText({ text }: { readonly text: string }): Markup {
   const className = text === ' ' ? 'between-names only-space' : 'between-names';
   return text !== '' && <span className={className}>{withNonBreakingPhrases(text)}</span>;
 }
@@ -57,7 +58,7 @@ function Name({
   readonly text: string;
   readonly object: NamedObject;
   readonly isTabStop: boolean;
-}): ReactNode {
+}): Markup {
   const setPointedName = useSetPointedName();
   const [isPointed, setIsPointed] = useState(false);
   // The cleanup also runs if the sentence changes under the pointer, which fires no event.
@@ -70,6 +71,7 @@ function Name({
     // A tap fires the mouse events too, and unlike pointer events they last until the next tap.
     <span
       className={`object-name ${CLASS_BY_KIND[name.kind]} ${termColorClass(term)} ${state ?? ''}`}
+      translate={name.kind === 'term' ? undefined : 'no'}
       tabIndex={isTabStop ? 0 : -1}
       onMouseEnter={() => setIsPointed(true)}
       onMouseLeave={() => setIsPointed(false)}

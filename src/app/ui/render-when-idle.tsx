@@ -9,5 +9,5 @@ export function RenderWhenIdle({
   readonly fallback: ReactNode;
   readonly children: ReactNode;
 }) {
-  return useHasBeenIdle() ? <Suspense fallback={fallback}>{children}</Suspense> : fallback;
+  return useHasBeenIdle() ? <Suspense fallback={fallback}>{children}</Suspense> : <>{fallback}</>;
 }

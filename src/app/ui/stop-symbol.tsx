@@ -3,7 +3,7 @@ import type { StoryStop } from '../../teaching/story/story-items.js';
 
 /** A stop's number, or the sign for the start or the end. */
 export function StopSymbol({ stop }: { readonly stop: Pick<StoryStop, 'place' | 'number'> }) {
-  if (stop.place === 'between') return stop.number;
+  if (stop.place === 'between') return <>{stop.number}</>;
   const Icon = stop.place === 'start' ? Play : Square;
   return <Icon size="0.65em" fill="currentColor" aria-hidden="true" />;
 }

@@ -8,6 +8,7 @@ import {
   type SetStateAction,
 } from 'react';
 import type { NodeId } from '../../core/raft/node.js';
+import type { Markup } from './jsx/jsx-runtime.js';
 
 /** An object of the run that a sentence names. `command` is the short form that a cell shows, such as `x=2`. */
 export type ObjectName =
@@ -21,7 +22,7 @@ const NameContext = createContext<ObjectName | null>(null);
 const SetterContext = createContext<PointedNameSetter>(() => {});
 
 /** Without a provider, as in an exported picture, nothing can be pointed at. */
-export function PointedNameProvider({ children }: { readonly children: ReactNode }): ReactNode {
+export function PointedNameProvider({ children }: { readonly children: ReactNode }): Markup {
   const [name, setName] = useState<ObjectName | null>(null);
   return createElement(
     SetterContext,

@@ -174,7 +174,7 @@ export class RaftariumPage {
 
   async time(): Promise<number> {
     await this.waitForFrame();
-    const text = await this.clock.getByText('ms').innerText();
+    const text = await this.clock.locator('b').first().innerText();
     return Number(text.replace(/[^\d]/g, ''));
   }
 

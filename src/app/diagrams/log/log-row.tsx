@@ -1,4 +1,4 @@
-import { memo, Suspense, type ReactNode } from 'react';
+import { memo, Suspense } from 'react';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import {
   isServerRunning,
@@ -23,6 +23,7 @@ import {
   MatchAndNextIndexMarks,
 } from './row-annotations.js';
 import { StruckEntry } from './struck-entry.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
 interface Props extends LogRowProps {
   /** The number of entries that the log is said to be behind; 0 for no such note. */
@@ -127,7 +128,7 @@ export function RowHeading({
   readonly server: RaftServer;
   readonly isTermKnown: boolean;
   readonly isVoteKnown: boolean;
-}): ReactNode {
+}): Markup {
   const { log } = useWords();
   const { currentTerm, votedFor } = server.node;
   const color = termColorClass(currentTerm);
@@ -153,7 +154,7 @@ export function ServerName({ server }: { readonly server: RaftServer }) {
   return (
     <div className="log-name">
       <RoleIcon role={roleOrStatusOf(server)} />
-      <b>{server.id}</b>
+      <b translate="no">{server.id}</b>
     </div>
   );
 }

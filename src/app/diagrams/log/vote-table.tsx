@@ -45,7 +45,7 @@ export function VoteTable() {
             <tr>
               <th scope="col">{words.votes.title}</th>
               {ids.map((id) => (
-                <th key={id} scope="col">
+                <th translate="no" key={id} scope="col">
                   {id}
                 </th>
               ))}

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import type { SpaceTimeNodeEvent } from '../../../teaching/explain/space-time-data.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 
@@ -9,7 +9,7 @@ const SNAPSHOT_ICON = (
   </>
 );
 
-const ICON_BY_KIND: Readonly<Record<SpaceTimeNodeEvent['kind'], ReactNode>> = {
+const ICON_BY_KIND: Readonly<Record<SpaceTimeNodeEvent['kind'], ReactElement>> = {
   election: <rect className="outline" x="-8" y="-8" width="16" height="16" rx="1" />,
   leader: (
     <>

@@ -38,7 +38,7 @@ export function LaneNames({
             aria-pressed={selected === server.id}
             onClick={() => raftarium.inspect({ kind: 'node', id: server.id })}
           >
-            <b>{server.id}</b> <RoleIcon role={roleOrStatusOf(server)} />
+            <b translate="no">{server.id}</b> <RoleIcon role={roleOrStatusOf(server)} />
             {!wasNeverReached(server) && (
               <small>
                 {hasWideNames ? words.term(server.node.currentTerm) : `t${server.node.currentTerm}`}

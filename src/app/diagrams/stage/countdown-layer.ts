@@ -5,7 +5,7 @@ import type { Timer } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Playhead } from '../../store/playhead.js';
-import { insertTextNode, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
+import { writeText, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
 import { findNodePlacement, type StageGeometry, type NodePlacement } from './geometry.js';
 import {
   elementOfD3Selection,
@@ -196,11 +196,9 @@ function appendText(
   const rest = text.append('tspan');
   if (secondLineY === null) rest.text(' ');
   else rest.attr('x', x).attr('y', secondLineY - spot.y);
-  const number = insertTextNode(elementOfD3Selection(rest.append('tspan').attr('class', 'ms')));
+  const number = elementOfD3Selection(rest.append('tspan').attr('class', 'ms'));
   rest.append('tspan').text(` ${unit}`);
-  return skipUnchanged((remaining: string) => {
-    number.data = remaining;
-  });
+  return skipUnchanged((remaining: string) => writeText(number, remaining));
 }
 
 /** The arc is drawn in straight pieces of this many degrees, too short to be noticed. */

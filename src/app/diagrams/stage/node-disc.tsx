@@ -225,7 +225,7 @@ function WrappedStatus({
   readonly text: string;
   readonly lines: NodeLabelLayout;
 }) {
-  if (secondLineY === null) return text;
+  if (secondLineY === null) return <>{text}</>;
   const [first, second] = splitStatusIntoTwoLines(text);
   return (
     <>

@@ -114,7 +114,9 @@ function LinkPicker({ id }: { readonly id: NodeId }) {
       {ids
         .filter((other) => other !== id)
         .map((other) => (
-          <option key={other}>{other}</option>
+          <option key={other} value={other} translate="no">
+            {other}
+          </option>
         ))}
     </select>
   );

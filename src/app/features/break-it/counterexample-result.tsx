@@ -48,7 +48,7 @@ export function CounterexampleSearchAnswer({
 /** The state of a search that has found no violation. */
 function SearchOutcome({ search }: Props) {
   const words = useCatalogWords(counterexampleSearchWords);
-  return search.state === 'done' ? formatCoverage(search, words) : words[search.state];
+  return <>{search.state === 'done' ? formatCoverage(search, words) : words[search.state]}</>;
 }
 
 /** The steps of the counterexample, and the progress of the search. */

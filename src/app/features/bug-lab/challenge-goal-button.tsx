@@ -3,16 +3,17 @@ import { expectationsFromMetadata } from '../../../teaching/scenarios/load-scena
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { useExpectationStatuses } from '../scenarios/goal-checklist.js';
 import { useScenarioWords } from '../scenarios/words.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
 /** In a challenge, a violation can be the goal or a step towards it. Once a goal is missed, this shows its children. */
-export function ChallengeGoalButton({ children }: { readonly children: ReactNode }): ReactNode {
+export function ChallengeGoalButton({ children }: { readonly children: ReactNode }): Markup {
   const { raftarium } = useApp();
   const { card } = useScenarioWords();
   const subject = useAppState((state) => state.subject);
   const statuses = useExpectationStatuses(
     useMemo(() => (subject ? expectationsFromMetadata(subject) : []), [subject]),
   );
-  if (statuses.some(({ is }) => is === 'missed')) return children;
+  if (statuses.some(({ is }) => is === 'missed')) return <>{children}</>;
   const isSolved = statuses.every(({ is }) => is === 'met');
   return (
     <button

@@ -93,7 +93,12 @@ function RootCause({ violationMoment }: { readonly violationMoment: Moment }) {
     return activeBugs.map(({ mistake, node }) => (
       <section key={`${mistake} ${node}`}>
         <h3>
-          {words.bug(bugNames[mistake])} {node !== null && <span className="note">{node}</span>}
+          {words.bug(bugNames[mistake])}{' '}
+          {node !== null && (
+            <span translate="no" className="note">
+              {node}
+            </span>
+          )}
         </h3>
         <PseudocodeDiff lines={BUG_DIFFS[mistake]} />
         <p>{labWords.descriptions[mistake]}</p>

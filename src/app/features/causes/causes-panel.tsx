@@ -177,8 +177,8 @@ function FullReason({ chain: { fact, replies }, words }: Props) {
 
 function CauseSentence({ step, words }: Pick<Props, 'words'> & { readonly step: CausalStep }) {
   const { facts } = useWords();
-  if (step.facts.length === 0) return words.start;
-  return step.facts.map((fact) => formatFactHeadline(facts, fact).title).join(words.between);
+  if (step.facts.length === 0) return <>{words.start}</>;
+  return <>{step.facts.map((fact) => formatFactHeadline(facts, fact).title).join(words.between)}</>;
 }
 
 /** The connection between two steps, for example "by RequestVote, 11 ms". */

@@ -57,7 +57,7 @@ function DirectionSettings({ from, to }: LinkEnds) {
   const quality = { latency: override?.latency ?? latency, loss: override?.loss ?? loss };
   return (
     <section aria-label={`${from} → ${to}`}>
-      <h3>
+      <h3 translate="no">
         {from} → {to}
       </h3>
       {override === undefined ? (

@@ -49,7 +49,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   return (
     <li>
       <span>
-        <b>
+        <b translate="no">
           {from} → {to}
         </b>{' '}
         {messageVerbPhrase(exchange, pageWords)}{' '}
@@ -80,7 +80,8 @@ function TimerItem({ choice, now }: { readonly choice: ExpirableTimer; readonly 
   return (
     <li>
       <span>
-        <b>{choice.node}</b> {kind} <small>{words.left(remainingTimerMs(choice.timer, now))}</small>
+        <b translate="no">{choice.node}</b> {kind}{' '}
+        <small>{words.left(remainingTimerMs(choice.timer, now))}</small>
       </span>
       <button
         type="button"

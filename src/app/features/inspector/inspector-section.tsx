@@ -48,7 +48,7 @@ export function InspectorField({
 
 export function KeyValueList({ machine }: { readonly machine: KvState }) {
   return (
-    <dl className="machine">
+    <dl translate="no" className="machine">
       {Object.entries(machine.toRecord()).map(([key, value]) => (
         <div key={key}>
           <dt>{key}</dt>

@@ -25,7 +25,7 @@ export function MessageInspector({ exchange }: { readonly exchange: Exchange }) 
   return (
     <>
       <header className="inspector-head">
-        <h2>
+        <h2 translate="no">
           {from} → {to}
         </h2>
         <Decision progress={progress} />

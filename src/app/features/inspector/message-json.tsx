@@ -33,7 +33,7 @@ export function MessageBodyJson({ value, compared }: Props) {
 /** Field names have an explanation. `matchIndex` in a reply differs from the leader's field of the same name. */
 function FieldName({ name }: { readonly name: string }) {
   const field = name === 'matchIndex' ? 'vouched' : name;
-  if (!(field in GLOSSARY_PAPER_REFERENCES)) return JSON.stringify(name);
+  if (!(field in GLOSSARY_PAPER_REFERENCES)) return <>{JSON.stringify(name)}</>;
   return <GlossaryTerm field={field as GlossaryId}>{JSON.stringify(name)}</GlossaryTerm>;
 }
 

@@ -44,7 +44,7 @@ export function NodeInspector({ id }: { readonly id: NodeId }) {
   if (wasNeverReached(server)) {
     return (
       <header className="inspector-head">
-        <h2>{id}</h2>
+        <h2 translate="no">{id}</h2>
         <p>{stage.neverSeen}</p>
       </header>
     );
@@ -160,7 +160,7 @@ function FollowerIndexes({
     <InspectorField field={field} list>
       {Object.entries(indexes).map(([peer, index]) => (
         <span key={peer} className="pair">
-          <small>{peer}</small> {index}
+          <small translate="no">{peer}</small> {index}
         </span>
       ))}
     </InspectorField>

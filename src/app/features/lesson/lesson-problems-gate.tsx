@@ -18,7 +18,7 @@ export function WarnIfLessonHasProblems({ children }: { readonly children: React
     const { lesson } = (subject && toRunDocument(raftarium).subject) ?? {};
     return lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
   }, [raftarium, subject]);
-  if (problems.length === 0 || accepted === subject) return children;
+  if (problems.length === 0 || accepted === subject) return <>{children}</>;
   return (
     <section className="lesson-problems" role="status">
       <p>{make.faulty}</p>

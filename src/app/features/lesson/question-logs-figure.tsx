@@ -15,7 +15,9 @@ export function QuestionLogsFigure({ rows }: { readonly rows: readonly LogFigure
       <tbody>
         {rows.map(({ name, log }) => (
           <tr key={name}>
-            <th scope="row">{name}</th>
+            <th translate="no" scope="row">
+              {name}
+            </th>
             {log.map((term, i) => (
               <td key={i}>
                 {term === null ? (

@@ -181,8 +181,8 @@ function StudentRow({
   return (
     <>
       <tr>
-        <td>{who}</td>
-        {hasCodeWord && <td>{word}</td>}
+        <td translate="no">{who}</td>
+        {hasCodeWord && <td translate="no">{word}</td>}
         <td>{title}</td>
         <td>
           {date} {attempts > 1 && <small>{words.check.attempts(attempts)}</small>}

@@ -26,7 +26,7 @@ export function ElectAnswer({ question, answer }: PossibleQuestion) {
         {answer.elections.map((election) => (
           <tr key={election.candidate} className={termColorClass(answer.nextTerm)}>
             <th scope="row">
-              <b>{writtenName(question, election.candidate)}</b>
+              <b translate="no">{writtenName(question, election.candidate)}</b>
             </th>
             {election.votes.map((vote) => (
               <td key={vote.voter} className="vote">
@@ -65,7 +65,7 @@ export function BlankVoteTable({ question }: { readonly question: LogQuestion })
         {servers.map((candidate) => (
           <tr key={candidate}>
             <th scope="row">
-              <b>{writtenName(question, candidate)}</b>
+              <b translate="no">{writtenName(question, candidate)}</b>
             </th>
             {servers.map((voter) => (
               <td key={voter} className="vote">
@@ -95,7 +95,7 @@ function VoteTable({
         <tr>
           <th scope="col">{words.voter}</th>
           {serversOf(question.logs).map((voter) => (
-            <th key={voter} scope="col">
+            <th translate="no" key={voter} scope="col">
               {writtenName(question, voter)}
             </th>
           ))}

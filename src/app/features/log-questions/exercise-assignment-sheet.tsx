@@ -32,7 +32,9 @@ export function AssignmentSheet() {
         onChange={({ target }) => setAssignment({ ...assignment, [field]: Number(target.value) })}
       >
         {counts.map((count) => (
-          <option key={count}>{count}</option>
+          <option key={count} value={count}>
+            {count}
+          </option>
         ))}
       </select>
     </label>

@@ -90,7 +90,7 @@ function ServerLabel({
   ].filter(({ applies }) => applies);
   return (
     <div className="term-log-server">
-      <b>{writtenName(question, server)}</b>
+      <b translate="no">{writtenName(question, server)}</b>
       {marks.map(({ role, label }) => (
         <span key={role} role="img" aria-label={label} title={label}>
           <RoleIcon role={role} />

@@ -45,7 +45,7 @@ function PeerItem({
   );
   return (
     <li>
-      <b>{peer.id}</b>
+      <b translate="no">{peer.id}</b>
       <span>
         {words.list(
           [

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useApp, useWords, useIsLive } from '../../ui/app-context.js';
-import { TEXT_UPDATE_INTERVAL_MS, insertTextNode, skipUnchanged } from '../../ui/frame-loop.js';
+import { TEXT_UPDATE_INTERVAL_MS, writeText, skipUnchanged } from '../../ui/frame-loop.js';
 import { formatMs } from '../../ui/formatting.js';
 
 /**
@@ -14,21 +14,22 @@ export function CurrentTime() {
   const number = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     if (number.current === null) return undefined;
-    const text = insertTextNode(number.current);
+    const element = number.current;
     const reserveWidth = skipUnchanged((placeholder: string) => {
       // Not an attribute, because WebKit does not always notice a change of `attr()`.
       time.current?.style.setProperty('--room', `'${placeholder}'`);
     });
     const write = skipUnchanged((ms: number) => {
-      text.data = formatMs(ms);
-      reserveWidth(text.data.replace(/\d/g, '0'));
+      const text = formatMs(ms);
+      writeText(element, text);
+      reserveWidth(text.replace(/\d/g, '0'));
     });
     return frames.add((playhead) => write(Math.floor(playhead.time)), TEXT_UPDATE_INTERVAL_MS);
   }, [frames]);
   return (
     <p role="timer" aria-label={useIsLive() ? words.recordedTime : words.time}>
       <b ref={time}>
-        <span ref={number} />
+        <span ref={number} translate="no" />
       </b>{' '}
       ms
     </p>

@@ -66,5 +66,5 @@ export function LectureMenu() {
 export function NextPlaylistItemTitle() {
   const { end } = useCatalogWords(presenterWords);
   const position = useAppState((state) => state.lecture?.at ?? 0);
-  return usePlaylistTitles()[position + 1] ?? end;
+  return <>{usePlaylistTitles()[position + 1] ?? end}</>;
 }

@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import { useEffect, useMemo, type ComponentType } from 'react';
+import { useEffect, useMemo } from 'react';
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { CustomChallenge, RunSubject } from '../../../teaching/scenarios/scenario-document.js';
@@ -23,6 +23,7 @@ import {
 } from './joint-consensus-replay.js';
 import { openScenario } from './open-scenario.js';
 import { useScenarioWords } from './words.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
 /** A challenge in the current language. */
 interface ChallengeDetails {
@@ -35,7 +36,7 @@ interface ChallengeDetails {
   readonly goals: readonly Expectation[];
   readonly begin: () => void;
   /** Offered once it is solved, with the number of that event. */
-  readonly FollowUp?: ComponentType<{ readonly solvedAt: number }>;
+  readonly FollowUp?: (props: { readonly solvedAt: number }) => Markup;
 }
 
 export function BuiltInChallengeCard({ name }: { readonly name: ChallengeName }) {

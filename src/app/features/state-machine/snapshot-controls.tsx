@@ -104,7 +104,9 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
         {words.server}
         <select value={server.id} onChange={({ target }) => setId(target.value)}>
           {world.servers.map((option) => (
-            <option key={option.id}>{option.id}</option>
+            <option key={option.id} value={option.id} translate="no">
+              {option.id}
+            </option>
           ))}
         </select>
       </label>

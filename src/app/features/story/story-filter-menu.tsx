@@ -54,6 +54,7 @@ export function StoryFilterMenu({ filter, onChange }: Props) {
             <div className="story-options" role="group" aria-label={words.node}>
               {ids.map((id) => (
                 <button
+                  translate="no"
                   key={id}
                   type="button"
                   aria-pressed={id === node}

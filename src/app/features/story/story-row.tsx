@@ -45,7 +45,7 @@ export function StoryItemText({ item }: { readonly item: StoryItem }) {
   const language = useAppState((state) => state.preferences.language);
   if (item.kind === 'stop') {
     if (item.event !== undefined) return <StoryItemText item={item.event} />;
-    return withNonBreakingPhrases(stopMarkLabel(item, playback.marks, language));
+    return <>{withNonBreakingPhrases(stopMarkLabel(item, playback.marks, language))}</>;
   }
   const { text, detail } = formatStoryEvent(item, words, facts);
   return (

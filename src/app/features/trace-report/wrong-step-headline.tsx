@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import { formatFindingRule, formatFinding } from '../../../i18n/catalogs/trace-findings.js';
 import { useAppState } from '../../ui/app-context.js';
 import { HeadlineText, splitSentences } from '../../diagrams/headline/headline-text.js';
@@ -6,7 +6,7 @@ import { WhyButton } from '../../diagrams/headline/why-button.js';
 import { useTraceLocationFormatter, useRecordedRun } from './use-recorded-run.js';
 
 /** Shown at a wrong step: the node, its action, the deciding values and the rule. */
-export function WrongStepHeadline({ otherwise }: { readonly otherwise: ReactNode }) {
+export function WrongStepHeadline({ otherwise }: { readonly otherwise: ReactElement }) {
   const run = useRecordedRun();
   const event = useAppState(({ branch, moment, playing }) =>
     branch.id === 0 && !playing ? moment.world.events : null,

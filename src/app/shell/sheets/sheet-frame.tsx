@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useRef, type ReactNode } from 'react';
+import { Suspense, useEffect, useRef } from 'react';
 import { LoadProblemsBanner } from '../../navigation/lazy.js';
 import { BreakItSheet } from '../../features/break-it/lazy.js';
 import { ClusterSetupForm } from '../../features/settings/lazy.js';
@@ -21,9 +21,10 @@ import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import './sheets.css';
 
-const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
+const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => Markup>> = {
   lessons: LessonListSheet,
   make: () => <LessonEditorSheet shareMenu={<ShareMenu />} />,
   class: LecturePlaylistEditor,

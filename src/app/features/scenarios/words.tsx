@@ -26,7 +26,7 @@ export function useRunTitle(subject: RunSubject | null): string {
 }
 
 /** The title of the run, which is also the title of the document. A recording's title does not fit its branches. */
-export function RunTitle(): string {
+export function RunTitle() {
   const { title: defaultTitle, modes } = useWords();
   const subjectTitle = useRunTitle(useAppState((state) => state.subject));
   const since = useSimulatedSince();
@@ -37,5 +37,5 @@ export function RunTitle(): string {
       document.title = defaultTitle;
     };
   }, [title, defaultTitle]);
-  return title;
+  return <>{title}</>;
 }

@@ -1,0 +1,27 @@
+/** The compiler turns the page's JSX into calls of these functions (`jsxImportSource` in tsconfig.json). */
+import type { Component, ExoticComponent, ReactElement } from 'react';
+import * as react from 'react/jsx-runtime';
+import { translatableProps, type ElementProps } from './translatable-props.js';
+
+export { Fragment } from 'react/jsx-runtime';
+
+export const jsx: typeof react.jsx = (type, props, key) =>
+  react.jsx(type, translatableProps(type, props as ElementProps), key);
+
+export const jsxs: typeof react.jsxs = (type, props, key) =>
+  react.jsxs(type, translatableProps(type, props as ElementProps), key);
+
+/** What a component may return. A bare string would bypass `translatableProps`, so write `<>{text}</>`. */
+export type Markup = ReactElement | readonly Markup[] | false | null | undefined;
+
+export declare namespace JSX {
+  type ElementType =
+    | keyof IntrinsicElements
+    | ((props: never) => Markup)
+    | (new (props: never) => Component<unknown> & { render(): Markup })
+    | ExoticComponent<never>;
+  type Element = react.JSX.Element;
+  type ElementAttributesProperty = react.JSX.ElementAttributesProperty;
+  type IntrinsicAttributes = react.JSX.IntrinsicAttributes;
+  type IntrinsicElements = react.JSX.IntrinsicElements;
+}
