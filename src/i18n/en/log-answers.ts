@@ -114,8 +114,6 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     '“{written}” seems to have pairs of numbers. Which number is the term? Write only the terms, as in “S1: 1 1 2”.',
   'other-columns':
     'The columns of “{written}” were not understood. Give each server a row with only its name and terms, as in “S1: 1 1 2”. Add current terms as “currentTerm: 4”.',
-  'indexes-or-log':
-    'Is “{written}” a log or a row of indexes? Start it with “index:”, or name every log, as in “S1: 1 2 3”.',
   'no-name':
     'It is not clear which server “{written}” belongs to. Start every log with a name and a colon, as in “S1: 1 1 2”.',
   'bad-name':
@@ -139,6 +137,15 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'read-as-one-term':
     '{written} was read as one entry. Put spaces between the terms of several entries.',
   'header-skipped': 'The row 1 2 … was read as indexes. If it is a log, give it a server’s name.',
+  'header-kept': '“{written}” was read as a log. If it lists the indexes, start it with “index:”.',
+  'first-column-as-names': 'The first number of each row was read as the server’s number.',
+  'first-column-as-terms':
+    'The first number of each row was read as a term. If it belongs to the name, put a colon after it.',
+  'named-by-order': 'S1 was taken to be the first log, S2 the second, and so on.',
+  'pairs-as-logs': 'Each pair of numbers was read as a log with two entries.',
+  'outer-empty-log': 'A separator at the start or end of a line was read as adding an empty log.',
+  'margin-skipped':
+    'The dashes or empty cells before the logs were skipped, so each log starts at entry 1.',
   'indexes-shifted':
     'Your indexes start at {first}, but the answers count from 1: your entry {first} is entry 1 here, and any earlier entries are left out.',
   'read-as-servers': 'These names were read as servers: {servers}.',

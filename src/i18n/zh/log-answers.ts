@@ -103,8 +103,6 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   pairs: '“{written}”中似乎有成对的数字。哪个是任期？请只写任期，例如“S1: 1 1 2”。',
   'other-columns':
     '无法理解“{written}”的各列。请每台服务器写一行，只写名称和任期，例如“S1: 1 1 2”。当前任期请另写作“currentTerm: 4”。',
-  'indexes-or-log':
-    '“{written}”是日志还是索引？请在行首加上“index:”，或给每份日志加上名称，例如“S1: 1 2 3”。',
   'no-name': '无法确定“{written}”属于哪台服务器。请在每份日志前写上名称和冒号，例如“S1: 1 1 2”。',
   'bad-name':
     '请给每台服务器起不同的名称，最多 {maxNameLength} 个字符，例如用“S1”代替“{written}”。',
@@ -125,6 +123,13 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'read-as-digits': '{written} 按 {spaced} 读取。如果任期大于 9，请在每个任期后加逗号。',
   'read-as-one-term': '{written} 按一个条目读取。如果是多个条目，请用空格分隔。',
   'header-skipped': '1 2 … 这一行按索引读取。如果它是日志，请在行首加上服务器的名称。',
+  'header-kept': '“{written}”按日志读取。如果它是索引，请在行首加上“index:”。',
+  'first-column-as-names': '每行的第一个数字按服务器编号读取。',
+  'first-column-as-terms': '每行的第一个数字按任期读取。如果它是名称的一部分，请在它后面加上冒号。',
+  'named-by-order': '这里把第一份日志当作 S1，第二份当作 S2，依此类推。',
+  'pairs-as-logs': '每对数字按一份含两个条目的日志读取。',
+  'outer-empty-log': '行首或行尾的分隔符之外按一份空日志读取。',
+  'margin-skipped': '已跳过日志前的横线或空单元格，每份日志都从条目 1 开始。',
   'indexes-shifted':
     '你的索引从 {first} 开始，而答案从 1 开始计数：你的条目 {first} 在这里是条目 1，更早的条目不予考虑。',
   'read-as-servers': '这些名称按服务器读取：{servers}。',

@@ -1,8 +1,7 @@
 /* Reads the entries of the rows that are logs. */
 import { LOG_QUESTION_LIMITS, type LogNote, type TermLog } from './log-question.js';
-import { UnreadableLogs, type Row } from './log-rows.js';
+import { SEVERAL_TERMS, UnreadableLogs, type Row } from './log-rows.js';
 
-export const SEVERAL_TERMS = /\d[ ,]+t?\d/i;
 export const isBlank = (cell: string): boolean => /^(?:[-–—−_.·∅]*|empty|none|空)$/i.test(cell);
 /** `2`, `t2`, or a spreadsheet's `2.0`. Anything else is NaN. */
 export const termIn = (cell: string): number => Number(/^t?(\d+)(?:\.0+)?$/i.exec(cell)?.[1]);
@@ -23,11 +22,13 @@ const BRACKET = /[()[\]{}<>⟨⟩【】]/g;
 const GROUP = /[([{<⟨【][^()[\]{}<>⟨⟩【】]*[)\]}>⟩】]/g;
 /** `3.1`, `3:1`, `3(1)`, or lists within a log */
 const JOINED_NUMBERS = /(?:^|[\s,(])\d+(?:[:/@^-]\d|\.0*[1-9]| ?\(\d+\))|\], *\[/;
+/** `[(1,2)]` */
+const PAIR_IN_LIST = /[([{] *[([{<⟨] *\d+[, ]+\d+[, ]*[)\]}>⟩][, ]*[)\]}]/;
 
 function hasPairs(terms: string): boolean {
   const groups = terms.match(GROUP) ?? [];
   const hasGroupedNumbers = groups.length > 1 && groups.some((group) => SEVERAL_TERMS.test(group));
-  return hasGroupedNumbers || JOINED_NUMBERS.test(terms);
+  return hasGroupedNumbers || PAIR_IN_LIST.test(terms) || JOINED_NUMBERS.test(terms);
 }
 
 /** A table has one term in each column, or the whole log in one. */
@@ -49,11 +50,16 @@ export function cellsOf(row: Row): readonly string[] {
   return cells.slice(0, cells.findLastIndex((cell) => !isBlank(cell)) + 1);
 }
 
-const EMPTY_OR_DASH = /^[-–—]?$/;
+export const lengthOf = (row: Row): number => cellsOf(row).filter((cell) => !isBlank(cell)).length;
+
 const LONE_NUMBER = /^[ –—-]*(\d[\d_]+) *$/;
 
-export function readLogs(rows: readonly Row[]): { logs: TermLog[]; notes: LogNote[] } {
-  const table = withoutMargin(rows.map(cellsOf));
+/** The first `margin` cells of each row are layout. */
+export function readLogs(
+  rows: readonly Row[],
+  margin: number,
+): { logs: TermLog[]; notes: LogNote[] } {
+  const table = rows.map((row) => cellsOf(row).slice(margin));
   const loneNumbers = rows.map(({ body }) => LONE_NUMBER.exec(body)?.[1]);
   const firstTerms = table.flatMap(([first = ''], i) => (loneNumbers[i] ? [] : termIn(first)));
   const readings = loneNumbers.map((text, i) =>
@@ -64,13 +70,6 @@ export function readLogs(rows: readonly Row[]): { logs: TermLog[]; notes: LogNot
   const notes = readings.flatMap((reading) => reading?.note ?? []);
   const isFirstOfKind = (note: LogNote) => note === notes.find(({ kind }) => kind === note.kind);
   return { logs, notes: notes.filter(isFirstOfKind) };
-}
-
-/** Empty cells and dashes before every log are layout. */
-function withoutMargin(table: readonly (readonly string[])[]): readonly (readonly string[])[] {
-  const starts = table.map((cells) => cells.findIndex((cell) => !EMPTY_OR_DASH.test(cell)));
-  const margin = Math.min(...starts.filter((start) => start >= 0));
-  return table.map((cells) => cells.slice(margin));
 }
 
 /** A lone `112` is three entries, unless it has a 0 or another log begins with that term. */

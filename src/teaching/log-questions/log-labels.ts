@@ -9,43 +9,52 @@ export const INDEX_WORD = anyOf('(?:log )?(?:index(?:es)?|indices|idx)', '(?:日
 export const LEADER_WORD = anyOf('leader', '领导者');
 export const CRASHED_WORD = anyOf('crashed', 'down', '宕机');
 export const TERM_WORD = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期');
-/** `Follower A` is a name. In `Follower 1 1 2`, the first number may be a term or part of the name. */
-const FOLLOWER_WORD = anyOf(String.raw`follower(?! ?\d| [a-z]\b)`, '跟随者');
+/** At the start of a row, `Follower A` and `Follower 1` are names. */
+const FOLLOWER_WORD = anyOf(String.raw`(?<!^)follower|follower(?! ?\d| [a-z]\b)`, '跟随者');
 
 const ROLE = anyOf(LEADER_WORD, CRASHED_WORD, FOLLOWER_WORD) + END_OF_WORD;
 /** `for term 8` or `(term 8)`, but not the first entry in `S1 terms: 1 1 2` */
 const OWN_TERM = anyOf(
   String.raw`(?:for|of|in) term \d+`,
-  String.raw`${TERM_WORD}[ :=]*\d+(?=[):]|, *${ROLE})`,
+  String.raw`${TERM_WORD}[ :=]*\d+(?=[):]|, *\p{L}{2})`,
 );
-/** ` (leader, term 4)` or ` crashed` */
-const ROLES = String.raw`(?:[ ,(]*${anyOf(ROLE, OWN_TERM)}\)?)*`;
+/** `(slow)` or `(candidate, term 3)` */
+const REMARK = String.raw`\((?=\p{L}{2}|\p{L}\))(?:[\p{L} ,:=-]|(?<=${TERM_WORD}[ :=]*)\d\d?)+\)`;
+/** ` (leader, term 4)`, ` crashed` or `*` */
+const ROLES = String.raw`(?: *${REMARK}|[ ,(]*${anyOf(ROLE, OWN_TERM)}\)?|\*){0,4}`;
+/** The end of `S1 log:`, `S1.log =` and `S1 candidate:` */
+const WORDS_AFTER_NAME = String.raw`[ .](?:log|terms?)${END_OF_WORD}(?! \d+:)|(?: \p{L}{2,})+(?= *:)`;
 
 /** `Server 2`, `Node b` */
-const WORD_AND_ID = String.raw`${SERVER_WORD} ?(?:\d+|[a-z])(?![\p{L}\d])`;
+const WORD_AND_ID = String.raw`${SERVER_WORD} ?(?:#?\d+|[a-z])(?![\p{L}\d])`;
 /** `S1` or `log1`, but not the term `t1` */
 const NUMBERED_WORD = String.raw`(?!t\d)[a-z]+\d+(?![\p{L}\d])`;
 /** `(a)`, `a)`, `a.` */
 const LIST_LETTER = String.raw`[([]?[a-z][)\].]`;
 /** `A`, but not in `A quiz` */
-const LETTER = String.raw`[a-z](?![\p{L}\d]| +(?!${ROLE})\p{L}{2})`;
+const LETTER = String.raw`[a-z](?![\p{L}\d]| +(?!${ROLE}|(?:empty|none) *$)\p{L}{2})`;
 /** `(1)` or `1.` before terms, but not the entries `(1) (1) (2)` */
 const LIST_NUMBER = String.raw`(?:[([]\d[)\]]|\d[.)](?=\s))(?=\s*[^\s,([]|\s*[([]\d+[ ,])`;
 const SERVER_NAME = anyOf(WORD_AND_ID, NUMBERED_WORD, LIST_LETTER, LETTER, LIST_NUMBER);
 const KEYWORD = anyOf(INDEX_WORD, SERVER_WORD, TERM_WORD) + END_OF_WORD;
 /** The rest of `node-1:` and `Server one:` */
-const REST_OF_NAME = String.raw`[_.-]\w+ *[:\t,]| \p{L}+:\s`;
+const REST_OF_NAME = String.raw`[_.-]\w+ *[:\t,]| \p{L}+:`;
 const WORDS = String.raw`(?!t\d)\p{L}[\p{L}\d_.-]*(?: \p{L}[\p{L}\d_.-]*)*`;
 
 /** The first form that fits is the label. Any name will do before a colon or in its own cell. */
 const LABELS = [
-  `(?<name>${SERVER_NAME})${ROLES}`,
+  String.raw`(?<name>${SERVER_NAME})(?:[.)](?=[\s:,]|$))?${ROLES}(?:${WORDS_AFTER_NAME})?`,
+  String.raw`[([](?<name>${WORD_AND_ID}|${NUMBERED_WORD})[)\]]${ROLES}`,
+  String.raw`\(?${ROLE}\)? \(??(?<name>${SERVER_NAME})\)?${ROLES}(?= *[:=]|[\s,]+(?:[\d[-]|empty)|(?<=follower.*)[\s,]*$)`,
   `(?<name>${KEYWORD})(?!${REST_OF_NAME})`,
-  `${ROLE}${ROLES}`,
-  String.raw`(?<name>follower \d)(?=,)`,
+  String.raw`\(?${ROLE}\)?${ROLES}(?: log(?= *[:=]))?`,
+  String.raw`(?<name>(?:follower|backup) \d)(?=,)`,
   String.raw`(?<name>${WORDS}(?: \d+)?)(?: ?(?=\()${ROLES})?(?= *[:=\t])`,
   String.raw`(?<name>${WORDS})(?: ?(?=\()${ROLES})?(?=,)`,
-  String.raw`(?<name>\d+)(?= *:\s)`,
+  String.raw`(?<name>\d+)(?= *:(?:\s|$))`,
+  String.raw`(?<name>\d[.)])(?=:| *$| +\()`,
+  String.raw`(?<name>(?!t\d)[\p{L}#][^:\t,]*|\d+(?:\.\d+){3})(?=:)`,
+  String.raw`(?<name>log\(\w+\)|#(?=[\s,]))`,
 ].map((source) => new RegExp(`^${source}`, 'iu'));
 const STARTS_WITH_COMMAND = /^(?:[xyz]=\w|\w+ *(?:←|<-))/;
 const END_OF_LABEL = /^ *(?:[-=]>|→|:=?|=)? *[\t,]?/;
@@ -76,7 +85,26 @@ export const isServerName = (name: string): boolean => isWord(SERVER_NAME, name)
 const FOLLOWER = whole(FOLLOWER_WORD);
 export const isFollower = (label: string): boolean => FOLLOWER.test(label);
 
-const NUMBER_OR_LETTER = /\d+|\b[a-z]\b/;
+const KNOWN_WORDS = new RegExp(
+  anyOf(ROLE, 'follower', OWN_TERM, TERM_WORD, 'log', 'empty', 'none'),
+  'giu',
+);
+/** The words of a label that the answers do not use: `slow` in `S1 (leader, slow)`. */
+export const remarkIn = ({ label, name }: LabelledText): string =>
+  (
+    `${label}:`
+      .replace(name, '')
+      .replaceAll(KNOWN_WORDS, '')
+      .match(/\p{L}+|\*/gu) ?? []
+  ).join(' ');
+
+const PUNCTUATION = /[^\p{L}\d]/gu;
+const SERVER_PREFIX = new RegExp(String.raw`^(?:s|${SERVER_WORD})(?=\d)`);
+/** `(a)` and `A` are one name, and so are `Server 2`, `S2` and `2`. */
+export const keyOf = (name: string): string =>
+  name.toLowerCase().replaceAll(PUNCTUATION, '').replace(SERVER_PREFIX, '');
+
+const NUMBER_OR_LETTER = /\d+(?:\.\d+)*|(?<![\p{Script=Latin}\d_])[a-z](?![\p{Script=Latin}\d_])/u;
 export const isFreeName = (name: string): boolean =>
   name !== '' && !NUMBER_OR_LETTER.test(name.toLowerCase());
 const styleOf = (name: string) =>

@@ -1,8 +1,58 @@
-/* The names of the logs. Either no log has one, or all have different names in one style. */
-import { areAlike, isFollower, isFreeName } from './log-labels.js';
-import type { LogNote } from './log-question.js';
-import { hasNoEntries, UnreadableLogs, type Row } from './log-rows.js';
+/* The names of the logs. Names that cannot tell the logs apart are replaced by S1, S2 and so on. */
+import type { Reading } from './log-formats.js';
+import {
+  areAlike,
+  isFollower,
+  isFreeName,
+  isServerName,
+  isWord,
+  keyOf,
+  LEADER_WORD,
+} from './log-labels.js';
+import { LOG_QUESTION_LIMITS, type LogNote } from './log-question.js';
+import {
+  countsUp,
+  hasNoEntries,
+  rowOf,
+  SEVERAL_TERMS,
+  UnreadableLogs,
+  type Row,
+} from './log-rows.js';
 import { serverName } from './term-logs.js';
+
+const numbersIn = (rows: readonly Row[], pattern: RegExp) =>
+  rows.flatMap(({ text }) => pattern.exec(text)?.[1] ?? []);
+const areRowNumbers = (numbers: readonly string[]) => numbers.length > 1 && countsUp(numbers);
+
+/** In `follower 1 1 2`, the first number is a term, unless the followers are numbered. */
+function followersWithoutNumbers(rows: readonly Row[]): readonly Row[] {
+  const unclear = rows.filter(({ text }) => /^follower \d[\d ,.-]*$/i.test(text));
+  if (rows.some(({ label }) => isFollower(label))) return unclear;
+  const numbers = numbersIn(rows, /^follower (\d+)/i);
+  const hasNameCells =
+    new Set(numbers).size === numbers.length && rows.some(({ name }) => /^follower \d/i.test(name));
+  return hasNameCells || areRowNumbers(numbers) ? [] : unclear;
+}
+
+/** `1:1 1 2` starts with a name if such rows count up. Otherwise, `1:1` is a pair. */
+function rowsWithNumbers(rows: readonly Row[]): readonly Row[] {
+  const unclear = rows.filter(({ text }) => /^\d:(?:[^:\p{L}]*|empty|空)$/u.test(text));
+  return areRowNumbers(numbersIn(unclear, /^(\d)/)) ? unclear : [];
+}
+
+/** Finds the labels whose end shows only beside the other rows. */
+export function readLeadingNumbers(rows: readonly Row[]): Reading {
+  const followers = followersWithoutNumbers(rows);
+  const numbered = rowsWithNumbers(rows);
+  return {
+    rows: rows.map((row) =>
+      followers.includes(row) || numbered.includes(row)
+        ? rowOf(row, row.text.replace(/[ :]/, ': '))
+        : row,
+    ),
+    notes: followers.length > 0 ? [{ kind: 'first-column-as-terms' }] : [],
+  };
+}
 
 const isLoneLabel = (row: Row) => row.label !== '' && hasNoEntries(row);
 
@@ -25,28 +75,74 @@ const FIRST_WORD = /\p{L}+/u;
 const nameOf = ({ name, label }: Row) =>
   name.replace(NUMBER_AS_NAME, 'S$1') || (FIRST_WORD.exec(label)?.[0] ?? '');
 
+export const isRoleName = (name: string): boolean =>
+  isWord('(?:[lfc]|follower|candidate|primary|master|backup|跟随者|候选人)', name);
+/** `S2` or `B` in the second row */
+const fitsPlace = ({ name }: Row, server: number) =>
+  [`${server + 1}`, 'abcdefg'[server]].includes(keyOf(name));
+
 /** Without entries, `S2:` is an empty log, but `Answer:`, `leader:` and `x` may be anything. */
-function isStrayWord(row: Row): boolean {
-  const isRole = row.name === '' && !isFollower(row.label);
-  return hasNoEntries(row) && (isRole || isFreeName(row.name) || row.text.length === 1);
+function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
+  if (!hasNoEntries(row) || isFollower(row.label) || isRoleName(row.name) || fitsPlace(row, server))
+    return false;
+  if (logs.length > 1 && logs.every(({ label }) => label === row.label)) return false;
+  if (row.name !== '') return isFreeName(row.name) || row.text.length === 1;
+  return server > 0 || logs.some(({ label, name }) => label === '' || keyOf(name) === '1');
 }
+
+/** Among names of another style, `L: 1` is a log, but `Servers: 3` is not. */
+function isClearlyLog(row: Row, server: number): boolean {
+  const mayBeHeading = /^\p{L}+ 1[ ,]+2[ ,]+3/u.test(row.text);
+  if (isRoleName(row.name)) return true;
+  if (mayBeHeading) return false;
+  if (fitsPlace(row, server)) return true;
+  return (server === 0 || isServerName(row.name)) && SEVERAL_TERMS.test(row.body);
+}
+
+/** A row without a name of its own may continue another log. This refuses it, unless the names rule that out. */
+function checkOneLogPerRow(logs: readonly Row[]): void {
+  const names = logs.map(nameOf);
+  const lastNameCountsRows = logs.findLastIndex(fitsPlace) === logs.length - 1;
+  const hasOneName = names.every((name) => name === names[0]) || names.slice(1).join('') === '';
+  // Beside `2. 1 1`, a lone `1.` may be an empty log.
+  const mayBeListNumber = logs.some(({ label }) => /^\d\.$/.test(label)) && names.includes('');
+  if ((lastNameCountsRows || hasOneName) && !mayBeListNumber) return;
+  for (const [server, row] of logs.entries()) {
+    if (row.label === '') throw new UnreadableLogs('no-name', row);
+    if (names.indexOf(nameOf(row)) < server && !isRoleName(nameOf(row)))
+      throw new UnreadableLogs('given-twice', row, row.label);
+  }
+}
+
+/** `leader: 2` */
+const looksLikeSetting = ({ label, body }: Row) =>
+  isWord(LEADER_WORD, label) && /^ *\d *$/.test(body);
 
 export function readNames(logs: readonly Row[]): { names: string[]; notes: LogNote[] } {
   const stray = logs.find(isStrayWord);
   if (stray) throw new UnreadableLogs('unclear-empty-log', stray);
+  const usualNames = logs.map((_, server) => serverName(server));
   const named = logs.filter(({ name }) => name !== '');
   const typical = named[Math.floor(named.length / 2)];
-  if (!typical || logs.length === 1)
-    return { names: logs.map((_, server) => serverName(server)), notes: [] };
+  if (!typical || logs.length === 1) return { names: usualNames, notes: [] };
+
+  const oddRows = named.filter(({ name }) => !areAlike(name, typical.name));
+  const unclear = oddRows.find(
+    (row) =>
+      !isClearlyLog(row, logs.indexOf(row)) ||
+      named.some(({ name }) => name !== row.name && keyOf(name) === keyOf(row.name)),
+  );
+  if (unclear) throw new UnreadableLogs('not-a-log', unclear);
+  checkOneLogPerRow(logs);
 
   const names = logs.map(nameOf);
-  for (const [server, row] of logs.entries()) {
-    const isOddOneOut = row.name !== '' && !areAlike(row.name, typical.name);
-    if (row.label === '') throw new UnreadableLogs('no-name', row);
-    if (isOddOneOut) throw new UnreadableLogs('not-a-log', row);
-    if (names.indexOf(nameOf(row)) < server)
-      throw new UnreadableLogs('given-twice', row, row.label);
-  }
+  const isUsable = (name: string, server: number) =>
+    name !== '' &&
+    name.length <= LOG_QUESTION_LIMITS.maxNameLength &&
+    names.indexOf(name) === server;
+  if (!names.every(isUsable)) return { names: usualNames, notes: [{ kind: 'named-by-order' }] };
   // No rule can tell `Note: 2` from `Ann: 2`.
-  return { names, notes: isFreeName(typical.name) ? [{ kind: 'read-as-servers', names }] : [] };
+  const mayBeOtherWords =
+    isFreeName(typical.name) || oddRows.length > 0 || logs.some(looksLikeSetting);
+  return { names, notes: mayBeOtherWords ? [{ kind: 'read-as-servers', names }] : [] };
 }

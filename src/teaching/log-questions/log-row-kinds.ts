@@ -1,22 +1,36 @@
 /* Gives each row one kind, by the rules in docs/log-questions.md. */
-import { isBlank, SEVERAL_TERMS, termIn } from './log-entries.js';
+import { isBlank, termIn } from './log-entries.js';
 import {
-  areAlike,
   CRASHED_WORD,
   INDEX_WORD,
   isFollower,
-  isServerName,
+  keyOf,
   isWord,
   LEADER_WORD,
   SERVER_WORD,
   TERM_WORD,
 } from './log-labels.js';
+import { isSentence, isTitle, OTHER_STATE, STARTS_WITH_WORD } from './log-remarks.js';
 import { hasNoEntries, isComment, UnreadableLogs, wordsOf, type Row } from './log-rows.js';
 
 type RowKind = 'empty' | 'title' | 'setting' | 'heading' | 'log';
 export type RowsByKind = Readonly<Record<RowKind, readonly Row[]>>;
 
-export function classifyRows(rows: readonly Row[]): RowsByKind {
+const WORD_BEFORE_INDEXES = /^\p{L}{2,}(?= +1 +2 +3[\d ]*$)/u;
+
+/** Above the first server's log, any word can label the indexes. */
+function withIndexLabel(row: Row, below: Row | undefined): Row {
+  const isAboveFirst =
+    below !== undefined &&
+    (/^(?:\D*1|a|l)$/.test(keyOf(below.name)) || isWord(LEADER_WORD, below.label));
+  const isIndexRow = row.label === '' && isAboveFirst && WORD_BEFORE_INDEXES.test(row.text);
+  return isIndexRow
+    ? { ...row, label: 'index', body: row.text.replace(WORD_BEFORE_INDEXES, '') }
+    : row;
+}
+
+export function classifyRows(written: readonly Row[]): RowsByKind {
+  const rows = written.map((row, i) => withIndexLabel(row, written[i + 1]));
   const byKind: Record<RowKind, Row[]> = {
     empty: [],
     title: [],
@@ -24,16 +38,19 @@ export function classifyRows(rows: readonly Row[]): RowsByKind {
     heading: [],
     log: [],
   };
-  for (const row of rows) byKind[kindOf(row, rows, byKind.log.length === 0)].push(row);
+  const possibleLogs = rows.filter(
+    (row) => !isHeading(row) && !isSetting(row, rows) && !isSentence(row, rows),
+  );
+  for (const row of rows) byKind[kindOf(row, rows, possibleLogs)].push(row);
   return byKind;
 }
 
-function kindOf(row: Row, rows: readonly Row[], isAboveLogs: boolean): RowKind {
+function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): RowKind {
   if (row.label === '' && hasNoEntries(row)) return 'empty';
-  if (isComment(row)) return 'title';
+  if (isComment(row) || isSentence(row, rows)) return 'title';
   if (isSetting(row, rows)) return 'setting';
   if (isHeading(row)) return 'heading';
-  if (isAboveLogs && isTitle(row, rows)) return 'title';
+  if (isTitle(row, possibleLogs)) return 'title';
   if (isLog(row)) return 'log';
   throw new UnreadableLogs('not-a-log', row);
 }
@@ -48,33 +65,19 @@ function isSetting(row: Row, rows: readonly Row[]): boolean {
   const mayBeTerms = words.every((word) => isBlank(word) || termIn(word) >= 0);
   if (!mayBeTerms) return true;
   const wouldBeSeveralLeaders = isLeader && words.length > 1;
-  return !wouldBeSeveralLeaders && !rows.some(({ label }) => isFollower(label));
+  const namedBelow = rows
+    .slice(rows.indexOf(row))
+    .filter(({ name }) => name !== '' && !isWord(TERM_WORD, name));
+  const hasServer = (key: string) => rows.some(({ name }) => name !== '' && keyOf(name) === key);
+  // Above S2 and S3, or above (a) and (b), `leader: 2` is the first log.
+  const namesNoServer =
+    namedBelow.length > 1 && !(hasServer('1') && hasServer(keyOf(words[0] ?? '')));
+  return !wouldBeSeveralLeaders && !namesNoServer && !rows.some(({ label }) => isFollower(label));
 }
 
 export const isIndexLabel = (label: string): boolean => isWord(`(?:${INDEX_WORD}|i)`, label);
 const isHeading = ({ label }: Row) =>
-  isIndexLabel(label) || isWord(`(?:${SERVER_WORD}|id|name)`, label);
-
-const WORD = /\p{L}{2}|\p{Script=Han}/u;
-const STARTS_WITH_WORD = new RegExp(`^(?:[a-z] )?(?:${WORD.source})`, 'iu');
-const SEVERAL_CELLS = /[^\s,] *[\t|;]\s*[^\s|;]|,[^\s,]/;
-const SERVER_MENTION = /\b(?:S|follower )\d\b/i;
-/** The answers would ignore what such a row says. */
-const OTHER_STATE =
-  /commit ?index|current ?term|applied|voted|(?:next|match|last)\w*index|^(?:commit|total|sum\b)/i;
-
-/** A title is words in one cell. It has no terms, and is not about a server. */
-function isTitle(row: Row, rows: readonly Row[]): boolean {
-  const { text, label, name, body } = row;
-  const isWords = STARTS_WITH_WORD.test(text) && !SEVERAL_CELLS.test(text) && !isBlank(text);
-  const hasTerms = SEVERAL_TERMS.test(text) || (!hasNoEntries(row) && !WORD.test(body));
-  // `isSetting` looks at all rows again, so it comes last.
-  const isLikeRow = (other: Row) =>
-    other !== row && areAlike(name, other.name) && !isHeading(other) && !isSetting(other, rows);
-  const namesServer = label !== '' && (name === '' || isServerName(name) || rows.some(isLikeRow));
-  const isAboutServer = namesServer || SERVER_MENTION.test(text) || OTHER_STATE.test(text);
-  return isWords && !hasTerms && !isAboutServer;
-}
+  isIndexLabel(label) || isWord(`(?:${SERVER_WORD}|id|name|#)`, label);
 
 /** A log starts with a label or with its first entry. */
 function isLog({ label, name, text }: Row): boolean {

@@ -1,7 +1,7 @@
 /* The leader, the crashed servers and the current terms, from rows of their own or from the labels of logs. */
 import { termIn } from './log-entries.js';
-import { CRASHED_WORD, hasWord, LEADER_WORD, SERVER_WORD, TERM_WORD } from './log-labels.js';
-import type { LogQuestion } from './log-question.js';
+import { CRASHED_WORD, hasWord, LEADER_WORD, keyOf, TERM_WORD } from './log-labels.js';
+import { LOG_QUESTION_LIMITS, type LogNote, type LogQuestion } from './log-question.js';
 import { UnreadableLogs, wordsOf, type Row } from './log-rows.js';
 
 interface Table {
@@ -33,29 +33,37 @@ function serversWithRole(role: string, { logs, names, settings }: Table): readon
   if (unclear) throw new UnreadableLogs('not-a-log', unclear);
   const listed = settings
     .filter((row) => hasInLabel(role, row))
-    .flatMap((row) => serversIn(row, names));
+    .flatMap((row) => namesIn(row, names).map((name) => findServer(name, row, names)));
   const labelled = logs.flatMap((row, server) => (hasInLabel(role, row) ? server : []));
   return [...new Set([...listed, ...labelled])];
 }
 
-const PUNCTUATION = /[^\p{L}\d]/gu;
-const SERVER_PREFIX = new RegExp(String.raw`^(?:s|${SERVER_WORD})(?=\d)`);
-/** `(a)` and `A` are one name, and so are `Server 2`, `S2` and `2`. */
-const keyOf = (name: string) =>
-  name.toLowerCase().replaceAll(PUNCTUATION, '').replace(SERVER_PREFIX, '');
 const LIST_SEPARATOR = /[,\t]| and /;
 /** `S2` or `Server 2` */
 const ONE_NAME = /(?:\p{L}{2,} (?=\d))?\S+/gu;
 
-function serversIn(setting: Row, names: readonly string[]): readonly number[] {
-  const keys = names.map(keyOf);
-  return setting.body
+const indexOfName = (name: string, names: readonly string[]) =>
+  names.map(keyOf).indexOf(keyOf(name));
+const namesIn = (setting: Row, names: readonly string[]): readonly string[] =>
+  setting.body
     .split(LIST_SEPARATOR)
-    .flatMap((part) => (keys.includes(keyOf(part)) ? part : (part.match(ONE_NAME) ?? [])))
-    .map((name) => {
-      if (!keys.includes(keyOf(name))) throw new UnreadableLogs('unknown-server', setting, name);
-      return keys.indexOf(keyOf(name));
-    });
+    .flatMap((part) => (indexOfName(part, names) >= 0 ? part : (part.match(ONE_NAME) ?? [])));
+
+/** If no log is named S2, then S2 is the second log, unless that one has another number. */
+function findServer(name: string, setting: Row, names: readonly string[]): number {
+  const named = indexOfName(name, names);
+  if (named >= 0) return named;
+  const server = Number(/^s([1-9])$/i.exec(name)?.[1]) - 1;
+  const exists = server < Math.max(names.length, LOG_QUESTION_LIMITS.minServers);
+  if (exists && !/^\d\d?$/.test(keyOf(names[server] ?? ''))) return server;
+  throw new UnreadableLogs('unknown-server', setting, name);
+}
+
+export function settingNotes({ settings, names }: Table): readonly LogNote[] {
+  const listed = settings
+    .filter((row) => !hasInLabel(TERM_WORD, row))
+    .flatMap((row) => namesIn(row, names));
+  return listed.some((name) => indexOfName(name, names) < 0) ? [{ kind: 'named-by-order' }] : [];
 }
 
 const TERM_IN_LABEL = new RegExp(String.raw`${TERM_WORD}\D*(\d+)`, 'i');

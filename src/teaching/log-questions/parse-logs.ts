@@ -1,17 +1,21 @@
-/* Reads logs in three steps: cut the text into rows, give each row a kind, and read the logs as one table. */
+/* Reads logs in three steps: choose a format and cut the text into rows, give each row a kind, and read the logs as one table. */
 import { readLogs } from './log-entries.js';
-import { findUnlabelledHeading, readHeading } from './log-heading.js';
+import { splitIntoRows } from './log-formats.js';
+import { readMargin } from './log-gaps.js';
+import { splitOffHeading } from './log-heading.js';
 import { findLogProblem, withNewServer } from './log-limits.js';
-import { readNames, withLabelsJoined } from './log-names.js';
+import { linesOf } from './log-lines.js';
+import { readLeadingNumbers, readNames } from './log-names.js';
 import {
   LOG_QUESTION_LIMITS,
   type LogNote,
   type LogQuestion,
   type ParsedLogs,
 } from './log-question.js';
-import { classifyRows, type RowsByKind } from './log-row-kinds.js';
-import { splitIntoRows, UnreadableLogs, type Row } from './log-rows.js';
-import { readSettings } from './log-settings.js';
+import { remarkNotes } from './log-remarks.js';
+import { classifyRows } from './log-row-kinds.js';
+import { UnreadableLogs, type Row } from './log-rows.js';
+import { readSettings, settingNotes } from './log-settings.js';
 import { serverName } from './term-logs.js';
 
 const { minServers } = LOG_QUESTION_LIMITS;
@@ -37,29 +41,31 @@ export function parseLogs(text: string): ParsedLogs {
 }
 
 function readQuestion(text: string) {
-  const rows = classifyRows(splitIntoRows(text));
-  const { table, notes: headingNotes } = rowsUnderHeading(rows);
-  const { logs, notes: logNotes } = readLogs(table);
-  const { names, notes: nameNotes } = readNames(table);
-  const settings = readSettings({ logs: table, names, settings: rows.setting });
+  const split = splitIntoRows(linesOf(text));
+  const labelled = readLeadingNumbers(split.rows);
+  const rows = classifyRows(labelled.rows);
+  const { heading, logs: logRows, notes: headingNotes } = splitOffHeading(rows);
+  const { margin, notes: marginNotes } = readMargin(logRows, heading);
+  const { logs, notes: logNotes } = readLogs(logRows, margin);
+  const { names, notes: nameNotes } = readNames(logRows);
+  const table = { logs: logRows, names, settings: rows.setting };
   const notes: LogNote[] = [
+    ...split.notes,
+    ...labelled.notes,
     ...rows.title.map((title) => ({ kind: 'line-skipped', text: title.text }) as const),
+    ...logRows.flatMap(remarkNotes),
     ...headingNotes,
-    ...(mayHideEmptyLog(table, rows.empty) ? [{ kind: 'empty-row-skipped' } as const] : []),
+    ...marginNotes,
+    ...(mayHideEmptyLog(logRows, rows.empty) ? [{ kind: 'empty-row-skipped' } as const] : []),
     ...logNotes,
     ...nameNotes,
+    ...settingNotes(table),
   ];
-  return { question: inUsualOrder({ logs, ...settings }, names), notes };
-}
-
-function rowsUnderHeading(rows: RowsByKind) {
-  const [labelled, second] = rows.heading;
-  if (second) throw new UnreadableLogs('given-twice', second, second.label);
-  const table = withLabelsJoined([...rows.heading, ...rows.log]);
-  const heading = labelled ? table[0] : findUnlabelledHeading(table);
-  if (heading === undefined) return { table, notes: [] };
-  const logs = withLabelsJoined(table.slice(1));
-  return { table: logs, notes: readHeading(heading, logs) };
+  const distinctNotes = new Map(notes.map((note) => [JSON.stringify(note), note])).values();
+  return {
+    question: inUsualOrder({ logs, ...readSettings(table) }, names),
+    notes: [...distinctNotes],
+  };
 }
 
 /** Between logs without names, an empty row may have been meant as a log. */
@@ -73,13 +79,15 @@ function inUsualOrder(question: LogQuestion, names: readonly string[]): LogQuest
   const { logs, currentTerms, leader, crashed } = question;
   const order = names.map((_, server) => names.indexOf(serverName(server)));
   if (order.includes(-1)) return { ...question, names };
+  // A setting may name an empty log that is added later.
+  const placeOf = (server: number) => (server < order.length ? order.indexOf(server) : server);
   const sorted = <Item>(items: readonly Item[]) =>
     items.map((item, i) => items[order[i] ?? i] ?? item);
   return {
     ...question,
     logs: sorted(logs),
     ...(typeof currentTerms === 'object' && { currentTerms: sorted(currentTerms) }),
-    ...(leader !== undefined && { leader: order.indexOf(leader) }),
-    ...(crashed && { crashed: crashed.map((server) => order.indexOf(server)) }),
+    ...(leader !== undefined && { leader: placeOf(leader) }),
+    ...(crashed && { crashed: crashed.map(placeOf) }),
   };
 }

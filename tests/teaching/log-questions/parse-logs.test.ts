@@ -26,6 +26,13 @@ describe('parseLogs', () => {
     '\uFEFF"S1";1;1;2\r\n"S2";1;1;\r\n"S3";1.0;3.0;\r\n;;;\r\n',
     'Ｓ１：１　１　２｜Ｓ２：１，１｜Ｓ３：１、３',
     '[[1, 1, 2], [1, 1], [1, 3]]',
+    'S1 log: 1 1 2\nS2 log: 1 1\nS3 terms: 1 3',
+    'S1: 1 1 2 S2: 1 1 S3: 1 3',
+    '1：1，1，2\n2：1，1\n3：1，3',
+    '[S1] 1 1 2\n[S2] 1 1\n[S3] 1 3',
+    'S1) 1 1 2\nS2) 1 1\nS3) 1 3',
+    '10.0.0.1: 1 1 2\n10.0.0.2: 1 1\n10.0.0.3: 1 3',
+    'Server #1,1,1,2\nServer #2,1,1\nServer #3,1,3',
     '{{1, 1, 2}, {1, 1}, {1, 3}}',
     'node-1: 1 1 2\nnode-2: 1 1\nnode-3: 1 3',
     'Follower A: 1 1 2\nFollower B: 1 1\nFollower C: 1 3',
@@ -58,6 +65,24 @@ describe('parseLogs', () => {
   });
 
   it.each([
+    ['1 2 3 4\n1 1 2\n1 1\n1 3', 'header-skipped'],
+    ['Host,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,3,', 'header-skipped'],
+    ['slot 1 2 3\nS1 1 1 2\nS2 1 1\nS3 1 3', 'header-skipped'],
+    ['Server,Entry 1,Entry 2,Entry 3\nS1,1,1,2\nS2,1,1,\nS3,1,3,', 'header-skipped'],
+    ['1 2 3 4 5\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'header-skipped'],
+    ['    7 8 9 <- log position\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'indexes-shifted'],
+    ['Ｓ１：１　１　２｜１，１｜１、３', 'named-by-order'],
+    ['S1: 1 1 2\n1 1\nS3: 1 3', 'named-by-order'],
+    ['S1: 1 1 2\nS1: 1 1\nS3: 1 3', 'named-by-order'],
+    ['1. 1 1 2\n1. 1 1\n1. 1 3', 'named-by-order'],
+    ['L: 1 1 2\nF: 1 1\nF: 1 3', 'named-by-order'],
+    ['L: 1 1 2\nF1: 1 1\nF2: 1 3', 'read-as-servers'],
+    ['S1 (follower): 1 1 2\nS2 (candidate): 1 1\nS3: 1 3', 'line-skipped'],
+    ['S1* 1 1 2\nS2 log: 1 1\nS3 1 3', 'line-skipped'],
+    ['1 1 2\n1 1\n1 3\nWho can be elected?', 'line-skipped'],
+    ['1 1 2\n1 1\n1 3\nFigure 7', 'line-skipped'],
+    ['Question 3: can S1 be elected?\n1 1 2\n1 1\n1 3', 'line-skipped'],
+    ['Leader election\n1 1 2\n1 1\n1 3', 'line-skipped'],
     ['112|11|13', 'read-as-digits'],
     ['Alice: 1 1 2\nBob: 1 1\nCarol: 1 3', 'read-as-servers'],
     ['log index 1 2 3\n1 1 2\n1 1\n1 3', 'header-skipped'],
@@ -97,6 +122,24 @@ describe('parseLogs', () => {
   });
 
   it.each([
+    ['1 2 3\n1 2\n1', '1 2 3 | 1 2 | 1', 'header-kept'],
+    ['1\t2\n1\t2\n1', '1 2 | 1 2 | 1', 'header-kept'],
+    ['[1,2,3,4]\n[1]\n[1]\n[1]', '1 2 3 4 | 1 | 1 | 1', 'header-kept'],
+    ['1 2\nS2: 1 2\nS3: 1', '1 2 | 1 2 | 1', 'named-by-order'],
+    [
+      'leader 1 1 2\nfollower 1 1\nfollower 1',
+      '1 1 2 | 1 1 | 1 | leader: S1',
+      'first-column-as-terms',
+    ],
+    ['1;3\n2;3\n3;3', '1 3 | 2 3 | 3 3', 'first-column-as-terms'],
+    ['log: 1\nlog: 1\nlog:', '1 | 1 | -', 'named-by-order'],
+    ['leader: 2\n(a) 1\n(b) 1', '2 | 1 | 1 | leader: S1', 'read-as-servers'],
+    [
+      'leader 1, 1\nfollower 1, 1\nfollower -',
+      '1 1 | 1 1 | - | leader: S1',
+      'first-column-as-terms',
+    ],
+    ['Nœud,1,2\nS1,1,2\nS2,1\nS3,1', '1 2 | 1 | 1', 'header-skipped'],
     ['10 11 | 10 | -', '10 11 | 10, | -', 'read-as-one-term'],
     ['11 12 | 11 | -', '11 12 | 11, | -', 'read-as-one-term'],
     ['1 1 2', '1 1 2 | - | -', 'completed'],
@@ -123,6 +166,10 @@ describe('parseLogs', () => {
     'term 4\nleader: S1\n1 2 | 1 | 1\ncrashed: S2',
     'leader for term 4: 1 2\ncrashed: 1\nfollower: 1',
     'S1 leader, term 4: 1 2\nS2 down: 1\nS3: 1',
+    '1 2;1;1\nterm: 4; leader: S1; crashed: S2',
+    'S1;1;2\nS2;1\nS3;1\nterm: 4 | leader: S1 | crashed: S2',
+    '[[1,2],[1],[1]] | term: 4 | leader: S1 | crashed: S2',
+    'Leader (S1): 1 2\ncrashed S2: 1\nS3 follower 1\nterm 4',
     'term 4 | 1 2 | 1 | 1 | leader S1 | down S2',
   ])('finds the term, the leader and the crashed server in %j', (text) => {
     expect(read(text)).toEqual(['1 2 | 1 | 1 | currentTerm: 4 | leader: S1 | crashed: S2']);
@@ -149,6 +196,9 @@ describe('parseLogs', () => {
       '(a),(b),(c)',
     ],
     ['leader: 1\nfollower: 1\nfollower: 1', '1 | 1 | 1 | leader: S1', undefined],
+    ['1 1 2 | crashed: S3', '1 1 2 | - | - | crashed: S3', undefined],
+    ['leader: 2\nS2: 1\nS3: 1', '2 | 1 | 1 | leader: S1', 'leader,S2,S3'],
+    ['1 1 | 1\n1 | 1 2', '1 1 | 1 | 1 | 1 2', undefined],
     ['S3: 1\nS2: 1', '1 | 1 | -', 'S3,S2,S4'],
   ])('keeps the names and roles in %j', (text, logs, names) => {
     const question = questionOf(text);
@@ -178,28 +228,37 @@ describe('parseLogs', () => {
     ['(1,1) (2,1) (3,2)', 'pairs', 1],
     ['3.1 4.1', 'pairs', 1],
     ['S1: <1, 1, x=3> <1, 2, y=1>', 'pairs', 1],
-    ['1 2 3 4\n1 1 2\n1 1\n1 3', 'indexes-or-log', 1],
     ['S1: 1 1\nS2: 1\nS3: 1\ncommitIndex: 1', 'not-a-log', 4],
     ['S1: 1 1\nS2: 1\nS3: 1\nThe leader is S3', 'not-a-log', 4],
-    ['S1 (old leader): 1 1\nS2: 1\nS3: 1', 'not-a-term', 1],
-    ['S1: 1 1\n1 3\nS3: 1', 'no-name', 2],
-    ['1 2\nS2: 1 2\nS3: 1', 'no-name', 1],
+    ['S1 (old leader): 1 1\nS2: 1\nS3: 1', 'not-a-log', 1],
     ['Leader 1 1 2\nFollower 1 1 1\nFollower 2 1 1', 'not-a-log', 2],
-    ['follower 1\nleader 1 2', 'not-a-log', 1],
-    ['leader for term 4 1 2\ncrashed 1\nfollower 1', 'not-a-log', 3],
     ['Old leader: 1 1\nAnn: 1\nBob: 1', 'not-a-log', 1],
-    ['S1: 1 1\nS2: 1\nWho wins?', 'not-a-log', 3],
-    ['S1 terms: 1 1 2', 'not-a-term', 1],
-    ['S1* 1 1 2\nS2 log: 1 1\nS3 1 3', 'not-a-term', 1],
     ['logs = [[1, 1, 2], [1, 1], [1, 3]]', 'pairs', 1],
-    ['Host,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,3,', 'not-a-log', 1],
-    ['server,1,2,3\n1,1,1,2\n2,1,1,\n3,1,3,', 'no-name', 2],
-    ['1 2 3\n1 2\n1', 'indexes-or-log', 1],
-    ['1 2;1;1\nterm: 4; leader: S1; crashed: S2', 'other-columns', 1],
-    ['S1: 1\nS1: 1\nS3: 1', 'given-twice', 2],
     ['| 1 | 1 | 2 |', 'unclear-empty-log', 1],
     ['S1: 1 x=1, 1\nS2: 1 x=1', 'unclear-commands', 1],
     ['S1: 1 x=1, 2 y=1\nS2: 1 x=1, 2 y=2', 'different-commands', 2],
+    ['index: 1 2 3 4\nS1: - - 2 3\nS2: - - 2\nS3: - - 2', 'hole', 2],
+    ['S1: - 2 3\nS2: - 2', 'hole', 1],
+    ['- - 2 3\n- - 2', 'hole', 1],
+    ['index,1,2,3\nS1,,2,3\nS2,,2,', 'hole', 2],
+    ['index: 1 2 3 4\nS1:    1 1 2 2\nS2:    1 1   2', 'hole', 3],
+    ['    1 2 3 4 <- log position\nS1: 1   2\nS2: 1', 'hole', 2],
+    ['1 2 3 4 log index\n1   2\n1', 'hole', 2],
+    ['index: 1 2 3 4\nS1:        2 3\nS2:        2', 'hole', 2],
+    ['S1: [(1,2)]\nS2: []', 'pairs', 1],
+    ['1.\n2. 1\n3. 1', 'no-name', 1],
+    ['[(1,2)]', 'pairs', 1],
+    ['[[1,1],[2,1],[3,2]]', 'pairs', 1],
+    ['Assume S2 is down\n1|1|1', 'not-a-log', 1],
+    ['Assume Node 2 is down\n1|1|1', 'not-a-log', 1],
+    ['1|1|1\nWho wins if S2 is down?', 'not-a-log', 2],
+    ['S1 (offline): 1\nS2: 1', 'not-a-log', 1],
+    ['Servers: 3\nS1: 1\nS2: 1', 'not-a-log', 1],
+    ['S1: 1 1\n1 3\nS2: 1', 'no-name', 2],
+    ['S1: 1\nS2: 1\nS2: 1', 'given-twice', 3],
+    ['S0: 1\nS1: 1\nS2: 1\nleader: S3', 'unknown-server', 4],
+    ['1 1 2 | 4\n1 1 | 4', 'other-columns', 1],
+    ['1 2 3 <- leader\n1 2', 'not-a-term', 1],
   ])('refuses bad text number %#', (text, kind, line) => {
     expect(read(text)).toMatchObject({ kind, ...(line && { line }) });
   });
@@ -217,6 +276,17 @@ describe('parseLogs', () => {
         ).toHaveProperty('question');
     },
   );
+
+  it('reads what a script writes for any three short logs', () => {
+    const all = [[], [1], [1, 1], [1, 2], [2, 3], [1, 2, 3]];
+    for (const logs of all.flatMap((a) => all.flatMap((b) => all.map((c) => [a, b, c])))) {
+      const lines = [' ', '\t', ','].map((gap) =>
+        logs.map((log) => log.join(gap) || '-').join('\n'),
+      );
+      for (const text of [...lines, JSON.stringify(logs), JSON.stringify(logs, null, 2)])
+        expect(questionOf(text)).toEqual({ logs });
+    }
+  });
 
   it('reads back every question that formatLogs writes', () => {
     const term = fc.integer({ min: 1, max: 99 });

@@ -1,0 +1,44 @@
+/* Cuts a text into lines, without the decoration that means nothing in any format. */
+import type { Line } from './log-rows.js';
+
+const CIRCLED_NUMBER = /[①-⑨]/g;
+const SUPERSCRIPT = /(?<=\d)\p{No}/gu;
+const LATEX_TEXT = /\\(?:text|math)\w*\{([^{}]*)\}/g;
+const LATEX_SUBSCRIPT = /(?<=\p{L})_\{?(\d)\}?/gu;
+const LATEX_ARROW = /\\(?:gets|leftarrow)/g;
+const LATEX_ENVIRONMENT = /\\begin\{\w+\*?\}.*?(?:\{.*\}|$)|\\end\{.*?\}/g;
+const LATEX_LAYOUT = /\\(?:hline|\w+rule|centering)|\\\\(?=\s*(?:\\|$))/g;
+const MARKDOWN_OR_QUOTE = /```.*|\*\*|["'“”‘’`$]/g;
+const INVISIBLE = /\p{Cf}/gu;
+const CONTROL_CHARACTER = /[^\P{Cc}\t]/gu;
+const FULL_STOP = /(?<=[\d\])-])[.。;] *$/;
+const BULLET = /^\s*(?:[*•◦▪‣+>]\s+|(?:[-–—]|\d[.)]) +(?=\p{L}[^,\t]*[:\d]|\([a-z]))/u;
+
+function withoutMarkup(text: string): string {
+  return text
+    .replaceAll(CIRCLED_NUMBER, '($&) ')
+    .replaceAll(SUPERSCRIPT, '^$&') // or the next step would turn 1² into 12
+    .normalize('NFKC')
+    .replaceAll(LATEX_TEXT, '$1')
+    .replaceAll(LATEX_SUBSCRIPT, '$1')
+    .replaceAll(LATEX_ARROW, '←')
+    .replaceAll(LATEX_ENVIRONMENT, '')
+    .replaceAll(LATEX_LAYOUT, '')
+    .replaceAll(/ *& */g, '\t')
+    .replaceAll(MARKDOWN_OR_QUOTE, '')
+    .replaceAll(INVISIBLE, '')
+    .replaceAll(CONTROL_CHARACTER, '\uFFFD')
+    .replaceAll('、', ',')
+    .replace(FULL_STOP, '')
+    .replace(BULLET, '');
+}
+
+const LINE_BREAK = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/;
+/** `---` and `|:-|:-|`, but not the empty logs `- | - | -` */
+const TABLE_RULE = /^(?=.*(?:---|==|:-|-:|--.*[|+])|\s*\|.*-.*\|\s*$)[\s|:+=-]*$/;
+
+export const linesOf = (whole: string): readonly Line[] =>
+  whole
+    .split(LINE_BREAK)
+    .map((text, i) => ({ text: withoutMarkup(text), line: i + 1 }))
+    .filter(({ text }) => !TABLE_RULE.test(text));
