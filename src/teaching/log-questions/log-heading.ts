@@ -57,7 +57,9 @@ function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | '
     return standsOut && (spansLogs || startsAtOne) ? 'heading' : 'log';
   }
   const minIndexes = first.body.includes('\t') ? 2 : 3;
-  if (first.label !== '' || !spansLogs || numbers.length < minIndexes) return 'log';
+  if (!spansLogs || numbers.length < minIndexes) return 'log';
+  if (isFreeName(first.name)) throw new UnreadableLogs('no-name', top);
+  if (first.label !== '') return 'log';
   // Few logs start 1 2 3 4, and the other rows are a cluster without it.
   const isLikelyHeading =
     startsAtOne && numbers.length > 3 && logs.length >= LOG_QUESTION_LIMITS.minServers;

@@ -11,7 +11,8 @@ const LATEX_LAYOUT = /\\(?:hline|\w+rule|centering)|\\\\(?=\s*(?:\\|$))/g;
 const MARKDOWN_OR_QUOTE = /```.*|\*\*|["'“”‘’`$]/g;
 const INVISIBLE = /\p{Cf}/gu;
 const CONTROL_CHARACTER = /[^\P{Cc}\t]/gu;
-const FULL_STOP = /(?<=[\d\])-])[.。;] *$/;
+/** The semicolon in `S2;` ends a table's cell, and stays. */
+const FULL_STOP = /(?<=[\d\])-])(?:[.。]|(?<!^[a-su-z][a-z-]*\d);) *$/i;
 const BULLET = /^\s*(?:[*•◦▪‣+>]\s+|(?:[-–—]|\d[.)]) +(?=\p{L}[^,\t]*[:\d]|\([a-z]))/u;
 
 function withoutMarkup(text: string): string {

@@ -86,6 +86,8 @@ function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   if (!hasNoEntries(row) || isFollower(row.label) || isRoleName(row.name) || fitsPlace(row, server))
     return false;
   if (logs.length > 1 && logs.every(({ label }) => label === row.label)) return false;
+  // A cluster has a second and a third server anyway.
+  if (row.name !== '' && server > 0 && logs.length === LOG_QUESTION_LIMITS.minServers) return false;
   if (row.name !== '') return isFreeName(row.name) || row.text.length === 1;
   return server > 0 || logs.some(({ label, name }) => label === '' || keyOf(name) === '1');
 }

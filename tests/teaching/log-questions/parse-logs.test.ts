@@ -140,6 +140,7 @@ describe('parseLogs', () => {
       'first-column-as-terms',
     ],
     ['Nœud,1,2\nS1,1,2\nS2,1\nS3,1', '1 2 | 1 | 1', 'header-skipped'],
+    ['Ann: 1\nBob: 1\nCy:', '1 | 1 | -', 'read-as-servers'],
     ['10 11 | 10 | -', '10 11 | 10, | -', 'read-as-one-term'],
     ['11 12 | 11 | -', '11 12 | 11, | -', 'read-as-one-term'],
     ['1 1 2', '1 1 2 | - | -', 'completed'],
@@ -151,6 +152,7 @@ describe('parseLogs', () => {
   it.each([
     '1 | - | 2',
     '1||2',
+    'node-1;1\nnode-2;\nnode-3;2',
     'S1: 1\nS2:\nS3: 2',
     '[[1],[],[2]]',
     '1\nempty\n2',
@@ -247,6 +249,7 @@ describe('parseLogs', () => {
     ['index: 1 2 3 4\nS1:        2 3\nS2:        2', 'hole', 2],
     ['S1: [(1,2)]\nS2: []', 'pairs', 1],
     ['1.\n2. 1\n3. 1', 'no-name', 1],
+    ['Host: 1 2 3\n1 1\n1', 'no-name', 2],
     ['[(1,2)]', 'pairs', 1],
     ['[[1,1],[2,1],[3,2]]', 'pairs', 1],
     ['Assume S2 is down\n1|1|1', 'not-a-log', 1],
