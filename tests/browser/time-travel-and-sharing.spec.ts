@@ -69,7 +69,7 @@ test.describe('Time travel', () => {
     await app.open('/scenario/figure-8/?play=no');
     await app.showControls();
     await app.stop('c').click();
-    await expect(app.stop('c')).toHaveText('3');
+    await expect(app.stop('c')).toHaveText('4');
     await expect(app.stop('c')).toHaveAttribute('aria-current', 'true');
     await expect(page.locator('.story [aria-current]')).toContainText('(c)');
     await app.stop('a').click();
