@@ -18,19 +18,28 @@ addEventListener('install', (event) => {
 async function storeFiles() {
   const cache = await caches.open(cacheName);
   await cache.addAll(files.map((file) => new Request(file, { cache: 'reload' })));
-  const html = await (await cache.match(scope, { ignoreVary: true })).text();
-  const named = html.match(/assets\/[\w.-]+/g) ?? [];
-  if (named.every((file) => files.includes(file))) return;
-  await caches.delete(cacheName);
-  throw new Error('the page is of another release');
+  const page = await cache.match(scope, { ignoreVary: true });
+  const named = (await page.clone().text()).match(/assets\/[\w.-]+/g) ?? [];
+  if (!named.every((file) => files.includes(file))) {
+    await caches.delete(cacheName);
+    throw new Error('the page is of another release');
+  }
+  // An older worker answers until its last tab is closed. It takes the page from its own cache, and scripts from any.
+  for (const name of await otherCacheNames()) {
+    const other = await caches.open(name);
+    await other.put(scope, page.clone());
+  }
+}
+
+async function otherCacheNames() {
+  return (await caches.keys()).filter((name) => name.startsWith(`${scope} `) && name !== cacheName);
 }
 
 addEventListener('activate', (event) => {
   event.waitUntil(
-    caches.keys().then((names) => {
-      const old = names.filter((name) => name.startsWith(`${scope} `) && name !== cacheName);
-      return Promise.all([clients.claim(), ...old.map((name) => caches.delete(name))]);
-    }),
+    otherCacheNames().then((old) =>
+      Promise.all([clients.claim(), ...old.map((name) => caches.delete(name))]),
+    ),
   );
 });
 

@@ -54,16 +54,18 @@ test.describe('After a new release', () => {
     page,
     context,
   }) => {
-    site.release('second');
-    const [worker] = await Promise.all([
-      context.waitForEvent('serviceworker'),
-      page.evaluate('navigator.serviceWorker.ready.then((registration) => registration.update())'),
-    ]);
-    const workerState = () => worker.evaluate('serviceWorker.state');
-    await expect.poll(workerState).toBe('installed');
+    const workerState = await installSecondRelease(page);
     // The old worker ends with its last tab.
     await page.goto('about:blank');
     await expect.poll(workerState).toBe('activated');
+    await expectBuildToOpenOffline(context, 'second');
+  });
+
+  test('the new page opens offline while a tab keeps the old worker running', async ({
+    page,
+    context,
+  }) => {
+    await installSecondRelease(page);
     await expectBuildToOpenOffline(context, 'second');
   });
 
@@ -79,6 +81,17 @@ test.describe('After a new release', () => {
     await expect(entryScript(tab, 'second')).toHaveCount(1);
     await expectBuildToOpenOffline(context, 'first');
   });
+
+  async function installSecondRelease(page: Page) {
+    site.release('second');
+    const [worker] = await Promise.all([
+      page.context().waitForEvent('serviceworker'),
+      page.evaluate('navigator.serviceWorker.ready.then((registration) => registration.update())'),
+    ]);
+    const workerState = () => worker.evaluate('serviceWorker.state');
+    await expect.poll(workerState).toBe('installed');
+    return workerState;
+  }
 
   async function expectBuildToOpenOffline(context: BrowserContext, build: string) {
     const { address } = site;
