@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 
 const MAX_MESSAGE_LINES = 6;
+const VITEST_REPORTS = ['test-results/unit.json', 'test-results/slow.json'];
 
 /** @typedef {{ fullName: string, status: string, failureMessages: string[] }} UnitTest */
 
@@ -14,7 +15,7 @@ function readReport(/** @type {string} */ path) {
 /** Each failed unit test with the start of its error. Vitest's own list has scrolled away by the end of a run. */
 export function formatFailedUnitTests() {
   /** @type {{ name: string, assertionResults: UnitTest[] }[]} */
-  const files = readReport('test-results/unit.json').testResults ?? [];
+  const files = VITEST_REPORTS.flatMap((path) => readReport(path).testResults ?? []);
   return files.flatMap(({ name, assertionResults }) =>
     assertionResults
       .filter(({ status }) => status === 'failed')
@@ -30,13 +31,18 @@ export function formatFailedUnitTests() {
  * failure, so that a failed run never ends with `0 failed`.
  */
 export function formatTotals(/** @type {readonly string[]} */ failedScripts) {
-  const unit = readReport('test-results/unit.json');
+  const [unit, slow] = VITEST_REPORTS.map(readReport);
   const browser = readReport('test-results/browser.json').stats ?? {};
   /** @type {Record<string, number | undefined>} */
-  const failedTests = { 'test:unit': unit.numFailedTests, 'test:browser': browser.unexpected };
+  const failedTests = {
+    test: unit.numFailedTests,
+    'test:slow': slow.numFailedTests,
+    'test:browser': browser.unexpected,
+  };
 
-  const passed = (unit.numPassedTests ?? 0) + (browser.expected ?? 0);
+  const passed = (unit.numPassedTests ?? 0) + (slow.numPassedTests ?? 0) + (browser.expected ?? 0);
   const failed = failedScripts.reduce((sum, script) => sum + (failedTests[script] || 1), 0);
-  const skipped = (unit.numPendingTests ?? 0) + (browser.skipped ?? 0);
+  const skipped =
+    (unit.numPendingTests ?? 0) + (slow.numPendingTests ?? 0) + (browser.skipped ?? 0);
   return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
 }

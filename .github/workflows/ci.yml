@@ -17,7 +17,7 @@ jobs:
         include:
           - { node: 20, script: 'test:unit' }
           - { node: 22, script: 'test:unit' }
-          - { node: 24, script: test }
+          - { node: 24, script: 'test:all' }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6

@@ -26,7 +26,7 @@ jobs:
       # The tests with a real etcd are skipped without it.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
       - run: npm ci
-      - run: npm test
+      - run: npm run test:all
       - name: The tag is the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       # A provenance statement names the repository.

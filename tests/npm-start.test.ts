@@ -1,0 +1,27 @@
+import { spawn } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import { reserveEndpoints } from './support/real-processes.js';
+
+// Windows has no process groups with which to end the server.
+it.skipIf(process.platform === 'win32')(
+  '`npm start` serves a fresh build without a service worker, at the given host and port',
+  async () => {
+    mkdirSync('node_modules/.cache/page', { recursive: true });
+    writeFileSync('node_modules/.cache/page/index.html', 'stale');
+    const [free] = await reserveEndpoints(1);
+    const url = new URL(free!.url);
+    const server = spawn('npm', ['start', '--', '--host', url.hostname, '--port', url.port], {
+      detached: true,
+      stdio: 'ignore',
+      env: { ...process.env, NODE_ENV: undefined },
+    });
+    onTestFinished(() => void process.kill(-server.pid!));
+    const get = (path: string) => fetch(new URL(path, url));
+    await expect.poll(async () => (await get('/scenario/figure-8/')).status).toBe(200);
+    const page = await (await get('/')).text();
+    expect(page).toMatch(/assets\/index-[\w-]+\.js/);
+    expect(page).not.toContain('manifest.webmanifest');
+    expect((await get('/service-worker.js')).status).toBe(404);
+  },
+);

@@ -1,0 +1,17 @@
+/** The files that `npm test` leaves to `npm run test:slow`. */
+export const SLOW_TESTS = [
+  // Real processes, servers and builds
+  'tests/{bench,npm-start}.test.ts',
+  'tests/compat/{command-json,http-node}.test.ts',
+  'tests/external/judge/{cli,go-recorder,recorders}.test.ts',
+  'tests/node/cli/{build-program,check-command,node-commands}.test.ts',
+  'tests/node/etcd/cluster.test.ts',
+  'tests/node/http/{capabilities,cluster,cluster-id,docs,members,mixed-cluster,snapshots}.test.ts',
+  'tests/node/watch/watched-cluster.test.ts',
+  'tests/teaching/scenarios/scenario-command.test.ts',
+  // Long searches, and every scenario frame by frame
+  'tests/app/diagrams/reading-time.test.ts',
+  'tests/app/store/between-stops.test.ts',
+  'tests/teaching/log-questions/rules-of-thumb.test.ts',
+  'tests/teaching/model-check/find-counterexample.test.ts',
+];
