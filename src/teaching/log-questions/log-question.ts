@@ -198,10 +198,11 @@ export type LogNote =
   | { readonly kind: 'read-as-one-term'; readonly text: string }
   /** A row 1 2 3 … was read as indexes. */
   | { readonly kind: 'header-skipped' }
-  /** The logs are named with free words, so a remark such as `Note: 2` may be among them. */
+  /** A row 1 2 3 … was read as a log. */
   | { readonly kind: 'header-kept'; readonly text: string }
   | { readonly kind: 'first-column-as-names' | 'first-column-as-terms' | 'named-by-order' }
   | { readonly kind: 'pairs-as-logs' | 'outer-empty-log' | 'margin-skipped' }
+  /** The logs are named with free words, so a remark such as `Note: 2` may be among them. */
   | { readonly kind: 'read-as-servers'; readonly names: readonly string[] }
   /** The user's index `first` is index 1 in the answers. */
   | { readonly kind: 'indexes-shifted'; readonly first: number }
