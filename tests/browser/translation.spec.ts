@@ -72,6 +72,10 @@ const VISITS: Readonly<Record<string, readonly [address: string, ...actions: Act
     ({ page }) => page.locator('.exercise-task').first().waitFor(),
     answerFirstOptions,
     ({ page }) => page.getByRole('button', { name: words.exercise.finish }).click(),
+    ({ page }) => page.locator('.exercise-task').last().getByRole('button').first().click(),
+    (app) => app.cluster.waitFor(),
+    (app) => app.advance(300),
+    (app) => app.exitButton.click(),
   ],
 };
 
