@@ -48,6 +48,11 @@ export function createCommandActions(controller: PlayheadController) {
       if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
     },
 
+    /** Carries out several commands as one action of the user. */
+    dispatchAll(commands: readonly SimulationCommand[]): void {
+      for (const command of commands) this.dispatch(command);
+    },
+
     sendClientRequest(command: string, to: NodeId = CURRENT_LEADER_ALIAS): void {
       this.dispatch({ do: 'request', to, command });
     },
