@@ -5,9 +5,9 @@ import type { PlayheadController } from './playhead-controller.js';
 import { delegateToTool } from './active-tool.js';
 import { findLandmarkEvent, type LandmarkEventKind } from './landmark-events.js';
 import type { ViewActions } from './view-actions.js';
-import { advancePlayheadTo } from './playhead.js';
+import { advancePlayheadTo, type Playhead } from './playhead.js';
 import { startTimeSlice } from './time-slicing.js';
-import { findPreviousStepEvent, countEventsInNextStep } from './step-targets.js';
+import { findLastStep, findNextStep, type SteppedBranch } from './step-targets.js';
 import { lessonProgressOf, type Tool } from './app-state.js';
 
 /** Actions that move the playhead, step by step or to any moment. They all pause the run. */
@@ -17,10 +17,50 @@ export function createSeekActions(
   branchActions: BranchActions,
 ) {
   const { getState: get, setState: set } = controller.store;
-  const peek = (moment: Moment) => controller.peek(moment);
+  /** Where each step began. That can be any time at which the user paused, and a step back returns there. */
+  const stepOrigins = new WeakMap<Playhead, Playhead>();
 
-  const eventsInStepFrom = (moment: Moment) =>
-    get().preferences.everyEvent ? 1 : countEventsInNextStep(moment, peek, get().subject?.marks);
+  const steppedBranch = (): SteppedBranch => ({
+    first: () => controller.source.at(controller.branch.id, 0),
+    atTime: (time) => controller.source.atTime(controller.branch.id, time),
+    peek: (moment) => controller.peek(moment),
+    markedTimes: Object.values(get().subject?.marks ?? {}),
+  });
+
+  /** The moment to which the next step leads. */
+  function peekNextStep(): Moment {
+    const { moment } = controller.playhead;
+    return get().preferences.everyEvent
+      ? controller.peek(moment)
+      : findNextStep(moment, steppedBranch());
+  }
+
+  function peekPreviousStep(): Playhead {
+    const { source, branch, playhead } = controller;
+    const previous = source.at(branch.id, Math.max(0, playhead.moment.world.events - 1));
+    const moment = get().preferences.everyEvent
+      ? previous
+      : findLastStep(previous, steppedBranch());
+    return { moment, time: moment.world.time };
+  }
+
+  function stepForward(): void {
+    // Pausing finishes the beat, so that a step back does not return into it.
+    if (get().playing) controller.pause();
+    const origin = controller.playhead;
+    let eventCount = peekNextStep().world.events - origin.moment.world.events;
+    if (eventCount === 0) return;
+    while (advanceOneEvent() && eventCount > 1) eventCount--;
+    controller.pause();
+    stepOrigins.set(controller.playhead, origin);
+  }
+
+  function stepBack(): void {
+    const target = stepOrigins.get(controller.playhead) ?? peekPreviousStep();
+    if (stepBackEndsDetour({ ...get(), branch: controller.branch }, target.moment.world.events))
+      branchActions.endDetour();
+    else controller.moveTo(target);
+  }
 
   /**
    * Advances to the next event, or only to its time if there is a question about it. Returns false if the run should
@@ -50,14 +90,7 @@ export function createSeekActions(
       controller.pause();
     },
 
-    /** The moment to which the next step leads. */
-    peekNextStep(): Moment {
-      const { moment } = controller.playhead;
-      let target = moment;
-      const eventCount = eventsInStepFrom(moment);
-      for (let i = 0; i < eventCount; i++) target = peek(target);
-      return target;
-    },
+    peekNextStep,
 
     stepBackEvent(): void {
       controller.goToEvent(Math.max(0, controller.playhead.moment.world.events - 1));
@@ -68,26 +101,14 @@ export function createSeekActions(
       const stepIn = (tool: Tool) =>
         direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.();
       if (delegateToTool(controller, stepIn)) return;
-      const { preferences, tool, presenting, lecture } = get();
-      const { everyEvent } = preferences;
+      const { tool, presenting, lecture } = get();
       // A lesson opens the lecture's next item itself, after its last step.
       const isInLessonOrDetour =
         lessonProgressOf(tool) !== undefined || isOnDetour({ ...get(), branch: controller.branch });
       if (presenting && !isInLessonOrDetour && lecture?.stepToItem(direction) === true) return;
       viewActions.restoreTabIfPresenting();
-      const { moment } = controller.playhead;
-      if (direction === -1) {
-        const to = everyEvent
-          ? Math.max(0, moment.world.events - 1)
-          : findPreviousStepEvent(moment);
-        if (stepBackEndsDetour({ ...get(), branch: controller.branch }, to))
-          branchActions.endDetour();
-        else controller.goToEvent(to);
-        return;
-      }
-      let eventCount = eventsInStepFrom(moment);
-      while (advanceOneEvent() && eventCount > 1) eventCount--;
-      controller.pause();
+      if (direction === 1) stepForward();
+      else stepBack();
     },
 
     /** Moves the playhead by this many simulated ms, but never before the start. */

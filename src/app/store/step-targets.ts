@@ -1,43 +1,67 @@
+/*
+ * Steps stop at the same events in both directions: at each notable one, and at each one after which nothing notable
+ * happens for a long time.
+ */
 import { factPriority } from '../../core/history/fact-priority.js';
-import { isAtDuplicatedMessage, type Moment } from '../../core/history/moment.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
+import { isAtDuplicatedMessage, type Moment } from '../../core/history/moment.js';
 import type { Fact } from '../../core/simulation/facts.js';
+import { fillsTally } from '../../teaching/marks/mark-event.js';
+import type { BranchPast } from './mark-finder.js';
 
-/** A step looks this far ahead, plus an election timeout. If it finds no stop, it advances by one event. */
-const MAX_LOOKAHEAD_MS = 2000;
-
-/** A step stops at every fact that has a headline, except for lost and late messages. */
-function shouldStepStopAtFact(fact: Fact): boolean {
-  return factPriority(fact) > 0 && !hasFactPurpose(fact, 'passes');
+export interface SteppedBranch extends BranchPast {
+  /** The times in ms that the run's file marks. */
+  readonly markedTimes: readonly number[];
 }
 
-/** It also stops where a duplicated message arrives, to show that nothing happens twice. */
-export const shouldStepStopAt = (moment: Moment): boolean =>
-  moment.world.event.facts.some(shouldStepStopAtFact) || isAtDuplicatedMessage(moment);
+/** A step skips at most this many ms, plus an election timeout. */
+const MAX_SKIPPED_MS = 2000;
 
-/** Counts up to the next event that has a headline or is at one of a file's `marks`; 1 if there is none nearby. */
-export function countEventsInNextStep(
-  from: Moment,
-  next: (moment: Moment) => Moment,
-  marks: Readonly<Record<string, number>> = {},
-): number {
-  const end = from.world.time + MAX_LOOKAHEAD_MS + from.world.settings.electionTimeout[1];
-  let moment = from;
-  for (let steps = 1; ; steps++) {
-    const before = moment;
-    moment = next(before);
-    if (moment === before || moment.world.time > end) return 1;
-    const { time } = moment.world;
-    const isMarked = time > from.world.time && Object.values(marks).includes(time);
-    if (isMarked || shouldStepStopAt(moment)) return steps;
+const maxSkippedMs = ({ world }: Moment) => MAX_SKIPPED_MS + world.settings.electionTimeout[1];
+
+/** Lost and late messages have a headline too, but are too frequent. */
+const isNotableFact = (fact: Fact): boolean =>
+  fillsTally(fact) || (factPriority(fact) > 0 && !hasFactPurpose(fact, 'passes'));
+
+/** A duplicated message counts, to show that nothing happens twice. */
+export const isNotableEvent = (moment: Moment): boolean =>
+  moment.world.event.facts.some(isNotableFact) ||
+  isAtDuplicatedMessage(moment) ||
+  moment.safety.violations.at(-1)?.event === moment.world.events;
+
+function isNotableOrMarked(before: Moment, moment: Moment, branch: SteppedBranch): boolean {
+  const { time } = moment.world;
+  return isNotableEvent(moment) || (time > before.world.time && branch.markedTimes.includes(time));
+}
+
+/** The moment to which a step forward leads; the same one at the end of a run. */
+export function findNextStep(from: Moment, branch: SteppedBranch): Moment {
+  const next = branch.peek(from);
+  return findNotableEvent(from, next.world.time + maxSkippedMs(next), branch) ?? next;
+}
+
+/** The first one after a moment, up to a time in ms. */
+function findNotableEvent(from: Moment, until: number, branch: SteppedBranch): Moment | null {
+  for (let before = from; ;) {
+    const moment = branch.peek(before);
+    if (moment === before || moment.world.time > until) return null;
+    if (isNotableOrMarked(before, moment, branch)) return moment;
+    before = moment;
   }
 }
 
-/** Returns the event's number; 0 for the start. */
-export function findPreviousStepEvent({ feed, world }: Moment): number {
-  for (let i = feed.length; i > 0; i--) {
-    const { event, fact, isDuplicated = false } = feed.at(i);
-    if (event < world.events && (isDuplicated || shouldStepStopAtFact(fact))) return event;
+/** The last moment up to this one at which steps stop, or else the start. */
+export function findLastStep(latest: Moment, branch: SteppedBranch): Moment {
+  const reach = maxSkippedMs(latest);
+  const notable = findNotableEvent(latest, latest.world.time + reach, branch);
+  if (notable === null) return latest;
+  // No step leads from before this time straight to the notable event.
+  const earliest = notable.world.time - reach - 1;
+  let step = earliest < 0 ? branch.first() : branch.atTime(earliest);
+  for (let before = step; before.world.events < latest.world.events;) {
+    const moment = branch.peek(before);
+    if (isNotableOrMarked(before, moment, branch)) step = moment;
+    before = moment;
   }
-  return 0;
+  return step;
 }

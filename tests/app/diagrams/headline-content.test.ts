@@ -9,10 +9,7 @@ import type { SimulationCommand } from '../../../src/core/simulation/command.js'
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
-import {
-  countEventsInNextStep,
-  findPreviousStepEvent,
-} from '../../../src/app/store/step-targets.js';
+import { isNotableEvent } from '../../../src/app/store/step-targets.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { applyUserCommand, firstLeaderMoment, playFor, playUntil } from '../../support/moments.js';
 import { factPattern, situationPattern } from '../../support/words.js';
@@ -20,10 +17,7 @@ import { factPattern, situationPattern } from '../../support/words.js';
 /** The headline for users who step through every event. */
 const everyEventAt = (moment: Moment) => headlineForMoment(moment, en, moment.world.event.facts);
 
-const step = (from: Moment) => {
-  const event = from.world.events + countEventsInNextStep(from, nextMoment);
-  return playUntil(from, ({ world }) => world.events === event);
-};
+const step = (from: Moment) => playUntil(nextMoment(from), isNotableEvent);
 
 describe('The headline', () => {
   it('always has a reason: the event’s cause or the cluster’s situation', () => {
@@ -85,7 +79,6 @@ describe('The headline', () => {
     const reply = step(arrival);
     expect(headlineForMoment(arrival, en).title).toMatch(factPattern('keeps-log'));
     expect(headlineForMoment(reply, en).title).toMatch(factPattern('hears-nothing-new'));
-    expect(findPreviousStepEvent(reply)).toBe(arrival.world.events);
     expect(reply.feed.slice(reply.feed.length - 1).map(({ at }) => at)).toEqual([294, 318]);
   });
 

@@ -3,7 +3,7 @@ import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
 import { isOnDetour } from '../../store/detour.js';
 import type { AppState } from '../../store/app-state.js';
 import { currentStop } from '../../store/scenario-stops.js';
-import { shouldStepStopAt } from '../../store/step-targets.js';
+import { isNotableEvent } from '../../store/step-targets.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps } from '../lesson/step-lookup.js';
 import { loadLessonFile } from '../lesson/syllabus.js';
@@ -147,7 +147,7 @@ function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean 
   if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
   while (run.nextAt(id, moment) <= end) {
     moment = run.peek(id, moment);
-    if (shouldStepStopAt(moment)) return false;
+    if (isNotableEvent(moment)) return false;
   }
   return true;
 }
