@@ -224,8 +224,7 @@ function findMisplacedRegions(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const names = '.bar .sentence .main-view .acts .log-view .details-panel .transport'.split(' ');
     const regions = names.flatMap((name) => {
-      // A story's links lie in the top bar or above the cluster.
-      const one = document.querySelector(`.page ${name}:not(.quiet)`);
+      const one = document.querySelector(`.page ${name}`);
       return one?.checkVisibility({ visibilityProperty: true })
         ? [{ name, one, box: one.getBoundingClientRect() }]
         : [];

@@ -14,7 +14,7 @@ const EXTREME_SIZES = [
   { width: 740, height: 340 },
 ] as const;
 
-test('A scenario opens without the action row and the panel, which come back when asked for', async ({
+test('A scenario opens without the panel, which comes back when asked for', async ({
   app,
   page,
 }) => {
@@ -25,7 +25,7 @@ test('A scenario opens without the action row and the panel, which come back whe
   await nextStop.dblclick();
   await expectNoAxeViolations(page, 'a story');
   const ways = [
-    [() => app.actions.getByRole('button', { name: actions.more }).click(), hide],
+    [() => app.showControls(), hide],
     [() => page.getByRole('button', { name: headline.ask }).click(), escape],
     [() => page.keyboard.press('i'), hide],
     [() => app.node('S1').click(), escape],
@@ -33,17 +33,15 @@ test('A scenario opens without the action row and the panel, which come back whe
   ] as const;
   for (const [show, putAway] of ways) {
     await expect(app.panel).toBeHidden();
-    await expect(app.commandField).toBeHidden();
     await show();
     await expect(app.panel).toBeVisible();
-    await expect(app.commandField).toBeVisible();
     await putAway();
   }
   await expect(app.panel).toBeHidden();
   await expect(app.exitButton).toBeVisible();
 });
 
-test('A quiet link acts at once and keeps the focus, and Hide leaves the focus in the page', async ({
+test('An action in a scenario keeps the focus, and Hide leaves the focus in the page', async ({
   app,
   page,
 }) => {
@@ -52,16 +50,57 @@ test('A quiet link acts at once and keeps the focus, and Hide leaves the focus i
   await app.action('crashLeader').press('Enter');
   await expect(app.headline).toHaveText(factPattern('you-crashed'));
   await expect(app.action('crashLeader')).toBeFocused();
+  await app.showControls();
   await page.getByRole('button', { name: tabs.hide }).press('Enter');
   await expect(app.panel).toBeHidden();
   await expect(page.getByRole('main')).toBeFocused();
 });
 
-test('A lecturer who presents free play has Restart and Partition at hand', async ({ app }) => {
-  await app.open('/?present=yes');
+for (const [place, address, width, height] of [
+  ['presenter mode', '/?present=yes&play=no', 1280, 720],
+  ['a scenario', '/scenario/replication/?play=no', 1366, 625],
+  ['a scenario on a phone', '/scenario/replication/?play=no', 390, 664],
+  ['an embed', '/scenario/replication/?embed=yes&play=no', 640, 400],
+] as const) {
+  test(`In ${place}, no action moves a button of the action row`, async ({ app, page }) => {
+    await page.setViewportSize({ width, height });
+    await app.open(address);
+    await app.advance(600);
+    const buttons = app.actions.locator('> button:visible, > form button');
+    const boxes = async () => Promise.all((await buttons.all()).map((one) => boundingBoxOf(one)));
+    const before = await boxes();
+    const send = () => app.sendButton.click();
+    const steps = [
+      send,
+      send,
+      () => app.action('crashLeader').click(),
+      () => app.action('restart').click(),
+    ];
+    if (width > 1000)
+      steps.push(
+        () => app.partition('S1'),
+        () => app.action('heal').click(),
+      );
+    for (const step of steps) {
+      await step();
+      await app.waitForFrame();
+      expect(await boxes()).toEqual(before);
+      await expect(page.locator('.details-panel')).toHaveCount(0);
+    }
+    await app.showControls();
+    await expect(page.locator('.details-panel')).toBeVisible();
+    expect(await boxes()).toEqual(before);
+  });
+}
+
+test('In presenter mode, Inspect opens only on request', async ({ app, page }) => {
+  await app.open('/?present=yes&play=no');
+  await app.node('S1').click();
+  await expect(app.selectionMenu()).toBeVisible();
   await expect(app.panel).toBeHidden();
-  await expect(app.action('restart')).toBeVisible();
-  await expect(app.action('partition')).toBeVisible();
+  await app.showControls();
+  await expect(page.getByRole('tab', { name: tabs.inspect, selected: true })).toBeVisible();
+  await expect(app.panel).toContainText('S1');
 });
 
 test('The buttons of a page without its bar cover no other button', async ({ app, page }) => {

@@ -103,11 +103,15 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       }
     },
 
-    /** Selects an element and opens its details. A challenge stays in view until the second press on a node. */
+    /**
+     * Selects an element and opens its details. A challenge stays in view until the second press on a node. In
+     * presenter mode the details would squeeze the logs, so they only open on request.
+     */
     inspect(selection: DiagramSelection): void {
-      const { tab, subject, selection: before } = get();
+      const { tab, subject, presenting, selection: before } = get();
       this.select(selection);
       set({ causalChain: null });
+      if (presenting) return;
       const idBefore = before?.kind === 'node' ? before.id : null;
       const isFirstPress = selection.kind === 'node' && selection.id !== idBefore;
       const showsChallenge = tab === 'story' && subject !== null && hasChallengeGoal(subject);
@@ -139,11 +143,12 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ openQuestion, sheet: 'scenarios', isPanelExpanded: false });
     },
 
+    /** Brings out a story's panel, with the details of the selection if there is one. */
     showControls(): void {
-      set({ areControlsRequested: true });
+      this.openTemporaryTab(get().selection === null ? get().tab : 'inspect');
     },
 
-    /** Puts a story's action row and panel away, with everything that the panel was showing. */
+    /** Puts a story's panel away, with everything that it was showing. */
     hideControls(): void {
       set({
         areControlsRequested: false,

@@ -327,6 +327,7 @@ export const en = {
     inspect: 'Inspect',
     rules: 'Rules',
     title: 'Details',
+    show: 'Show details',
     hide: 'Hide',
     predict: 'Predict',
     votes: 'Votes',

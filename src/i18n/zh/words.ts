@@ -313,6 +313,7 @@ export const zh: Words = {
     inspect: '查看',
     rules: '规则',
     title: '详情',
+    show: '显示详情',
     hide: '收起',
     predict: '预测',
     votes: '投票',

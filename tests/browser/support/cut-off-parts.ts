@@ -126,7 +126,9 @@ export async function findCutOffParts(
           press('PageDown');
           await check(`${name}, stop ${stop}`);
         }
-        find('.show-controls')!.click();
+        // Opens Inspect, and then the Story.
+        press('i');
+        press('i');
         await check(`${name}, with controls`);
       }
 

@@ -288,10 +288,11 @@ export class RaftariumPage {
     await this.page.keyboard.press('Escape');
   }
 
-  /** Brings back the action row and the panel with More, if a story has put them away. */
+  /** Opens the panel from More, if a story has put it away. */
   async showControls(): Promise<void> {
-    const more = this.page.locator('.show-controls');
-    if (await more.isVisible()) await more.click();
+    if (!(await this.page.locator('[data-controls="hidden"] .acts').isVisible())) return;
+    await this.page.locator('.acts > .more').click();
+    await this.page.locator('.show-controls').click();
   }
 
   /** Opens a tab of the panel. On a narrow page, the panel is expanded first. */
@@ -369,7 +370,6 @@ export class RaftariumPage {
   }
 
   async sendCommand(command: string): Promise<void> {
-    await this.showControls();
     await this.commandField.fill(command);
     await this.sendButton.click();
   }
@@ -382,7 +382,6 @@ export class RaftariumPage {
 
   /** Opens the menu More, and returns it. */
   async openMore(): Promise<Locator> {
-    await this.showControls();
     const name = words.page.actions.more;
     const menu = this.actions.getByRole('group', { name });
     if (!(await menu.isVisible())) await this.actions.getByRole('button', { name }).click();
@@ -408,7 +407,6 @@ export class RaftariumPage {
 
   /** Cuts these servers off from the others. */
   async partition(...ids: readonly string[]): Promise<void> {
-    await this.showControls();
     await this.action('partition').click();
     const start = this.headlineRegion.getByRole('button', {
       name: enFaultControls.partition.start,
