@@ -60,7 +60,7 @@ for (const [place, address, width, height] of [
   ['presenter mode', '/?present=yes&play=no', 1280, 720],
   ['a scenario', '/scenario/replication/?play=no', 1366, 625],
   ['a scenario on a phone', '/scenario/replication/?play=no', 390, 664],
-  ['an embed', '/scenario/replication/?embed=yes&play=no', 640, 400],
+  ['a scenario of an embed’s size', '/scenario/replication/?play=no', 640, 400],
 ] as const) {
   test(`In ${place}, no action moves a button of the action row`, async ({ app, page }) => {
     await page.setViewportSize({ width, height });

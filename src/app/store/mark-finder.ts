@@ -20,6 +20,10 @@ import type { Beat, MarkedEvent } from '../../teaching/marks/mark-types.js';
 import type { StopSubject } from '../../teaching/scenarios/scenario-stops.js';
 import type { AppState } from './app-state.js';
 import type { Playhead } from './playhead.js';
+import { justCrashedSender } from '../../teaching/explain/crashed-sender.js';
+
+/** Real time to read that a crashed server's entries are still on their way, and to drop them. */
+const DROP_OFFER_MS = 6000;
 
 /** The past of the current branch. */
 export interface BranchPast {
@@ -68,6 +72,8 @@ export class MarkFinder {
 
   /** In real ms at the default speed. */
   beatMs(moment: Moment): number {
+    if (isByUser(moment.world.event) && justCrashedSender(moment.world) !== null)
+      return DROP_OFFER_MS;
     const recent = this.#recentEvents(moment);
     const marksMs = beatDurationMs(recent, moment.world);
     if (!bringsNewVerdict(recent, moment)) return marksMs;

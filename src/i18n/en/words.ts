@@ -185,10 +185,14 @@ export const en = {
     /** A verdict and its compared values, after the headline. */
     verdict: (parts: readonly string[]) => `(${parts.join('; ')})`,
     ask: 'Why?',
+    stillInFlight: (node: string) =>
+      `The entries that ${node} has already sent are still on their way.`,
+    dropFrom: (node: string) => `Drop ${node}’s messages`,
   },
 
   messageLabels: enMessageLabels,
   messages: {
+    dropAll: 'Drop all',
     lost: 'lost on the way',
     refused: 'connection refused',
     reset: 'connection reset',

@@ -176,10 +176,13 @@ export const zh: Words = {
     several: (title, others) => `${title}，${others.join('、')} 也一样`,
     verdict: (parts) => `（${parts.join('；')}）`,
     ask: '为什么？',
+    stillInFlight: (node) => `${node} 已经发出的条目仍在途中。`,
+    dropFrom: (node) => `丢弃 ${node} 的消息`,
   },
 
   messageLabels: zhMessageLabels,
   messages: {
+    dropAll: '全部丢弃',
     lost: '途中丢失',
     refused: '连接被拒绝',
     reset: '连接被重置',

@@ -1,4 +1,6 @@
-import { useWords, useAppState } from '../../ui/app-context.js';
+import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
+import { senderOfDropOffer } from '../../store/drop-offer.js';
+import { useWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { describeVerdict } from './describe-verdict.js';
 import { useHeadlineContent } from './use-headline-content.js';
 import { HeadlineText } from './headline-text.js';
@@ -10,10 +12,16 @@ export function CurrentEventHeadline() {
   const { title, why, section } = useHeadlineContent();
   const verdict = useAppState((state) => describeVerdict(state, words));
   const showsValues = useAppState((state) => state.logView === 'values');
+  const isRecorded = useIsRecorded();
+  // At the crash, this matters more than the usual reason. Later events keep their own.
+  const sender = useAppState((state) =>
+    senderOfDropOffer(state, isRecorded) === null ? null : justCrashedSender(state.moment.world),
+  );
+  const reason = sender === null ? why : words.headline.stillInFlight(sender);
   return (
     <HeadlineText
       title={title}
-      why={pausedWhileHidden ? words.playback.hidden : why}
+      why={pausedWhileHidden ? words.playback.hidden : reason}
       cite={section && words.sections(section)}
     >
       {verdict !== '' && (

@@ -46,8 +46,8 @@ export function ActionBar({ isPanelHidden = false }: { readonly isPanelHidden?: 
       >
         {(close) => (
           <>
-            <MoreActions draft={draft} close={close} />
             {isPanelHidden && <ShowPanelButton onDone={close} />}
+            <MoreActions draft={draft} close={close} />
           </>
         )}
       </MenuButton>

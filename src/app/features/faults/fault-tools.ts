@@ -41,9 +41,6 @@ export function startManualMode(raftarium: Raftarium): void {
       if (timer === undefined) raftarium.select({ kind: 'node', id });
       else raftarium.dispatch(timer.command);
     },
-    onMessagePress(exchange) {
-      if (exchange.lost) raftarium.select({ kind: 'message', exchange, hasEnded: false });
-      else raftarium.dispatch({ do: 'deliver', exchange: exchange.id });
-    },
+    onMessagePress: ({ id }) => raftarium.dispatch({ do: 'deliver', exchange: id }),
   });
 }

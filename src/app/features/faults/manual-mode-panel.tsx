@@ -4,6 +4,7 @@ import {
 } from '../../../core/simulation/next-event-choices.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { termColorClass } from '../../ui/formatting.js';
 import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
@@ -13,12 +14,24 @@ import { useFaultWords } from './words.js';
 export function ManualModePanel() {
   const words = useFaultWords().hand;
   const { raftarium } = useApp();
+  const { dropAll } = useWords().messages;
   const world = useAppState((state) => state.moment.world);
   const { messages, timers } = listNextEventChoices(world);
   return (
     <section className="manual-mode-panel" aria-label={words.title}>
       <p className="note">{words.note}</p>
-      <h3>{words.messages}</h3>
+      <header>
+        <h3>{words.messages}</h3>
+        <button
+          type="button"
+          disabled={messages.length === 0}
+          onClick={() =>
+            raftarium.dispatchAll(messages.map(({ id }) => ({ do: 'drop', exchange: id })))
+          }
+        >
+          {dropAll}
+        </button>
+      </header>
       {messages.length === 0 && <p className="note">{words.noMessages}</p>}
       <ul>
         {messages.map((exchange) => (
@@ -40,20 +53,34 @@ export function ManualModePanel() {
   );
 }
 
+/** The term in the message that is in flight. A client's request and a connection error have none. */
+function termOf({ phase, request, reply }: Exchange): number | null {
+  const body = phase === 'reply' ? reply?.body : request;
+  return body != null && 'term' in body ? body.term : null;
+}
+
 function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const words = useFaultWords().hand;
   const pageWords = useWords();
   const { raftarium } = useApp();
   const [from, to] = senderAndReceiver(exchange);
-  const description = `${from} → ${to}, ${messageVerbPhrase(exchange, pageWords)}`;
+  const term = termOf(exchange);
+  const termName = term === null ? '' : pageWords.term(term);
+  const description = [`${from} → ${to}`, messageVerbPhrase(exchange, pageWords), termName]
+    .filter(Boolean)
+    .join(', ');
+  // Some labels repeat the term or the kind of message.
+  const details = messageLabelOf(exchange, pageWords)
+    .meaning.split(' · ')
+    .filter((part) => !description.includes(part));
   return (
     <li>
       <span>
         <b translate="no">
           {from} → {to}
         </b>{' '}
-        {messageVerbPhrase(exchange, pageWords)}{' '}
-        <small>{messageLabelOf(exchange, pageWords).meaning}</small>
+        {term !== null && <b className={`message-term ${termColorClass(term)}`}>{termName}</b>}{' '}
+        {messageVerbPhrase(exchange, pageWords)} <small>{details.join(' · ')}</small>
       </span>
       <button
         type="button"

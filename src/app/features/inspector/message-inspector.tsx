@@ -8,6 +8,8 @@ import {
 import type { MessageDetailsWords } from '../../../i18n/en/message-details.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import { toMessageRef } from '../../../core/simulation/world-draft.js';
 import { useWords } from '../../ui/app-context.js';
 import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
@@ -52,10 +54,11 @@ interface ProgressProps {
 }
 
 /** The receiver's decision and its reason. Until there is one, the purpose of the message. */
-function Decision({ progress: { exchange, status, received } }: ProgressProps) {
+function Decision({ progress }: ProgressProps) {
+  const { exchange, status, received } = progress;
   const words = useWords();
   const whyWords = useMessageInspectorWords();
-  const decision = received === null ? null : findRpcDecision(received.facts);
+  const decision = received === null ? comingLossOf(progress) : findRpcDecision(received.facts);
   if (decision !== null) {
     const { title, why } = formatFactHeadline(words.facts, decision);
     return (
@@ -76,6 +79,12 @@ function Decision({ progress: { exchange, status, received } }: ProgressProps) {
     </p>
   );
 }
+
+/** The simulation reports a loss when the message would have arrived, but it is known before that. */
+const comingLossOf = ({ exchange, status }: ExchangeStatus): Fact | null =>
+  status === 'not-sent' || exchange.lost === null
+    ? null
+    : { kind: 'message-lost', loss: exchange.lost, ...toMessageRef(exchange) };
 
 function RequestSection({ progress }: ProgressProps) {
   const words = useMessageInspectorWords();

@@ -2,10 +2,12 @@ import { Suspense } from 'react';
 import type { AppState } from '../../store/app-state.js';
 import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/live-cluster/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
-import { useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { useWords, useAppState, useIsLive, useIsRecorded } from '../../ui/app-context.js';
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { chooseHeadlineKind, type HeadlineKind } from '../../diagrams/headline/headline-kind.js';
+import { senderOfDropOffer } from '../../store/drop-offer.js';
+import { DropMessagesButton } from './drop-messages-button.js';
 import { HeadlineOfKind } from './headline-of-kind.js';
 import { LessonControls } from '../../features/lesson/lazy.js';
 
@@ -29,6 +31,10 @@ export function HeadlineBar() {
     ['description', 'stop', 'run'].includes(name);
   const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
   const isLive = useIsLive();
+  const isRecorded = useIsRecorded();
+  const sender = useAppState((state) =>
+    name === 'run' ? senderOfDropOffer(state, isRecorded) : null,
+  );
   return (
     <section
       className={`sentence by-${name === 'stop' && isBroken ? 'broken' : name}`}
@@ -38,7 +44,8 @@ export function HeadlineBar() {
         <HeadlineOfKind name={name} />
       </Suspense>
       <FastForwardNote />
-      <Suspense>{followsScenario && <ScenarioButtons />}</Suspense>
+      {sender !== null && <DropMessagesButton sender={sender} />}
+      <Suspense>{followsScenario && sender === null && <ScenarioButtons />}</Suspense>
       <Suspense>{isLive && <LiveActionErrorNotice />}</Suspense>
       <Suspense>{isLive && <LiveClusterButtons />}</Suspense>
       <Suspense>{useAppState(isLesson) && <LessonControls />}</Suspense>

@@ -1,0 +1,27 @@
+import type { NodeId } from '../../core/raft/node.js';
+import {
+  crashedSendersOfEntries,
+  justCrashedSender,
+} from '../../teaching/explain/crashed-sender.js';
+import { isByUser } from '../../teaching/marks/mark-event.js';
+import type { AppState } from './app-state.js';
+import { hasBeats } from './beats.js';
+import { followsStops } from './scenario-stops.js';
+
+/**
+ * The crashed server whose messages the headline offers to drop, or null. A playing run only offers it at the user's
+ * own crash, for which the clock waits. Lessons, a scenario's script and manual mode have their own buttons.
+ */
+export function senderOfDropOffer(state: AppState, isRecorded: boolean): NodeId | null {
+  const {
+    moment: { world },
+    playing,
+    liveSource,
+    subject,
+    tool,
+  } = state;
+  const isScripted = subject?.lesson !== undefined || followsStops(state);
+  if (isRecorded || liveSource !== null || isScripted || tool?.name === 'by-hand') return null;
+  if (playing) return hasBeats(state) && isByUser(world.event) ? justCrashedSender(world) : null;
+  return justCrashedSender(world) ?? crashedSendersOfEntries(world)[0] ?? null;
+}
