@@ -41,7 +41,7 @@ test('A scenario opens without the panel, which comes back when asked for', asyn
   await expect(app.exitButton).toBeVisible();
 });
 
-test('An action in a scenario keeps the focus, and Hide leaves the focus in the page', async ({
+test('An action in a scenario keeps the focus, and Hide returns it to More', async ({
   app,
   page,
 }) => {
@@ -53,7 +53,7 @@ test('An action in a scenario keeps the focus, and Hide leaves the focus in the 
   await app.showControls();
   await page.getByRole('button', { name: tabs.hide }).press('Enter');
   await expect(app.panel).toBeHidden();
-  await expect(page.getByRole('main')).toBeFocused();
+  await expect(app.actions.getByRole('button', { name: actions.more })).toBeFocused();
 });
 
 for (const [place, address, width, height] of [
