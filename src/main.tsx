@@ -21,6 +21,7 @@ import { startGreeting } from './app/diagrams/headline/start-greeting.js';
 import { hasRunToOpen } from './app/urls/page-urls.js';
 import { finishSetupWhenIdle } from './app/shell/idle-setup.js';
 import { installKeyboardShortcuts } from './app/shell/keyboard-listeners.js';
+import { installUndoKeys } from './app/shell/undo-keys.js';
 import { Page } from './app/shell/page.js';
 import {
   savePresenterMode,
@@ -83,6 +84,7 @@ async function startApp(): Promise<void> {
   if (!mayKeepPlaying) raftarium.pause();
   setTimeout(replayEarlyClick);
   installKeyboardShortcuts(raftarium);
+  installUndoKeys(raftarium);
   runWhenIdle(() => void finishSetupWhenIdle(raftarium, announcer, firstHash));
 }
 

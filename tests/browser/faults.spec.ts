@@ -413,7 +413,7 @@ test.describe('On a phone', () => {
   });
 });
 
-test('The top bar names a lossy network and random faults, until the user starts over', async ({
+test('The top bar names a lossy network and random faults, of which Start over keeps the network', async ({
   app,
   page,
 }) => {
@@ -425,5 +425,5 @@ test('The top bar names a lossy network and random faults, until the user starts
   await expect(badge).toBeVisible();
   await (await app.openMore()).getByRole('button', { name: words.faults.more.startOver }).click();
   await expect(badge).toHaveCount(0);
-  expect(await page.evaluate('raftarium.world().settings.loss')).toBe(0);
+  expect(await page.evaluate('raftarium.world().settings.loss')).toBe(0.3);
 });

@@ -60,7 +60,9 @@ test.describe('Keyboard', () => {
     await page.keyboard.press('k');
     await app.openBranches();
     await page
-      .getByRole('button', { name: words.branches.rename(words.page.branches.number(2)) })
+      .getByRole('button', {
+        name: words.branches.rename(words.page.commandLabels.kill({ do: 'kill', node: 'S1' })),
+      })
       .click();
     const field = page.getByRole('textbox', { name: words.branches.name });
     // As Chrome and as Safari report it.

@@ -73,13 +73,6 @@ for (const [width, height] of [
         [modes.predict, () => page.keyboard.press('g')],
         [title, () => app.openScenario(title)],
         [lessonTitle('majority'), () => page.evaluate(`location.hash = 'lesson=majority'`)],
-        [
-          words.page.branches.number(2),
-          async () => {
-            await app.seek(300);
-            await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
-          },
-        ],
       ];
       const spots = new Set<string>();
       for (const [name, open] of openers) {
@@ -133,7 +126,7 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   await page.keyboard.press('Escape');
   await app.actions.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
   await expect(app.headline).toHaveText(factPattern('you-crashed'));
-  // The first ends the detour, and the others must not leave presenter mode.
+  // Some clickers send Escape.
   for (let i = 0; i < 3; i++) await page.keyboard.press('Escape');
   await expect(app.modeName).toHaveText(words.page.top.present);
   await app.exitButton.click();

@@ -124,6 +124,36 @@ test.describe('Time travel', () => {
     expect(Math.abs((await app.time()) - 310)).toBeLessThan(15);
   });
 
+  test('Undo and Redo work by key and by button, and a text field keeps its own undo', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await app.advance(600);
+    const statusOfS1 = () => page.evaluate('raftarium.world().servers[0].status');
+    const running = await statusOfS1();
+    await app.selectNode('S1');
+    await page.keyboard.press('k');
+    await app.advance(100);
+    const field = app.actions.getByRole('textbox').or(app.actions.getByRole('combobox'));
+    await field.press('ControlOrMeta+z');
+    expect(await app.time()).toBe(700);
+    await field.blur();
+
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    const { undo, redo } = words.page.playback;
+    const place = await button(undo).boundingBox();
+    await page.keyboard.press('ControlOrMeta+z');
+    expect([await app.time(), await statusOfS1()]).toEqual([600, running]);
+    await button(redo).click();
+    expect(await statusOfS1()).not.toBe(running);
+    await button(undo).click();
+    expect(await statusOfS1()).toBe(running);
+    await page.keyboard.press('ControlOrMeta+Shift+z');
+    expect(await app.time()).toBe(700);
+    expect(await button(undo).boundingBox()).toEqual(place);
+  });
+
   test('Acting in the past starts a branch, which can be named, compared, deleted and restored', async ({
     app,
     page,
@@ -139,7 +169,7 @@ test.describe('Time travel', () => {
     const names = page.locator('.branch-name');
     await expect(names).toHaveCount(2);
     const rename = page.getByRole('button', {
-      name: words.branches.rename(words.page.branches.number(2)),
+      name: words.branches.rename(words.page.commandLabels.kill({ do: 'kill', node: leader })),
     });
     await rename.click();
     await page.keyboard.type('The leader dies');

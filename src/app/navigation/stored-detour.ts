@@ -45,11 +45,18 @@ export async function restoreStoredDetour(
   const branch = run.branches[branchIndex];
   if (branch === undefined || branch.tip.world.events < events) return;
   const playhead = { moment: run.at(branch.id, events), time };
+  // A lesson's detour is saved without its subject, and is free play until the lesson resumes.
+  if (lesson !== null) await resumeStoredLesson(raftarium, lesson, branch.id);
   raftarium.markAsDetour({ branch: branch.id, playhead, tab: panelTabFromStored(tab) });
-  if (lesson === null) return;
-  const [file, progress] = lesson;
+}
+
+async function resumeStoredLesson(
+  raftarium: Raftarium,
+  [file, progress]: NonNullable<StoredDetour['lesson']>,
+  path: number,
+): Promise<void> {
   const parsed = parseRunFile(file, file.length);
   if (!parsed.ok || parsed.value.subject === undefined) return;
   const { resumeLessonOnDetour } = await loadLesson();
-  resumeLessonOnDetour(raftarium, parsed.value.subject, { ...progress, path: branch.id });
+  resumeLessonOnDetour(raftarium, parsed.value.subject, { ...progress, path });
 }

@@ -24,6 +24,7 @@ import {
 import { NextPlaylistItemTitle } from '../features/presenter/playlist-view.js';
 import { PresenterNotes } from '../features/presenter/presenter-notes.js';
 import { lessonProgressOf } from '../store/app-state.js';
+import { installUndoKeys } from './undo-keys.js';
 import './presenter-window.css';
 
 const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
@@ -53,12 +54,14 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
     popupDocument.body.replaceChildren(root);
     const stopStyles = mirrorStyleSheets(popupDocument);
     const stopKeys = installKeyboardShortcuts(raftarium, popupDocument);
+    const stopUndoKeys = installUndoKeys(raftarium, popupDocument);
     const close = () => raftarium.setPresenterWindow(null);
     popup.addEventListener('pagehide', close);
     setContainer(root);
     return () => {
       stopStyles();
       stopKeys();
+      stopUndoKeys();
       popup.removeEventListener('pagehide', close);
     };
   }, [popup, popupDocument, raftarium]);

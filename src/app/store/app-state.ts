@@ -25,6 +25,7 @@ import type { LogSheet } from './log-sheet.js';
 import type { Preferences } from './preferences.js';
 import type { Playhead } from './playhead.js';
 import type { LiveClusterSource } from './live-cluster-source.js';
+import type { SavedBranches } from '../../core/history/mutable-branch.js';
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
@@ -182,37 +183,86 @@ export interface RunPosition {
   readonly detourStart: DetourStart | null;
 }
 
-/** A run without a subject, as the user left it. */
-export interface FreePlay {
+/** A run that a mode has replaced, as the user left it. */
+export interface CoveredRun {
   readonly position: RunPosition;
-  readonly playing: boolean;
+  readonly state: RunState &
+    Pick<AppState, 'playing' | 'speed' | 'tab' | 'baseTab' | 'view' | 'logView'>;
+  readonly previousRun: RunPosition | null;
 }
 
 /** A mode that has taken the page away from somewhere, and the place to which Exit returns. */
 export type StackedMode =
   /** `returnTo` is null if the open run was given its subject later. Exit then stays in that run. */
-  | { readonly mode: 'subject'; readonly returnTo: FreePlay | null }
+  | { readonly mode: 'subject'; readonly returnTo: CoveredRun | null }
   /** The run shows the effect of `edits`. */
-  | {
-      readonly mode: 'counterexample';
-      readonly returnTo: FreePlay | null;
-      readonly edits: LineEdits;
-    }
+  | { readonly mode: 'counterexample'; readonly returnTo: CoveredRun; readonly edits: LineEdits }
   /** The run shows how an answer about logs, or a dot in Setup, comes about. */
   | {
       readonly mode: 'demonstration';
-      readonly returnTo: SheetName;
+      readonly returnTo: CoveredRun;
+      readonly sheet: SheetName;
       readonly leftSetup: LeftSetup | null;
     }
   | { readonly mode: 'detour'; readonly returnTo: DetourStart }
-  | { readonly mode: 'live'; readonly returnTo: RunPosition };
+  | { readonly mode: 'live'; readonly returnTo: CoveredRun };
+
+/** The branches of the open run, and the position in them. */
+export interface UndoPoint {
+  readonly branches: SavedBranches;
+  readonly branch: number;
+  readonly playhead: Playhead;
+  readonly detourStart: DetourStart | null;
+}
+
+export interface UndoableAction {
+  readonly commands: readonly SimulationCommand[];
+  readonly before: UndoPoint;
+  /** The point at which the user took the action back, if they ever did. */
+  readonly after?: UndoPoint;
+}
+
+/** Undo and Redo move the last action of one list to the end of the other. */
+export interface UndoHistory {
+  readonly done: readonly UndoableAction[];
+  readonly undone: readonly Required<UndoableAction>[];
+}
 
 /** From 0 to 1. */
 export interface LoadProgress {
   readonly fraction: number;
 }
 
-export interface AppState {
+/** The fields that belong to the open run. They start afresh with another run, and return with a covered one. */
+export interface RunState {
+  /** The description of the run: a scenario, a challenge, a lesson, or from a file; null if there is none. */
+  readonly subject: RunSubject | null;
+  /** The ways back from this run. A covered run keeps its own. Empty in free play. */
+  readonly modeStack: readonly StackedMode[];
+  /** The opening moment of a scenario, at which its description is the headline. */
+  readonly describedMoment: Moment | null;
+  /** The scenarios whose ends led to the open one, with the latest one last. */
+  readonly earlierScenarios: readonly ScenarioName[];
+  /** True once the user has asked for the action row and the panel, which a story opens without. */
+  readonly areControlsRequested: boolean;
+  readonly selection: DiagramSelection | null;
+  /** The highlighted event and its causes, on any branch. */
+  readonly causalChain: CausalChain | null;
+  /** Null unless the cluster is shown as one node sees it. */
+  readonly viewpoint: NodeViewpoint | null;
+  readonly tool: Tool | null;
+  readonly clientRequest: ClientRequestStatus | null;
+  /** The visible part of the timeline in ms; null for the whole run. */
+  readonly timeWindow: TimeWindow | null;
+  /** Notes on the opened run, until the user closes them. */
+  readonly loadNotes: LoadWarnings | null;
+  readonly senderNote: SenderNote | null;
+  /** The list of branches offers to restore it. */
+  readonly lastDeletedBranch: Branch | null;
+  readonly undoHistory: UndoHistory;
+}
+
+export interface AppState extends RunState {
   /** The moment that the panels show. The playhead can be a few events ahead. */
   readonly moment: Moment;
   /** The marks at the playhead. Like `lastStop`, they also change between events. */
@@ -227,21 +277,13 @@ export interface AppState {
   readonly strikes: readonly StrikeMark[];
   /** The current branch up to its end. It contains the moment. */
   readonly branch: Branch;
-  /** The description of the run: a scenario, a challenge, a lesson, or from a file; null if there is none. */
-  readonly subject: RunSubject | null;
   /** All branches, as of the last change to their list or names. */
   readonly branches: readonly Branch[];
-  /** The visible part of the timeline in ms; null for the whole run. */
-  readonly timeWindow: TimeWindow | null;
   readonly view: MainViewName;
   readonly logView: LogViewName;
   readonly playing: boolean;
   /** The visitor's first action ends the greeting. */
   readonly showsGreeting: boolean;
-  /** The opening moment of a scenario, at which its description is the headline. */
-  readonly describedMoment: Moment | null;
-  /** The scenarios whose ends led to the open one, with the latest one last. */
-  readonly earlierScenarios: readonly ScenarioName[];
   /** The scenario's last stop that the playhead has reached. The moment cannot tell, since a stop can lie between events. */
   readonly lastStop: StoryStop | null;
   /** True while the playhead stands exactly at `lastStop`. */
@@ -264,8 +306,6 @@ export interface AppState {
   readonly followsLive: boolean;
   /** Simulated ms per real ms. */
   readonly speed: number;
-  readonly selection: DiagramSelection | null;
-  readonly tool: Tool | null;
   readonly tab: PanelTab;
   /**
    * The tab that the user chose. `tab` differs while it temporarily shows an element's details or an event's causes.
@@ -274,33 +314,19 @@ export interface AppState {
   readonly sheet: SheetName | null;
   /** On a narrow page, the panel is one line until it is expanded. */
   readonly isPanelExpanded: boolean;
-  /** True once the user has asked for the action row and the panel, which a story opens without. */
-  readonly areControlsRequested: boolean;
   /** 'parts' if the address names the parts to show, in a frame or not. */
   readonly embedding: 'none' | 'frame' | 'parts';
   readonly presenting: boolean;
   /** The lecturer's second window, with controls and notes. */
   readonly presenterWindow: WindowProxy | null;
   readonly lecture: Lecture | null;
-  /** The highlighted event and its causes, on any branch. */
-  readonly causalChain: CausalChain | null;
-  /** Null unless the cluster is shown as one node sees it. */
-  readonly viewpoint: NodeViewpoint | null;
-  readonly clientRequest: ClientRequestStatus | null;
   readonly pausedWhileHidden: boolean;
   /** The reasons why a link or file could not be opened, until the user closes them. */
   readonly problems: readonly ValidationProblem[];
-  /** Notes on the opened run, until the user closes them. */
-  readonly loadNotes: LoadWarnings | null;
   /** The progress of a run that takes a while to open. */
   readonly loadProgress: LoadProgress | null;
   /** The addresses with which the Connect sheet opens. */
   readonly attachOffer: string;
-  readonly senderNote: SenderNote | null;
-  /** Every way back, with the latest one last. Empty in free play. */
-  readonly modeStack: readonly StackedMode[];
-  /** Kept for undo. */
-  readonly lastDeletedBranch: Branch | null;
   readonly previousRun: RunPosition | null;
   readonly preferences: Preferences;
 }

@@ -2,6 +2,7 @@ import { detourStartOf, withDetourStart } from './detour.js';
 import type { PlayheadController } from './playhead-controller.js';
 import type { ViewActions } from './view-actions.js';
 import { lessonToolOf, type DetourStart } from './app-state.js';
+import { EMPTY_UNDO_HISTORY } from './undo-history.js';
 
 export type BranchActions = ReturnType<typeof createBranchActions>;
 
@@ -35,7 +36,7 @@ export function createBranchActions(controller: PlayheadController, viewActions:
       const parentId = id === branch.id ? lastDeletedBranch.parent : null;
       controller.branch = run.branch(parentId ?? branch.id);
       if (parentId !== null) controller.goToEvent(lastDeletedBranch.fork);
-      set({ lastDeletedBranch });
+      set({ lastDeletedBranch, undoHistory: EMPTY_UNDO_HISTORY });
       controller.publishBranches();
     },
 
@@ -43,7 +44,7 @@ export function createBranchActions(controller: PlayheadController, viewActions:
     restoreBranch(): void {
       const { lastDeletedBranch } = get();
       if (lastDeletedBranch !== null) controller.run.restore(lastDeletedBranch.id);
-      set({ lastDeletedBranch: null });
+      set({ lastDeletedBranch: null, undoHistory: EMPTY_UNDO_HISTORY });
       controller.publishBranches();
     },
 

@@ -1,5 +1,5 @@
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
-import { findMode, withMode, withoutModes } from './mode-stack.js';
+import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
 import type { Playhead } from './playhead.js';
 import type { DetourStart, AppState } from './app-state.js';
 
@@ -16,13 +16,13 @@ type ModeStackField = Pick<AppState, 'modeStack'>;
 export const detourStartOf = ({ modeStack }: ModeStackField): DetourStart | null =>
   findMode(modeStack, 'detour')?.returnTo ?? null;
 
-/** The change of the state that starts a detour. Null forgets the way back. */
+/** The change of the state that starts a detour. Null forgets the way back. Free play has no original to return to. */
 export const withDetourStart = (
   { modeStack }: ModeStackField,
   returnTo: DetourStart | null,
 ): ModeStackField => ({
   modeStack:
-    returnTo === null
+    returnTo === null || isFreePlay({ modeStack })
       ? withoutModes(modeStack, 'detour')
       : withMode(modeStack, { mode: 'detour', returnTo }),
 });
@@ -33,10 +33,11 @@ export function isOnDetour(state: Pick<AppState, 'modeStack' | 'branch'>): boole
   return start !== null && start.branch !== state.branch.id;
 }
 
-/** True for scenarios, lessons and presenter mode, where every command starts a detour. */
-export function isScriptedRun({ presenting, subject, liveSource }: AppState): boolean {
+/** True where every command starts a detour: in scenarios, lessons, and any presented run except free play. */
+export function isScriptedRun(state: AppState): boolean {
+  const { presenting, subject, liveSource } = state;
   const hasScript = subject !== null && !hasChallengeGoal(subject);
-  return liveSource === null && (presenting || hasScript);
+  return liveSource === null && !isFreePlay(state) && (presenting || hasScript);
 }
 
 /** `events` is the number of events at the target of the step. */

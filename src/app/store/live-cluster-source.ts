@@ -11,6 +11,6 @@ export interface LiveClusterSource {
   /** Carries out a command, or tells the user why that is not possible. */
   readonly dispatch: (command: SimulationCommand) => void;
   /** Tells the user that an action only works in a simulated run. */
-  readonly showUnsupportedNotice: () => void;
+  readonly showUnsupportedNotice: (kind?: 'no-undo') => void;
   readonly close: () => void;
 }

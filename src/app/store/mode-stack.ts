@@ -19,3 +19,7 @@ export const withMode = (stack: ModeStack, entry: StackedMode): ModeStack => [
   ...withoutModes(stack, entry.mode),
   entry,
 ];
+
+/** True for the user's own run, also in presenter mode. */
+export const isFreePlay = ({ modeStack }: Pick<AppState, 'modeStack'>): boolean =>
+  modeStack.length === 0;

@@ -4,17 +4,30 @@ import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { Origin } from '../../core/simulation/world.js';
 import type { PlayheadController } from './playhead-controller.js';
 import type { Playhead } from './playhead.js';
-import type { AppState, FreePlay, RunPosition, SheetName } from './app-state.js';
+import {
+  lessonToolOf,
+  type CoveredRun,
+  type RunPosition,
+  type SheetName,
+  type Tool,
+} from './app-state.js';
 import type { LeftSetup } from './left-setup.js';
 import { detourStartOf, withDetourStart } from './detour.js';
-import { findMode, withMode, withoutModes } from './mode-stack.js';
+import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
 import type { LiveClusterSource } from './live-cluster-source.js';
+import { pickRunState } from './run-state.js';
+import { setupOf } from './setup-of.js';
 
-/** The free play to which the open scenario or counterexample leads back. */
-const suspendedFreePlay = ({ modeStack }: AppState): FreePlay | null =>
-  findMode(modeStack, 'counterexample')?.returnTo ??
-  findMode(modeStack, 'subject')?.returnTo ??
-  null;
+/** The free play at the bottom of the covered runs; null if that run has since been given a subject. */
+function freePlayUnder(covered: CoveredRun): CoveredRun | null {
+  if (isFreePlay(covered.state)) return covered;
+  const below = covered.state.modeStack.find((entry) => entry.mode !== 'detour')?.returnTo;
+  return below == null ? null : freePlayUnder(below);
+}
+
+/** Predicting moves on to the next run, and a change of members stops following its run once it is covered. */
+const toolToResume = (tool: Tool | null): Tool | null =>
+  tool?.name === 'predict' || tool?.name === 'members' ? (lessonToolOf(tool) ?? null) : tool;
 
 /** Actions that open another run or real nodes, and that return to the previous run. */
 export function createOpenRunActions(controller: PlayheadController) {
@@ -22,7 +35,7 @@ export function createOpenRunActions(controller: PlayheadController) {
 
   function closeLiveSource(): void {
     get().liveSource?.close();
-    set({ liveSource: null, followsLive: false, modeStack: withoutModes(get().modeStack, 'live') });
+    set({ liveSource: null, followsLive: false });
   }
 
   /** The position in the simulated run, even while real nodes are shown. */
@@ -30,130 +43,156 @@ export function createOpenRunActions(controller: PlayheadController) {
     const { speed, subject, modeStack } = get();
     const detourStart = detourStartOf({ modeStack });
     const { run, branch, playhead } = controller;
-    const suspended = findMode(modeStack, 'live')?.returnTo;
-    return suspended ?? { run, branch: branch.id, playhead, speed, subject, detourStart };
+    const covered = findMode(modeStack, 'live')?.returnTo.position;
+    return covered ?? { run, branch: branch.id, playhead, speed, subject, detourStart };
   }
 
-  /**
-   * Lets the user return to the current run. Scenarios and counterexamples can be reopened, so they are kept only if
-   * the user changed them. Returns the free play to which Exit should lead from the next run.
-   */
-  function rememberCurrentRun(): FreePlay | null {
-    const { modeStack, liveSource } = get();
-    const position = simulatedPosition();
-    const playing = get().playing && liveSource === null;
-    const isFreePlay =
-      position.subject === null && findMode(modeStack, 'counterexample') === undefined;
+  /** Everything that a mode must save before it replaces the simulated run. */
+  function runToCover(): CoveredRun {
+    const { modeStack, tool, playing, speed, tab, baseTab, view, logView, previousRun } = get();
+    const runState = { ...pickRunState(get()), tool: toolToResume(tool) };
+    const state = { ...runState, playing, speed, tab, baseTab, view, logView };
+    return (
+      findMode(modeStack, 'live')?.returnTo ?? { position: simulatedPosition(), state, previousRun }
+    );
+  }
+
+  /** Scenarios and counterexamples can be reopened, so they are kept only if the user changed them. */
+  function keepAsPreviousRun({ position, state }: CoveredRun): void {
     const hasUserActions = position.run.branches.some(({ actions }) => actions.length > 0);
-    const isUsersRun = isFreePlay && position.playhead.moment.world.events > 0;
+    const isUsersRun = isFreePlay(state) && position.playhead.moment.world.events > 0;
     const isChanged = hasUserActions && position.subject?.lesson === undefined;
     if (position.run.isRecorded || isUsersRun || isChanged) set({ previousRun: position });
-    return isFreePlay ? { position, playing } : suspendedFreePlay(get());
+  }
+
+  function uncover({ position: { run, branch, playhead }, state, previousRun }: CoveredRun): void {
+    keepAsPreviousRun(runToCover());
+    if (get().previousRun?.run === run) set({ previousRun });
+    closeLiveSource();
+    set({ playing: false, isPanelExpanded: false });
+    controller.run = run;
+    controller.open(run, branch, playhead, state);
+  }
+
+  /** `edits` has the changed rules, if the run is meant to show their effect. */
+  function startNewRun(origin: Origin, edits: LineEdits | null = null): void {
+    const { liveSource, modeStack } = get();
+    if (liveSource !== null) {
+      liveSource.showUnsupportedNotice();
+      return;
+    }
+    const covered = runToCover();
+    keepAsPreviousRun(covered);
+    // One counterexample takes the place of another.
+    const returnTo = findMode(modeStack, 'counterexample')?.returnTo ?? covered;
+    const run = new Run(origin);
+    const start = { moment: run.at(0, 0), time: 0 };
+    controller.run = run;
+    controller.open(run, 0, start, {
+      modeStack: edits === null ? [] : [{ mode: 'counterexample', returnTo, edits }],
+    });
+  }
+
+  /** One subject takes the place of another, so Exit leads from each of them to free play. */
+  function openRun(
+    run: Run,
+    branchId: number,
+    playhead: Playhead,
+    subject: RunSubject | null,
+  ): void {
+    const covered = runToCover();
+    keepAsPreviousRun(covered);
+    closeLiveSource();
+    set({ playing: false });
+    controller.run = run;
+    controller.open(run, branchId, playhead, {
+      subject,
+      modeStack: subject === null ? [] : [{ mode: 'subject', returnTo: freePlayUnder(covered) }],
+    });
   }
 
   return {
     simulatedPosition,
+    runToCover,
+    startNewRun,
+    openRun,
 
-    /** `edits` has the changed rules, if the run is meant to show their effect. */
-    startNewRun(origin: Origin, edits: LineEdits | null = null): void {
-      const { liveSource } = get();
-      if (liveSource !== null) {
-        liveSource.showUnsupportedNotice();
-        return;
-      }
-      const returnTo = rememberCurrentRun();
-      const run = new Run(origin);
-      controller.run = run;
-      const modeStack = withoutModes(get().modeStack, 'subject');
-      controller.open(run, 0, { moment: run.at(0, 0), time: 0 }, { subject: null, modeStack });
-      set({ modeStack: edits === null ? [] : [{ mode: 'counterexample', returnTo, edits }] });
-    },
-
-    openRun(run: Run, branchId: number, playhead: Playhead, subject: RunSubject | null): void {
-      const returnTo = rememberCurrentRun();
-      closeLiveSource();
-      set({
-        playing: false,
-        modeStack: withoutModes(get().modeStack, 'counterexample', 'demonstration'),
+    /** Starts an empty cluster with the same setup, seed and speed. It plays only if this one does. */
+    startOver(): void {
+      startNewRun({
+        ...setupOf(controller.playhead.moment.world),
+        seed: controller.run.origin.seed,
       });
-      controller.run = run;
-      controller.open(run, branchId, playhead, {
-        subject,
-        modeStack: subject === null ? [] : [{ mode: 'subject', returnTo }],
-      });
-    },
-
-    restorePosition({ run, branch, playhead, subject, speed, detourStart }: RunPosition): void {
-      this.openRun(run, branch, playhead, subject);
-      set({ speed, ...withDetourStart(get(), detourStart) });
     },
 
     /** Returns to the previous run at its last position. The current one becomes the previous run. */
     returnToPreviousRun(): void {
       const { previousRun } = get();
       if (previousRun === null) return;
+      const { run, branch, playhead, subject, speed, detourStart } = previousRun;
       set({ previousRun: null });
-      this.restorePosition(previousRun);
+      openRun(run, branch, playhead, subject);
+      set({ speed, ...withDetourStart(get(), detourStart) });
     },
 
     /** Leaves a scenario, lesson or recording for the run that was open before. It plays on if it was playing. */
     returnToFreePlay(): void {
-      set({ lecture: null });
-      this.restoreFreePlay();
+      const freePlay = freePlayUnder(runToCover());
+      set({ lecture: null, tab: 'story', baseTab: 'story', isPanelExpanded: false });
+      if (freePlay === null) set({ subject: null, modeStack: [], lastStop: null, isAtStop: false });
+      else uncover(freePlay);
     },
 
     /** Leaves a counterexample for the sheet that it came from. A class stays open. */
     returnToBreakIt(): void {
-      const edits = findMode(get().modeStack, 'counterexample')?.edits ?? null;
-      this.restoreFreePlay();
-      set({ sheet: 'break-it', breakItDraft: edits });
+      const entry = findMode(get().modeStack, 'counterexample');
+      if (entry === undefined) return;
+      uncover(entry.returnTo);
+      set({ sheet: 'break-it', breakItDraft: entry.edits });
     },
 
-    /** Closes a sheet for the run that was just opened. Exit leads back from that run. */
-    showDemonstration(returnTo: SheetName | null, leftSetup: LeftSetup | null = null): void {
+    /** Closes a sheet for the run that was just opened over `returnTo`. Exit leads back to both. */
+    showDemonstration(
+      returnTo: CoveredRun,
+      sheet: SheetName | null,
+      leftSetup: LeftSetup | null = null,
+    ): void {
       const { modeStack } = get();
-      const entry = returnTo && ({ mode: 'demonstration', returnTo, leftSetup } as const);
+      const entry = sheet && ({ mode: 'demonstration', returnTo, sheet, leftSetup } as const);
       set({ modeStack: entry ? withMode(modeStack, entry) : modeStack, sheet: null });
     },
 
     /** Leaves the run behind Show how for the sheet that it came from. */
     returnFromDemonstration(): void {
-      const { returnTo = null, leftSetup = null } =
-        findMode(get().modeStack, 'demonstration') ?? {};
-      this.restoreFreePlay();
-      set({ sheet: returnTo, leftSetup });
-    },
-
-    restoreFreePlay(): void {
-      const left = suspendedFreePlay(get());
-      set({ tab: 'story', baseTab: 'story', isPanelExpanded: false });
-      if (left === null) {
-        set({ subject: null, modeStack: [], lastStop: null, isAtStop: false });
-        return;
-      }
-      this.restorePosition(left.position);
-      if (get().previousRun?.run === left.position.run) set({ previousRun: null });
-      set({ playing: left.playing });
+      const entry = findMode(get().modeStack, 'demonstration');
+      if (entry === undefined) return;
+      uncover(entry.returnTo);
+      set({ sheet: entry.sheet, leftSetup: entry.leftSetup });
     },
 
     /** Shows real nodes. The simulated run keeps its position. */
     attachLiveSource(liveSource: LiveClusterSource): void {
-      const returnTo = simulatedPosition();
+      const returnTo = runToCover();
+      const { subject } = get();
       closeLiveSource();
-      const below = withoutModes(get().modeStack, 'detour');
-      set({ liveSource, sheet: null, modeStack: withMode(below, { mode: 'live', returnTo }) });
+      const modeStack = withMode(withoutModes(get().modeStack, 'detour'), {
+        mode: 'live',
+        returnTo,
+      });
+      set({ liveSource, sheet: null, modeStack });
       const { tip } = liveSource.run.branch(0);
-      controller.open(liveSource.run, 0, { moment: tip, time: tip.world.time }, get());
+      controller.open(
+        liveSource.run,
+        0,
+        { moment: tip, time: tip.world.time },
+        { subject, modeStack },
+      );
       this.followLive();
     },
 
-    /** Returns to the run at its last position. */
+    /** Returns to the simulated run. */
     detachLiveSource(): void {
-      const position = simulatedPosition();
-      closeLiveSource();
-      set({ playing: false, speed: position.speed });
-      controller.open(position.run, position.branch, position.playhead, get());
-      set(withDetourStart(get(), position.detourStart));
+      uncover(runToCover());
     },
 
     followLive(): void {

@@ -17,6 +17,7 @@ import { createSeekActions } from './seek-actions.js';
 import { createStopActions } from './stop-actions.js';
 import { leaveInspectWhenDeselected } from './auto-leave-inspect-tab.js';
 import { createOpenRunActions } from './open-run-actions.js';
+import { createUndoActions } from './undo-actions.js';
 
 export type Raftarium = ReturnType<typeof createRaftarium>;
 
@@ -65,6 +66,7 @@ export function createRaftarium(
     branch: (): Branch => controller.latestBranch,
 
     ...actions,
+    ...createUndoActions(controller),
     ...createLogSheetActions(store),
     ...createStopActions(controller, actions),
     ...createExitActions(store, actions),

@@ -1,7 +1,16 @@
 import type { Branch } from '../../core/history/run-source.js';
 import type { Words } from '../../i18n/en/words.js';
+import { commandLabel } from '../../i18n/command-labels.js';
 
-/** The user's name for a branch, or its number. */
-export function branchDisplayName({ id, name }: Branch, { branches }: Words): string {
-  return name ?? (id === 0 ? branches.first : branches.number(id + 1));
+/** The user's name for a branch, or else the action that began it. A file can have a branch without either. */
+export function branchDisplayName(
+  { id, name, parent, fork, actions }: Branch,
+  { branches, commandLabels }: Words,
+): string {
+  if (name !== null) return name;
+  if (parent === null) return branches.first;
+  const first = actions.find(({ after }) => after >= fork);
+  return first === undefined
+    ? branches.number(id + 1)
+    : commandLabel(commandLabels, first.timed.command);
 }

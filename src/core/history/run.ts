@@ -5,6 +5,7 @@ import {
   findActionAfter,
   actionsBefore,
   appendMoment,
+  copyEvents,
   isScriptedCommandDue,
   findLastCheckpoint,
   branchOwningEvent,
@@ -13,6 +14,7 @@ import {
   findLastSharedEvent,
   toReadonlyBranch,
   type MutableBranch,
+  type SavedBranches,
 } from './mutable-branch.js';
 import { momentAfterCommand, createFirstMoment, nextMoment, type Moment } from './moment.js';
 import {
@@ -49,6 +51,7 @@ export class Run implements RunSource {
   #branches = new Map<number, MutableBranch>();
   readonly #deleted = new Map<number, MutableBranch>();
   #nextId = 0;
+  #revision = 0;
   readonly #recording: ImportedTraceBranch | null;
 
   constructor(origin: Origin, recording: ImportedTraceBranch | null = null) {
@@ -217,6 +220,22 @@ export class Run implements RunSource {
     this.#branches.set(id, branch);
     if (branch.parent !== null) this.restore(branch.parent.id);
     this.#branches = sortParentsFirst(this.#branches.values());
+  }
+
+  saveBranches(): SavedBranches {
+    return new Map([...this.#branches.values()].map((branch) => [branch, copyEvents(branch)]));
+  }
+
+  /** Returns to saved branches, which keep their present names. None may have been deleted or restored since. */
+  revertTo(saved: SavedBranches): void {
+    for (const [branch, events] of saved) Object.assign(branch, copyEvents(events));
+    this.#branches = sortParentsFirst(saved.keys());
+    this.#revision++;
+  }
+
+  /** While this number stays the same, branches only grow, so results about their events can be cached. */
+  get revision(): number {
+    return this.#revision;
   }
 
   #get(id: number): MutableBranch {

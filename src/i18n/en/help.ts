@@ -34,6 +34,8 @@ export const enHelp = {
       ['E', 'next election; with Shift, the previous one'],
       ['C', 'next commit; with Shift, the previous one'],
       ['A', 'your next action; with Shift, the previous one'],
+      ['Ctrl Z', 'undo your last action; ⌘ Z on a Mac'],
+      ['Ctrl Shift Z', 'redo it'],
       ['Home End', 'start, end of the run'],
       ['Q', 'skip quiet periods, on and off'],
       ['[ ]', 'timeline: zoom out, zoom in'],

@@ -1,5 +1,3 @@
-import type { CommandLabels } from '../command-labels.js';
-
 const times = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times`;
 
 /** Text around lessons, whose own text is in their files. */
@@ -77,42 +75,6 @@ export const enLessonUi = {
     untilNote: 'The run plays up to this point on the timeline.',
     seen: 'What we just saw',
     remove: 'Remove',
-    commandLabels: {
-      request: ({ command }) => `Send ${command}`,
-      stream: ({ every }) =>
-        every === null ? 'Stop the automatic requests' : 'Start automatic requests',
-      kill: ({ node }) => `Crash ${node}`,
-      restart: ({ node }) => `Restart ${node}`,
-      wipe: ({ node }) => `Wipe ${node}’s disk`,
-      freeze: ({ node }) => `Freeze ${node}`,
-      thaw: ({ node }) => `Thaw ${node}`,
-      'time-out': ({ node }) => `Let ${node}’s election timer expire`,
-      compact: ({ node }) => `Take a snapshot on ${node}`,
-      reconfigure: ({ voters }) => `Change the members to ${voters.join(', ')}`,
-      transfer: ({ to }) => `Hand leadership over to ${to}`,
-      beat: ({ node }) => `Send ${node}’s heartbeat now`,
-      send: ({ from, to, upTo }) => `Let ${from} send ${to} its entries up to index ${upTo}`,
-      clock: ({ node }) => `Change ${node}’s clock speed`,
-      meet: () => 'Let all election timers expire at once',
-      spread: () => 'Let the election timers expire one at a time',
-      cut: ({ from, to }) => `Cut the link from ${from} to ${to}`,
-      heal: ({ from, to }) => `Repair the link from ${from} to ${to}`,
-      partition: () => 'Partition the network',
-      'heal-all': () => 'Heal',
-      link: ({ from, to }) => `Change the link from ${from} to ${to}`,
-      drop: () => 'Drop a message',
-      delay: () => 'Delay a message',
-      duplicate: () => 'Duplicate a message',
-      deliver: () => 'Deliver a message now',
-      cluster: ({ nodes }) =>
-        nodes === 1 ? 'Start a single server' : `Start a cluster of ${nodes} servers`,
-      configure: () => 'Change the settings',
-      weather: ({ strength }) =>
-        strength === 0 ? 'Stop the random faults' : 'Start random faults',
-      edit: ({ edits }) =>
-        Object.keys(edits).length === 0 ? 'Restore Figure 2' : 'Change Figure 2',
-      mistake: ({ mistake }) => (mistake === null ? 'Fix the bug' : 'Switch on a bug'),
-    } satisfies CommandLabels as CommandLabels,
   },
   submit: {
     restarted: (count: number) =>

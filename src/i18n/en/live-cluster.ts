@@ -81,6 +81,7 @@ export const enLiveCluster = {
     dismiss: 'Dismiss',
     'in-the-past':
       'You are looking at the past, and real processes can’t be rewound. Click “Live” to make changes.',
+    'no-undo': 'Real processes can’t be rewound, so Undo only works in the simulation.',
     'only-simulated':
       'This doesn’t work with real processes. Click “Exit” to return to the simulation.',
     'no-leader':

@@ -4,6 +4,8 @@ export const enAnnouncements = {
   groups: (all: readonly (readonly string[])[], button: string) =>
     `${all.map((ids, i) => `Group ${i + 1}: ${ids.join(', ')}.`).join(' ')} Press ${button} to separate them.`,
   back: 'Back in the original run. What you tried is kept as a branch.',
+  undone: (action: string) => `Undone: ${action}.`,
+  redone: (action: string) => `Redone: ${action}.`,
   freePlay: 'Back in free play.',
   asks: 'Choose an answer first, or press the right arrow to skip the question.',
   link: (a: string, b: string, isCut: boolean) => `Link ${a} – ${b}, ${isCut ? 'cut' : 'open'}`,

@@ -4,6 +4,7 @@ import { enMessageLabels } from './message-labels.js';
 import { enVerdicts } from './verdicts.js';
 import { enBugNames } from './bug-names.js';
 import { enGreeting } from './greeting.js';
+import { enCommandLabels } from './command-labels.js';
 
 /** In the code, a section with D is in Ongaro's dissertation. */
 const nameSources = (sections: string) => sections.replaceAll('D§', 'thesis §');
@@ -15,6 +16,7 @@ export const en = {
   facts: enHeadlines,
   verdicts: enVerdicts,
   bugNames: enBugNames,
+  commandLabels: enCommandLabels,
 
   preset: {
     'memory-only': 'Minimal, memory only',
@@ -284,6 +286,8 @@ export const en = {
     stops: 'Stops on the timeline',
     stop: (n: number, name: string, ms: string) => `Stop ${n}: ${name}, at ${ms} ms`,
     timeline: 'The run so far',
+    undo: 'Undo',
+    redo: 'Redo',
     wholeRun: 'Whole run',
     /** Labels under the timeline. */
     marks: {

@@ -79,6 +79,7 @@ export const zhLiveCluster: LiveClusterWords = {
     title: '未执行',
     dismiss: '知道了',
     'in-the-past': '真实进程的历史只能回看，不能改变。请先按“实时”回到最新状态，再操作。',
+    'no-undo': '真实进程无法回到过去，所以只有在模拟中才能撤销。',
     'only-simulated': '这个操作只能在模拟中进行。点击“退出”即可回到模拟。',
     'no-leader': '还不知道领导者是谁。请选择一台服务器，或等待选举结束。',
     'no-restart': (id) => `网页不能启动进程：请在终端里重新启动 ${id}。`,

@@ -5,6 +5,8 @@ export const zhAnnouncements: AnnouncementWords = {
   groups: (all, button) =>
     `${all.map((ids, i) => `第 ${i + 1} 组：${ids.join('、')}。`).join('')}按“${button}”把它们分开。`,
   back: '已回到原来那次运行。你刚才的尝试已另存为一个分支。',
+  undone: (action) => `已撤销：${action}。`,
+  redone: (action) => `已重做：${action}。`,
   freePlay: '已回到自由探索。',
   asks: '请先选择答案，或按右方向键跳过这个问题。',
   link: (a, b, isCut) => `链路 ${a} – ${b}，${isCut ? '已切断' : '畅通'}`,

@@ -5,6 +5,7 @@ import { zhMessageLabels } from './message-labels.js';
 import { zhVerdicts } from './verdicts.js';
 import { zhBugNames } from './bug-names.js';
 import { zhGreeting } from './greeting.js';
+import { zhCommandLabels } from './command-labels.js';
 
 const nameSources = (sections: string) =>
   sections.replaceAll('D§', '博士论文 §').replaceAll(', ', '、');
@@ -16,6 +17,7 @@ export const zh: Words = {
   facts: zhHeadlines,
   verdicts: zhVerdicts,
   bugNames: zhBugNames,
+  commandLabels: zhCommandLabels,
 
   preset: {
     'memory-only': '最小实现，仅内存',
@@ -271,6 +273,8 @@ export const zh: Words = {
     stops: '时间线上的停靠点',
     stop: (n, name, ms) => `第 ${n} 站：${name}，${ms} 毫秒`,
     timeline: '到目前为止的运行',
+    undo: '撤销',
+    redo: '重做',
     wholeRun: '整个运行',
     marks: {
       start: '开始',

@@ -24,6 +24,7 @@ export class ExpectationTracker {
   readonly #run: Run;
   readonly #expectations: readonly Expectation[];
   readonly #branches = new Map<number, TrackedBranch>();
+  #revision = 0;
 
   constructor(run: Run, expectations: readonly Expectation[]) {
     this.#run = run;
@@ -32,6 +33,8 @@ export class ExpectationTracker {
 
   /** The status after a number of events of a branch, or at its end if it is shorter. */
   at(id: number, events: number): ExpectationStatuses {
+    if (this.#revision !== this.#run.revision) this.#branches.clear();
+    this.#revision = this.#run.revision;
     const tracked = this.#branches.get(id) ?? this.#startBranch(id);
     const { parent, fork, changes } = tracked;
     if (parent !== null && events < fork) return this.at(parent, events);

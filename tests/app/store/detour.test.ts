@@ -18,7 +18,7 @@ function openScenario(): Raftarium {
 }
 
 function openLecture(): Raftarium {
-  const raftarium = openOwnRun();
+  const raftarium = openScenario();
   raftarium.setPresenting(true);
   return raftarium;
 }
@@ -70,20 +70,20 @@ describe('A detour', () => {
     },
   );
 
-  it('from the past of the user’s own run returns to its start on Escape', () => {
+  it.each([false, true])('never starts in free play (presenting: %s)', (presenting) => {
     const raftarium = openOwnRun();
+    raftarium.setPresenting(presenting);
     step(raftarium, 4);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
-    expect(detourStartOf(raftarium.store.getState())).toBeNull();
-    step(raftarium, 4);
-    step(raftarium, 6, -1);
-    const before = positionOf(raftarium);
-    raftarium.dispatch({ do: 'kill', node: 'S2' });
-    // Stepping back shows your own run again, not the one before.
+    expect(raftarium.run().branches).toHaveLength(1);
     step(raftarium, 2, -1);
-    expect(raftarium.branch().id).not.toBe(before.branch);
+    raftarium.dispatch({ do: 'kill', node: 'S2' });
+    expect(raftarium.run().branches).toHaveLength(2);
+    expect(detourStartOf(raftarium.store.getState())).toBeNull();
+    const position = positionOf(raftarium);
     handleEscapeKey(raftarium);
-    expect(positionOf(raftarium)).toEqual(before);
+    raftarium.exitAll();
+    expect(positionOf(raftarium)).toEqual(position);
   });
 
   it('can still be ended after switching to another run and back', () => {

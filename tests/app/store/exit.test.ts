@@ -70,11 +70,11 @@ describe('Exit', () => {
     expect(raftarium.playhead().time).toBe(500);
   });
 
-  it('is repeated by the page’s name when the run behind a scenario is on a detour', () => {
+  it('is repeated by the page’s name when the run behind a counterexample is on a detour', () => {
     const raftarium = openFreePlay();
-    raftarium.setPresenting(true);
-    raftarium.dispatch({ do: 'kill', node: 'S1' });
     openScenario(raftarium);
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    raftarium.startNewRun(DEFAULT_RUN_ORIGIN, { vote: 'true' });
     raftarium.exitAll();
     expect(modeOf(raftarium)).toBeNull();
   });
@@ -129,8 +129,9 @@ describe('Escape', () => {
   it('leaves a demonstration for its sheet, also in presenter mode', () => {
     const raftarium = openFreePlay();
     raftarium.setPresenting(true);
+    const covered = raftarium.runToCover();
     openScenario(raftarium);
-    raftarium.showDemonstration('logs');
+    raftarium.showDemonstration(covered, 'logs');
     handleEscapeKey(raftarium);
     expect(raftarium.store.getState()).toMatchObject({ sheet: 'logs', presenting: true });
   });

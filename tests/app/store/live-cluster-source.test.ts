@@ -70,6 +70,17 @@ describe('A page attached to real nodes', () => {
     expect(raftarium.store.getState().moment.world.events).toBeGreaterThan(0);
   });
 
+  it('refuses Undo, and leaves the actions of the simulated run alone', () => {
+    const { raftarium, liveSource, pass, calls } = createLivePage();
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    pass(1000);
+    raftarium.attachLiveSource(liveSource);
+    raftarium.dispatch({ do: 'kill', node: 'S2' });
+    raftarium.undo();
+    expect(calls.refused).toBe(1);
+    expect(raftarium.run().branch(0).actions).toHaveLength(1);
+  });
+
   it('keeps playing while hidden, and catches up afterwards', () => {
     const { raftarium, liveRun, liveSource, pass } = createAttachedPage();
     raftarium.pauseWhileHidden();

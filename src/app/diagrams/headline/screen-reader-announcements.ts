@@ -6,7 +6,7 @@ import { formatFactHeadline, formatSituationHeadline } from '../../../i18n/forma
 import { linkName, findServer } from '../../../core/simulation/world.js';
 import { currentPageMode, countActivePageModes } from '../../store/page-modes.js';
 import { formatSpeed } from '../../store/playback-speeds.js';
-import { predictionStateOf, type AppState } from '../../store/app-state.js';
+import { predictionStateOf, type AppState, type UndoableAction } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { isNarratedByLesson } from '../../store/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
@@ -15,6 +15,7 @@ import { describeMessageInFlight } from '../stage/message-descriptions.js';
 import { currentHeadline, hasSameHeadline } from './current-headline.js';
 import { describeVerdict } from './describe-verdict.js';
 import { headlineForMoment } from './headline-content.js';
+import { commandLabel } from '../../../i18n/command-labels.js';
 
 /** The page's texts, and those for screen readers only. */
 type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
@@ -56,6 +57,20 @@ export function describeNewHeadline(before: AppState, now: AppState, words: Word
 /** False for a command that a scenario planned. */
 const isAtUserAction = ({ branch, moment }: AppState) =>
   branch.actions.at(-1)?.after === moment.world.events - 1;
+
+/** Names the action that was just undone or redone; null if there is none. */
+export function describeUndoOrRedo(
+  { undoHistory: now }: AppState,
+  { undoHistory: before }: AppState,
+  { aloud, commandLabels }: ScreenReaderWords,
+): string | null {
+  const nameOf = ({ commands }: UndoableAction): string =>
+    joinSentences([...new Set(commands.map((command) => commandLabel(commandLabels, command)))]);
+  const [done, undone] = [now.done.at(-1), now.undone.at(-1)];
+  if (undone !== undefined && undone.before === before.done.at(-1)?.before)
+    return aloud.undone(nameOf(undone));
+  return done !== undefined && done === before.undone.at(-1) ? aloud.redone(nameOf(done)) : null;
+}
 
 /** Null if nothing new is selected. */
 export function describeSelectionChange(

@@ -14,6 +14,7 @@ import {
   describeMomentChange,
   describeNewHeadline,
   describeSelectionChange,
+  describeUndoOrRedo,
 } from './screen-reader-announcements.js';
 
 /** Controls announce their own state when a key changes it. */
@@ -47,6 +48,7 @@ export function startScreenReaderNarration(
       announcer.announceNow(sentence);
     if (isOnDetour(before) && now.branch.id === detourStartOf(before)?.branch)
       announcer.announceNow(hints().back);
+    announcer.announceNow(describeUndoOrRedo(now, before, words()) ?? '');
     const hasMoved = now.moment !== before.moment;
     // Queued announcements are outdated once the user leaves their moment.
     if (hasMoved && !now.playing) announcer.clearQueue();

@@ -1,6 +1,4 @@
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
-import { DEFAULT_RUN_ORIGIN } from '../../store/default-run.js';
-import { DEFAULT_PLAYBACK_SPEED } from '../../store/playback-speeds.js';
 import { useApp, useAppState, useIsLive, useNodeIds, useWords } from '../../ui/app-context.js';
 import { ClientRequestForm } from '../client/client-request-form.js';
 import type { ClientRequestDraft } from '../client/use-client-request-draft.js';
@@ -142,16 +140,14 @@ function TimerButtons({ close }: Pick<Props, 'close'>) {
   );
 }
 
-/** Returns to the page's first run, with its settings and speed. Setup leads back to the run that was left. */
+/** Setup leads back to the run that was left. */
 function StartOverButton({ close }: Pick<Props, 'close'>) {
   const { startOver } = useFaultWords().more;
   const { raftarium } = useApp();
   const isFreePlay = useAppState(({ subject }) => subject === null);
   function start(): void {
     close();
-    raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
-    raftarium.setSpeed(DEFAULT_PLAYBACK_SPEED);
-    raftarium.play();
+    raftarium.startOver();
   }
   return (
     isFreePlay && (

@@ -31,10 +31,9 @@ export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
 
   function add(): void {
     raftarium.toggleSheet(null);
-    if (newCluster !== null) raftarium.dispatch(newCluster);
-    raftarium.dispatch(
-      bug === null ? { do: 'edit', edits } : { do: 'mistake', mistake: bug, node },
-    );
+    const change: SimulationCommand =
+      bug === null ? { do: 'edit', edits } : { do: 'mistake', mistake: bug, node };
+    raftarium.dispatchAll(newCluster === null ? [change] : [newCluster, change]);
   }
 
   return (

@@ -6,7 +6,7 @@ import type { Raftarium } from '../../store/store.js';
 
 /**
  * Repeats the same commands without the bugs that are active at `violationMoment`, and opens the new branch at the same
- * time. The branch is a detour, so Exit returns to the broken run.
+ * time. Outside free play, the branch is a detour, so Exit returns to the broken run.
  */
 export async function openRerunWithoutBug(
   raftarium: Raftarium,

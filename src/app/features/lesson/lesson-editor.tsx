@@ -11,7 +11,7 @@ import type {
   LessonStep,
   LocalizedText,
 } from '../../../teaching/scenarios/lesson-steps.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { Stage } from '../../diagrams/stage/stage.js';
@@ -66,9 +66,10 @@ function LessonFields({ shareMenu }: Props) {
   const draft = editableRunDescription(subject);
   const steps = currentPartSteps(draft);
   const marks = Object.entries(draft.marks ?? {});
+  const { commandLabels } = useWords();
   const currentTime = () => raftarium.playhead().moment.world.time;
   const initialSteps = () =>
-    stepsFromUserActions(raftarium, (command) => commandLabel(words.commandLabels, command));
+    stepsFromUserActions(raftarium, (command) => commandLabel(commandLabels, command));
   return (
     <div className="lesson-fields">
       <p className="note">{words.intro}</p>

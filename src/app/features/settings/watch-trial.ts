@@ -22,11 +22,12 @@ export async function watchTrial(
 ): Promise<void> {
   const { liveSource } = raftarium.store.getState();
   if (liveSource !== null) return liveSource.showUnsupportedNotice();
+  const covered = raftarium.runToCover();
   const problems = await openRunDocumentWithProgress(raftarium, scenarioOfTrial(trial));
   if (problems === null) return;
   raftarium.showProblems(problems);
   if (problems.length > 0) return;
-  raftarium.showDemonstration('setup', leftSetup);
+  raftarium.showDemonstration(covered, 'setup', leftSetup);
   raftarium.selectTab('story');
   raftarium.play();
 }

@@ -24,7 +24,15 @@ import { LiveEventRecorder } from './event-recorder.js';
 
 /** The reason why an action on real nodes is not possible, or failed. */
 export type LiveActionError =
-  | { readonly kind: 'in-the-past' | 'only-simulated' | 'no-leader' | 'capability-off' | 'no-tab' }
+  | {
+      readonly kind:
+        | 'in-the-past'
+        | 'only-simulated'
+        | 'no-undo'
+        | 'no-leader'
+        | 'capability-off'
+        | 'no-tab';
+    }
   | {
       readonly kind: 'no-restart' | 'no-faults' | 'no-answer' | 'refused' | 'unfinished';
       readonly node: NodeId;
@@ -213,8 +221,8 @@ export class ClusterAttachment implements LiveClusterSource {
     }
   }
 
-  showUnsupportedNotice(): void {
-    this.showNotice({ kind: 'only-simulated' });
+  showUnsupportedNotice(kind: 'only-simulated' | 'no-undo' = 'only-simulated'): void {
+    this.showNotice({ kind });
   }
 
   /** Null closes the notice. */

@@ -1,0 +1,39 @@
+import { Redo2, Undo2 } from 'lucide-react';
+import { useApp, useAppState, useIsLive, useWords } from '../../ui/app-context.js';
+
+/** Redo appears with the first Undo, and stays until the next action, so that it never leaves under the pointer. */
+export function UndoButtons() {
+  const { undo, redo } = useWords().playback;
+  const { raftarium } = useApp();
+  const { done, undone } = useAppState((state) => state.undoHistory);
+  // With real nodes, a press says why nothing can be undone.
+  const isLive = useIsLive();
+  const showsRedo = undone.length > 0 || done.at(-1)?.after !== undefined;
+  return (
+    <div className="undo-buttons">
+      <button
+        type="button"
+        aria-label={undo}
+        title={undo}
+        aria-keyshortcuts="Control+Z Meta+Z"
+        aria-disabled={done.length === 0 && !isLive}
+        onClick={() => raftarium.undo()}
+      >
+        <Undo2 size="1.25em" />
+        <span>{undo}</span>
+      </button>
+      {showsRedo && (
+        <button
+          type="button"
+          aria-label={redo}
+          title={redo}
+          aria-keyshortcuts="Control+Shift+Z Meta+Shift+Z"
+          aria-disabled={undone.length === 0}
+          onClick={() => raftarium.redo()}
+        >
+          <Redo2 size="1.25em" />
+        </button>
+      )}
+    </div>
+  );
+}
