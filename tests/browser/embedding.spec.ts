@@ -70,8 +70,6 @@ test('The example in docs/reference/embed.md controls a frame from another origi
   await expect(page).toHaveTitle('PageDown');
   // After typing, the first one returns the focus.
   await page.evaluate(`document.title = ''`);
-  // The first More brings back the action row, and the second opens its menu.
-  await frame.getByRole('button', { name: words.page.actions.more }).click();
   await frame.getByRole('button', { name: words.page.actions.more }).click();
   await frame.getByRole('textbox', { name: words.page.client.command }).click();
   await page.keyboard.press('PageDown');

@@ -41,7 +41,7 @@ test('A scenario opens without the panel, which comes back when asked for', asyn
   await expect(app.exitButton).toBeVisible();
 });
 
-test('An action in a scenario keeps the focus, and Hide returns it to More', async ({
+test('An action in a scenario keeps the focus, and Hide leaves the focus in the page', async ({
   app,
   page,
 }) => {
@@ -50,10 +50,10 @@ test('An action in a scenario keeps the focus, and Hide returns it to More', asy
   await app.action('crashLeader').press('Enter');
   await expect(app.headline).toHaveText(factPattern('you-crashed'));
   await expect(app.action('crashLeader')).toBeFocused();
-  await app.showControls();
+  await page.keyboard.press('i');
   await page.getByRole('button', { name: tabs.hide }).press('Enter');
   await expect(app.panel).toBeHidden();
-  await expect(app.actions.getByRole('button', { name: actions.more })).toBeFocused();
+  await expect(page.getByRole('main')).toBeFocused();
 });
 
 for (const [place, address, width, height] of [

@@ -5,6 +5,7 @@ import {
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
+import { messageTerm } from '../../diagrams/stage/draw-message-shapes.js';
 import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
@@ -53,19 +54,13 @@ export function ManualModePanel() {
   );
 }
 
-/** The term in the message that is in flight. A client's request and a connection error have none. */
-function termOf({ phase, request, reply }: Exchange): number | null {
-  const body = phase === 'reply' ? reply?.body : request;
-  return body != null && 'term' in body ? body.term : null;
-}
-
 function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const words = useFaultWords().hand;
   const pageWords = useWords();
   const { raftarium } = useApp();
   const [from, to] = senderAndReceiver(exchange);
-  const term = termOf(exchange);
-  const termName = term === null ? '' : pageWords.term(term);
+  const term = messageTerm(exchange);
+  const termName = term === 0 ? '' : pageWords.term(term);
   const description = [`${from} → ${to}`, messageVerbPhrase(exchange, pageWords), termName]
     .filter(Boolean)
     .join(', ');
@@ -79,7 +74,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
         <b translate="no">
           {from} → {to}
         </b>{' '}
-        {term !== null && <b className={`message-term ${termColorClass(term)}`}>{termName}</b>}{' '}
+        {term > 0 && <b className={`message-term ${termColorClass(term)}`}>{termName}</b>}{' '}
         {messageVerbPhrase(exchange, pageWords)} <small>{details.join(' · ')}</small>
       </span>
       <button
