@@ -11,6 +11,7 @@ import {
   type HideablePagePart,
 } from './app/store/url-options.js';
 import { createAnnouncer, type ScreenReaderAnnouncer } from './app/ui/screen-reader-announcer.js';
+import { RequestInputProvider } from './app/features/client/request-input.js';
 import { AppProvider } from './app/ui/app-context.js';
 import { ErrorBoundary, LoadFailedNotice } from './app/ui/lazy-component.js';
 import { startFrameLoop } from './app/ui/frame-loop.js';
@@ -125,11 +126,14 @@ function renderPage(
           root: document.documentElement,
         }}
       >
-        <ErrorBoundary fallback={<LoadFailedNotice />}>
-          <PointedNameProvider>
-            <Page />
-          </PointedNameProvider>
-        </ErrorBoundary>
+        <RequestInputProvider>
+          {' '}
+          <ErrorBoundary fallback={<LoadFailedNotice />}>
+            <PointedNameProvider>
+              <Page />
+            </PointedNameProvider>
+          </ErrorBoundary>
+        </RequestInputProvider>
       </AppProvider>
     </StrictMode>
   );

@@ -4,6 +4,7 @@ import { GREETING_RUN_ORIGIN, DEFAULT_RUN_ORIGIN } from '../../src/app/store/def
 import { createRaftarium } from '../../src/app/store/store.js';
 import { ActionBar } from '../../src/app/features/actions/action-bar.js';
 import { createAnnouncer } from '../../src/app/ui/screen-reader-announcer.js';
+import { RequestInputProvider } from '../../src/app/features/client/request-input.js';
 import { AppProvider } from '../../src/app/ui/app-context.js';
 import { TopBar } from '../../src/app/shell/top-bar.js';
 import { HeadlineBar } from '../../src/app/shell/headline/headline-bar.js';
@@ -48,18 +49,21 @@ function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]
     <AppProvider
       value={{ raftarium, frames, announcer: createAnnouncer(), root: undefined as never }}
     >
-      <div className="page">
-        <TopBar />
-        <main>
-          {kind === 'first' && (
-            <>
-              <HeadlineBar />
-              <ActionBar />
-            </>
-          )}
-          <PlaybackBar />
-        </main>
-      </div>
+      <RequestInputProvider>
+        {' '}
+        <div className="page">
+          <TopBar />
+          <main>
+            {kind === 'first' && (
+              <>
+                <HeadlineBar />
+                <ActionBar />
+              </>
+            )}
+            <PlaybackBar />
+          </main>
+        </div>
+      </RequestInputProvider>
     </AppProvider>,
   );
 }

@@ -1,4 +1,5 @@
 import type { ClusterSituation } from '../teaching/explain/situation-types.js';
+import type { LostElection } from '../teaching/episodes/lost-election.js';
 import type { Outcome } from '../teaching/episodes/outcome.js';
 import type { RequestOutcome } from '../teaching/episodes/request-outcome.js';
 import type { SafetyViolation } from '../core/safety/check-safety.js';
@@ -100,10 +101,12 @@ export function situationHeadlinePhrases(situation: ClusterSituation): readonly 
 }
 
 /** The title, then its reasons. */
-export function outcomeHeadlinePhrases(outcome: Outcome | RequestOutcome): readonly Phrase[] {
+export function outcomeHeadlinePhrases(
+  outcome: Outcome | RequestOutcome | LostElection,
+): readonly Phrase[] {
   if (outcome.kind === 'refused') return factHeadlinePhrases(outcome.fact);
   const choose = byOutcomeKind[outcome.kind] as (
-    outcome: Outcome | RequestOutcome,
+    outcome: Outcome | RequestOutcome | LostElection,
   ) => readonly Phrase[];
   return choose(outcome);
 }

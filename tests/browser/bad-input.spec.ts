@@ -60,16 +60,9 @@ test('Send is disabled while there is no leader, unless a server is chosen', asy
 
   await expect(page.getByRole('alert')).toHaveText(words.page.actions.reasons.noLeader);
 
-  const sendTo = async (label: string) => {
-    const menu = await app.openMore();
-    await menu.getByRole('combobox', { name: words.faults.more.to }).selectOption({ label });
-    await app.headline.click();
-  };
-  await sendTo('S1');
-  await app.sendCommand('SET x = 5');
+  await app.sendCommandTo('S1', 'SET x = 5');
   await expect(app.headline).toHaveText(factPattern('rejects-request', { node: 'S1' }));
 
-  await sendTo(words.faults.more.leader);
   await app.stepUntilLeader();
   await expect(app.sendButton).toBeEnabled();
   await expect(page.getByRole('alert')).toHaveCount(0);

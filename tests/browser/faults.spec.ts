@@ -158,13 +158,10 @@ test('Exit leaves a planned partition without a trace', async ({ app, page }) =>
   expect(await page.evaluate('raftarium.world().events')).toBe(0);
 });
 
-test('Make leader offers a cluster with leadership transfer, and then works', async ({ app }) => {
+test('Make leader works without leadership transfer', async ({ app }) => {
   await app.openEmptyRun();
-  const { followers } = await app.stepUntilLeader();
-  await app.actOnServer(followers[0] ?? '', 'makeLeader');
-  await expect(app.selectionMenu()).toContainText(words.faults.node.needsTransfer);
-  await app.selectionAction('newCluster').click();
   const [next = ''] = (await app.stepUntilLeader()).followers;
+  await app.stepUntilQuiet();
   await app.actOnServer(next, 'makeLeader');
   await app.advance(300);
   await expect(app.node(next)).toHaveAccessibleName(nodeName(next, 'leader', 2));

@@ -87,9 +87,7 @@ test.describe('The page attached to a real cluster', () => {
       );
     }
     const follower = NODES.find((id) => id !== leader) ?? '';
-    await (await app.openMore()).getByLabel(words.faults.more.to).selectOption(follower);
-    await page.keyboard.press('Escape');
-    await app.sendCommand('GET x');
+    await app.sendCommandTo(follower, 'GET x');
     await expect(app.clients.last()).toContainText(`GET x: ${words.clients.done}`);
     await app.filterStory();
     await expect(

@@ -28,14 +28,9 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await expect(app.panel).toContainText(words.inspector.titles.down(oldLeader));
 
   // A request to it is rejected with a reason.
-  const chooseTarget = async (to: string) => {
-    await (await app.openMore()).getByLabel(words.faults.more.to).selectOption(to);
-    await page.keyboard.press('Escape');
-  };
-  await chooseTarget(oldLeader);
-  await app.commandField.press('Enter');
+  await app.sendCommandTo(oldLeader, '');
   await expect(page.getByRole('alert')).toHaveText(words.page.client.down(oldLeader));
-  await chooseTarget(words.faults.more.leader);
+  await app.headline.click();
   await expect(app.sendButton).toBeDisabled();
 
   // Another leader in a higher term has the committed entry and accepts more.

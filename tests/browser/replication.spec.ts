@@ -62,10 +62,7 @@ test('A follower forwards a request to the leader, and the client still gets its
   await app.stepUntilQuiet();
   const [follower = ''] = followers;
 
-  const more = await app.openMore();
-  await more.getByRole('combobox', { name: words.faults.more.to }).selectOption(follower);
-  await app.page.keyboard.press('Escape');
-  await app.sendCommand('SET x 5');
+  await app.sendCommandTo(follower, 'SET x 5');
   await expect(app.headline).toHaveText(
     factPattern('passes-on', { node: follower, command: 'x = 5', leader }),
   );

@@ -22,6 +22,12 @@ export function installKeyboardShortcuts(
     const key = shortcutKeyOf(event);
     if (key === 'Tab') isFocusFromPointer = false;
     if (key === null || page.querySelector('dialog[open]') !== null) return;
+    if (isPlaybackKeyAtControl(key, target)) {
+      const action = shortcutActionFor(raftarium, { key, shiftKey });
+      if (isFocusFromPointer && !isTextField(target)) blur(target);
+      if (action !== null) runShortcut(event, action);
+      return;
+    }
     const isTyping = isTextField(target);
     const leavesField = isTyping && key === 'Escape';
     const isFreeArrow = isFocusFromPointer && !isTyping && key.startsWith('Arrow');
@@ -39,16 +45,26 @@ export function installKeyboardShortcuts(
     if (action !== null) runShortcut(event, action);
   }
 
+  /** Space presses a control only if the keyboard led there. An empty request has no use for it, or for ← and →. */
+  function isPlaybackKeyAtControl(key: string, target: EventTarget | null): boolean {
+    if (store.getState().sheet !== null) return false;
+    if (matches(target, '.client-form input:placeholder-shown'))
+      return [' ', 'ArrowLeft', 'ArrowRight'].includes(key);
+    return key === ' ' && isFocusFromPointer && !isTextField(target);
+  }
+
   function onKeyDown(event: KeyboardEvent): void {
     const { shiftKey, target } = event;
     const key = shortcutKeyOf(event);
     if (key === null || event.defaultPrevented) return;
-    if (page.querySelector('dialog[open], :popover-open') !== null) return;
+    if (page.querySelector('dialog[open]') !== null) return;
     if (isTextField(target) || (isChoiceField(target) && key !== 'Escape')) return;
     if (key === ' ' && isPressable(target)) return;
     const isCharacter = key.length === 1 && key !== ' ';
     if (isCharacter && !store.getState().preferences.letterKeys) return;
-    const action = shortcutActionFor(raftarium, { key, shiftKey });
+    const menu = page.querySelector(':popover-open');
+    const action =
+      menu === null ? shortcutActionFor(raftarium, { key, shiftKey }) : menuActionFor(menu, key);
     if (action !== null) runShortcut(event, action);
   }
 
@@ -71,6 +87,12 @@ export function installKeyboardShortcuts(
   page.addEventListener('click', blurAfterClick, { signal });
   page.addEventListener('click', blurAfterSubmit, { signal });
   return () => listeners.abort();
+}
+
+/** In an open menu, only the keys that it shows work. */
+function menuActionFor(menu: Element, key: string): (() => void) | null {
+  const item = menu.querySelector<HTMLElement>(`[aria-keyshortcuts="${CSS.escape(key)}" i]`);
+  return item && (() => item.click());
 }
 
 function runShortcut(event: KeyboardEvent, action: () => void): void {

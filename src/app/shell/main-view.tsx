@@ -1,7 +1,7 @@
 import { Suspense, useId } from 'react';
 import { SpaceTimeDiagram } from '../diagrams/space-time/lazy.js';
 import { Stage } from '../diagrams/stage/stage.js';
-import { SelectionMenu } from '../features/actions/lazy.js';
+import { SelectionMenuLoader } from '../features/actions/selection-menu-loader.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
 
@@ -24,7 +24,7 @@ export function MainView() {
         onSelect={(name) => raftarium.showView(name)}
       />
       <Suspense>{view === 'cluster' ? <Stage /> : <SpaceTimeDiagram />}</Suspense>
-      <Suspense>{hasSelection && <SelectionMenu />}</Suspense>
+      {hasSelection && <SelectionMenuLoader />}
     </div>
   );
 }

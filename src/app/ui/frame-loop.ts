@@ -34,7 +34,8 @@ export function startFrameLoop(raftarium: Raftarium): FrameLoop {
     raftarium.tick(elapsedMs, now);
     const { playing, moment } = store.getState();
     const playhead = raftarium.visiblePlayhead();
-    const mustRedraw = !playing || !differOnlyInAnimatedParts(drawnMoment, moment);
+    const mustRedraw =
+      !playing || raftarium.isClockHeld() || !differOnlyInAnimatedParts(drawnMoment, moment);
     drawnMoment = moment;
     const minIntervalMs = reducedMotion.matches ? REDUCED_MOTION_FRAME_MS : 1;
     for (const subscriber of subscribers) {

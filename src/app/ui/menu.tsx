@@ -1,5 +1,6 @@
 import {
   Suspense,
+  useEffect,
   useId,
   useLayoutEffect,
   useRef,
@@ -7,6 +8,7 @@ import {
   type ReactNode,
   type ToggleEvent,
 } from 'react';
+import { useApp } from './app-context.js';
 import './menu.css';
 
 /** In px, between a menu and its button or the edge of the window. */
@@ -24,12 +26,17 @@ interface Props {
   readonly children: (close: () => void) => ReactNode;
 }
 
-/** A button with a small menu beside it. Escape or a click elsewhere closes the menu. */
+/** A button with a small menu beside it. Escape or a click elsewhere closes the menu. The run waits meanwhile. */
 export function MenuButton({ label, button, buttonLabel, className, children }: Props) {
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
   const [menu, setMenu] = useState<HTMLElement | null>(null);
   const [isOpen, setOpen] = useState(false);
+  const { raftarium } = useApp();
+  useEffect(
+    () => (isOpen ? raftarium.holdClockForMenu(() => menu?.hidePopover()) : undefined),
+    [isOpen, menu, raftarium],
+  );
   useLayoutEffect(() => {
     const { current: opener } = anchor;
     if (!isOpen || menu === null || opener === null) return undefined;

@@ -1,3 +1,4 @@
+import type { LostElection } from '../../teaching/episodes/lost-election.js';
 import type { Outcome } from '../../teaching/episodes/outcome.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
@@ -83,6 +84,12 @@ export const outcomePhrases = {
       ...(isUnaware && pending === null ? [phrase('commit-unknown', { leader })] : []),
     ];
   },
+  'lost-election': ({ candidate, term, leader, reason, voters }: LostElection) => [
+    leader === null
+      ? phrase('not-elected', { candidate, term })
+      : phrase('another-leads', { candidate, term, leader }),
+    phrase(`lost-${reason}`, { candidate, term, voters }),
+  ],
   committing: (outcome: OutcomeOf<'committing'>) => [
     phrase('keeps-committing', outcome),
     ...deposedPhrases(outcome),

@@ -7,8 +7,6 @@ export const enFaultControls = {
     /** A shortcut to Values, where snapshots are taken. */
     snapshots: 'Snapshots',
     startOver: 'Start over',
-    to: 'Send requests to',
-    leader: 'the leader',
     stream: 'Automatic requests',
     streamNote: 'A client sends SET x = 1, SET x = 2 and so on.',
     every: (ms: number) => `every ${formatMs(ms)} ms`,
@@ -40,8 +38,6 @@ export const enFaultControls = {
     rate: (rate: number) => `${RATES[rate] ?? rate}×`,
     clockAt: (rate: number) => `Clock ${RATES[rate] ?? rate}×`,
     clockNote: 'Applies to timers set from now on.',
-    needsTransfer:
-      'This needs leadership transfer. Switching it on starts a new cluster, with empty logs.',
   },
 
   link: {

@@ -365,7 +365,6 @@ export const en = {
       thaw: 'Thaw',
       wipe: 'Wipe disk',
       makeLeader: 'Make leader',
-      newCluster: 'Start a new cluster',
       remove: 'Remove',
       cut: 'Cut',
       deliver: 'Deliver now',

@@ -6,8 +6,6 @@ export const zhFaultControls: FaultWords = {
   more: {
     snapshots: '快照',
     startOver: '重新开始',
-    to: '请求发给',
-    leader: '领导者',
     stream: '自动发送请求',
     streamNote: '客户端依次发送 SET x = 1、SET x = 2……',
     every: (ms) => `每 ${formatMs(ms)} 毫秒`,
@@ -32,7 +30,6 @@ export const zhFaultControls: FaultWords = {
     rate: (rate) => `${RATES[rate] ?? rate}×`,
     clockAt: (rate) => `时钟 ${RATES[rate] ?? rate}×`,
     clockNote: '此后启动的计时器按这个速度计时。',
-    needsTransfer: '这需要启用领导权转移。启用后会启动新集群，日志从头开始。',
   },
 
   link: {

@@ -349,7 +349,6 @@ export const zh: Words = {
       thaw: '解冻',
       wipe: '清空磁盘',
       makeLeader: '设为领导者',
-      newCluster: '启动新集群',
       remove: '移除',
       cut: '切断',
       deliver: '立即送达',

@@ -3,6 +3,7 @@ import type { World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/classify-cluster-situation.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
 import { isCausedByNonMembers, type ClusterSituation } from '../explain/situation-types.js';
+import { findLostElection, type LostElection } from './lost-election.js';
 import { canAnyServerLead, findOpening, type Opening } from './opening.js';
 import { findOutcome, type Outcome } from './outcome.js';
 import { findRequestOutcome, type RequestOutcome } from './request-outcome.js';
@@ -11,7 +12,7 @@ import { findRequestOutcome, type RequestOutcome } from './request-outcome.js';
 export type Episode = { readonly phase: 'open'; readonly opening: Opening } | ClosedEpisode;
 
 export type ClosedEpisode =
-  | { readonly phase: 'decided'; readonly outcome: Outcome | RequestOutcome }
+  | { readonly phase: 'decided'; readonly outcome: Outcome | RequestOutcome | LostElection }
   /** Nothing has happened yet, or nothing can progress. */
   | { readonly phase: 'waiting'; readonly situation: ClusterSituation };
 
@@ -27,8 +28,9 @@ export function findEpisode(moment: Moment, beforeBeat: World | null = null): Ep
     : { phase: 'open', opening };
 }
 
-/** A request that fails during an election needs its answer at once. */
+/** A request that fails during an election needs its answer at once, and so does a lost election. */
 function shownOpening(moment: Moment): Opening | null {
+  if (findLostElection(moment) !== null) return null;
   const kind = findRequestOutcome(moment)?.kind;
   return kind === 'blocked' || kind === 'refused' ? null : findOpening(moment);
 }
@@ -47,6 +49,9 @@ function closedEpisode(moment: Moment, request: RequestOutcome | null): ClosedEp
   );
   const waiting = { phase: 'waiting', situation } as const;
   if (situation.kind === 'no-replies' || !canAnyServerLead(moment.world)) return waiting;
-  const outcome = request ?? (isCausedByNonMembers(situation) ? null : findOutcome(moment));
+  const outcome =
+    findLostElection(moment) ??
+    request ??
+    (isCausedByNonMembers(situation) ? null : findOutcome(moment));
   return outcome === null ? waiting : { phase: 'decided', outcome };
 }

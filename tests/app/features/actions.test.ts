@@ -70,9 +70,20 @@ describe('The actions of a server', () => {
 
   it('include Make leader, except for the leader', () => {
     const possible = elected.world.servers.filter(
-      ({ id }) => makeLeaderAction(elected.world, id).impossible === undefined,
+      (server) => makeLeaderAction(elected.world, server).impossible === undefined,
     );
     expect(possible).toEqual(elected.world.servers.filter(({ id }) => id !== leader));
+  });
+
+  it('make a leader by transfer if that can work, and otherwise by a timeout', () => {
+    const position = elected.world.servers.findIndex(({ id }) => id !== leader);
+    const commands = [
+      elected.world,
+      { ...elected.world, capabilities: [] },
+      after([crash(leader)]).world,
+      after([{ do: 'partition', groups: [[leader]] }]).world,
+    ].map((world) => makeLeaderAction(world, world.servers[position]!).command.do);
+    expect(commands).toEqual(['transfer', 'time-out', 'time-out', 'time-out']);
   });
 
   it('keep their positions in every state', () => {

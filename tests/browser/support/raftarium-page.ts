@@ -374,6 +374,13 @@ export class RaftariumPage {
     await this.sendButton.click();
   }
 
+  /** Sends a request from a server's menu. It uses a key, which also presses a grey button. */
+  async sendCommandTo(id: string, command: string): Promise<void> {
+    await this.commandField.fill(command);
+    await this.node(id).click({ button: 'right' });
+    await this.selectionMenu().getByRole('button', { name: words.page.client.send }).press('Enter');
+  }
+
   /** A fixed action under the cluster. Restart also names its server. */
   action(name: ActionName): Locator {
     const label = new RegExp(`^${words.page.actions.names[name]}( S\\d)?$`);

@@ -6,6 +6,7 @@ import {
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { nodeAriaLabel } from '../../ui/formatting.js';
+import { rightClickProps } from '../../ui/right-click-props.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 
 const MAX_HEIGHT_EM = 3.1;
@@ -36,6 +37,7 @@ export function LaneNames({
             type="button"
             aria-label={nodeAriaLabel(server, words)}
             aria-pressed={selected === server.id}
+            {...rightClickProps(() => raftarium.select({ kind: 'node', id: server.id }))}
             onClick={() => raftarium.inspect({ kind: 'node', id: server.id })}
           >
             <b translate="no">{server.id}</b> <RoleIcon role={roleOrStatusOf(server)} />

@@ -4,6 +4,7 @@ import { formatPhrase } from '../../../i18n/phrases.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { MessageId } from '../../../teaching/marks/mark-types.js';
+import type { Playhead } from '../../store/playhead.js';
 import type { FrameCallback } from '../../ui/frame-loop.js';
 import { stageMessagesOf, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from './geometry.js';
@@ -47,6 +48,8 @@ export interface MessageLayerOptions {
   /** True if the viewing node cannot know of this sender's messages. */
   readonly isUnknown: (from: string) => boolean;
   readonly onPress: (exchange: Exchange) => void;
+  readonly onRightClick: (exchange: Exchange) => void;
+  readonly onDrawn: (messages: readonly PlacedStageMessage[], playhead: Playhead) => void;
 }
 
 /** The part of a beat in which the label of the message that it sends fades in. */
@@ -111,7 +114,9 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     label = chosen && parent ? { ...chosen, ...drawLabel(parent, chosen) } : null;
   }
 
-  return ({ moment: { world }, time, beatProgress = 1 }) => {
+  return (playhead) => {
+    const { moment, time, beatProgress = 1 } = playhead;
+    const { world } = moment;
     const view = options.view();
     const obstacles = { geometry, texts: view.texts };
     const hasChanged = world !== last?.world || !isSameView(view, last.view);
@@ -127,6 +132,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       if (hasChanged || isPaused) syncLabel(world, view);
     }
     last = { world, view, time };
+    options.onDrawn(placed, playhead);
     if (label === null) return;
     const { box, opacity } = placeLabel(label, placed, obstacles);
     const { from, to } = LABEL_FADE;
@@ -183,6 +189,10 @@ function drawMessage(
     .attr('role', 'button')
     .attr('aria-label', `${flight.from.id} → ${flight.to.id}: ${http}, ${meaning}`)
     .on('click', () => onPress(exchange))
+    .on('contextmenu', (event: MouseEvent) => {
+      event.preventDefault();
+      options.onRightClick(exchange);
+    })
     .on('keydown', (event: KeyboardEvent) => {
       if (event.key !== 'Enter' && event.key !== ' ') return;
       event.preventDefault();

@@ -7,11 +7,12 @@ import {
 } from '../../../core/server/raft-server.js';
 import { findUnseenLeader } from '../../../teaching/explain/unseen-leader.js';
 import { partsHiddenByLesson } from '../../store/lesson-view.js';
-import { useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
+import { useApp, useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
+import { rightClickProps } from '../../ui/right-click-props.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import type { Box, StageGeometry, NodePlacement } from './geometry.js';
 import { latestWriteLabel } from './latest-write.js';
@@ -52,9 +53,13 @@ type ShapeProps = Omit<Props, 'onSelect' | 'selected'>;
 /** A node's disc, and its role in the label. The frame loop draws its countdown. */
 export const SelectableNode = memo(function SelectableNode(props: Props) {
   const { server, spot, selected, words, className = '', ariaDetails, onSelect } = props;
+  const { raftarium } = useApp();
   const roleName = useIsUnseenLeader(server) ? words.roles.leader : props.roleName;
   return (
-    <g className={`${nodeClassNames(server, selected)} ${className}`}>
+    <g
+      className={`${nodeClassNames(server, selected)} ${className}`}
+      {...rightClickProps(() => raftarium.select({ kind: 'node', id: server.id }))}
+    >
       <g
         className="press"
         role="button"

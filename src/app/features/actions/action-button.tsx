@@ -9,14 +9,17 @@ interface Props {
   readonly className?: string | undefined;
   /** The effect of the action. */
   readonly note?: string | undefined;
+  /** The letter key that does the same, for a menu to show. */
+  readonly shortcut?: string | undefined;
   readonly impossible?: ImpossibleReason | undefined;
   readonly onPress: () => void;
   readonly children: ReactNode;
 }
 
 /** An impossible action keeps its place and the focus. It turns grey, and says why when it is pressed. */
-export function ActionButton({ className, note, impossible, onPress, children }: Props) {
+export function ActionButton({ className, note, shortcut, impossible, onPress, children }: Props) {
   const { reasons } = useWords().actions;
+  const key = useAppState(({ preferences }) => (preferences.letterKeys ? shortcut : undefined));
   const [refusal, setRefusal] = useState<ImpossibleReason | null>(null);
   useEffect(() => {
     if (refusal === null) return undefined;
@@ -29,10 +32,16 @@ export function ActionButton({ className, note, impossible, onPress, children }:
         type="button"
         className={className}
         aria-disabled={impossible !== undefined}
+        aria-keyshortcuts={key}
         title={impossible === undefined ? note : reasons[impossible]}
         onClick={() => (impossible === undefined ? onPress() : setRefusal(impossible))}
       >
         {children}
+        {key !== undefined && (
+          <small className="menu-key" aria-hidden="true" translate="no">
+            {key}
+          </small>
+        )}
       </button>
       {refusal === impossible && (
         <p className="action-hint" role="alert">
@@ -43,7 +52,7 @@ export function ActionButton({ className, note, impossible, onPress, children }:
   );
 }
 
-interface CommandProps extends Pick<Props, 'className' | 'note'> {
+interface CommandProps extends Pick<Props, 'className' | 'note' | 'shortcut'> {
   readonly action: Action;
   readonly onDone?: (() => void) | undefined;
   /** Replaces the action's name. */

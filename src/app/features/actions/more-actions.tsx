@@ -1,5 +1,5 @@
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
-import { useApp, useAppState, useIsLive, useNodeIds, useWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useIsLive, useWords } from '../../ui/app-context.js';
 import { ClientRequestForm } from '../client/client-request-form.js';
 import type { ClientRequestDraft } from '../client/use-client-request-draft.js';
 import { startManualMode } from '../faults/fault-tools.js';
@@ -20,11 +20,10 @@ export function MoreActions({ draft, close }: Props) {
       <ClientRequestForm draft={draft} onSent={close} />
       <PartitionOrHealButton className="menu-item" onDone={close} />
       <AddServerButton className="menu-item" onDone={close} />
-      <hr className="add-server" />
-      <TargetPicker draft={draft} />
       {!useIsLive() && (
         <>
-          <RequestStreamPicker draft={draft} />
+          <hr className="add-server" />
+          <RequestStreamPicker />
           <RandomFaultPicker />
           <hr />
           <TimerButtons close={close} />
@@ -38,31 +37,10 @@ export function MoreActions({ draft, close }: Props) {
   );
 }
 
-function TargetPicker({ draft }: Pick<Props, 'draft'>) {
-  const words = useFaultWords().more;
-  const { raftarium } = useApp();
-  const ids = useNodeIds();
-  const stream = useAppState((state) => state.moment.world.stream);
-  return (
-    <MenuPicker
-      label={words.to}
-      value={draft.to}
-      options={[CURRENT_LEADER_ALIAS, ...ids].map((id) => [
-        id,
-        ids.includes(id) ? id : words.leader,
-      ])}
-      onChange={(to) => {
-        draft.setTarget(to);
-        if (stream !== null) raftarium.dispatch({ do: 'stream', to, every: stream.every });
-      }}
-    />
-  );
-}
-
 /** Intervals between automatic requests; 0 stands for none. */
 const INTERVALS_MS = [0, 500, 200, 100, 50];
 
-function RequestStreamPicker({ draft: { to } }: Pick<Props, 'draft'>) {
+function RequestStreamPicker() {
   const words = useFaultWords().more;
   const { raftarium } = useApp();
   const every = useAppState((state) => state.moment.world.stream?.every ?? 0);
@@ -75,7 +53,9 @@ function RequestStreamPicker({ draft: { to } }: Pick<Props, 'draft'>) {
         `${ms}`,
         ms === 0 ? words.strengths.off : words.every(ms),
       ])}
-      onChange={(ms) => raftarium.dispatch({ do: 'stream', to, every: Number(ms) || null })}
+      onChange={(ms) =>
+        raftarium.dispatch({ do: 'stream', to: CURRENT_LEADER_ALIAS, every: Number(ms) || null })
+      }
     />
   );
 }
@@ -115,8 +95,7 @@ function TimerButtons({ close }: Pick<Props, 'close'>) {
   const cannotSplit = useAppState(({ moment }) => leaderDecidesVote(moment.world));
   const impossible = hasTimers ? undefined : 'noTimers';
   function timeOutAll(): void {
-    for (const command of commandsToTimeOutAll(raftarium.playhead().moment.world))
-      raftarium.dispatch(command);
+    raftarium.dispatchAll(commandsToTimeOutAll(raftarium.playhead().moment.world));
     close();
   }
   return (
@@ -179,17 +158,16 @@ function ManualModeButton({ close }: Pick<Props, 'close'>) {
   const { names } = useWords().actions;
   const { raftarium } = useApp();
   return (
-    <button
-      type="button"
+    <ActionButton
       className="menu-item"
-      aria-keyshortcuts="H"
-      onClick={() => {
+      shortcut="H"
+      onPress={() => {
         startManualMode(raftarium);
         close();
       }}
     >
-      {names.byHand} <small aria-hidden="true">H</small>
-    </button>
+      {names.byHand}
+    </ActionButton>
   );
 }
 

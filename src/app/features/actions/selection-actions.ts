@@ -4,7 +4,21 @@ import { otherVotersOf } from '../../../core/raft/quorum.js';
 import { mayBeUp, type RaftServer } from '../../../core/server/raft-server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { findLeader, linkName, type World } from '../../../core/simulation/world.js';
-import type { Action, ImpossibleReason } from './action.js';
+import { nodesConnectedTo } from '../../../teaching/explain/reachable-nodes.js';
+import type { Action, ActionName, ImpossibleReason } from './action.js';
+
+/** The keys that act on the selected server or message. */
+export const SHORTCUTS: Readonly<Partial<Record<ActionName, string>>> = {
+  crash: 'K',
+  restart: 'U',
+  timeOut: 'T',
+  freeze: 'F',
+  thaw: 'F',
+  drop: 'D',
+  deliver: 'N',
+  delay: 'L',
+  duplicate: 'S',
+};
 
 /** The faults of a server. An action and its opposite have the same position. */
 export function serverFaultActions(world: World, server: RaftServer): readonly Action[] {
@@ -36,7 +50,28 @@ function isCutOff({ servers, cuts }: World, node: NodeId): boolean {
   return others.length > 0 && others.every(({ id }) => cuts.includes(linkName(node, id)));
 }
 
-export function makeLeaderAction(world: World, to: NodeId): Action {
+/** Asks the leader to hand over if it can. Otherwise the server times out, and may lose its election. */
+export function makeLeaderAction(world: World, server: RaftServer): Action {
+  const leader = findLeader(world);
+  const canTransfer =
+    world.capabilities.includes('transfer') &&
+    leader?.status === 'up' &&
+    nodesConnectedTo(world, leader.id).includes(server.id);
+  if (canTransfer) return transferAction(world, server.id);
+  return {
+    name: 'makeLeader',
+    command: { do: 'time-out', node: server.id },
+    impossible: obstacleToElection(server),
+  };
+}
+
+function obstacleToElection({ status, node }: RaftServer): ImpossibleReason | undefined {
+  if (status !== 'up') return 'notRunning';
+  if (node.leadership !== null) return 'isLeader';
+  return node.electionTimer === null ? 'notVoter' : undefined;
+}
+
+export function transferAction(world: World, to: NodeId): Action {
   return {
     name: 'makeLeader',
     command: { do: 'transfer', to },

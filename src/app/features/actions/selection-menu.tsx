@@ -1,7 +1,5 @@
-import { useCallback, useEffect, useState } from 'react';
 import type { NodeId } from '../../../core/raft/node.js';
-import { isInFlight } from '../../../core/simulation/exchange.js';
-import type { AppState, DiagramSelection } from '../../store/app-state.js';
+import type { DiagramSelection } from '../../store/app-state.js';
 import {
   useApp,
   useAppState,
@@ -12,38 +10,20 @@ import {
 } from '../../ui/app-context.js';
 import { useFaultWords } from '../faults/words.js';
 import { CommandButton } from './action-button.js';
-import { toggleOneWayCutAction, toggleLinkCutAction, messageActions } from './selection-actions.js';
+import {
+  toggleOneWayCutAction,
+  toggleLinkCutAction,
+  messageActions,
+  SHORTCUTS,
+} from './selection-actions.js';
 import { ServerActionButtons } from './server-action-buttons.js';
 import { useMenuAnchor } from './use-menu-anchor.js';
 import './selection-menu.css';
 
-/**
- * The actions of the selected server, link or message, beside it. This is not a popover, so the letter keys keep
- * working. Dismissing it keeps the selection, for Inspect.
- */
-export function SelectionMenu() {
-  const { raftarium } = useApp();
-  const selection = useAppState(actionableSelection);
-  const [dismissed, setDismissed] = useState<DiagramSelection | null>(null);
-  const dismiss = useCallback(
-    () => setDismissed(raftarium.store.getState().selection),
-    [raftarium],
-  );
+/** The actions of the selected server, link or message, beside it. This is not a popover, so all keys keep working. */
+export function SelectionMenu(props: MenuProps) {
   const view = useAppState((state) => state.view);
-  if (selection === null || selection === dismissed) return null;
-  return <Menu key={`${view} ${nameOf(selection)}`} selection={selection} dismiss={dismiss} />;
-}
-
-/** A message that has arrived has no actions, and some modes give a selection another meaning. */
-function actionableSelection(state: AppState): DiagramSelection | null {
-  const { selection, tool, viewpoint } = state;
-  // The menu would float above the sheet.
-  if (state.sheet !== null && state.presenterWindow === null) return null;
-  const awaitsPrediction = tool?.name === 'predict' && tool.prediction.pending?.answer === null;
-  const isChoosing = tool?.name === 'partition' || tool?.name === 'members' || awaitsPrediction;
-  const hasArrived =
-    selection?.kind === 'message' && (selection.hasEnded || !isInFlight(selection.exchange));
-  return isChoosing || hasArrived || viewpoint !== null ? null : selection;
+  return <Menu key={`${view} ${nameOf(props.selection)}`} {...props} />;
 }
 
 function nameOf(selection: DiagramSelection): string {
@@ -64,18 +44,12 @@ interface MenuProps {
 
 function Menu({ selection, dismiss }: MenuProps) {
   const words = useFaultWords().menu;
-  const { raftarium } = useApp();
   const { kind } = selection;
   const menu = useMenuAnchor(kind, dismiss);
-  // A message would arrive before the user has chosen an action.
-  useEffect(() => {
-    const { playing, liveSource } = raftarium.store.getState();
-    if (kind === 'message' && playing && liveSource === null) raftarium.pause();
-  }, [kind, raftarium]);
   return (
     <div
       ref={menu}
-      className="selection-menu selection-actions"
+      className={`selection-menu selection-actions of-${kind}`}
       role="group"
       aria-label={kind === 'message' ? words.message : words.of(nameOf(selection))}
     >
@@ -84,7 +58,12 @@ function Menu({ selection, dismiss }: MenuProps) {
       {kind === 'link' && <LinkButtons from={selection.from} to={selection.to} onDone={dismiss} />}
       {kind === 'message' &&
         messageActions(selection.exchange).map((action) => (
-          <CommandButton key={action.name} action={action} onDone={dismiss} />
+          <CommandButton
+            key={action.name}
+            action={action}
+            shortcut={SHORTCUTS[action.name]}
+            onDone={dismiss}
+          />
         ))}
     </div>
   );
@@ -144,6 +123,7 @@ function LinkButtons({ from, to, onDone }: LinkProps) {
     <>
       <CommandButton
         className="wide"
+        shortcut="X"
         action={toggleLinkCutAction(world, from, to)}
         onDone={onDone}
       />

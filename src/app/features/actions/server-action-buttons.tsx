@@ -1,23 +1,27 @@
-import { useState } from 'react';
 import { sessionRequestsSince } from '../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findServer, rulesOf } from '../../../core/simulation/world.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
-import { commandToAddCapabilities } from '../../../teaching/bug-lab/add-required-capabilities.js';
 import { partsHiddenByLesson } from '../../store/lesson-view.js';
 import {
   useApp,
   useAppState,
   useCatalogWords,
-  useIsLive,
   useWords,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
+import { SendToServerButton } from '../client/send-to-server-button.js';
 import { useFaultWords } from '../faults/words.js';
 import { loadMembers } from '../members/lazy.js';
 import { ActionButton, CommandButton } from './action-button.js';
 import { withLiveClusterLimits, type ActionName } from './action.js';
-import { makeLeaderAction, obstacleToRemoval, serverFaultActions } from './selection-actions.js';
+import {
+  makeLeaderAction,
+  obstacleToRemoval,
+  serverFaultActions,
+  SHORTCUTS,
+  transferAction,
+} from './selection-actions.js';
 
 /** A lesson that has not explained the actions yet offers only these. */
 const BEGINNER_ACTIONS: ReadonlySet<ActionName> = new Set(['crash', 'restart', 'cutOff', 'heal']);
@@ -41,7 +45,13 @@ export function ServerActionButtons({ id, onDone }: Props) {
     .filter((action) => withLiveClusterLimits(action, liveSource).impossible !== 'onlySimulated')
     .filter(({ name }) => !isBeginner || BEGINNER_ACTIONS.has(name))
     .map((action, position) => (
-      <CommandButton key={position} action={action} note={notes[action.name]} onDone={onDone} />
+      <CommandButton
+        key={position}
+        action={action}
+        note={notes[action.name]}
+        shortcut={SHORTCUTS[action.name]}
+        onDone={onDone}
+      />
     ));
   if (isBeginner) return faults;
   const isRunningCandidate = server.status === 'up' && server.node.candidacy !== null;
@@ -55,10 +65,14 @@ export function ServerActionButtons({ id, onDone }: Props) {
     <>
       {faults}
       {liveSource === null && <ClockRatePicker id={id} />}
-      <MakeLeaderButton id={id} onDone={onDone} />
+      <CommandButton
+        action={liveSource === null ? makeLeaderAction(world, server) : transferAction(world, id)}
+        onDone={onDone}
+      />
       <ActionButton impossible={obstacleToRemoval(world, server)} onPress={remove}>
         {names.remove}
       </ActionButton>
+      <SendToServerButton to={id} onSent={onDone} />
       {liveSource === null && isRunningCandidate && (
         <CommandButton
           className="wide"
@@ -97,31 +111,6 @@ function ClockRatePicker({ id: node }: Props) {
           </option>
         ))}
     </select>
-  );
-}
-
-/** Without leadership transfer, the button offers a cluster that has it. */
-function MakeLeaderButton({ id, onDone }: Props) {
-  const { names } = useWords().actions;
-  const words = useFaultWords().node;
-  const world = useWorldIgnoringTimers();
-  const isLive = useIsLive();
-  const [isOffering, setOffering] = useState(false);
-  const action = makeLeaderAction(world, id);
-  const newCluster = commandToAddCapabilities(['transfer'], world);
-  if (newCluster === null || isLive) return <CommandButton action={action} onDone={onDone} />;
-  return (
-    <>
-      <ActionButton impossible={action.impossible} onPress={() => setOffering(true)}>
-        {names.makeLeader}
-      </ActionButton>
-      {isOffering && (
-        <div className="wide offer">
-          <p role="alert">{words.needsTransfer}</p>
-          <CommandButton action={{ name: 'newCluster', command: newCluster }} onDone={onDone} />
-        </div>
-      )}
-    </>
   );
 }
 

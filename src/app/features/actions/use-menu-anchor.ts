@@ -38,6 +38,8 @@ export function useMenuAnchor(
     });
     // A message is marked as selected in the next frame.
     const frame = requestAnimationFrame(() => {
+      // An invisible menu must not hold the clock.
+      if (findAnchor() === null || menu.offsetWidth === 0) dismiss();
       observer.observe(menu);
       observer.observe(region);
     });
@@ -61,6 +63,7 @@ function moveBeside(menu: HTMLElement, anchor: Element, region: Element): void {
   const { x, y } = placeMenuBeside(boxOfAnchor(anchor), menu.getBoundingClientRect(), {
     region: region.getBoundingClientRect(),
     viewport: { x: 0, y: 0, width, height },
+    logs: menu.ownerDocument.querySelector('.log-view .log-rows')?.getBoundingClientRect(),
     obstacles: [...region.querySelectorAll(OBSTACLE_SELECTOR)].map((element) =>
       element.getBoundingClientRect(),
     ),

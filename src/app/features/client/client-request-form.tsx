@@ -1,6 +1,5 @@
 import { useId } from 'react';
 import { MAX_TYPED_COMMAND_LENGTH } from '../../../core/kv/command.js';
-import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
 import { useCatalogWords, useWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
@@ -16,9 +15,8 @@ interface Props {
 export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
   const words = useWords().client;
   const errorId = useId();
-  const { text, suggestion, to, obstacle, error } = draft;
-  const request = (text.trim() || suggestion).replace(/^SET /i, '');
-  const valueStart = request.search(/[^ =]*$/);
+  const { text, suggestion, label, obstacle, error } = draft;
+  const valueStart = label.search(/[^ =]*$/);
 
   function submit(): void {
     if (draft.send()) onSent?.();
@@ -44,10 +42,10 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
         aria-disabled={obstacle !== null}
         title={obstacle ?? undefined}
       >
-        {to === CURRENT_LEADER_ALIAS ? words.send : words.sendTo(to)}{' '}
+        {words.send}{' '}
         <code>
-          {request.slice(0, valueStart)}
-          <span className="unbroken">{request.slice(valueStart)}</span>
+          {label.slice(0, valueStart)}
+          <span className="unbroken">{label.slice(valueStart)}</span>
         </code>
       </button>
       {error !== null && (

@@ -5,21 +5,20 @@ import type { NodeId } from '../../../core/raft/node.js';
 import { chooseReadMode, READ_MODES, supportsReadMode } from '../../../core/server/read-modes.js';
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { findLeader, findServer, rulesOf } from '../../../core/simulation/world.js';
-import { useApp, useAppState, useNodeIds, useWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import { useRequestInput, type ReadMode } from './request-input.js';
 
 /** An error covers a part of the cluster, so it goes after this time. */
 const ERROR_DISPLAY_MS = 8000;
 
-type ReadMode = (typeof READ_MODES)[number];
-
-/** The user's next request. The field in the bar and the one under More share it. */
+/** The user's next request. */
 export interface ClientRequestDraft {
   readonly text: string;
   readonly setText: (text: string) => void;
   /** Sent if nothing is typed. */
   readonly suggestion: string;
-  readonly to: NodeId;
-  readonly setTarget: (to: NodeId) => void;
+  /** The request in short, for a button. */
+  readonly label: string;
   /** Empty unless the request is a read, and the cluster has several ways to answer it. */
   readonly readModes: readonly ReadMode[];
   readonly readMode: ReadMode;
@@ -32,25 +31,20 @@ export interface ClientRequestDraft {
   readonly send: () => boolean;
 }
 
-export function useClientRequestDraft(): ClientRequestDraft {
+export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): ClientRequestDraft {
   const { client: words, actions } = useWords();
   const { raftarium } = useApp();
-  const ids = useNodeIds();
   const rules = useAppState(({ moment }) => rulesOf(moment.world));
-  const [text, setText] = useState('');
-  const [lastSent, setLastSent] = useState<string | null>(null);
-  const [target, setTarget] = useState(CURRENT_LEADER_ALIAS);
-  const [chosenReadMode, setReadMode] = useState<ReadMode>();
+  const [input, setInput] = useRequestInput();
+  const { text, lastSent } = input;
   const [hasFailed, setFailed] = useState(false);
-  // The chosen server may not exist in a smaller cluster.
-  const to = ids.includes(target) ? target : CURRENT_LEADER_ALIAS;
   const obstacle = useAppState(({ moment: { world } }) => {
     if (to === CURRENT_LEADER_ALIAS)
       return findLeader(world) === null ? actions.reasons.noLeader : null;
     return findServer(world, to)?.status === 'down' ? words.down(to) : null;
   });
   const firstSuggestion = rules.hasSessions() ? 'ADD x 1' : words.placeholder;
-  const suggestion = lastSent === null ? firstSuggestion : nextSuggestion(lastSent);
+  const suggestion = lastSent === undefined ? firstSuggestion : nextSuggestion(lastSent);
   const request = toHalfWidth(text.trim() === '' ? suggestion : text);
   const parsed = parseKvCommand(request);
   const problem = parsed.ok ? obstacle : words.errors[parsed.error];
@@ -60,7 +54,7 @@ export function useClientRequestDraft(): ClientRequestDraft {
     isRead && rules.readsByIndex()
       ? READ_MODES.filter((mode) => supportsReadMode(mode, rules))
       : [];
-  const read = readModes.find((mode) => mode === chosenReadMode);
+  const read = readModes.find((mode) => mode === input.readMode);
   useEffect(() => {
     if (!hasFailed) return undefined;
     const timer = setTimeout(() => setFailed(false), ERROR_DISPLAY_MS);
@@ -75,23 +69,21 @@ export function useClientRequestDraft(): ClientRequestDraft {
     const session =
       !isRead && rules.hasSessions() && nextClientSequence(raftarium.playhead().moment);
     raftarium.dispatch({ do: 'request', to, command, ...(read && { read }), ...session });
-    setText('');
-    setLastSent(command);
+    setInput({ ...input, text: '', lastSent: command });
     return true;
   }
 
   return {
     text,
     setText(typed) {
-      setText(typed);
+      setInput({ ...input, text: typed });
       setFailed(false);
     },
     suggestion,
-    to,
-    setTarget,
+    label: request.trim().replace(/^SET /i, ''),
     readModes,
     readMode: chooseReadMode('GET x', read, rules),
-    setReadMode,
+    setReadMode: (readMode) => setInput({ ...input, readMode }),
     obstacle,
     error: hasFailed ? problem : null,
     send,

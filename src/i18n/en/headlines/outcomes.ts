@@ -27,6 +27,15 @@ export const enOutcomeHeadlines = {
   'gave-way': '{steppedDown} saw a higher term, and stepped down.',
   'majority-remains': 'The cluster carries on, because {up} of {nodes} is still a majority.',
 
+  'not-elected': '{candidate} has not won the election.',
+  'another-leads': '{candidate} has not won. {leader} leads.',
+  'lost-log-behind': '{voters} refused, because {candidate}’s log was less up to date.',
+  'lost-has-leader': '{voters} refused, because a leader had just been active.',
+  'lost-already-voted': '{voters} had already voted in term {term}.',
+  'lost-stale-term': '{voters} refused, because {candidate}’s term was out of date.',
+  'lost-no-majority': '{candidate} cannot reach a majority.',
+  'lost-too-few-votes': 'Too few votes reached {candidate} in time.',
+
   'write-committed': '{leader} has committed {command}.',
   'writes-committed': '{leader} has committed every entry up to {command}.',
   'write-is-safe': 'It is safe: it is from this term, and a majority confirmed it.',

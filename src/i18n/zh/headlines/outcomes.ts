@@ -23,6 +23,15 @@ export const zhOutcomeHeadlines = {
   'gave-way': '{steppedDown} 看到更高的任期，已经退位。',
   'majority-remains': '共 {nodes} 台服务器，{up} 台仍是多数派，所以集群继续工作。',
 
+  'not-elected': '{candidate} 未能当选',
+  'another-leads': '{candidate} 未能当选，领导者是 {leader}',
+  'lost-log-behind': '{candidate} 当时的日志不够新，所以 {voters} 拒绝投票。',
+  'lost-has-leader': '{voters} 认为领导者仍在工作，所以拒绝投票。',
+  'lost-already-voted': '{voters} 在任期 {term} 已经投过票。',
+  'lost-stale-term': '{candidate} 当时的任期已过期，所以 {voters} 拒绝投票。',
+  'lost-no-majority': '{candidate} 联系不上多数派。',
+  'lost-too-few-votes': '{candidate} 没有及时收到足够的选票。',
+
   'write-committed': '{leader} 已提交 {command}',
   'writes-committed': '{leader} 已提交 {command} 及之前的全部条目',
   'write-is-safe': '它属于本任期，且多数派已确认。',

@@ -1,0 +1,50 @@
+import { Suspense, useCallback, useEffect, useLayoutEffect, useState } from 'react';
+import { isInFlight } from '../../../core/simulation/exchange.js';
+import type { AppState, DiagramSelection } from '../../store/app-state.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { SelectionMenu } from './lazy.js';
+
+/** Opens and closes the selection's menu. Dismissing it keeps the selection, for Inspect. */
+export function SelectionMenuLoader() {
+  const { raftarium } = useApp();
+  const selection = useAppState(actionableSelection);
+  const [dismissed, setDismissed] = useState<DiagramSelection | null>(null);
+  const dismiss = useCallback(
+    () => setDismissed(raftarium.store.getState().selection),
+    [raftarium],
+  );
+  useEffect(
+    () =>
+      raftarium.store.subscribe((now, before) => {
+        if (now.moment === before.moment) return;
+        // A selected message changes as it travels, which must not open its menu again.
+        setDismissed((old) => (old === before.selection || endsChoice(now) ? now.selection : old));
+      }),
+    [raftarium],
+  );
+  const isOpen = selection !== null && selection !== dismissed;
+  // The menu cannot do this itself: a message would arrive while its code is loading.
+  useLayoutEffect(
+    () => (isOpen ? raftarium.holdClockForMenu(dismiss) : undefined),
+    [isOpen, dismiss, raftarium],
+  );
+  return <Suspense>{isOpen && <SelectionMenu selection={selection} dismiss={dismiss} />}</Suspense>;
+}
+
+/** An action closes the menu, also if a key chose it. The arrow keys pass several clock speeds on the way to one. */
+function endsChoice({ moment }: AppState): boolean {
+  const { event } = moment.world;
+  return event.kind === 'command' && event.command.do !== 'clock';
+}
+
+/** A message that has arrived has no actions, and some modes give a selection another meaning. */
+function actionableSelection(state: AppState): DiagramSelection | null {
+  const { selection, tool, viewpoint } = state;
+  // The menu would float above the sheet.
+  if (state.sheet !== null && state.presenterWindow === null) return null;
+  const awaitsPrediction = tool?.name === 'predict' && tool.prediction.pending?.answer === null;
+  const isChoosing = tool?.name === 'partition' || tool?.name === 'members' || awaitsPrediction;
+  const hasArrived =
+    selection?.kind === 'message' && (selection.hasEnded || !isInFlight(selection.exchange));
+  return isChoosing || hasArrived || viewpoint !== null ? null : selection;
+}

@@ -1,0 +1,86 @@
+import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { NodeId } from '../../core/raft/node.js';
+import { otherVotersOf } from '../../core/raft/quorum.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import { findLeader, findServer, type World } from '../../core/simulation/world.js';
+import { followsCorrectRules } from '../explain/entry-status.js';
+import { isConnectedToMajority } from '../explain/reachable-nodes.js';
+import { recentFacts } from './recent-facts.js';
+
+type Refusal = FactOfKind<'vote-refused' | 'pre-vote-refused'>;
+
+/** The most instructive reason comes first. */
+const REFUSAL_REASONS = ['log-behind', 'has-leader', 'already-voted', 'stale-term'] as const;
+
+/** The user made one server time out, and it did not win. */
+export interface LostElection {
+  readonly kind: 'lost-election';
+  readonly candidate: NodeId;
+  readonly term: number;
+  readonly reason: (typeof REFUSAL_REASONS)[number] | 'no-majority' | 'too-few-votes';
+  /** The servers that refused for this reason. */
+  readonly voters: readonly NodeId[];
+  readonly leader: NodeId | null;
+}
+
+/** It lasts until the next action, or until the server wins after all, so there is time to read why it lost. */
+export function findLostElection(moment: Moment): LostElection | null {
+  const { world } = moment;
+  const timeout = findSingleTimeout(moment);
+  if (timeout === null || !followsCorrectRules(moment)) return null;
+  const facts = Array.from(recentFacts(moment, timeout.event - 1), ({ fact }) => fact);
+  const starts = facts.filter(
+    (fact) => fact.kind === 'election-started' || fact.kind === 'pre-vote-started',
+  );
+  const start = starts.at(-1);
+  const node = start && findServer(world, start.node)?.node;
+  if (start === undefined || node === undefined) return null;
+  const { node: candidate, term } = start;
+  if (facts.some((fact) => fact.kind === 'became-leader' && fact.node === candidate)) return null;
+  const leader = findLeader(world)?.id ?? null;
+  const lost = { kind: 'lost-election', candidate, term, leader, voters: [] } as const;
+  const refusals = facts
+    .filter((fact) => fact.kind === 'vote-refused' || fact.kind === 'pre-vote-refused')
+    .filter((fact) => fact.candidate === candidate && fact.term === term);
+  const isOutvoted = 2 * votersOf(refusals).length > otherVotersOf(node).length;
+  if (!isOutvoted && !isConnectedToMajority(world, candidate))
+    return { ...lost, reason: 'no-majority' };
+  const hasRetried = starts.some(
+    (fact) => fact !== start && fact.node === candidate && fact.kind === start.kind,
+  );
+  const hasGivenUp = node.candidacy === null && !isAskingForVotes(world, candidate);
+  if (!isOutvoted && !hasRetried && !hasGivenUp) return null;
+  for (const reason of REFUSAL_REASONS) {
+    const voters = votersOf(refusals.filter((fact) => fact.reason === reason));
+    if (voters.length > 0) return { ...lost, reason, voters };
+  }
+  return { ...lost, reason: 'too-few-votes' };
+}
+
+const votersOf = (refusals: readonly Refusal[]): readonly NodeId[] =>
+  [...new Set(refusals.map(({ node }) => node))].toSorted();
+
+const isAskingForVotes = ({ exchanges }: World, candidate: NodeId): boolean =>
+  exchanges.some(
+    ({ from, phase, path }) => from === candidate && phase === 'request' && path.endsWith('vote'),
+  );
+
+/** Dropping or delaying a message is part of the election, and automatic requests go on regardless. */
+function startsEpisode(fact: Fact, { stream }: World): boolean {
+  if (fact.kind === 'client-asked') return stream === null;
+  return fact.kind === 'transfer-started' || ('by' in fact && !('leg' in fact));
+}
+
+/** The last action, if that is a timeout by the user. Several at once ask for a split vote, not for one winner. */
+function findSingleTimeout(moment: Moment): TimedFact | null {
+  let timeout: TimedFact | null = null;
+  for (const timed of recentFacts(moment)) {
+    const { fact, at } = timed;
+    if (timeout !== null) {
+      if (at < timeout.at) break;
+      if (fact.kind === 'timed-out-by-hand') return null;
+    } else if (fact.kind === 'timed-out-by-hand' && fact.by === 'you') timeout = timed;
+    else if (startsEpisode(fact, moment.world)) return null;
+  }
+  return timeout;
+}

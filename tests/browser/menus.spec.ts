@@ -1,0 +1,148 @@
+import { words } from '../support/words.js';
+import { boundingBoxOf } from './support/bounding-box.js';
+import { expect, test } from './support/fixtures.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
+
+/** The first run after its writes, with S3 as leader. */
+async function openWithLeader(app: RaftariumPage): Promise<void> {
+  await app.openPaused();
+  await app.advance(1000);
+}
+
+test('The clock waits for a menu or a partition, and then goes on', async ({ app, page }) => {
+  await page.clock.install({ time: 0 });
+  await openWithLeader(app);
+  await app.playButton.click();
+  const timeAfter = (ms: number) => page.clock.runFor(ms).then(() => app.clock.innerText());
+  const start = page.getByRole('button', { name: words.faults.partition.start });
+  for (const [opener, opened, key] of [
+    [page.locator('.acts .more'), app.action('meet'), 'Escape'],
+    [app.action('partition'), start, 'Escape'],
+    [app.node('S1'), app.selectionMenu(), 'k'],
+  ] as const) {
+    await opener.click();
+    await expect(opened).toBeVisible();
+    const time = await timeAfter(300);
+    expect(await timeAfter(600)).toBe(time);
+    await page.keyboard.press(key);
+    await expect.poll(() => timeAfter(600)).not.toBe(time);
+  }
+});
+
+test('A click where a vote just was selects it, although it has arrived', async ({ app, page }) => {
+  await page.clock.install({ time: 0 });
+  await app.openPaused();
+  const countVotes = () =>
+    page.evaluate<number>(
+      `raftarium.world().exchanges.filter((e) => e.path === '/request_vote' && e.phase === 'reply').length`,
+    );
+  while ((await countVotes()) < 2) await app.advance(2);
+  await app.advance(4);
+  await app.waitForFrame();
+  await page.clock.pauseAt(3_600_000);
+  await page.keyboard.press(' ');
+  await page.clock.runFor(50);
+  const first = await page.evaluate<string>(
+    'raftarium.world().exchanges.toSorted((a, b) => a.reply.arrivesAt - b.reply.arrivesAt)[0].to',
+  );
+  const vote = app.cluster.getByRole('button', { name: `${first} → S3` });
+  const { x, y, width, height } = await boundingBoxOf(vote.locator('.halo'));
+  await page.clock.runFor(1200);
+  expect(await countVotes()).toBeLessThan(2);
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await page.clock.resume();
+  await expect(vote).toHaveClass(/selected/);
+  expect(await countVotes()).toBe(2);
+  await app.selectionAction('drop').click();
+  await expect(app.pauseButton).toBeVisible();
+});
+
+test('Space pauses after a click, a choice in a menu or a request', async ({ app, page }) => {
+  await openWithLeader(app);
+  for (const act of [
+    () => app.commandField.fill('x=5').then(() => page.keyboard.press('Enter')),
+    () => app.node('S1').click(),
+    () => app.openMore(),
+    () => app.openMore().then(() => app.action('meet').click()),
+  ]) {
+    await page.keyboard.press(' ');
+    await expect(app.pauseButton).toBeVisible();
+    await expect(page.locator('.selection-menu, :popover-open')).toHaveCount(0);
+    await act();
+    await page.keyboard.press(' ');
+    await expect(app.playButton).toBeVisible();
+  }
+});
+
+test('Space presses a button that Tab has reached', async ({ app, page }) => {
+  await openWithLeader(app);
+  await app.commandField.click();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press(' ');
+  await expect(app.entries('S3')).toHaveCount(3);
+  await expect(app.playButton).toBeVisible();
+});
+
+test('A server’s menu sends one request, and the next goes to the leader', async ({ app }) => {
+  await openWithLeader(app);
+  await app.sendCommandTo('S1', 'z=7');
+  await expect(app.entries('S3')).toHaveCount(2);
+  await app.sendButton.click();
+  await expect(app.entries('S3').last()).toHaveAccessibleName(/SET z = 8/);
+});
+
+test('The keys that menus show work while they are open', async ({ app, page }) => {
+  await openWithLeader(app);
+  for (const [name, command] of [
+    ['timeOut', 'time-out'],
+    ['freeze', 'freeze'],
+    ['thaw', 'thaw'],
+    ['crash', 'kill'],
+    ['restart', 'restart'],
+  ] as const) {
+    await app.node('S1').click({ button: 'right' });
+    await page.keyboard.press(await app.selectionAction(name).locator('.menu-key').innerText());
+    expect(await page.evaluate('raftarium.world().event.command.do')).toBe(command);
+  }
+  await app.openMore();
+  await page.keyboard.press(await app.action('byHand').locator('.menu-key').innerText());
+  await expect(page.getByText(words.faults.hand.note)).toBeVisible();
+});
+
+test('Dragging in the drawing selects no text', async ({ app, page }) => {
+  await openWithLeader(app);
+  await app.node('S1').locator('.id').dragTo(app.node('S3'), { force: true, steps: 5 });
+  expect(await page.evaluate(() => String(getSelection()))).toBe('');
+});
+
+for (const [width, height] of [
+  [1366, 625],
+  [1280, 720],
+  [820, 1100],
+  [390, 664],
+  [844, 340],
+] as const) {
+  test.describe(`At ${width} × ${height}`, () => {
+    test.use({ viewport: { width, height }, hasTouch: width < 900 });
+
+    test('no server’s menu covers the logs, also in presenter mode', async ({ app, page }) => {
+      await app.openPaused();
+      await app.changeSetting('Servers', '5');
+      for (const key of '12345p12345') {
+        await page.keyboard.press(key);
+        if (key === 'p') continue;
+        await expect(
+          page.getByRole('group', { name: words.faults.menu.of(`S${key}`) }),
+        ).toBeInViewport({ ratio: 1 });
+        const menu = await boundingBoxOf(app.selectionMenu());
+        const logs = await boundingBoxOf(page.locator('.log-rows'));
+        const gap = Math.max(
+          logs.x - menu.x - menu.width,
+          logs.y - menu.y - menu.height,
+          menu.y - logs.y - logs.height,
+        );
+        expect(gap, `S${key}`).toBeGreaterThanOrEqual(0);
+      }
+    });
+  });
+}

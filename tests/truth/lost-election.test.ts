@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
+import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
+import type { Origin, World } from '../../src/core/simulation/world.js';
+import { enHeadlines } from '../../src/i18n/en/headlines.js';
+import { en } from '../../src/i18n/en/words.js';
+import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/format-headlines.js';
+import { findLostElection } from '../../src/teaching/episodes/lost-election.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+import { SEED } from '../support/seed.js';
+import { outcomePattern } from '../support/words.js';
+import { ClaimChecker } from './claim-checker.js';
+import { isConnected, leads } from './outcomes.js';
+import { configurationIn, isLogBehind, isQuorum, termIn } from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
+import { randomRuns } from './runs.js';
+import { scenesOf, type Scene } from './scene.js';
+
+const claim = createPhraseClaimer<OutcomePhrase>();
+
+/** `since` holds the events since the last timeout by the user. */
+function claimsAbout(since: readonly Scene[]) {
+  const hasNotWon = (_: Scene, { candidate }: { readonly candidate: string }) =>
+    since.every((scene) => !leads(scene, candidate));
+  const wasTrueOfEach = (voters: readonly string[], holds: (scene: Scene, id: string) => boolean) =>
+    voters.every((id) => since.some((scene) => holds(scene, id)));
+  return [
+    claim('not-elected', hasNotWon),
+    claim(
+      'another-leads',
+      (scene, values) => hasNotWon(scene, values) && leads(scene, values.leader),
+    ),
+    claim('lost-log-behind', (_, { candidate, voters }) => {
+      const { log } = since[0]!.is(candidate);
+      const last = { lastLogIndex: log.length, lastLogTerm: termIn(log, log.length) ?? 0 };
+      return wasTrueOfEach(voters, ({ is }, id) => isLogBehind(last, is(id).log));
+    }),
+    claim('lost-has-leader', ({ history, after }, { voters }) =>
+      wasTrueOfEach(
+        voters,
+        (scene, id) =>
+          leads(scene, id) ||
+          scene.after.time - history.contactOf(id) <= after.settings.electionTimeout[0],
+      ),
+    ),
+    claim('lost-already-voted', ({ history }, { candidate, term, voters }) =>
+      voters.every((id) => history.votesOf(id, term).some((vote) => vote !== candidate)),
+    ),
+    claim('lost-stale-term', (_, { candidate, voters }) =>
+      wasTrueOfEach(
+        voters,
+        ({ is }, id) => is(id).currentTerm > since[0]!.is(candidate).currentTerm,
+      ),
+    ),
+    claim('lost-no-majority', (scene, { candidate }) => {
+      const reached = scene.after.servers
+        .map(({ id }) => id)
+        .filter((id) => isConnected(scene, candidate, id));
+      return !isQuorum(configurationIn(scene.is(candidate)), reached);
+    }),
+    claim('lost-too-few-votes', hasNotWon),
+  ];
+}
+
+const timeOut = (node: string) => ({ do: 'time-out', node }) as const;
+const crash = { do: 'kill', node: 'S2' } as const;
+const restart = { do: 'restart', node: 'S2' } as const;
+const write = { do: 'request', to: 'leader', command: 'SET x = 1' } as const;
+const slowLink = (to: string) =>
+  ({ do: 'link', from: 'S2', to, latency: [400, 400], loss: null }) as const;
+
+/** S1 is elected, and S2 times out after the steps. A number is a wait in ms. */
+function timeOutAfter(
+  steps: readonly (SimulationCommand | number)[],
+  capabilities: Origin['capabilities'] = [],
+): Raftarium {
+  const raftarium = createRaftarium(
+    { seed: 1, nodes: 3, capabilities },
+    returningVisitorPreferences,
+  );
+  for (const step of [timeOut('S1'), 100, ...steps, timeOut('S2')]) {
+    if (typeof step === 'number') raftarium.seekBy(step);
+    else raftarium.dispatch(step);
+  }
+  return raftarium;
+}
+
+const LOSSES = [
+  ['lost-log-behind', () => timeOutAfter([crash, write, 100, restart])],
+  ['lost-has-leader', () => timeOutAfter([], ['pre-vote'])],
+  [
+    'lost-already-voted',
+    () =>
+      timeOutAfter([{ do: 'cut', from: 'S3', to: 'S2' }, timeOut('S3'), 20, { do: 'heal-all' }]),
+  ],
+  ['lost-stale-term', () => timeOutAfter([crash, timeOut('S3'), 100, timeOut('S1'), 100, restart])],
+  ['lost-no-majority', () => timeOutAfter([{ do: 'partition', groups: [['S2']] }])],
+  ['lost-too-few-votes', () => timeOutAfter([slowLink('S1'), slowLink('S3')])],
+] as const;
+
+function headlineAfter(raftarium: Raftarium, ms: number): string {
+  raftarium.seekBy(ms);
+  raftarium.play();
+  const { title, why = '' } = currentHeadline(raftarium.store.getState(), en);
+  return `${title} ${why}`;
+}
+
+function worldsOf(raftarium: Raftarium): readonly World[] {
+  raftarium.seekBy(500);
+  const { id, tip } = raftarium.branch();
+  return Array.from({ length: tip.world.events }, (_, i) => raftarium.run().at(id, i).world);
+}
+
+describe('The headline after the user has made a server time out', () => {
+  it.each(LOSSES)('keeps saying %s until the next action', (text, start) => {
+    const raftarium = start();
+    for (const ms of [300, 100, 1000])
+      expect(headlineAfter(raftarium, ms)).toMatch(outcomePattern(text));
+    raftarium.dispatch(write);
+    expect(headlineAfter(raftarium, 1)).not.toMatch(outcomePattern(text));
+  });
+
+  it('never calls an election lost that the server wins', () => {
+    const scenes = [...scenesOf(worldsOf(timeOutAfter([])))];
+    expect(leads(scenes.at(-1)!, 'S2')).toBe(true);
+    expect(scenes.flatMap(({ moment }) => findLostElection(moment!) ?? [])).toEqual([]);
+  });
+
+  it('is true in every event', () => {
+    const since: Scene[] = [];
+    const checker = new ClaimChecker(claimsAbout(since), enHeadlines);
+    const losses = LOSSES.map(([name, start]) => ({ name, worlds: worldsOf(start()) }));
+    for (const { name, worlds } of [...losses, ...randomRuns(SEED * 10_000, 150)]) {
+      for (const scene of scenesOf(worlds)) {
+        if (scene.after.event.facts.some(({ kind }) => kind === 'timed-out-by-hand'))
+          since.length = 0;
+        since.push(scene);
+        const lost = findLostElection(scene.moment!);
+        if (lost !== null) checker.check(outcomeHeadlinePhrases(lost), scene, name);
+      }
+    }
+    expect(checker.unmatched).toEqual([]);
+    expect(
+      checker.results.filter(({ failures, occurrences }) => failures > 0 || occurrences === 0),
+    ).toEqual([]);
+  });
+});
