@@ -87,6 +87,7 @@ test('A link is cut and healed both ways with X, and one way in its menu', async
   await expect(app.headline).toHaveText(factPattern('you-healed-link', { link: 'S1 ↔ S2' }));
 
   const oneWay = app.panel.getByRole('region', { name: 'S2 → S1' });
+  await selectLink(app, 'S1', 'S2');
   await app
     .selectionMenu()
     .getByRole('button', { name: `${names.cut} S2 → S1` })

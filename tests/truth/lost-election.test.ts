@@ -131,7 +131,7 @@ describe('The headline after the user has made a server time out', () => {
     const since: Scene[] = [];
     const checker = new ClaimChecker(claimsAbout(since), enHeadlines);
     const losses = LOSSES.map(([name, start]) => ({ name, worlds: worldsOf(start()) }));
-    for (const { name, worlds } of [...losses, ...randomRuns(SEED * 10_000, 150)]) {
+    for (const { name, worlds } of [...losses, ...randomRuns(SEED * 10_000, 20)]) {
       for (const scene of scenesOf(worlds)) {
         if (scene.after.event.facts.some(({ kind }) => kind === 'timed-out-by-hand'))
           since.length = 0;

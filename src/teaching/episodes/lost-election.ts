@@ -65,10 +65,17 @@ const isAskingForVotes = ({ exchanges }: World, candidate: NodeId): boolean =>
     ({ from, phase, path }) => from === candidate && phase === 'request' && path.endsWith('vote'),
   );
 
+const ADMIN_KINDS: ReadonlySet<Fact['kind']> = new Set([
+  'transfer-started',
+  'catch-up-started',
+  'configuration-refused',
+]);
+
 /** Dropping or delaying a message is part of the election, and automatic requests go on regardless. */
 function startsEpisode(fact: Fact, { stream }: World): boolean {
-  if (fact.kind === 'client-asked') return stream === null;
-  return fact.kind === 'transfer-started' || ('by' in fact && !('leg' in fact));
+  if (fact.kind === 'client-asked' || fact.kind === 'command-refused') return stream === null;
+  if (fact.kind === 'entry-stored') return fact.rule === 'members';
+  return ADMIN_KINDS.has(fact.kind) || ('by' in fact && !('leg' in fact));
 }
 
 /** The last action, if that is a timeout by the user. Several at once ask for a split vote, not for one winner. */
