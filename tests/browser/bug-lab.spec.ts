@@ -281,7 +281,8 @@ test('A violation by memory-only nodes does not recur when the run is repeated w
     factPattern('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),
   );
   expect(await page.evaluate('raftarium.world().preset')).toBe('figure-2');
-  await app.exitButton.click();
+  await app.openBranches();
+  await page.getByRole('button', { name: words.page.branches.first, exact: true }).click();
   await expect(app.headlineRegion).toContainText(
     words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
   );

@@ -9,7 +9,7 @@ export const enBranches = {
   compareWith: (name: string) => `Compare with “${name}”`,
   remove: (name: string) => `Delete “${name}”`,
   deleted: (name: string) => `“${name}” has been deleted.`,
-  restore: 'Undo',
+  restore: 'Restore',
   note: 'If you go back and act, a new branch starts. The old one is kept.',
   /** The comparison of two branches. */
   compare: {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { currentPageMode, type PageMode } from '../../../src/app/store/page-modes.js';
