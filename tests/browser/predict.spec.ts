@@ -16,7 +16,7 @@ const predictSwitch = (page: Page) => page.getByRole('switch', { name: words.pag
 async function startPredicting(app: RaftariumPage): Promise<Locator> {
   await app.page.keyboard.press('g');
   const questionPanel = panel(app.page);
-  await expect(app.page.locator('.by-question h1')).toContainText('?');
+  await expect(app.page.locator('.by-question h1:visible')).toContainText('?');
   return questionPanel;
 }
 
@@ -107,7 +107,7 @@ test.describe('Prediction mode', () => {
     await expect(app.headline).toHaveText(factPattern('votes-for', { term: 1 }));
 
     await questionPanel.getByRole('button', { name: words.predict.goOn }).click();
-    await expect(page.locator('.by-question h1')).toContainText('?');
+    await expect(page.locator('.by-question h1:visible')).toContainText('?');
     await questionPanel.getByRole('button', { name: words.predict.outcomes.vote.granted }).click();
     await expect(questionPanel).toContainText(words.predict.right);
     await expect(questionPanel).toContainText(words.predict.score(1, 2));
@@ -127,7 +127,7 @@ test.describe('Prediction mode', () => {
     const veil = page.locator('.diagram .veil');
     await expect(veil).toHaveCSS('opacity', '0.45');
     await page.keyboard.press('g');
-    await expect(page.locator('.by-question h1')).toContainText('?');
+    await expect(page.locator('.by-question h1:visible')).toContainText('?');
     await expect(veil).toHaveCSS('opacity', '1');
   });
 
