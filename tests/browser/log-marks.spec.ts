@@ -79,3 +79,16 @@ for (const [reducedMotion, opacity] of [
     await expect(page.locator('.landing')).toHaveCount(0);
   });
 }
+
+test('The verdict follows the headline only where the logs are left out', async ({ app, page }) => {
+  const verdict = page.locator('.headline').getByText('term 1 = term 1');
+  for (const [parts, visible] of [
+    ['sentence,log', false],
+    ['sentence,stage', true],
+  ] as const) {
+    await app.open(`/?play=no&parts=${parts}`);
+    await app.advance(870 - (await app.time()));
+    await expect(verdict).toHaveCount(1);
+    await expect(verdict).toBeVisible({ visible });
+  }
+});
