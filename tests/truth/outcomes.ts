@@ -212,6 +212,14 @@ export const outcomeClaims: readonly Claim[] = [
     (scene, { steppedDown }) =>
       !leads(scene, steppedDown) && scene.history.changes.has('stepped down', steppedDown),
   ),
+  claim('majority-voted', ({ after, history, is }, { leader, term }) =>
+    isQuorum(
+      configurationIn(is(leader)),
+      after.servers
+        .map(({ id }) => id)
+        .filter((id) => id === leader || history.votesOf(id, term).includes(leader)),
+    ),
+  ),
   // A general rule.
   claim('leader-resends', (scene, { leader }) => leads(scene, leader)),
   claim('commit-unknown', ({ is }, { leader }) => {

@@ -81,6 +81,7 @@ export const outcomePhrases = {
       ...deposedPhrases(outcome),
       ...(count > 0 && isGuaranteed ? [phrase('winner-has-committed', { leader })] : []),
       ...absentPhrases(outcome),
+      ...(count === 0 && isGuaranteed ? [phrase('majority-voted', outcome)] : []),
       ...(isUnaware && pending === null ? [phrase('commit-unknown', { leader })] : []),
     ];
   },

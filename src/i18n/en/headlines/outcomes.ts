@@ -11,6 +11,7 @@ export const enOutcomeHeadlines = {
   'write-unnoticed': '{who}, and {command} survived.',
   'write-unsure': '{who}. It does not know yet whether {command} is committed.',
   'winner-has-committed': 'Only a server with every committed entry can win.',
+  'majority-voted': 'A majority voted for {leader}.',
   'entry-dropped':
     '{command} was never committed or confirmed to the client, and {leader} does not have it.',
   'entry-left-behind':

@@ -10,6 +10,7 @@ export const zhOutcomeHeadlines = {
   'write-unnoticed': '{who}，{command} 没有丢失',
   'write-unsure': '{who}，它还不知道 {command} 是否已提交',
   'winner-has-committed': '缺少已提交的条目就无法当选。',
+  'majority-voted': '{leader} 得到了过半数的票。',
   'entry-dropped': '{command} 从未提交，也没有向客户端确认过，{leader} 也没有这个条目。',
   'entry-left-behind': '{command} 还没有提交。{leader} 没有这个条目，但 {holders} 还有。',
   'can-still-commit': '如果 {contender} 当选，它仍可能提交。',
