@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { buildEventCausalChain, type CausalLink } from '../../src/teaching/explain/causal-chain.js';
+import type { World } from '../../src/core/simulation/world.js';
 import { phrase, type Phrase } from '../../src/i18n/phrases.js';
 import { CachedRun } from '../support/cached-run.js';
 import { SEED } from '../support/seed.js';
@@ -12,8 +13,8 @@ import { scenesOf } from './scene.js';
 const RUNS = Number(process.env['RUNS'] ?? 2);
 
 /** The panel's sentence this many ms after the cause. */
-function causePhrase({ way, after }: CausalLink, passed: number): Phrase {
-  if (way.by === 'state') return phrase(way.stateKind, { passed });
+function causePhrase({ way, after }: CausalLink, passed: number, effect?: World): Phrase {
+  if (way.by === 'state') return phrase(way.stateKind, { passed, effect });
   const values = { passed, ms: Math.round(after) };
   if (way.by === 'timer') return phrase('timer', values);
   const { exchange } = way.flight;
@@ -34,7 +35,7 @@ for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
     for (const { event, leads, ends } of buildEventCausalChain(cached, 0, effect, kind)?.steps ??
       []) {
       const passed = (to: number) => (worlds[to]?.time ?? NaN) - (worlds[event]?.time ?? NaN);
-      const texts = leads.map((lead) => causePhrase(lead, passed(lead.to)));
+      const texts = leads.map((lead) => causePhrase(lead, passed(lead.to), worlds[lead.to]));
       if (ends !== null && event > 0) texts.push(phrase(`ends: ${ends}`, {}));
       phrasesByEvent.set(event, [...(phrasesByEvent.get(event) ?? []), ...texts]);
     }

@@ -21,7 +21,7 @@ const isCommand = ({ after }: Scene) => after.event.kind === 'command';
 
 /** The connection between two events: its key in the language files, the ms between them, and the ms in the sentence. */
 type Cause =
-  | Phrase<CausalStateKind, { readonly passed: number }>
+  | Phrase<CausalStateKind, { readonly effect: Scene['after']; readonly passed: number }>
   | Phrase<Exchange['path'] | 'reply' | 'timer', { readonly passed: number; readonly ms: number }>
   | Phrase<`ends: ${ChainEndReason}`, object>;
 
@@ -100,9 +100,11 @@ export const causeClaims: readonly Claim[] = [
   ),
   claim(
     'old-contact',
-    (scene, { passed }) =>
+    // The timeout is the one at the effect, because the server's clock may have changed.
+    (scene, { passed, effect }) =>
       scene.input?.leg === 'reply' &&
-      scene.now + passed - scene.input.sentAt >= electionTimeoutRange(scene, scene.actor)[1],
+      scene.now + passed - scene.input.sentAt >=
+        electionTimeoutRange({ before: effect }, scene.actor)[1],
   ),
   claim(
     'read',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Log } from '../../src/core/raft/node.js';
+import { termAt, type Log } from '../../src/core/raft/node.js';
 import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';
 import {
   messageLabelPhrase,
@@ -34,9 +34,9 @@ const is = ({ path, phase }: Exchange, wanted: Exchange['path'], leg: Exchange['
 const says = ({ reply }: Exchange, field: string, value: unknown) =>
   Object.entries(reply?.body ?? {}).some(([name, said]) => name === field && said === value);
 
-/** An entry in a snapshot counts as present. */
+/** An entry in a snapshot counts as present. Only the term of its last one is known. */
 const hasEntry = (log: Log, index: number, term: number) =>
-  index <= log.start || (log.has(index) && log.at(index).term === term);
+  index < log.start || (index <= log.length && termAt(log, index) === term);
 
 const isOutdated = ({ to, request }: Exchange, scene: Scene) =>
   'term' in request && scene.is(to).currentTerm > request.term;
@@ -61,9 +61,13 @@ const CLAIMS: { readonly [K in Key]: Holds<K> } = {
   stored(exchange, scene, { count }) {
     const { entries = [], prevLogIndex = 0 } = appendOf(exchange) ?? {};
     const { log } = scene.is(exchange.to);
+    const areStoredAfter = (index: number) =>
+      entries.every(({ term }, i) => hasEntry(log, index + 1 + i, term));
+    // This bug stores them at the end of the log.
+    const appendsBlindly = scene.after.oddities.mistakes[exchange.to] === 'appends-blindly';
     return (
       entries.length === count &&
-      entries.every(({ term }, i) => hasEntry(log, prevLogIndex + 1 + i, term))
+      (areStoredAfter(prevLogIndex) || (appendsBlindly && areStoredAfter(log.length - count)))
     );
   },
   'no-match'(exchange, scene) {
@@ -92,8 +96,9 @@ const CLAIMS: { readonly [K in Key]: Holds<K> } = {
   unreadable: ({ reply }) => reply?.failure === 'bad-answer',
 };
 
-/** The messages between servers that an event sends. A connection error is not drawn. */
+/** The messages between servers that an event sends. A connection error is not drawn, and a duplicate was sent earlier. */
 function sentIn({ before, after }: Scene): readonly Exchange[] {
+  if (after.event.kind === 'command' && after.event.command.do === 'duplicate') return [];
   return after.exchanges.filter(
     (exchange) =>
       isInFlight(exchange) &&

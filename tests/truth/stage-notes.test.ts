@@ -73,12 +73,13 @@ const votersIn = ({ node }: RaftServer) =>
     .voters.map((set) => set.toSorted().join())
     .join('+');
 
+const winOf = (id: string, beat: Beat | null) =>
+  beat?.events.findLast(({ fact }) => fact.kind === 'became-leader' && fact.node === id);
+
 /** The servers whose vote a candidate or a new leader has received in its term, with its own. */
 function votesReceived({ id, node }: RaftServer, beat: Beat | null): readonly string[] {
   if (node.candidacy !== null) return node.candidacy.granted;
-  const win = beat?.events.findLast(
-    ({ fact }) => fact.kind === 'became-leader' && fact.node === id,
-  );
+  const win = winOf(id, beat);
   if (win === undefined) return [];
   const { event } = win.after;
   // A server that needs only its own vote wins as its timer runs out.
@@ -100,15 +101,19 @@ function checkTallies(world: World, beat: Beat | null): readonly CheckedText[] {
     const rules = rulesOf(world, tally.node);
     const text = tallyInWords(tally, rules, en);
     const isPreVote = node.candidacy !== null && node.candidacy.term > node.currentTerm;
-    const sets = countPerVoterSet(configurationIn(node), votesReceived(server, beat));
+    // A winner can change the voters in the same step.
+    const win = node.leadership === null ? undefined : winOf(server.id, beat);
+    const candidate = win === undefined ? node : serverIn(win.before, server.id).node;
+    const sets = countPerVoterSet(configurationIn(candidate), votesReceived(server, beat));
     const counts = sets.map(([count, size], i) => {
       const counted = (isPreVote ? tallyWords.preVotes : tallyWords.votes)(count, size);
       return sets.length === 1 ? counted : (i === 0 ? tallyWords.ofOld : tallyWords.ofNew)(counted);
     });
+    // A rival's votes stay with it, even after its own disk is wiped.
     const hasRival = world.servers.some(
       (other) =>
-        other !== server &&
-        other.node.votedFor === other.id &&
+        other.node.votedFor !== null &&
+        other.node.votedFor !== server.id &&
         other.node.currentTerm >= node.currentTerm,
     );
     const trueTexts =
@@ -154,6 +159,8 @@ for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUN
   let recent: RecentEvents = [];
   for (const world of worlds) {
     const before = moment?.world;
+    // The world stays the same if nothing will ever happen.
+    if (world === before) continue;
     moment = moment ? momentFromNextWorld(moment, world) : firstMomentOfWorld(world);
     if (before) recent = withMarkedEvent(recent, before, moment);
     const beat = beatAt(recent, world, world.time);

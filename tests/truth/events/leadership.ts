@@ -34,7 +34,7 @@ const hasReplied = (scene: Scene, node: string, candidate: string, yes: boolean)
 };
 
 /** The shortest and longest election timeout by a node's own clock, in ms. */
-export const electionTimeoutRange = ({ before }: Scene, id: string) =>
+export const electionTimeoutRange = ({ before }: Pick<Scene, 'before'>, id: string) =>
   before.settings.electionTimeout.map((ms) =>
     Math.max(1, Math.round(ms / (before.oddities.clocks[id] ?? 1))),
   ) as [number, number];
