@@ -34,9 +34,9 @@ const is = ({ path, phase }: Exchange, wanted: Exchange['path'], leg: Exchange['
 const says = ({ reply }: Exchange, field: string, value: unknown) =>
   Object.entries(reply?.body ?? {}).some(([name, said]) => name === field && said === value);
 
-/** An entry in a snapshot counts as present. Only the term of its last one is known. */
+/** An entry in a snapshot counts as present. */
 const hasEntry = (log: Log, index: number, term: number) =>
-  index < log.start || (index <= log.length && termAt(log, index) === term);
+  index <= log.start || (log.has(index) && log.at(index).term === term);
 
 const isOutdated = ({ to, request }: Exchange, scene: Scene) =>
   'term' in request && scene.is(to).currentTerm > request.term;
@@ -73,7 +73,10 @@ const CLAIMS: { readonly [K in Key]: Holds<K> } = {
   'no-match'(exchange, scene) {
     const request = appendOf(exchange);
     const { log } = scene.is(exchange.to);
-    return request !== null && !hasEntry(log, request.prevLogIndex, request.prevLogTerm);
+    if (request === null) return false;
+    const { prevLogIndex: index, prevLogTerm: term } = request;
+    // A snapshot keeps the term of its last entry for this comparison.
+    return index === log.start ? termAt(log, index) !== term : !hasEntry(log, index, term);
   },
   'old-term': (exchange, scene) => exchange.phase === 'reply' && isOutdated(exchange, scene),
   leads: (exchange, scene, { term }) =>
