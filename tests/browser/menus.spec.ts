@@ -52,6 +52,9 @@ test('A click where a vote just was selects it, although it has arrived', async 
   await page.mouse.click(x + width / 2, y + height / 2);
   await page.clock.resume();
   await expect(vote).toHaveClass(/selected/);
+  await expect(
+    app.panel.getByRole('heading', { name: `${first} → S3`, exact: true }),
+  ).toBeVisible();
   expect(await countVotes()).toBe(2);
   await app.selectionAction('drop').click();
   await expect(app.pauseButton).toBeVisible();

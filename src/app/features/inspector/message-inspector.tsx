@@ -23,7 +23,7 @@ import './inspector.css';
 /** One HTTP exchange: its result and the reason, the request, the reply, and what happens next. */
 export function MessageInspector({ exchange }: { readonly exchange: Exchange }) {
   const progress = useExchangeStatus(exchange);
-  const { from, to } = exchange;
+  const [from, to] = senderAndReceiver(exchange);
   return (
     <>
       <header className="inspector-head">

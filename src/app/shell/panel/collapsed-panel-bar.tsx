@@ -1,5 +1,6 @@
 import { ChevronUp } from 'lucide-react';
 import { Suspense } from 'react';
+import { senderAndReceiver } from '../../diagrams/stage/message-labels.js';
 import { CurrentStoryItem } from '../../features/story/current-story-item.js';
 import type { AppState } from '../../store/app-state.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
@@ -40,5 +41,5 @@ function selectionName({ selection }: AppState): string {
   if (selection.kind === 'node') return selection.id;
   return selection.kind === 'link'
     ? `${selection.from} – ${selection.to}`
-    : `${selection.exchange.from} → ${selection.exchange.to}`;
+    : senderAndReceiver(selection.exchange).join(' → ');
 }
