@@ -35,6 +35,7 @@ test('By hand, each message shows its term, and Drop all clears the list and the
   const hand = page.getByRole('region', { name: words.faults.hand.title });
   await expect(hand).toBeVisible();
   await app.node('S1').click();
+  await app.selectionAction('timeOut').click();
   const rows = hand.getByRole('listitem');
   await expect(rows.filter({ hasText: 'x=5' })).toContainText([term(1), term(1)]);
   await expect(rows.filter({ hasText: 'S1 → S2' })).toContainText(term(2));

@@ -249,8 +249,7 @@ test('Delivering messages by hand elects a leader and commits an entry while tim
   await pressFirst(deliverThis(`S3 → S2, ${append.yes}`));
   await expect(app.headlineRegion).toContainText(clientReplyText('5'));
   await expect(app.entry('S2', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
-  // A click on a node makes its timer expire.
-  await app.node('S2').click();
+  await pressFirst(words.faults.hand.runOutThis('S2', words.faults.hand.kinds.heartbeat));
   await expect(app.headline).toHaveText(factPattern('you-made-beat', { node: 'S2' }));
   expect(await app.time()).toBe(0);
 

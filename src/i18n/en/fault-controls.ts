@@ -71,7 +71,7 @@ export const enFaultControls = {
 
   hand: {
     title: 'By hand',
-    note: 'Time has stopped. Choose what happens next, here or in the diagram.',
+    note: 'Time has stopped. Click a message to deliver it.',
     messages: 'Messages in flight',
     noMessages: 'No messages in flight.',
     deliver: 'Deliver',

@@ -61,7 +61,7 @@ export const zhFaultControls: FaultWords = {
 
   hand: {
     title: '手动',
-    note: '时间已停止。在这里或在图上选择接下来发生什么。',
+    note: '时间已停止。点击一条消息，就会送达。',
     messages: '在途消息',
     noMessages: '没有在途消息。',
     deliver: '送达',

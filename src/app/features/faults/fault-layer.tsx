@@ -1,7 +1,5 @@
 import { Fragment, useLayoutEffect } from 'react';
-import { listNextEventChoices } from '../../../core/simulation/next-event-choices.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
-import { useAppState } from '../../ui/app-context.js';
 import type { Box, StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
 import type { NetworkLinksProps } from '../../diagrams/stage/network-links.js';
 import { layOutLinkQualityLabels, LinkQualityLabels } from './link-quality-labels.js';
@@ -19,16 +17,14 @@ interface LayerProps extends NetworkLinksProps {
   readonly onTaken: (boxes: readonly Box[]) => void;
 }
 
-/** Links, faults and the targets of the current tool, drawn under the nodes. */
+/** Links and their faults, drawn under the nodes. */
 export function StageFaultLayer({ world, geometry, sides, onTaken }: LayerProps) {
-  const tool = useAppState((state) => state.tool);
   const words = useFaultWords();
   const labels = layOutLinkQualityLabels(world, geometry, words);
   const labelBoxesJson = JSON.stringify(labels.map(({ box }) => box));
   useLayoutEffect(() => onTaken(JSON.parse(labelBoxesJson) as Box[]), [labelBoxesJson, onTaken]);
   return (
     <>
-      {tool?.name === 'by-hand' && <TimerTargets geometry={geometry} />}
       <ClickableNetworkLinks world={world} geometry={geometry} sides={sides} />
       <LinkQualityLabels labels={labels} />
     </>
@@ -65,21 +61,4 @@ function ClockRate({
       <text dy="0.36em">{words.node.rate(rate)}</text>
     </g>
   );
-}
-
-/** Marks the nodes whose timer the user can fire in manual mode. */
-function TimerTargets({ geometry }: Pick<Props, 'geometry'>) {
-  const world = useAppState((state) => state.moment.world);
-  const nodes = new Set(listNextEventChoices(world).timers.map(({ node }) => node));
-  return geometry.spots
-    .filter(({ id }) => nodes.has(id))
-    .map(({ id, x, y }) => (
-      <circle
-        key={id}
-        className="timer-target"
-        cx={x}
-        cy={y}
-        r={geometry.outerRadius + 0.5 * geometry.em}
-      />
-    ));
 }

@@ -1,4 +1,3 @@
-import { listNextEventChoices } from '../../../core/simulation/next-event-choices.js';
 import {
   findPartitionGroups,
   moveToNextPartitionGroup,
@@ -30,17 +29,13 @@ export function toggleManualMode(raftarium: Raftarium): void {
   else startManualMode(raftarium);
 }
 
-/** In manual mode, nothing happens by itself: pressing a message delivers it, and pressing a node fires its timer. */
+/** In manual mode, nothing happens by itself: pressing a message delivers it. */
 export function startManualMode(raftarium: Raftarium): void {
   raftarium.selectTab('story');
   startTool(raftarium, {
     name: 'by-hand',
-    onNodePress(id) {
-      const { timers } = listNextEventChoices(raftarium.playhead().moment.world);
-      const timer = timers.find(({ node, kind }) => node === id && kind !== 'retry');
-      if (timer === undefined) raftarium.select({ kind: 'node', id });
-      else raftarium.dispatch(timer.command);
-    },
+    // The menu opens without Inspect, which would hide the list of events.
+    onNodePress: (id) => raftarium.select({ kind: 'node', id }),
     onMessagePress: ({ id }) => raftarium.dispatch({ do: 'deliver', exchange: id }),
   });
 }
