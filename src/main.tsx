@@ -127,7 +127,6 @@ function renderPage(
         }}
       >
         <RequestInputProvider>
-          {' '}
           <ErrorBoundary fallback={<LoadFailedNotice />}>
             <PointedNameProvider>
               <Page />

@@ -50,7 +50,6 @@ function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]
       value={{ raftarium, frames, announcer: createAnnouncer(), root: undefined as never }}
     >
       <RequestInputProvider>
-        {' '}
         <div className="page">
           <TopBar />
           <main>

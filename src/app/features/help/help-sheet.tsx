@@ -17,7 +17,8 @@ export function HelpSheet() {
         <dl>
           {words.help.principles.map(([term, definition]) => (
             <div key={term}>
-              <dt>{term}</dt> <dd>{definition}</dd>
+              <dt>{term}</dt>
+              <dd>{definition}</dd>
             </div>
           ))}
         </dl>
@@ -39,7 +40,8 @@ function TouchGestures({ words }: { readonly words: (typeof helpWords)['en']['he
       <dl className="touches">
         {words.touchList.map(([touch, meaning]) => (
           <div key={touch}>
-            <dt>{touch}</dt> <dd>{meaning}</dd>
+            <dt>{touch}</dt>
+            <dd>{meaning}</dd>
           </div>
         ))}
       </dl>
