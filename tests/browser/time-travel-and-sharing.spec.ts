@@ -255,12 +255,12 @@ test.describe('Sharing and saving', () => {
     await page.evaluate('raftarium.advance(400)');
     await expect(link).not.toHaveValue(early);
 
-    await page.evaluate('raftarium.play()');
+    // The clock waits while the menu is open, but a script can still move it.
+    await page.evaluate('raftarium.advance(400)');
     await expect.poll(() => timeOn(page)).toBeGreaterThan(410);
     const before = await timeOn(page);
     await page.getByRole('button', { name: words.share.copy }).click();
     await expect(page.getByRole('status').filter({ hasText: words.share.copied })).toBeVisible();
-    await page.evaluate('raftarium.pause()');
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     const otherTab = await context.newPage();
     await otherTab.goto(copied);
