@@ -53,3 +53,21 @@ test('Inspect says at once that a dropped request is lost', async ({ app, page }
   await app.selectionAction('drop').click();
   await expect(page.locator('.inspector-head')).toContainText(factPattern('message-lost'));
 });
+
+test('By hand, the list starts at its top, also after a long Story', async ({ app, page }) => {
+  await app.openPaused();
+  const hand = page.getByRole('region', { name: words.faults.hand.title });
+  // Loading the list for the first time empties the panel, which also scrolls it up.
+  await page.keyboard.press('h');
+  await expect(hand).toBeVisible();
+  await page.keyboard.press('h');
+  for (let i = 0; i < 4; i++) {
+    await app.advance(400);
+    await app.sendButton.click();
+  }
+  await expect
+    .poll(() => page.locator('.panel').evaluate((panel) => panel.scrollTop))
+    .toBeGreaterThan(50);
+  await page.keyboard.press('h');
+  await expect(hand.getByText(words.faults.hand.note)).toBeInViewport({ ratio: 0.9 });
+});

@@ -19,7 +19,7 @@ export function ManualModePanel() {
   const world = useAppState((state) => state.moment.world);
   const { messages, timers } = listNextEventChoices(world);
   return (
-    <section className="manual-mode-panel" aria-label={words.title}>
+    <section className="manual-mode-panel" aria-label={words.title} ref={scrollPanelToTop}>
       <p className="note">{words.note}</p>
       <header>
         <h3>{words.messages}</h3>
@@ -52,6 +52,11 @@ export function ManualModePanel() {
       </ul>
     </section>
   );
+}
+
+/** The Story that this list replaces leaves the panel scrolled to its last row. */
+function scrollPanelToTop(list: Element | null): void {
+  list?.closest('.panel')?.scrollTo(0, 0);
 }
 
 function MessageItem({ exchange }: { readonly exchange: Exchange }) {
