@@ -107,7 +107,7 @@ test.describe('The message inspector', () => {
     await page.evaluate(`raftarium.dispatch({ do: 'kill', node: '${follower}' })`);
     await app.sendCommand('SET x = 5');
     await selectMessage(app, new RegExp(`${leader} → ${follower}: POST /append_entries, x=5`));
-    await expect(app.panel).toContainText(words.messageDetails.differs(['entries [0] → [1]']));
+    await expect(app.panel).toContainText(words.messageDetails.differs(['entries [] → [x=5]']));
 
     await app.advance(60);
     await page.evaluate(`raftarium.dispatch({ do: 'restart', node: '${follower}' })`);

@@ -81,7 +81,7 @@ export const zhMessageDetails: MessageDetailsWords = {
     formatPhrase(expectedReplyTexts, expectedReplyPhrase(expectation, from, to)),
   nothing: (from) => `${from} 没有得到新的信息。`,
   sentences: (titles) => `${titles.join('；')}。`,
-  differs: (changes) => `与前一条相同，只是 ${changes.join('，')}。`,
+  differs: (changes) => `与前一条的不同之处：${changes.join('，')}。`,
   deliver: '送达',
   drop: '丢弃',
   delay: '延迟',

@@ -37,29 +37,3 @@ export function reactionsToReply(facts: readonly Fact[]): readonly Fact[] {
       !(fact.kind === 'append-acknowledged' && fact.matchIndex === fact.before),
   );
 }
-
-/** A field that differs from the previous request. */
-export interface RequestFieldChange {
-  readonly field: string;
-  readonly before: string;
-  readonly now: string;
-}
-
-/** The differences between a request and the previous one. For entries, only their number is compared. */
-export function diffRequests(
-  exchange: Exchange,
-  before: Exchange | null,
-): readonly RequestFieldChange[] {
-  if (before === null || before.path !== exchange.path) return [];
-  const previousFields = Object.entries(before.request) as readonly (readonly [string, unknown])[];
-  return previousFields.flatMap(([field, value]) => {
-    const current: unknown = Reflect.get(exchange.request, field);
-    if (JSON.stringify(value) === JSON.stringify(current)) return [];
-    return [{ field, before: abbreviate(value), now: abbreviate(current) }];
-  });
-}
-
-function abbreviate(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.length}]`;
-  return value instanceof Object ? '{…}' : String(value);
-}

@@ -6,7 +6,6 @@ import {
 } from '../../../src/teaching/explain/exchange-status.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
-import { diffRequests } from '../../../src/teaching/explain/reply-outcome.js';
 import { arrivalTimeOf, isInFlight, type Exchange } from '../../../src/core/simulation/exchange.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
@@ -136,8 +135,8 @@ describe('The status of an exchange', () => {
   });
 });
 
-describe('The comparison with the previous request', () => {
-  it('lists the changed fields, with entries as a count', () => {
+describe('The previous request', () => {
+  it('is the last heartbeat, for the first message with a new entry', () => {
     const run = runWithFaults(1, 150, 0);
     let { tip } = run.branch(0);
     const leader = findLeader(tip.world)!.id;
@@ -151,9 +150,7 @@ describe('The comparison with the previous request', () => {
     for (const exchange of sent) {
       const { before } = replayExchangeStatus(run, 0, exchange, tip);
       expect(before?.id).toBeLessThan(exchange.id);
-      expect(diffRequests(exchange, before)).toEqual([
-        { field: 'entries', before: '[0]', now: '[1]' },
-      ]);
+      expect(before?.request).toEqual({ ...exchange.request, entries: [] });
     }
   });
 });

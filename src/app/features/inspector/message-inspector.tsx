@@ -1,5 +1,4 @@
 import type { ExchangeStatus } from '../../../teaching/explain/exchange-status.js';
-import { diffRequests } from '../../../teaching/explain/reply-outcome.js';
 import {
   listRpcRuleChecks,
   findRpcDecision,
@@ -15,6 +14,7 @@ import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js'
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
 import { CopyAsCurlButton } from './copy-as-curl-button.js';
 import { MessageBodyJson } from './message-json.js';
+import { describeRequestChanges } from './request-changes.js';
 import { useExchangeStatus, useMessageInspectorWords } from './use-exchange-status.js';
 import { ReceiverRuleChecklist, SenderReaction } from './receiver-rule-checklist.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
@@ -90,9 +90,7 @@ const comingLossOf = ({ exchange, status }: ExchangeStatus): Fact | null =>
 function RequestSection({ progress }: ProgressProps) {
   const words = useMessageInspectorWords();
   const { exchange, received, before } = progress;
-  const changes = diffRequests(exchange, before).map(
-    ({ field, before, now }) => `${field} ${before} → ${now}`,
-  );
+  const changes = describeRequestChanges(exchange, before);
   const decidingCheck =
     received === null ? undefined : listRpcRuleChecks(exchange, received.facts).at(-1);
   return (
