@@ -26,7 +26,14 @@ export const greetingClaims = (firstLeader: string): readonly Claim[] => [
   ),
   claim(
     'leader-copies',
-    (scene, { leader, value }) => leads(scene, leader) && has(scene, leader, value),
+    (scene, { leader, value }) =>
+      leads(scene, leader) &&
+      has(scene, leader, value) &&
+      idsIn(scene).some((id) => !has(scene, id, value)),
+  ),
+  claim(
+    'all-have-it',
+    (scene, { value }) => idsIn(scene).filter((id) => has(scene, id, value)).length === 3,
   ),
   claim(
     'will-it-survive',

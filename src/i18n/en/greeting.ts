@@ -6,6 +6,7 @@ export const enGreeting = defineEnglishTemplates<GreetingPhrase>()({
   purpose: 'Raft keeps the same data on several servers, even when one crashes.',
   'they-elect': 'First, they elect a leader. Watch {node}.',
   'leader-copies': 'Then the leader copies {value} to the others.',
+  'all-have-it': 'All three servers now have {value}.',
   'will-it-survive': '{value} is committed. Does it survive if {leader} crashes?',
   'crash-it': 'Press Crash leader, and watch the other two.',
   'is-it-lost': 'The leader, {crashed}, has crashed. Is {value} lost?',

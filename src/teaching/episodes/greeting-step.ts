@@ -7,7 +7,11 @@ import type { Episode } from './episode.js';
 export type GreetingStep =
   /** `node` is the server that times out first, and wins. */
   | { readonly kind: 'election'; readonly node: NodeId }
-  | { readonly kind: 'write' | 'question'; readonly command: string; readonly leader: NodeId }
+  | {
+      readonly kind: 'write' | 'copied' | 'question';
+      readonly command: string;
+      readonly leader: NodeId;
+    }
   /** `command` is null if the leader crashed before the write arrived. */
   | { readonly kind: 'crash'; readonly command: string | null; readonly crashed: NodeId }
   | {
@@ -35,7 +39,9 @@ export function greetingStepOf(episode: Episode, world: World): GreetingStep {
   }
   if (command !== null && leader !== null) {
     const isKnownToAll = servers.every(({ node }) => node.commitIndex > 0);
-    return { kind: isKnownToAll ? 'question' : 'write', command, leader: leader.id };
+    if (isKnownToAll) return { kind: 'question', command, leader: leader.id };
+    const isStoredByAll = servers.every(({ node }) => node.log.length > 0);
+    return { kind: isStoredByAll ? 'copied' : 'write', command, leader: leader.id };
   }
   const first =
     leader ??
