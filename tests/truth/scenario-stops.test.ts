@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import type { CapabilityName } from '../../src/core/raft/capabilities.js';
 import { hasQuorum, voterSetsOf } from '../../src/core/raft/quorum.js';
 import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
 import { scenarioWords } from '../../src/i18n/catalogs/scenarios.js';
@@ -108,6 +109,40 @@ it('An opening announces forced timeouts, which the timers on the screen do not 
   expect(announcing('en', /we will make .*(time|run) out/i)).toEqual(forced);
   expect(announcing('zh', /我们会让.*(超时|到期)/)).toEqual(forced);
 });
+
+/** Matches a capability's name in either language. */
+const CAPABILITY_WORDS: Readonly<Record<CapabilityName, RegExp>> = {
+  'no-op': /no-op|空操作/,
+  'fast-backup': /fast log repair|快速修复/i,
+  'pre-vote': /pre-vote|预投票/,
+  'check-quorum': /CheckQuorum/,
+  transfer: /transfer|转移/i,
+  'read-index': /ReadIndex/,
+  'lease-reads': /lease|租约/,
+  snapshots: /snapshot|快照/,
+  sessions: /sessions|会话/,
+  learners: /learner|学习者/,
+  'joint-consensus': /joint|联合/,
+  'single-server': /single-server|one voter at a time|单服务器|只变更一个/,
+};
+
+it.each(Object.entries(CAPABILITY_WORDS))(
+  'A stop with %s names it, unless the scenario without it has the same stop',
+  (capability, pattern) => {
+    const [own = [], without = []] = ['with', 'without'].map(
+      (side) => scenarios.find(({ name }) => name === `${side}-${capability}`)?.all,
+    );
+    const texts = own
+      .filter(
+        ({ title }) => !without.some((stop) => textIn(stop.title, 'en') === textIn(title, 'en')),
+      )
+      .flatMap(({ title, why }) =>
+        ['en', 'zh'].map((language) => textIn(title, language) + textIn(why, language)),
+      );
+    expect(texts.length).toBeGreaterThan(0);
+    expect(texts.filter((text) => !pattern.test(text))).toEqual([]);
+  },
+);
 
 describe.each(scenarios)('The stops of $name', ({ document, all }) => {
   it('make claims that hold in the run', () => {

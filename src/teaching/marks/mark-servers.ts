@@ -19,10 +19,16 @@ export function beatOfServers(world: World, servers: readonly NodeId[], index?: 
     isBug: false,
     durationMs: 0,
   };
-  const messages = world.exchanges.flatMap(({ id, from, to, phase }) => {
-    const isBetweenThem = subjects.includes(from) && subjects.includes(to);
+  const isBetweenThem = ({ from, to }: Record<'from' | 'to', NodeId>): boolean =>
+    subjects.includes(from) && subjects.includes(to);
+  const inFlight = world.exchanges.flatMap(({ id, from, to, phase }) => {
     const isInFlight = phase === 'request' || phase === 'reply';
-    return isBetweenThem && isInFlight ? { exchange: id, leg: phase } : [];
+    return isBetweenThem({ from, to }) && isInFlight ? { exchange: id, leg: phase } : [];
   });
-  return { latest, events: [latest], subjects, messages, strikes: [] };
+  const justLost = world.event.facts.flatMap((fact) =>
+    fact.kind === 'message-lost' && isBetweenThem(fact)
+      ? { exchange: fact.exchange, leg: fact.leg }
+      : [],
+  );
+  return { latest, events: [latest], subjects, messages: [...justLost, ...inFlight], strikes: [] };
 }

@@ -7,7 +7,7 @@ import type { World } from '../../../core/simulation/world.js';
 import type { MessageId } from '../../../teaching/marks/mark-types.js';
 import type { Playhead } from '../../store/playhead.js';
 import type { FrameCallback } from '../../ui/frame-loop.js';
-import { stageMessagesOf, type StageMessage } from './messages-in-flight.js';
+import { stageMessagesOf, withLostMessages, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from './geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
 import { labelCandidates, type LabelReach } from './message-label-choice.js';
@@ -80,9 +80,12 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   let placedLabel: PlacedTravellingLabel | null = null;
   let label: (TravellingLabel & DrawnLabel) | null = null;
 
-  function syncMessages({ exchanges }: World, { minFlightMs, selected }: MessageView): void {
+  function syncMessages(
+    { exchanges }: World,
+    { minFlightMs, selected, ofBeat }: MessageView,
+  ): void {
     const previous = new Map(drawn.map((message) => [message.flight.key, message]));
-    const visible = stageMessagesOf(geometry, exchanges).filter(
+    const visible = stageMessagesOf(geometry, withLostMessages(exchanges, ofBeat)).filter(
       ({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs,
     );
     drawn = mergeAlikeMessages(visible, selected).map((flight) => {

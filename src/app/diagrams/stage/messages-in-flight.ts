@@ -1,4 +1,5 @@
 import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
+import type { MessageId } from '../../../teaching/marks/mark-types.js';
 import { findNodePlacement, type StageGeometry, type NodePlacement } from './geometry.js';
 import { GLYPH_EM_PX, messageGlyphOf, type MessageGlyph } from './message-glyphs.js';
 import { laneBetween, laneLength, type MessageLane } from './message-lanes.js';
@@ -41,6 +42,19 @@ export function glyphOnLane(
 /** A crashed server sends nothing. The caller's connection error only travels like a reply inside the simulation. */
 export function isConnectionError({ phase, reply }: Exchange): boolean {
   return phase === 'reply' && reply?.failure != null && reply.failure !== 'bad-answer';
+}
+
+/** The exchanges to draw. A lost message stays crossed out on its link for as long as the beat is about it. */
+export function withLostMessages(
+  exchanges: readonly Exchange[],
+  ofBeat: readonly MessageId[],
+): readonly Exchange[] {
+  return exchanges.map((exchange) => {
+    if (exchange.phase !== 'silent' || exchange.lost === null) return exchange;
+    const lostLeg = exchange.reply === null ? 'request' : 'reply';
+    const isOfBeat = ofBeat.some(({ exchange: id, leg }) => id === exchange.id && leg === lostLeg);
+    return isOfBeat ? { ...exchange, phase: lostLeg } : exchange;
+  });
 }
 
 /** Messages between nodes, the oldest first. If several wait at a frozen node, there is one for each sender. */

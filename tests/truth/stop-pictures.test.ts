@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest';
+import { withLostMessages } from '../../src/app/diagrams/stage/messages-in-flight.js';
+import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
+import { visibleBeat } from '../../src/app/store/beats.js';
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
+import { createRaftarium } from '../../src/app/store/store.js';
+import { createConsoleApi } from '../../src/app/store/console-api.js';
+import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';
+import { localizeText } from '../../src/i18n/localized-text.js';
+import type { Beat } from '../../src/teaching/marks/mark-types.js';
+import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+
+/** A stop as it looks when a link opens it. */
+interface StopPicture {
+  readonly place: string;
+  readonly text: string;
+  readonly beat: Beat | null;
+  readonly messages: readonly Exchange[];
+}
+
+const pictures: StopPicture[] = [];
+for (const name of SCENARIO_NAMES) {
+  const { stops = [], end } = loadScenario(name).subject ?? {};
+  if (end === undefined) continue;
+  const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+  openScenario(page, name);
+  for (const { at, title, why = '' } of [...stops, end]) {
+    await createConsoleApi(page).seek(at);
+    const state = page.store.getState();
+    const beat = visibleBeat(state);
+    pictures.push({
+      place: `${name} at ${at} ms`,
+      text: `${localizeText(title, 'en')} ${localizeText(why, 'en')}`,
+      beat,
+      messages: withLostMessages(state.moment.world.exchanges, beat?.messages ?? []).filter(
+        isInFlight,
+      ),
+    });
+  }
+}
+
+const hasMark = ({ beat }: StopPicture, kind: string): boolean =>
+  beat?.events.some(({ marks }) => marks.some((mark) => mark.kind === kind)) ?? false;
+
+describe('A stop that is opened directly', () => {
+  it.each<[string, RegExp, (picture: StopPicture) => boolean]>([
+    [
+      'a lost message',
+      /(heartbeat|reply|messages?)[^.,]* (is|are) lost|never gets the replies|requests reach nobody/,
+      ({ messages }) => messages.some(({ lost }) => lost !== null),
+    ],
+    [
+      'a lost reply',
+      /reply[^.,]* is lost|never gets the replies/,
+      ({ messages }) => messages.some(({ lost, phase }) => lost !== null && phase === 'reply'),
+    ],
+    [
+      'a message on its way',
+      /on (the|its) way|in flight|about to arrive|held up|S\d (sends|forwards) (?!no |a read)/,
+      ({ messages }) => messages.some(({ lost }) => lost === null),
+    ],
+    [
+      'an overwrite',
+      /S\d (deletes|overwrites)|(is|has) overwritten|are deleted/,
+      ({ beat }) => beat !== null && beat.strikes.length > 0,
+    ],
+    [
+      'a leader that steps down',
+      /S\d[^.]* steps down|makes S\d step down/,
+      (picture) => hasMark(picture, 'crown'),
+    ],
+  ])('shows %s if its text tells of one', (_, pattern, isShown) => {
+    const telling = pictures.filter(({ text }) => pattern.test(text));
+    expect(telling.length).toBeGreaterThan(0);
+    expect(telling.filter((picture) => !isShown(picture)).map(({ place }) => place)).toEqual([]);
+  });
+});
