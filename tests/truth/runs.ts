@@ -27,7 +27,7 @@ export interface NamedRun {
 const BUG_NAMES = Object.keys(BUG_EDITS) as readonly BugName[];
 
 /** A random number generator with a seed (mulberry32). */
-function createRandom(seed: number) {
+export function createRandom(seed: number) {
   let state = seed;
   const draw = () => {
     state = (state + 0x6d2b79f5) | 0;
@@ -72,7 +72,7 @@ function randomMembershipChange(
 }
 
 /** A random command or fault for a cluster in this state. */
-function randomCommand(world: World, random: Random): SimulationCommand {
+export function randomCommand(world: World, random: Random): SimulationCommand {
   const { servers, exchanges, nextExchangeId, capabilities } = world;
   const weightIfEnabled = (...names: CapabilityName[]) =>
     names.some((name) => capabilities.includes(name)) ? 14 : 0.5;

@@ -18,6 +18,10 @@ const BRIEF_FORMS = {
   'logs-ended': [],
   'later-log': ['last-term-rule'],
   'longer-log': ['log-length-rule'],
+  'counts-vote': ['counts-vote', 'count-rule'],
+  'hears-refusal': ['hears-refusal', 'count-rule'],
+  'counts-support': ['counts-support', 'support-rule'],
+  'hears-no-support': ['hears-no-support', 'support-rule'],
   'would-vote-because': ['pre-vote-rule'],
   'would-not-vote-term': ['denies-pre-vote', 'pre-vote-term-rule'],
   'would-not-vote-leads': ['denies-pre-vote'],
@@ -33,6 +37,8 @@ const BRIEF_FORMS = {
   'led-until-committed': ['removed-leader-rule'],
 
   // Logs
+  'sends-heartbeats': ['sends-heartbeats', 'heartbeat-rule'],
+  'accepts-heartbeat': ['accepts-heartbeat', 'heartbeat-rule'],
   'append-term-over': ['rejects-message'],
   'no-entry-there': ['rejects-message'],
   'other-term-there': ['rejects-message'],

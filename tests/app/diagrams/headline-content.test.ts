@@ -1,13 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { classifySituation } from '../../../src/teaching/explain/classify-cluster-situation.js';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { formatFactHeadline, formatSituationHeadline } from '../../../src/i18n/format-headlines.js';
+import { formatFactHeadline } from '../../../src/i18n/format-headlines.js';
 import { zh } from '../../../src/i18n/zh/words.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
-import { findLeader } from '../../../src/core/simulation/world.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
 import { isNotableEvent } from '../../../src/app/store/step-targets.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
@@ -20,17 +18,13 @@ const everyEventAt = (moment: Moment) => headlineForMoment(moment, en, moment.wo
 const step = (from: Moment) => playUntil(nextMoment(from), isNotableEvent);
 
 describe('The headline', () => {
-  it('always has a reason: the event’s cause or the cluster’s situation', () => {
+  it('has a reason at every event of an election and its heartbeats', () => {
     const run = new Run({ seed: 1, nodes: 3 });
     let moment = run.at(0, 0);
     for (let event = 0; event < 200; event++) {
       expect(everyEventAt(moment)).not.toMatchObject({ why: '' });
       moment = run.next(0, moment);
     }
-    const leader = findLeader(moment.world)?.node;
-    expect(everyEventAt(moment)).toMatchObject({
-      why: `${leader?.id} leads term ${leader?.currentTerm}.`,
-    });
   });
 
   it('gives the reason for a commit before the reply to the client', () => {
@@ -115,8 +109,5 @@ describe('The headline', () => {
     const { title } = formatFactHeadline(words.facts, fact);
     const headline = headlineForMoment(tip, words);
     expect(headline.title).toBe(words.headline.several(title, ['S3', 'S4']));
-    expect(headline.why?.replace(/。$/, '')).toBe(
-      formatSituationHeadline(words.facts, classifySituation(tip.world)).title,
-    );
   });
 });

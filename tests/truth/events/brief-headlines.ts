@@ -57,6 +57,12 @@ export const briefClaims: readonly Claim[] = [
     (scene, { node, candidate }) =>
       !isCandidateBehind(scene) && scene.is(node).votedFor === candidate,
   ),
+  claim('count-rule', (scene) => scene.received('/request_vote', 'reply') !== null),
+  claim('support-rule', (scene) => scene.received('/pre_vote', 'reply') !== null),
+  claim(
+    'heartbeat-rule',
+    (scene, { node }) => scene.is(node).leadership !== null || append(scene).entries.length === 0,
+  ),
   claim('pre-vote-rule', (scene, values) => !wasLeader(scene, values) && !isCandidateBehind(scene)),
   claim(
     'pre-vote-term-rule',

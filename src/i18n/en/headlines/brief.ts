@@ -7,6 +7,8 @@ export const enBriefHeadlines = {
   'leader-steps-down': '{node} steps down.',
   'vote-rule':
     'A server has one vote per term, and only for a log at least as up to date as its own.',
+  'count-rule': 'To win, a candidate must get votes from a majority.',
+  'support-rule': 'A server may start the election only once a majority has said yes.',
   'pre-vote-rule':
     'A server may say yes only if it hears from no leader, and the candidate’s log is up to date.',
   'pre-vote-term-rule': 'A pre-vote must be for a term that the voter has not reached yet.',
@@ -26,6 +28,7 @@ export const enBriefHeadlines = {
   'hears-nothing-new': '{node} learns nothing new from {follower}’s reply.',
   'commits-entry': '{node} commits entry {to}.',
   'commits-up-to': '{node} commits up to entry {to}.',
+  'heartbeat-rule': 'Heartbeats tell the followers that their leader is still alive.',
   'match-rule':
     'A follower accepts a message only if it has the entry that the message follows on from.',
   'first-entry-rule': 'At the start of the log, there is no earlier entry that must match.',
