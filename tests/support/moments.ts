@@ -4,8 +4,6 @@ import {
   nextMoment,
   type Moment,
 } from '../../src/core/history/moment.js';
-import type { TimelineEventMark, RunTimeline } from '../../src/core/history/timeline.js';
-import { TIMELINE_MARK_KINDS, type TimelineMarkKind } from '../../src/core/history/fact-traits.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { findLeader, nextEventAt } from '../../src/core/simulation/world.js';
 
@@ -33,12 +31,4 @@ export function playFor(moment: Moment, ms: number): Moment {
 /** Carries out a user's command now. */
 export function applyUserCommand(moment: Moment, command: SimulationCommand): Moment {
   return momentAfterCommand(moment, { at: moment.world.time, command });
-}
-
-/** The marks of one kind on a timeline. */
-export function marksOf(
-  { marks }: RunTimeline,
-  kind: TimelineMarkKind,
-): readonly TimelineEventMark[] {
-  return [...(marks[TIMELINE_MARK_KINDS.indexOf(kind)] ?? [])];
 }

@@ -2,7 +2,7 @@ import type { Candidacy, LeaderVolatileState, NodeId, RaftNode } from '../raft/n
 import type { Exchange } from '../simulation/exchange.js';
 import type { Fact, FactOfKind } from '../simulation/facts.js';
 
-/** Everything that the timeline, the list of events and the explanations need to know about a fact. */
+/** Everything that the headline, the Story, the timeline and the explanations need to know about a fact. */
 interface FactTraits {
   /**
    * Its importance for a viewer. 0 if it changes nothing or follows from another fact of the event. Null if it is
@@ -10,8 +10,10 @@ interface FactTraits {
    */
   readonly priority: number | null;
   readonly topic: FactTopic;
-  /** Its mark on the timeline. */
-  readonly mark: TimelineMarkKind | null;
+  /** Its kind in the Story and on the timeline; null if it is not a main event. */
+  readonly story: StoryEventKind | null;
+  /** Its part in the headline of a playing run; null if it neither opens nor advances an episode. */
+  readonly episode: EpisodePart | null;
   /** The entries that it is about. For a rejection, that is the index of the missing or conflicting entry. */
   readonly entries: NodeEntryRange | null;
   /** Its purposes in an explanation. */
@@ -21,15 +23,34 @@ interface FactTraits {
 /** The category by which the list of events is filtered. */
 export type FactTopic = 'elections' | 'log' | 'clients' | 'faults';
 
-export const TIMELINE_MARK_KINDS = [
-  'request',
-  'commit',
-  'election',
-  'crash',
-  'restart',
-  'cut',
-] as const;
-export type TimelineMarkKind = (typeof TIMELINE_MARK_KINDS)[number];
+export type StoryEventKind =
+  | 'request'
+  | 'store'
+  | 'catch-up'
+  | 'commit'
+  | 'snapshot'
+  | 'election'
+  | 'elected'
+  | 'step-down'
+  | 'crash'
+  | 'restart'
+  | 'freeze'
+  | 'resume'
+  /** The page has lost contact with a real server, which may still be running. */
+  | 'unreachable'
+  | 'cut'
+  | 'heal'
+  | 'other';
+
+export type EpisodePart =
+  /** Something that is done to the cluster. */
+  | 'action'
+  /** An action is refused, or given up. */
+  | 'refusal'
+  /** A leader takes a request, or stops taking them. */
+  | 'progress'
+  /** A win, a commit or a served read. */
+  | 'result';
 
 /** Entries in a node's log, by their first and last index. */
 export interface NodeEntryRange {
@@ -49,6 +70,8 @@ export type FactPurpose =
   | `sends ${Exchange['path']}`
   /** Explains the value of this field. If several facts of an event do, the last one counts. */
   | `sets ${ExplainableField}`
+  /** Follows from any client's request, so the clock does not wait for it while requests are automatic. */
+  | 'serves clients'
   /** Has a sentence, but is too frequent for a step to stop at it. */
   | 'passes'
   /** Happens again with each heartbeat or retry, as long as nothing else changes. The list of events then counts it. */
@@ -70,8 +93,8 @@ type Row<F extends Fact> = Pick<FactTraits, 'does'> & {
   readonly [T in Exclude<keyof FactTraits, 'does'>]: FactTraits[T] | ((fact: F) => FactTraits[T]);
 };
 
-/** Most facts have no mark, no entries and no purpose in an explanation. */
-const defaults = { mark: null, entries: null, does: [] } as const;
+/** `priority`, `story` and `episode` have no default, so that each new fact needs a decision. */
+const defaults = { entries: null, does: [] } as const;
 const election = { ...defaults, topic: 'elections' } as const;
 const log = { ...defaults, topic: 'log' } as const;
 const client = { ...defaults, topic: 'clients' } as const;
@@ -81,21 +104,24 @@ const minorFault = { ...fault, priority: 2 } as const;
 /** A change that affects a whole process or the cluster. */
 const majorFault = { ...fault, priority: 11 } as const;
 
-const FAULT_MARKS = {
-  pause: null,
-  resume: null,
+const STORY_BY_LIVE_FAULT = {
+  pause: 'freeze',
+  resume: 'resume',
   cut: 'cut',
-  heal: null,
+  heal: 'heal',
   stop: 'crash',
   start: 'restart',
 } as const;
+
+const STORY_BY_CONTACT = { first: null, again: 'resume', restarted: 'restart' } as const;
 
 /** The traits of each kind of fact. A missing kind fails the type check. */
 const TRAITS = {
   'election-started': {
     ...election,
+    story: 'election',
+    episode: null,
     priority: 8,
-    mark: 'election',
     does: [
       'sends /request_vote',
       'sets currentTerm',
@@ -106,23 +132,37 @@ const TRAITS = {
   },
   'votes-requested-again': {
     ...election,
+    story: null,
+    episode: null,
     priority: 4,
     does: ['sends /request_vote', 'sends /pre_vote', 'recurs'],
   },
   'vote-granted': {
     ...election,
+    story: null,
+    episode: null,
     priority: 6,
     does: ['decides', 'sets votedFor', 'sets electionTimer'],
   },
   'vote-refused': {
     ...election,
+    story: null,
+    episode: null,
     priority: 7,
     entries: comparedLastEntry,
     does: ['decides', 'recurs'],
   },
-  'vote-counted': { ...election, priority: voteCountPriority, does: ['reacts', 'sets granted'] },
+  'vote-counted': {
+    ...election,
+    story: null,
+    episode: null,
+    priority: voteCountPriority,
+    does: ['reacts', 'sets granted'],
+  },
   'became-leader': {
     ...election,
+    story: 'elected',
+    episode: 'result',
     priority: 11,
     does: [
       'reacts',
@@ -135,62 +175,105 @@ const TRAITS = {
   },
   'term-adopted': {
     ...election,
+    story: ({ role }) => (role === 'leader' ? 'step-down' : null),
+    episode: null,
     // A leader that steps down matters more than its next step as a follower.
     priority: ({ role }) => ({ follower: 0, candidate: 3, leader: 11 })[role],
     does: ['reacts', 'sets currentTerm', 'sets electionTimer'],
   },
   'leader-recognised': {
     ...election,
+    story: null,
+    episode: null,
     priority: 3,
     does: ['sets leaderId', 'sets electionTimer', 'sets leaderHeardAt'],
   },
   'reply-ignored': {
     ...election,
+    story: null,
+    episode: null,
     priority: ({ reason }) => (reason === 'older-term' ? 3 : 1),
     does: ['reacts', 'passes', 'recurs'],
   },
-  'timed-out-by-hand': { ...election, priority: 1 },
-  'timers-met': { ...election, priority: 2 },
-  'timers-spread': { ...election, priority: 2 },
+  'timed-out-by-hand': { ...election, story: null, episode: 'action', priority: 1 },
+  'timers-met': { ...election, story: null, episode: 'action', priority: 2 },
+  'timers-spread': { ...election, story: null, episode: 'action', priority: 2 },
 
   // Pre-vote, CheckQuorum and leadership transfer
   'pre-vote-started': {
     ...election,
+    story: null,
+    episode: null,
     priority: 7,
     does: ['sends /pre_vote', 'sets candidacy', 'sets electionTimer'],
   },
-  'pre-vote-granted': { ...election, priority: 5, does: ['decides'] },
-  'pre-vote-refused': { ...election, priority: 6, entries: comparedLastEntry, does: ['decides'] },
+  'pre-vote-granted': { ...election, story: null, episode: null, priority: 5, does: ['decides'] },
+  'pre-vote-refused': {
+    ...election,
+    story: null,
+    episode: null,
+    priority: 6,
+    entries: comparedLastEntry,
+    does: ['decides'],
+  },
   'pre-vote-counted': {
     ...election,
+    story: null,
+    episode: null,
     priority: voteCountPriority,
     does: ['reacts', 'sets granted'],
   },
   'stepped-down': {
     ...election,
+    story: 'step-down',
+    episode: 'progress',
     priority: 11,
     does: ['answers', 'sets leaderId', 'sets electionTimer'],
   },
-  'transfer-by-hand': { ...election, priority: 1 },
-  'transfer-started': { ...election, priority: 9, does: ['sends /append_entries'] },
-  'timeout-now-sent': { ...election, priority: 8, does: ['reacts', 'sends /timeout_now'] },
-  'timeout-now-ignored': { ...election, priority: 4, does: ['decides'] },
-  'transfer-given-up': { ...election, priority: 8 },
+  'transfer-by-hand': { ...election, story: null, episode: 'action', priority: 1 },
+  'transfer-started': {
+    ...election,
+    story: 'other',
+    episode: 'progress',
+    priority: 9,
+    does: ['sends /append_entries'],
+  },
+  'timeout-now-sent': {
+    ...election,
+    story: null,
+    episode: null,
+    priority: 8,
+    does: ['reacts', 'sends /timeout_now'],
+  },
+  'timeout-now-ignored': {
+    ...election,
+    story: null,
+    episode: null,
+    priority: 4,
+    does: ['decides'],
+  },
+  'transfer-given-up': { ...election, story: 'other', episode: 'refusal', priority: 8 },
 
   'append-refused': {
     ...log,
+    story: null,
+    episode: null,
     priority: 7,
     entries: (fact) => ('prevLogIndex' in fact ? singleEntry(fact.node, fact.prevLogIndex) : null),
     does: ['decides', 'sets electionTimer', 'sets leaderHeardAt', 'recurs'],
   },
   'entries-deleted': {
     ...log,
+    story: 'other',
+    episode: null,
     priority: 7,
     entries: ({ node, from, to }) => ({ node, from, to }),
     does: ['sets log'],
   },
   'append-accepted': {
     ...log,
+    story: ({ stored }) => (stored > 0 ? 'store' : null),
+    episode: null,
     // As high as a learned commit, which comes later in the same event.
     priority: ({ stored, despite }) => {
       if (stored > 0) return 6;
@@ -198,17 +281,27 @@ const TRAITS = {
     },
     entries: ({ node, from, stored }) =>
       stored === 0 ? null : { node, from, to: from + stored - 1 },
-    does: ['decides', 'sets log', 'sets electionTimer', 'sets leaderHeardAt'],
+    does: ['decides', 'sets log', 'sets electionTimer', 'sets leaderHeardAt', 'serves clients'],
   },
-  'heartbeat-sent': { ...log, priority: null, does: ['sends /append_entries'] },
+  'heartbeat-sent': {
+    ...log,
+    story: null,
+    episode: null,
+    priority: null,
+    does: ['sends /append_entries'],
+  },
   'entry-stored': {
     ...log,
+    story: null,
+    episode: 'progress',
     priority: 7,
     entries: entryAtIndex,
-    does: ['decides', 'sends /append_entries', 'sets log'],
+    does: ['decides', 'sends /append_entries', 'sets log', 'serves clients'],
   },
   'append-acknowledged': {
     ...log,
+    story: null,
+    episode: null,
     priority: null,
     entries: ({ follower, before, matchIndex }) =>
       matchIndex === before ? null : { node: follower, from: before + 1, to: matchIndex },
@@ -216,62 +309,124 @@ const TRAITS = {
   },
   'next-index-lowered': {
     ...log,
+    story: null,
+    episode: null,
     priority: 4,
     does: ['reacts', 'sends /append_entries', 'sets nextIndex', 'recurs'],
   },
   committed: {
     ...log,
+    story: 'commit',
+    episode: 'result',
     priority: 9,
-    mark: 'commit',
     entries: entriesAfter,
-    does: ['reacts', 'answers', 'sets commitIndex'],
+    does: ['reacts', 'answers', 'sets commitIndex', 'serves clients'],
   },
-  'commit-withheld': { ...log, priority: 9, entries: entryAtIndex },
+  'commit-withheld': { ...log, story: null, episode: null, priority: 9, entries: entryAtIndex },
   'commit-learned': {
     ...log,
+    story: null,
+    episode: null,
     priority: 6,
     entries: entriesAfter,
-    does: ['answers', 'sets commitIndex'],
+    does: ['answers', 'sets commitIndex', 'serves clients'],
   },
-  applied: { ...log, priority: null, entries: entriesAfter },
+  applied: { ...log, story: null, episode: null, priority: null, entries: entriesAfter },
 
-  'client-asked': { ...client, priority: 1, mark: 'request' },
-  'client-forwarded': { ...client, priority: 6, does: ['sends /request'] },
+  'client-asked': {
+    ...client,
+    story: 'request',
+    episode: 'action',
+    priority: 1,
+    does: ['serves clients'],
+  },
+  'client-forwarded': {
+    ...client,
+    story: null,
+    episode: null,
+    priority: 6,
+    does: ['sends /request', 'serves clients'],
+  },
   'client-answered': {
     ...client,
+    story: null,
+    episode: null,
     priority: ({ answer }) => {
       // A success only repeats what the commit said.
       if ('index' in answer) return 0;
       // This follows from stepping down or installing a snapshot.
       return 'error' in answer && answer.error === 'outcome-unknown' ? 8 : 10;
     },
-    does: ['reacts'],
+    does: ['reacts', 'serves clients'],
   },
-  'read-taken': { ...client, priority: 7, does: ['decides', 'sends /append_entries'] },
-  'read-waits': { ...client, priority: 7, does: ['decides', 'sends /append_entries'] },
-  'read-confirmed': { ...client, priority: 8, does: ['reacts', 'answers'] },
-  'read-by-lease': { ...client, priority: 8, does: ['decides', 'answers'] },
-  'read-locally': { ...client, priority: 8, does: ['decides', 'answers'] },
-  'not-leader': { ...client, priority: 0, does: ['decides'] },
-  'stream-set': { ...client, priority: 2 },
+  'read-taken': {
+    ...client,
+    story: null,
+    episode: 'progress',
+    priority: 7,
+    does: ['decides', 'sends /append_entries'],
+  },
+  'read-waits': {
+    ...client,
+    story: null,
+    episode: 'progress',
+    priority: 7,
+    does: ['decides', 'sends /append_entries'],
+  },
+  'read-confirmed': {
+    ...client,
+    story: null,
+    episode: 'result',
+    priority: 8,
+    does: ['reacts', 'answers'],
+  },
+  'read-by-lease': {
+    ...client,
+    story: null,
+    episode: 'result',
+    priority: 8,
+    does: ['decides', 'answers'],
+  },
+  'read-locally': {
+    ...client,
+    story: null,
+    episode: 'result',
+    priority: 8,
+    does: ['decides', 'answers'],
+  },
+  'not-leader': { ...client, story: null, episode: null, priority: 0, does: ['decides'] },
+  'stream-set': { ...client, story: 'other', episode: 'action', priority: 2 },
 
   // Snapshots and sessions
-  'compact-by-hand': { ...log, priority: 1 },
-  'snapshot-taken': { ...log, priority: 8, entries: lastSnapshotEntry, does: ['sets snapshot'] },
+  'compact-by-hand': { ...log, story: null, episode: 'action', priority: 1 },
+  'snapshot-taken': {
+    ...log,
+    story: 'snapshot',
+    episode: null,
+    priority: 8,
+    entries: lastSnapshotEntry,
+    does: ['sets snapshot'],
+  },
   'snapshot-sent': {
     ...log,
+    story: null,
+    episode: null,
     priority: 8,
     entries: lastSnapshotEntry,
     does: ['reacts', 'sends /install_snapshot'],
   },
-  'snapshot-refused': { ...log, priority: 7, does: ['decides'] },
+  'snapshot-refused': { ...log, story: null, episode: null, priority: 7, does: ['decides'] },
   'snapshot-ignored': {
     ...log,
+    story: null,
+    episode: null,
     priority: 7,
     does: ['decides', 'sets electionTimer', 'sets leaderHeardAt'],
   },
   'snapshot-installed': {
     ...log,
+    story: 'other',
+    episode: null,
     priority: 9,
     entries: lastSnapshotEntry,
     does: [
@@ -286,66 +441,114 @@ const TRAITS = {
   },
   'snapshot-acknowledged': {
     ...log,
+    story: null,
+    episode: null,
     priority: 3,
     does: ['reacts', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex'],
   },
-  'client-registered': { ...client, priority: 3, entries: entryAtIndex },
-  'duplicate-skipped': { ...client, priority: 10, entries: entryAtIndex },
+  'client-registered': {
+    ...client,
+    story: null,
+    episode: null,
+    priority: 3,
+    entries: entryAtIndex,
+  },
+  'duplicate-skipped': {
+    ...client,
+    story: 'other',
+    episode: null,
+    priority: 10,
+    entries: entryAtIndex,
+  },
 
   // Members
-  'reconfigure-by-hand': { ...log, priority: 1 },
+  'reconfigure-by-hand': { ...log, story: null, episode: 'action', priority: 1 },
   configured: {
     ...log,
+    story: ({ how }) => (how === 'received' ? null : 'other'),
+    episode: null,
     priority: ({ how }) => (how === 'received' ? 7 : 10),
     entries: ({ node, index }) => (index > 0 ? singleEntry(node, index) : null),
     does: ['sets configuration'],
   },
-  'configuration-refused': { ...log, priority: 11 },
-  'catch-up-started': { ...log, priority: 10 },
-  'caught-up': { ...log, priority: 11 },
-  'catch-up-failed': { ...log, priority: 10 },
+  'configuration-refused': { ...log, story: 'other', episode: 'refusal', priority: 11 },
+  'catch-up-started': { ...log, story: 'other', episode: null, priority: 10 },
+  'caught-up': { ...log, story: 'other', episode: null, priority: 11 },
+  'catch-up-failed': { ...log, story: 'other', episode: 'refusal', priority: 10 },
 
   // Processes
-  panicked: { ...fault, priority: 12, mark: 'crash', does: ['decides', 'answers', 'sets status'] },
-  killed: { ...majorFault, mark: 'crash', does: ['answers', 'sets status'] },
-  wiped: { ...majorFault, mark: 'crash', does: ['sets status'] },
-  restarted: { ...majorFault, mark: 'restart', does: ['sets status', 'sets electionTimer'] },
-  frozen: { ...majorFault, does: ['sets status'] },
-  thawed: { ...majorFault, does: ['sets status'] },
-  'lines-edited': majorFault,
-  'mistake-set': majorFault,
-  'cluster-begun': majorFault,
-  'command-refused': majorFault,
-  'clock-set': minorFault,
-  'beat-by-hand': { ...fault, priority: 1 },
-  'sent-by-hand': minorFault,
+  panicked: {
+    ...fault,
+    story: 'crash',
+    episode: 'action',
+    priority: 12,
+    does: ['decides', 'answers', 'sets status'],
+  },
+  killed: { ...majorFault, story: 'crash', episode: 'action', does: ['answers', 'sets status'] },
+  wiped: { ...majorFault, story: 'crash', episode: 'action', does: ['sets status'] },
+  restarted: {
+    ...majorFault,
+    story: 'restart',
+    episode: 'action',
+    does: ['sets status', 'sets electionTimer'],
+  },
+  frozen: { ...majorFault, story: 'freeze', episode: 'action', does: ['sets status'] },
+  thawed: { ...majorFault, story: 'resume', episode: 'action', does: ['sets status'] },
+  'lines-edited': { ...majorFault, story: 'other', episode: 'action' },
+  'mistake-set': { ...majorFault, story: 'other', episode: 'action' },
+  'cluster-begun': { ...majorFault, story: 'other', episode: 'action' },
+  'command-refused': { ...majorFault, story: null, episode: 'refusal', does: ['serves clients'] },
+  'clock-set': { ...minorFault, story: 'other', episode: 'action' },
+  'beat-by-hand': { ...fault, story: null, episode: 'action', priority: 1 },
+  'sent-by-hand': { ...minorFault, story: null, episode: 'action' },
 
   // The network
-  'link-cut': { ...minorFault, mark: 'cut', does: ['sets cuts'] },
-  partitioned: { ...minorFault, mark: 'cut', does: ['sets cuts'] },
-  'link-healed': { ...minorFault, does: ['sets cuts'] },
-  'network-healed': { ...minorFault, does: ['sets cuts'] },
-  'link-set': minorFault,
-  'settings-changed': minorFault,
-  'weather-set': minorFault,
-  'message-dropped': minorFault,
-  'message-delayed': minorFault,
-  'message-duplicated': minorFault,
-  'message-delivered': minorFault,
-  'message-held': { ...minorFault, does: ['passes', 'recurs'] },
+  'link-cut': { ...minorFault, story: 'cut', episode: 'action', does: ['sets cuts'] },
+  partitioned: {
+    ...minorFault,
+    story: ({ groups }) => (groups.length > 1 ? 'cut' : 'heal'),
+    episode: 'action',
+    does: ['sets cuts'],
+  },
+  'link-healed': { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
+  'network-healed': { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
+  'link-set': { ...minorFault, story: 'other', episode: 'action' },
+  'settings-changed': { ...minorFault, story: 'other', episode: 'action' },
+  'weather-set': { ...minorFault, story: 'other', episode: 'action' },
+  'message-dropped': { ...minorFault, story: 'other', episode: 'action' },
+  'message-delayed': { ...minorFault, story: 'other', episode: 'action' },
+  'message-duplicated': { ...minorFault, story: 'other', episode: 'action' },
+  'message-delivered': { ...minorFault, story: null, episode: 'action' },
+  'message-held': { ...minorFault, story: null, episode: null, does: ['passes', 'recurs'] },
   'message-lost': {
     ...fault,
+    story: null,
+    episode: null,
     // The cut itself was reported. Its lost messages would hide everything else.
     priority: ({ loss }) => (loss === 'cut' ? 0 : 4),
     does: ['decides', 'reacts', 'passes', 'recurs'],
   },
-  'call-refused': { ...fault, priority: 4, does: ['decides', 'passes', 'recurs'] },
-  'call-failed': { ...fault, priority: 0, does: ['reacts', 'recurs'] },
+  'call-refused': {
+    ...fault,
+    story: null,
+    episode: null,
+    priority: 4,
+    does: ['decides', 'passes', 'recurs'],
+  },
+  'call-failed': { ...fault, story: null, episode: null, priority: 0, does: ['reacts', 'recurs'] },
 
   // Real processes
-  'node-seen': { ...majorFault, mark: ({ how }) => (how === 'restarted' ? 'restart' : null) },
-  'node-out-of-reach': majorFault,
-  'fault-used': { ...majorFault, mark: (fact) => FAULT_MARKS[fact.fault] },
+  'node-seen': {
+    ...majorFault,
+    story: ({ how }) => STORY_BY_CONTACT[how],
+    episode: ({ how }) => (how === 'first' ? null : 'action'),
+  },
+  'node-out-of-reach': { ...majorFault, story: 'unreachable', episode: 'action' },
+  'fault-used': {
+    ...majorFault,
+    story: (fact) => STORY_BY_LIVE_FAULT[fact.fault],
+    episode: 'action',
+  },
 } as const satisfies { readonly [K in Kind]: Row<FactOfKind<K>> };
 
 /** A counted vote is only worth showing if it leaves the candidate with one of two majorities. */

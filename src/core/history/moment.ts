@@ -9,12 +9,7 @@ import { applyUserCommand } from '../simulation/apply-command.js';
 import type { TimedCommand } from '../simulation/command.js';
 import type { Fact } from '../simulation/facts.js';
 import { startsNewCluster, createWorld, type Origin, type World } from '../simulation/world.js';
-import {
-  createTimeline,
-  withUpdatedLanes,
-  withTimelineMark,
-  type RunTimeline,
-} from './timeline.js';
+import { createTimeline, withUpdatedLanes, type RunTimeline } from './timeline.js';
 import { withReplication, type CommitHistory } from './commit-history.js';
 import { factTrait } from './fact-traits.js';
 import { addFactToVoteHistory, type VoteHistory } from './vote-history.js';
@@ -40,6 +35,8 @@ export interface Moment {
   readonly feed: PersistentList<TimedFact>;
   /** Successful replies to clients, which the feed leaves out. */
   readonly answers: PersistentList<TimedFact>;
+  /** The number of clients' requests so far. */
+  readonly requestCount: number;
   /** The open exchanges that were duplicated on purpose, and their copies. */
   readonly duplicated: readonly number[];
 }
@@ -60,6 +57,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     timeline: createTimeline(world),
     feed: PersistentList.empty,
     answers: PersistentList.empty,
+    requestCount: 0,
     duplicated: [],
   };
 }
@@ -88,7 +86,7 @@ export function momentFromWorldAndSafety(
   world: World,
   safety: SafetyCheckerState,
 ): Moment {
-  let { votes, timeline, feed, answers } = moment;
+  let { votes, timeline, feed, answers, requestCount } = moment;
   if (startsNewCluster(world)) votes = PersistentList.empty;
   const { event } = world;
   const isDuplicated = event.kind === 'message' && moment.duplicated.includes(event.exchange.id);
@@ -100,10 +98,9 @@ export function momentFromWorldAndSafety(
     if (factTrait(fact, 'topic') === 'elections')
       votes = addFactToVoteHistory(votes, fact, world.time, world);
     const timedFact = toTimedFact(world, fact, isDuplicated);
-    if (priority > 0) {
-      feed = feed.append(timedFact);
-      timeline = withTimelineMark(timeline, factTrait(fact, 'mark'), world);
-    } else if (fact.kind === 'client-answered') answers = answers.append(timedFact);
+    if (fact.kind === 'client-asked') requestCount++;
+    if (priority > 0) feed = feed.append(timedFact);
+    else if (fact.kind === 'client-answered') answers = answers.append(timedFact);
   }
   const lastFact = event.facts.at(-1);
   const isUnlistedDuplicate = isDuplicated && feed === moment.feed;
@@ -115,7 +112,7 @@ export function momentFromWorldAndSafety(
     ? withReplication(PersistentList.empty, null, world)
     : withReplication(moment.commits, moment.world, world);
   const duplicated = duplicatedExchanges(moment, world);
-  return { world, safety, votes, commits, timeline, feed, answers, duplicated };
+  return { world, safety, votes, commits, timeline, feed, answers, requestCount, duplicated };
 }
 
 /** Random faults duplicate too many messages to follow each one. */

@@ -9,7 +9,6 @@ import {
   type RoleOrStatus,
 } from '../server/raft-server.js';
 import { findAllLeaders, startsNewCluster, type World } from '../simulation/world.js';
-import { TIMELINE_MARK_KINDS, type TimelineMarkKind } from './fact-traits.js';
 
 /** A period in which a node kept its term and role. It lasts until the next one in its lane. */
 export interface RolePeriod {
@@ -26,25 +25,16 @@ export interface TermPeriod {
   readonly leader: NodeId | null;
 }
 
-export interface TimelineEventMark {
-  readonly at: number;
-  /** The number of its event, which can be opened. */
-  readonly event: number;
-}
-
-/** An overview of a run: a lane for each node, the terms of the whole cluster, and marks for notable events. */
+/** An overview of a run: a lane for each node, and the terms of the whole cluster. */
 export interface RunTimeline {
   readonly lanes: readonly PersistentList<RolePeriod>[];
   readonly termPeriods: PersistentList<TermPeriod>;
-  /** Separate lists in the order of `TIMELINE_MARK_KINDS`, so that frequent marks don't hide rare ones. */
-  readonly marks: readonly PersistentList<TimelineEventMark>[];
 }
 
 export function createTimeline(world: World): RunTimeline {
   const empty: RunTimeline = {
     lanes: world.servers.map(() => PersistentList.empty),
     termPeriods: PersistentList.of([{ from: 0, term: 0, leader: null }]),
-    marks: TIMELINE_MARK_KINDS.map(() => PersistentList.empty),
   };
   return withUpdatedLanes(empty, world);
 }
@@ -56,19 +46,6 @@ export function withUpdatedLanes(timeline: RunTimeline, world: World): RunTimeli
   return lanes === timeline.lanes
     ? timeline
     : { ...timeline, lanes, termPeriods: extendTermPeriods(timeline.termPeriods, world) };
-}
-
-/** Adds a mark for this event, unless its kind is null. */
-export function withTimelineMark(
-  timeline: RunTimeline,
-  kind: TimelineMarkKind | null,
-  world: World,
-): RunTimeline {
-  if (kind === null) return timeline;
-  const marks = timeline.marks.slice();
-  const row = TIMELINE_MARK_KINDS.indexOf(kind);
-  marks[row] = (marks[row] ?? PersistentList.empty).append({ at: world.time, event: world.events });
-  return { ...timeline, marks };
 }
 
 function extendLanes(lanes: RunTimeline['lanes'], world: World): RunTimeline['lanes'] {

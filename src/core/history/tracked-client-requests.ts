@@ -11,7 +11,6 @@ import {
 import { rulesOf } from '../simulation/world.js';
 import type { Moment, TimedFact } from './moment.js';
 import { isStaleRead } from './stale-reads.js';
-import { TIMELINE_MARK_KINDS } from './fact-traits.js';
 
 /** A client of the cluster, with its request and the result so far. */
 export interface TrackedClientRequest {
@@ -58,7 +57,7 @@ export function visibleClientRequests(
   moment: Moment,
   visibleMs: number = VISIBLE_AFTER_REPLY_MS,
 ): readonly TrackedClientRequest[] {
-  const { world, feed, answers, timeline } = moment;
+  const { world, feed, answers, requestCount } = moment;
   const calls = world.exchanges.filter(({ from }) => from === CLIENT_SENDER_ID);
   const open = new Set(calls.map(({ id }) => id));
   const since = calls.reduce(
@@ -67,11 +66,8 @@ export function visibleClientRequests(
   );
   const facts = factsSince(feed, since);
   const recentRequests = facts.filter(({ fact }) => fact.kind === 'client-asked').length;
-  const earlierRequests =
-    (timeline.marks[TIMELINE_MARK_KINDS.indexOf('request')]?.length ?? recentRequests) -
-    recentRequests;
   const all = [...facts, ...factsSince(answers, since)].toSorted((a, b) => a.event - b.event);
-  return buildClientCalls(all, earlierRequests, moment)
+  return buildClientCalls(all, requestCount - recentRequests, moment)
     .map((client) => ({ ...client, end: open.has(client.call) ? null : resultOf(client) }))
     .filter(({ end }) => end === null || world.time - end.at < visibleMs);
 }

@@ -179,6 +179,8 @@ function dispatchCommand(
       return setEdits(world, draft, command.edits);
     case 'mistake':
       return setBug(world, draft, command);
+    default:
+      command satisfies never;
   }
 }
 

@@ -1,3 +1,4 @@
+import { crashedNodeOf } from '../../core/history/fault-facts.js';
 import {
   configurationOf,
   hasFixedMembers,
@@ -152,7 +153,7 @@ function mainActionOf(
   ownFacts: readonly Fact[],
 ): Action | null {
   const kinds = new Set(ownFacts.map(({ kind }) => kind));
-  if (kinds.has('killed') || kinds.has('wiped')) return { ev: 'stop' };
+  if (ownFacts.some((fact) => crashedNodeOf(fact) === id)) return { ev: 'stop' };
   if (kinds.has('restarted')) return { ev: 'start' };
   const due = arrivingExchange(before, world);
   const current = findServer(world, id)?.node;

@@ -1,3 +1,4 @@
+import { crashedNodeOf } from '../../core/history/fault-facts.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { isInFlight, type Exchange } from '../../core/simulation/exchange.js';
 import { findServer, type World } from '../../core/simulation/world.js';
@@ -26,8 +27,6 @@ export function crashedSendersOfEntries(world: World): readonly NodeId[] {
 
 /** The one among them that crashed in the world's last event, or null. */
 export function justCrashedSender(world: World): NodeId | null {
-  const crash = world.event.facts.find((fact) => fact.kind === 'killed');
-  return crash !== undefined && crashedSendersOfEntries(world).includes(crash.node)
-    ? crash.node
-    : null;
+  const crashed = world.event.facts.flatMap((fact) => crashedNodeOf(fact) ?? []);
+  return crashed.find((id) => crashedSendersOfEntries(world).includes(id)) ?? null;
 }

@@ -4,7 +4,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { findPartitionGroups } from '../../core/simulation/partition-groups.js';
 import type { World } from '../../core/simulation/world.js';
 import type { Moment } from '../../core/history/moment.js';
-import { hasFactPurpose } from '../../core/history/fact-traits.js';
+import { factTrait, hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { Branch, RunSource } from '../../core/history/run-source.js';
 
 /** One message: a request or a reply. Times in ms. */
@@ -235,6 +235,9 @@ function timerResetCauseOf(facts: readonly Fact[], node: NodeId): TimerResetCaus
 }
 
 function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeNodeEvent | null {
+  const kind = factTrait(fact, 'story');
+  if ((kind === 'crash' || kind === 'restart') && 'node' in fact && fact.node !== null)
+    return { at, event, node: fact.node, kind };
   switch (fact.kind) {
     case 'election-started':
       return { at, event, node: fact.node, kind: 'election', term: fact.term };
@@ -262,14 +265,6 @@ function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeN
       return { at, event, node: fact.node, kind: 'duplicate', index: fact.index };
     case 'configured':
       return { at, event, node: fact.node, kind: 'members' };
-    case 'killed':
-    case 'wiped':
-    case 'panicked':
-      return { at, event, node: fact.node, kind: 'crash' };
-    case 'restarted':
-      return { at, event, node: fact.node, kind: 'restart' };
-    case 'node-seen':
-      return fact.how === 'restarted' ? { at, event, node: fact.node, kind: 'restart' } : null;
     default:
       return null;
   }

@@ -1,3 +1,4 @@
+import { crashedNodeOf } from '../../core/history/fault-facts.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { SafetyViolation } from '../../core/safety/check-safety.js';
 import type { Fact } from '../../core/simulation/facts.js';
@@ -85,6 +86,8 @@ class EvidenceCollector {
   }
 
   #stepOfFact(fact: Fact, before: World, after: World): EvidenceStep | null {
+    const crashed = crashedNodeOf(fact);
+    if (crashed !== null) return crashEvidenceStep(crashed, before, after);
     switch (fact.kind) {
       case 'mistake-set':
         if (fact.mistake === null) return null;
@@ -96,10 +99,6 @@ class EvidenceCollector {
         return this.#recordVote(fact);
       case 'became-leader':
         return electionWonEvidenceStep(fact, before, after);
-      case 'killed':
-      case 'wiped':
-      case 'panicked':
-        return crashEvidenceStep(fact.node, before, after);
       case 'restarted':
         return restartEvidenceStep(fact.node, after);
       case 'snapshot-taken':

@@ -1,20 +1,19 @@
+import { hasFactPurpose, type FactKindWithPurpose } from '../../core/history/fact-traits.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
 import { tallyOf } from './election-marks.js';
-import type { Beat, MarkedEvent, TallyMark } from './mark-types.js';
-
-const PROCESS_EVENTS = ['killed', 'restarted', 'frozen', 'thawed', 'wiped', 'panicked'] as const;
+import { isNamedSubject, type Beat, type MarkedEvent, type TallyMark } from './mark-types.js';
 
 /** Something that has happened to a server, and that a word beside it can name. */
-export type ServerEventName = (typeof PROCESS_EVENTS)[number] | 'ring' | 'crown';
+export type ServerEventName = FactKindWithPurpose<'sets status'> | 'ring' | 'crown';
 
 export interface ServerEvent {
   readonly name: ServerEventName;
   readonly event: MarkedEvent;
 }
 
-const processEventOf = ({ kind }: MarkedEvent['fact']) =>
-  PROCESS_EVENTS.find((name) => name === kind);
+const processEventOf = (fact: MarkedEvent['fact']): ServerEventName | undefined =>
+  !isNamedSubject(fact) && hasFactPurpose(fact, 'sets status') ? fact.kind : undefined;
 
 /** The latest thing that has happened to a server in a beat; null if there is no word for it. */
 export function findServerEvent(beat: Beat | null, id: NodeId): ServerEvent | null {

@@ -1,9 +1,10 @@
+import { factTrait } from '../../core/history/fact-traits.js';
 import type { TimedFact } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { PersistentList } from '../../core/util/persistent-list.js';
 import { findStoredEntries } from '../explain/event-summary.js';
 import { addStoryEvent, runStartOf, noteAppendedRequest } from './merge-events.js';
-import { mainEventKind, storyEventOf, type StoryEntries, type StoryEvent } from './story-items.js';
+import { storyEventOf, type StoryEntries, type StoryEvent } from './story-items.js';
 
 type Feed = PersistentList<TimedFact>;
 
@@ -29,7 +30,7 @@ export function mainEventsOf(feed: Feed, earlier: MainEvents = NO_MAIN_EVENTS): 
   for (let position = known.feed.length + 1; position <= feed.length; position++) {
     const { fact } = feed.at(position);
     const isAppended = fact.kind === 'entry-stored' && fact.rule === 'leaders-2';
-    if (!isAppended && mainEventKind(fact) === null) continue;
+    if (!isAppended && factTrait(fact, 'story') === null) continue;
     items ??= [...known.items];
     if (isAppended) noteAppendedRequest(items, fact);
     else addStoryEvent(items, eventAt(feed, position, items));

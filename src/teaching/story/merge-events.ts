@@ -1,5 +1,6 @@
+import type { StoryEventKind } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import type { StoryEntries, StoryEvent, StoryEventKind } from './story-items.js';
+import type { StoryEntries, StoryEvent } from './story-items.js';
 
 /** Events of these kinds share a line once there are this many of them in one run. */
 const MERGED_FROM: Readonly<Partial<Record<StoryEventKind, number>>> = {

@@ -1,3 +1,4 @@
+import type { StoryEventKind } from '../../core/history/fact-traits.js';
 import type { Run } from '../../core/history/run.js';
 import { expectationDeadline } from '../scenarios/expectation.js';
 import { loadScenario } from '../scenarios/load-scenario.js';
@@ -8,7 +9,6 @@ import {
   stopsFromMarks,
   type ScenarioOutline,
   type StoryEvent,
-  type StoryEventKind,
   type StoryStop,
 } from './story-items.js';
 
@@ -20,9 +20,9 @@ const TIMEOUTS_AFTER_LAST_COMMAND = 2;
 
 /** Stops are chosen from the first group of events, then from the next. */
 const KINDS_BY_IMPORTANCE: readonly (readonly StoryEventKind[])[] = [
-  ['crash', 'cut', 'elected'],
+  ['crash', 'unreachable', 'cut', 'elected'],
   ['restart', 'heal', 'commit', 'snapshot'],
-  ['other', 'request', 'election'],
+  ['step-down', 'freeze', 'resume', 'other', 'request', 'election'],
 ];
 
 /** The subject of a document with its outline, unless it is a lesson or a challenge. `run` is the document's run. */

@@ -1,27 +1,13 @@
+import { factTrait, type StoryEventKind } from '../../core/history/fact-traits.js';
 import type { TimedFact } from '../../core/history/moment.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Fact } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
 import type { LocalizedText } from '../scenarios/lesson-steps.js';
 import type { MarkSubject } from '../scenarios/mark-subject.js';
 
 /** A line of the Story, and a mark on the timeline. */
 export type StoryItem = StoryEvent | StoryStop;
-
-export type StoryEventKind =
-  | 'request'
-  | 'store'
-  | 'catch-up'
-  | 'commit'
-  | 'snapshot'
-  | 'election'
-  | 'elected'
-  | 'crash'
-  | 'restart'
-  | 'cut'
-  | 'heal'
-  | 'other';
 
 /** One event, or a run of similar events. A run has the time, number and fact of its last event. */
 export interface StoryEvent extends TimedFact {
@@ -95,91 +81,12 @@ export function isItemReached(
   return item.kind === 'stop' ? item.at <= time : item.first.event <= events;
 }
 
-/** Null for facts that are not main events. */
-export function mainEventKind(fact: Fact): StoryEventKind | null {
-  switch (fact.kind) {
-    case 'client-asked':
-      return 'request';
-    case 'append-accepted':
-      return fact.stored > 0 ? 'store' : null;
-    case 'committed':
-      return 'commit';
-    case 'snapshot-taken':
-      return 'snapshot';
-    case 'election-started':
-      return 'election';
-    case 'became-leader':
-      return 'elected';
-    case 'killed':
-    case 'wiped':
-    case 'panicked':
-    case 'node-out-of-reach':
-      return 'crash';
-    case 'restarted':
-      return 'restart';
-    case 'link-cut':
-      return 'cut';
-    case 'partitioned':
-      return fact.groups.length > 1 ? 'cut' : 'heal';
-    case 'link-healed':
-    case 'network-healed':
-      return 'heal';
-    case 'fault-used':
-      return KIND_BY_LIVE_FAULT[fact.fault];
-    case 'node-seen':
-      return KIND_BY_CONTACT[fact.how];
-    case 'term-adopted':
-      return fact.role === 'leader' ? 'other' : null;
-    case 'configured':
-      return fact.how === 'received' ? null : 'other';
-    default:
-      return OTHER_MAIN_FACTS.has(fact.kind) ? 'other' : null;
-  }
-}
-
-const KIND_BY_LIVE_FAULT = {
-  pause: 'other',
-  resume: 'other',
-  cut: 'cut',
-  heal: 'heal',
-  stop: 'crash',
-  start: 'restart',
-} as const;
-
-const KIND_BY_CONTACT = { first: null, again: 'other', restarted: 'restart' } as const;
-
-const OTHER_MAIN_FACTS: ReadonlySet<Fact['kind']> = new Set([
-  'stepped-down',
-  'transfer-started',
-  'transfer-given-up',
-  'entries-deleted',
-  'snapshot-installed',
-  'duplicate-skipped',
-  'configuration-refused',
-  'catch-up-started',
-  'caught-up',
-  'catch-up-failed',
-  'frozen',
-  'thawed',
-  'clock-set',
-  'link-set',
-  'settings-changed',
-  'weather-set',
-  'stream-set',
-  'message-dropped',
-  'message-delayed',
-  'message-duplicated',
-  'lines-edited',
-  'mistake-set',
-  'cluster-begun',
-] as const);
-
 /** A fact as an item of its own. */
 export function storyEventOf(timedFact: TimedFact): StoryEvent {
   const { fact } = timedFact;
   return {
     ...timedFact,
-    kind: mainEventKind(fact) ?? 'other',
+    kind: factTrait(fact, 'story') ?? 'other',
     count: 1,
     first: timedFact,
     nodes: 'node' in fact && fact.node !== null ? [fact.node] : [],

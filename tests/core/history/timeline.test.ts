@@ -1,15 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
-import { TIMELINE_MARK_KINDS } from '../../../src/core/history/fact-traits.js';
 import { roleOf } from '../../../src/core/raft/node.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
-import {
-  applyUserCommand,
-  firstLeaderMoment,
-  marksOf,
-  playFor,
-  playUntil,
-} from '../../support/moments.js';
+import { applyUserCommand, firstLeaderMoment, playFor, playUntil } from '../../support/moments.js';
 
 /** The periods of a node, as `role term`. */
 function lane({ timeline, world }: Moment, id: string): readonly string[] {
@@ -170,38 +163,6 @@ describe('the term periods', () => {
     const firstElection = nextMoment(nextMoment(createFirstMoment({ seed: 1 })));
     playUntil(firstElection, ({ world }) => findLeader(world) !== null);
     expect(termPeriods(firstElection).at(-1)).toEqual([1, null]);
-  });
-});
-
-describe('the marks', () => {
-  it('are set for elections, requests, commits, crashes and restarts', () => {
-    let moment = firstLeaderMoment();
-    const { id } = findLeader(moment.world)!;
-    moment = playFor(
-      applyUserCommand(moment, { do: 'request', to: id, command: 'SET x = 1' }),
-      100,
-    );
-    moment = applyUserCommand(moment, { do: 'kill', node: id });
-    moment = applyUserCommand(moment, { do: 'restart', node: id });
-    const kinds = ['election', 'request', 'commit', 'crash', 'restart'] as const;
-    const times = kinds.flatMap((kind) => marksOf(moment.timeline, kind).map(({ at }) => at));
-    expect(times).toHaveLength(kinds.length);
-    expect(times).toEqual(times.toSorted((a, b) => a - b));
-    expect(times.at(-1)).toBe(moment.world.time);
-    expect(marksOf(moment.timeline, 'cut')).toEqual([]);
-  });
-
-  it('have the time and the number of their event', () => {
-    const moment = applyUserCommand(firstLeaderMoment(), { do: 'cut', from: 'S1', to: 'S2' });
-    const { time, events } = moment.world;
-    expect(marksOf(moment.timeline, 'cut')).toEqual([{ at: time, event: events }]);
-    const started = nextMoment(createFirstMoment({ seed: 1 })).world.time;
-    expect(marksOf(moment.timeline, 'election')).toEqual([{ at: started, event: 1 }]);
-  });
-
-  it('are not set for a refused command', () => {
-    const moment = applyUserCommand(createFirstMoment({ seed: 1 }), { do: 'kill', node: 'S9' });
-    expect(TIMELINE_MARK_KINDS.flatMap((kind) => marksOf(moment.timeline, kind))).toEqual([]);
   });
 });
 

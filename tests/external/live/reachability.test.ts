@@ -4,7 +4,7 @@ import { LiveRun } from '../../../src/external/live/live-run.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { findLeader, findServer, type World } from '../../../src/core/simulation/world.js';
 import { toSnapshotEvent } from '../../support/late-attach.js';
-import { marksOf } from '../../support/moments.js';
+import { factTrait } from '../../../src/core/history/fact-traits.js';
 import { SimulatedProcesses, type EventArrival } from '../../support/simulated-processes.js';
 import { liveMoments, liveFactsOfKind, playLiveRun } from '../../support/live-runs.js';
 
@@ -112,7 +112,9 @@ describe('A restarted process', () => {
     expect(again).toMatchObject({ node: 'S1', how: 'restarted', term: 0, entries: 0 });
     expect(serverAt(run, again?.at ?? 0, 'S1')?.node.log.length).toBe(0);
     expect(findServer(run.tip.world, 'S1')).toMatchObject({ status: 'up', machine: { x: '1' } });
-    expect(marksOf(run.tip.timeline, 'restart')).toHaveLength(1);
+    expect(
+      [...run.tip.feed].filter(({ fact }) => factTrait(fact, 'story') === 'restart'),
+    ).toHaveLength(1);
     expect(run.tip.safety.violations).toEqual([]);
   });
 

@@ -1,4 +1,4 @@
-import { factTrait } from '../../../core/history/fact-traits.js';
+import { crashedNodeOf } from '../../../core/history/fault-facts.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findLeader } from '../../../core/simulation/world.js';
@@ -39,8 +39,7 @@ export function partitionOrHealAction({ world: { cuts, servers } }: Moment): Act
 export function lastCrashedServer({ world, feed }: Moment): NodeId | null {
   const down = world.servers.filter(({ status }) => status === 'down').map(({ id }) => id);
   for (let i = feed.length; down.length > 1 && i > 0; i--) {
-    const { fact } = feed.at(i);
-    const node = factTrait(fact, 'mark') === 'crash' && 'node' in fact ? fact.node : null;
+    const node = crashedNodeOf(feed.at(i).fact);
     if (node !== null && down.includes(node)) return node;
   }
   return down[0] ?? null;

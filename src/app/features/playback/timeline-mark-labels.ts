@@ -27,13 +27,12 @@ export function eventMarkLabel(event: StoryEvent, words: Words['playback']['mark
   if (fact.kind === 'client-asked') {
     return count === 1 ? words.sent(commandInSentence(fact.command)) : words.requests(count);
   }
-  if (fact.kind === 'node-out-of-reach') return words.unreachable(fact.node);
   if (kind === 'cut') return fact.kind === 'partitioned' ? words.partition : words.cut;
   if (kind === 'heal') return words.heal;
   if (kind === 'snapshot') return words.snapshot;
   if (kind === 'election' && count > 1) return words.elections(count);
   if (node === undefined) return '';
   if (kind === 'catch-up') return words.catchUp(node);
-  if (kind === 'other' || kind === 'commit' || kind === 'request' || kind === 'store') return '';
-  return words[kind](node);
+  const isFault = kind === 'crash' || kind === 'unreachable' || kind === 'restart';
+  return isFault || kind === 'election' || kind === 'elected' ? words[kind](node) : '';
 }

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { StoryEventKind } from '../../../teaching/story/story-items.js';
+import type { StoryEventKind } from '../../../core/history/fact-traits.js';
 import type { TimelineItem } from '../../diagrams/timeline/mark-placement.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { goToStoryItem, useMainEvents, useScenarioStops } from '../../ui/use-story-items.js';
@@ -19,6 +19,10 @@ const MARK_KINDS: Readonly<Record<StoryEventKind, TimelineItem['kind'] | null>> 
   snapshot: 'medium',
   request: 'minor',
   election: 'minor',
+  unreachable: 'fault',
+  'step-down': 'minor',
+  freeze: 'minor',
+  resume: 'minor',
   other: 'minor',
 };
 

@@ -117,7 +117,7 @@ function StoryMark({ item }: { readonly item: StoryItem }) {
         <StopSymbol stop={item} />
       </b>
     );
-  return item.kind === 'crash' || item.kind === 'cut' ? (
+  return item.kind === 'crash' || item.kind === 'unreachable' || item.kind === 'cut' ? (
     <X className="story-fault" strokeWidth={3} aria-hidden="true" />
   ) : (
     <i className="story-dot" />
