@@ -4,7 +4,7 @@ import { configurationIn, hasSameIds, isQuorum } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 import { matchesVoterCount, lacksOnly } from './quorum-counts.js';
-import { reachableServers } from './situations.js';
+import { doCopiesCount, reachableServers } from './situations.js';
 
 const claim = createPhraseClaimer<SituationPhrase>();
 
@@ -30,6 +30,7 @@ function isAwaited(
   { leader, index }: { readonly leader: string; readonly index: number },
   ...awaited: readonly AwaitedVoters[]
 ): boolean {
+  if (!doCopiesCount(scene, { leader, index })) return false;
   const holders = scene.holders(leader, index);
   const configuration = configurationIn(scene.is(leader));
   const groups = idsIn(scene)
@@ -43,13 +44,16 @@ function isAwaited(
 
 /** Claims about a leader's count of the copies of an entry. */
 export const copyCountClaims: readonly Claim[] = [
-  claim('confirmed-by', (scene, { leader, index, share }) =>
-    matchesVoterCount(
-      scene,
-      share,
-      configurationIn(scene.is(leader)),
-      scene.holders(leader, index),
-    ),
+  claim(
+    'confirmed-by',
+    (scene, { leader, index, share }) =>
+      doCopiesCount(scene, { leader, index }) &&
+      matchesVoterCount(
+        scene,
+        share,
+        configurationIn(scene.is(leader)),
+        scene.holders(leader, index),
+      ),
   ),
   claim(
     'not-running',
@@ -85,7 +89,7 @@ export const capabilitySituationClaims: readonly Claim[] = [
   claim('learners-do-not-count', ({ after }) => after.capabilities.includes('learners')),
   claim('waits-for', (scene, values) => isAwaited(scene, values, values.first)),
   claim('waits-for-both', (scene, values) => isAwaited(scene, values, values.first, values.second)),
-  claim('not-committed-yet', ({ is }, { leader, index }) => is(leader).commitIndex === index - 1),
+  claim('not-committed-yet', ({ is }, { leader, index }) => is(leader).commitIndex < index),
   claim('reaches-voters', (scene, { leader, share }) =>
     matchesVoterCount(
       scene,

@@ -6,6 +6,7 @@ import { countKnownCopies, isShortFormOf } from './events/replication.js';
 import { configurationIn, majorityOf, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
+import { doCopiesCount } from './situations.js';
 
 const claim = createPhraseClaimer<ClickedEntryPhrase | Phrase<'risk-holds-later', object>>();
 
@@ -151,8 +152,10 @@ export const clickedEntryClaims: readonly Claim[] = [
   }),
   claim(
     'must-be-on',
-    ({ after }, { needed, nodes }) =>
-      nodes === after.servers.length && needed === majorityOf(nodes),
+    (scene, { needed, nodes, ...entry }) =>
+      doCopiesCount(scene, entry) &&
+      nodes === scene.after.servers.length &&
+      needed === majorityOf(nodes),
   ),
   claim('own-copy', (scene, { leader, index }) => countKnownCopies(scene, leader, index) === 1),
   claim(

@@ -1,5 +1,4 @@
 import type { SituationPhrase } from '../../src/i18n/format-headlines.js';
-import type { Log } from '../../src/core/raft/node.js';
 import type { RaftServer } from '../../src/core/server/raft-server.js';
 import type { World } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
@@ -44,28 +43,14 @@ const isUnwinnable = ({ after }: Scene, term: number, without: readonly string[]
   );
 };
 
-/** The first uncommitted entry of a leader, and the number of its known copies, including the leader's own. */
-const nextToCommit = (scene: Scene) => {
-  const [leader] = leadersIn(scene).toSorted((a, b) => b.node.currentTerm - a.node.currentTerm);
-  if (leader === undefined) return null;
-  const { log, commitIndex, leadership, currentTerm } = leader.node;
-  const entry = entryAfter(log, commitIndex);
-  const matches = Object.values(leadership?.matchIndex ?? {});
-  const copies = 1 + matches.filter((match) => match > commitIndex).length;
-  return entry === null ? null : { entry, copies, currentTerm };
-};
+type LeaderEntry = { readonly leader: string; readonly index: number };
 
-/** The last uncommitted entry from an earlier term that the leader knows to be on a majority. */
-const lastWithheld = (scene: Scene, leader: string) => {
-  const { log, commitIndex, leadership, currentTerm } = scene.is(leader);
-  const matches = [log.length, ...Object.values(leadership?.matchIndex ?? {})];
-  const held = matches.toSorted((a, b) => b - a)[majorityOf(scene.after.servers.length) - 1] ?? 0;
-  for (let index = Math.min(held, log.length); index > commitIndex; index--)
-    if (log.at(index).term < currentTerm) return { index, ...log.at(index) };
-  return null;
-};
+/** §5.4.2: copies commit only an entry from the leader's own term. */
+export const doCopiesCount = ({ is }: Scene, { leader, index }: LeaderEntry): boolean =>
+  is(leader).leadership !== null && is(leader).log.at(index).term >= is(leader).currentTerm;
 
-const entryAfter = (log: Log, index: number) => (index < log.length ? log.at(index + 1) : null);
+const hasCopies = (scene: Scene, entry: LeaderEntry, copies: number): boolean =>
+  doCopiesCount(scene, entry) && scene.holders(entry.leader, entry.index).length === copies;
 
 const isCandidate = ({ is }: Scene, node: string, term: number) =>
   is(node).candidacy?.term === term && is(node).currentTerm === term;
@@ -82,17 +67,18 @@ export const situationClaims: readonly Claim[] = [
   claim('leaderless', (scene) => leadersIn(scene).length === 0),
   // A general rule, which needs a node that it can apply to.
   claim('timer-starts-election', hasTimer),
-  claim(
-    'campaign',
-    ({ is }, { candidate: node, term }) =>
-      is(node).candidacy?.term === term && is(node).currentTerm === term,
+  claim('campaign', (scene, { candidates, term }) =>
+    scene.after.servers.every((server) =>
+      candidates.includes(server.id)
+        ? isCandidate(scene, server.id, term)
+        : !isUp(server) || !isCandidate(scene, server.id, term),
+    ),
   ),
   claim(
     'needs',
     ({ after }, { needed, nodes: size }) =>
       size === after.servers.length && needed === majorityOf(after.servers.length),
   ),
-  claim('one-vote-each', () => true),
   ...(['split', 'no-winner'] as const).map((text) =>
     claim(
       text,
@@ -107,7 +93,7 @@ export const situationClaims: readonly Claim[] = [
     'split-without',
     (scene, { term, needed, without }) =>
       needed === majorityOf(scene.after.servers.length) &&
-      without.every((id) => scene.processIs(id).status === 'down') &&
+      without.every((id) => !canAnswerCandidate(scene, id, term)) &&
       isUnwinnable(scene, term, without),
   ),
   claim('one-left', (scene, { candidate, term }) => {
@@ -118,22 +104,21 @@ export const situationClaims: readonly Claim[] = [
       isUnwinnable(scene, term)
     );
   }),
-  claim('votes-split', (scene, { candidates, term, without }) => {
-    return (
-      candidates.every((node) => isCandidate(scene, node, term)) &&
-      isUnwinnable(scene, term, without)
-    );
-  }),
+  claim('votes-split', ({ after }, { selfVoters, term }) =>
+    after.servers.every(
+      ({ id, node }) =>
+        selfVoters.includes(id) === (node.currentTerm === term && node.votedFor === id),
+    ),
+  ),
   claim('next-timer', hasTimer),
-  claim('replicating', (scene, { command, needed, nodes: size }) => {
-    const next = nextToCommit(scene);
+  claim('replicating', (scene, { leader, index, command, needed, nodes: size }) => {
     return (
-      next !== null &&
-      isShortFormOf(next.entry.command, command) &&
+      doCopiesCount(scene, { leader, index }) &&
+      isShortFormOf(scene.is(leader).log.at(index).command, command) &&
       size === scene.after.servers.length &&
       needed === majorityOf(size) &&
       // With more copies, something else prevents the commit.
-      next.copies < needed
+      scene.holders(leader, index).length < needed
     );
   }),
   claim('too-few-reached', (scene) => {
@@ -141,8 +126,8 @@ export const situationClaims: readonly Claim[] = [
     const reached = reachableServers(scene, leader?.id ?? '');
     return reached.length < majorityOf(scene.after.servers.length);
   }),
-  claim('own-copy', (scene) => nextToCommit(scene)?.copies === 1),
-  claim('copies', (scene, { copies }) => nextToCommit(scene)?.copies === copies),
+  claim('own-copy', (scene, entry) => hasCopies(scene, entry, 1)),
+  claim('copies', (scene, entry) => hasCopies(scene, entry, entry.copies)),
   claim(
     'is-leading',
     ({ is }, { leader: node, term }) =>
@@ -173,20 +158,21 @@ export const situationClaims: readonly Claim[] = [
     ),
   ),
   claim('heartbeats', (scene) => scene.is(scene.subject).leadership !== null),
-  claim('withheld', (scene, { leader, command }) => {
-    const last = lastWithheld(scene, leader);
-    return last !== null && isShortFormOf(last.command, command);
-  }),
-  claim('committed-before', (scene, { leader }) => {
-    const last = lastWithheld(scene, leader);
-    return last !== null && scene.isCommitted(last.index, last.term);
-  }),
+  claim(
+    'withheld',
+    (scene, { leader, index, command }) =>
+      scene.is(leader).commitIndex < index &&
+      !doCopiesCount(scene, { leader, index }) &&
+      scene.holders(leader, index).length >= majorityOf(scene.after.servers.length) &&
+      isShortFormOf(scene.is(leader).log.at(index).command, command),
+  ),
+  claim('committed-before', (scene, { leader, index }) =>
+    scene.isCommitted(index, scene.is(leader).log.at(index).term),
+  ),
   claim(
     'entry-from-earlier-term',
-    (scene, { entryTerm: term, leader, term: its, ...situation }) =>
-      ('index' in situation
-        ? scene.is(leader).log.at(situation.index).term
-        : lastWithheld(scene, leader)?.term) === term &&
+    (scene, { entryTerm: term, leader, term: its, index }) =>
+      scene.is(leader).log.at(index).term === term &&
       scene.is(leader).currentTerm === its &&
       scene.is(leader).leadership !== null &&
       term < its,
@@ -231,6 +217,14 @@ export const situationClaims: readonly Claim[] = [
     (scene) => !hasConnectedMajority(scene) && leadersIn(scene).length === 0,
   ),
 ];
+
+function canAnswerCandidate(scene: Scene, voter: string, term: number): boolean {
+  const reaches = (from: string, to: string): boolean =>
+    reachableServers(scene, from).some(({ id }) => id === to);
+  return scene.after.servers.some(
+    ({ id }) => isCandidate(scene, id, term) && reaches(id, voter) && reaches(voter, id),
+  );
+}
 
 function hasTimer({ after }: Scene): boolean {
   return after.servers.some((one) => isUp(one) && one.node.electionTimer !== null);

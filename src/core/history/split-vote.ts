@@ -3,19 +3,19 @@ import { hasQuorum } from '../raft/quorum.js';
 import type { Ballot, TermVotes } from './vote-history.js';
 
 /**
- * True if no candidate can win the term with the votes of the running nodes. `nodes` and `needed` apply to candidates
+ * True if no candidate can win the term without the absent nodes. `nodes` and `needed` apply to candidates
  * that count all nodes.
  */
 export function isSplitVote(
-  { ballots, leader, voters, down = [] }: TermVotes,
+  { ballots, leader, voters, absent = [] }: TermVotes,
   nodes: number,
   needed: number,
 ): boolean {
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const counts = countBallotsByCandidate(granted);
   // A lone candidate, or one without a running majority, fails for another reason than a split.
-  const absent = counts.size > 1 && nodes - down.length >= needed ? down : [];
-  const unavailable = new Set([...granted.map(({ voter }) => voter), ...absent]);
+  const missing = counts.size > 1 && nodes - absent.length >= needed ? absent : [];
+  const unavailable = new Set([...granted.map(({ voter }) => voter), ...missing]);
   const canWin = ([candidate, count]: readonly [NodeId, number]) => {
     const sets = voters?.[candidate];
     if (sets === undefined) return count + nodes - unavailable.size >= needed;

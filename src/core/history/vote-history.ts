@@ -2,7 +2,7 @@ import { hasFixedMembers, type NodeId } from '../raft/node.js';
 import { voterSetsOf, type VoterSets } from '../raft/quorum.js';
 import { PersistentList } from '../util/persistent-list.js';
 import type { Fact } from '../simulation/facts.js';
-import { findServer, type World } from '../simulation/world.js';
+import { findServer, linkName, type World } from '../simulation/world.js';
 
 /** A voter's reply to a candidate. `granted` means given but not counted yet; it can still get lost. */
 export interface Ballot {
@@ -18,6 +18,8 @@ export interface TermVotes {
   readonly leader: NodeId | null;
   /** The nodes that were down at the last vote. Left out if there never were any. */
   readonly down?: readonly NodeId[];
+  /** The nodes that no candidate could reach, at the last event of the open election. */
+  readonly absent?: readonly NodeId[];
   /** The voter sets that each candidate used. Left out for candidates that count all nodes. */
   readonly voters?: Readonly<Record<NodeId, VoterSets>>;
 }
@@ -25,20 +27,44 @@ export interface TermVotes {
 /** All votes by term, for terms with at least one candidate. */
 export type VoteHistory = PersistentList<TermVotes>;
 
-/** Adds the vote in a fact about an election. Other facts change nothing. */
+/** Adds the vote in a fact about an election. Other facts can only change who is absent. */
 export function addFactToVoteHistory(
   votes: VoteHistory,
   fact: Fact,
   at: number,
   world?: World,
 ): VoteHistory {
-  const added = addVote(votes, fact, at, world);
+  const added = withAbsentNodes(addVote(votes, fact, at, world), world);
   const isVote = fact.kind === 'election-started' || fact.kind === 'vote-granted';
   if (world === undefined || !isVote) return added;
   const down = world.servers.filter(({ status }) => status === 'down').map(({ id }) => id);
   return updateTermVotes(added, fact.term, (termVotes) =>
     down.length === 0 && termVotes.down === undefined ? termVotes : { ...termVotes, down },
   );
+}
+
+/** The nodes that are down, or cut off from every candidate. */
+export function nodesAbsentFromElection(
+  { servers, cuts }: World,
+  candidates: readonly NodeId[],
+): readonly NodeId[] {
+  const isCut = (a: NodeId, b: NodeId): boolean =>
+    cuts.includes(linkName(a, b)) || cuts.includes(linkName(b, a));
+  return servers
+    .filter(({ id, status }) => status === 'down' || candidates.every((other) => isCut(id, other)))
+    .map(({ id }) => id);
+}
+
+function withAbsentNodes(votes: VoteHistory, world?: World): VoteHistory {
+  const last = votes.last();
+  if (world === undefined || last?.leader !== null) return votes;
+  const absent = nodesAbsentFromElection(
+    world,
+    last.ballots.map(({ candidate }) => candidate),
+  );
+  return absent.join() === (last.absent ?? []).join()
+    ? votes
+    : votes.with(votes.length, { ...last, absent });
 }
 
 function addVote(votes: VoteHistory, fact: Fact, at: number, world?: World): VoteHistory {

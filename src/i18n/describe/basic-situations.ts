@@ -28,13 +28,16 @@ export const basicSituationPhrases = {
       : phrase('split', situation);
     return situation.candidates.length === 1
       ? [phrase('no-winner', situation), phrase('one-left', { ...situation, candidate: only })]
-      : [title, phrase('votes-split', situation), phrase('next-timer')];
+      : [
+          title,
+          ...(situation.selfVoters.length > 1 ? [phrase('votes-split', situation)] : []),
+          phrase('next-timer'),
+        ];
   },
-  campaign: (situation: SituationOf<'campaign'>) => [
-    phrase('campaign', situation),
-    phrase('needs', situation),
-    phrase('one-vote-each'),
-  ],
+  campaign: (situation: SituationOf<'campaign'>) => {
+    const values = { ...situation, count: situation.candidates.length };
+    return [phrase('campaign', values), phrase('needs', values)];
+  },
   'no-leader': () => [phrase('leaderless'), phrase('timer-starts-election')],
   'unseen-leader': (situation: SituationOf<'unseen-leader'>) => [
     phrase('leads-by-report', situation),
@@ -51,7 +54,10 @@ export const basicSituationPhrases = {
     phrase(situation.copies === 1 ? 'own-copy' : 'copies', situation),
   ],
   withheld: (situation: SituationOf<'withheld'>) => [
-    phrase('withheld', { ...situation, command: commandInSentence(situation.command) }),
+    phrase(situation.isOnMajority ? 'withheld' : 'not-committed-yet', {
+      ...situation,
+      command: commandInSentence(situation.command),
+    }),
     ...(situation.isCommitted ? [phrase('committed-before', situation)] : []),
     phrase('entry-from-earlier-term', situation),
   ],

@@ -44,7 +44,7 @@ export const replicaCountPhrases = (situation: PendingEntryTally) => [
 ];
 
 /** The voters for which a leader waits; null if it has every majority. */
-export const awaitedVotersPhrase = (situation: PendingEntryTally) => {
+const awaitedVotersPhrase = (situation: PendingEntryTally) => {
   const [first, second] = situation.counts.filter(lacksMajority).map(missingVotersPhrase);
   if (first === undefined) return null;
   return second === undefined || JSON.stringify(first) === JSON.stringify(second)
@@ -67,14 +67,14 @@ export const capabilitySituationPhrases = {
     phrase('learners-do-not-count', { node: situation.leader }),
   ],
   waiting: (situation: SituationOf<'waiting'>) => {
-    const title = awaitedVotersPhrase(situation);
-    if (title !== null) return [title, ...replicaCountPhrases(situation)];
-    return [
-      phrase('not-committed-yet', situation),
-      ...(situation.entryTerm < situation.term
-        ? [phrase('entry-from-earlier-term', situation)]
-        : replicaCountPhrases(situation)),
-    ];
+    const notYet = phrase('not-committed-yet', situation);
+    return situation.entryTerm < situation.term
+      ? [
+          notYet,
+          phrase('entry-from-earlier-term', situation),
+          ...phraseAboutServers('not-running', situation.down, { node: situation.leader }),
+        ]
+      : [awaitedVotersPhrase(situation) ?? notYet, ...replicaCountPhrases(situation)];
   },
   leading: (situation: SituationOf<'leading'>) =>
     situation.counts.some(lacksMajority)
@@ -85,7 +85,7 @@ export const capabilitySituationPhrases = {
           ...phraseAboutServers('learners-are', situation.learners, situation),
         ],
   'campaign-among-voters': (situation: SituationOf<'campaign-among-voters'>) => [
-    phrase('campaign', { ...situation, candidate: situation.node }),
+    phrase('campaign', { ...situation, count: situation.candidates.length }),
     phrase('supported-by', withVoterCount(situation)),
   ],
   'one-majority': (situation: SituationOf<'one-majority'>) => [

@@ -1,7 +1,7 @@
 import type { ClickedEntry } from '../../teaching/explain/clicked-entry.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
-import { replicaCountPhrases, awaitedVotersPhrase } from './capability-situations.js';
+import { replicaCountPhrases } from './capability-situations.js';
 
 type ClickedEntryOf<Kind extends ClickedEntry['kind']> = ClickedEntry & {
   readonly kind: Kind;
@@ -17,7 +17,7 @@ function titlePhrase(entry: ClickedEntry) {
   if (entry.kind === 'known') return phrase('aware', values);
   if (entry.isCommitted === null) return phrase('unsure', values);
   if (entry.isCommitted) return phrase('unaware', values);
-  return entry.kind === 'earlier-term'
+  return entry.kind === 'earlier-term' && entry.isOnMajority
     ? phrase('withheld', withEntryCommand(entry))
     : phrase('uncommitted', values);
 }
@@ -46,15 +46,10 @@ const byReason = {
   ],
   compacted: (entry: ClickedEntryOf<'compacted'>) => [phrase('in-snapshot', entry)],
   removed: (entry: ClickedEntryOf<'removed'>) => [phrase('not-a-member', entry)],
-  'few-voters': (entry: ClickedEntryOf<'few-voters'>) => {
-    const isWithheld = awaitedVotersPhrase(entry) === null && entry.entryTerm < entry.term;
-    return isWithheld
-      ? [phrase('from-earlier-term', entry)]
-      : [
-          phrase(entry.counts.length > 1 ? 'needs-both' : 'needs-voters', entry),
-          ...replicaCountPhrases(entry),
-        ];
-  },
+  'few-voters': (entry: ClickedEntryOf<'few-voters'>) => [
+    phrase(entry.counts.length > 1 ? 'needs-both' : 'needs-voters', entry),
+    ...replicaCountPhrases(entry),
+  ],
   'earlier-term': (entry: ClickedEntryOf<'earlier-term'>) => [phrase('from-earlier-term', entry)],
 };
 

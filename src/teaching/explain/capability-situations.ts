@@ -9,6 +9,7 @@ import {
 import { canLead } from '../../core/raft/quorum.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
 import {
+  firstCountedIndex,
   tallyPendingEntry,
   tallyPerVoterSet,
   downVotersNeededForQuorum,
@@ -143,19 +144,22 @@ function leaderlessSituation(
     return { kind: 'voters-down', rule, node: running[0]?.id ?? '', down: [] };
   }
   const candidate = candidates.find((node) => !isPreCandidate(node));
-  if (candidate !== undefined)
-    return { kind: 'campaign-among-voters', rule, ...candidateTallyOf(candidate) };
-  return preVoteSituation(candidates) ?? { kind: 'no-leader' };
+  if (candidate === undefined) return preVoteSituation(candidates) ?? { kind: 'no-leader' };
+  const ids = candidates
+    .filter((node) => !isPreCandidate(node) && node.currentTerm === candidate.currentTerm)
+    .map(({ id }) => id);
+  return { kind: 'campaign-among-voters', rule, ...candidateTallyOf(candidate), candidates: ids };
 }
 
 function leaderSituation(world: World, node: RaftNode): ClusterSituation {
   const { id: leader, log, commitIndex, currentTerm: term, leadership } = node;
   if (log.has(commitIndex + 1)) {
-    const entryTerm = log.at(commitIndex + 1).term;
+    const index = firstCountedIndex(node) ?? log.length;
+    const entryTerm = log.at(index).term;
     return {
       kind: 'waiting',
       rule,
-      ...tallyPendingEntry(world, node, commitIndex + 1),
+      ...tallyPendingEntry(world, node, index),
       term,
       entryTerm,
     };

@@ -1,3 +1,4 @@
+import { nodesAbsentFromElection } from '../../core/history/vote-history.js';
 import { numberOfVoters, termAt, type Entry, type NodeId } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { countEntryReplicas } from '../../core/raft/rules.js';
@@ -6,6 +7,7 @@ import { findCapabilitySituation } from './capability-situations.js';
 import { isConnectedToMajority, nodesReachableFrom } from './reachable-nodes.js';
 import type { ClusterSituation } from './situation-types.js';
 import { findUnseenLeader } from './unseen-leader.js';
+import { firstCountedIndex } from './voter-tallies.js';
 
 /**
  * Describes a world in which nothing new has happened. `isCommitted` tells whether an entry is committed, which the
@@ -31,32 +33,34 @@ export function classifySituation(
   }
   if (leader?.leadership == null) return electionSituation(world, needed);
   const { id, log, commitIndex, currentTerm: term } = leader;
-  const index = commitIndex + 1;
   const { length: reached } = nodesReachableFrom(world, id);
-  if (index > log.length) {
-    return reached < needed
-      ? { kind: 'unheard', leader: id, term, reached, nodes }
-      : { kind: 'steady', leader: id, term, nodes };
-  }
   const matches = [log.length, ...Object.values(leader.leadership.matchIndex)];
   const isWithheld = (at: number) =>
     at <= log.length && countEntryReplicas(at, matches) >= needed && termAt(log, at) < term;
-  if (!isWithheld(index)) {
+  const isOnMajority = isWithheld(commitIndex + 1);
+  const index = firstCountedIndex(leader);
+  if (index !== null && !isOnMajority) {
     const [{ command }, copies] = [log.at(index), countEntryReplicas(index, matches)];
     const counts = { copies, needed, nodes: numberOfVoters(leader) };
     return {
       kind: 'replicating',
       leader: id,
+      index,
       command,
       ...counts,
       ...(reached < needed && { isUnheard: true }),
     };
   }
-  let last = index;
+  if (reached < needed && !isOnMajority)
+    return { kind: 'unheard', leader: id, term, reached, nodes };
+  if (commitIndex >= log.length) return { kind: 'steady', leader: id, term, nodes };
+  let last = isOnMajority ? commitIndex : log.length;
   while (isWithheld(last + 1)) last++;
   const entry = log.at(last);
   return {
     kind: 'withheld',
+    index: last,
+    isOnMajority,
     command: entry.command,
     entryTerm: entry.term,
     leader: id,
@@ -100,8 +104,7 @@ function electionSituation(world: World, needed: number): ClusterSituation {
   const candidates = world.servers
     .map(({ node }) => node)
     .filter(({ candidacy, currentTerm }) => candidacy?.term === term && currentTerm === term);
-  const [first] = candidates;
-  if (first === undefined) return { kind: 'no-leader' };
+  if (candidates.length === 0) return { kind: 'no-leader' };
   const votes = world.servers.flatMap(({ node }) =>
     node.currentTerm === term && node.votedFor !== null ? [node.votedFor] : [],
   );
@@ -112,23 +115,22 @@ function electionSituation(world: World, needed: number): ClusterSituation {
     ),
   );
   const bestResult = mostVotes + nodes - votes.length;
-  const split = {
-    kind: 'split',
-    candidates: candidates.map(({ id }) => id),
-    term,
-    needed,
-    nodes,
-  } as const;
+  const election = { candidates: candidates.map(({ id }) => id), term, needed, nodes };
+  const selfVoters = world.servers
+    .filter(({ id, node }) => node.currentTerm === term && node.votedFor === id)
+    .map(({ id }) => id);
+  const split = { kind: 'split', ...election, selfVoters } as const;
   if (bestResult >= needed) {
+    const absent = nodesAbsentFromElection(world, election.candidates);
     const without = world.servers
       .filter(
-        ({ status, node }) =>
-          status === 'down' && (node.currentTerm < term || node.votedFor === null),
+        ({ id, node }) =>
+          absent.includes(id) && (node.currentTerm < term || node.votedFor === null),
       )
       .map(({ id }) => id);
     return candidates.length > 1 && bestResult - without.length < needed
       ? { ...split, without }
-      : { kind: 'campaign', candidate: first.id, term, needed, nodes };
+      : { kind: 'campaign', ...election };
   }
   // A candidate won this term but has crashed since.
   return votes.some((id) => votesFor(id) >= needed) ? { kind: 'no-leader' } : split;

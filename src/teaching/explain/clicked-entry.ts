@@ -4,7 +4,7 @@ import {
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
-import { followersOf } from '../../core/raft/quorum.js';
+import { followersOf, hasQuorum, nodesWithEntry, voterSetsOf } from '../../core/raft/quorum.js';
 import { countEntryReplicas } from '../../core/raft/rules.js';
 import { isServerRunning } from '../../core/server/raft-server.js';
 import { findLeader, rulesOf, findServer } from '../../core/simulation/world.js';
@@ -47,12 +47,15 @@ export type ClickedEntry =
       readonly nodes: number;
     })
   /** The members can change, so the voters are named. */
-  | (EntryWithLeader &
-      PendingEntryTally & { readonly kind: 'few-voters'; readonly entryTerm: number })
+  | (EntryWithLeader & PendingEntryTally & { readonly kind: 'few-voters' })
   /** The leader only has a snapshot at its index. */
   | (EntryWithLeader & { readonly kind: 'compacted' })
-  /** A majority has it, but it must wait for an entry from the leader's own term (§5.4.2). */
-  | (EntryWithLeader & { readonly kind: 'earlier-term'; readonly entryTerm: number });
+  /** However many servers have it, it must wait for an entry from the leader's own term (§5.4.2). */
+  | (EntryWithLeader & {
+      readonly kind: 'earlier-term';
+      readonly entryTerm: number;
+      readonly isOnMajority: boolean;
+    });
 
 /** Null if the node has no such entry, or if the page cannot reach it. */
 export function explainClickedEntry(
@@ -83,18 +86,16 @@ export function explainClickedEntry(
   if (leader.log.at(index).term !== entry.term) return { ...withLeader, kind: 'replaced' };
   if (index <= leader.commitIndex)
     return { ...withLeader, kind: followersOf(leader).includes(id) ? 'unaware' : 'removed' };
+  if (entry.term < leader.currentTerm) {
+    const isOnMajority =
+      hasFixedMembers(leader) && hasQuorum(voterSetsOf(leader), nodesWithEntry(leader, index));
+    return { ...withLeader, kind: 'earlier-term', entryTerm: entry.term, isOnMajority };
+  }
   if (!hasFixedMembers(leader))
-    return {
-      ...withLeader,
-      ...tallyPendingEntry(world, leader, index),
-      kind: 'few-voters',
-      entryTerm: entry.term,
-    };
+    return { ...withLeader, ...tallyPendingEntry(world, leader, index), kind: 'few-voters' };
   const copies = countEntryReplicas(index, matchIndexesOf(leader));
   const needed = rulesOf(world).majority(world.servers.length);
-  return copies >= needed && entry.term < leader.currentTerm
-    ? { ...withLeader, kind: 'earlier-term', entryTerm: entry.term }
-    : { ...withLeader, kind: 'few-copies', copies, needed, nodes: numberOfVoters(leader) };
+  return { ...withLeader, kind: 'few-copies', copies, needed, nodes: numberOfVoters(leader) };
 }
 
 /** The last index that the leader knows to be on each node, including itself. */

@@ -27,7 +27,10 @@ export type CapabilitySituation = { readonly rule: RuleId } & (
       readonly voters: readonly NodeId[];
       readonly learners: readonly NodeId[];
     })
-  | (CandidateTally & { readonly kind: 'campaign-among-voters' })
+  | (CandidateTally & {
+      readonly kind: 'campaign-among-voters';
+      readonly candidates: readonly NodeId[];
+    })
   /** It has one of two majorities. The voters of the other set have rejected it or not replied. */
   | (CandidateTally & {
       readonly kind: 'one-majority';
@@ -58,14 +61,16 @@ export type ClusterSituation =
   | (HasTerm & {
       readonly kind: 'split';
       readonly candidates: readonly NodeId[];
-      /** The crashed nodes that have not voted, if their votes could decide the election. */
+      /** Includes those that have crashed or given up since. */
+      readonly selfVoters: readonly NodeId[];
+      /** The crashed or cut-off nodes that have not voted, if their votes could decide the election. */
       readonly without?: readonly NodeId[];
       readonly needed: number;
       readonly nodes: number;
     })
   | (HasTerm & {
       readonly kind: 'campaign';
-      readonly candidate: NodeId;
+      readonly candidates: readonly NodeId[];
       readonly needed: number;
       readonly nodes: number;
     })
@@ -77,8 +82,10 @@ export type ClusterSituation =
       readonly unseen: readonly NodeId[];
       readonly leading: (HasTerm & { readonly leader: NodeId }) | null;
     }
+  /** The leader counts the copies of an entry from its own term. */
   | {
       readonly kind: 'replicating';
+      readonly index: number;
       readonly leader: NodeId;
       readonly command: string;
       readonly copies: number;
@@ -87,9 +94,12 @@ export type ClusterSituation =
       readonly needed: number;
       readonly nodes: number;
     }
-  /** A majority has an entry from an earlier term, which must wait for one from the leader's own term (§5.4.2). Of several, the last is named. */
+  /** An entry from an earlier term must wait for one from the leader's own term (§5.4.2). Of several, the last is named. */
   | (HasTerm & {
       readonly kind: 'withheld';
+      readonly index: number;
+      /** By the leader's count. */
+      readonly isOnMajority: boolean;
       readonly command: string;
       readonly entryTerm: number;
       readonly leader: NodeId;

@@ -218,7 +218,8 @@ function longestSplitVoteStreak(votes: VoteHistory, world: World): number {
   let longest = 0;
   let streak = 0;
   for (const term of votes) {
-    streak = isSplitVote(term, nodes, needed) ? streak + 1 : 0;
+    // Released files do not expect a vote that fails through cut links to count.
+    streak = isSplitVote({ ...term, absent: term.down ?? [] }, nodes, needed) ? streak + 1 : 0;
     longest = Math.max(longest, streak);
   }
   return longest;

@@ -36,7 +36,7 @@ describe('The situation of a cluster', () => {
     run.do({ do: 'time-out', node: 'S2' });
     expect(classifySituation(run.world)).toEqual({
       kind: 'campaign',
-      candidate: 'S2',
+      candidates: ['S2'],
       term: 1,
       needed: 2,
       nodes: 3,
@@ -84,6 +84,7 @@ describe('The situation of a cluster', () => {
     run.do({ do: 'heal-all' });
     expect(classifySituation(run.world)).toEqual({
       kind: 'split',
+      selfVoters: ['S1', 'S2'],
       candidates: ['S1', 'S2'],
       term: 1,
       needed: 3,
@@ -123,6 +124,7 @@ describe('The situation of a cluster', () => {
     run.do({ do: 'request', to: CURRENT_LEADER_ALIAS, command: 'SET x = 2' });
     const entry = {
       kind: 'replicating',
+      index: 1,
       leader: run.leader,
       command: 'SET x = 1',
       needed: 3,
@@ -143,6 +145,8 @@ describe('The situation of a cluster', () => {
     const run = new TestRun({ seed: 1, disks: [disk, disk] }).untilLeader().pass(150);
     expect(classifySituation(run.world)).toEqual({
       kind: 'withheld',
+      index: 2,
+      isOnMajority: true,
       command: 'SET x = 2',
       entryTerm: 1,
       leader: run.leader,

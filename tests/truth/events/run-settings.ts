@@ -88,7 +88,12 @@ export const runSettingClaims: readonly Claim[] = [
   claimRefusal('no-leader', ({ before }) =>
     before.servers.every(({ node }) => node.leadership === null),
   ),
-  claim('wait-or-choose', () => true),
+  claim(
+    'wait-or-choose',
+    ({ before, after }) =>
+      after.nextExchangeId === before.nextExchangeId &&
+      after.servers.every(({ node }) => node.leadership === null),
+  ),
   claimRefusal(
     'leader-has-no-election-timer',
     ({ was }, { node }) => was(node).leadership !== null,

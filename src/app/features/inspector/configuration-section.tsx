@@ -35,7 +35,8 @@ export function NodeConfigurationSection({
   const entry = node.log.configured;
   const leader = findLeader(world);
   const entriesBehind = (leader?.node.log.length ?? 0) - node.log.length;
-  const ids = hasCopies ? nodesWithEntry(node, indexAwaitingCommit(node)) : node.candidacy?.granted;
+  const index = hasCopies ? indexAwaitingCommit(node) : null;
+  const ids = index === null ? node.candidacy?.granted : nodesWithEntry(node, index);
   return (
     <InspectorSection
       title={words.title}
@@ -53,9 +54,7 @@ export function NodeConfigurationSection({
         ))
       ) : (
         <>
-          <p className="note">
-            {hasCopies ? words.copies(indexAwaitingCommit(node)) : words.votes}
-          </p>
+          <p className="note">{index === null ? words.votes : words.copies(index)}</p>
           <VoterSetTallies voters={voters} ids={ids} />
         </>
       )}

@@ -4,8 +4,7 @@ export const enSituationHeadlines = {
   'three-nodes': 'Three servers, no leader yet.',
   nodes: '{nodes} servers, no leader yet.',
   'need-leader': 'They must all hold the same data, so they need a leader.',
-  'timer-starts-election':
-    'A server starts an election if its timer runs out before it hears from a leader.',
+  'timer-starts-election': 'When a server’s election timer runs out, it tries to become leader.',
 
   'no-majority': 'Too few servers are running for a majority.',
   'up-and-needed': '{up} up, {needed} needed: new elections and new writes cannot succeed.',
@@ -14,17 +13,15 @@ export const enSituationHeadlines = {
   'no-connected-majority': 'No leader can be elected: no server can reach {needed} of the {nodes}.',
   'waits-for-links': 'New writes must wait until a majority is connected again.',
 
-  'split-without':
-    'Split vote in term {term}: with {without} down, no candidate can get a majority.',
+  'split-without': 'Split vote in term {term}: without {without}, no candidate can get a majority.',
   split: 'Split vote in term {term}: no candidate can get {needed} of {nodes} votes.',
   'no-winner': 'No candidate can win term {term}: winning takes {needed} of {nodes} votes.',
   'one-left': '{candidate} is the only candidate left, and too few votes remain for it to win.',
-  'votes-split': '{candidates} each voted for themselves.',
+  'votes-split': '{selfVoters} each voted for themselves.',
   'next-timer': 'The next server to time out starts a new election.',
 
-  campaign: '{candidate} asks for votes in term {term}.',
-  needs: 'It needs {needed} of {nodes} votes, including its own.',
-  'one-vote-each': 'Each server has one vote per term.',
+  campaign: '{candidates} {count|asks|ask} for votes in term {term}.',
+  needs: '{count|It|Each} needs {needed} of {nodes} votes, including its own.',
   leaderless: 'There is no leader.',
   'leads-by-report': 'According to {followers}, {leader} leads term {term}.',
   'known-by-messages': 'The page cannot read {leader}’s state, and sees only its messages.',
@@ -33,7 +30,7 @@ export const enSituationHeadlines = {
   'progress-needs-majority': 'Raft makes progress only while a majority is running and connected.',
 
   replicating: '{leader} needs {needed} of {nodes} servers to confirm {command}.',
-  'too-few-reached': 'The write has to wait, because the leader cannot reach a majority.',
+  'too-few-reached': 'For now, it cannot reach a majority.',
   'own-copy': 'So far the leader knows of one copy, its own.',
   copies: 'So far the leader knows of {copies} copies.',
   withheld: '{leader} cannot mark {command} as committed yet, although a majority has it.',

@@ -245,7 +245,7 @@ export const zhFactHeadlines = {
   'restart-first': '请先重启它。',
   'node-up': '{node} 已在运行',
   'no-leader': '没有领导者可以接收客户端的请求',
-  'wait-or-choose': '请等待领导者当选，或指定一台服务器。',
+  'wait-or-choose': '请在选出领导者之后重新发送。',
   'leader-has-no-election-timer': '{node} 是领导者：它没有选举计时器',
   'not-a-command': '这不是一个请求',
   'no-such-message': '这条消息不在途中',

@@ -4,7 +4,7 @@ export const zhSituationHeadlines = {
   'three-nodes': '三台服务器，还没有领导者',
   nodes: '{nodes} 台服务器，还没有领导者',
   'need-leader': '它们要保存同样的数据，为此需要一个领导者。',
-  'timer-starts-election': '服务器如果在选举计时器到期前没收到领导者的消息，就发起选举。',
+  'timer-starts-election': '选举计时器到期时，服务器会争取成为领导者。',
 
   'no-majority': '运行中的服务器没有过半数',
   'up-and-needed': '需要 {needed} 台，只有 {up} 台在运行，新的选举和写入都无法成功。',
@@ -13,16 +13,15 @@ export const zhSituationHeadlines = {
   'no-connected-majority': '选不出领导者：共 {nodes} 台服务器，没有一台能连通其中 {needed} 台',
   'waits-for-links': '多数派恢复连通之前，新的写入无法提交。',
 
-  'split-without': '任期 {term} 选票分裂：{without} 已宕机，没有候选人能得到过半数的票',
+  'split-without': '任期 {term} 选票分裂：缺少 {without}，没有候选人能得到过半数的票',
   split: '任期 {term} 选票分裂：共 {nodes} 票，没有候选人能得到 {needed} 票',
   'no-winner': '任期 {term} 没有候选人能当选：共 {nodes} 票，当选需要 {needed} 票',
   'one-left': '只有 {candidate} 还是候选人，而剩下的票已不够它当选。',
-  'votes-split': '{candidates} 都投给了自己。',
+  'votes-split': '{selfVoters} 都投给了自己。',
   'next-timer': '选举计时器最先到期的服务器会发起新的选举。',
 
-  campaign: '{candidate} 在任期 {term} 请求投票',
-  needs: '共 {nodes} 票，它需要 {needed} 票，包括自己的一票。',
-  'one-vote-each': '每台服务器在一个任期内只能投一票。',
+  campaign: '{candidates} 在任期 {term} 请求投票',
+  needs: '共 {nodes} 票，当选需要 {needed} 票，包括自己的一票。',
   leaderless: '当前没有领导者',
   'leads-by-report': '据 {followers} 所知，{leader} 是任期 {term} 的领导者',
   'known-by-messages': '页面读不到 {leader} 的状态，只能看到它的消息。',
@@ -31,7 +30,7 @@ export const zhSituationHeadlines = {
   'progress-needs-majority': '只有多数派在运行且互相连通，Raft 才能继续工作。',
 
   replicating: '共 {nodes} 台服务器，{leader} 需要 {needed} 台确认 {command}',
-  'too-few-reached': '领导者的消息到不了多数派，所以这次写入只能等待。',
+  'too-few-reached': '领导者的消息目前到不了多数派。',
   'own-copy': '领导者目前只知道自己存有这个条目。',
   copies: '领导者目前已确认 {copies} 份副本。',
   withheld: '多数派已存有 {command}，但 {leader} 还不能把它标记为已提交',

@@ -14,19 +14,20 @@ export interface QuorumProgress {
 
 /**
  * The first entry whose copies would commit a leader's configuration, or anything after it. It must be from the
- * leader's own term (§5.4.2). If nothing waits, this is the last entry.
+ * leader's own term (§5.4.2). If nothing waits, this is the last entry. Null if only older entries wait.
  */
-export function indexAwaitingCommit({ log, commitIndex, currentTerm }: RaftNode): number {
+export function indexAwaitingCommit({ log, commitIndex, currentTerm }: RaftNode): number | null {
   const from = Math.max(commitIndex + 1, log.start + 1, log.configured?.index ?? 0);
   const ownTermOffset = log.slice(from).findIndex(({ term }) => term === currentTerm);
-  return ownTermOffset < 0 ? log.length : from + ownTermOffset;
+  if (ownTermOffset >= 0) return from + ownTermOffset;
+  return commitIndex < log.length ? null : log.length;
 }
 
 /** Nodes that need both sets come first, and among those a leader. */
 const priorityOf = (node: RaftNode) =>
   2 * configurationOf(node).voters.length + Number(node.leadership !== null);
 
-/** The most important count in a set of voters; null if the set is in no leader's or candidate's configuration. */
+/** The most important count in a set of voters; null if no leader or candidate counts in it. */
 export function quorumProgressIn(
   voterSet: NodeIds,
   { world, votes }: Moment,
@@ -55,5 +56,5 @@ export function quorumProgressIn(
     return { by, index: null, ids: countedBallots.map(({ voter }) => voter), refused: [] };
   }
   const index = indexAwaitingCommit(node);
-  return { by, index, ids: nodesWithEntry(node, index), refused: [] };
+  return index === null ? null : { by, index, ids: nodesWithEntry(node, index), refused: [] };
 }

@@ -18,11 +18,11 @@ export interface QuorumQuiz {
 export function findQuorumQuiz(world: World): QuorumQuiz | null {
   const leader = findLeader(world);
   if (leader?.status !== 'up') return null;
-  const { id, log, commitIndex, currentTerm: term } = leader.node;
+  const { id, commitIndex, currentTerm: term } = leader.node;
   const [old = [], next] = configurationOf(leader.node).voters;
   if (next === undefined) return null;
   const index = indexAwaitingCommit(leader.node);
-  if (index <= commitIndex || !log.has(index) || log.at(index).term !== term) return null;
+  if (index === null || index <= commitIndex) return null;
   return { leader: id, term, index, change: [old, next] };
 }
 

@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest';
+import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
+import { presentHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
+import { isSplitVote } from '../../../src/core/history/split-vote.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+import { Reader } from '../../support/reader.js';
+import { situationPattern } from '../../support/words.js';
+
+function fiveServersAfter(commands: readonly SimulationCommand[], seed = 1): Raftarium {
+  const page = createRaftarium({ seed, nodes: 5 }, returningVisitorPreferences, false);
+  for (const command of commands) page.dispatch(command);
+  return page;
+}
+
+const TWO_VOTES_EACH: readonly SimulationCommand[] = [
+  { do: 'time-out', node: 'S1' },
+  { do: 'time-out', node: 'S2' },
+  { do: 'deliver', exchange: 2 },
+  { do: 'deliver', exchange: 7 },
+];
+
+describe.each([
+  ['down', { do: 'kill', node: 'S5' }],
+  ['cut off', { do: 'partition', groups: [['S5']] }],
+] as const)('A 2:2 vote with the fifth server %s', (_, fault) => {
+  const sentence = situationPattern('split-without', { without: 'S5', term: 1 });
+
+  it('is split in the headline and the tallies of a step', () => {
+    const page = fiveServersAfter([fault, ...TWO_VOTES_EACH]);
+    page.stepOver(1);
+    const state = page.store.getState();
+    expect(currentHeadline(state, en).why).toMatch(sentence);
+    expect(state.beat?.latest.marks.filter(({ kind }) => kind === 'tally')).toMatchObject([
+      { result: 'split' },
+      { result: 'split' },
+    ]);
+  });
+
+  it('is split in the playing headline', () => {
+    const page = fiveServersAfter([fault, ...TWO_VOTES_EACH]);
+    page.play();
+    const reader = new Reader(page, en);
+    reader.watch(10_000);
+    expect(reader.titles).toContainEqual(expect.stringMatching(sentence));
+  });
+
+  it('is split in Votes, whether the fault comes first or last', () => {
+    const results = [[fault, ...TWO_VOTES_EACH], [...TWO_VOTES_EACH, fault], TWO_VOTES_EACH].map(
+      (commands) => {
+        const page = fiveServersAfter(commands);
+        page.stepOver(1);
+        return isSplitVote(page.playhead().moment.votes.at(1), 5, 3);
+      },
+    );
+    expect(results).toEqual([true, true, false]);
+  });
+});
+
+describe('A vote in which all five servers are candidates', () => {
+  it.each([1, 2, 3])('plays all refusals within seven seconds with seed %i', (seed) => {
+    const page = fiveServersAfter([{ do: 'meet' }], seed);
+    page.play();
+    const reader = new Reader(page, en);
+    reader.watch(60_000, ({ moment }) => moment.votes.length > 0);
+    expect(reader.watch(60_000, ({ moment }) => moment.world.exchanges.length === 0)).toBeLessThan(
+      7000,
+    );
+  });
+
+  it('still names a server that voted for itself and then crashed', () => {
+    const page = fiveServersAfter([{ do: 'meet' }]);
+    page.seekBy(220);
+    page.dispatch({ do: 'kill', node: 'S1' });
+    expect(presentHeadline(page.playhead().moment, en).why).toContain('S1, S2, S3, S4 and S5');
+  });
+});
