@@ -12,6 +12,7 @@ export const SLOW_TESTS = [
   // Long searches, and every scenario frame by frame
   'tests/app/diagrams/{label-placement,reading-time}.test.ts',
   'tests/app/store/between-stops.test.ts',
+  'tests/truth/improvised-headlines.test.ts',
   'tests/node/check/{agree-on-language,check-node}.test.ts',
   'tests/teaching/log-questions/rules-of-thumb.test.ts',
   'tests/teaching/model-check/{find-counterexample,verdicts}.test.ts',

@@ -18,6 +18,10 @@ import { electionPhrases } from './describe/elections.js';
 import { eventPhrases } from './describe/event-phrases.js';
 import { networkPhrases } from './describe/network.js';
 import { nodeProcessPhrases } from './describe/node-processes.js';
+import type { actionPhrase } from './describe/actions.js';
+import type { entryByIndexPhrase } from './describe/entry-names.js';
+import type { sideEffectPhrases } from './describe/side-effects.js';
+import type { shortStatePhrases, untakenRequestPhrase } from './describe/state-after-action.js';
 import type { openingPhrases } from './describe/openings.js';
 import { requestOutcomePhrases } from './describe/request-outcomes.js';
 import { outcomePhrases } from './describe/outcomes.js';
@@ -64,6 +68,12 @@ export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
 export type OutcomePhrase = PhrasesReturnedBy<typeof byOutcomeKind>;
 export type OpeningPhrase = PhrasesReturnedBy<{ opening: typeof openingPhrases }>;
+export type ActionPhrase = PhrasesReturnedBy<{
+  action: typeof actionPhrase;
+  state: typeof shortStatePhrases;
+  request: typeof untakenRequestPhrase;
+}>;
+export type SideEffectPhrase = PhrasesReturnedBy<{ effect: typeof sideEffectPhrases }>;
 export type ViolationPhrase = PhrasesReturnedBy<{ violation: typeof violationHeadlinePhrases }>;
 
 /** Every phrase that a language's headline texts must define. */
@@ -71,6 +81,9 @@ export type HeadlinePhrase =
   | FactPhrase
   | SituationPhrase
   | OpeningPhrase
+  | ActionPhrase
+  | SideEffectPhrase
+  | ReturnType<typeof entryByIndexPhrase>
   | OutcomePhrase
   | ViolationPhrase;
 
@@ -104,7 +117,6 @@ export function situationHeadlinePhrases(situation: ClusterSituation): readonly 
 export function outcomeHeadlinePhrases(
   outcome: Outcome | RequestOutcome | LostElection,
 ): readonly Phrase[] {
-  if (outcome.kind === 'refused') return factHeadlinePhrases(outcome.fact);
   const choose = byOutcomeKind[outcome.kind] as (
     outcome: Outcome | RequestOutcome | LostElection,
   ) => readonly Phrase[];

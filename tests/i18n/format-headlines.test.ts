@@ -10,6 +10,8 @@ import { enHeadlines } from '../../src/i18n/en/headlines.js';
 import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
 import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
 import { enBugNames } from '../../src/i18n/en/bug-names.js';
+import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
+import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
@@ -28,6 +30,8 @@ describe('The headline texts', () => {
       enSnapshotHeadlines,
       enViolationHeadlines,
       enCapabilityNames,
+      enActionHeadlines,
+      enSideEffectHeadlines,
       enOpeningHeadlines,
       enOutcomeHeadlines,
       enBugNames,

@@ -19,6 +19,7 @@ const ONE_WITH_PLURAL = new RegExp(
 const NEVER_SINGULAR = [
   /\bfacts\.(?:commits|commits-all|lines-edited|newest-entries)$/,
   /\bfacts\.(?:nodes|split|no-winner|needs|replicating|copies|reached)$/,
+  /\bfacts\.(?:repeated-.+|requests-came|deleted-.*entries|older-writes-.+|entries-left-behind)$/,
   /\btop\.bugCount$/,
   /\blogSheet\.(?:task|votes)$/,
   /\bplayback\.marks\.(?:requests|elections)$/,

@@ -33,7 +33,9 @@ import { enSpaceTime } from '../../src/i18n/en/space-time.js';
 import { enMessageDescriptions } from '../../src/i18n/en/message-descriptions.js';
 import { enMessageDetails } from '../../src/i18n/en/message-details.js';
 import type {
+  ActionPhrase,
   FactPhrase,
+  SideEffectPhrase,
   OpeningPhrase,
   OutcomePhrase,
   SituationPhrase,
@@ -129,6 +131,10 @@ export const situationPattern = (key: SituationPhrase['text'], values = {}): Reg
 
 /** A text that opens an episode. */
 export const openingPattern = (key: OpeningPhrase['text'], values = {}): RegExp =>
+  patternOf(en.facts, key, values);
+export const actionPattern = (key: ActionPhrase['text'], values = {}): RegExp =>
+  patternOf(en.facts, key, values);
+export const sideEffectPattern = (key: SideEffectPhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
 /** A text about the result of an election, a fault or a request. */

@@ -5,7 +5,7 @@ import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
 import { createWorld, findLeader, type World } from '../../src/core/simulation/world.js';
 import { greetingPhrases } from '../../src/i18n/describe/greeting.js';
 import { enGreeting } from '../../src/i18n/en/greeting.js';
-import { findEpisode } from '../../src/teaching/episodes/episode.js';
+import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { greetingStepOf } from '../../src/teaching/episodes/greeting-step.js';
 import { ClaimChecker } from './claim-checker.js';
 import { greetingClaims } from './greeting.js';
@@ -34,7 +34,7 @@ const crashes = undisturbed
     ];
   });
 
-const stepIn = ({ moment, after }: Scene) => greetingStepOf(findEpisode(moment!), after);
+const stepIn = ({ moment, after }: Scene) => greetingStepOf(reportEpisode(moment!).episode, after);
 
 const checker = new ClaimChecker(greetingClaims(leader), enGreeting);
 for (const worlds of [undisturbed, ...crashes]) {

@@ -22,7 +22,7 @@ export const leads = ({ is }: Scene, id: NodeId, term = is(id).currentTerm) =>
 const isCommitted = (scene: Scene, { index, term }: IndexedEntry) => scene.isCommitted(index, term);
 
 /** Every entry that any log has ever had. */
-const allEntries = (scene: Scene) =>
+export const allEntries = (scene: Scene) =>
   scene.after.servers
     .flatMap(({ id, node }) => [node.log, ...scene.history.logsOf(id)])
     .flatMap(entriesOf);
@@ -43,7 +43,7 @@ type Takeover = { readonly leader: NodeId; readonly who: { readonly text: string
 
 const hasTakenOver = (scene: Scene, { leader, who }: Takeover) =>
   leads(scene, leader) &&
-  previousLeaders(scene, leader).length > 0 &&
+  (previousLeaders(scene, leader).length === 0) === (who.text === 'elected-first') &&
   previousLeaders(scene, leader).includes(leader) === (who.text === 'elected-again');
 
 export const isConnected = ({ after, processIs }: Scene, a: NodeId, b: NodeId) =>
@@ -51,7 +51,7 @@ export const isConnected = ({ after, processIs }: Scene, a: NodeId, b: NodeId) =
   !after.cuts.includes(`${a}>${b}`) &&
   !after.cuts.includes(`${b}>${a}`);
 
-const hasWholeLog = ({ is }: Scene, id: NodeId, leader: NodeId) =>
+export const hasWholeLog = ({ is }: Scene, id: NodeId, leader: NodeId) =>
   is(id).log.length >= is(leader).log.length &&
   entriesOf(is(leader).log).every((entry) => holds(is(id).log, entry));
 
@@ -65,19 +65,6 @@ const haveSameLogs = (scene: Scene, { leader }: { readonly leader: NodeId }) =>
   membersOf(scene, leader).every(
     (id) => hasWholeLog(scene, id, leader) && hasWholeLog(scene, leader, id),
   );
-
-/** A reader checks this in the logs and in Values, where every committed write must show. */
-const areAllUpToDate = (scene: Scene, { leader }: { readonly leader: NodeId }) => {
-  const { log, lastApplied, currentTerm } = scene.is(leader);
-  const isUnapplied = (entry: IndexedEntry) =>
-    entry.index > lastApplied && /^(SET|DEL|ADD) /.test(entry.command) && isCommitted(scene, entry);
-  return (
-    haveSameLogs(scene, { leader }) &&
-    membersOf(scene, leader).every((id) => scene.is(id).lastApplied === lastApplied) &&
-    membersOf(scene, leader).every((id) => scene.is(id).currentTerm === currentTerm) &&
-    !entriesOf(log).some(isUnapplied)
-  );
-};
 
 const findEntry = ({ is }: Scene, leader: NodeId, command: string) =>
   entriesOf(is(leader).log).filter((entry) => isShortFormOf(entry.command, command));
@@ -97,16 +84,7 @@ const isPending = (scene: Scene, write: Write) =>
 const isUnnoticed = (scene: Scene, write: Write) =>
   unmarkedEntries(scene, write).some((entry) => isCommitted(scene, entry));
 
-/** The uncommitted entries with this command that the leader lacks. */
-const droppedEntries = (scene: Scene, { leader, command }: Write) =>
-  allEntries(scene).filter(
-    (entry) =>
-      isShortFormOf(entry.command, command) &&
-      !isCommitted(scene, entry) &&
-      !holds(scene.is(leader).log, entry),
-  );
-
-const hasEntry = ({ is }: Scene, id: NodeId, entry: IndexedEntry) =>
+export const hasEntry = ({ is }: Scene, id: NodeId, entry: IndexedEntry) =>
   is(id).log.has(entry.index) && holds(is(id).log, entry);
 
 export function canCommit(scene: Scene, leader: NodeId): boolean {
@@ -122,37 +100,19 @@ export const outcomeClaims: readonly Claim[] = [
     'new-leader',
     (scene, values) => hasTakenOver(scene, values) && leads(scene, values.leader, values.term),
   ),
-  ...(['all-kept', 'committed-kept'] as const).map((text) =>
-    claim(
-      text,
-      (scene, values) => hasTakenOver(scene, values) && hasAllCommitted(scene, values.leader),
-    ),
-  ),
   claim(
-    'named-kept',
-    (scene, values) =>
-      hasTakenOver(scene, values) &&
-      hasAllCommitted(scene, values.leader) &&
-      values.commands.every((command) =>
-        findEntry(scene, values.leader, command).some((entry) => isCommitted(scene, entry)),
-      ),
+    'committed-kept',
+    (scene, values) => hasTakenOver(scene, values) && hasAllCommitted(scene, values.leader),
   ),
-  // "Never" is heard as final, so no server that has the entry may be able to win.
-  claim('entry-dropped', (scene, write) =>
-    droppedEntries(scene, write).some((entry) =>
-      scene.after.servers.every(({ id }) => !hasEntry(scene, id, entry) || !scene.couldWin(id)),
-    ),
-  ),
-  claim('entry-left-behind', (scene, write) =>
-    droppedEntries(scene, write).some((entry) =>
-      write.holders.every((id) => hasEntry(scene, id, entry)),
+  ...(['entry-left-behind', 'entries-left-behind'] as const).map((text) =>
+    claim(text, (scene, { leader, entries }) =>
+      entries.every((entry) => !isCommitted(scene, entry) && !hasEntry(scene, leader, entry)),
     ),
   ),
   claim(
     'can-still-commit',
-    (scene, write) =>
-      scene.couldWin(write.contender) &&
-      droppedEntries(scene, write).some((entry) => hasEntry(scene, write.contender, entry)),
+    (scene, { contender, entries }) =>
+      scene.couldWin(contender) && entries.every((entry) => hasEntry(scene, contender, entry)),
   ),
   // A client is told of success only after a server has marked its entry.
   claim('entry-inherited', (scene, write) =>
@@ -174,11 +134,12 @@ export const outcomeClaims: readonly Claim[] = [
     'next-commits-it',
     (scene, write) => canCommit(scene, write.leader) && isPending(scene, write),
   ),
-  claim(
-    'next-marks-it',
-    (scene, write) => canCommit(scene, write.leader) && unmarkedEntries(scene, write).length > 0,
+  ...(['next-marks-it', 'next-marks-this'] as const).map((text) =>
+    claim(
+      text,
+      (scene, write) => canCommit(scene, write.leader) && unmarkedEntries(scene, write).length > 0,
+    ),
   ),
-  claim('leads-unaware', (scene, write) => leads(scene, write.leader) && isUnnoticed(scene, write)),
   claim('applied-more', ({ is }, { leader, ahead }) =>
     ahead.every((id) => is(id).lastApplied > is(leader).lastApplied),
   ),
@@ -206,11 +167,6 @@ export const outcomeClaims: readonly Claim[] = [
   claim('pre-vote-prevents', ({ after }) => !after.capabilities.includes('pre-vote')),
   claim('winner-has-committed', (scene) =>
     scene.after.servers.every(({ id }) => !scene.couldWin(id) || hasAllCommitted(scene, id)),
-  ),
-  claim(
-    'gave-way',
-    (scene, { steppedDown }) =>
-      !leads(scene, steppedDown) && scene.history.changes.has('stepped down', steppedDown),
   ),
   claim('majority-voted', ({ after, history, is }, { leader, term }) =>
     isQuorum(
@@ -244,27 +200,16 @@ export const outcomeClaims: readonly Claim[] = [
   ),
   claim(
     'brings-up-to-date',
-    (scene, { leader, term, behind }) =>
+    (scene, { leader, behind }) =>
       leads(scene, leader) &&
-      behind.every(
-        (id) =>
-          isConnected(scene, leader, id) &&
-          (scene.is(id).currentTerm < term ||
-            !hasWholeLog(scene, id, leader) ||
-            scene.is(id).lastApplied < scene.is(leader).lastApplied),
-      ),
+      behind.every((id) => isConnected(scene, leader, id) && !hasWholeLog(scene, id, leader)),
   ),
+  claim('still-leads', (scene, { leader }) => canCommit(scene, leader)),
   claim(
-    'keeps-leading',
-    (scene, { leader, absent }) =>
-      leads(scene, leader) && absent.every((id) => !isConnected(scene, leader, id)),
-  ),
-  claim(
-    'all-up-to-date',
+    'have-same-log',
     (scene, values) =>
-      areAllUpToDate(scene, values) &&
+      haveSameLogs(scene, values) &&
       scene.after.servers.every(({ id }) => hasWholeLog(scene, id, values.leader)),
   ),
-  claim('members-up-to-date', areAllUpToDate),
-  claim('have-whole-log', areAllUpToDate),
+  claim('members-have-same-log', haveSameLogs),
 ];

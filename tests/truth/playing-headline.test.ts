@@ -8,7 +8,13 @@ import { findAllLeaders, findServer, type World } from '../../src/core/simulatio
 import { en } from '../../src/i18n/en/words.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { factPattern, openingPattern, outcomePattern, situationPattern } from '../support/words.js';
+import {
+  actionPattern,
+  sideEffectPattern,
+  openingPattern,
+  outcomePattern,
+  situationPattern,
+} from '../support/words.js';
 
 const FRAME_MS = 100;
 
@@ -21,11 +27,11 @@ const hasNoLeader: Check = (world) => findAllLeaders(world).length === 0;
 /** Sentences that the picture could contradict. Each check gets the first server in its sentence. */
 const CHECKS: readonly (readonly [RegExp, Check])[] = [
   [situationPattern('leaderless'), hasNoLeader],
-  [factPattern('no-leader'), hasNoLeader],
+  [actionPattern('no-leader-took', { count: 1 }), hasNoLeader],
   [situationPattern('is-leading'), leads],
   [outcomePattern('write-committed'), leads],
   [outcomePattern('took-over'), leads],
-  [openingPattern('can-commit-it'), leads],
+  [openingPattern('can-commit-it', { count: 1 }), leads],
 ];
 
 /** Plays a run for some real time, checks the headline in every frame, and returns the texts in order. */
@@ -67,9 +73,10 @@ function restAfter(raftarium: Raftarium, ...commands: readonly SimulationCommand
 }
 
 const crash = (node: string) => ({ do: 'kill', node }) as const;
+const timeOut = (node: string) => ({ do: 'time-out', node }) as const;
 const write = { do: 'request', to: 'leader', command: 'SET z = 3' } as const;
 const isolateLeader = { do: 'partition', groups: [['S3'], ['S1', 'S2']] } as const;
-const bothKept = outcomePattern('named-kept', { commands: 'x = 1 and y = 2', count: 2 });
+const kept = outcomePattern('committed-kept');
 
 describe('The headline of a playing run', () => {
   it.each(['with-snapshots', 'leader-crash', 'partition'] as const)(
@@ -80,16 +87,19 @@ describe('The headline of a playing run', () => {
     },
   );
 
-  it.each([920, 1000, 1500, 2400])('says that nothing was lost after a crash at %i ms', (time) => {
-    expect(restAfter(openingRunAt(time), crash('S3'))).toMatch(bothKept);
-  });
+  it.each([920, 1000, 1500, 2400])(
+    'says that no committed entry was lost after a crash at %i ms',
+    (time) => {
+      expect(restAfter(openingRunAt(time), crash('S3'))).toMatch(kept);
+    },
+  );
 
   it('says that a write on a majority survived, although nobody knows of its commit', () => {
     const raftarium = openingRunAt(862);
     const inherited = outcomePattern('next-marks-it', { command: 'y = 2' });
     const text = restAfter(raftarium, crash('S3'));
     expect(text).toMatch(outcomePattern('write-unnoticed', { command: 'y = 2' }));
-    expect(text).toMatch(inherited);
+    expect(text).toMatch(outcomePattern('next-marks-this'));
     expect(suggestedAction(raftarium.store.getState())).toBe('send');
     expect(restAfter(raftarium, { do: 'restart', node: 'S3' })).toMatch(inherited);
     expect(restAfter(raftarium, write)).not.toMatch(inherited);
@@ -97,16 +107,48 @@ describe('The headline of a playing run', () => {
     expect(suggestedAction(raftarium.store.getState())).toBeNull();
   });
 
-  it('does not list two values for one key', () => {
+  it.each([
+    ['S1', 'older-write-committed'],
+    ['S4', 'older-write-lost'],
+  ] as const)('gives the fate of an entry on two of five servers after %s wins', (winner, text) => {
+    const raftarium = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
+    for (const commands of [
+      [timeOut('S3')],
+      [{ do: 'partition', groups: [['S1', 'S3']] }, write],
+      [crash('S3'), { do: 'heal-all' }, timeOut(winner)],
+    ] as const) {
+      raftarium.dispatchAll(commands);
+      raftarium.seekBy(60);
+    }
+    raftarium.seekBy(200);
+    raftarium.dispatch({ ...write, command: 'SET z = 4' });
+    expect(watch(raftarium, 30_000).at(-1)).toMatch(sideEffectPattern(text, { command: 'z = 3' }));
+  });
+
+  it('does not call an entry safe after a server that confirmed it was wiped', () => {
     const raftarium = openingRunAt(1000);
-    restAfter(raftarium, { ...write, command: 'SET x = 5' });
-    expect(restAfter(raftarium, crash('S3'))).toMatch(outcomePattern('all-kept', { count: 3 }));
+    raftarium.dispatchAll([crash('S1'), write]);
+    while (nodeIn(raftarium.playhead().moment.world, 'S2')?.log.length !== 3) raftarium.seekBy(1);
+    raftarium.dispatchAll([
+      { do: 'wipe', node: 'S2' },
+      { do: 'restart', node: 'S2' },
+    ]);
+    const text = watch(raftarium, 8000).find((one) => outcomePattern('write-committed').test(one));
+    expect(text).not.toMatch(outcomePattern('write-is-safe'));
+  });
+
+  it('names the crash of a leader that was elected thousands of facts ago', () => {
+    const raftarium = openingRunAt(1000);
+    raftarium.dispatch({ do: 'stream', to: 'leader', every: 20 });
+    while (raftarium.playhead().moment.feed.length < 2500) raftarium.seekBy(500);
+    raftarium.dispatch(crash('S3'));
+    expect(watch(raftarium, 100)[0]).toMatch(actionPattern('user-killed-leader', { nodes: 'S3' }));
   });
 
   it('rests on the outcome of a crash, a request and a restart', () => {
     const raftarium = openingRunAt(1000);
     expect(restAfter(raftarium, crash('S1'))).toMatch(
-      outcomePattern('keeps-leading', { absent: 'S1' }),
+      outcomePattern('still-leads', { leader: 'S3' }),
     );
     expect(restAfter(raftarium, write)).toMatch(
       outcomePattern('write-committed', { command: 'z = 3' }),
@@ -120,32 +162,28 @@ describe('The headline of a playing run', () => {
     const raftarium = openingRunAt(1000);
     const dropped = outcomePattern('entry-left-behind', {
       command: 'z = 3',
-      holders: 'S3',
-      count: 1,
     });
     const text = restAfter(raftarium, isolateLeader, write);
     expect(text).toMatch(outcomePattern('committed-kept'));
     expect(text).toMatch(dropped);
     const healed = restAfter(raftarium, { do: 'heal-all' });
-    expect(healed).toMatch(outcomePattern('longer-logs', { longer: 'S3', count: 1 }));
-    expect(healed).toMatch(dropped);
+    expect(healed).toMatch(sideEffectPattern('gave-way', { node: 'S3' }));
     raftarium.pause();
     expect(currentHeadline(raftarium.store.getState(), en).why).toMatch(
-      outcomePattern('can-still-commit', { contender: 'S3' }),
+      outcomePattern('can-still-commit', { contender: 'S3', count: 1 }),
     );
-    restAfter(raftarium, { ...write, command: 'SET z = 4' });
-    expect(restAfter(raftarium, crash('S3'))).toMatch(
-      outcomePattern('entry-dropped', { command: 'z = 3' }),
+    expect(restAfter(raftarium, { ...write, command: 'SET z = 4' })).toMatch(
+      sideEffectPattern('older-write-lost', { command: 'z = 3' }),
     );
   });
 
   it('says what the cluster waits for while elections cannot succeed', () => {
     expect(restAfter(openingRunAt(1000), crash('S3'), crash('S1'))).toMatch(
-      situationPattern('no-majority'),
+      actionPattern('too-few-run'),
     );
     const cut = { do: 'partition', groups: [['S1'], ['S2', 'S3']] } as const;
     expect(restAfter(openingRunAt(1000), crash('S3'), cut)).toMatch(
-      situationPattern('no-connected-majority'),
+      actionPattern('majority-not-connected'),
     );
   });
 
@@ -158,8 +196,7 @@ describe('The headline of a playing run', () => {
     }
     const texts = watch(raftarium, 60_000);
     expect(raftarium.playhead().moment.safety.leaders.length).toBeGreaterThan(1);
-    for (const key of ['named-kept', 'all-kept', 'committed-kept'] as const)
-      expect(texts).not.toContainEqual(expect.stringMatching(outcomePattern(key)));
+    expect(texts).not.toContainEqual(expect.stringMatching(kept));
   });
 
   it('names a split vote while a server is down', () => {

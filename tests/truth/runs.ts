@@ -259,8 +259,25 @@ function* scriptedWorlds(origin: Origin, extraMs: number): Generator<World> {
   while (nextEventAt(world) <= until) yield (world = advanceWorldOneEvent(world));
 }
 
+/** A user cuts and heals two links, drops two messages, and times out a server that is cut off. */
+function* repeatedActionWorlds(): Generator<World> {
+  let world = createWorld({ seed: 1 });
+  yield world;
+  const commands: readonly SimulationCommand[] = [
+    { do: 'time-out', node: 'S1' },
+    ...[0, 1].map((i) => ({ do: 'drop', exchange: world.nextExchangeId + i }) as const),
+    ...(['cut', 'heal', 'cut'] as const).flatMap((name) =>
+      ['S2', 'S3'].map((to) => ({ do: name, from: 'S1', to })),
+    ),
+    { do: 'time-out', node: 'S1' },
+  ];
+  for (const [at, command] of commands.entries())
+    yield (world = applyUserCommand(world, { at, command }));
+}
+
 /** The bug repros, the rare runs and the scenarios. */
 export function* knownRuns(): Generator<NamedRun> {
+  yield { name: 'repeated actions', worlds: repeatedActionWorlds() };
   for (const name of BUG_NAMES) {
     yield { name: `lab ${name}`, worlds: scriptedWorlds(runSetupOfRepro(name, repros[name]), 400) };
   }

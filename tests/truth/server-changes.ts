@@ -1,15 +1,15 @@
 import type { NodeId } from '../../src/core/raft/node.js';
 import type { FactOfKind } from '../../src/core/simulation/facts.js';
 import { findServer, type World } from '../../src/core/simulation/world.js';
+import { receivedMessage } from './received-message.js';
 
-type Change = 'crashed as leader' | 'stepped down' | 'began a handover' | 'came back';
+type Change = 'stepped down' | 'saw a higher term' | 'timed out' | 'was rejected';
 
 /** What has happened to each server since it was last elected. */
 export class ServerChanges {
-  lastWonTerm = 0;
   attemptsSinceWin = 0;
-  /** True if the last command about links healed some. */
-  wasHealed = false;
+  /** The events that were commands, the oldest first. */
+  readonly commands: { readonly before: World; readonly after: World }[] = [];
   /** The last read that was served without the log. Its fact has claims of its own. */
   lastRead: FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'> | null = null;
   readonly #changes = new Map<NodeId, Set<Change>>();
@@ -19,8 +19,7 @@ export class ServerChanges {
   }
 
   record(before: World, after: World): void {
-    if (after.cuts !== before.cuts)
-      this.wasHealed = after.cuts.every((cut) => before.cuts.includes(cut));
+    if (after.event.kind === 'command') this.commands.push({ before, after });
     for (const fact of after.event.facts)
       if (
         fact.kind === 'read-confirmed' ||
@@ -35,17 +34,29 @@ export class ServerChanges {
       this.#changes.set(id, changes);
       if (leads && !led) {
         changes.clear();
-        [this.lastWonTerm, this.attemptsSinceWin] = [node.currentTerm, 0];
+        this.attemptsSinceWin = 0;
       }
-      if (led && !leads) changes.add(status === 'down' ? 'crashed as leader' : 'stepped down');
-      if (node.leadership?.beyond?.transfer != null) changes.add('began a handover');
-      if (status === 'up' && was?.status !== 'up') changes.add('came back');
+      if (led && !leads && status !== 'down') changes.add('stepped down');
+      if (led && node.currentTerm > (was?.node.currentTerm ?? 0)) changes.add('saw a higher term');
+      if (was?.node.leadership && isRejection(before, after, id)) changes.add('was rejected');
       if (
         node.candidacy !== null &&
         (node.electionTimer !== was?.node.electionTimer ||
           node.currentTerm !== was.node.currentTerm)
-      )
+      ) {
         this.attemptsSinceWin++;
+        changes.add('timed out');
+      }
     }
   }
+}
+
+function isRejection(before: World, after: World, leader: NodeId): boolean {
+  const input = receivedMessage(before, after);
+  return (
+    input?.leg === 'reply' &&
+    input.path === '/append_entries' &&
+    input.from === leader &&
+    !input.reply.success
+  );
 }

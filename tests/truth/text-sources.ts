@@ -1,8 +1,11 @@
 import { isEntryCommitted } from '../../src/teaching/explain/entry-status.js';
 import { findOutcome } from '../../src/teaching/episodes/outcome.js';
-import { findOpening } from '../../src/teaching/episodes/opening.js';
+import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { findRequestOutcome } from '../../src/teaching/episodes/request-outcome.js';
-import { openingPhrases } from '../../src/i18n/describe/openings.js';
+import { episodePhrases } from '../../src/i18n/episode-phrases.js';
+import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
+import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
+import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.js';
 import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode-procedures.js';
 import { lineExecutionForFacts } from '../../src/teaching/explain/pseudocode-line.js';
 import { findCapabilityDecision } from '../../src/teaching/explain/capability-predictions.js';
@@ -41,6 +44,8 @@ import { snapshotClaims } from './events/snapshots.js';
 import { rpcCheckClaims, expectedReplyClaims } from './message-details.js';
 import { inspectorTexts, inspectorClaims } from './inspector.js';
 import { verdictClaims, verdictsIn } from './verdicts.js';
+import { actionClaims } from './actions.js';
+import { sideEffectClaims } from './side-effects.js';
 import { openingClaims } from './openings.js';
 import { requestOutcomeClaims } from './request-outcomes.js';
 import { outcomeClaims } from './outcomes.js';
@@ -79,6 +84,9 @@ const linesOf = Object.fromEntries(
     LINES.filter(({ line }) => line.rules.some((one) => one === rule)),
   ]),
 );
+
+/** The other sentences of a playing headline are those of facts, outcomes and situations. */
+const PLAYING_TEXTS = { ...enActionHeadlines, ...enOpeningHeadlines, ...enSideEffectHeadlines };
 
 export const TEXT_SOURCES: readonly TextSource[] = [
   { name: 'verdicts', claims: verdictClaims, texts: enVerdicts, textsOf: verdictsIn },
@@ -130,18 +138,17 @@ export const TEXT_SOURCES: readonly TextSource[] = [
     texts: enHeadlines,
     textsOf({ moment }) {
       const outcome = moment && findRequestOutcome(moment);
-      return outcome === null || outcome.kind === 'refused'
-        ? []
-        : [outcomeHeadlinePhrases(outcome)];
+      return outcome === null ? [] : [outcomeHeadlinePhrases(outcome)];
     },
   },
   {
-    name: 'open episodes',
-    claims: openingClaims,
+    name: 'actions, their questions and their side effects',
+    claims: [...actionClaims, ...openingClaims, ...sideEffectClaims],
     texts: enHeadlines,
     textsOf({ moment }) {
-      const opening = moment && findOpening(moment);
-      return opening === null ? [] : [openingPhrases(opening)];
+      if (moment === null) return [];
+      const { title, why } = episodePhrases(reportEpisode(moment), false);
+      return [[...title, ...why].filter(({ text }) => text in PLAYING_TEXTS)];
     },
   },
   {

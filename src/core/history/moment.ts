@@ -22,6 +22,8 @@ export interface TimedFact {
   readonly fact: Fact;
   /** Set if the event is about a message that was duplicated on purpose. It is then worth showing, even if routine. */
   readonly isDuplicated?: true;
+  /** Set if the event is an automatic request or a random fault. */
+  readonly isAutomatic?: true;
 }
 
 /** A run at one moment: the world, and what is remembered of its past. Immutable. */
@@ -132,10 +134,13 @@ export function isAtDuplicatedMessage({ feed, world }: Moment): boolean {
 }
 
 /** Without a spread, which would make each of these many objects larger. */
-function toTimedFact(
-  { time: at, events: event }: World,
-  fact: Fact,
-  isDuplicated: boolean,
-): TimedFact {
-  return isDuplicated ? { at, event, isDuplicated, fact } : { at, event, fact };
+function toTimedFact(world: World, fact: Fact, isDuplicated: boolean): TimedFact {
+  const { time: at, events: event } = world;
+  if (isDuplicated) return { at, event, isDuplicated, fact };
+  return isAutomaticEvent(world) ? { at, event, isAutomatic: true, fact } : { at, event, fact };
+}
+
+function isAutomaticEvent({ event, stream }: World): boolean {
+  if (event.kind !== 'command' || event.by === 'you') return false;
+  return event.by === 'weather' || (stream !== null && event.command.do === 'request');
 }

@@ -1,40 +1,40 @@
+import { findAcceptance, type LatestAction } from '../../teaching/episodes/latest-action.js';
 import type { Opening } from '../../teaching/episodes/opening.js';
 import { phrase } from '../phrases.js';
-import { commandInSentence } from '../short-command-formats.js';
+import { withShortCommand } from './phrase-parts.js';
 
-/** The title of an open episode: what has happened, then a question. */
-export function openingPhrases(opening: Opening) {
+/** The question of an open episode. It says “it” only of what the action before it has named. */
+export function openingPhrases(opening: Opening, action: LatestAction | null) {
+  const accepted = action && findAcceptance(action);
+  const count = action?.repeats.length ?? 0;
   switch (opening.kind) {
     case 'election':
-      return [phrase('who-is-elected')];
-    case 'leader-lost':
-      return [phrase(`leader-${opening.how}`, opening), phrase('who-takes-over')];
-    case 'higher-term':
-      return [phrase('term-began'), phrase('who-leads')];
+      if (accepted?.kind === 'entry-stored') return [phrase('can-survive', { count })];
+      if (action === null) return [phrase('who-is-elected')];
+      return [phrase(action.leader === null ? 'who-leads' : 'who-takes-over')];
     case 'handover':
-      return [phrase('handover-began', opening), phrase('can-take-over', opening)];
-    case 'another-election':
-      return [phrase('timed-out-again'), phrase('who-leads')];
+      return [phrase('can-take-over', opening)];
     case 'failing-elections':
-      return [phrase('elections-failed'), phrase('votes-not-in-time')];
+      return [phrase('elections-failed')];
     case 'random-faults':
       return [phrase('faults-are-on'), phrase('do-entries-survive')];
     case 'write':
-      return [
-        phrase('client-wrote', { ...opening, command: commandInSentence(opening.command) }),
-        phrase('can-commit-it', opening),
-      ];
-    case 'requests':
-      return [phrase('requests-came', opening), phrase('can-commit-them', opening)];
+      return accepted !== null && 'node' in accepted && accepted.node === opening.leader
+        ? [phrase('can-commit-it', { ...opening, count })]
+        : [phrase('can-commit-write', withShortCommand(opening))];
     case 'read':
-      return [phrase('client-read', opening), phrase('can-answer', opening)];
+      return [phrase(accepted === null ? 'can-answer-read' : 'can-answer', opening)];
     case 'no-op':
-      return [phrase('was-elected', opening), phrase('can-commit-no-op', opening)];
+      return action === null
+        ? [phrase('was-elected', opening), phrase('can-commit-no-op', opening)]
+        : [phrase('can-leader-commit-no-op', opening)];
     case 'membership':
-      return [phrase('change-began', opening), phrase('can-commit-it', opening)];
-    case 'return':
-      return [phrase('came-back', opening), phrase('can-catch-up', opening)];
-    case 'healing':
-      return [phrase('links-repaired'), phrase('can-all-catch-up')];
+      return [phrase('can-commit-change', opening)];
+    case 'repair': {
+      const named = action?.repeats.map((fact) => ('node' in fact ? fact.node : null)) ?? [];
+      const isNamed =
+        count === opening.nodes.length && opening.nodes.every((id) => named.includes(id));
+      return [phrase(isNamed ? 'can-catch-up' : 'can-servers-catch-up', { ...opening, count })];
+    }
   }
 }

@@ -1,7 +1,8 @@
 import type { LostElection } from '../../teaching/episodes/lost-election.js';
 import type { Outcome } from '../../teaching/episodes/outcome.js';
-import { commandInSentence } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
+import { withShortCommand } from './phrase-parts.js';
+import { olderEntryValues } from './side-effects.js';
 
 type OutcomeOf<Kind extends Outcome['kind']> = Extract<Outcome, { kind: Kind }>;
 
@@ -13,22 +14,20 @@ const withCounts = <O extends Outcome>(outcome: O) => ({
 
 function droppedPhrases({ leader, dropped }: Outcome) {
   if (dropped === null) return [];
-  const { holders, contender } = dropped;
-  const values = { leader, holders, command: commandInSentence(dropped.command) };
-  if (holders.length === 0) return [phrase('entry-dropped', values)];
+  const { writes, contender } = dropped;
+  const values = { leader, ...olderEntryValues(writes) };
   return [
-    phrase('entry-left-behind', { ...values, count: holders.length }),
+    phrase(writes.length === 1 ? 'entry-left-behind' : 'entries-left-behind', values),
     ...(contender === null ? [] : [phrase('can-still-commit', { ...values, contender })]),
   ];
 }
 
-function pendingPhrases({ leader, pending }: Outcome) {
-  if (pending === null) return [];
-  const values = { leader, command: commandInSentence(pending.command) };
-  return [
-    phrase(pending.isCommitted === false ? 'next-commits-it' : 'next-marks-it', values),
-    phrase('entry-inherited', values),
-  ];
+function pendingPhrases({ kind, leader, pending, dropped, isCorrect }: Outcome) {
+  if (pending === null || !isCorrect) return [];
+  const values = { leader, ...withShortCommand(pending) };
+  const isJustNamed = kind === 'took-over' && dropped === null;
+  const short = pending.isCommitted === false ? 'next-commits-it' : 'next-marks-this';
+  return [phrase(isJustNamed ? short : 'next-marks-it', values), phrase('entry-inherited', values)];
 }
 
 const disruptionPhrases = ({ disruption, leader }: OutcomeOf<'took-over'>) =>
@@ -42,31 +41,21 @@ const disruptionPhrases = ({ disruption, leader }: OutcomeOf<'took-over'>) =>
 const deposedPhrases = ({ deposed, term }: Outcome) =>
   deposed === null ? [] : [phrase('still-thinks-it-leads', { deposed, term })];
 
-const steppedDownPhrases = ({ steppedDown }: OutcomeOf<'still-leads'>) =>
-  steppedDown === null ? [] : [phrase('gave-way', { steppedDown })];
-
 const absentPhrases = (outcome: Outcome) =>
-  outcome.absent.length === 0 ? [] : [phrase('majority-remains', withCounts(outcome))];
+  outcome.absent.length === 0 || !outcome.isCorrect
+    ? []
+    : [phrase('majority-remains', withCounts(outcome))];
 
 function takeoverTitle(outcome: OutcomeOf<'took-over'>) {
-  const { leader, term, count, commands, dropped, pending } = outcome;
-  const who = phrase(outcome.isSameLeader ? 'elected-again' : 'took-over', { leader, term });
+  const { leader, term, count, pending, previousLeader } = outcome;
+  const succession = previousLeader === leader ? 'elected-again' : 'took-over';
+  const who = phrase(previousLeader === null ? 'elected-first' : succession, { leader, term });
   if (pending !== null) {
-    const values = { who, leader, command: commandInSentence(pending.command) };
+    const values = { who, leader, ...withShortCommand(pending) };
     if (pending.isCommitted === null) return phrase('write-unsure', values);
     return phrase(pending.isCommitted ? 'write-unnoticed' : 'write-pending', values);
   }
-  if (commands?.length === 0) return phrase('new-leader', { who, leader, term });
-  // The leader lacks a client's command, even if that is not committed.
-  if (dropped !== null) return phrase('committed-kept', { who, leader });
-  return commands === null
-    ? phrase('all-kept', { who, leader, count })
-    : phrase('named-kept', {
-        who,
-        leader,
-        commands: commands.map(commandInSentence),
-        count: commands.length,
-      });
+  return phrase(count === 0 ? 'new-leader' : 'committed-kept', { who, leader, term });
 }
 
 /** Phrases about outcomes: a title, then its reasons, the most important first. */
@@ -75,14 +64,16 @@ export const outcomePhrases = {
     const { leader, count, pending, isUnaware, isGuaranteed } = outcome;
     return [
       takeoverTitle(outcome),
-      ...pendingPhrases(outcome),
       ...droppedPhrases(outcome),
+      ...pendingPhrases(outcome),
       ...disruptionPhrases(outcome),
       ...deposedPhrases(outcome),
       ...(count > 0 && isGuaranteed ? [phrase('winner-has-committed', { leader })] : []),
       ...absentPhrases(outcome),
       ...(count === 0 && isGuaranteed ? [phrase('majority-voted', outcome)] : []),
-      ...(isUnaware && pending === null ? [phrase('commit-unknown', { leader })] : []),
+      ...(isUnaware && pending === null && outcome.isCorrect
+        ? [phrase('commit-unknown', { leader })]
+        : []),
     ];
   },
   'lost-election': ({ candidate, term, leader, reason, voters }: LostElection) => [
@@ -97,40 +88,28 @@ export const outcomePhrases = {
     ...absentPhrases(outcome),
   ],
   'still-leads': (outcome: OutcomeOf<'still-leads'>) => {
-    const { leader, behind, absent, longer, ahead, caughtUp, unmarked, pending } = outcome;
-    const reasons = [
-      ...pendingPhrases(outcome),
-      ...droppedPhrases(outcome),
-      ...deposedPhrases(outcome),
-      ...steppedDownPhrases(outcome),
-    ];
-    if (behind.length > 0)
-      return [phrase('brings-up-to-date', outcome), ...reasons, ...absentPhrases(outcome)];
-    if (caughtUp.length > 0 && longer.length === 0)
-      return [
-        phrase('have-stored-missing', { ...outcome, count: caughtUp.length }),
-        ...reasons,
-        phrase('leader-resends', outcome),
-      ];
-    if (absent.length > 0)
-      return [phrase('keeps-leading', outcome), ...reasons, ...absentPhrases(outcome)];
-    if (unmarked !== null) {
-      const values = { leader, command: commandInSentence(unmarked) };
-      return [
-        phrase('leads-unaware', values),
-        ...(pending === null ? [phrase('next-marks-it', values)] : []),
-        ...(ahead.length > 0
-          ? [phrase('applied-more', { leader, ahead, count: ahead.length })]
-          : []),
-        ...reasons,
-      ];
-    }
-    if (longer.length > 0)
-      return [phrase('longer-logs', { ...outcome, count: longer.length }), ...reasons];
+    const { leader, behind, absent, longer, ahead, caughtUp, unmarked, pending, isCorrect } =
+      outcome;
+    const hasCaughtUp = caughtUp.length > 0;
+    const haveSameLog = behind.length + absent.length + longer.length === 0;
     return [
-      phrase(outcome.hasNonMembers ? 'members-up-to-date' : 'all-up-to-date', outcome),
-      ...reasons,
-      phrase('have-whole-log', outcome),
+      hasCaughtUp
+        ? phrase('have-stored-missing', { ...outcome, count: caughtUp.length })
+        : phrase('still-leads', outcome),
+      ...(hasCaughtUp ? [] : absentPhrases(outcome)),
+      ...(behind.length > 0 ? [phrase('brings-up-to-date', outcome)] : []),
+      ...droppedPhrases(outcome),
+      ...pendingPhrases(outcome),
+      ...(unmarked !== null && pending === null && isCorrect
+        ? [phrase('next-marks-it', { leader, ...withShortCommand(unmarked) })]
+        : []),
+      ...deposedPhrases(outcome),
+      ...(longer.length > 0 ? [phrase('longer-logs', { ...outcome, count: longer.length })] : []),
+      ...(ahead.length > 0 ? [phrase('applied-more', { ...outcome, count: ahead.length })] : []),
+      ...(hasCaughtUp && isCorrect ? [phrase('leader-resends', outcome)] : []),
+      ...(haveSameLog
+        ? [phrase(outcome.hasNonMembers ? 'members-have-same-log' : 'have-same-log', outcome)]
+        : []),
     ];
   },
 };

@@ -11,10 +11,10 @@ const READ_REASONS = {
   'read-locally': 'read-was-local',
 } as const;
 
-/** Phrases about the result of a request: a title, then its reason. A refusal has the phrases of its fact. */
+/** Phrases about the result of a request: a title, then its reason. */
 export const requestOutcomePhrases = {
   committed: (outcome: OutcomeOf<'committed'>) => {
-    const write = { leader: outcome.leader, command: commandInSentence(outcome.command) };
+    const write = { ...outcome, command: commandInSentence(outcome.command) };
     return [
       phrase(outcome.isLastOfSeveral ? 'writes-committed' : 'write-committed', write),
       ...(outcome.isSafe ? [phrase('write-is-safe', write)] : []),
@@ -34,9 +34,9 @@ export const requestOutcomePhrases = {
         : phrase('majority-is-now', { leader, count, needed: outcome.majority }),
     ];
   },
-  blocked: ({ leader, command, key }: OutcomeOf<'blocked'>) => [
+  blocked: ({ leader, command, index, key }: OutcomeOf<'blocked'>) => [
     key === null
-      ? phrase('write-blocked', { leader, command: commandInSentence(command) })
+      ? phrase('write-blocked', { leader, index, command: commandInSentence(command) })
       : phrase('read-blocked', { leader, key }),
     phrase('majority-out-of-reach', { leader }),
   ],

@@ -9,6 +9,8 @@ import { enBriefHeadlines } from './headlines/brief.js';
 import { enFactHeadlines } from './headlines/facts.js';
 import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
+import { enActionHeadlines } from './headlines/actions.js';
+import { enSideEffectHeadlines } from './headlines/side-effects.js';
 import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
 import { enSituationHeadlines } from './headlines/situations.js';
@@ -18,6 +20,8 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enFactHeadlines,
   ...enBriefHeadlines,
   ...enSituationHeadlines,
+  ...enActionHeadlines,
+  ...enSideEffectHeadlines,
   ...enOpeningHeadlines,
   ...enOutcomeHeadlines,
   ...enLeadershipHeadlines,

@@ -9,6 +9,8 @@ import { zhBriefHeadlines } from './headlines/brief.js';
 import { zhFactHeadlines } from './headlines/facts.js';
 import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
+import { zhActionHeadlines } from './headlines/actions.js';
+import { zhSideEffectHeadlines } from './headlines/side-effects.js';
 import { zhOpeningHeadlines } from './headlines/openings.js';
 import { zhOutcomeHeadlines } from './headlines/outcomes.js';
 import { zhSituationHeadlines } from './headlines/situations.js';
@@ -18,6 +20,8 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhFactHeadlines,
   ...zhBriefHeadlines,
   ...zhSituationHeadlines,
+  ...zhActionHeadlines,
+  ...zhSideEffectHeadlines,
   ...zhOpeningHeadlines,
   ...zhOutcomeHeadlines,
   ...zhLeadershipHeadlines,

@@ -3,10 +3,12 @@ import type { World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/classify-cluster-situation.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
 import { isCausedByNonMembers, type ClusterSituation } from '../explain/situation-types.js';
+import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type LostElection } from './lost-election.js';
 import { canAnyServerLead, findOpening, type Opening } from './opening.js';
 import { findOutcome, type Outcome } from './outcome.js';
 import { findRequestOutcome, type RequestOutcome } from './request-outcome.js';
+import { findSideEffects, type SideEffect } from './side-effects.js';
 
 /** The state of the latest episode, such as a write or an election. */
 export type Episode = { readonly phase: 'open'; readonly opening: Opening } | ClosedEpisode;
@@ -14,44 +16,87 @@ export type Episode = { readonly phase: 'open'; readonly opening: Opening } | Cl
 export type ClosedEpisode =
   | { readonly phase: 'decided'; readonly outcome: Outcome | RequestOutcome | LostElection }
   /** Nothing has happened yet, or nothing can progress. */
-  | { readonly phase: 'waiting'; readonly situation: ClusterSituation };
+  | {
+      readonly phase: 'waiting';
+      readonly situation: ClusterSituation;
+      readonly canAnyLead: boolean;
+    };
+
+/** Everything that the headline of a playing run is made from. */
+export interface EpisodeReport {
+  readonly episode: Episode;
+  readonly action: LatestAction | null;
+  /** The latest one that the episode does not state itself. */
+  readonly sideEffect: SideEffect | null;
+}
 
 /**
- * `beforeBeat` is the world before the moment's event, while that event is still being drawn. Its question then stays,
- * so that the picture answers it first.
+ * `beforeBeat` is the world before the moment's event, while that event is still being drawn. The question and the
+ * side effect then stay, so that the picture answers first.
  */
-export function findEpisode(moment: Moment, beforeBeat: World | null = null): Episode {
-  const opening =
-    (beforeBeat && shownOpening({ ...moment, world: beforeBeat })) ?? shownOpening(moment);
-  return opening === null
-    ? closedEpisode(moment, findRequestOutcome(moment))
-    : { phase: 'open', opening };
+export function reportEpisode(moment: Moment, beforeBeat: World | null = null): EpisodeReport {
+  const before = beforeBeat === null ? moment : { ...moment, world: beforeBeat };
+  const earlier = beforeBeat && shownOpening(before);
+  const opening = earlier ?? shownOpening(moment);
+  const episode: Episode =
+    opening === null ? findClosedEpisode(moment) : { phase: 'open', opening };
+  const action = findLatestAction(earlier === null ? moment : before);
+  // Random faults follow each other too quickly for each to start with an empty second line.
+  const since = action === null || action.isAutomatic ? 0 : action.at;
+  return { episode, action, sideEffect: findUnstatedEffect(before, episode, since) };
 }
 
-/** A request that fails during an election needs its answer at once, and so does a lost election. */
+/** A repair goes on for a while, and would hide these earlier effects before they have been read. */
+const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][]>> = {
+  searching: ['deleted', 'caught-up', 'older-writes'],
+  'caught-up': ['older-writes'],
+};
+
+/** A win or commit in the title ends the search, because earlier effects are no longer news. */
+function findUnstatedEffect(moment: Moment, episode: Episode, since: number): SideEffect | null {
+  let found: SideEffect | null = null;
+  for (const effect of findSideEffects(moment, since)) {
+    if (statesEffect(episode, effect)) {
+      if (effect.kind !== 'caught-up') break;
+    } else if (found === null || YIELDS_TO[found.kind]?.includes(effect.kind)) found = effect;
+    if (found !== null && !(found.kind in YIELDS_TO)) break;
+  }
+  return found;
+}
+
+function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
+  if (episode.phase === 'open') return kind === 'won' && episode.opening.kind === 'no-op';
+  const subject = subjectOf(episode);
+  if (subject.kind === 'still-leads')
+    return kind === 'caught-up' && subject.caughtUp.includes(node);
+  if (kind === 'won') return 'leader' in subject && subject.leader === node;
+  return kind === 'committed' && ['committed', 'read', 'reconfigured'].includes(subject.kind);
+}
+
+export const subjectOf = (
+  episode: ClosedEpisode,
+): Outcome | RequestOutcome | LostElection | ClusterSituation =>
+  episode.phase === 'decided' ? episode.outcome : episode.situation;
+
+/** A request that is blocked during an election needs its answer at once, and so does a lost election. */
 function shownOpening(moment: Moment): Opening | null {
-  if (findLostElection(moment) !== null) return null;
-  const kind = findRequestOutcome(moment)?.kind;
-  return kind === 'blocked' || kind === 'refused' ? null : findOpening(moment);
+  const isAnswered =
+    findLostElection(moment) !== null || findRequestOutcome(moment)?.kind === 'blocked';
+  return isAnswered ? null : findOpening(moment);
 }
 
-/** For a paused run, in which a refusal is an event like any other. */
-export function findOutcomeOrSituation(moment: Moment): ClosedEpisode {
-  const request = findRequestOutcome(moment);
-  return closedEpisode(moment, request?.kind === 'refused' ? null : request);
-}
-
-/** The outcome of the last request, election or fault. Without one, the situation says what the cluster waits for. */
-function closedEpisode(moment: Moment, request: RequestOutcome | null): ClosedEpisode {
+/** The outcome of the last request, election or action. Without one, the situation says what the cluster waits for. */
+export function findClosedEpisode(moment: Moment): ClosedEpisode {
   const situation = classifySituation(
     moment.world,
     (index, entry) => isEntryCommitted(moment, index, entry) === true,
   );
-  const waiting = { phase: 'waiting', situation } as const;
-  if (situation.kind === 'no-replies' || !canAnyServerLead(moment.world)) return waiting;
+  const canAnyLead = canAnyServerLead(moment.world);
+  const waiting = { phase: 'waiting', situation, canAnyLead } as const;
+  if (situation.kind === 'no-replies' || !canAnyLead) return waiting;
   const outcome =
     findLostElection(moment) ??
-    request ??
+    findRequestOutcome(moment) ??
     (isCausedByNonMembers(situation) ? null : findOutcome(moment));
   return outcome === null ? waiting : { phase: 'decided', outcome };
 }

@@ -19,12 +19,6 @@ export function hasWholeLog(log: Log, leader: RaftNode): boolean {
   return index <= log.length && termAt(log, index) === termAt(leader.log, index);
 }
 
-/** True if a server lacks the leader's term, some of its entries, or its commitIndex. */
-export const isBehind = (node: RaftNode, leader: RaftNode): boolean =>
-  node.currentTerm < leader.currentTerm ||
-  !hasWholeLog(node.log, leader) ||
-  node.commitIndex < leader.commitIndex;
-
 /** True if a leader stored its last entry while it was still replicating another client's request. */
 export function doRequestsOverlap(run: WorldWithFacts, { id, log }: RaftNode): boolean {
   const previous = log.length - 1;

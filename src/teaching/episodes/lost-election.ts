@@ -1,11 +1,13 @@
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { otherVotersOf } from '../../core/raft/quorum.js';
-import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
-import { recentFacts } from './recent-facts.js';
+import { isRefusedVote } from './latest-action.js';
+import { canKeepLeading } from './opening.js';
+import { isAction, recentFacts } from './recent-facts.js';
 
 type Refusal = FactOfKind<'vote-refused' | 'pre-vote-refused'>;
 
@@ -23,7 +25,7 @@ export interface LostElection {
   readonly leader: NodeId | null;
 }
 
-/** It lasts until the next action, or until the server wins after all, so there is time to read why it lost. */
+/** It lasts until the next action, a commit or the win of a later term, so there is time to read why the server lost. */
 export function findLostElection(moment: Moment): LostElection | null {
   const { world } = moment;
   const timeout = findSingleTimeout(moment);
@@ -36,11 +38,15 @@ export function findLostElection(moment: Moment): LostElection | null {
   const node = start && findServer(world, start.node)?.node;
   if (start === undefined || node === undefined) return null;
   const { node: candidate, term } = start;
-  if (facts.some((fact) => fact.kind === 'became-leader' && fact.node === candidate)) return null;
-  const leader = findLeader(world)?.id ?? null;
+  const wins = facts.filter((fact) => fact.kind === 'became-leader');
+  if (wins.some((win) => win.node === candidate || win.term > term)) return null;
+  const last = facts.find((fact) => fact.kind === 'committed' || isRefusedVote(fact));
+  if (last?.kind === 'committed' && world.stream === null) return null;
+  const latest = findLeader(world)?.node;
+  const leader = latest !== undefined && canKeepLeading(world, latest) ? latest.id : null;
   const lost = { kind: 'lost-election', candidate, term, leader, voters: [] } as const;
   const refusals = facts
-    .filter((fact) => fact.kind === 'vote-refused' || fact.kind === 'pre-vote-refused')
+    .filter(isRefusedVote)
     .filter((fact) => fact.candidate === candidate && fact.term === term);
   const isOutvoted = 2 * votersOf(refusals).length > otherVotersOf(node).length;
   if (!isOutvoted && !isConnectedToMajority(world, candidate))
@@ -65,19 +71,6 @@ const isAskingForVotes = ({ exchanges }: World, candidate: NodeId): boolean =>
     ({ from, phase, path }) => from === candidate && phase === 'request' && path.endsWith('vote'),
   );
 
-const ADMIN_KINDS: ReadonlySet<Fact['kind']> = new Set([
-  'transfer-started',
-  'catch-up-started',
-  'configuration-refused',
-]);
-
-/** Dropping or delaying a message is part of the election, and automatic requests go on regardless. */
-function startsEpisode(fact: Fact, { stream }: World): boolean {
-  if (fact.kind === 'client-asked' || fact.kind === 'command-refused') return stream === null;
-  if (fact.kind === 'entry-stored') return fact.rule === 'members';
-  return ADMIN_KINDS.has(fact.kind) || ('by' in fact && !('leg' in fact));
-}
-
 /** The last action, if that is a timeout by the user. Several at once ask for a split vote, not for one winner. */
 function findSingleTimeout(moment: Moment): TimedFact | null {
   let timeout: TimedFact | null = null;
@@ -87,7 +80,8 @@ function findSingleTimeout(moment: Moment): TimedFact | null {
       if (at < timeout.at) break;
       if (fact.kind === 'timed-out-by-hand') return null;
     } else if (fact.kind === 'timed-out-by-hand' && fact.by === 'you') timeout = timed;
-    else if (startsEpisode(fact, moment.world)) return null;
+    // Dropping or delaying a message is part of the election.
+    else if (isAction(timed) && !('leg' in fact)) return null;
   }
   return timeout;
 }

@@ -1,35 +1,29 @@
+import { factTrait } from '../../core/history/fact-traits.js';
+import { canReconnect, isFaultOrRepair } from '../../core/history/fault-facts.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { canLead, followersOf } from '../../core/raft/quorum.js';
-import type { Fact } from '../../core/simulation/facts.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/classify-cluster-situation.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
 import { isCausedByNonMembers, type ClusterSituation } from '../explain/situation-types.js';
-import {
-  countElectionAttempts,
-  findElectionOpening,
-  type ElectionOpening,
-} from './election-opening.js';
-import {
-  doRequestsOverlap,
-  isBehind,
-  isClientEntry,
-  isReplicating,
-  keyReadBy,
-} from './leader-log.js';
-import { findLastFact, isFaultOrRepair, type WorldWithFacts } from './recent-facts.js';
+import { isAttemptToLead, isRefusedVote } from './latest-action.js';
+import { hasWholeLog, isClientEntry, isReplicating, keyReadBy } from './leader-log.js';
+import { findLastFact, recentFacts, type WorldWithFacts } from './recent-facts.js';
 
-/** The start of an episode that is not decided yet. It names only what has happened, so it cannot turn false. */
+/** The question of an episode that is not decided yet. */
 export type Opening =
-  | ElectionOpening
-  | { readonly kind: 'another-election' }
-  | { readonly kind: 'failing-elections' }
-  | { readonly kind: 'random-faults' }
-  | { readonly kind: 'write'; readonly leader: NodeId; readonly command: string }
+  | { readonly kind: 'election' | 'failing-elections' | 'random-faults' }
+  | { readonly kind: 'handover'; readonly leader: NodeId; readonly to: NodeId }
+  | {
+      readonly kind: 'write';
+      readonly leader: NodeId;
+      readonly command: string;
+      readonly index: number;
+    }
   | { readonly kind: 'read'; readonly leader: NodeId; readonly key: string }
-  | { readonly kind: 'requests' | 'no-op' | 'membership'; readonly leader: NodeId }
-  | { readonly kind: 'return'; readonly node: NodeId }
-  | { readonly kind: 'healing' };
+  | { readonly kind: 'no-op' | 'membership'; readonly leader: NodeId }
+  /** These servers are back, and lack entries. */
+  | { readonly kind: 'repair'; readonly nodes: readonly NodeId[] };
 
 /** These have no question: nothing can progress, or the page cannot see whether it does. */
 const BLOCKING_SITUATIONS: ReadonlySet<ClusterSituation['kind']> = new Set([
@@ -39,8 +33,7 @@ const BLOCKING_SITUATIONS: ReadonlySet<ClusterSituation['kind']> = new Set([
 ]);
 
 const FORCED_BY_NON_MEMBERS: ReadonlySet<Opening['kind']> = new Set([
-  'higher-term',
-  'another-election',
+  'election',
   'failing-elections',
   'no-op',
 ]);
@@ -70,22 +63,33 @@ export function findOpening(run: WorldWithFacts): Opening | null {
 }
 
 function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Opening | null {
-  const attempts = situation.kind === 'handing-over' ? 0 : countElectionAttempts(run);
-  if (attempts > MAX_ATTEMPTS) return { kind: 'failing-elections' };
+  const attempts = new Map<NodeId, number>();
+  for (const { fact } of recentFacts(run)) {
+    if (fact.kind === 'transfer-started' && attempts.size === 0)
+      return { kind: 'handover', leader: fact.node, to: fact.to };
+    if (fact.kind === 'became-leader' || fact.kind === 'transfer-given-up') break;
+    if (isFaultOrRepair(fact)) break;
+    if (isAttemptToLead(run.world, fact))
+      attempts.set(fact.node, (attempts.get(fact.node) ?? 0) + 1);
+  }
+  if (situation.kind === 'handing-over')
+    return { kind: 'handover', leader: situation.node, to: situation.to };
+  if (Math.max(...attempts.values()) > MAX_ATTEMPTS) return { kind: 'failing-elections' };
   // A split can be certain before the picture has shown a single refusal.
-  if (situation.kind === 'split' && hasRefusedVote(run, situation.term)) return null;
-  return attempts > 1 ? { kind: 'another-election' } : findElectionOpening(run);
+  const isSplit = situation.kind === 'split' && hasRefusedVote(run, situation.term);
+  return isSplit ? null : { kind: 'election' };
 }
 
 const hasRefusedVote = (run: WorldWithFacts, term: number): boolean =>
-  findLastFact(run, (fact) => fact.kind === 'vote-refused' && fact.term === term) !== null;
+  findLastFact(run, (fact) => isRefusedVote(fact) && fact.term === term) !== null;
 
 function connectedFollowers(world: World, leader: RaftNode): readonly RaftNode[] {
   const ids = nodesConnectedTo(world, leader.id).filter((id) => followersOf(leader).includes(id));
   return world.servers.filter(({ id }) => ids.includes(id)).map(({ node }) => node);
 }
 
-const canKeepLeading = (world: World, leader: RaftNode): boolean =>
+/** True if a leader can reach a majority, and no server with a higher term. */
+export const canKeepLeading = (world: World, leader: RaftNode): boolean =>
   isConnectedToMajority(world, leader.id) &&
   leader.leadership?.beyond?.transfer == null &&
   connectedFollowers(world, leader).every(({ currentTerm }) => currentTerm <= leader.currentTerm);
@@ -100,34 +104,24 @@ function requestOpening(run: WorldWithFacts, node: RaftNode): Opening | null {
   if (entry !== undefined && !isClientEntry(entry)) return { kind: 'no-op', leader };
   const command = (entry ?? leadership?.beyond?.reads.at(-1))?.command;
   if (command === undefined) return null;
-  if (entry !== undefined && doRequestsOverlap(run, node)) return { kind: 'requests', leader };
   const key = keyReadBy(command);
-  return key === null ? { kind: 'write', leader, command } : { kind: 'read', leader, key };
+  return key === null
+    ? { kind: 'write', leader, command, index: log.length }
+    : { kind: 'read', leader, key };
 }
 
 function repairOpening(run: WorldWithFacts, leader: RaftNode): Opening | null {
-  const behind = connectedFollowers(run.world, leader).filter((node) => isBehind(node, leader));
-  if (behind.length === 0 || run.world.stream !== null) return null;
-  const last = findLastFact(
-    run,
-    (fact) => isFaultOrRepair(fact) || fact.kind === 'became-leader' || fact.kind === 'committed',
+  const behind = connectedFollowers(run.world, leader).filter(
+    ({ log }) => !hasWholeLog(log, leader),
   );
-  if (last === null) return null;
-  if (isHealing(last.fact)) return { kind: 'healing' };
-  const returned = behind.find(({ id }) => isReturnOf(last.fact, id));
-  return returned === undefined ? null : { kind: 'return', node: returned.id };
-}
-
-const isHealing = (fact: Fact): boolean =>
-  fact.kind === 'network-healed' ||
-  fact.kind === 'link-healed' ||
-  (fact.kind === 'fault-used' && fact.fault === 'heal');
-
-function isReturnOf(fact: Fact, id: NodeId): boolean {
-  const isReturn =
-    fact.kind === 'restarted' ||
-    fact.kind === 'thawed' ||
-    fact.kind === 'node-seen' ||
-    (fact.kind === 'fault-used' && (fact.fault === 'start' || fact.fault === 'resume'));
-  return isReturn && fact.node === id;
+  if (behind.length === 0 || run.world.stream !== null) return null;
+  const isBack = (id: NodeId): boolean => {
+    const last = findLastFact(
+      run,
+      (fact) => canReconnect(fact, id) || factTrait(fact, 'episode') === 'result',
+    );
+    return last !== null && canReconnect(last.fact, id);
+  };
+  const nodes = behind.map(({ id }) => id).filter(isBack);
+  return nodes.length === 0 ? null : { kind: 'repair', nodes };
 }

@@ -1,18 +1,19 @@
+import { canReconnect } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import {
   hasFixedMembers,
   lastLogTerm,
   termAt,
-  type Log,
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
 import { followersOf } from '../../core/raft/quorum.js';
 import { logContainsEntry } from '../../core/safety/safety-state.js';
+import type { Fact } from '../../core/simulation/facts.js';
 import { findAllLeaders, findLeader } from '../../core/simulation/world.js';
 import {
-  conflictsWithCommitted,
   couldWinElection,
+  followsCorrectRules,
   hasAllReplicatedEntries,
   holdersOf,
   isEntryCommitted,
@@ -21,21 +22,21 @@ import {
   lastCommittedEntry,
 } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
-import { hasWholeLog, isBehind, isClientEntry, isReplicating } from './leader-log.js';
-import { findLastFact, isFaultOrRepair, recentFacts } from './recent-facts.js';
+import { findLackedWrites, type IndexedEntry } from './lacked-writes.js';
+import { hasWholeLog, isClientEntry, isReplicating } from './leader-log.js';
+import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 
-/** An uncommitted command from the previous leader's term that this leader does not have. */
-export interface DroppedWrite {
-  readonly command: string;
-  /** The servers that still have it; none if it conflicts with a committed entry. */
-  readonly holders: readonly NodeId[];
-  /** One of them that could win an election, and then commit it. */
+/** The uncommitted writes from earlier terms that this leader does not have. */
+export interface DroppedWrites {
+  readonly writes: readonly IndexedEntry[];
+  /** A server that has them all and could win an election, and then commit them. */
   readonly contender: NodeId | null;
 }
 
 /** The last command that a leader has from an earlier term, if no server has marked it as committed. */
 export interface PendingWrite {
   readonly command: string;
+  readonly index: number;
   /** Null if the page cannot tell. */
   readonly isCommitted: boolean | null;
 }
@@ -55,8 +56,10 @@ export interface WorkingCluster {
   readonly absent: readonly NodeId[];
   /** A leader of an earlier term that has not heard of this one. */
   readonly deposed: NodeId | null;
-  readonly dropped: DroppedWrite | null;
+  readonly dropped: DroppedWrites | null;
   readonly pending: PendingWrite | null;
+  /** False if a bug or an edit may break the rules that explain it. */
+  readonly isCorrect: boolean;
   /** The number of the event that led here. */
   readonly event: number;
 }
@@ -66,12 +69,10 @@ export type Outcome = WorkingCluster &
   (
     | {
         readonly kind: 'took-over';
-        /** The leader also led the last term that had a leader. */
-        readonly isSameLeader: boolean;
+        /** The leader of the last term that had one; null if the run began with these entries. */
+        readonly previousLeader: NodeId | null;
         /** The number of committed entries from earlier terms. */
         readonly count: number;
-        /** The clients' commands among them; null if there are too many to name, or if two have the same key. */
-        readonly commands: readonly string[] | null;
         /** The leader does not know yet that all of them are committed. */
         readonly isUnaware: boolean;
         /** Correct rules and intact disks have ruled out any winner without them. */
@@ -80,29 +81,26 @@ export type Outcome = WorkingCluster &
       }
     /** Automatic requests are on. */
     | { readonly kind: 'committing' }
-    /** After a fault or its repair. The lists name only servers that are present. */
+    /** After an action. The lists name only servers that are present. */
     | {
         readonly kind: 'still-leads';
-        /** They lack entries or have not applied them, or are in an earlier term. */
+        /** They lack entries. */
         readonly behind: readonly NodeId[];
         /** They have the leader's whole log, and more. */
         readonly longer: readonly NodeId[];
         /** They have applied more than the leader. */
         readonly ahead: readonly NodeId[];
-        /** They have stored entries since the fault or the repair. */
+        /** They have stored entries since the action that brought them back. */
         readonly caughtUp: readonly NodeId[];
-        /** An earlier leader that has seen a higher term since the repair. */
-        readonly steppedDown: NodeId | null;
         /** Some servers are not members, so their logs may differ. */
         readonly hasNonMembers: boolean;
         /** The last committed command, if the leader has not marked it as committed. */
-        readonly unmarked: string | null;
+        readonly unmarked: IndexedEntry | null;
       }
   );
 
 /** Keeps the cost of a headline independent of the length of the logs. */
 const MAX_ENTRIES_SEARCHED = 50;
-const MAX_NAMED_ENTRIES = 3;
 
 /** Null if the cluster is still waiting for something, if nothing has happened to it, if a safety property is broken, or in a recording. */
 export function findOutcome(moment: Moment): Outcome | null {
@@ -123,8 +121,10 @@ export function findOutcome(moment: Moment): Outcome | null {
   const seen = seesAll ? cluster : { ...cluster, absent: [] };
   if (world.stream !== null) return { ...seen, kind: 'committing' };
   if (cause.fact.kind === 'became-leader')
-    return previousLeaderOf(moment, node) === null ? null : takeover(moment, node, seen);
-  return seesAll && isFaultOrRepair(cause.fact) ? continuedLeadership(moment, node, cluster) : null;
+    return previousLeaderOf(moment, node) === null && seen.pending === null
+      ? null
+      : takeover(moment, node, seen);
+  return seesAll && isAction(cause) ? continuedLeadership(moment, node, cluster, cause.fact) : null;
 }
 
 /** False after lost disks, and for a leader whose successor has committed more, and has crashed since. */
@@ -138,11 +138,11 @@ function hasEveryCommittedEntry(moment: Moment, { log }: RaftNode) {
   );
 }
 
-/** The last fault or repair, the leader's election, or a request that it stored. */
+/** The last action, the leader's election, or a request that it stored. */
 const findCause = (moment: Moment, { id }: RaftNode): TimedFact | null =>
-  findLastFact(moment, (fact) => {
+  findLastFact(moment, (fact, timed) => {
     const isRequest = fact.kind === 'entry-stored' && fact.command !== '';
-    return fact.kind === 'became-leader' || isRequest ? fact.node === id : isFaultOrRepair(fact);
+    return fact.kind === 'became-leader' || isRequest ? fact.node === id : isAction(timed);
   });
 
 function describeCluster(moment: Moment, node: RaftNode, event: number): WorkingCluster {
@@ -161,7 +161,8 @@ function describeCluster(moment: Moment, node: RaftNode, event: number): Working
     present: members.filter((id) => connected.includes(id)),
     absent: members.filter((id) => !connected.includes(id)),
     deposed: deposed?.id ?? null,
-    dropped: findDroppedWrite(moment, node),
+    dropped: findDroppedWrites(moment, node),
+    isCorrect: followsCorrectRules(moment),
     pending: findPendingWrite(moment, node),
     event,
   };
@@ -189,29 +190,18 @@ const countMarkedEntries = ({ world, safety }: Moment) =>
 const countCommittedEntries = (moment: Moment) =>
   Math.max(countMarkedEntries(moment), lastCommittedEntry(moment).index);
 
-function findDroppedWrite(moment: Moment, leader: RaftNode): DroppedWrite | null {
+function findDroppedWrites(moment: Moment, leader: RaftNode): DroppedWrites | null {
   const { world } = moment;
-  const { log } = leader;
-  const { stored } = moment.safety;
-  const previousTerm = previousLeaderOf(moment, leader)?.term;
-  const kept = Math.min(countInheritedEntries(moment, leader), countCommittedEntries(moment));
-  const first = Math.max(kept, log.start) + 1;
-  for (let index = first; index <= Math.min(stored.length, first + MAX_ENTRIES_SEARCHED); index++) {
-    const entry = stored.at(index).find((one) => one.entry.term === previousTerm)?.entry;
-    if (entry === undefined || !isClientEntry(entry)) continue;
-    if (log.has(index) && termAt(log, index) === entry.term) continue;
-    const isLost = conflictsWithCommitted(moment, index, entry);
-    const holders = isLost ? [] : holdersOf(world, index, entry);
-    const contenders = hasFixedMembers(leader) ? holders : [];
-    const contender = contenders.find((id) => couldWinElection(world, id)) ?? null;
-    return { command: entry.command, holders, contender };
-  }
-  return null;
-}
-
-function clientCommands(log: Log, from: number, to: number): readonly string[] {
-  const entries = from > to ? [] : log.slice(from, to);
-  return entries.filter(isClientEntry).map(({ command }) => command);
+  const after = {
+    index: countCommittedEntries(moment),
+    term: lastCommittedEntry(moment).entry?.term ?? 0,
+  };
+  const writes = findLackedWrites(moment, leader, after);
+  if (writes.length === 0) return null;
+  const hasAll = (id: NodeId): boolean =>
+    writes.every((write) => holdersOf(world, write.index, write).includes(id));
+  const contender = world.servers.find(({ id }) => hasAll(id) && couldWinElection(world, id));
+  return { writes, contender: isPlainRaft(moment) ? (contender?.id ?? null) : null };
 }
 
 function findPendingWrite(moment: Moment, leader: RaftNode): PendingWrite | null {
@@ -221,29 +211,20 @@ function findPendingWrite(moment: Moment, leader: RaftNode): PendingWrite | null
   for (let index = inherited; index > skipped; index--) {
     const entry = log.at(index);
     if (isClientEntry(entry))
-      return { command: entry.command, isCommitted: isEntryCommitted(moment, index, entry) };
+      return { command: entry.command, index, isCommitted: isEntryCommitted(moment, index, entry) };
   }
   return null;
 }
 
-/** A list with two values for one key would sound like a contradiction. */
-function areEasyToList(commands: readonly string[]): boolean {
-  const keys = new Set(commands.map((command) => command.split(' ')[1] ?? command));
-  return commands.length <= MAX_NAMED_ENTRIES && keys.size === commands.length;
-}
-
 function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Outcome {
-  const { id, log, commitIndex } = node;
+  const { commitIndex } = node;
   const inherited = countInheritedEntries(moment, node);
   const count = Math.min(inherited, countCommittedEntries(moment));
-  const canName = log.start === 0 && count <= MAX_ENTRIES_SEARCHED;
-  const commands = canName ? clientCommands(log, 1, count) : null;
   return {
     ...cluster,
     kind: 'took-over',
-    isSameLeader: previousLeaderOf(moment, node)?.node === id,
+    previousLeader: previousLeaderOf(moment, node)?.node ?? null,
     count,
-    commands: commands !== null && areEasyToList(commands) ? commands : null,
     isUnaware: commitIndex < count,
     isGuaranteed: isPlainRaft(moment),
     disruption: findDisruption(moment, node),
@@ -275,6 +256,7 @@ function continuedLeadership(
   moment: Moment,
   leader: RaftNode,
   cluster: WorkingCluster,
+  action: Fact,
 ): Outcome | null {
   const { log, commitIndex, currentTerm } = leader;
   const presentWhere = (holds: (node: RaftNode) => boolean) =>
@@ -282,10 +264,8 @@ function continuedLeadership(
       .filter(({ id, node }) => cluster.present.includes(id) && holds(node))
       .map(({ id }) => id);
   if (presentWhere((node) => node.currentTerm > currentTerm).length > 0) return null;
-  let steppedDown: NodeId | null = null;
   const storing = new Set<NodeId>();
   for (const { fact } of recentFacts(moment, cluster.event)) {
-    if (fact.kind === 'term-adopted' && fact.role === 'leader') steppedDown = fact.node;
     const isStoring = fact.kind === 'append-accepted' && fact.stored > 0;
     if (isStoring || fact.kind === 'snapshot-installed') storing.add(fact.node);
   }
@@ -293,12 +273,14 @@ function continuedLeadership(
   return {
     ...cluster,
     kind: 'still-leads',
-    behind: presentWhere((node) => isBehind(node, leader)),
+    behind: presentWhere((node) => !hasWholeLog(node.log, leader)),
     longer: presentWhere((node) => hasWholeLog(node.log, leader) && node.log.length > log.length),
     ahead: presentWhere((node) => node.commitIndex > commitIndex),
-    caughtUp: presentWhere(({ id }) => id !== leader.id && storing.has(id)),
-    steppedDown,
+    caughtUp: presentWhere(
+      ({ id, log: own }) =>
+        id !== leader.id && hasWholeLog(own, leader) && storing.has(id) && canReconnect(action, id),
+    ),
     hasNonMembers: cluster.present.length + cluster.absent.length < moment.world.servers.length,
-    unmarked: committed > commitIndex ? log.at(committed).command : null,
+    unmarked: committed > commitIndex ? { ...log.at(committed), index: committed } : null,
   };
 }

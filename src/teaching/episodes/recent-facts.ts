@@ -1,4 +1,5 @@
-import { hasFactPurpose } from '../../core/history/fact-traits.js';
+import { factTrait } from '../../core/history/fact-traits.js';
+import { isFaultOrRepair } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import type { Fact } from '../../core/simulation/facts.js';
 
@@ -15,23 +16,22 @@ export function* recentFacts(
 ): Generator<TimedFact> {
   for (let i = feed.length; i > Math.max(0, feed.length - MAX_FACTS_SEARCHED); i--) {
     const timed = feed.at(i);
-    if (timed.event <= afterEvent || timed.fact.kind === 'cluster-begun') return;
+    if (timed.event <= afterEvent) return;
     if (timed.event <= world.events) yield timed;
+    if (timed.fact.kind === 'cluster-begun') return;
   }
 }
 
 export function findLastFact(
   run: WorldWithFacts,
-  matches: (fact: Fact) => boolean,
+  matches: (fact: Fact, timed: TimedFact) => boolean,
 ): TimedFact | null {
-  for (const timed of recentFacts(run)) if (matches(timed.fact)) return timed;
+  for (const timed of recentFacts(run)) if (matches(timed.fact, timed)) return timed;
   return null;
 }
 
-/** True if a fact changes which servers run, or which can reach each other. */
-export const isFaultOrRepair = (fact: Fact): boolean =>
-  fact.kind === 'fault-used' ||
-  fact.kind === 'node-out-of-reach' ||
-  (fact.kind === 'node-seen' && fact.how !== 'first') ||
-  hasFactPurpose(fact, 'sets cuts') ||
-  hasFactPurpose(fact, 'sets status');
+/** True for an action or its refusal. Automatic requests and randomly lost messages are too frequent to count. */
+export function isAction({ fact, isAutomatic }: TimedFact): boolean {
+  const part = factTrait(fact, 'episode');
+  return isAutomatic ? isFaultOrRepair(fact) : part === 'action' || part === 'refusal';
+}

@@ -1,13 +1,14 @@
+import { factTrait } from '../../core/history/fact-traits.js';
 import type { Moment } from '../../core/history/moment.js';
 import { newestVoterSet } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
-import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
-import { followsCorrectRules } from '../explain/entry-status.js';
+import { areCommitsSafe } from '../explain/entry-status.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
 import { doRequestsOverlap, isReplicating, keyReadBy } from './leader-log.js';
-import { findLastFact, isFaultOrRepair } from './recent-facts.js';
+import { findLastFact } from './recent-facts.js';
 
 type ReadFact = FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'>;
 
@@ -17,6 +18,7 @@ export type RequestOutcome =
       readonly kind: 'committed';
       readonly leader: NodeId;
       readonly command: string;
+      readonly index: number;
       /** The command was the last of several that overlapped. */
       readonly isLastOfSeveral: boolean;
       /** False if bugs or lost disks may void Raft's guarantee. */
@@ -41,39 +43,15 @@ export type RequestOutcome =
       readonly kind: 'blocked';
       readonly leader: NodeId;
       readonly command: string;
+      readonly index: number;
       readonly key: string | null;
-    }
-  | { readonly kind: 'refused'; readonly fact: Fact };
-
-const REFUSAL_KINDS: ReadonlySet<Fact['kind']> = new Set([
-  'command-refused',
-  'configuration-refused',
-  'catch-up-failed',
-  'transfer-given-up',
-]);
-
-const PROGRESS_KINDS: ReadonlySet<Fact['kind']> = new Set([
-  'became-leader',
-  'stepped-down',
-  'transfer-started',
-  'entry-stored',
-  'committed',
-  'read-taken',
-  'read-waits',
-  'read-confirmed',
-  'read-by-lease',
-  'read-locally',
-]);
+    };
 
 /** Null unless the last thing that happened to the cluster was a request. Automatic requests are one long episode. */
 export function findRequestOutcome(moment: Moment): RequestOutcome | null {
   const { world } = moment;
   if (world.stream !== null || world.weather !== null) return null;
-  const fact = findLastFact(
-    moment,
-    (one) => REFUSAL_KINDS.has(one.kind) || PROGRESS_KINDS.has(one.kind) || isFaultOrRepair(one),
-  )?.fact;
-  if (fact !== undefined && REFUSAL_KINDS.has(fact.kind)) return { kind: 'refused', fact };
+  const fact = findLastFact(moment, (one) => factTrait(one, 'episode') !== null)?.fact;
   if (fact?.kind === 'read-locally') return readOutcome(fact);
   const node = fact && 'rule' in fact ? findServer(world, fact.node)?.node : undefined;
   if (node?.leadership == null) return null;
@@ -86,7 +64,13 @@ export function findRequestOutcome(moment: Moment): RequestOutcome | null {
       const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
       const isBlocked = isByClient && seesAll && !isConnectedToMajority(world, node.id);
       return isBlocked
-        ? { kind: 'blocked', leader: node.id, command: fact.command, key: keyReadBy(fact.command) }
+        ? {
+            kind: 'blocked',
+            leader: node.id,
+            command: fact.command,
+            index: node.log.length,
+            key: keyReadBy(fact.command),
+          }
         : null;
     }
     case 'read-confirmed':
@@ -138,6 +122,13 @@ function commitOutcome(
   const { command } = stored;
   const [key, isLastOfSeveral] = [keyReadBy(command), doRequestsOverlap(moment, node)];
   return key === null || isLastOfSeveral
-    ? { kind: 'committed', leader, command, isLastOfSeveral, isSafe: followsCorrectRules(moment) }
+    ? {
+        kind: 'committed',
+        leader,
+        command,
+        index: to,
+        isLastOfSeveral,
+        isSafe: areCommitsSafe(moment),
+      }
     : { kind: 'read', node: leader, key, by: 'committed' };
 }

@@ -148,18 +148,21 @@ export function followsCorrectRules(state: CommitState): boolean {
 export function isPlainRaft(state: CommitState): boolean {
   const { world } = state;
   return (
-    followsCorrectRules(state) &&
     areAllLogsKnown(world) &&
     world.servers.every(({ node }) => hasFixedMembers(node)) &&
-    areCommitsIntact(state)
+    areCommitsSafe(state)
   );
 }
+
+/** True if Raft's guarantee holds for what is committed: the rules are correct, and lost disks have not put it at risk. */
+export const areCommitsSafe = (state: CommitState): boolean =>
+  followsCorrectRules(state) && areCommitsIntact(state);
 
 /** The safety check does not follow a recording, whose logs and links can be unknown. */
 export const isRecording = ({ safety }: CommitState): boolean =>
   safety.leaders.length + safety.stored.length === 0;
 
-/** False once lost disks have left a committed entry with a minority. */
+/** False once lost disks have left a committed entry with a minority, or have let a server lead without it. */
 function areCommitsIntact(state: CommitState): boolean {
   const { index, entry } = lastCommittedEntry(state);
   if (entry === null) return true;
@@ -171,7 +174,7 @@ function areCommitsIntact(state: CommitState): boolean {
   return servers.every(({ id, node }) =>
     holders.includes(id)
       ? hasQuorum(voterSetsOf(node), holders)
-      : !couldWinElection(state.world, id),
+      : !couldWinElection(state.world, id) && !(node.leadership && node.currentTerm >= entry.term),
   );
 }
 

@@ -3,6 +3,7 @@ import { currentHeadline } from '../../../src/app/diagrams/headline/current-head
 import { en } from '../../../src/i18n/en/words.js';
 import { EPISODE_RUNS, startEpisode, type EpisodeRun } from '../../support/episode-runs.js';
 import {
+  actionPattern as action,
   factPattern,
   openingPattern as opening,
   outcomePattern as outcome,
@@ -18,32 +19,47 @@ function titlesOf(run: EpisodeRun, realMs = 45_000): readonly string[] {
 const matching = (patterns: readonly RegExp[]) =>
   patterns.map((pattern): unknown => expect.stringMatching(pattern));
 
-const kept = outcome('named-kept', { commands: 'x = 1 and y = 2', count: 2 });
+const kept = outcome('committed-kept');
 const caughtUp = outcome('have-stored-missing', { count: 1 });
-const failedRound = [situation('split-without'), opening('timed-out-again')];
+const failedRound = [situation('split-without'), action('servers-timed-out')];
 
 const TITLES: Record<keyof typeof EPISODE_RUNS, readonly RegExp[]> = {
-  write: [opening('client-wrote'), outcome('write-committed')],
-  'write to five servers': [opening('client-wrote'), outcome('write-committed')],
-  'several writes': [opening('requests-came'), outcome('writes-committed')],
-  election: [opening('leader-crashed'), kept],
-  'election with a no-op': [opening('leader-crashed'), opening('can-commit-no-op'), kept],
-  'frozen leader': [opening('leader-froze'), kept],
-  timeout: [opening('term-began'), kept],
-  handover: [opening('handover-began'), kept],
-  'split vote': [opening('leader-crashed'), ...failedRound, ...failedRound, kept],
-  partition: [opening('leader-cut-off'), kept],
-  'write to the old leader': [outcome('write-blocked')],
-  healing: [opening('links-repaired'), caughtUp],
-  'catching up': [opening('came-back'), caughtUp],
-  'read through the log': [opening('client-read'), outcome('read-answered')],
-  'read with ReadIndex': [opening('client-read'), outcome('read-answered')],
-  'joint change': [opening('change-began'), outcome('change-committed')],
-  'new server': [opening('change-began'), outcome('change-committed')],
-  'no majority': [situation('no-majority')],
-  'no replies': [situation('hears-too-few')],
-  'automatic requests': [outcome('keeps-committing')],
-  'random faults': [opening('faults-are-on')],
+  write: [action('client-wrote'), outcome('write-committed')],
+  'write to five servers': [action('client-wrote'), outcome('write-committed')],
+  'several writes': [action('requests-came'), outcome('writes-committed')],
+  election: [action('user-killed-leader'), kept],
+  'election with a no-op': [action('user-killed-leader'), opening('can-commit-no-op'), kept],
+  'frozen leader': [action('user-frozen-leader'), kept],
+  timeout: [action('servers-timed-out'), kept],
+  handover: [opening('can-take-over'), kept],
+  'split vote': [
+    action('servers-timed-out', { nodes: 'S1 and S2' }),
+    ...failedRound,
+    ...failedRound,
+    kept,
+  ],
+  partition: [action('user-cut-off-leader'), kept],
+  'write to the old leader': [action('is-stuck', { count: 1 })],
+  healing: [factPattern('you-healed-network'), caughtUp],
+  'catching up': [action('user-restarted'), caughtUp],
+  'read through the log': [action('client-read'), outcome('read-answered')],
+  'read with ReadIndex': [action('client-read'), outcome('read-answered')],
+  'joint change': [opening('can-commit-change'), outcome('change-committed')],
+  'new server': [opening('can-commit-change'), outcome('change-committed')],
+  'no majority': [action('too-few-run')],
+  'no replies': [action('client-wrote')],
+  'automatic requests': [factPattern('stream-to-leader')],
+  'random faults': [
+    opening('faults-are-on'),
+    factPattern('link-is-cut'),
+    action('run-killed-leader'),
+    action('run-restarted'),
+    factPattern('link-is-cut'),
+    action('run-killed'),
+    factPattern('link-is-healed'),
+    factPattern('link-is-healed'),
+    action('run-restarted'),
+  ],
 };
 
 describe('The headline of a playing run', () => {
@@ -63,13 +79,13 @@ describe('The headline of a playing run', () => {
     const { raftarium, reader } = startEpisode(EPISODE_RUNS.election, en);
     raftarium.setSpeed(1 / 10);
     reader.watch(10_000);
-    expect(reader.titles).toEqual(matching([opening('leader-crashed'), kept]));
+    expect(reader.titles).toEqual(matching([action('user-killed-leader'), kept]));
     expect(reader.titles[0]).not.toMatch(opening('who-takes-over'));
   });
 
   it('says why a request during an election is refused', () => {
     const actions = [...EPISODE_RUNS.election.actions, ...EPISODE_RUNS.write.actions];
-    expect(titlesOf({ actions })).toEqual(matching([factPattern('no-leader'), kept]));
+    expect(titlesOf({ actions })).toEqual(matching([action('no-leader-took', { count: 1 }), kept]));
   });
 
   it('does not repeat an earlier refusal once it is paused', () => {
@@ -78,7 +94,7 @@ describe('The headline of a playing run', () => {
       en,
     );
     raftarium.seekBy(300);
-    expect(currentHeadline(raftarium.store.getState(), en).title).toMatch(situation('is-leading'));
+    expect(currentHeadline(raftarium.store.getState(), en).title).toMatch(outcome('still-leads'));
   });
 
   it('stops asking who wins if votes never arrive in time', () => {
@@ -101,7 +117,10 @@ describe('The headline of a playing run', () => {
     raftarium.play();
     reader.watch(60_000);
     expect(reader.titles).toEqual(
-      matching([situation('change-was-undone', { nodes: 'S4 and S5' })]),
+      matching([
+        factPattern('you-healed-network'),
+        situation('change-was-undone', { nodes: 'S4 and S5' }),
+      ]),
     );
   });
 });

@@ -8,7 +8,7 @@ import {
 } from '../../../src/app/store/redraw-throttle.js';
 import { beatScaleAt, quietPeriodSpeed } from '../../../src/app/store/playback-speeds.js';
 import { formatMs, nodeAriaLabel } from '../../../src/app/ui/formatting.js';
-import { findEpisode } from '../../../src/teaching/episodes/episode.js';
+import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
 import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
 import {
@@ -121,7 +121,7 @@ function mismatchesAt(
   check('newest event', frame.newest, [newestLine === undefined ? '' : formatMs(newestLine.at)]);
   // The first frames can still be paused.
   const titles = around.flatMap((one) => [
-    episodeHeadline(findEpisode(one), en, beatScaleAt(speed) === 0).title,
+    episodeHeadline(reportEpisode(one), en, beatScaleAt(speed) === 0).title,
     headlineForMoment(one, en).title,
   ]);
   check('headline', frame.headline, titles);

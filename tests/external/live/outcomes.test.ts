@@ -48,7 +48,7 @@ describe('The outcomes of a live cluster', () => {
 
   it('say that the write survived the leader’s crash', () => {
     expect(liveMoments(playLiveRun(arrivals)).map(findOutcome)).toContainEqual(
-      expect.objectContaining({ kind: 'took-over', commands: ['SET x = 1'] }),
+      expect.objectContaining({ kind: 'took-over', count: 1, dropped: null }),
     );
   });
 

@@ -1,0 +1,59 @@
+import { factTrait } from '../../core/history/fact-traits.js';
+import type { FactOfKind } from '../../core/simulation/facts.js';
+import type { LatestAction } from '../../teaching/episodes/latest-action.js';
+import { keyReadBy } from '../../teaching/episodes/leader-log.js';
+import { phrase } from '../phrases.js';
+import { commandInSentence } from '../short-command-formats.js';
+
+/** A short sentence in the past tense for an action and its repeats; null if its fact's own title is one already. */
+export function actionPhrase({ fact, repeats, leader }: LatestAction) {
+  const nodes = [
+    ...new Set(repeats.flatMap((one) => ('node' in one ? (one.node ?? []) : []))),
+  ].toSorted();
+  const by = 'by' in fact && fact.by === 'you' ? 'user' : 'run';
+  const count = repeats.length;
+  switch (fact.kind) {
+    case 'killed':
+    case 'frozen':
+      return leader === null
+        ? phrase(`${by}-${fact.kind}`, { nodes })
+        : phrase(`${by}-${fact.kind}-leader`, { nodes });
+    case 'restarted':
+    case 'thawed':
+      return phrase(`${by}-${fact.kind}`, { nodes });
+    case 'timed-out-by-hand':
+    case 'election-started':
+    case 'pre-vote-started':
+      return phrase('servers-timed-out', { nodes });
+    case 'timers-met':
+    case 'timers-spread':
+    case 'settings-changed':
+      return phrase(`after-${fact.kind}`);
+    case 'partitioned':
+      return factTrait(fact, 'story') === 'cut' ? partitionPhrase(fact, leader) : null;
+    case 'link-cut':
+    case 'link-healed':
+    case 'message-dropped':
+      return count > 1 && by === 'user' ? phrase(`repeated-${fact.kind}`, { count }) : null;
+    case 'client-asked':
+    case 'command-refused':
+      return fact.command === undefined ? null : requestPhrase(fact.command, count);
+    default:
+      return null;
+  }
+}
+
+function partitionPhrase({ groups, by }: FactOfKind<'partitioned'>, leader: string | null) {
+  const [nodes = [], rest = []] = groups.toSorted((a, b) => a.length - b.length);
+  if (by !== 'you' || groups.length > 2 || nodes.length === rest.length)
+    return phrase('after-partition');
+  return phrase(leader === null ? 'user-cut-off' : 'user-cut-off-leader', { nodes });
+}
+
+function requestPhrase(command: string, count: number) {
+  if (count > 1) return phrase('requests-came', { count });
+  const key = keyReadBy(command);
+  return key === null
+    ? phrase('client-wrote', { command: commandInSentence(command) })
+    : phrase('client-read', { key });
+}

@@ -1,0 +1,32 @@
+import { commandOfBareTerm } from '../../core/history/bare-term.js';
+import { formatPhrase, phrase, type Phrase, type PhraseTemplates } from '../phrases.js';
+import { commandInSentence } from '../short-command-formats.js';
+
+export const entryByIndexPhrase = (index: number, term?: number) =>
+  term === undefined
+    ? phrase('one-index', { first: index, last: index })
+    : phrase('index-from-term', { index, term });
+
+/**
+ * Returns the phrase with its entry named as its cell shows it: by its index where the cell has no command. A phrase
+ * is about an entry if it has a `command` and an `index`.
+ */
+export function withEntryAsShown(
+  table: PhraseTemplates,
+  item: Phrase,
+  showsCommands: boolean,
+): Phrase {
+  const values = item.values as { command?: unknown; index?: number; fromTerm?: number };
+  const { command, index, fromTerm } = values;
+  const template = table.texts[item.text] ?? '';
+  if (typeof command !== 'string' || index === undefined || template.includes('{index}'))
+    return item;
+  const bareTerm = commandOfBareTerm(index, Number(command.split(' ').at(-1)));
+  if (showsCommands && command !== commandInSentence(bareTerm)) return item;
+  const name = formatPhrase(table, entryByIndexPhrase(index, fromTerm));
+  const capitalized = name.charAt(0).toUpperCase() + name.slice(1);
+  return {
+    ...item,
+    values: { ...values, command: template.startsWith('{command}') ? capitalized : name },
+  };
+}

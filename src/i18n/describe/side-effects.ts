@@ -1,0 +1,51 @@
+import type { IndexedEntry } from '../../teaching/episodes/lacked-writes.js';
+import type { SideEffect } from '../../teaching/episodes/side-effects.js';
+import { phrase } from '../phrases.js';
+import { commandInSentence } from '../short-command-formats.js';
+import { withShortCommand } from './phrase-parts.js';
+
+/** The values that name the first of some entries. Another entry can have its index, so they include its term. */
+export const olderEntryValues = (entries: readonly IndexedEntry[]) => ({
+  command: commandInSentence(entries[0]?.command ?? ''),
+  index: entries[0]?.index ?? 0,
+  fromTerm: entries[0]?.term ?? 0,
+  count: entries.length,
+  entries,
+});
+
+function olderWritePhrases(result: 'committed' | 'lost', entries: readonly IndexedEntry[]) {
+  if (entries.length === 0) return [];
+  const writes = entries.length === 1 ? 'write' : 'writes';
+  return [phrase(`older-${writes}-${result}`, olderEntryValues(entries))];
+}
+
+/** The second line of a playing headline. */
+export function sideEffectPhrases(effect: SideEffect) {
+  switch (effect.kind) {
+    case 'won':
+      return [phrase('has-won', effect)];
+    case 'committed':
+      return [phrase('has-committed', withShortCommand(effect))];
+    case 'retry-skipped':
+      return [phrase('retry-was-skipped', withShortCommand(effect))];
+    case 'stepped-down':
+      return [phrase(effect.sawHigherTerm ? 'gave-way' : 'has-stepped-down', effect)];
+    case 'deleted': {
+      const { node, first, count, isUncommitted } = effect;
+      const values = { ...olderEntryValues([first]), node, count };
+      const entries = count === 1 ? 'entry' : 'entries';
+      return [
+        phrase(isUncommitted ? `deleted-uncommitted-${entries}` : `deleted-${entries}`, values),
+      ];
+    }
+    case 'older-writes':
+      return [
+        ...olderWritePhrases('committed', effect.committed),
+        ...olderWritePhrases('lost', effect.lost),
+      ];
+    case 'searching':
+      return [phrase('searches-backwards', effect)];
+    case 'caught-up':
+      return [phrase('has-caught-up', effect)];
+  }
+}

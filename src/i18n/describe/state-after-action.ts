@@ -1,0 +1,45 @@
+import { subjectOf, type ClosedEpisode } from '../../teaching/episodes/episode.js';
+import { findAcceptance, type LatestAction } from '../../teaching/episodes/latest-action.js';
+import { phrase } from '../phrases.js';
+
+/** The state in a few words, to follow an action in the title, and then any reason of its own. None if it needs a whole line. */
+export function shortStatePhrases(episode: ClosedEpisode, { fact, repeats }: LatestAction) {
+  const subject = subjectOf(episode);
+  switch (subject.kind) {
+    case 'no-majority':
+      return [phrase('too-few-run')];
+    case 'still-leads':
+    case 'committing':
+      return fact.kind === 'client-asked' ? [] : [phrase('still-leads', subject)];
+    case 'blocked':
+      return [phrase('is-stuck', { ...subject, count: repeats.length })];
+    case 'lost-election':
+      return subject.reason === 'no-majority' && fact.kind === 'timed-out-by-hand'
+        ? [phrase('cannot-win-now', subject)]
+        : [];
+    case 'disconnected':
+    case 'unheard':
+    case 'replicating':
+    case 'withheld':
+      return episode.phase === 'waiting' && !episode.canAnyLead
+        ? [phrase('majority-not-connected'), phrase('waits-for-links')]
+        : [];
+    default:
+      return [];
+  }
+}
+
+/** Says where a client's request is, if no leader has taken it; null for any other action. */
+export function untakenRequestPhrase(action: LatestAction) {
+  const { fact: request, since, repeats } = action;
+  const count = repeats.length;
+  if (request.kind === 'command-refused' && request.command !== undefined)
+    return phrase('no-leader-took', { count });
+  if (request.kind !== 'client-asked' || findAcceptance(action) !== null) return null;
+  const { node, call } = request;
+  const last = since.findLast(({ fact }) => 'call' in fact && fact.call === call)?.fact;
+  if (last?.kind === 'client-answered') return phrase('request-failed', { call });
+  return last?.kind === 'client-forwarded'
+    ? phrase('was-forwarded', { ...last, count })
+    : phrase('waits-at', { node, call, count });
+}

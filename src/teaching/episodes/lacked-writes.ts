@@ -1,0 +1,29 @@
+import type { Moment } from '../../core/history/moment.js';
+import type { Entry, RaftNode } from '../../core/raft/node.js';
+import { isClientEntry } from './leader-log.js';
+
+export interface IndexedEntry extends Entry {
+  readonly index: number;
+}
+
+/**
+ * The clients' entries from earlier terms that a leader lacks, and that do not conflict with the committed entry
+ * `after`. Those that do were lost before.
+ */
+export function findLackedWrites(
+  { safety: { stored, committed } }: Moment,
+  { log, currentTerm }: RaftNode,
+  after: { readonly index: number; readonly term: number },
+): readonly IndexedEntry[] {
+  const termAt = (index: number): number | null => {
+    if (log.has(index)) return log.at(index).term;
+    return index <= committed.length ? committed.at(index).entry.term : null;
+  };
+  return stored
+    .slice(after.index + 1)
+    .flatMap((entries, i) => entries.map(({ entry }) => ({ ...entry, index: after.index + 1 + i })))
+    .filter(isClientEntry)
+    .filter(
+      ({ index, term }) => after.term <= term && term < currentTerm && term !== termAt(index),
+    );
+}

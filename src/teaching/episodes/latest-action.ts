@@ -1,0 +1,133 @@
+import { factTrait } from '../../core/history/fact-traits.js';
+import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import { findLeader, findServer, type World } from '../../core/simulation/world.js';
+import { isConnectedToMajority } from '../explain/reachable-nodes.js';
+import { isReplicating } from './leader-log.js';
+import { findLastFact, isAction, recentFacts } from './recent-facts.js';
+
+/** The last thing that was done to the cluster, or a timeout that has opened another episode since. */
+export interface LatestAction extends TimedFact {
+  /** The action and its quick repeats, the oldest first. */
+  readonly repeats: readonly Fact[];
+  /** The facts that followed it, the oldest first. */
+  readonly since: readonly TimedFact[];
+  /** The leader that it crashed, froze or cut off, if that is all it did. */
+  readonly leader: NodeId | null;
+  /** A win, a commit or a read has ended its episode. */
+  readonly isSettled: boolean;
+}
+
+/** In ms of the run: a second at the default speed. */
+const QUICK_REPEAT_MS = 20;
+
+/** Null if nothing has been done to the cluster, or if that was long ago. */
+export function findLatestAction(moment: Moment): LatestAction | null {
+  const done = findLastFact(moment, (_, timed) => isAction(timed));
+  const later = [...recentFacts(moment, (done?.event ?? 1) - 1)].toReversed();
+  const action = findUnexpectedTimeout(moment, done, later) ?? done;
+  if (action === null) return null;
+  const since = later.slice(later.indexOf(action) + 1);
+  const repeats = action === done ? repeatsOf(moment, action) : [action.fact];
+  return {
+    ...action,
+    repeats,
+    since,
+    leader: repeats.length === 1 ? leaderHitBy(moment, action.fact) : null,
+    isSettled: since.some((timed) => endsEpisode(moment, timed)),
+  };
+}
+
+/** True for a timeout of a server that can reach a majority. With pre-vote, an election follows that, not a timeout. */
+export const isAttemptToLead = (
+  world: World,
+  fact: Fact,
+): fact is FactOfKind<'pre-vote-started' | 'election-started'> =>
+  (fact.kind === 'pre-vote-started' ||
+    (fact.kind === 'election-started' && fact.rule !== 'pre-vote' && fact.rule !== 'transfer')) &&
+  isConnectedToMajority(world, fact.node);
+
+export const isRefusedVote = (
+  fact: Fact,
+): fact is FactOfKind<'vote-refused' | 'pre-vote-refused'> =>
+  fact.kind === 'vote-refused' || fact.kind === 'pre-vote-refused';
+
+/** The timeout that began the latest round of voting, unless that is the first round and soon after the action. */
+function findUnexpectedTimeout(
+  { world }: Moment,
+  action: TimedFact | null,
+  later: readonly TimedFact[],
+): TimedFact | null {
+  if (world.weather !== null) return null;
+  const { electionTimeout, latency } = world.settings;
+  const roundMs = electionTimeout[1] + latency[1];
+  let timeout: TimedFact | null = null;
+  let roundEndsAt = (action?.at ?? 0) + roundMs;
+  for (const timed of later) {
+    const { fact, at } = timed;
+    if (isRefusedVote(fact) || factTrait(fact, 'episode') === 'result') roundEndsAt = at;
+    else if (at >= roundEndsAt && isAttemptToLead(world, fact))
+      [timeout, roundEndsAt] = [timed, at + roundMs];
+  }
+  return timeout;
+}
+
+/** Automatic requests never end, and a commit ends nothing while the leader has more to commit. */
+function endsEpisode(moment: Moment, { fact, event }: TimedFact): boolean {
+  const { world } = moment;
+  if (fact.kind !== 'committed') return factTrait(fact, 'episode') === 'result';
+  if (world.stream !== null) return false;
+  const stored = findLastFact(
+    moment,
+    (one, timed) => timed.event <= event && one.kind === 'entry-stored' && one.node === fact.node,
+  )?.fact;
+  if (stored?.kind !== 'entry-stored') return true;
+  if (stored.rule !== 'members') return stored.index <= fact.to;
+  const node = findServer(world, fact.node)?.node;
+  return node?.leadership == null || !(isReplicating(node) || node.leadership.beyond?.catchUp);
+}
+
+/** Equal for actions that one sentence can name together. */
+const repeatKeyOf = ({ fact, isAutomatic }: TimedFact): string =>
+  [
+    fact.kind,
+    isAutomatic,
+    'by' in fact && fact.by,
+    'command' in fact,
+    fact.kind === 'client-asked' && fact.node,
+  ].join();
+
+function repeatsOf(moment: Moment, action: TimedFact): readonly Fact[] {
+  const repeats: Fact[] = [];
+  let nextAt = action.at;
+  for (const timed of recentFacts(moment)) {
+    if (repeats.length === 0 && timed !== action) continue;
+    if (timed.at < nextAt - QUICK_REPEAT_MS || endsEpisode(moment, timed)) break;
+    if (!isAction(timed)) continue;
+    if (repeatKeyOf(timed) !== repeatKeyOf(action)) break;
+    repeats.unshift(timed.fact);
+    nextAt = timed.at;
+  }
+  return repeats;
+}
+
+function leaderHitBy({ world, timeline }: Moment, fact: Fact): NodeId | null {
+  const leader = findLeader(world)?.node;
+  if (fact.kind === 'partitioned')
+    return fact.groups.find((group) => group.join() === leader?.id)?.[0] ?? null;
+  if (fact.kind === 'frozen') return fact.node === leader?.id ? fact.node : null;
+  if (fact.kind !== 'killed') return null;
+  const lane = timeline.lanes[world.servers.findIndex(({ id }) => id === fact.node)];
+  const before = lane !== undefined && lane.length > 1 ? lane.at(lane.length - 1) : null;
+  return before?.role === 'leader' && before.term >= (leader?.currentTerm ?? 0) ? fact.node : null;
+}
+
+/** The fact in which a server took a client's request, or null. */
+export const findAcceptance = ({ fact: request, since }: LatestAction): Fact | null =>
+  since.find(
+    ({ fact }) =>
+      request.kind === 'client-asked' &&
+      (fact.kind === 'entry-stored' || fact.kind === 'read-taken' || fact.kind === 'read-waits') &&
+      fact.command === request.command,
+  )?.fact ?? null;

@@ -1,0 +1,170 @@
+import { factTrait } from '../../core/history/fact-traits.js';
+import { canReconnect } from '../../core/history/fault-facts.js';
+import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { NodeId, RaftNode } from '../../core/raft/node.js';
+import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import { findLeader, findServer } from '../../core/simulation/world.js';
+import { areCommitsSafe, isEntryCommitted } from '../explain/entry-status.js';
+import { nodesConnectedTo } from '../explain/reachable-nodes.js';
+import { findLackedWrites, type IndexedEntry } from './lacked-writes.js';
+import { hasWholeLog, isClientEntry } from './leader-log.js';
+import { findLastFact, recentFacts } from './recent-facts.js';
+
+/** Something that has followed the latest action, and that still holds. */
+export type SideEffect = { readonly node: NodeId } & (
+  | { readonly kind: 'won'; readonly term: number }
+  | {
+      readonly kind: 'committed' | 'retry-skipped';
+      readonly index: number;
+      readonly command: string;
+    }
+  | { readonly kind: 'stepped-down'; readonly sawHigherTerm: boolean }
+  /** `first` is the first of `count` entries. */
+  | {
+      readonly kind: 'deleted';
+      readonly first: IndexedEntry;
+      readonly count: number;
+      readonly isUncommitted: boolean;
+    }
+  /** A leader's first commit decides about the writes from earlier terms. */
+  | {
+      readonly kind: 'older-writes';
+      readonly committed: readonly IndexedEntry[];
+      readonly lost: readonly IndexedEntry[];
+    }
+  | { readonly kind: 'searching' }
+  | { readonly kind: 'caught-up' }
+);
+
+/** Older facts are no longer news. */
+const MAX_FACTS = 200;
+
+/** The side effects from a time in ms on, the latest first. */
+export function* findSideEffects(moment: Moment, since: number): Generator<SideEffect> {
+  let count = 0;
+  for (const timed of recentFacts(moment)) {
+    if (timed.at < since || ++count > MAX_FACTS) return;
+    const server = 'rule' in timed.fact ? findServer(moment.world, timed.fact.node) : undefined;
+    if (server?.status === 'up') yield* sideEffectsOf(moment, timed, server.node);
+    // A commit holds even if its leader is gone.
+    if (timed.fact.kind === 'committed') yield* commitOf(moment, timed.fact, timed.event);
+  }
+}
+
+function sideEffectsOf(moment: Moment, timed: TimedFact, node: RaftNode): readonly SideEffect[] {
+  const { fact } = timed;
+  if (node.leadership !== null) return effectsAtLeader(moment, timed, node);
+  if (factTrait(fact, 'story') === 'step-down')
+    return [{ kind: 'stepped-down', node: node.id, sawHigherTerm: fact.kind === 'term-adopted' }];
+  if (fact.kind === 'entries-deleted') return deletionOf(moment, fact);
+  return hasCaughtUp(moment, timed, node) ? [{ kind: 'caught-up', node: node.id }] : [];
+}
+
+function effectsAtLeader(
+  moment: Moment,
+  { fact, event }: TimedFact,
+  leader: RaftNode,
+): readonly SideEffect[] {
+  const { id: node, currentTerm: term } = leader;
+  switch (fact.kind) {
+    case 'became-leader':
+      return fact.term === term ? [{ kind: 'won', node, term }] : [];
+    case 'committed':
+      return olderWritesOf(moment, fact, leader);
+    case 'duplicate-skipped':
+      return [{ kind: 'retry-skipped', node, index: fact.index, command: fact.command }];
+    case 'next-index-lowered':
+      return isSearching(moment, leader, fact.follower, event) ? [{ kind: 'searching', node }] : [];
+    default:
+      return [];
+  }
+}
+
+/** The last write in a commit that was not an automatic request. */
+function commitOf(
+  moment: Moment,
+  { node, from, to }: FactOfKind<'committed'>,
+  commitEvent: number,
+): readonly SideEffect[] {
+  // Automatic requests to a follower reach the leader in a later event, and then look like any other.
+  if (![CURRENT_LEADER_ALIAS, node].includes(moment.world.stream?.to ?? node)) return [];
+  for (const { fact, event, isAutomatic } of recentFacts(moment)) {
+    if (event > commitEvent || !('rule' in fact) || fact.node !== node) continue;
+    if (fact.kind === 'became-leader') break;
+    if (fact.kind !== 'entry-stored' || fact.index > to) continue;
+    if (fact.index <= from) break;
+    if (!isAutomatic && fact.rule === 'leaders-2')
+      return [{ kind: 'committed', node, index: fact.index, command: fact.command }];
+  }
+  return [];
+}
+
+function olderWritesOf(
+  moment: Moment,
+  { node, from, to }: FactOfKind<'committed'>,
+  leader: RaftNode,
+): readonly SideEffect[] {
+  const marked = moment.safety.committed;
+  const termAt = (index: number): number => (index > 0 ? marked.at(index).entry.term : 0);
+  const { currentTerm } = leader;
+  if (to > marked.length || from >= to || termAt(from) === currentTerm) return [];
+  if (termAt(to) !== currentTerm || !areCommitsSafe(moment)) return [];
+  let known = to;
+  while (known > 0 && marked.at(known).term === currentTerm) known--;
+  const committed = marked
+    .slice(known + 1, to)
+    .map(({ entry }, i) => ({ ...entry, index: known + 1 + i }))
+    .filter((entry) => entry.term < currentTerm && isClientEntry(entry));
+  const lost = findLackedWrites(moment, leader, { index: known, term: termAt(known) });
+  return committed.length + lost.length > 0
+    ? [{ kind: 'older-writes', node, committed, lost }]
+    : [];
+}
+
+function deletionOf(moment: Moment, fact: FactOfKind<'entries-deleted'>): readonly SideEffect[] {
+  const { node, from: index, to, ownTerm } = fact;
+  const { stored } = moment.safety;
+  const seen = index <= stored.length ? stored.at(index) : [];
+  const entry = seen.find((one) => one.entry.term === ownTerm)?.entry;
+  if (entry === undefined) return [];
+  const isUncommitted = isEntryCommitted(moment, index, entry) === false;
+  return [
+    { kind: 'deleted', node, first: { ...entry, index }, count: to - index + 1, isUncommitted },
+  ];
+}
+
+const storesEntries = (fact: Fact): boolean =>
+  fact.kind === 'snapshot-installed' || factTrait(fact, 'story') === 'store';
+
+function isSearching(moment: Moment, leader: RaftNode, id: NodeId, event: number): boolean {
+  const follower = findServer(moment.world, id)?.node;
+  return (
+    follower !== undefined &&
+    follower.currentTerm === leader.currentTerm &&
+    !hasWholeLog(follower.log, leader) &&
+    nodesConnectedTo(moment.world, leader.id).includes(id) &&
+    ![...recentFacts(moment, event)].some(
+      ({ fact }) => storesEntries(fact) && 'node' in fact && fact.node === id,
+    )
+  );
+}
+
+/** True if a follower stores entries that it had missed, and lacks no more. A deletion in that event matters more. */
+function hasCaughtUp(moment: Moment, { fact, event }: TimedFact, { id, log }: RaftNode): boolean {
+  const leader = findLeader(moment.world)?.node;
+  if (!storesEntries(fact) || leader === undefined || moment.world.stream !== null) return false;
+  if (!hasWholeLog(log, leader)) return false;
+  if (fact.kind !== 'append-accepted') return true;
+  const isDeletion = (one: Fact): boolean => one.kind === 'entries-deleted' && one.node === id;
+  const isInTime = (one: Fact): boolean => one.kind === 'entry-stored' && one.index === fact.from;
+  const isLate = (one: Fact): boolean =>
+    canReconnect(one, id) ||
+    one.kind === 'became-leader' ||
+    (one.kind === 'append-refused' && one.node === id);
+  const earlier = findLastFact(
+    moment,
+    (one, timed) => timed.event <= event && (isDeletion(one) || isInTime(one) || isLate(one)),
+  );
+  return earlier !== null && isLate(earlier.fact);
+}

@@ -1,0 +1,123 @@
+import type { NodeId } from '../../src/core/raft/node.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
+import { findServer } from '../../src/core/simulation/world.js';
+import type { ActionPhrase } from '../../src/i18n/format-headlines.js';
+import type { Claim } from './claims.js';
+import { leaderIn } from './client-calls.js';
+import { isShortFormOf } from './events/replication.js';
+import { idsIn, reachesMajority } from './openings.js';
+import { canCommit, isConnected, leads } from './outcomes.js';
+import { configurationIn, isQuorum } from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
+import type { Scene } from './scene.js';
+
+const claim = createPhraseClaimer<ActionPhrase>();
+
+/** The last commands, without automatic requests and randomly mistreated messages. */
+function lastCommands({ history }: Scene, count: number) {
+  return history.changes.commands
+    .flatMap(({ before, after: { event } }) =>
+      event.kind === 'command' ? { ...event, before } : [],
+    )
+    .filter(({ by, command }) => by !== 'weather' || !('exchange' in command))
+    .filter(
+      ({ by, command, before }) =>
+        by === 'you' || command.do !== 'request' || before.stream === null,
+    )
+    .slice(-count);
+}
+
+const endsWith = (scene: Scene, name: SimulationCommand['do'], count = 1) =>
+  lastCommands(scene, count).filter(({ command }) => command.do === name).length === count;
+
+const isByUser = (scene: Scene) => lastCommands(scene, 1)[0]?.by === 'you';
+
+const lastRequest = (scene: Scene) => {
+  const command = lastCommands(scene, 1)[0]?.command;
+  return command?.do === 'request' ? command.command : '';
+};
+
+const ledBefore = (scene: Scene, [id = '']: readonly NodeId[]) =>
+  findServer(lastCommands(scene, 1)[0]!.before, id)?.node.leadership != null;
+
+/** The last command has changed one of the servers, and all still have the status that it gave them. */
+const isLatestChange = (scene: Scene, nodes: readonly NodeId[], from: RegExp, to: string) =>
+  nodes.every((id) => scene.processIs(id).status === to) &&
+  nodes.some((id) => from.test(findServer(lastCommands(scene, 1)[0]!.before, id)!.status));
+
+const STATUS_CHANGES = [
+  ['killed', /up|paused/, 'down'],
+  ['killed-leader', /up|paused/, 'down'],
+  ['frozen', /up/, 'paused'],
+  ['frozen-leader', /up/, 'paused'],
+  ['restarted', /down/, 'up'],
+  ['thawed', /paused/, 'up'],
+] as const;
+
+const isCutOff = (scene: Scene, { nodes }: { readonly nodes: readonly NodeId[] }) =>
+  isByUser(scene) &&
+  endsWith(scene, 'partition') &&
+  nodes.every((id) =>
+    idsIn(scene).every((other) => nodes.includes(other) || !isConnected(scene, id, other)),
+  );
+
+const openCall = ({ after }: Scene, call: number) =>
+  after.exchanges.find(({ id, abandoned }) => id === call && !abandoned);
+
+/** A title must name the last command of the run, never an earlier one. */
+export const actionClaims: readonly Claim[] = [
+  ...STATUS_CHANGES.flatMap(([change, from, to]) =>
+    (['user', 'run'] as const).map((by) =>
+      claim(
+        `${by}-${change}`,
+        (scene, { nodes }) =>
+          isByUser(scene) === (by === 'user') &&
+          isLatestChange(scene, nodes, from, to) &&
+          (!change.endsWith('leader') || ledBefore(scene, nodes)),
+      ),
+    ),
+  ),
+  claim('servers-timed-out', (scene, { nodes }) =>
+    nodes.every((id) => scene.history.changes.has('timed out', id) || endsWith(scene, 'time-out')),
+  ),
+  claim('after-timers-met', (scene) => endsWith(scene, 'meet')),
+  claim('after-timers-spread', (scene) => endsWith(scene, 'spread')),
+  claim('after-settings-changed', (scene) => endsWith(scene, 'configure')),
+  claim('after-partition', (scene) => endsWith(scene, 'partition') && scene.after.cuts.length > 0),
+  claim('user-cut-off', isCutOff),
+  claim(
+    'user-cut-off-leader',
+    (scene, values) => isCutOff(scene, values) && ledBefore(scene, values.nodes),
+  ),
+  claim('repeated-link-cut', (scene, { count }) => endsWith(scene, 'cut', count)),
+  claim('repeated-link-healed', (scene, { count }) => endsWith(scene, 'heal', count)),
+  claim('repeated-message-dropped', (scene, { count }) => endsWith(scene, 'drop', count)),
+  claim('client-wrote', (scene, { command }) => isShortFormOf(lastRequest(scene), command)),
+  claim('client-read', (scene, { key }) => lastRequest(scene) === `GET ${key}`),
+  claim('requests-came', (scene, { count }) => endsWith(scene, 'request', count)),
+  claim('too-few-run', (scene) => {
+    const up = idsIn(scene).filter((id) => scene.processIs(id).status === 'up');
+    return idsIn(scene).some((id) => !isQuorum(configurationIn(scene.is(id)), up));
+  }),
+  claim('majority-not-connected', (scene) =>
+    idsIn(scene).every(
+      (id) =>
+        !reachesMajority(scene, id) || !configurationIn(scene.is(id)).voters.flat().includes(id),
+    ),
+  ),
+  claim(
+    'is-stuck',
+    (scene, { leader }) =>
+      endsWith(scene, 'request') && leads(scene, leader) && !canCommit(scene, leader),
+  ),
+  claim('cannot-win-now', (scene, { candidate }) => !reachesMajority(scene, candidate)),
+  claim('no-leader-took', (scene, { count }) =>
+    lastCommands(scene, count).every(({ before }) => !leaderIn(before)),
+  ),
+  claim(
+    'was-forwarded',
+    (scene, { call, node, leader }) => node !== leader && openCall(scene, call)?.to === node,
+  ),
+  claim('waits-at', (scene, { call, node }) => openCall(scene, call)?.to === node),
+  claim('request-failed', (scene, { call }) => openCall(scene, call) === undefined),
+];

@@ -1,0 +1,86 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { SideEffectPhrase } from '../../src/i18n/format-headlines.js';
+import type { Claim } from './claims.js';
+import { isShortFormOf } from './events/replication.js';
+import { canCatchUp, idsIn } from './openings.js';
+import { allEntries, entriesOf, hasEntry, hasWholeLog, leads } from './outcomes.js';
+import { createPhraseClaimer } from './phrase-claims.js';
+import type { Scene } from './scene.js';
+
+const claim = createPhraseClaimer<SideEffectPhrase>();
+
+type Deletion = Extract<SideEffectPhrase, { text: 'deleted-entry' }>['values'];
+
+/** One of the server's logs had the entries, and the next one did not. */
+function hasDeleted({ history, is }: Scene, { node, index, fromTerm, count }: Deletion): boolean {
+  const logs = [...history.logsOf(node), is(node).log];
+  return logs.some((log, i) => {
+    const next = logs[i + 1];
+    const had =
+      log.has(index) && log.at(index).term === fromTerm && log.length >= index + count - 1;
+    return had && next !== undefined && next !== log;
+  });
+}
+
+/** Claims about the second line of a playing headline. */
+export const sideEffectClaims: readonly Claim[] = [
+  claim('has-won', (scene, { node, term }) => leads(scene, node, term)),
+  claim('has-committed', (scene, { index, command }) =>
+    allEntries(scene).some(
+      (entry) =>
+        entry.index === index &&
+        isShortFormOf(entry.command, command) &&
+        scene.isMarked(index, entry.term),
+    ),
+  ),
+  claim('retry-was-skipped', ({ history, is }, { node, index }) => {
+    const entries = [...history.logsOf(node), is(node).log].flatMap(entriesOf);
+    const retry = entries.findLast((entry) => entry.index === index);
+    return entries.some(
+      (entry) =>
+        entry.index < index &&
+        entry.session !== undefined &&
+        isDeepStrictEqual(entry.session, retry?.session),
+    );
+  }),
+  claim(
+    'gave-way',
+    (scene, { node }) =>
+      !leads(scene, node) && scene.history.changes.has('saw a higher term', node),
+  ),
+  claim(
+    'has-stepped-down',
+    (scene, { node }) => !leads(scene, node) && scene.history.changes.has('stepped down', node),
+  ),
+  ...(['entry', 'entries'] as const).flatMap((entries) => [
+    claim(`deleted-${entries}`, hasDeleted),
+    claim(
+      `deleted-uncommitted-${entries}`,
+      (scene, values) =>
+        hasDeleted(scene, values) && !scene.isCommitted(values.index, values.fromTerm),
+    ),
+  ]),
+  ...(['write', 'writes'] as const).flatMap((writes) => [
+    claim(`older-${writes}-committed`, (scene, { entries }) =>
+      entries.every(({ index, term }) => scene.isMarked(index, term)),
+    ),
+    // “Lost” is final, so no server that has the entry may be able to win.
+    claim(`older-${writes}-lost`, (scene, { entries }) =>
+      entries.every(
+        (entry) =>
+          !scene.isCommitted(entry.index, entry.term) &&
+          idsIn(scene).every((id) => !hasEntry(scene, id, entry) || !scene.couldWin(id)),
+      ),
+    ),
+  ]),
+  claim(
+    'searches-backwards',
+    (scene, { node }) =>
+      leads(scene, node) &&
+      scene.history.changes.has('was rejected', node) &&
+      idsIn(scene).some((id) => canCatchUp(scene, id)),
+  ),
+  claim('has-caught-up', (scene, { node }) =>
+    idsIn(scene).some((id) => leads(scene, id) && hasWholeLog(scene, node, id)),
+  ),
+];
