@@ -17,6 +17,10 @@ export function formatStoryEvent(
   words: StoryWords,
   facts: PhraseTemplates,
 ): StoryLine {
+  if (item.fact.kind === 'deviated') {
+    const { title, why = '' } = formatFactHeadline(facts, item.fact);
+    return { text: withoutFullStop(title), detail: withoutFullStop(why) };
+  }
   return (
     entriesLine(item, words) ??
     (item.count > 1 ? runLine(item, words) : shortLine(item, words)) ?? {

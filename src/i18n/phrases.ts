@@ -76,7 +76,17 @@ export interface Headline {
 }
 
 export const formatPhrases = (table: PhraseTemplates, phrases: readonly Phrase[]): string =>
-  phrases.map((item) => formatPhrase(table, item)).join(table.grammar.gap);
+  phrases
+    .map((item) => formatPhrase(table, item))
+    .filter((text) => text !== '')
+    .join(table.grammar.gap);
+
+/** Joins titles and reasons. A Chinese title has no full stop, but needs one among other sentences. */
+export const joinSentences = ({ grammar }: PhraseTemplates, texts: readonly string[]): string =>
+  texts
+    .filter((text) => text !== '')
+    .map((text) => (/\p{sc=Han}[^。？]*$/u.test(text) ? `${text}。` : text))
+    .join(grammar.gap);
 
 /** The first phrase is the title; the others are its reasons. */
 export function formatHeadline(

@@ -328,6 +328,13 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
     ...you,
     edits,
   })),
+  deviated: ([null, 'log-forgotten'] as const).map((bug) => ({
+    node: 'S2',
+    bug,
+    actual: { does: 'delete', from: 1, to: 2 },
+    correct: { does: 'keep-entries' },
+    isRepeat: false,
+  })),
   'mistake-set': [
     { ...you, mistake: null, node: null },
     { ...you, mistake: 'one-timer', node: 'S2' },

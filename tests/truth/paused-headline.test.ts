@@ -1,3 +1,4 @@
+import { withoutBrokenRules } from '../../src/i18n/without-broken-rules.js';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
@@ -30,15 +31,19 @@ beforeAll(() => {
         ...facts.flatMap((fact) => briefPhrases(fact, factHeadlinePhrases(fact))),
         ...clientReplyPhrases(facts),
       ];
+      const shown: Readonly<Record<string, string>> = withoutBrokenRules(
+        en,
+        scene.moment!.deviations.lines,
+      ).facts.texts;
       // truth.test.ts checks the phrases that have no brief form, and the values of all.
       checker.check(
-        phrases.filter(({ text }) => text in enBriefHeadlines),
+        phrases.filter(({ text }) => text in enBriefHeadlines && shown[text] !== ''),
         scene,
         name,
       );
       if (facts.every(isRoutineFact) && scene.after.events % 7 !== 0) continue;
       // Some bugs are named after a field.
-      if (scene.command('mistake') !== null) continue;
+      if (scene.command('mistake') !== null || scene.moment?.deviations.current?.bug) continue;
       for (const words of [en, zh]) {
         const { title, why = '' } = headlineForMoment(scene.moment!, words, facts);
         headlines.add(`${title}\n${why}`);

@@ -33,6 +33,7 @@ export class RunHistory {
   readonly #committedByNode = new Map<NodeId, CommittedEntry[]>();
   readonly #committed = new Set<string>();
   readonly #machines = new Map<NodeId, Set<KvState>>();
+  readonly #lostDisks = new Set<NodeId>();
   readonly #contact = new Map<NodeId, number>();
 
   constructor(world: World) {
@@ -43,6 +44,11 @@ export class RunHistory {
   /** A node's votes in a term, even if it has forgotten them. */
   votesOf(voter: NodeId, term: number): readonly NodeId[] {
     return [...(this.#votes.get(`${voter} ${term}`) ?? [])];
+  }
+
+  /** True if a node was wiped, or has crashed without a disk. Raft assumes that neither happens. */
+  hasLostDisk(node: NodeId): boolean {
+    return this.#lostDisks.has(node);
   }
 
   /** The voters of a candidate in a term, according to the replies it has received. */
@@ -122,6 +128,11 @@ export class RunHistory {
 
   /** Adds an event, after all texts about it have been checked. */
   recordEvent(before: World, after: World): void {
+    for (const fact of after.event.facts) {
+      const isCrash = fact.kind === 'killed' || fact.kind === 'panicked';
+      if (fact.kind === 'wiped' || (isCrash && after.preset === 'memory-only'))
+        this.#lostDisks.add(fact.node);
+    }
     const input = receivedMessage(before, after);
     if (
       input?.leg === 'request' &&

@@ -409,6 +409,11 @@ const clientClaims = [
 export const verdictClaims: readonly Claim[] = [
   // A verdict has no subject, so its row must be that of the server that acted.
   claim('row', ({ actor }, { node }) => node === actor),
+  claim('follows-edit', ({ before }) => Object.keys(before.edits).length > 0),
+  claim(
+    'marks-it-committed',
+    ({ was, is }, { node }) => is(node).commitIndex > was(node).commitIndex,
+  ),
   claim('forbidden', hasBug),
   claim('forbidden-vote', (scene) => hasBug(scene) && grants('/request_vote')(scene)),
   claim(

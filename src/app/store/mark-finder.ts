@@ -11,9 +11,9 @@ import {
   majorBeatAt,
   STAYS_MS,
   strikesAt,
-  withMarkedEvent,
   type RecentEvents,
 } from '../../teaching/marks/beat.js';
+import { withWeighedEvent } from '../../teaching/marks/deviation-weight.js';
 import { markEntry } from '../../teaching/marks/mark-entry.js';
 import { BEAT_MS, isByUser } from '../../teaching/marks/mark-event.js';
 import { beatOfServers } from '../../teaching/marks/mark-servers.js';
@@ -66,7 +66,7 @@ export class MarkFinder {
     const recent = this.#cache.get(before);
     // A user's command can come after commands of the script that were due.
     if (recent !== undefined && moment.world.events === before.world.events + 1)
-      this.#cache.set(moment, withMarkedEvent(recent, before.world, moment));
+      this.#cache.set(moment, withWeighedEvent(recent, before, moment));
   }
 
   lastEvent(moment: Moment): MarkedEvent | undefined {
@@ -84,6 +84,7 @@ export class MarkFinder {
     if (isByUser(moment.world.event) && justCrashedSender(moment.world) !== null)
       return DROP_OFFER_MS;
     const recent = this.#recentEvents(moment);
+    if (moment.deviations.current && recent.at(-1)?.isDecisive) return BEAT_MS.long;
     const marksMs = beatDurationMs(recent, moment.world);
     if (!bringsNewVerdict(recent, moment)) return marksMs;
     // The user's own action also opens a headline, which is read first.
@@ -137,7 +138,7 @@ export class MarkFinder {
     while (moment.world.events < events) {
       const next = this.#past.peek(moment);
       if (next === moment) break;
-      recent = withMarkedEvent(recent, moment.world, next);
+      recent = withWeighedEvent(recent, moment, next);
       moment = next;
     }
     return recent;

@@ -26,6 +26,7 @@ const isNotableFact = (fact: Fact): boolean =>
 /** A duplicated message counts, to show that nothing happens twice. */
 export const isNotableEvent = (moment: Moment): boolean =>
   moment.world.event.facts.some(isNotableFact) ||
+  moment.deviations.current !== null ||
   isAtDuplicatedMessage(moment) ||
   moment.safety.violations.at(-1)?.event === moment.world.events;
 

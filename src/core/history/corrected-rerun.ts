@@ -219,9 +219,9 @@ export function firstRerunDifference(
   return removed && { timedFact: removed, isInRerun: false };
 }
 
-/** The events after a position, without commands. */
+/** The events after a position, without commands and deviations. */
 function factsAfter({ feed }: Moment, after: number): readonly TimedFact[] {
-  return feed.slice(after + 1).filter(({ fact }) => !('by' in fact));
+  return feed.slice(after + 1).filter(({ fact }) => !('by' in fact) && fact.kind !== 'deviated');
 }
 
 /** The most important fact of the first event in `list` that is missing in `reference`. */

@@ -496,6 +496,7 @@ const TRAITS = {
   thawed: { ...majorFault, story: 'resume', episode: 'action', does: ['sets status'] },
   'lines-edited': { ...majorFault, story: 'other', episode: 'action' },
   'mistake-set': { ...majorFault, story: 'other', episode: 'action' },
+  deviated: { ...minorFault, story: 'other', episode: null },
   'cluster-begun': { ...majorFault, story: 'other', episode: 'action' },
   'command-refused': { ...majorFault, story: null, episode: 'refusal', does: ['serves clients'] },
   'clock-set': { ...minorFault, story: 'other', episode: 'action' },

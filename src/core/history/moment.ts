@@ -11,6 +11,7 @@ import type { Fact } from '../simulation/facts.js';
 import { startsNewCluster, createWorld, type Origin, type World } from '../simulation/world.js';
 import { createTimeline, withUpdatedLanes, type RunTimeline } from './timeline.js';
 import { withReplication, type CommitHistory } from './commit-history.js';
+import { NO_DEVIATIONS, withDeviation, type Deviations } from './deviations.js';
 import { factTrait } from './fact-traits.js';
 import { addFactToVoteHistory, type VoteHistory } from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
@@ -41,6 +42,7 @@ export interface Moment {
   readonly requestCount: number;
   /** The open exchanges that were duplicated on purpose, and their copies. */
   readonly duplicated: readonly number[];
+  readonly deviations: Deviations;
 }
 
 export function createFirstMoment(origin: Origin): Moment {
@@ -61,6 +63,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     answers: PersistentList.empty,
     requestCount: 0,
     duplicated: [],
+    deviations: NO_DEVIATIONS,
   };
 }
 
@@ -108,13 +111,27 @@ export function momentFromWorldAndSafety(
   const isUnlistedDuplicate = isDuplicated && feed === moment.feed;
   if (isUnlistedDuplicate && lastFact !== undefined)
     feed = feed.append(toTimedFact(world, lastFact, isDuplicated));
+  const deviations = withDeviation(moment.deviations, moment.world, world);
+  if (deviations.current?.isRepeat === false)
+    feed = feed.append(toTimedFact(world, deviations.current, isDuplicated));
   // Routine heartbeats change no role or term.
   if (!isRoutine) timeline = withUpdatedLanes(timeline, world);
   const commits = startsNewCluster(world)
     ? withReplication(PersistentList.empty, null, world)
     : withReplication(moment.commits, moment.world, world);
   const duplicated = duplicatedExchanges(moment, world);
-  return { world, safety, votes, commits, timeline, feed, answers, requestCount, duplicated };
+  return {
+    world,
+    safety,
+    votes,
+    commits,
+    timeline,
+    feed,
+    answers,
+    requestCount,
+    duplicated,
+    deviations,
+  };
 }
 
 /** Random faults duplicate too many messages to follow each one. */

@@ -1,3 +1,4 @@
+import type { DeviationFact } from './deviation-fact.js';
 import type { LineEdits } from '../edits/editable-lines.js';
 import type { BugName } from '../edits/bugs.js';
 import type { CapabilityName } from '../raft/capabilities.js';
@@ -214,5 +215,5 @@ export type WorldFact =
       readonly command?: string;
     };
 
-export type Fact = RaftFact | WorldFact;
+export type Fact = RaftFact | WorldFact | DeviationFact;
 export type FactOfKind<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;

@@ -1,8 +1,10 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
+import { deviationPhrases } from './deviations.js';
 
 /** Phrases about nodes that are not correct simulated ones: edited, buggy or real. */
 export const bugAndRealNodePhrases = {
+  deviated: deviationPhrases,
   'lines-edited': (fact: FactOfKind<'lines-edited'>) => {
     const count = Object.keys(fact.edits).length;
     if (count === 0) return [phrase('no-line-edited', fact)];

@@ -3,6 +3,7 @@ import { enCapabilityNames } from './capability-names.js';
 import { enLeadershipHeadlines } from './headlines/leadership.js';
 import { enMembershipHeadlines } from './headlines/members.js';
 import { enBugAndRealNodeHeadlines } from './headlines/bugs-and-real-nodes.js';
+import { enDeviationHeadlines } from './headlines/deviations.js';
 import { enSnapshotHeadlines } from './headlines/snapshots.js';
 import { enViolationHeadlines } from './headlines/violations.js';
 import { enBriefHeadlines } from './headlines/brief.js';
@@ -28,6 +29,7 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enSnapshotHeadlines,
   ...enMembershipHeadlines,
   ...enBugAndRealNodeHeadlines,
+  ...enDeviationHeadlines,
   ...enViolationHeadlines,
   ...enCapabilityNames,
   ...enBugNames,

@@ -61,7 +61,9 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase>()({
   'reads-locally': 'reads without asking',
 
   // Bugs
-  forbidden: 'bug: Raft forbids this',
+  'follows-edit': 'follows an edited rule',
+  'marks-it-committed': 'marks it as committed',
+  forbidden: 'bug: departs from Raft',
   'forbidden-vote': 'bug: must not vote',
   'forbidden-commit': 'bug: must not commit',
 

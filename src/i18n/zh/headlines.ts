@@ -3,6 +3,7 @@ import { zhCapabilityNames } from './capability-names.js';
 import { zhLeadershipHeadlines } from './headlines/leadership.js';
 import { zhMembershipHeadlines } from './headlines/members.js';
 import { zhBugAndRealNodeHeadlines } from './headlines/bugs-and-real-nodes.js';
+import { zhDeviationHeadlines } from './headlines/deviations.js';
 import { zhSnapshotHeadlines } from './headlines/snapshots.js';
 import { zhViolationHeadlines } from './headlines/violations.js';
 import { zhBriefHeadlines } from './headlines/brief.js';
@@ -28,6 +29,7 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhSnapshotHeadlines,
   ...zhMembershipHeadlines,
   ...zhBugAndRealNodeHeadlines,
+  ...zhDeviationHeadlines,
   ...zhViolationHeadlines,
   ...zhCapabilityNames,
   ...zhBugNames,

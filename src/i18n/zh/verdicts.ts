@@ -57,6 +57,8 @@ export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
   'reads-by-lease': '凭租约直接读取',
   'reads-locally': '不经确认就读取',
 
+  'follows-edit': '按改动后的规则执行',
+  'marks-it-committed': '标记为已提交',
   forbidden: '违反 Raft 规则',
   'forbidden-vote': '错误：不该投票',
   'forbidden-commit': '错误：不该提交',

@@ -123,6 +123,7 @@ const CAUSE_FINDERS: {
   'call-refused': (f, search) => [findProcessStatusCause('down', f.to, search)],
   'call-failed': null,
   panicked: null,
+  deviated: null,
   'command-refused': null,
   'node-seen': null,
   'node-out-of-reach': null,

@@ -1,8 +1,6 @@
-import { NO_EDITS } from '../../core/edits/with-edits.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
-import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
-import { applyUserCommand } from '../../core/simulation/apply-command.js';
+import { replayEvent, withoutEdits } from '../../core/simulation/replay-event.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 
 /** True if correct Raft would have led to a different state of the node, so the actual step was wrong. */
@@ -21,21 +19,8 @@ const stateMachineJson = ({ machine, sessions, node }: RaftServer) =>
 
 /** The result of an event if every node ran correct Raft. */
 export function replayEventWithoutBugs(before: World, after: World): World {
-  const { preset, oddities } = before;
-  const withoutBugs: World = {
-    ...before,
-    preset: preset === 'memory-only' ? 'figure-2' : preset,
-    edits: NO_EDITS,
-    oddities: { ...oddities, mistakes: {} },
-  };
-  return replayEvent(withoutBugs, after);
-}
-
-/** Plays the event that led to a world again, from another world. */
-export function replayEvent(before: World, { event, time }: World): World {
-  return event.kind === 'command' && event.by === 'you'
-    ? applyUserCommand(before, { at: time, command: event.command })
-    : advanceWorldOneEvent(before);
+  const preset = before.preset === 'memory-only' ? 'figure-2' : before.preset;
+  return replayEvent({ ...withoutEdits(before), preset }, after);
 }
 
 /** Compares persistent state, role, votes and matchIndex. Timers can differ. */

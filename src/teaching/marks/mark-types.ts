@@ -1,3 +1,4 @@
+import type { Deviations } from '../../core/history/deviations.js';
 import type { Entry, NodeId } from '../../core/raft/node.js';
 import type { OldVotersTallyField, QuorumTally, VoterSets } from '../../core/raft/quorum.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
@@ -173,6 +174,10 @@ export interface MarkedEvent extends WorldChange {
   readonly marks: readonly Mark[];
   /** True if correct Raft would have decided otherwise. */
   readonly isBug: boolean;
+  /** The run's deviations up to this event. Left out for a subject that an author names. */
+  readonly deviations?: Deviations;
+  /** True if its deviation is the one that leads to the harm. */
+  readonly isDecisive?: boolean;
   /** The time for which the clock stands still at the default speed, in real ms. 0 for a minor event. */
   readonly durationMs: number;
 }

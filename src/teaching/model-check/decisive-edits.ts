@@ -1,6 +1,6 @@
 import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
 import type { World } from '../../core/simulation/world.js';
-import { replayEvent } from '../explain/replay-without-bugs.js';
+import { replayEvent } from '../../core/simulation/replay-event.js';
 
 /** The edited lines without which an event would have ended differently. */
 export function findDecisiveEdits(before: World, after: World): readonly EditableLineName[] {

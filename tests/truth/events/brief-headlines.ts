@@ -1,3 +1,4 @@
+import type { Log } from '../../../src/core/raft/node.js';
 import type { Claim } from '../claims.js';
 import { endedCalls } from '../client-calls.js';
 import { configurationIn, isLogBehind, isQuorum, logsAgree, termIn } from '../paper-rules.js';
@@ -54,8 +55,11 @@ export const briefClaims: readonly Claim[] = [
   claim('leader-steps-down', ({ is }, { node }) => is(node).leadership === null),
   claim(
     'vote-rule',
-    (scene, { node, candidate }) =>
-      !isCandidateBehind(scene) && scene.is(node).votedFor === candidate,
+    (scene, { node, candidate, term }) =>
+      (scene.history.hasLostDisk(node) ||
+        scene.history.votesOf(node, term).every((id) => id === candidate)) &&
+      !isCandidateBehind(scene) &&
+      scene.is(node).votedFor === candidate,
   ),
   claim('count-rule', (scene) => scene.received('/request_vote', 'reply') !== null),
   claim('support-rule', (scene) => scene.received('/pre_vote', 'reply') !== null),
@@ -115,9 +119,14 @@ export const briefClaims: readonly Claim[] = [
     'confirmation-rule',
     (scene) => scene.received('/append_entries', 'reply')?.reply.success === true,
   ),
-  claim('commit-rule', ({ configurations, holders }, { node, to }) =>
-    configurations(node).some((voters) => isQuorum(voters, holders(node, to))),
-  ),
+  claim('commit-rule', ({ configurations, history, after, is }, { node, to }) => {
+    const term = is(node).currentTerm;
+    const hasEntry = (log: Log): boolean => termIn(log, to) === term;
+    const holders = after.servers
+      .map(({ id }) => id)
+      .filter((id) => [is(id).log, ...history.logsOf(id)].some(hasEntry));
+    return configurations(node).some((voters) => isQuorum(voters, holders));
+  }),
   claim('earlier-entries-rule', ({ was }, { node, to }) => was(node).commitIndex < to - 1),
   claim('joint-rule', ({ configurations }, { node }) =>
     configurations(node).some(({ voters }) => voters.length === 2),

@@ -1,11 +1,13 @@
 import { isNamedSubject } from '../../../teaching/marks/mark-types.js';
+import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { formatHeadline } from '../../../i18n/phrases.js';
+import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
 import type { AppState } from '../../store/app-state.js';
-import { hasBeats } from '../../store/beats.js';
+import { hasBeats, waitsForDeviation } from '../../store/beats.js';
 import { currentEpisode, currentGreetingStep } from '../../store/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/redraw-throttle.js';
 import { watchLineOf } from '../../store/watch-line.js';
@@ -16,12 +18,23 @@ import { headlineForMoment, notableFactsOf } from './headline-content.js';
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
-  if (!state.playing)
-    return headlineForMoment(state.moment, words, headlineEventOf(state)?.event.facts ?? []);
+  if (!state.playing || (state.isInBeat && waitsForDeviation(state, state.beat?.latest)))
+    return headlineForMoment(state.moment, words, headlineFactsOf(state));
   const title = watchLineOf(state, words);
   return title === null
-    ? episodeHeadline(currentEpisode(state), words, !hasBeats(state))
+    ? episodeHeadline(
+        currentEpisode(state),
+        withoutBrokenRules(words, state.moment.deviations.lines),
+        !hasBeats(state),
+      )
     : { title };
+}
+
+function headlineFactsOf(state: AppState): readonly Fact[] {
+  const world = headlineEventOf(state);
+  const marked = state.beat?.latest;
+  const deviation = marked?.after.events === world?.events ? marked?.deviations?.current : null;
+  return [...(world?.event.facts ?? []), ...(deviation ? [deviation] : [])];
 }
 
 function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): HeadlineContent {
@@ -39,7 +52,8 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
  * sentence. A routine heartbeat only counts for users who step through every event.
  */
 export function headlineEventOf({ moment, preferences, beat }: AppState): World | null {
-  if (preferences.everyEvent || notableFactsOf(moment).length > 0) return moment.world;
+  if (preferences.everyEvent || moment.deviations.current || notableFactsOf(moment).length > 0)
+    return moment.world;
   return beat === null || isNamedSubject(beat.latest.fact) ? null : beat.latest.after;
 }
 

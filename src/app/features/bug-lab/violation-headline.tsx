@@ -18,7 +18,7 @@ import { ChallengeGoalButton } from './challenge-goal-button.js';
 export function ViolationHeadline() {
   const words = useWords();
   const moment = useAppState((state) => state.moment);
-  const { title } = useHeadlineContent();
+  const headline = useHeadlineContent();
   const isInChallenge = useAppState(
     ({ subject }) =>
       subject !== null && (isBuiltInChallenge(subject.name) || subject.challenge !== undefined),
@@ -36,13 +36,13 @@ export function ViolationHeadline() {
   }, [announcer, current, name]);
   if (first === undefined || violation === undefined || name === undefined) return null;
   const rerunButton = <RerunWithoutBugButton violation={first} />;
-  const { why = '' } = formatViolationHeadline(words.facts, violation);
+  const { why = '' } = current ? headline : formatViolationHeadline(words.facts, violation);
   const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);
   const isInFigure3 = PAPER_SAFETY_PROPERTIES.some((one) => one === violation.property);
   return (
     <>
       <HeadlineText
-        title={title}
+        title={headline.title}
         why={words.headline.broken(name, why)}
         cite={isInFigure3 ? `${section}, Figure 3` : section}
       >

@@ -12,6 +12,7 @@ import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useRunWords } from '../../ui/use-run-words.js';
 import { formatMs } from '../../ui/formatting.js';
 import { findAdjacentCause, seekAdjacentCause } from './explain-actions.js';
 import { causeNumberOf } from './chain-queries.js';
@@ -164,7 +165,7 @@ function CauseItem({
 
 /** The details that the headline leaves out: the compared values, and each reply to a client. */
 function FullReason({ chain: { fact, replies }, words }: Props) {
-  const { facts } = useWords();
+  const { facts } = useRunWords();
   const reason = fact && formatFactHeadline(facts, fact).why;
   const titles = replies.map((reply) => formatFactHeadline(facts, reply).title);
   return (

@@ -9,7 +9,7 @@ import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { toMessageRef } from '../../../core/simulation/world-draft.js';
-import { useWords } from '../../ui/app-context.js';
+import { useRunWords } from '../../ui/use-run-words.js';
 import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
 import { CopyAsCurlButton } from './copy-as-curl-button.js';
@@ -57,7 +57,7 @@ interface ProgressProps {
 /** The receiver's decision and its reason. Until there is one, the purpose of the message. */
 function Decision({ progress }: ProgressProps) {
   const { exchange, status, received } = progress;
-  const words = useWords();
+  const words = useRunWords();
   const whyWords = useMessageInspectorWords();
   const decision = received === null ? comingLossOf(progress) : findRpcDecision(received.facts);
   if (decision !== null) {

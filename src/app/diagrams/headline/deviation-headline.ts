@@ -1,0 +1,64 @@
+import { mostImportantFact } from '../../../core/history/fact-priority.js';
+import type { Conduct, DeviationFact } from '../../../core/simulation/deviation-fact.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import { briefPhrases } from '../../../i18n/describe/brief-forms.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { factHeadlinePhrases, formatFactHeadline } from '../../../i18n/format-headlines.js';
+import {
+  formatHeadline,
+  joinSentences,
+  type Headline,
+  type Phrase,
+} from '../../../i18n/phrases.js';
+
+/** What a server does beside the event's main fact, which is therefore told first. */
+const SIDE_EFFECTS: ReadonlySet<Conduct['does']> = new Set([
+  'lose-term',
+  'adopt-term',
+  'lose',
+  'forget-vote',
+  'delete',
+  'remember-copies',
+  'hint',
+  'give-no-hint',
+  'send-entries',
+  'hold-value',
+  'lack-value',
+  'save-value',
+  'omit-value',
+  'save-sessions',
+  'record-no-request',
+  'set-timer',
+  'keep-timer',
+  'set-heartbeat',
+  'date-contact',
+  'track-no-contact',
+  'assume-no-leader',
+] as const);
+
+/** What a server did through an edit, and what it would do without it. `facts` are those of the event. */
+export function deviationHeadline(
+  deviation: DeviationFact,
+  facts: readonly Fact[],
+  words: Words,
+): Headline {
+  const { title, why = '' } = formatFactHeadline(words.facts, deviation);
+  const occasion = occasionPhrases(deviation, facts);
+  if (occasion.length === 0) return { title, why };
+  return {
+    title: formatHeadline(words.facts, occasion).title,
+    why: joinSentences(words.facts, [title, why]),
+  };
+}
+
+/** The phrases about the rest of the event; none if the deviation says it all. */
+function occasionPhrases(deviation: DeviationFact, facts: readonly Fact[]): readonly Phrase[] {
+  const { does } = deviation.actual;
+  const commit = facts.find((fact) => fact.kind === 'committed');
+  if (commit && does === 'count-copies')
+    return factHeadlinePhrases({ ...deviation, actual: { does: 'commit', index: commit.to } });
+  const main =
+    mostImportantFact(facts.filter((fact) => fact !== deviation)) ?? facts[0] ?? deviation;
+  const isSame = main === deviation || (does === 'delete' && main.kind === 'entries-deleted');
+  return SIDE_EFFECTS.has(does) && !isSame ? briefPhrases(main, factHeadlinePhrases(main)) : [];
+}

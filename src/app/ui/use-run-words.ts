@@ -1,0 +1,9 @@
+import type { Words } from '../../i18n/en/words.js';
+import { withoutBrokenRules } from '../../i18n/without-broken-rules.js';
+import { useAppState, useWords } from './app-context.js';
+
+/** The page's words, without the rules that this run has broken. */
+export function useRunWords(): Words {
+  const lines = useAppState(({ moment }) => moment.deviations.lines);
+  return withoutBrokenRules(useWords(), lines);
+}

@@ -1,0 +1,102 @@
+import { BUG_EDITS } from '../edits/bugs.js';
+import type { EditableLineName } from '../edits/editable-lines.js';
+import type { NodeId } from '../raft/node.js';
+import type { DeviationFact } from '../simulation/deviation-fact.js';
+import { replayEvent, withoutEdits } from '../simulation/replay-event.js';
+import { findServer, startsNewCluster, type World } from '../simulation/world.js';
+import { compareConduct } from './server-conduct.js';
+
+/** What is remembered of the steps in which a cluster's servers left the unedited rules. */
+export interface Deviations {
+  /** The deviation in the last event, if it had one. */
+  readonly current: DeviationFact | null;
+  /** The lines that were edited in any of these steps. */
+  readonly lines: readonly EditableLineName[];
+  /** Each server's last deviation. */
+  readonly latest: Readonly<Record<NodeId, DeviationFact>>;
+  /** The last vote that each server has lost through an edit. */
+  readonly lostVotes: Readonly<Record<NodeId, LostVote>>;
+}
+
+interface LostVote extends Pick<DeviationFact, 'bug'> {
+  readonly candidate: NodeId;
+  readonly term: number;
+}
+
+type Difference = Omit<DeviationFact, 'kind' | 'isRepeat'>;
+
+export const NO_DEVIATIONS: Deviations = { current: null, lines: [], latest: {}, lostVotes: {} };
+
+const isEmpty = (record: object): boolean => Object.keys(record).length === 0;
+
+/** The deviations after one more event. */
+export function withDeviation(known: Deviations, before: World, after: World): Deviations {
+  if (startsNewCluster(after)) return NO_DEVIATIONS;
+  const found = findDifference(before, after) ?? findSecondVote(known, after);
+  if (found === null) return known.current === null ? known : { ...known, current: null };
+  const { node, bug, actual } = found;
+  const last = known.latest[node];
+  const isRepeat = last !== undefined && repetitionKey(last) === repetitionKey(found);
+  const current: DeviationFact = { kind: 'deviated', ...found, isRepeat };
+  const ownBug = before.oddities.mistakes[node];
+  const lines = Object.keys({
+    ...before.edits,
+    ...(ownBug && BUG_EDITS[ownBug]),
+  }) as EditableLineName[];
+  const { votedFor: candidate = null, currentTerm: term = 0 } =
+    findServer(before, node)?.node ?? {};
+  const losesVote =
+    candidate !== null && (actual.does === 'forget-vote' || actual.does === 'lose-term');
+  return {
+    current,
+    lines: [...new Set([...known.lines, ...lines])],
+    latest: { ...known.latest, [node]: current },
+    lostVotes: losesVote
+      ? { ...known.lostVotes, [node]: { candidate, term, bug } }
+      : known.lostVotes,
+  };
+}
+
+/** Leaves out what changes with every heartbeat: the time, and the peer of something left undone. */
+const repetitionKey = ({ bug, actual }: Difference): string =>
+  JSON.stringify({
+    ...actual,
+    bug,
+    ms: null,
+    ...(!('index' in actual || 'term' in actual) && { peer: null }),
+  });
+
+/** The first server that acts otherwise when the event is played again without the edits. */
+function findDifference(before: World, after: World): Difference | null {
+  const { edits, oddities, servers } = before;
+  if (isEmpty(edits) && isEmpty(oddities.mistakes)) return null;
+  const unedited = replayEvent(withoutEdits(before), after);
+  for (const [i, was] of servers.entries()) {
+    const [is = was, wouldBe = was] = [after.servers[i], unedited.servers[i]];
+    if (is === wouldBe && !isNamedIn(after, was.id)) continue;
+    const difference = compareConduct(
+      { was, is, before, after },
+      { was, is: wouldBe, before, after: unedited },
+    );
+    const bug = isEmpty(edits) ? (oddities.mistakes[was.id] ?? null) : null;
+    if (difference !== null) return { node: was.id, bug, ...difference };
+  }
+  return null;
+}
+
+const isNamedIn = ({ event }: World, id: NodeId): boolean =>
+  event.facts.some((fact) => 'node' in fact && fact.node === id);
+
+/** A vote in the term of a lost one. Playing it again finds nothing, because the server's record is already wrong. */
+function findSecondVote({ lostVotes }: Deviations, { event }: World): Difference | null {
+  const vote = event.facts.find((fact) => fact.kind === 'vote-granted');
+  const lost = vote && lostVotes[vote.node];
+  if (!vote || lost?.term !== vote.term || lost.candidate === vote.candidate) return null;
+  const { node, candidate: peer, term } = vote;
+  return {
+    node,
+    bug: lost.bug,
+    actual: { does: 'vote-again', peer, term },
+    correct: { does: 'deny-second-vote', peer, term },
+  };
+}

@@ -1,0 +1,32 @@
+import type { Conduct, DeviationFact } from '../../core/simulation/deviation-fact.js';
+import { phrase, type Phrase } from '../phrases.js';
+import { entryRangePhrase } from './phrase-parts.js';
+
+/** The values that sentences need beside a conduct's own. `s` is 1 after a subject, where an English verb ends in s. */
+interface SentenceParts {
+  readonly s: number;
+  readonly whom: string | Phrase<'itself', object>;
+  readonly range: ReturnType<typeof entryRangePhrase>;
+}
+
+type ConductPhrase<C = Conduct> = C extends Conduct
+  ? ReturnType<typeof phrase<`to-${C['does']}`, C & SentenceParts>>
+  : never;
+
+function conductPhrase(conduct: Conduct, node: string, s: number): ConductPhrase {
+  return phrase(`to-${conduct.does}`, {
+    ...conduct,
+    s,
+    ...('peer' in conduct && { whom: conduct.peer === node ? phrase('itself') : conduct.peer }),
+    ...('from' in conduct && { range: entryRangePhrase(conduct.from, conduct.to) }),
+  }) as ConductPhrase;
+}
+
+/** What the server did, what it would do under the unedited rules, and the name of a known bug. */
+export function deviationPhrases({ node, bug, actual, correct }: DeviationFact) {
+  const title = phrase('deviates', { node, does: conductPhrase(actual, node, 1) });
+  const would = { would: conductPhrase(correct, node, 0) };
+  return bug === null
+    ? [title, phrase('unedited-would', would)]
+    : [title, phrase('correct-would', would), phrase('bug-is', { bug: phrase(bug) })];
+}

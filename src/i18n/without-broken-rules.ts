@@ -1,0 +1,73 @@
+import type { EditableLineName } from '../core/edits/editable-lines.js';
+import type { Words } from './en/words.js';
+import type { HeadlinePhrase } from './format-headlines.js';
+
+type Lines = readonly EditableLineName[];
+
+const ONE_VOTE: Lines = ['vote', 'vote-after-yielding', 'election-term', 'disk-vote', 'disk-term'];
+const MAJORITY: Lines = ['majority', 'counts-learners', 'both-majorities', 'outsider-counts'];
+const VOTE_COUNT: Lines = [...MAJORITY, 'count-vote', 'vote-reply', 'pre-vote-answer'];
+const REPLIES: Lines = ['success', 'match-index', 'append-reply', 'first-match'];
+const LOG_CHECK: Lines = ['checked', 'log-matches'];
+const READS: Lines = ['confirms-read', 'leader-contact'];
+
+/** The lines on which it depends whether the copies that a leader counts justify a commit. */
+export const COMMIT_LINES: Lines = [...MAJORITY, ...REPLIES, ...LOG_CHECK, 'commit'];
+
+/** The reasons that state a rule, with the lines that can break it. A guarantee depends on `all` of them. */
+const LINES_BY_RULE = {
+  'vote-rule': [...ONE_VOTE, 'up-to-date', 'lease-after-restart'],
+  'one-vote': ONE_VOTE,
+  'last-term-rule': ['up-to-date'],
+  'later-log': ['up-to-date'],
+  'longer-log': ['up-to-date'],
+  'log-length-rule': ['up-to-date'],
+  'pre-vote-rule': ['up-to-date', 'hears-leader', 'lease-after-restart'],
+  'answer-is-no-vote': ['pre-vote-answer'],
+  'is-majority': VOTE_COUNT,
+  'majority-voted': VOTE_COUNT,
+  'joint-rule': [...VOTE_COUNT, ...REPLIES, 'needs-joint'],
+  'learners-do-not-count': ['counts-learners'],
+  'learners-only-copy': ['counts-learners'],
+  'old-term-rule': ['stale'],
+  'new-term-rule': ['newer-request', 'newer-reply', 'newer-pre-vote'],
+  'reply-of-older-term': ['vote-reply', 'append-reply'],
+  'timer-starts-election': ['append-resets-timer'],
+  'heartbeats-prevent-election': ['append-resets-timer', 'heartbeat-interval'],
+  'cannot-depose': ['adopts-ignored-term'],
+  'match-rule': LOG_CHECK,
+  'mismatch-rule': LOG_CHECK,
+  'retry-rule': ['success', 'next-index', 'after-hint'],
+  'leader-resends': [...REPLIES, 'next-index', 'after-hint'],
+  'nothing-new': ['append', 'conflict'],
+  'confirmation-rule': REPLIES,
+  'follower-said-so': REPLIES,
+  'commit-rule': COMMIT_LINES,
+  'majority-of-own-term': COMMIT_LINES,
+  applied: COMMIT_LINES,
+  'commits-earlier': COMMIT_LINES,
+  'earlier-entries-rule': COMMIT_LINES,
+  'own-term-rule': ['commit'],
+  'entry-from-earlier-term': ['commit'],
+  'snapshot-rule': ['snapshot-state', 'snapshot-sessions'],
+  'old-snapshot-rule': ['old-snapshot'],
+  'read-rule': READS,
+  'read-was-confirmed': READS,
+  'first-read-rule': ['knows-committed'],
+  'session-rule': ['duplicate', 'records-session', 'snapshot-sessions'],
+  'handover-rule': ['commands-in-transfer'],
+  'takes-no-commands': ['commands-in-transfer'],
+  'overwrite-rule': 'all',
+  'winner-has-committed': 'all',
+  'write-is-safe': 'all',
+} as const satisfies Partial<Record<HeadlinePhrase['text'], Lines | 'all'>>;
+
+/** The page's words with an empty text for each rule that depends on one of these lines. */
+export function withoutBrokenRules(words: Words, lines: Lines): Words {
+  if (lines.length === 0) return words;
+  const blanks = Object.entries<Lines | 'all'>(LINES_BY_RULE)
+    .filter(([, needed]) => needed === 'all' || needed.some((line) => lines.includes(line)))
+    .map(([key]) => [key, ''] as const);
+  const texts = { ...words.facts.texts, ...Object.fromEntries(blanks) };
+  return { ...words, facts: { ...words.facts, texts } };
+}

@@ -1,0 +1,58 @@
+import type { Moment } from '../../core/history/moment.js';
+import { checkSafety, type SafetyCheckerState } from '../../core/safety/check-safety.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
+import { replayEvent, withoutEdits } from '../../core/simulation/replay-event.js';
+import type { World } from '../../core/simulation/world.js';
+import { withMarkedEvent, type RecentEvents } from './beat.js';
+import { BEAT_MS } from './mark-event.js';
+
+/** A playing run waits at a `decisive` deviation. It passes an `incidental` one, which a coming violation does not need. */
+type DeviationWeight = 'decisive' | 'ordinary' | 'incidental';
+
+/** Enough for every demonstration, and little enough for one frame. */
+const MAX_EVENTS_AHEAD = 400;
+
+function leadsToViolation(from: World, known: SafetyCheckerState): boolean {
+  let [world, safety] = [from, known];
+  for (let i = 0; i < MAX_EVENTS_AHEAD && safety.violations.length === 0; i++) {
+    const next = advanceWorldOneEvent(world);
+    if (next === world) break;
+    [world, safety] = [next, checkSafety(safety, world, next)];
+  }
+  return safety.violations.length > 0;
+}
+
+/**
+ * The weight of the deviation between two moments. The decisive one is the first after which undoing the edit no
+ * longer prevents the violation. If no violation is coming, it is simply the first.
+ */
+function weighDeviation(before: Moment, { world, safety, deviations }: Moment): DeviationWeight {
+  if (deviations.current === null || before.safety.violations.length > 0) return 'ordinary';
+  // An edit can show in every heartbeat or automatic request, too often to look ahead each time.
+  const isFrequent =
+    (deviations.current.isRepeat && world.agenda.length === 0) ||
+    (world.stream ?? world.weather) !== null;
+  if (isFrequent || !leadsToViolation(world, safety))
+    return deviations.lines.length > before.deviations.lines.length ? 'decisive' : 'ordinary';
+  const corrected = replayEvent(withoutEdits(before.world), world);
+  const correctedSafety = checkSafety(before.safety, before.world, corrected);
+  if (leadsToViolation(withoutEdits(world), safety))
+    return leadsToViolation(corrected, correctedSafety) ? 'ordinary' : 'decisive';
+  const { edits, oddities } = world;
+  return leadsToViolation({ ...corrected, edits, oddities }, correctedSafety)
+    ? 'incidental'
+    : 'ordinary';
+}
+
+/** Adds the event between two moments, with a beat that fits the weight of its deviation. */
+export function withWeighedEvent(
+  recent: RecentEvents,
+  before: Moment,
+  moment: Moment,
+): RecentEvents {
+  const events = withMarkedEvent(recent, before.world, moment);
+  const [latest, weight] = [events.at(-1), weighDeviation(before, moment)];
+  if (latest === undefined || weight === 'ordinary') return events;
+  const isDecisive = weight === 'decisive';
+  return events.with(-1, { ...latest, isDecisive, durationMs: isDecisive ? BEAT_MS.long : 0 });
+}

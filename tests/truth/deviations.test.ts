@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest';
+import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
+import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
+import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
+import { visibleVerdicts } from '../../src/app/store/visible-verdicts.js';
+import { BUG_EDITS, type BugName } from '../../src/core/edits/bugs.js';
+import { replayEvent, withoutEdits } from '../../src/core/simulation/replay-event.js';
+import type { Origin } from '../../src/core/simulation/world.js';
+import { en, type Words } from '../../src/i18n/en/words.js';
+import { zh } from '../../src/i18n/zh/words.js';
+import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
+import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
+import { mainEventsOf } from '../../src/teaching/story/main-events.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+import { SEED } from '../support/seed.js';
+import { showsConduct } from './conduct.js';
+import { knownRuns, randomRuns } from './runs.js';
+import { Scene, scenesOf } from './scene.js';
+
+const RUNS = Number(process.env['RUNS'] ?? 40);
+const FRAME_MS = 200;
+const MS_PER_WORD = 250;
+
+const open = (origin: Origin): Raftarium => createRaftarium(origin, returningVisitorPreferences);
+
+function textOf({ store }: Raftarium, words: Words = en): string {
+  const { title, why = '' } = currentHeadline(store.getState(), words);
+  return `${title} ${why}`;
+}
+
+/** Returns false if no step has such a headline. */
+function stepTo(page: Raftarium, text: string, steps = 80): boolean {
+  for (let i = 0; i < steps && !textOf(page).includes(text); i++) page.stepOver(1);
+  return textOf(page).includes(text);
+}
+
+/** Calls `look` after each frame, for a second of the run or until it pauses. */
+function play(page: Raftarium, look: () => void): void {
+  page.play();
+  for (let now = 0; page.store.getState().playing && page.playhead().time < 1000; now += FRAME_MS) {
+    page.tick(FRAME_MS, now);
+    look();
+  }
+}
+
+describe.each(Object.keys(BUG_EDITS) as BugName[])('The demonstration of %s', (bug) => {
+  const origin = runSetupOfRepro(bug, BUG_REPROS[bug]);
+
+  it('has a step that names the bug, and a line in the Story', () => {
+    const page = open(origin);
+    expect(stepTo(page, 'In correct Raft, it would')).toBe(true);
+    for (const words of [en, zh]) expect(textOf(page, words)).toContain(words.facts.texts[bug]);
+    const { feed, world } = page.playhead().moment;
+    expect(mainEventsOf(feed).items.at(-1)).toMatchObject({ event: world.events, fact: { bug } });
+  });
+
+  it('waits at one faulty step, long enough to read it', () => {
+    const page = open(origin);
+    const unreadMs = new Map<number, number>();
+    play(page, () => {
+      const [text, { playing, moment }] = [textOf(page), page.store.getState()];
+      if (!text.includes('Bug:') || (!playing && unreadMs.size > 0)) return;
+      const left = unreadMs.get(moment.world.events) ?? text.split(' ').length * MS_PER_WORD;
+      unreadMs.set(moment.world.events, playing ? Math.max(0, left - FRAME_MS) : 0);
+    });
+    expect([...unreadMs.values()]).toEqual([0]);
+  });
+
+  it('is not called a bug if the user typed the edit', () => {
+    const page = open({ ...runSetupOfRepro(null, BUG_REPROS[bug]), edits: BUG_EDITS[bug] });
+    expect(stepTo(page, 'With the original rules, it would')).toBe(true);
+    expect(textOf(page)).not.toMatch(/bug|correct/i);
+    expect(
+      visibleVerdicts(page.store.getState())
+        .map(({ phrase }) => phrase.text)
+        .join(),
+    ).not.toContain('forbidden');
+  });
+});
+
+describe('A deviation', () => {
+  it('is not found for an edit that changes nothing', () => {
+    expect(
+      stepTo(open({ seed: 1, edits: { 'election-term': '1 + currentTerm' } }), 'original rules', 12),
+    ).toBe(false);
+  });
+
+  it('includes the second vote of a server that forgot its first', () => {
+    const bug = 'vote-freed-on-yielding';
+    const page = open(runSetupOfRepro(bug, BUG_REPROS[bug]));
+    expect(stepTo(page, 'S2 forgets that it voted for itself')).toBe(true);
+    expect(stepTo(page, 'S2 votes a second time in term 1')).toBe(true);
+    page.dispatch({ do: 'time-out', node: 'S2' });
+    expect(stepTo(page, 'one vote per term', 12)).toBe(false);
+  });
+
+  it('is marked in a playing Figure 8 only for the entry that is then lost', () => {
+    const page = open({ seed: 1 });
+    openScenario(page, 'figure-8-mistake');
+    const times = new Set<number>();
+    play(page, () => {
+      for (const { tone, event } of visibleVerdicts(page.store.getState()))
+        if (tone === 'bug') times.add(event.after.time);
+    });
+    expect([...times]).toEqual([463]);
+  });
+
+  // Its length depends on `RUNS`, so it has no time limit.
+  it('is true of the run, and of the same event without the edit', () => {
+    const untrue = new Map<string, string>();
+    for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
+      for (const scene of scenesOf(worlds)) {
+        const { before, after, history, moment } = scene;
+        if (!moment?.deviations.current) continue;
+        const { node, actual, correct } = moment.deviations.current;
+        const unedited = new Scene(before, replayEvent(withoutEdits(before), after), history);
+        const place = `${name}, event ${after.events}`;
+        if (!showsConduct(scene, node, actual)) untrue.set(`does ${actual.does}`, place);
+        if (!showsConduct(unedited, node, correct)) untrue.set(`would ${correct.does}`, place);
+      }
+    }
+    expect([...untrue]).toEqual([]);
+  }, 0);
+});
