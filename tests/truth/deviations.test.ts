@@ -81,7 +81,11 @@ describe.each(Object.keys(BUG_EDITS) as BugName[])('The demonstration of %s', (b
 describe('A deviation', () => {
   it('is not found for an edit that changes nothing', () => {
     expect(
-      stepTo(open({ seed: 1, edits: { 'election-term': '1 + currentTerm' } }), 'original rules', 12),
+      stepTo(
+        open({ seed: 1, edits: { 'election-term': '1 + currentTerm' } }),
+        'original rules',
+        12,
+      ),
     ).toBe(false);
   });
 

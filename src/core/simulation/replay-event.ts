@@ -1,6 +1,6 @@
 import { NO_EDITS } from '../edits/with-edits.js';
 import { advanceWorldOneEvent } from './advance-world.js';
-import { applyUserCommand } from './apply-command.js';
+import { applyCommand, applyUserCommand } from './apply-command.js';
 import type { World } from './world.js';
 
 /** The same world without edited lines and known bugs. */
@@ -11,8 +11,10 @@ export const withoutEdits = (world: World): World => ({
 });
 
 /** Plays the event that led to a world again, from another world. */
-export function replayEvent(before: World, { event, time }: World): World {
-  return event.kind === 'command' && event.by === 'you'
-    ? applyUserCommand(before, { at: time, command: event.command })
-    : advanceWorldOneEvent(before);
+export function replayEvent(before: World, after: World): World {
+  const { event, time, agenda, stream, weather } = after;
+  if (event.kind !== 'command') return advanceWorldOneEvent(before);
+  const timed = { at: time, command: event.command };
+  if (event.by === 'you') return applyUserCommand(before, timed);
+  return { ...applyCommand(before, timed, event.by), agenda, stream, weather };
 }
