@@ -8,6 +8,7 @@ import { enViolationHeadlines } from '../../src/i18n/en/headlines/violations.js'
 import { enCapabilityNames } from '../../src/i18n/en/capability-names.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
 import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
+import { enDeviationHeadlines } from '../../src/i18n/en/headlines/deviations.js';
 import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
 import { enBugNames } from '../../src/i18n/en/bug-names.js';
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
@@ -35,6 +36,7 @@ describe('The headline texts', () => {
       enOpeningHeadlines,
       enOutcomeHeadlines,
       enBugNames,
+      enDeviationHeadlines,
     ].flatMap(Object.keys);
     expect(keys.toSorted()).toEqual(Object.keys(enHeadlines.texts).toSorted());
   });

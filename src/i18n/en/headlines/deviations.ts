@@ -66,7 +66,7 @@ export const enDeviationHeadlines = {
   'to-keep-timer': '{s|lets|let} its election timer run on',
   'to-run-no-timer': '{s|runs|run} no election timer',
   'to-set-heartbeat': '{s|waits|wait} {ms} ms until its next heartbeat',
-  'to-date-contact': '{s|dates|date} the contact to {ms} ms',
+  'to-date-contact': '{s|counts|count} this as contact at {ms} ms',
   'to-track-contact': '{s|keeps|keep} checking that a majority replies',
   'to-track-no-contact': '{s|does not|not} check that a majority still replies',
   'to-assume-leader': '{s|waits|wait} out any lease before voting',
