@@ -1,6 +1,6 @@
 import type { EditableLineName } from '../core/edits/editable-lines.js';
-import type { Words } from './en/words.js';
 import type { HeadlinePhrase } from './format-headlines.js';
+import type { PhraseTemplates } from './phrases.js';
 
 type Lines = readonly EditableLineName[];
 
@@ -65,7 +65,10 @@ const LINES_BY_RULE = {
 } as const satisfies Partial<Record<HeadlinePhrase['text'], Lines | 'all'>>;
 
 /** The page's words with an empty text for each rule that depends on one of these lines. */
-export function withoutBrokenRules(words: Words, lines: Lines): Words {
+export function withoutBrokenRules<Words extends { readonly facts: PhraseTemplates }>(
+  words: Words,
+  lines: Lines,
+): Words {
   if (lines.length === 0) return words;
   const blanks = Object.entries<Lines | 'all'>(LINES_BY_RULE)
     .filter(([, needed]) => needed === 'all' || needed.some((line) => lines.includes(line)))

@@ -54,5 +54,8 @@ export function withWeighedEvent(
   const [latest, weight] = [events.at(-1), weighDeviation(before, moment)];
   if (latest === undefined || weight === 'ordinary') return events;
   const isDecisive = weight === 'decisive';
-  return events.with(-1, { ...latest, isDecisive, durationMs: isDecisive ? BEAT_MS.long : 0 });
+  return [
+    ...events.slice(0, -1),
+    { ...latest, isDecisive, durationMs: isDecisive ? BEAT_MS.long : 0 },
+  ];
 }
