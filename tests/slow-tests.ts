@@ -16,4 +16,5 @@ export const SLOW_TESTS = [
   'tests/node/check/{agree-on-language,check-node}.test.ts',
   'tests/teaching/log-questions/rules-of-thumb.test.ts',
   'tests/teaching/model-check/{find-counterexample,verdicts}.test.ts',
+  'tests/truth/play-on/play-on.test.ts',
 ];

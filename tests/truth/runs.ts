@@ -45,7 +45,7 @@ export function createRandom(seed: number) {
 
 type Random = ReturnType<typeof createRandom>;
 
-function randomCapabilities({ pick, chance }: Random): readonly CapabilityName[] {
+export function randomCapabilities({ pick, chance }: Random): readonly CapabilityName[] {
   const excluded = pick(['joint-consensus', 'single-server', 'single-server']);
   return CAPABILITY_NAMES.filter((name) => name !== excluded && chance(0.6));
 }

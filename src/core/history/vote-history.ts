@@ -64,7 +64,7 @@ function withAbsentNodes(votes: VoteHistory, world?: World): VoteHistory {
   );
   return absent.join() === (last.absent ?? []).join()
     ? votes
-    : votes.with(votes.length, { ...last, absent });
+    : updateTermVotes(votes, last.term, () => ({ ...last, absent }));
 }
 
 function addVote(votes: VoteHistory, fact: Fact, at: number, world?: World): VoteHistory {

@@ -1,0 +1,251 @@
+import type { NodeId, RaftNode } from '../../../src/core/raft/node.js';
+import type { HeadlinePhrase } from '../../../src/i18n/format-headlines.js';
+import { configurationIn, entryIn, isQuorum, isSameEntry } from '../paper-rules.js';
+import { carryOn, idsIn, nodeIn, possibleWinners, takeOver, write } from './futures.js';
+import type { IndexedEntry, ShownHeadline } from './shown-headlines.js';
+
+export interface Sentence extends ShownHeadline {
+  /** The text in each placeholder. */
+  readonly values: Readonly<Record<string, string>>;
+  /** The headline up to the end of this sentence, which tells what "it" is. */
+  readonly context: string;
+}
+
+/** Returns null if the sentence cannot be tried from this moment. */
+type Check = (sentence: Sentence) => boolean | null;
+type EntryCheck = (sentence: Sentence, entry: IndexedEntry) => boolean | null;
+
+/** The server that a sentence names, or else the newest leader. */
+function subjectOf({ values, world }: Sentence): RaftNode {
+  const id = values['leader'] ?? values['node'];
+  if (id !== undefined) return nodeIn(world, id);
+  const leaders = world.servers.map(({ node }) => node).filter((node) => node.leadership !== null);
+  return leaders.toSorted((a, b) => b.currentTerm - a.currentTerm)[0]!;
+}
+
+/** Applies a check to the entry that was named last, by its write or its index. */
+const ofEntry =
+  (check: EntryCheck): Check =>
+  (sentence) => {
+    const [, command, number, term] =
+      [
+        ...sentence.context.matchAll(
+          /(\w = \d+)|[Ee]ntr(?:y|ies \d+ to) (\d+)(?: from term (\d+))?/g,
+        ),
+      ].at(-1) ?? [];
+    if (command === undefined && number === undefined) return null;
+    const index = Number(number);
+    const named = sentence.entries.filter((entry) =>
+      command === undefined
+        ? entry.index === index &&
+          (term === undefined
+            ? has(sentence, actorOf(sentence), entry)
+            : entry.term === Number(term))
+        : entry.command === `SET ${command}`,
+    );
+    // A duplicated request is stored twice.
+    return named.length === 1 ? check(sentence, named[0]!) : null;
+  };
+
+/** The first server in the headline, unless the sentence names its own. */
+const actorOf = ({ world, values, context }: Sentence): RaftNode =>
+  nodeIn(world, values['leader'] ?? values['node'] ?? /S\d/.exec(context)![0]);
+
+const has = ({ marked }: Sentence, { log }: RaftNode, entry: IndexedEntry): boolean =>
+  entry.index <= log.start
+    ? marked.some(({ index, term }) => index === entry.index && term === entry.term)
+    : isSameEntry(entryIn(log, entry.index), entry);
+
+const hasApplied = (sentence: Sentence, node: RaftNode, entry: IndexedEntry): boolean =>
+  node.lastApplied >= entry.index && has(sentence, node, entry);
+
+/** For sentences that rely on Raft's assumption that disks keep their data. */
+const withIntactDisks =
+  (check: Check): Check =>
+  (sentence) =>
+    sentence.wasWiped ? null : check(sentence);
+
+const cannotBeLost: EntryCheck = (sentence, entry) =>
+  possibleWinners(sentence.world).every((winner) => has(sentence, winner, entry));
+
+const isCommitted = withIntactDisks(ofEntry(cannotBeLost));
+
+const canBeLost: EntryCheck = (sentence, entry) => !cannotBeLost(sentence, entry);
+
+const isLost: EntryCheck = (sentence, entry) =>
+  possibleWinners(sentence.world).every((winner) => !has(sentence, winner, entry));
+
+/** For a sentence that only counts its entries: at least as many must pass the check. */
+const ofSeveral =
+  (check: EntryCheck): Check =>
+  (sentence) => {
+    const [, count] =
+      [...sentence.context.matchAll(/ (\d+) (?:older )?(?:entries|writes)/g)].at(-1) ?? [];
+    return sentence.entries.filter((entry) => check(sentence, entry)).length >= Number(count);
+  };
+
+const contenderCommits: EntryCheck = (sentence, entry) =>
+  canBeLost(sentence, entry) === true &&
+  possibleWinners(sentence.world).some(
+    (winner) => winner.id === sentence.values['contender'] && hasApplied(sentence, winner, entry),
+  );
+
+const winnersHaveCommitted: Check = (sentence) =>
+  possibleWinners(sentence.world).every((winner) =>
+    sentence.marked.every((entry) => has(sentence, winner, entry)),
+  );
+
+/** The servers that would not depose a leader. None if a handover or CheckQuorum ends its term anyway. */
+function loyalTo({ world }: Sentence, leader: RaftNode): readonly NodeId[] {
+  const group = idsIn(world).filter((id) => nodeIn(world, id).currentTerm <= leader.currentTerm);
+  return nodeIn(carryOn(world, leader.id, group), leader.id).leadership === null ? [] : group;
+}
+
+/** Returns the leader after its next write; null if it does not stay in office for that. */
+function afterNextWrite(sentence: Sentence): RaftNode | null {
+  const leader = subjectOf(sentence);
+  const group = loyalTo(sentence, leader);
+  if (!isQuorum(configurationIn(leader), group)) return null;
+  const later = nodeIn(write(carryOn(sentence.world, leader.id, group), leader.id), leader.id);
+  return later.leadership === null ? null : later;
+}
+
+const nextWriteApplies: EntryCheck = (sentence, entry) => {
+  const leader = afterNextWrite(sentence);
+  return leader && hasApplied(sentence, leader, entry);
+};
+
+const keepsCommitted: Check = (sentence) => {
+  const leader = afterNextWrite(sentence);
+  return leader && sentence.marked.every((entry) => hasApplied(sentence, leader, entry));
+};
+
+/** Without an entry from the leader's term, any number of copies leaves the entry unmarked. */
+const staysUnmarked = ofEntry((sentence, { index }) => {
+  const leader = subjectOf(sentence);
+  if (leader.log.last()?.term === leader.currentTerm) return null;
+  const group = loyalTo(sentence, leader);
+  return group.length === 0
+    ? null
+    : nodeIn(carryOn(sentence.world, leader.id, group), leader.id).commitIndex < index;
+});
+
+/** True if `needed` servers are enough, and one less is not. Those that are `counted` already come first. */
+function takesExactly(
+  { world, values }: Sentence,
+  counted: readonly NodeId[],
+  willing: readonly NodeId[],
+  succeeds: (node: RaftNode) => boolean,
+): boolean | null {
+  const [id = ''] = counted;
+  const group = [...new Set([...counted, ...willing])];
+  const needed = Number(values['needed']);
+  if (group.length < needed || counted.some((one) => !willing.includes(one))) return null;
+  const isEnough = (size: number): boolean =>
+    succeeds(nodeIn(carryOn(world, id, group.slice(0, size)), id));
+  return isEnough(needed) && !isEnough(needed - 1);
+}
+
+const needsCopies = ofEntry((sentence, { index }) => {
+  const leader = subjectOf(sentence);
+  const counted = idsIn(sentence.world).filter(
+    (id) => (leader.leadership?.matchIndex[id] ?? 0) >= index,
+  );
+  return takesExactly(
+    sentence,
+    [leader.id, ...counted],
+    loyalTo(sentence, leader),
+    ({ commitIndex }) => commitIndex >= index,
+  );
+});
+
+function needsVotesOf(
+  sentence: Sentence,
+  { id, candidacy, currentTerm }: RaftNode,
+): boolean | null {
+  if (candidacy === null) return null;
+  const { world } = sentence;
+  const succeeds = (node: RaftNode): boolean =>
+    candidacy.term > currentTerm
+      ? node.votedFor === id && node.currentTerm === candidacy.term
+      : node.leadership !== null;
+  const saysYes = (voter: NodeId): boolean => {
+    if (nodeIn(world, voter).currentTerm > currentTerm) return false;
+    const later = nodeIn(carryOn(world, id, [...new Set([id, voter])]), id);
+    return succeeds(later) || later.candidacy?.granted.includes(voter) === true;
+  };
+  const voters = configurationIn(nodeIn(world, id)).voters.flat();
+  // A rival or an old leader would keep the others from voting.
+  const willing = voters.filter(
+    (voter) =>
+      (voter === id ||
+        (nodeIn(world, voter).candidacy ?? nodeIn(world, voter).leadership) === null) &&
+      saysYes(voter),
+  );
+  return takesExactly(sentence, [id, ...candidacy.granted], willing, succeeds);
+}
+
+const needsVotes: Check = (sentence) => needsVotesOf(sentence, actorOf(sentence));
+
+export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
+  'write-is-safe': ofEntry(cannotBeLost),
+  'write-committed': isCommitted,
+  'writes-committed': isCommitted,
+  'has-committed': isCommitted,
+  'older-write-committed': isCommitted,
+  'older-writes-committed': withIntactDisks(winnersHaveCommitted),
+  'committed-before': isCommitted,
+  'committed-already': isCommitted,
+  'learns-commit': isCommitted,
+  'stores-and-learns': isCommitted,
+  'also-learns': isCommitted,
+  'earlier-entries-rule': withIntactDisks(winnersHaveCommitted),
+  'change-committed': withIntactDisks((sentence) => {
+    const entry = sentence.entries.findLast(
+      ({ configuration, ...rest }) =>
+        configuration !== undefined &&
+        has(sentence, subjectOf(sentence), rest) &&
+        String(configuration.voters.flat().toSorted()) ===
+          String(sentence.values['voters']?.match(/S\d/g)?.toSorted()),
+    );
+    return entry !== undefined && cannotBeLost(sentence, entry);
+  }),
+  'winner-has-committed': winnersHaveCommitted,
+  'committed-kept': keepsCommitted,
+  'commit-unknown': keepsCommitted,
+
+  'older-write-lost': ofEntry(isLost),
+  'older-writes-lost': ofSeveral(isLost),
+  'deleted-uncommitted-entry': ofEntry(canBeLost),
+  'deleted-uncommitted-entries': ofSeveral(canBeLost),
+  'entry-left-behind': ofEntry(canBeLost),
+  'entries-left-behind': ofSeveral(canBeLost),
+  'can-still-commit': (sentence) =>
+    (sentence.context.includes('They can') ? ofSeveral : ofEntry)(contenderCommits)(sentence),
+  'next-marks-this': ofEntry(nextWriteApplies),
+  'next-commits-it': ofEntry(nextWriteApplies),
+  'next-marks-it': ofEntry(nextWriteApplies),
+  'write-pending': staysUnmarked,
+  withheld: staysUnmarked,
+  'not-committed-yet': staysUnmarked,
+  'does-not-commit': staysUnmarked,
+  'rebuilds-values': withIntactDisks((sentence) => {
+    const [winner] = possibleWinners(sentence.world);
+    const { id } = actorOf(sentence);
+    if (winner?.leadership == null || !configurationIn(winner).voters.flat().includes(id))
+      return null;
+    const later = nodeIn(takeOver(sentence.world, winner.id)!, id);
+    return sentence.marked.every((entry) => hasApplied(sentence, later, entry));
+  }),
+
+  replicating: needsCopies,
+  needs: (sentence) =>
+    needsVotesOf(
+      sentence,
+      nodeIn(sentence.world, /(S\d) asks? for votes/.exec(sentence.context)![1]!),
+    ),
+  'counts-vote': needsVotes,
+  'hears-refusal': needsVotes,
+  'counts-support': needsVotes,
+  'hears-no-support': needsVotes,
+};

@@ -1,0 +1,107 @@
+import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
+import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import type { Entry } from '../../../src/core/raft/node.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import type { Origin, World } from '../../../src/core/simulation/world.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+import { createRandom, randomCapabilities, randomCommand } from '../runs.js';
+
+export interface IndexedEntry extends Entry {
+  readonly index: number;
+}
+
+export interface ShownHeadline {
+  /** Both lines, in English. */
+  readonly text: string;
+  readonly world: World;
+  /** Every entry that a log has had so far, and those that a server has marked as committed. */
+  readonly entries: readonly IndexedEntry[];
+  readonly marked: readonly IndexedEntry[];
+  readonly wasWiped: boolean;
+}
+
+const EVENTS = 250;
+
+/** Every write has its own value, so that a sentence identifies its entry. */
+function nextCommand(world: World, random: ReturnType<typeof createRandom>): SimulationCommand {
+  const { pick, chance } = random;
+  const leader = world.servers.find(({ node }) => node.leadership !== null);
+  if (leader !== undefined && chance(0.35))
+    return {
+      do: 'request',
+      to: 'leader',
+      command: `SET ${pick(['x', 'y'])} = ${(world.seed % 10) * 1000 + world.events}`,
+    };
+  if (leader !== undefined && chance(0.15)) return { do: 'partition', groups: [[leader.id]] };
+  if (world.cuts.length > 0 && chance(0.3)) return { do: 'heal-all' };
+  for (;;) {
+    const command = randomCommand(world, random);
+    if (command.do === 'kill') return { do: 'kill', node: command.node };
+    if (!['request', 'stream', 'wipe', 'mistake', 'cluster'].includes(command.do)) return command;
+  }
+}
+
+function* play(origin: Origin, canWipe: boolean): Generator<ShownHeadline, World> {
+  const random = createRandom(origin.seed);
+  const page = createRaftarium(origin, returningVisitorPreferences, false);
+  const [entries, marked] = [new Map<string, IndexedEntry>(), new Map<string, IndexedEntry>()];
+  const commandRate = random.pick([0.06, 0.15]);
+  let shown = new Set<string>();
+  let wasWiped = false;
+  for (let event = 0; event < EVENTS; event++) {
+    const state = page.store.getState();
+    const { world, safety } = state.moment;
+    if (safety.violations.length > 0) break;
+    for (const { node } of world.servers)
+      for (let index = node.log.start + 1; index <= node.log.length; index++) {
+        const entry = { ...node.log.at(index), index };
+        entries.set(`${index} ${entry.term}`, entry);
+        if (index <= node.commitIndex) marked.set(`${index} ${entry.term}`, entry);
+      }
+    const texts = new Set(
+      [
+        currentHeadline({ ...state, playing: true }, en),
+        headlineForMoment(state.moment, en),
+        headlineForMoment(state.moment, en, []),
+      ].map(({ title, why = '' }) => `${title} ${why}`),
+    );
+    // A command can make a sentence false that stays on the page.
+    for (const text of texts)
+      if (!shown.has(text) || world.event.kind === 'command')
+        yield {
+          text,
+          world,
+          entries: [...entries.values()],
+          marked: [...marked.values()],
+          wasWiped,
+        };
+    shown = texts;
+    // A wipe does most harm while the server's confirmation is on its way.
+    const accepted = world.event.facts.find((fact) => fact.kind === 'append-accepted');
+    if (canWipe && accepted !== undefined && random.chance(accepted.stored > 0 ? 0.3 : 0.03)) {
+      wasWiped = true;
+      page.dispatchAll([
+        { do: 'wipe', node: accepted.node },
+        { do: 'restart', node: accepted.node },
+      ]);
+    } else if (random.chance(commandRate)) page.dispatch(nextCommand(world, random));
+    else page.stepEvent();
+  }
+  return page.playhead().moment.world;
+}
+
+/** The playing and paused headlines of a random run. Some runs start from the logs of another, as if those were typed in. */
+export function* shownHeadlines(seed: number): Generator<ShownHeadline> {
+  const random = createRandom(-seed);
+  const nodes = random.pick([3, 3, 4, 5, 5]);
+  const earlier = seed % 3 === 0 ? yield* play({ seed: seed + 1_000_001, nodes }, false) : null;
+  const disks = (earlier?.servers ?? []).map(({ node: { currentTerm, votedFor, log } }) => ({
+    currentTerm,
+    votedFor,
+    log: log.slice(1),
+  }));
+  const capabilities = random.chance(0.5) ? randomCapabilities(random) : [];
+  yield* play({ seed, nodes, disks, capabilities }, seed % 4 === 0);
+}
