@@ -84,6 +84,14 @@ export const actionClaims: readonly Claim[] = [
   claim('after-timers-spread', (scene) => endsWith(scene, 'spread')),
   claim('after-settings-changed', (scene) => endsWith(scene, 'configure')),
   claim('after-partition', (scene) => endsWith(scene, 'partition') && scene.after.cuts.length > 0),
+  claim(
+    'handover-began',
+    (scene, { node }) => endsWith(scene, 'transfer') && ledBefore(scene, [node]),
+  ),
+  claim(
+    'change-began',
+    (scene, { node }) => endsWith(scene, 'reconfigure') && ledBefore(scene, [node]),
+  ),
   claim('user-cut-off', isCutOff),
   claim(
     'user-cut-off-leader',

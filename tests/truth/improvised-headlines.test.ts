@@ -34,7 +34,7 @@ function expectedFor(click: SimulationCommand): Expected {
     kill: ['user-killed', 'user-killed-leader'],
     restart: ['user-restarted'],
     'time-out': ['servers-timed-out'],
-    transfer: ['you-transfer'],
+    transfer: ['handover-began'],
     partition: ['user-cut-off', 'user-cut-off-leader'],
     'heal-all': ['you-healed-network'],
   };
@@ -48,6 +48,7 @@ const RESULT_KEYS = {
     'elected-again',
     'was-elected',
     'has-won',
+    'has-won-old-term',
     'is-leading',
     'another-leads',
   ],

@@ -134,7 +134,7 @@ describe('The headline of a playing run', () => {
       { do: 'restart', node: 'S2' },
     ]);
     const text = watch(raftarium, 8000).find((one) => outcomePattern('write-committed').test(one));
-    expect(text).not.toMatch(outcomePattern('write-is-safe'));
+    expect(text).not.toMatch(outcomePattern('write-is-safe', { count: 1 }));
   });
 
   it('names the crash of a leader that was elected thousands of facts ago', () => {

@@ -25,6 +25,11 @@ function hasDeleted({ history, is }: Scene, { node, index, fromTerm, count }: De
 /** Claims about the second line of a playing headline. */
 export const sideEffectClaims: readonly Claim[] = [
   claim('has-won', (scene, { node, term }) => leads(scene, node, term)),
+  claim(
+    'has-won-old-term',
+    (scene, { node, term }) =>
+      leads(scene, node, term) && idsIn(scene).some((id) => scene.is(id).currentTerm > term),
+  ),
   claim('has-committed', (scene, { index, command }) =>
     allEntries(scene).some(
       (entry) =>

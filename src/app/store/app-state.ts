@@ -286,6 +286,8 @@ export interface AppState extends RunState {
   readonly branches: readonly Branch[];
   readonly view: MainViewName;
   readonly logView: LogViewName;
+  /** False while the logs' cells are too narrow for the newest command. Only the drawn page can tell. */
+  readonly cellsShowCommands: boolean;
   readonly playing: boolean;
   /** The visitor's first action ends the greeting. */
   readonly showsGreeting: boolean;

@@ -18,6 +18,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     branches: run.branches,
     view: 'cluster',
     logView: 'logs',
+    cellsShowCommands: true,
     playing: false,
     showsGreeting: false,
     lastStop: null,

@@ -29,6 +29,10 @@ export function actionPhrase({ fact, repeats, leader }: LatestAction) {
     case 'timers-spread':
     case 'settings-changed':
       return phrase(`after-${fact.kind}`);
+    case 'transfer-by-hand':
+      return phrase('handover-began', fact);
+    case 'reconfigure-by-hand':
+      return phrase('change-began', fact);
     case 'partitioned':
       return factTrait(fact, 'story') === 'cut' ? partitionPhrase(fact, leader) : null;
     case 'link-cut':

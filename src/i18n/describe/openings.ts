@@ -29,7 +29,9 @@ export function openingPhrases(opening: Opening, action: LatestAction | null) {
         ? [phrase('was-elected', opening), phrase('can-commit-no-op', opening)]
         : [phrase('can-leader-commit-no-op', opening)];
     case 'membership':
-      return [phrase('can-commit-change', opening)];
+      return action?.fact.kind === 'reconfigure-by-hand'
+        ? [phrase('can-commit-it', { ...opening, count: 1 })]
+        : [phrase('can-commit-change', opening)];
     case 'repair': {
       const named = action?.repeats.map((fact) => ('node' in fact ? fact.node : null)) ?? [];
       const isNamed =

@@ -17,7 +17,9 @@ export const requestOutcomePhrases = {
     const write = { ...outcome, command: commandInSentence(outcome.command) };
     return [
       phrase(outcome.isLastOfSeveral ? 'writes-committed' : 'write-committed', write),
-      ...(outcome.isSafe ? [phrase('write-is-safe', write)] : []),
+      ...(outcome.isSafe
+        ? [phrase('write-is-safe', { ...write, count: outcome.isLastOfSeveral ? 2 : 1 })]
+        : []),
     ];
   },
   read: (outcome: OutcomeOf<'read'>) => [

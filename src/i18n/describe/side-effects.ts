@@ -23,7 +23,7 @@ function olderWritePhrases(result: 'committed' | 'lost', entries: readonly Index
 export function sideEffectPhrases(effect: SideEffect) {
   switch (effect.kind) {
     case 'won':
-      return [phrase('has-won', effect)];
+      return [phrase(effect.hasLaterTerm ? 'has-won-old-term' : 'has-won', effect)];
     case 'committed':
       return [phrase('has-committed', withShortCommand(effect))];
     case 'retry-skipped':

@@ -18,6 +18,8 @@ export function shortStatePhrases(episode: ClosedEpisode, { fact, repeats }: Lat
         ? [phrase('cannot-win-now', subject)]
         : [];
     case 'disconnected':
+    case 'campaign':
+    case 'asking':
     case 'unheard':
     case 'replicating':
     case 'withheld':

@@ -54,6 +54,8 @@ const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][
 
 /** A win or commit in the title ends the search, because earlier effects are no longer news. */
 function findUnstatedEffect(moment: Moment, episode: Episode, since: number): SideEffect | null {
+  // The reason for a lost election matters more than a repair.
+  const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
   let found: SideEffect | null = null;
   for (const effect of findSideEffects(moment, since)) {
     if (statesEffect(episode, effect)) {
@@ -61,14 +63,16 @@ function findUnstatedEffect(moment: Moment, episode: Episode, since: number): Si
     } else if (found === null || YIELDS_TO[found.kind]?.includes(effect.kind)) found = effect;
     if (found !== null && !(found.kind in YIELDS_TO)) break;
   }
-  return found;
+  return isLost && found !== null && found.kind in YIELDS_TO ? null : found;
 }
 
 function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
   if (episode.phase === 'open') return kind === 'won' && episode.opening.kind === 'no-op';
   const subject = subjectOf(episode);
   if (subject.kind === 'still-leads')
-    return kind === 'caught-up' && subject.caughtUp.includes(node);
+    return kind === 'caught-up'
+      ? subject.caughtUp.includes(node)
+      : subject.caughtUp.length > 0 && (kind === 'won' || kind === 'committed');
   if (kind === 'won') return 'leader' in subject && subject.leader === node;
   return kind === 'committed' && ['committed', 'read', 'reconfigured'].includes(subject.kind);
 }

@@ -100,10 +100,13 @@ const repeatKeyOf = ({ fact, isAutomatic }: TimedFact): string =>
 
 function repeatsOf(moment: Moment, action: TimedFact): readonly Fact[] {
   const repeats: Fact[] = [];
+  // Requests belong together for as long as the leader has not committed them all.
+  const isRequest = action.fact.kind === 'client-asked' && moment.world.stream === null;
+  const maxGapMs = isRequest ? Infinity : QUICK_REPEAT_MS;
   let nextAt = action.at;
   for (const timed of recentFacts(moment)) {
     if (repeats.length === 0 && timed !== action) continue;
-    if (timed.at < nextAt - QUICK_REPEAT_MS || endsEpisode(moment, timed)) break;
+    if (timed.at < nextAt - maxGapMs || endsEpisode(moment, timed)) break;
     if (!isAction(timed)) continue;
     if (repeatKeyOf(timed) !== repeatKeyOf(action)) break;
     repeats.unshift(timed.fact);

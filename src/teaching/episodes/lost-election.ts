@@ -5,7 +5,7 @@ import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
-import { isRefusedVote } from './latest-action.js';
+import { isAttemptToLead, isRefusedVote } from './latest-action.js';
 import { canKeepLeading } from './opening.js';
 import { isAction, recentFacts } from './recent-facts.js';
 
@@ -25,7 +25,7 @@ export interface LostElection {
   readonly leader: NodeId | null;
 }
 
-/** It lasts until the next action, a commit or the win of a later term, so there is time to read why the server lost. */
+/** It lasts until the next action, commit or election, so there is time to read why the server lost. */
 export function findLostElection(moment: Moment): LostElection | null {
   const { world } = moment;
   const timeout = findSingleTimeout(moment);
@@ -48,6 +48,12 @@ export function findLostElection(moment: Moment): LostElection | null {
   const refusals = facts
     .filter(isRefusedVote)
     .filter((fact) => fact.candidate === candidate && fact.term === term);
+  // Its own retry can be all that shows a loss without refusals.
+  const isNewRound = (fact: (typeof starts)[number]): boolean =>
+    fact.term > term &&
+    isAttemptToLead(world, fact) &&
+    (fact.node !== candidate || refusals.length > 0);
+  if (starts.some(isNewRound)) return null;
   const isOutvoted = 2 * votersOf(refusals).length > otherVotersOf(node).length;
   if (!isOutvoted && !isConnectedToMajority(world, candidate))
     return { ...lost, reason: 'no-majority' };

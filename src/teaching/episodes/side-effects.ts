@@ -13,7 +13,7 @@ import { findLastFact, recentFacts } from './recent-facts.js';
 
 /** Something that has followed the latest action, and that still holds. */
 export type SideEffect = { readonly node: NodeId } & (
-  | { readonly kind: 'won'; readonly term: number }
+  | { readonly kind: 'won'; readonly term: number; readonly hasLaterTerm: boolean }
   | {
       readonly kind: 'committed' | 'retry-skipped';
       readonly index: number;
@@ -68,8 +68,10 @@ function effectsAtLeader(
 ): readonly SideEffect[] {
   const { id: node, currentTerm: term } = leader;
   switch (fact.kind) {
-    case 'became-leader':
-      return fact.term === term ? [{ kind: 'won', node, term }] : [];
+    case 'became-leader': {
+      const hasLaterTerm = moment.world.servers.some((server) => server.node.currentTerm > term);
+      return fact.term === term ? [{ kind: 'won', node, term, hasLaterTerm }] : [];
+    }
     case 'committed':
       return olderWritesOf(moment, fact, leader);
     case 'duplicate-skipped':

@@ -22,6 +22,8 @@ export const enActionHeadlines = {
   'repeated-link-cut': 'You cut {count} links.',
   'repeated-link-healed': 'You healed {count} links.',
   'repeated-message-dropped': 'You dropped {count} messages.',
+  'handover-began': '{node} began a handover.',
+  'change-began': 'A membership change began.',
   'client-wrote': 'A client sent {command}.',
   'client-read': 'A client asked for {key}.',
   'requests-came': 'A client sent {count} requests.',

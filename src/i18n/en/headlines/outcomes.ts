@@ -10,8 +10,9 @@ export const enOutcomeHeadlines = {
   'write-unsure': '{who}. It does not know yet whether {command} is committed.',
   'winner-has-committed': 'Only a server with every committed entry can win.',
   'majority-voted': 'A majority voted for {leader}.',
-  'entries-left-behind': '{leader} lacks {count} entries, which are not committed.',
-  'entry-left-behind': '{leader} lacks {command}, which is not committed.',
+  'entries-left-behind':
+    '{count} other entries are not committed, and {leader} does not have them.',
+  'entry-left-behind': '{command} is not committed, and {leader} does not have it.',
   'can-still-commit': '{count|It|They} can still be committed if {contender} wins an election.',
   'entry-inherited': '{command} was never confirmed to the client.',
   'next-commits-it': 'If {leader} commits a new write, that commits this one too.',
@@ -35,7 +36,8 @@ export const enOutcomeHeadlines = {
 
   'write-committed': '{leader} has committed {command}.',
   'writes-committed': '{leader} has committed every entry up to {command}.',
-  'write-is-safe': 'It is safe: it is from this term, and a majority confirmed it.',
+  'write-is-safe':
+    '{count|It is|They are} safe: {count|it|the last} is from this term, and a majority confirmed it.',
   'write-blocked': '{leader} cannot commit {command} for now.',
   'read-blocked': '{leader} cannot answer the read of {key} for now.',
   'majority-out-of-reach': '{leader} cannot reach a majority.',

@@ -1,7 +1,8 @@
 /** Texts about what has followed the latest action. */
 export const enSideEffectHeadlines = {
   'has-won': '{node} won the election for term {term}.',
-  'has-committed': '{node} has committed {command}.',
+  'has-won-old-term': '{node} won term {term}, but a later term has already begun.',
+  'has-committed': '{node} committed {command}.',
   'retry-was-skipped': '{command} was a retry, so {node} did not apply it again.',
   'gave-way': '{node} saw a higher term, and stepped down.',
   'has-stepped-down': '{node} stepped down.',
@@ -13,7 +14,7 @@ export const enSideEffectHeadlines = {
   'older-writes-committed': '{count} older entries survived, and are committed.',
   'older-write-lost': '{command} is lost: it was never committed.',
   'older-writes-lost': '{count} older entries are lost: they were never committed.',
-  'searches-backwards': '{node} is searching backwards for a match.',
+  'searches-backwards': '{node} is searching backwards for a log match.',
   'has-caught-up': '{node} has caught up.',
   'index-from-term': 'entry {index} from term {term}',
 } as const;

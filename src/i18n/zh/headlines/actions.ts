@@ -22,6 +22,8 @@ export const zhActionHeadlines = {
   'repeated-link-cut': '你切断了 {count} 条链路。',
   'repeated-link-healed': '你恢复了 {count} 条链路。',
   'repeated-message-dropped': '你丢弃了 {count} 条消息。',
+  'handover-began': '{node} 开始交接。',
+  'change-began': '成员变更开始了。',
   'client-wrote': '发来 {command}。',
   'client-read': '客户端要读 {key}。',
   'requests-came': '发来 {count} 个请求。',

@@ -10,7 +10,7 @@ export const zhOutcomeHeadlines = {
   'write-unsure': '{who}，它还不知道 {command} 是否已提交',
   'winner-has-committed': '缺少已提交的条目就无法当选。',
   'majority-voted': '{leader} 得到了过半数的票。',
-  'entries-left-behind': '{leader} 缺少 {count} 个条目，它们尚未提交。',
+  'entries-left-behind': '另有 {count} 个条目尚未提交，{leader} 也没有它们。',
   'entry-left-behind': '{leader} 没有 {command}，这个条目尚未提交。',
   'can-still-commit': '如果 {contender} 当选，仍有可能提交。',
   'entry-inherited': '{command} 从未向客户端确认过。',

@@ -1,6 +1,7 @@
 /** Texts about what has followed the latest action. */
 export const zhSideEffectHeadlines = {
   'has-won': '{node} 赢得了任期 {term} 的选举。',
+  'has-won-old-term': '{node} 赢得了任期 {term}，但更高的任期已经开始。',
   'has-committed': '{node} 已提交 {command}。',
   'retry-was-skipped': '{command} 是重试，所以 {node} 没有再次应用。',
   'gave-way': '{node} 因更高任期退位。',
