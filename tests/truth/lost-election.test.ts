@@ -27,6 +27,9 @@ function claimsAbout(since: readonly Scene[]) {
     voters.every((id) => since.some((scene) => holds(scene, id)));
   return [
     claim('not-elected', hasNotWon),
+    claim('pre-vote-failed', (_, { candidate }) =>
+      since.every((scene) => scene.sentBy(candidate, '/request_vote').length === 0),
+    ),
     claim(
       'another-leads',
       (scene, values) => hasNotWon(scene, values) && leads(scene, values.leader),

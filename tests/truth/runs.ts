@@ -263,6 +263,7 @@ function* scriptedWorlds(origin: Origin, extraMs: number): Generator<World> {
 function* repeatedActionWorlds(): Generator<World> {
   let world = createWorld({ seed: 1 });
   yield world;
+  while (world.time < 400) yield (world = advanceWorldOneEvent(world));
   const commands: readonly SimulationCommand[] = [
     { do: 'time-out', node: 'S1' },
     ...[0, 1].map((i) => ({ do: 'drop', exchange: world.nextExchangeId + i }) as const),
@@ -271,8 +272,8 @@ function* repeatedActionWorlds(): Generator<World> {
     ),
     { do: 'time-out', node: 'S1' },
   ];
-  for (const [at, command] of commands.entries())
-    yield (world = applyUserCommand(world, { at, command }));
+  for (const command of commands)
+    yield (world = applyUserCommand(world, { at: world.time + 1, command }));
 }
 
 /** The bug repros, the rare runs and the scenarios. */

@@ -8,7 +8,7 @@ import { commandInSentence } from '../short-command-formats.js';
 /** A short sentence in the past tense for an action and its repeats; null if its fact's own title is one already. */
 export function actionPhrase({ fact, repeats, leader }: LatestAction) {
   const nodes = [
-    ...new Set(repeats.flatMap((one) => ('node' in one ? (one.node ?? []) : []))),
+    ...new Set(repeats.flatMap(({ fact: one }) => ('node' in one ? (one.node ?? []) : []))),
   ].toSorted();
   const by = 'by' in fact && fact.by === 'you' ? 'user' : 'run';
   const count = repeats.length;

@@ -33,7 +33,7 @@ export function openingPhrases(opening: Opening, action: LatestAction | null) {
         ? [phrase('can-commit-it', { ...opening, count: 1 })]
         : [phrase('can-commit-change', opening)];
     case 'repair': {
-      const named = action?.repeats.map((fact) => ('node' in fact ? fact.node : null)) ?? [];
+      const named = action?.repeats.map(({ fact }) => ('node' in fact ? fact.node : null)) ?? [];
       const isNamed =
         count === opening.nodes.length && opening.nodes.every((id) => named.includes(id));
       return [phrase(isNamed ? 'can-catch-up' : 'can-servers-catch-up', { ...opening, count })];

@@ -76,9 +76,9 @@ export const outcomePhrases = {
         : []),
     ];
   },
-  'lost-election': ({ candidate, term, leader, reason, voters }: LostElection) => [
-    leader === null
-      ? phrase('not-elected', { candidate, term })
+  'lost-election': ({ candidate, term, leader, reason, voters, isPreVote }: LostElection) => [
+    leader === null || isPreVote
+      ? phrase(isPreVote ? 'pre-vote-failed' : 'not-elected', { candidate, term })
       : phrase('another-leads', { candidate, term, leader }),
     phrase(`lost-${reason}`, { candidate, term, voters }),
   ],

@@ -1,5 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
-import type { World } from '../../core/simulation/world.js';
+import { findServer, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/classify-cluster-situation.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
 import { isCausedByNonMembers, type ClusterSituation } from '../explain/situation-types.js';
@@ -42,8 +42,12 @@ export function reportEpisode(moment: Moment, beforeBeat: World | null = null): 
     opening === null ? findClosedEpisode(moment) : { phase: 'open', opening };
   const action = findLatestAction(earlier === null ? moment : before);
   // Random faults follow each other too quickly for each to start with an empty second line.
-  const since = action === null || action.isAutomatic ? 0 : action.at;
-  return { episode, action, sideEffect: findUnstatedEffect(before, episode, since) };
+  const since = action === null || action.isAutomatic ? 0 : (action.repeats[0] ?? action).at;
+  const effect = findUnstatedEffect(before, episode, since);
+  // The only effect in the present tense must not outlast its leader.
+  const hasEnded =
+    effect?.kind === 'searching' && !findServer(moment.world, effect.node)?.node.leadership;
+  return { episode, action, sideEffect: hasEnded ? null : effect };
 }
 
 /** A repair goes on for a while, and would hide these earlier effects before they have been read. */

@@ -10,7 +10,7 @@ import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 /** The last thing that was done to the cluster, or a timeout that has opened another episode since. */
 export interface LatestAction extends TimedFact {
   /** The action and its quick repeats, the oldest first. */
-  readonly repeats: readonly Fact[];
+  readonly repeats: readonly TimedFact[];
   /** The facts that followed it, the oldest first. */
   readonly since: readonly TimedFact[];
   /** The leader that it crashed, froze or cut off, if that is all it did. */
@@ -29,7 +29,7 @@ export function findLatestAction(moment: Moment): LatestAction | null {
   const action = findUnexpectedTimeout(moment, done, later) ?? done;
   if (action === null) return null;
   const since = later.slice(later.indexOf(action) + 1);
-  const repeats = action === done ? repeatsOf(moment, action) : [action.fact];
+  const repeats = action === done ? repeatsOf(moment, action) : [action];
   return {
     ...action,
     repeats,
@@ -98,19 +98,17 @@ const repeatKeyOf = ({ fact, isAutomatic }: TimedFact): string =>
     fact.kind === 'client-asked' && fact.node,
   ].join();
 
-function repeatsOf(moment: Moment, action: TimedFact): readonly Fact[] {
-  const repeats: Fact[] = [];
+function repeatsOf(moment: Moment, action: TimedFact): readonly TimedFact[] {
+  const repeats: TimedFact[] = [];
   // Requests belong together for as long as the leader has not committed them all.
   const isRequest = action.fact.kind === 'client-asked' && moment.world.stream === null;
   const maxGapMs = isRequest ? Infinity : QUICK_REPEAT_MS;
-  let nextAt = action.at;
   for (const timed of recentFacts(moment)) {
     if (repeats.length === 0 && timed !== action) continue;
-    if (timed.at < nextAt - maxGapMs || endsEpisode(moment, timed)) break;
+    if (timed.at < (repeats[0] ?? action).at - maxGapMs || endsEpisode(moment, timed)) break;
     if (!isAction(timed)) continue;
     if (repeatKeyOf(timed) !== repeatKeyOf(action)) break;
-    repeats.unshift(timed.fact);
-    nextAt = timed.at;
+    repeats.unshift(timed);
   }
   return repeats;
 }

@@ -23,6 +23,7 @@ export interface LostElection {
   /** The servers that refused for this reason. */
   readonly voters: readonly NodeId[];
   readonly leader: NodeId | null;
+  readonly isPreVote: boolean;
 }
 
 /** It lasts until the next action, commit or election, so there is time to read why the server lost. */
@@ -38,13 +39,17 @@ export function findLostElection(moment: Moment): LostElection | null {
   const node = start && findServer(world, start.node)?.node;
   if (start === undefined || node === undefined) return null;
   const { node: candidate, term } = start;
+  const elections = starts.filter(({ kind }) => kind === 'election-started');
+  const isPreVote = elections.every((fact) => fact.node !== candidate);
   const wins = facts.filter((fact) => fact.kind === 'became-leader');
   if (wins.some((win) => win.node === candidate || win.term > term)) return null;
+  // Another server's election matters more than a failed pre-vote.
+  if (isPreVote && elections.length + wins.length > 0) return null;
   const last = facts.find((fact) => fact.kind === 'committed' || isRefusedVote(fact));
   if (last?.kind === 'committed' && world.stream === null) return null;
   const latest = findLeader(world)?.node;
   const leader = latest !== undefined && canKeepLeading(world, latest) ? latest.id : null;
-  const lost = { kind: 'lost-election', candidate, term, leader, voters: [] } as const;
+  const lost = { kind: 'lost-election', candidate, term, leader, isPreVote, voters: [] } as const;
   const refusals = facts
     .filter(isRefusedVote)
     .filter((fact) => fact.candidate === candidate && fact.term === term);

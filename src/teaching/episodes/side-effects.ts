@@ -75,7 +75,9 @@ function effectsAtLeader(
     case 'committed':
       return olderWritesOf(moment, fact, leader);
     case 'duplicate-skipped':
-      return [{ kind: 'retry-skipped', node, index: fact.index, command: fact.command }];
+      return fact.first === null
+        ? []
+        : [{ kind: 'retry-skipped', node, index: fact.index, command: fact.command }];
     case 'next-index-lowered':
       return isSearching(moment, leader, fact.follower, event) ? [{ kind: 'searching', node }] : [];
     default:

@@ -7,7 +7,7 @@ export const enOutcomeHeadlines = {
   'committed-kept': '{who}. No committed entry was lost.',
   'write-pending': '{who}. It has {command}, which is not committed yet.',
   'write-unnoticed': '{who}, and {command} survived.',
-  'write-unsure': '{who}. It does not know yet whether {command} is committed.',
+  'write-unsure': '{who}. It cannot mark {command} as committed yet.',
   'winner-has-committed': 'Only a server with every committed entry can win.',
   'majority-voted': 'A majority voted for {leader}.',
   'entries-left-behind':
@@ -26,6 +26,7 @@ export const enOutcomeHeadlines = {
   'majority-remains': 'The cluster carries on, because {up} of {nodes} is still a majority.',
 
   'not-elected': '{candidate} has not won the election.',
+  'pre-vote-failed': '{candidate}’s pre-vote failed, so it started no election.',
   'another-leads': '{candidate} has not won. {leader} leads.',
   'lost-log-behind': '{voters} refused, because {candidate}’s log was less up to date.',
   'lost-has-leader': '{voters} refused, because a leader had just been active.',

@@ -7,7 +7,7 @@ export const zhOutcomeHeadlines = {
   'committed-kept': '{who}，已提交的条目都还在',
   'write-pending': '{who}，它存有 {command}，但还没有提交',
   'write-unnoticed': '{who}，{command} 没有丢失',
-  'write-unsure': '{who}，它还不知道 {command} 是否已提交',
+  'write-unsure': '{who}，它还不能把 {command} 标记为已提交',
   'winner-has-committed': '缺少已提交的条目就无法当选。',
   'majority-voted': '{leader} 得到了过半数的票。',
   'entries-left-behind': '另有 {count} 个条目尚未提交，{leader} 也没有它们。',
@@ -24,6 +24,7 @@ export const zhOutcomeHeadlines = {
   'majority-remains': '共 {nodes} 台服务器，{up} 台仍是多数派，所以集群继续工作。',
 
   'not-elected': '{candidate} 未能当选',
+  'pre-vote-failed': '{candidate} 的预投票未通过，没有发起选举',
   'another-leads': '{candidate} 未能当选，领导者是 {leader}',
   'lost-log-behind': '{candidate} 当时的日志不够新，所以 {voters} 拒绝投票。',
   'lost-has-leader': '{voters} 认为领导者仍在工作，所以拒绝投票。',
