@@ -28,8 +28,10 @@ function findStrayHeadlines(seed: number): readonly string[] {
     const { moment } = state;
     const { event, events } = moment.world;
     if (events === before.events || moment.safety.violations.length > 0) break;
-    if (!isNotableEvent(moment)) continue;
+    // The events of one ms share a picture.
+    if (!isNotableEvent(moment) && moment.world.time === before.time) continue;
     const { title, why = '' } = currentHeadline(state, en);
+    if (!isNotableEvent(moment) && title === headlineForMoment(moment, en, []).title) continue;
     const named = `${title} ${why.replace(SPLIT, '')}`.match(/S\d/g) ?? [];
     const isOwn =
       title === headlineForMoment(moment, en, event.facts).title &&
@@ -40,7 +42,7 @@ function findStrayHeadlines(seed: number): readonly string[] {
   return stray;
 }
 
-it('A step’s headline is about its own event', () => {
+it('A step’s headline is about its own event, or the present after a routine reply', () => {
   const seeds = Array.from({ length: RUNS }, (_, i) => SEED * 10_000 + i);
   expect(seeds.flatMap(findStrayHeadlines)).toEqual([]);
 }, 0);

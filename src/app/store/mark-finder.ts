@@ -10,6 +10,7 @@ import {
   beatOfEventAt,
   majorBeatAt,
   STAYS_MS,
+  steppedBeatAt,
   strikesAt,
   type RecentEvents,
 } from '../../teaching/marks/beat.js';
@@ -100,7 +101,8 @@ export class MarkFinder {
   ): Marks {
     const recent = this.#recentEvents(moment);
     // A frame can fall exactly on a minor event, whose marks would only flash.
-    const findBeat = shown.playing && !shown.isAtStop ? majorBeatAt : beatAt;
+    const findBeatBetweenStops = shown.playing ? majorBeatAt : steppedBeatAt;
+    const findBeat = shown.isAtStop ? beatAt : findBeatBetweenStops;
     const beat = about ? this.#beatAbout(about, moment) : findBeat(recent, moment.world, time);
     const strikes = about && 'servers' in about ? [] : strikesAt(recent, time);
     return {
