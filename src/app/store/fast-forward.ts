@@ -1,3 +1,4 @@
+import { isFaultOrRepair } from '../../core/history/fault-facts.js';
 import { STAYS_MS } from '../../teaching/marks/beat.js';
 import { isBug } from '../../teaching/marks/mark-event.js';
 import type { MarkedEvent } from '../../teaching/marks/mark-types.js';
@@ -33,19 +34,6 @@ const MAX_DURATION_MS = 2500;
 const CLUSTER_CHANGE_MS = 700;
 /** Normal play starts this many simulated ms before a beat, so that its message is seen to arrive. */
 const ARRIVAL_MS = 10;
-
-const CLUSTER_CHANGES: ReadonlySet<FactKind> = new Set<FactKind>([
-  'killed',
-  'restarted',
-  'frozen',
-  'thawed',
-  'wiped',
-  'partitioned',
-  'link-cut',
-  'link-healed',
-  'network-healed',
-  'became-leader',
-]);
 
 /** The decisions of other servers that a count is made of. */
 const COUNTED_BY: Partial<Record<FactKind, FactKind>> = {
@@ -122,5 +110,9 @@ function isEssential({ fact, after }: MarkedEvent, { about }: StoryStop): boolea
 /** True if the event changes who runs, who leads or who is cut off. Random faults do that all the time. */
 function changesCluster({ fact, after: { event }, marks }: MarkedEvent): boolean {
   if (event.kind === 'command' && event.by === 'weather') return false;
-  return CLUSTER_CHANGES.has(fact.kind) || marks.some(({ kind }) => kind === 'crown');
+  return (
+    fact.kind === 'became-leader' ||
+    event.facts.some(isFaultOrRepair) ||
+    marks.some(({ kind }) => kind === 'crown')
+  );
 }

@@ -105,7 +105,7 @@ export function hasAllReplicatedEntries({ safety, commits }: CommitState, log: L
 }
 
 /** True if an entry that is not committed conflicts with one that is, so that it never will be. */
-export function conflictsWithCommitted(state: CommitState, index: number, entry: Entry): boolean {
+function conflictsWithCommitted(state: CommitState, index: number, entry: Entry): boolean {
   const last = lastCommittedEntry(state);
   return index <= last.index || entry.term < (last.entry?.term ?? 0);
 }

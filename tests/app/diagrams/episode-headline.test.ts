@@ -75,6 +75,13 @@ describe('The headline of a playing run', () => {
     expect(reader.titles).toHaveLength(2);
   });
 
+  it('names an entry by its index where the cells show no commands', () => {
+    const { raftarium, reader } = startEpisode(EPISODE_RUNS.write, en);
+    raftarium.store.setState({ cellsShowCommands: false });
+    reader.watch(10_000);
+    expect(reader.titles.at(-1)).toMatch(outcome('write-committed', { command: 'entry 3' }));
+  });
+
   it('leaves out the question at a high speed', () => {
     const { raftarium, reader } = startEpisode(EPISODE_RUNS.election, en);
     raftarium.setSpeed(1 / 10);

@@ -19,13 +19,14 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
   if (!state.playing || (state.isInBeat && waitsForDeviation(state, state.beat?.latest)))
-    return headlineForMoment(state.moment, words, headlineFactsOf(state));
+    return headlineForMoment(state.moment, words, headlineFactsOf(state), state.cellsShowCommands);
   const title = watchLineOf(state, words);
   return title === null
     ? episodeHeadline(
         currentEpisode(state),
         withoutBrokenRules(words, state.moment.deviations.lines),
         !hasBeats(state),
+        state.cellsShowCommands,
       )
     : { title };
 }
@@ -57,7 +58,14 @@ export function headlineEventOf({ moment, preferences, beat }: AppState): World 
   return beat === null || isNamedSubject(beat.latest.fact) ? null : beat.latest.after;
 }
 
-const HEADLINE_FIELDS = ['speed', 'isInBeat', 'lastStop', 'tool', 'showsGreeting'] as const;
+const HEADLINE_FIELDS = [
+  'speed',
+  'isInBeat',
+  'lastStop',
+  'tool',
+  'showsGreeting',
+  'cellsShowCommands',
+] as const;
 
 /** Heartbeats do not change the headline of a playing run, so it need not be worked out for each of them. */
 export const hasSameHeadline = (before: AppState, now: AppState): boolean =>

@@ -6,6 +6,7 @@ import {
   type PredictionQuestion,
 } from '../../../teaching/explain/prediction-question.js';
 import { refutePrediction } from '../../../teaching/explain/prediction-refutation.js';
+import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { PredictWords } from '../../../i18n/en/predict.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
@@ -125,7 +126,8 @@ function PredictionResult({ pending }: { readonly pending: PendingQuestion }) {
   const { question, answer, moment } = pending;
   const words = usePredictWords();
   const outcomes = useOutcomeWords(question.decision);
-  const { facts, sections, bugNames } = useWords();
+  const brokenLines = useAppState((state) => state.moment.deviations.lines);
+  const { facts, sections, bugNames } = withoutBrokenRules(useWords(), brokenLines);
   const { node, outcome, byPaper, fact } = question;
   const bug = moment.world.oddities.mistakes[node];
   const { title, why } = formatFactHeadline(facts, fact);
