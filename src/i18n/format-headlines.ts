@@ -19,7 +19,7 @@ import { eventPhrases } from './describe/event-phrases.js';
 import { networkPhrases } from './describe/network.js';
 import { nodeProcessPhrases } from './describe/node-processes.js';
 import type { actionPhrase } from './describe/actions.js';
-import type { entryByIndexPhrase } from './describe/entry-names.js';
+import type { entryByIndexPhrase } from './describe/phrase-parts.js';
 import type { sideEffectPhrases } from './describe/side-effects.js';
 import type { shortStatePhrases, untakenRequestPhrase } from './describe/state-after-action.js';
 import type { openingPhrases } from './describe/openings.js';

@@ -38,12 +38,14 @@ const lastRequest = (scene: Scene) => {
 };
 
 const ledBefore = (scene: Scene, [id = '']: readonly NodeId[]) =>
-  findServer(lastCommands(scene, 1)[0]!.before, id)?.node.leadership != null;
+  lastCommands(scene, 1).some(({ before }) => findServer(before, id)?.node.leadership);
 
 /** The last command has changed one of the servers, and all still have the status that it gave them. */
 const isLatestChange = (scene: Scene, nodes: readonly NodeId[], from: RegExp, to: string) =>
   nodes.every((id) => scene.processIs(id).status === to) &&
-  nodes.some((id) => from.test(findServer(lastCommands(scene, 1)[0]!.before, id)!.status));
+  lastCommands(scene, 1).some(({ before }) =>
+    nodes.some((id) => from.test(findServer(before, id)!.status)),
+  );
 
 const STATUS_CHANGES = [
   ['killed', /up|paused/, 'down'],
@@ -113,11 +115,7 @@ export const actionClaims: readonly Claim[] = [
         !reachesMajority(scene, id) || !configurationIn(scene.is(id)).voters.flat().includes(id),
     ),
   ),
-  claim(
-    'is-stuck',
-    (scene, { leader }) =>
-      endsWith(scene, 'request') && leads(scene, leader) && !canCommit(scene, leader),
-  ),
+  claim('is-stuck', (scene, { leader }) => leads(scene, leader) && !canCommit(scene, leader)),
   claim('cannot-win-now', (scene, { candidate }) => !reachesMajority(scene, candidate)),
   claim('no-leader-took', (scene, { count }) =>
     lastCommands(scene, count).every(({ before }) => !leaderIn(before)),

@@ -2,7 +2,7 @@ import { isEntryCommitted } from '../../src/teaching/explain/entry-status.js';
 import { findOutcome } from '../../src/teaching/episodes/outcome.js';
 import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { findRequestOutcome } from '../../src/teaching/episodes/request-outcome.js';
-import { episodePhrases } from '../../src/i18n/episode-phrases.js';
+import { episodePhrases } from '../../src/app/diagrams/headline/episode-phrases.js';
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.js';

@@ -25,6 +25,8 @@ export interface TimedFact {
   readonly isDuplicated?: true;
   /** Set if the event is an automatic request or a random fault. */
   readonly isAutomatic?: true;
+  /** The client's command, if there was no leader to take it. */
+  readonly refusedRequest?: string;
 }
 
 /** A run at one moment: the world, and what is remembered of its past. Immutable. */
@@ -154,7 +156,11 @@ export function isAtDuplicatedMessage({ feed, world }: Moment): boolean {
 function toTimedFact(world: World, fact: Fact, isDuplicated: boolean): TimedFact {
   const { time: at, events: event } = world;
   if (isDuplicated) return { at, event, isDuplicated, fact };
-  return isAutomaticEvent(world) ? { at, event, isAutomatic: true, fact } : { at, event, fact };
+  if (isAutomaticEvent(world)) return { at, event, isAutomatic: true, fact };
+  const command = world.event.kind === 'command' ? world.event.command : null;
+  return fact.kind === 'command-refused' && fact.reason === 'no-leader' && command?.do === 'request'
+    ? { at, event, refusedRequest: command.command, fact }
+    : { at, event, fact };
 }
 
 function isAutomaticEvent({ event, stream }: World): boolean {

@@ -189,8 +189,7 @@ function sendClientRequest(world: World, draft: WorldDraft, request: RequestComm
   const command = toLogCommand(request);
   if (command === null) return draft.refuse('not-a-command');
   const id = to === CURRENT_LEADER_ALIAS ? findLeader(world)?.id : to;
-  if (id === undefined)
-    return draft.emit({ kind: 'command-refused', reason: 'no-leader', node: null, command });
+  if (id === undefined) return draft.refuse('no-leader');
   if (read !== undefined && !supportsReadMode(read, rulesOf(world)))
     return draft.refuse('capability-off');
   let body: ClientRequest = read === undefined ? { command } : { command, read };

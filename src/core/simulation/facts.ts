@@ -211,8 +211,6 @@ export type WorldFact =
       readonly kind: 'command-refused';
       readonly reason: CommandRefusalReason;
       readonly node: NodeId | null;
-      /** The client's command, if there was no leader to take it. */
-      readonly command?: string;
     };
 
 export type Fact = RaftFact | WorldFact | DeviationFact;

@@ -1,12 +1,10 @@
-import { factTrait } from '../../core/history/fact-traits.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { LatestAction } from '../../teaching/episodes/latest-action.js';
-import { keyReadBy } from '../../teaching/episodes/leader-log.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 
 /** A short sentence in the past tense for an action and its repeats; null if its fact's own title is one already. */
-export function actionPhrase({ fact, repeats, leader }: LatestAction) {
+export function actionPhrase({ fact, repeats, leader, request }: LatestAction) {
   const nodes = [
     ...new Set(repeats.flatMap(({ fact: one }) => ('node' in one ? (one.node ?? []) : []))),
   ].toSorted();
@@ -34,16 +32,13 @@ export function actionPhrase({ fact, repeats, leader }: LatestAction) {
     case 'reconfigure-by-hand':
       return phrase('change-began', fact);
     case 'partitioned':
-      return factTrait(fact, 'story') === 'cut' ? partitionPhrase(fact, leader) : null;
+      return fact.groups.length > 1 ? partitionPhrase(fact, leader) : null;
     case 'link-cut':
     case 'link-healed':
     case 'message-dropped':
       return count > 1 && by === 'user' ? phrase(`repeated-${fact.kind}`, { count }) : null;
-    case 'client-asked':
-    case 'command-refused':
-      return fact.command === undefined ? null : requestPhrase(fact.command, count);
     default:
-      return null;
+      return request && requestPhrase(request, count);
   }
 }
 
@@ -54,9 +49,8 @@ function partitionPhrase({ groups, by }: FactOfKind<'partitioned'>, leader: stri
   return phrase(leader === null ? 'user-cut-off' : 'user-cut-off-leader', { nodes });
 }
 
-function requestPhrase(command: string, count: number) {
+function requestPhrase({ command, key }: NonNullable<LatestAction['request']>, count: number) {
   if (count > 1) return phrase('requests-came', { count });
-  const key = keyReadBy(command);
   return key === null
     ? phrase('client-wrote', { command: commandInSentence(command) })
     : phrase('client-read', { key });

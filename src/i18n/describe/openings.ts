@@ -1,15 +1,16 @@
-import { findAcceptance, type LatestAction } from '../../teaching/episodes/latest-action.js';
+import type { LatestAction } from '../../teaching/episodes/latest-action.js';
 import type { Opening } from '../../teaching/episodes/opening.js';
 import { phrase } from '../phrases.js';
 import { withShortCommand } from './phrase-parts.js';
 
 /** The question of an open episode. It says “it” only of what the action before it has named. */
 export function openingPhrases(opening: Opening, action: LatestAction | null) {
-  const accepted = action && findAcceptance(action);
+  const takenBy = action?.request?.takenBy ?? null;
   const count = action?.repeats.length ?? 0;
   switch (opening.kind) {
     case 'election':
-      if (accepted?.kind === 'entry-stored') return [phrase('can-survive', { count })];
+      if (takenBy !== null && action?.request?.key === null)
+        return [phrase('can-survive', { count })];
       if (action === null) return [phrase('who-is-elected')];
       return [phrase(action.leader === null ? 'who-leads' : 'who-takes-over')];
     case 'handover':
@@ -19,11 +20,11 @@ export function openingPhrases(opening: Opening, action: LatestAction | null) {
     case 'random-faults':
       return [phrase('faults-are-on'), phrase('do-entries-survive')];
     case 'write':
-      return accepted !== null && 'node' in accepted && accepted.node === opening.leader
+      return takenBy === opening.leader
         ? [phrase('can-commit-it', { ...opening, count })]
         : [phrase('can-commit-write', withShortCommand(opening))];
     case 'read':
-      return [phrase(accepted === null ? 'can-answer-read' : 'can-answer', opening)];
+      return [phrase(takenBy === null ? 'can-answer-read' : 'can-answer', opening)];
     case 'no-op':
       return action === null
         ? [phrase('was-elected', opening), phrase('can-commit-no-op', opening)]

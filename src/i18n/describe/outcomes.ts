@@ -22,10 +22,10 @@ function droppedPhrases({ leader, dropped }: Outcome) {
   ];
 }
 
-function pendingPhrases({ kind, leader, pending, dropped, isCorrect }: Outcome) {
+function pendingPhrases({ kind, leader, pending, isCorrect }: Outcome) {
   if (pending === null || !isCorrect) return [];
   const values = { leader, ...withShortCommand(pending) };
-  const isJustNamed = kind === 'took-over' && dropped === null;
+  const isJustNamed = kind === 'took-over';
   const short = pending.isCommitted === false ? 'next-commits-it' : 'next-marks-this';
   return [phrase(isJustNamed ? short : 'next-marks-it', values), phrase('entry-inherited', values)];
 }
@@ -64,8 +64,8 @@ export const outcomePhrases = {
     const { leader, count, pending, isUnaware, isGuaranteed } = outcome;
     return [
       takeoverTitle(outcome),
-      ...droppedPhrases(outcome),
       ...pendingPhrases(outcome),
+      ...droppedPhrases(outcome),
       ...disruptionPhrases(outcome),
       ...deposedPhrases(outcome),
       ...(count > 0 && isGuaranteed ? [phrase('winner-has-committed', { leader })] : []),

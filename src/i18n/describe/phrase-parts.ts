@@ -69,3 +69,7 @@ export const logComparisonPhrase = (logs: {
   readonly lastLogTerm: number;
   readonly ownLastLogTerm: number;
 }) => phrase(logs.lastLogTerm === logs.ownLastLogTerm ? 'longer-log' : 'later-log', logs);
+
+/** `entry 4`, or `entry 4 from term 2`. */
+export const entryByIndexPhrase = (index: number, term?: number) =>
+  term === undefined ? entryRangePhrase(index, index) : phrase('index-from-term', { index, term });

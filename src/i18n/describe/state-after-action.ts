@@ -1,16 +1,19 @@
-import { subjectOf, type ClosedEpisode } from '../../teaching/episodes/episode.js';
-import { findAcceptance, type LatestAction } from '../../teaching/episodes/latest-action.js';
+import type { ClosedEpisode } from '../../teaching/episodes/episode.js';
+import type { LatestAction } from '../../teaching/episodes/latest-action.js';
 import { phrase } from '../phrases.js';
 
 /** The state in a few words, to follow an action in the title, and then any reason of its own. None if it needs a whole line. */
 export function shortStatePhrases(episode: ClosedEpisode, { fact, repeats }: LatestAction) {
-  const subject = subjectOf(episode);
+  const subject = episode.phase === 'decided' ? episode.outcome : episode.situation;
   switch (subject.kind) {
     case 'no-majority':
       return [phrase('too-few-run')];
     case 'still-leads':
     case 'committing':
-      return fact.kind === 'client-asked' ? [] : [phrase('still-leads', subject)];
+      // The reasons why a leader carries on are about faults.
+      return fact.kind === 'client-asked' || fact.kind === 'timed-out-by-hand'
+        ? []
+        : [phrase('still-leads', subject)];
     case 'blocked':
       return [phrase('is-stuck', { ...subject, count: repeats.length })];
     case 'lost-election':
@@ -35,9 +38,8 @@ export function shortStatePhrases(episode: ClosedEpisode, { fact, repeats }: Lat
 export function untakenRequestPhrase(action: LatestAction) {
   const { fact: request, since, repeats } = action;
   const count = repeats.length;
-  if (request.kind === 'command-refused' && request.command !== undefined)
-    return phrase('no-leader-took', { count });
-  if (request.kind !== 'client-asked' || findAcceptance(action) !== null) return null;
+  if (action.refusedRequest !== undefined) return phrase('no-leader-took', { count });
+  if (request.kind !== 'client-asked' || action.request?.takenBy !== null) return null;
   const { node, call } = request;
   const last = since.findLast(({ fact }) => 'call' in fact && fact.call === call)?.fact;
   if (last?.kind === 'client-answered') return phrase('request-failed', { call });

@@ -26,8 +26,8 @@ export type ClosedEpisode =
 export interface EpisodeReport {
   readonly episode: Episode;
   readonly action: LatestAction | null;
-  /** The latest one that the episode does not state itself. */
-  readonly sideEffect: SideEffect | null;
+  /** The latest one that the episode does not state itself, after the commit that caused it, if any. */
+  readonly sideEffects: readonly SideEffect[];
 }
 
 /**
@@ -43,11 +43,11 @@ export function reportEpisode(moment: Moment, beforeBeat: World | null = null): 
   const action = findLatestAction(earlier === null ? moment : before);
   // Random faults follow each other too quickly for each to start with an empty second line.
   const since = action === null || action.isAutomatic ? 0 : (action.repeats[0] ?? action).at;
-  const effect = findUnstatedEffect(before, episode, since);
   // The only effect in the present tense must not outlast its leader.
-  const hasEnded =
-    effect?.kind === 'searching' && !findServer(moment.world, effect.node)?.node.leadership;
-  return { episode, action, sideEffect: hasEnded ? null : effect };
+  const sideEffects = findUnstatedEffects(before, episode, since).filter(
+    ({ kind, node }) => kind !== 'searching' || findServer(moment.world, node)?.node.leadership,
+  );
+  return { episode, action, sideEffects };
 }
 
 /** A repair goes on for a while, and would hide these earlier effects before they have been read. */
@@ -57,17 +57,23 @@ const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][
 };
 
 /** A win or commit in the title ends the search, because earlier effects are no longer news. */
-function findUnstatedEffect(moment: Moment, episode: Episode, since: number): SideEffect | null {
-  // The reason for a lost election matters more than a repair.
-  const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
+function findUnstatedEffects(
+  moment: Moment,
+  episode: Episode,
+  since: number,
+): readonly SideEffect[] {
   let found: SideEffect | null = null;
   for (const effect of findSideEffects(moment, since)) {
-    if (statesEffect(episode, effect)) {
-      if (effect.kind !== 'caught-up') break;
-    } else if (found === null || YIELDS_TO[found.kind]?.includes(effect.kind)) found = effect;
+    const isStated = statesEffect(episode, effect);
+    if (isStated && effect.kind === 'caught-up') continue;
+    if (isStated) break;
+    if (found?.kind === 'older-writes' && effect.kind === 'committed') return [effect, found];
     if (found !== null && !(found.kind in YIELDS_TO)) break;
+    if (found === null || YIELDS_TO[found.kind]?.includes(effect.kind)) found = effect;
   }
-  return isLost && found !== null && found.kind in YIELDS_TO ? null : found;
+  // The reason for a lost election matters more than a repair.
+  const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
+  return found === null || (isLost && found.kind in YIELDS_TO) ? [] : [found];
 }
 
 function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {

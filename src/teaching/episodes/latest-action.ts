@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
-import { isReplicating } from './leader-log.js';
+import { isReplicating, keyReadBy } from './leader-log.js';
 import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 
 /** The last thing that was done to the cluster, or a timeout that has opened another episode since. */
@@ -15,6 +15,12 @@ export interface LatestAction extends TimedFact {
   readonly since: readonly TimedFact[];
   /** The leader that it crashed, froze or cut off, if that is all it did. */
   readonly leader: NodeId | null;
+  /** Null unless it is a client's request. `key` is null for a write, and `takenBy` until a leader has it. */
+  readonly request: {
+    readonly command: string;
+    readonly key: string | null;
+    readonly takenBy: NodeId | null;
+  } | null;
   /** A win, a commit or a read has ended its episode. */
   readonly isSettled: boolean;
 }
@@ -34,6 +40,7 @@ export function findLatestAction(moment: Moment): LatestAction | null {
     ...action,
     repeats,
     since,
+    request: requestOf(action, since),
     leader: repeats.length === 1 ? leaderHitBy(moment, action.fact) : null,
     isSettled: since.some((timed) => endsEpisode(moment, timed)),
   };
@@ -64,11 +71,14 @@ function findUnexpectedTimeout(
   const roundMs = electionTimeout[1] + latency[1];
   let timeout: TimedFact | null = null;
   let roundEndsAt = (action?.at ?? 0) + roundMs;
+  let term = Infinity;
   for (const timed of later) {
     const { fact, at } = timed;
     if (isRefusedVote(fact) || factTrait(fact, 'episode') === 'result') roundEndsAt = at;
-    else if (at >= roundEndsAt && isAttemptToLead(world, fact))
+    else if (isAttemptToLead(world, fact) && (at >= roundEndsAt || fact.term > term))
       [timeout, roundEndsAt] = [timed, at + roundMs];
+    if (fact.kind === 'election-started' && timed.event === (timeout ?? action)?.event)
+      ({ term } = fact);
   }
   return timeout;
 }
@@ -89,12 +99,12 @@ function endsEpisode(moment: Moment, { fact, event }: TimedFact): boolean {
 }
 
 /** Equal for actions that one sentence can name together. */
-const repeatKeyOf = ({ fact, isAutomatic }: TimedFact): string =>
+const repeatKeyOf = ({ fact, isAutomatic, refusedRequest }: TimedFact): string =>
   [
     fact.kind,
     isAutomatic,
     'by' in fact && fact.by,
-    'command' in fact,
+    refusedRequest === undefined,
     fact.kind === 'client-asked' && fact.node,
   ].join();
 
@@ -124,11 +134,18 @@ function leaderHitBy({ world, timeline }: Moment, fact: Fact): NodeId | null {
   return before?.role === 'leader' && before.term >= (leader?.currentTerm ?? 0) ? fact.node : null;
 }
 
-/** The fact in which a server took a client's request, or null. */
-export const findAcceptance = ({ fact: request, since }: LatestAction): Fact | null =>
-  since.find(
-    ({ fact }) =>
-      request.kind === 'client-asked' &&
-      (fact.kind === 'entry-stored' || fact.kind === 'read-taken' || fact.kind === 'read-waits') &&
-      fact.command === request.command,
-  )?.fact ?? null;
+function requestOf(
+  { fact, refusedRequest }: TimedFact,
+  since: readonly TimedFact[],
+): LatestAction['request'] {
+  const command = fact.kind === 'client-asked' ? fact.command : refusedRequest;
+  if (command === undefined) return null;
+  const taken = since
+    .map((timed) => timed.fact)
+    .filter(
+      (one) =>
+        one.kind === 'entry-stored' || one.kind === 'read-taken' || one.kind === 'read-waits',
+    )
+    .find((one) => one.command === command);
+  return { command, key: keyReadBy(command), takenBy: taken?.node ?? null };
+}

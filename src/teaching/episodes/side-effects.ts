@@ -1,5 +1,4 @@
 import { factTrait } from '../../core/history/fact-traits.js';
-import { canReconnect } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
@@ -9,7 +8,7 @@ import { areCommitsSafe, isEntryCommitted } from '../explain/entry-status.js';
 import { nodesConnectedTo } from '../explain/reachable-nodes.js';
 import { findLackedWrites, type IndexedEntry } from './lacked-writes.js';
 import { hasWholeLog, isClientEntry } from './leader-log.js';
-import { findLastFact, recentFacts } from './recent-facts.js';
+import { recentFacts } from './recent-facts.js';
 
 /** Something that has followed the latest action, and that still holds. */
 export type SideEffect = { readonly node: NodeId } & (
@@ -55,7 +54,7 @@ export function* findSideEffects(moment: Moment, since: number): Generator<SideE
 function sideEffectsOf(moment: Moment, timed: TimedFact, node: RaftNode): readonly SideEffect[] {
   const { fact } = timed;
   if (node.leadership !== null) return effectsAtLeader(moment, timed, node);
-  if (factTrait(fact, 'story') === 'step-down')
+  if (factTrait(fact, 'story') === 'step-down' && node.candidacy === null)
     return [{ kind: 'stepped-down', node: node.id, sawHigherTerm: fact.kind === 'term-adopted' }];
   if (fact.kind === 'entries-deleted') return deletionOf(moment, fact);
   return hasCaughtUp(moment, timed, node) ? [{ kind: 'caught-up', node: node.id }] : [];
@@ -155,20 +154,16 @@ function isSearching(moment: Moment, leader: RaftNode, id: NodeId, event: number
 }
 
 /** True if a follower stores entries that it had missed, and lacks no more. A deletion in that event matters more. */
-function hasCaughtUp(moment: Moment, { fact, event }: TimedFact, { id, log }: RaftNode): boolean {
+function hasCaughtUp(moment: Moment, { fact, event, at }: TimedFact, { log }: RaftNode): boolean {
   const leader = findLeader(moment.world)?.node;
   if (!storesEntries(fact) || leader === undefined || moment.world.stream !== null) return false;
   if (!hasWholeLog(log, leader)) return false;
-  if (fact.kind !== 'append-accepted') return true;
-  const isDeletion = (one: Fact): boolean => one.kind === 'entries-deleted' && one.node === id;
-  const isInTime = (one: Fact): boolean => one.kind === 'entry-stored' && one.index === fact.from;
-  const isLate = (one: Fact): boolean =>
-    canReconnect(one, id) ||
-    one.kind === 'became-leader' ||
-    (one.kind === 'append-refused' && one.node === id);
-  const earlier = findLastFact(
-    moment,
-    (one, timed) => timed.event <= event && (isDeletion(one) || isInTime(one) || isLate(one)),
-  );
-  return earlier !== null && isLate(earlier.fact);
+  // An entry can wait for the reply to the previous one, and still be on time.
+  const onTimeFrom = at - 3 * moment.world.settings.latency[1];
+  for (const { fact: other, ...when } of recentFacts(moment)) {
+    if (when.at < onTimeFrom || fact.kind !== 'append-accepted') break;
+    if (other.kind === 'entry-stored' && other.index === fact.from) return false;
+    if (other.kind === 'entries-deleted' && when.event === event) return false;
+  }
+  return true;
 }

@@ -151,16 +151,15 @@ it('A scenario’s clip reaches each stop when the page does, and lingers at its
   expect((clip.length - played.length) * FRAME_MS).toBeGreaterThan(5000);
 });
 
+const showsHalfDone = ({ moment: { world } }: AppState): boolean =>
+  world.agenda.some(
+    ({ at, command }) =>
+      at === world.time && world.event.kind === 'command' && command.do === world.event.command.do,
+  );
+
 it.each([true, false])(
   'Scripted commands of one kind and time appear together, with skipping %s',
   (skipQuiet) => {
-    const showsHalfDone = ({ moment: { world } }: AppState): boolean =>
-      world.agenda.some(
-        ({ at, command }) =>
-          at === world.time &&
-          world.event.kind === 'command' &&
-          command.do === world.event.command.do,
-      );
     // One frame can end exactly on the first command.
     const faulty = SCENARIO_NAMES.filter((name) =>
       playStretches(open(name, { skipQuiet })).some(

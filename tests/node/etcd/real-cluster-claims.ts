@@ -2,14 +2,16 @@ import { isDeepStrictEqual } from 'node:util';
 import { binarySearch } from '../../../src/core/util/binary-search.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import { linkName, findServer, type World } from '../../../src/core/simulation/world.js';
-import type { SituationPhrase } from '../../../src/i18n/format-headlines.js';
+import type { ActionPhrase, SituationPhrase } from '../../../src/i18n/format-headlines.js';
 import { endedCalls } from '../../truth/client-calls.js';
 import { claimSentence as line, type Claim } from '../../truth/claims.js';
 import { timerRan } from '../../truth/events/elections.js';
+import { isShortFormOf } from '../../truth/events/replication.js';
 import { configurationIn, isLogBehind, isQuorum, termIn } from '../../truth/paper-rules.js';
 import { claim, createPhraseClaimer } from '../../truth/phrase-claims.js';
 import type { Scene } from '../../truth/scene.js';
 
+const actionClaim = createPhraseClaimer<ActionPhrase>();
 const situationClaim = createPhraseClaimer<SituationPhrase>();
 
 const unreachableIn = ({ servers }: World) =>
@@ -114,7 +116,48 @@ export function realClusterClaims(
     return isNew && sendsToAll('/request_vote')(scene);
   };
 
+  /** Nothing is a command here, so an action shows only in the servers' states. */
+  const wasEver = (
+    { now }: Scene,
+    id: string,
+    holds: (server: World['servers'][number]) => unknown,
+  ) =>
+    worlds.some(
+      ({ time, servers }) =>
+        time <= now && servers.some((server) => server.id === id && holds(server)),
+    );
+  const requestsUpTo = ({ after }: Scene) =>
+    worlds
+      .filter(({ events }) => events <= after.events)
+      .flatMap(({ event }) => event.facts.filter((fact) => fact.kind === 'client-asked'));
+
   return [
+    actionClaim('run-killed', ({ processIs }, { nodes }) =>
+      nodes.every((id) => processIs(id).status === 'down'),
+    ),
+    actionClaim(
+      'run-killed-leader',
+      (scene, { nodes: [id = ''] }) =>
+        scene.processIs(id).status === 'down' && wasEver(scene, id, ({ node }) => node.leadership),
+    ),
+    actionClaim('run-restarted', (scene, { nodes }) =>
+      nodes.every(
+        (id) =>
+          scene.processIs(id).status === 'up' &&
+          wasEver(scene, id, ({ status }) => status === 'down'),
+      ),
+    ),
+    actionClaim('servers-timed-out', (scene, { nodes }) =>
+      nodes.every((id) => wasEver(scene, id, ({ node }) => node.candidacy)),
+    ),
+    actionClaim('client-wrote', (scene, { command }) =>
+      isShortFormOf(requestsUpTo(scene).at(-1)?.command ?? '', command),
+    ),
+    actionClaim(
+      'client-read',
+      (scene, { key }) => requestsUpTo(scene).at(-1)?.command === `GET ${key}`,
+    ),
+    actionClaim('requests-came', (scene, { count }) => requestsUpTo(scene).length >= count),
     claim(
       'starts-election',
       (scene, { node, term }) => startsElection(scene) && scene.is(node).currentTerm === term,

@@ -80,7 +80,7 @@ const ofSeveral =
   (check: EntryCheck): Check =>
   (sentence) => {
     const [, count] =
-      [...sentence.context.matchAll(/ (\d+) (?:older )?(?:entries|writes)/g)].at(-1) ?? [];
+      [...sentence.context.matchAll(/ (\d+) (?:older |other )?entries/g)].at(-1) ?? [];
     return sentence.entries.filter((entry) => check(sentence, entry)).length >= Number(count);
   };
 
@@ -226,6 +226,7 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'next-commits-it': ofEntry(nextWriteApplies),
   'next-marks-it': ofEntry(nextWriteApplies),
   'write-pending': staysUnmarked,
+  'write-unsure': staysUnmarked,
   withheld: staysUnmarked,
   'not-committed-yet': staysUnmarked,
   'does-not-commit': staysUnmarked,

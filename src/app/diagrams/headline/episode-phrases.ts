@@ -1,21 +1,24 @@
-import { factTrait } from '../core/history/fact-traits.js';
+import { factTrait } from '../../../core/history/fact-traits.js';
 import {
   subjectOf,
   type ClosedEpisode,
   type Episode,
   type EpisodeReport,
-} from '../teaching/episodes/episode.js';
-import { isRefusedVote, type LatestAction } from '../teaching/episodes/latest-action.js';
-import { actionPhrase } from './describe/actions.js';
-import { openingPhrases } from './describe/openings.js';
-import { sideEffectPhrases } from './describe/side-effects.js';
-import { shortStatePhrases, untakenRequestPhrase } from './describe/state-after-action.js';
+} from '../../../teaching/episodes/episode.js';
+import { isRefusedVote, type LatestAction } from '../../../teaching/episodes/latest-action.js';
+import { actionPhrase } from '../../../i18n/describe/actions.js';
+import { openingPhrases } from '../../../i18n/describe/openings.js';
+import { sideEffectPhrases } from '../../../i18n/describe/side-effects.js';
+import {
+  shortStatePhrases,
+  untakenRequestPhrase,
+} from '../../../i18n/describe/state-after-action.js';
 import {
   factHeadlinePhrases,
   outcomeHeadlinePhrases,
   situationHeadlinePhrases,
-} from './format-headlines.js';
-import type { Phrase } from './phrases.js';
+} from '../../../i18n/format-headlines.js';
+import type { Phrase } from '../../../i18n/phrases.js';
 
 export interface HeadlinePhrases {
   readonly title: readonly Phrase[];
@@ -36,7 +39,7 @@ export function closedEpisodePhrases(episode: ClosedEpisode): HeadlinePhrases {
  * gives the latest side effect, or else one reason. At a high speed there is no time for questions or random faults.
  */
 export function episodePhrases(
-  { episode, action, sideEffect }: EpisodeReport,
+  { episode, action, sideEffects }: EpisodeReport,
   isFast: boolean,
 ): HeadlinePhrases {
   const isRandom = hasRandomFaults(episode);
@@ -47,14 +50,14 @@ export function episodePhrases(
       ? phrasesAfterAction(action, episode, isFast)
       : statePhrases(episode);
   const reason = why.slice(0, 1);
-  if (sideEffect === null) return { title, why: reason };
+  if (sideEffects.length === 0) return { title, why: reason };
   // Most lost elections also depose the leader, which must not hide why the server lost.
   const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
   return {
     title,
     why: [
-      ...(isLost && sideEffect.kind === 'stepped-down' ? reason : []),
-      ...sideEffectPhrases(sideEffect),
+      ...(isLost && sideEffects[0]?.kind === 'stepped-down' ? reason : []),
+      ...sideEffects.flatMap<Phrase>(sideEffectPhrases),
     ],
   };
 }

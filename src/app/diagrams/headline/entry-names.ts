@@ -1,11 +1,7 @@
-import { commandOfBareTerm } from '../../core/history/bare-term.js';
-import { formatPhrase, phrase, type Phrase, type PhraseTemplates } from '../phrases.js';
-import { commandInSentence } from '../short-command-formats.js';
-
-export const entryByIndexPhrase = (index: number, term?: number) =>
-  term === undefined
-    ? phrase('one-index', { first: index, last: index })
-    : phrase('index-from-term', { index, term });
+import { commandOfBareTerm } from '../../../core/history/bare-term.js';
+import { entryByIndexPhrase } from '../../../i18n/describe/phrase-parts.js';
+import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/phrases.js';
+import { commandInSentence } from '../../../i18n/short-command-formats.js';
 
 /**
  * Returns the phrase with its entry named as its cell shows it: by its index where the cell has no command. A phrase
