@@ -53,7 +53,7 @@ export function reportEpisode(moment: Moment, beforeBeat: World | null = null): 
 /** A repair goes on for a while, and would hide these earlier effects before they have been read. */
 const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][]>> = {
   searching: ['deleted', 'caught-up', 'older-writes'],
-  'caught-up': ['older-writes'],
+  'caught-up': ['deleted', 'older-writes'],
 };
 
 /** A win or commit in the title ends the search, because earlier effects are no longer news. */
@@ -83,6 +83,7 @@ function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
     return kind === 'caught-up'
       ? subject.caughtUp.includes(node)
       : subject.caughtUp.length > 0 && (kind === 'won' || kind === 'committed');
+  if (subject.kind === 'lost-election' && kind === 'stepped-down') return subject.leader !== null;
   if (kind === 'won') return 'leader' in subject && subject.leader === node;
   return kind === 'committed' && ['committed', 'read', 'reconfigured'].includes(subject.kind);
 }

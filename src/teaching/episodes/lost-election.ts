@@ -44,7 +44,7 @@ export function findLostElection(moment: Moment): LostElection | null {
   const wins = facts.filter((fact) => fact.kind === 'became-leader');
   if (wins.some((win) => win.node === candidate || win.term > term)) return null;
   // Another server's election matters more than a failed pre-vote.
-  if (isPreVote && elections.length + wins.length > 0) return null;
+  if (isPreVote && (elections.length + wins.length > 0 || node.currentTerm >= term)) return null;
   const last = facts.find((fact) => fact.kind === 'committed' || isRefusedVote(fact));
   if (last?.kind === 'committed' && world.stream === null) return null;
   const latest = findLeader(world)?.node;
