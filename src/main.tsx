@@ -2,6 +2,7 @@ import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { loadLanguage } from './i18n/languages.js';
+import { SAVE_FAILED_EVENT } from './app/store/browser-storage.js';
 import { GREETING_RUN_ORIGIN, DEFAULT_RUN_ORIGIN } from './app/store/default-run.js';
 import { readPreferences, writePreferences } from './app/store/preferences.js';
 import { createRaftarium, type Raftarium } from './app/store/store.js';
@@ -63,6 +64,11 @@ async function startApp(): Promise<void> {
         writePreferences(state.preferences, before.preferences);
       if (state.presenting !== before.presenting) savePresenterMode(state.presenting);
     });
+    window.addEventListener(
+      SAVE_FAILED_EVENT,
+      () => raftarium.showProblems([{ kind: 'no-room' }]),
+      { once: true },
+    );
   }
 
   if (new URLSearchParams(window.location.search).has('parts')) raftarium.setEmbedding('parts');

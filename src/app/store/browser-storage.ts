@@ -17,6 +17,12 @@ export function readStored(area: StorageArea, key: string): unknown {
   }
 }
 
+/** The fields of a stored object; none if something else is stored. */
+export function readStoredFields(area: StorageArea, key: string): Record<string, unknown> {
+  const stored = readStored(area, key);
+  return typeof stored === 'object' ? { ...stored } : {};
+}
+
 /** Stores a value as JSON, or removes it if it is undefined. Returns false if storage is full or forbidden. */
 export function writeStored(area: StorageArea, key: string, value: unknown): boolean {
   try {

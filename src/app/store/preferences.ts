@@ -1,4 +1,5 @@
 import type { Language } from '../../i18n/languages.js';
+import { readStoredFields, writeStored } from './browser-storage.js';
 
 export type Theme = 'light' | 'dark';
 
@@ -23,7 +24,10 @@ const STORAGE_KEY = 'raftarium.preferences';
 export function readPreferences(): Preferences {
   const browserTheme = window.matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
   const browserLanguage = navigator.language.startsWith('zh') ? 'zh' : 'en';
-  const { theme, language, text, letterKeys, skipQuiet, everyEvent, newcomer } = readStored();
+  const { theme, language, text, letterKeys, skipQuiet, everyEvent, newcomer } = readStoredFields(
+    'local',
+    STORAGE_KEY,
+  );
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : browserTheme,
     language: language === 'en' || language === 'zh' ? language : browserLanguage,
@@ -35,24 +39,11 @@ export function readPreferences(): Preferences {
   };
 }
 
-function readStored(): Record<string, unknown> {
-  try {
-    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}');
-    return typeof stored === 'object' && stored !== null ? { ...stored } : {};
-  } catch {
-    return {};
-  }
-}
-
 /** Saves changed settings. If the browser forbids storage, they last as long as the tab. */
 export function writePreferences(current: Preferences, before: Preferences): void {
   const changedKeys = (Object.keys(current) as (keyof Preferences)[]).filter(
     (key) => current[key] !== before[key],
   );
   const changes = Object.fromEntries(changedKeys.map((key) => [key, current[key]]));
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify({ ...readStored(), ...changes }));
-  } catch {
-    // The settings still apply until the tab is closed.
-  }
+  writeStored('local', STORAGE_KEY, { ...readStoredFields('local', STORAGE_KEY), ...changes });
 }

@@ -73,7 +73,7 @@ export const enFileProblems = {
     }`,
   notKept: (files: string) => `The page was reloaded, so you need to open ${files} again.`,
   noRoom:
-    'This browser has no room left to keep this run, so a reload would lose it. To keep it, save it as a file under “Share”.',
+    'This browser cannot save your work, so a reload would lose it. To keep a run, save it as a file in Share.',
   outgrown:
     'This run has become too long to keep. A reload would lose it, and a saved file would be too long to open.',
   notFetched: (address: string) =>

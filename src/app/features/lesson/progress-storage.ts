@@ -5,6 +5,7 @@ import {
   type MultipleChoiceQuestion,
 } from '../../../teaching/scenarios/lesson-questions.js';
 import { coversLesson, lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
+import { readStoredFields, writeStored } from '../../store/browser-storage.js';
 import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
 import { countLessonSteps } from './step-lookup.js';
 
@@ -36,24 +37,17 @@ interface LegacyProgress extends Pick<StoredProgress, 'step' | 'began'> {
 
 type ProgressByLesson = Readonly<Record<string, StoredProgress | LegacyProgress>>;
 
-/** The only copy if the browser forbids storage. It lasts as long as the tab. */
-let cache: ProgressByLesson | null = null;
-
-let didLastSaveSucceed = true;
+/** The progress that the browser has refused to save. It lasts as long as the page. */
+let unsaved: ProgressByLesson = {};
 
 /** False if the browser refused to save the latest progress, as in a sandboxed frame. */
-export const isProgressSaved = (): boolean => didLastSaveSucceed;
+export const isProgressSaved = (): boolean => Object.keys(unsaved).length === 0;
 
 function loadAllProgress(): ProgressByLesson {
-  if (cache !== null) return cache;
-  try {
-    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}');
-    const entries = typeof stored === 'object' && stored !== null ? Object.entries(stored) : [];
-    cache = Object.fromEntries(entries.filter(([, one]) => isValidProgress(one)));
-  } catch {
-    cache = {};
-  }
-  return cache;
+  const stored = Object.entries(readStoredFields('local', STORAGE_KEY)).flatMap(([key, one]) =>
+    isValidProgress(one) ? [[key, one] as const] : [],
+  );
+  return { ...Object.fromEntries(stored), ...unsaved };
 }
 
 function isValidProgress(value: unknown): value is StoredProgress | LegacyProgress {
@@ -169,12 +163,6 @@ export function resetLessonProgress(subject: RunSubject): void {
 }
 
 function saveProgress(subject: RunSubject, progress: StoredProgress): void {
-  cache = { ...loadAllProgress(), [storageKeyOf(subject)]: progress };
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(cache));
-    didLastSaveSucceed = true;
-  } catch {
-    // The copy in memory remains.
-    didLastSaveSucceed = false;
-  }
+  const changes = { ...unsaved, [storageKeyOf(subject)]: progress };
+  unsaved = writeStored('local', STORAGE_KEY, { ...loadAllProgress(), ...changes }) ? {} : changes;
 }

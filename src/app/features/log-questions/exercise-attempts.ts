@@ -1,6 +1,5 @@
 import {
   boundedStringValidator,
-  listValidator,
   nullableValidator,
   numberValidator,
   objectValidator,
@@ -18,6 +17,7 @@ import {
 } from '../../../teaching/log-questions/exercise-assignment.js';
 import { generateExercise } from '../../../teaching/log-questions/exercise-generator.js';
 import { TASK_KINDS } from '../../../teaching/log-questions/exercise-task.js';
+import { readStored, writeStored } from '../../store/browser-storage.js';
 
 const STORAGE_KEY = 'raftarium.exercises';
 
@@ -36,32 +36,26 @@ export interface ExerciseAttempt {
   readonly finished: number | null;
 }
 
-const validateAttempts = listValidator(
-  Infinity,
-  objectValidator<ExerciseAttempt>({
-    code: boundedStringValidator(MAX_NAME_LENGTH),
-    who: boundedStringValidator(MAX_NAME_LENGTH),
-    exercise: submittedExerciseValidator,
-    began: numberValidator,
-    finished: nullableValidator(numberValidator),
-  }),
-);
+const validateAttempt = objectValidator<ExerciseAttempt>({
+  code: boundedStringValidator(MAX_NAME_LENGTH),
+  who: boundedStringValidator(MAX_NAME_LENGTH),
+  exercise: submittedExerciseValidator,
+  began: numberValidator,
+  finished: nullableValidator(numberValidator),
+});
 
-/** The only copy if the browser refuses to save. */
-let unsavedAttempts: readonly ExerciseAttempt[] | null = null;
+/** The attempts that the browser has refused to save. They last as long as the page. */
+let unsavedAttempts: readonly ExerciseAttempt[] = [];
 
-export const areAttemptsSaved = (): boolean => unsavedAttempts === null;
+export const areAttemptsSaved = (): boolean => unsavedAttempts.length === 0;
 
-/** Reads the storage every time, because the student may have finished in another tab. */
 function loadAttempts(): readonly ExerciseAttempt[] {
-  if (unsavedAttempts !== null) return unsavedAttempts;
-  try {
-    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]');
-    const attempts = tryValidate((ctx) => validateAttempts(stored, '', ctx));
-    return attempts.ok ? attempts.value : [];
-  } catch {
-    return [];
-  }
+  const stored = readStored('local', STORAGE_KEY);
+  const valid = (Array.isArray(stored) ? stored : []).flatMap((one: unknown) => {
+    const attempt = tryValidate((ctx) => validateAttempt(one, '', ctx));
+    return attempt.ok ? [attempt.value] : [];
+  });
+  return unsavedAttempts.reduce(withAttempt, valid);
 }
 
 type AttemptKey = Pick<ExerciseAttempt, 'code' | 'who'>;
@@ -71,14 +65,17 @@ const isSameAttempt = (a: AttemptKey, b: AttemptKey): boolean =>
 
 const findAttempt = (key: AttemptKey) => loadAttempts().find((one) => isSameAttempt(one, key));
 
+const withAttempt = (
+  attempts: readonly ExerciseAttempt[],
+  attempt: ExerciseAttempt,
+): readonly ExerciseAttempt[] => [
+  ...attempts.filter((one) => !isSameAttempt(one, attempt)),
+  attempt,
+];
+
 function saveAttempt(attempt: ExerciseAttempt): ExerciseAttempt {
-  const attempts = [...loadAttempts().filter((one) => !isSameAttempt(one, attempt)), attempt];
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(attempts));
-    unsavedAttempts = null;
-  } catch {
-    unsavedAttempts = attempts;
-  }
+  const isSaved = writeStored('local', STORAGE_KEY, withAttempt(loadAttempts(), attempt));
+  unsavedAttempts = isSaved ? [] : withAttempt(unsavedAttempts, attempt);
   return attempt;
 }
 
