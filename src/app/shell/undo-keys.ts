@@ -4,6 +4,9 @@ import { shortcutKeyOf } from '../ui/shortcut-key.js';
 
 /** Handles Ctrl+Z and ⌘Z, which redo with Shift, and Ctrl+Y. Returns a function that removes them. */
 export function installUndoKeys(raftarium: Raftarium, page: Document = document): () => void {
+  // A field keeps the keys only for text that has been typed into it, and not sent yet.
+  let hasUnsentText = false;
+
   function onKeyDown(event: KeyboardEvent): void {
     const { key, code, ctrlKey, metaKey, altKey, shiftKey } = event;
     if (altKey || !(ctrlKey || metaKey)) return;
@@ -21,12 +24,18 @@ export function installUndoKeys(raftarium: Raftarium, page: Document = document)
       isRunPausedBySheet(state) ||
       state.comparison !== null ||
       page.querySelector('dialog[open]') !== null;
-    const isTyping = page.activeElement?.matches(':read-write') === true;
+    // A request that could not be sent stays in its field.
+    const field = hasUnsentText ? ':read-write' : ':read-write:not(:placeholder-shown)';
+    const isTyping = page.activeElement?.matches(field) === true;
     if (isRunCovered || isTyping) return;
     event.preventDefault();
     if (shiftKey || letter === 'y') raftarium.redo();
     else raftarium.undo();
   }
-  page.addEventListener('keydown', onKeyDown);
-  return () => page.removeEventListener('keydown', onKeyDown);
+  const listeners = new AbortController();
+  const options = { signal: listeners.signal };
+  page.addEventListener('keydown', onKeyDown, options);
+  page.addEventListener('input', () => (hasUnsentText = true), options);
+  page.addEventListener('submit', () => (hasUnsentText = false), options);
+  return () => listeners.abort();
 }
