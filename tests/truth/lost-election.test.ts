@@ -130,6 +130,22 @@ describe('The headline after the user has made a server time out', () => {
     expect(scenes.flatMap(({ moment }) => findLostElection(moment!) ?? [])).toEqual([]);
   });
 
+  it('does not call it lost when only half of the other voters refuse', () => {
+    const slowToS3 = { do: 'link', from: 'S2', to: 'S3', latency: [60, 60], loss: null } as const;
+    const onlyS1HasWrite = [
+      { do: 'partition', groups: [['S1']] },
+      write,
+      30,
+      { do: 'heal-all' },
+    ] as const;
+    const scenes = [...scenesOf(worldsOf(timeOutAfter([slowToS3, ...onlyS1HasWrite])))];
+    expect(scenes.flatMap(({ after }) => after.event.facts)).toContainEqual(
+      expect.objectContaining({ kind: 'vote-refused', node: 'S1' }),
+    );
+    expect(leads(scenes.at(-1)!, 'S2')).toBe(true);
+    expect(scenes.flatMap(({ moment }) => findLostElection(moment!) ?? [])).toEqual([]);
+  });
+
   it('is true in every event', () => {
     const since: Scene[] = [];
     const checker = new ClaimChecker(claimsAbout(since), enHeadlines);

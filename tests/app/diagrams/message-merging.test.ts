@@ -43,12 +43,28 @@ const countsOf = (messages: readonly StageMessage[]) =>
       [from.id, to.id, glyph.kind, exchange.phase, messageTerm(exchange)].join(),
   );
 
+const firstArrivals = (messages: readonly StageMessage[]) =>
+  rollup(
+    messages,
+    (onLane) => min(onLane, ({ arrivesAt }) => arrivesAt),
+    ({ from, to }) => from.id + to.id,
+  );
+
 describe('In random runs on slow networks', () => {
   it('the counts add up to the messages of each link, kind and term', () => {
     fc.assert(
       fc.property(arbitraryTraffic, (parameters) => {
         const { messages } = trafficOf(...parameters);
         expect(countsOf(mergeAlikeMessages(messages, null))).toEqual(countsOf(messages));
+      }),
+    );
+  });
+
+  it('a crowd is drawn as its first message to arrive', () => {
+    fc.assert(
+      fc.property(arbitraryTraffic, (parameters) => {
+        const { messages } = trafficOf(...parameters);
+        expect(firstArrivals(mergeAlikeMessages(messages, null))).toEqual(firstArrivals(messages));
       }),
     );
   });
