@@ -21,7 +21,6 @@ import type { StoryStop } from '../../teaching/story/story-items.js';
 import type { ClientReply } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
-import type { LeftSetup } from './left-setup.js';
 import type { LogSheet } from './log-sheet.js';
 import type { Preferences } from './preferences.js';
 import type { Playhead } from './playhead.js';
@@ -208,7 +207,6 @@ export type StackedMode =
 /** A sheet as the user left it for a demonstration. */
 export interface LeftSheet {
   readonly sheet: SheetName;
-  readonly leftSetup?: LeftSetup;
   readonly openQuestion?: QuestionName;
 }
 
@@ -297,10 +295,6 @@ export interface AppState extends RunState {
   readonly isAtStop: boolean;
   /** The capability whose comparison covers the run; null if there is none. */
   readonly comparison: CapabilityName | null;
-  /** The rules with which Break it opens after a counterexample; null for the run's own. */
-  readonly breakItDraft: LineEdits | null;
-  /** The draft with which Setup opens after a run of its plot; null for the run's own settings. */
-  readonly leftSetup: LeftSetup | null;
   /** The last content of the sheet "Ask about any logs"; null until it is first opened. */
   readonly logSheet: LogSheet | null;
   /** The assignment that the sheet of an exercise shows, as written in its link. */

@@ -24,8 +24,6 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     lastStop: null,
     isAtStop: false,
     comparison: null,
-    breakItDraft: null,
-    leftSetup: null,
     logSheet: null,
     exerciseCode: '',
     openQuestion: null,

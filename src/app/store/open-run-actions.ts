@@ -147,7 +147,7 @@ export function createOpenRunActions(controller: PlayheadController) {
       const entry = findMode(get().modeStack, 'counterexample');
       if (entry === undefined) return;
       uncover(entry.returnTo);
-      set({ sheet: 'break-it', breakItDraft: entry.edits });
+      set({ sheet: 'break-it' });
     },
 
     /** Closes a sheet for the run that was just opened over `returnTo`. Exit leads back to both. */

@@ -4,6 +4,7 @@ import { Run } from '../../core/history/run.js';
 import type { Origin } from '../../core/simulation/world.js';
 import { createCommandActions } from './command-actions.js';
 import { createBranchActions } from './branch-actions.js';
+import { createDrafts } from './drafts.js';
 import { createExitActions } from './exit-actions.js';
 import { createInitialState } from './initial-state.js';
 import { createLogSheetActions } from './log-sheet-actions.js';
@@ -49,6 +50,8 @@ export function createRaftarium(
   };
   return {
     store,
+
+    drafts: createDrafts(() => store.getState().embedding !== 'none'),
 
     /** The playhead at this instant. It is a new object whenever it has moved. */
     playhead: (): Playhead => controller.playhead,

@@ -130,12 +130,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
 
     /** Opens a sheet, or closes it if it is open already. Null closes any sheet. */
     toggleSheet(sheet: SheetName | null): void {
-      set({
-        sheet: get().sheet === sheet ? null : sheet,
-        isPanelExpanded: false,
-        breakItDraft: null,
-        leftSetup: null,
-      });
+      set({ sheet: get().sheet === sheet ? null : sheet, isPanelExpanded: false });
     },
 
     /** Opens the list of scenarios with the answer to a question, or with none. */

@@ -399,6 +399,7 @@ export const en = {
     range: formatDurationRange,
   },
 
+  draft: { discard: 'Discard draft, use this run', restore: 'Restore draft' },
   sheets: {
     'break-it': 'Break it',
     challenges: 'Challenges',

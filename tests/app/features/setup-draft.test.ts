@@ -6,8 +6,8 @@ import {
   settingsToApply,
   toleratedFailures,
   initialVotersOfDraft,
+  type SetupDraft,
 } from '../../../src/app/features/settings/setup-draft.js';
-import type { SetupDraft } from '../../../src/app/store/left-setup.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { createWorld, findLeader } from '../../../src/core/simulation/world.js';

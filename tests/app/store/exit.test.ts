@@ -83,7 +83,7 @@ describe('Exit', () => {
 describe('A counterexample', () => {
   const edits = { vote: 'true' };
 
-  it('is left for Break it, with its rules and the user’s own run', () => {
+  it('is left for Break it, with the user’s own run', () => {
     const raftarium = openFreePlay();
     const run = raftarium.run();
     for (const seed of [1, 2]) {
@@ -93,10 +93,9 @@ describe('A counterexample', () => {
     expect(modeOf(raftarium)).toBe('counterexample');
     raftarium.exit();
     expect(raftarium.run()).toBe(run);
-    expect(raftarium.store.getState()).toMatchObject({ sheet: 'break-it', breakItDraft: edits });
+    expect(raftarium.store.getState().sheet).toBe('break-it');
     raftarium.exit();
     expect(modeOf(raftarium)).toBeNull();
-    expect(raftarium.store.getState().breakItDraft).toBeNull();
   });
 
   it('is left by the page’s name without opening Break it', () => {

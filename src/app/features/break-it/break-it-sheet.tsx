@@ -9,6 +9,10 @@ import {
   type ModelCheckQuery,
 } from '../../../teaching/model-check/find-counterexample.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
+import { useDraft } from '../../ui/use-draft.js';
+import { SHOWN_RULES_DRAFT, TYPED_RULES_DRAFT } from '../bug-lab/rule-draft-keys.js';
 import { KnownBugList } from './known-bug-list.js';
 import { ruleDraftOf, lineEditsOfDraft, findKnownBug, type RuleDraft } from './rule-draft.js';
 import { RuleEditor } from './rule-editor.js';
@@ -23,11 +27,11 @@ export function BreakItSheet() {
   const { raftarium } = useApp();
   const controller = searchControllerFor(raftarium);
   const sheet = useRef<HTMLDivElement>(null);
-  const [draft, setDraft] = useState<RuleDraft>(
-    () => raftarium.store.getState().breakItDraft ?? ruleDraftOf(raftarium.playhead().moment),
-  );
+  const [rulesOfRun] = useState(() => ruleDraftOf(raftarium.playhead().moment));
+  const [draft = rulesOfRun, setDraft] = useDraft(SHOWN_RULES_DRAFT);
+  const [typed = {}, setTyped] = useDraft(TYPED_RULES_DRAFT);
   const [topic, setTopic] = useState(() => ruleTopicOfLines(Object.keys(draft)));
-  const [query, setQuery] = useState('');
+  const [query = '', setQuery] = useDraft(textDraftKey('rules.search'));
   const capabilities = useAppState((state) => state.moment.world.capabilities);
   const clusterSize = useAppState((state) => state.moment.world.servers.length);
   const edits = lineEditsOfDraft(draft);
@@ -49,23 +53,26 @@ export function BreakItSheet() {
   const find = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector);
   const reveal = (selector: string) => find(selector)?.scrollIntoView({ block: 'nearest' });
 
-  function change(changed: RuleDraft): void {
+  function change(changed: RuleDraft | undefined): void {
     controller.stop();
-    setDraft(changed);
+    setDraft(JSON.stringify(changed) === JSON.stringify(rulesOfRun) ? undefined : changed);
+  }
+
+  function show(rules: RuleDraft | undefined): void {
+    change(rules);
+    const lines = Object.keys(rules ?? rulesOfRun);
+    if (lines.length > 0) setTopic(ruleTopicOfLines(lines));
   }
 
   function pickBug(picked: BugName): void {
-    flushSync(() => {
-      change(BUG_EDITS[picked]);
-      setTopic(ruleTopicOfLines(Object.keys(BUG_EDITS[picked])));
-    });
+    flushSync(() => show(BUG_EDITS[picked]));
     reveal('.rule.edited');
     reveal('.rule-verdict h2');
   }
 
   function editFreely(): void {
     flushSync(() => {
-      if (bug !== null) change({});
+      if (bug !== null || Object.keys(draft).length === 0) show(typed);
       setQuery('');
     });
     find('.rule textarea')?.focus();
@@ -90,13 +97,24 @@ export function BreakItSheet() {
       <RuleEditor
         {...{ draft, topic, query }}
         isAnswered={search !== null || bug !== null}
-        onChange={change}
+        onChange={(changed) => {
+          change(changed);
+          setTyped(changed);
+        }}
         onTopic={(picked) => {
           setTopic(picked);
           setQuery('');
         }}
         onFindOut={findOut}
-      />
+      >
+        <DiscardDraftButton
+          draft={draft === rulesOfRun ? undefined : draft}
+          onChange={(rules) => {
+            show(rules);
+            if (JSON.stringify(draft) === JSON.stringify(typed)) setTyped(rules);
+          }}
+        />
+      </RuleEditor>
       <RuleEditVerdict {...{ question, bug, search }} />
     </div>
   );

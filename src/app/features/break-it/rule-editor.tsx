@@ -1,4 +1,4 @@
-import { useId } from 'react';
+import { useId, type ReactNode } from 'react';
 import { EDITABLE_LINES, type EditableLineName } from '../../../core/edits/editable-lines.js';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import { useCatalogWords } from '../../ui/app-context.js';
@@ -25,10 +25,20 @@ interface Props {
   readonly onChange: (draft: RuleDraft) => void;
   readonly onTopic: (topic: RuleTopic) => void;
   readonly onFindOut: () => void;
+  /** Stands beside the title. */
+  readonly children: ReactNode;
 }
 
 /** The rules of one topic as boxes. A search shows the matching rules of all topics instead. */
-export function RuleEditor({ draft, topic, query, onChange, onTopic, ...boxProps }: Props) {
+export function RuleEditor({
+  draft,
+  topic,
+  query,
+  onChange,
+  onTopic,
+  children,
+  ...boxProps
+}: Props) {
   const words = useBugLabWords();
   const capabilityNames = useCatalogWords(capabilityWords).names;
   const id = useId();
@@ -51,7 +61,10 @@ export function RuleEditor({ draft, topic, query, onChange, onTopic, ...boxProps
 
   return (
     <section className="rule-editor column" aria-labelledby={`${id}-title`}>
-      <h2 id={`${id}-title`}>{words.title}</h2>
+      <header className="row spread">
+        <h2 id={`${id}-title`}>{words.title}</h2>
+        {children}
+      </header>
       <p className="muted">{words.intro}</p>
       <TabList
         label={words.topicList}

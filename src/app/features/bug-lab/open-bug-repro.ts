@@ -2,9 +2,11 @@ import { runSetupOfRepro } from '../../../teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
 import type { Raftarium } from '../../store/store.js';
+import { SHOWN_RULES_DRAFT } from './rule-draft-keys.js';
 
 /** Opens the shortest run that shows a bug. */
 export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
+  raftarium.drafts.write(SHOWN_RULES_DRAFT, BUG_EDITS[bug]);
   raftarium.startNewRun(runSetupOfRepro(bug, BUG_REPROS[bug]), BUG_EDITS[bug]);
   playFromStart(raftarium);
 }

@@ -1,14 +1,23 @@
 import { ArrowRight, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
-import type { SetupDraft } from '../../store/left-setup.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useBlurOnLeave } from '../../ui/use-blur-on-leave.js';
+import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
+import { useDraft } from '../../ui/use-draft.js';
 import { describeSetupDraft } from './describe-setup-draft.js';
 import { NewLeaderTimes } from './new-leader-times.js';
 import { useClusterSetupWords } from './number-field.js';
 import { RaftVariantFields } from './raft-variant-fields.js';
 import { ServerCountAndVoterFields } from './server-count-and-voter-fields.js';
-import { setupDraftOf, runOriginOfDraft, settingsToApply } from './setup-draft.js';
+import {
+  isSameSetup,
+  SETUP_DRAFT,
+  setupDraftOf,
+  runOriginOfDraft,
+  settingsToApply,
+  type SetupDraft,
+} from './setup-draft.js';
 import { TimingFields } from './timing-fields.js';
 import './cluster-setup.css';
 
@@ -19,14 +28,22 @@ export function ClusterSetupForm() {
   const { raftarium } = useApp();
   const hasPreviousRun = useAppState(({ previousRun }) => previousRun !== null);
   const [before] = useState(() => setupDraftOf(raftarium.playhead().moment.world));
-  const left = useAppState(({ leftSetup }) => leftSetup);
-  const [draft, setDraft] = useState(left?.draft ?? before);
-  const onChange = (changes: Partial<SetupDraft>) => setDraft((old) => ({ ...old, ...changes }));
+  const [draft = before, setDraft] = useDraft(SETUP_DRAFT);
+  useBlurOnLeave();
+  function onChange(changes: Partial<SetupDraft>): void {
+    const changed = { ...draft, ...changes };
+    setDraft(isSameSetup(before, changed) ? undefined : changed);
+  }
   const settings = settingsToApply(before, draft);
   const closeAnd = (act: () => void) => () => {
     raftarium.toggleSheet(null);
     act();
   };
+  const confirmWith = (act: () => void) =>
+    closeAnd(() => {
+      act();
+      setDraft(undefined);
+    });
   return (
     <div className="setup">
       <header className="row spread">
@@ -35,6 +52,7 @@ export function ClusterSetupForm() {
           <p className="muted">{settings === null ? words.draftNote : words.applyNote}</p>
         </div>
         <div className="row">
+          <DiscardDraftButton draft={draft === before ? undefined : draft} onChange={setDraft} />
           {hasPreviousRun && settings === null && (
             <button type="button" onClick={closeAnd(() => raftarium.returnToPreviousRun())}>
               <Undo2 size="1.1em" aria-hidden="true" /> {words.previous}
@@ -44,7 +62,7 @@ export function ClusterSetupForm() {
             <button
               type="button"
               className="primary"
-              onClick={closeAnd(() => raftarium.dispatch({ do: 'configure', settings }))}
+              onClick={confirmWith(() => raftarium.dispatch({ do: 'configure', settings }))}
             >
               {words.apply}
             </button>
@@ -52,7 +70,7 @@ export function ClusterSetupForm() {
           <button
             type="button"
             className={settings === null ? 'primary' : undefined}
-            onClick={closeAnd(() => raftarium.startNewRun(runOriginOfDraft(draft)))}
+            onClick={confirmWith(() => raftarium.startNewRun(runOriginOfDraft(draft)))}
           >
             {words.start} <ArrowRight size="1.1em" aria-hidden="true" />
           </button>

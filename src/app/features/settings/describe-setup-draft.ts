@@ -1,9 +1,8 @@
 import { withRequiredCapabilities } from '../../../core/raft/capabilities.js';
 import type { CapabilityWords } from '../../../i18n/en/capabilities.js';
 import type { ClusterSetupWords } from '../../../i18n/en/cluster-setup.js';
-import type { SetupDraft } from '../../store/left-setup.js';
 import { raftVariantOf } from '../capabilities/raft-variants.js';
-import { toleratedFailures, initialVotersOfDraft } from './setup-draft.js';
+import { toleratedFailures, initialVotersOfDraft, type SetupDraft } from './setup-draft.js';
 
 /** The headline of Setup: the cluster that the draft would start, and the failures that it survives. */
 export function describeSetupDraft(

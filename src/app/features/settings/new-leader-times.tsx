@@ -1,9 +1,8 @@
 import { useId } from 'react';
-import type { SetupDraft } from '../../store/left-setup.js';
 import { useApp } from '../../ui/app-context.js';
 import { describeTrials, fastestFirst } from './describe-trials.js';
 import { useClusterSetupWords } from './number-field.js';
-import { toleratedFailures } from './setup-draft.js';
+import { toleratedFailures, type SetupDraft } from './setup-draft.js';
 import { TrialPlot } from './trial-plot.js';
 import { useCrashTrials } from './use-crash-trials.js';
 import { watchTrial } from './watch-trial.js';
@@ -46,7 +45,7 @@ function Trials({ draft }: Props) {
           settings={latest.draft.settings}
           isStale={!isCurrent}
           summaryId={summaryId}
-          onWatch={(trial, watched) => void watchTrial(raftarium, trial, { draft, watched })}
+          onWatch={(trial, watched) => void watchTrial(raftarium, trial, watched)}
         />
       )}
     </>

@@ -1,13 +1,54 @@
+import {
+  boundedStringValidator,
+  enumValidator,
+  integerRangeValidator,
+  listValidator,
+  objectValidator,
+} from '../../../core/history/json-validators.js';
+import { capabilitiesValidator, settingsValidator } from '../../../core/history/run-validators.js';
 import { withCapabilities, type CapabilityName } from '../../../core/raft/capabilities.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import {
   DEFAULT_ENTRIES_PER_SNAPSHOT,
+  DEFAULT_SETTINGS,
+  RULE_PRESETS,
+  SETTING_LIMITS,
+  type RulePresetName,
   type SimulationSettings,
 } from '../../../core/simulation/settings.js';
 import type { Origin, World } from '../../../core/simulation/world.js';
-import type { SetupDraft } from '../../store/left-setup.js';
+import type { DraftKey } from '../../store/drafts.js';
+
+/** The choices in Setup. They have no effect until they are confirmed. */
+export interface SetupDraft {
+  readonly nodes: number;
+  readonly preset: RulePresetName;
+  readonly capabilities: readonly CapabilityName[];
+  /** Servers that start outside the cluster, and wait to be added. */
+  readonly outsiders: readonly NodeId[];
+  readonly seed: number;
+  readonly settings: SimulationSettings;
+}
+
+export const SETUP_DRAFT: DraftKey<SetupDraft> = {
+  name: 'setup',
+  validate: objectValidator<SetupDraft>({
+    nodes: integerRangeValidator(...SETTING_LIMITS.nodes),
+    preset: enumValidator(Object.keys(RULE_PRESETS) as RulePresetName[], 'preset'),
+    capabilities: capabilitiesValidator,
+    outsiders: listValidator(SETTING_LIMITS.nodes[1], boundedStringValidator(2)),
+    seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+    settings: (...stored) => ({ ...DEFAULT_SETTINGS, ...settingsValidator(...stored) }),
+  }),
+};
+
+/** The position of the dot, from 0, whose run the user left Setup to watch. */
+export const WATCHED_TRIAL_DRAFT: DraftKey<number> = {
+  name: 'setup.watched',
+  validate: integerRangeValidator(0, Number.MAX_SAFE_INTEGER),
+};
 
 export interface SetupDraftProps {
   readonly draft: SetupDraft;
@@ -59,6 +100,9 @@ const clusterOf = (one: SetupDraft) =>
   [one.seed, one.nodes, one.preset, one.capabilities.toSorted(), initialVotersOfDraft(one)].join(
     ';',
   );
+
+export const isSameSetup = (one: SetupDraft, other: SetupDraft): boolean =>
+  clusterOf(one) === clusterOf(other) && settingsToApply(one, other) === null;
 
 /** The changed settings if the running cluster can take them; null if there are none, or if it needs a restart. */
 export function settingsToApply(

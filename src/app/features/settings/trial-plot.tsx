@@ -3,10 +3,11 @@ import { useEffect, useState, type KeyboardEvent, type PointerEvent } from 'reac
 import type { SimulationSettings } from '../../../core/simulation/settings.js';
 import { formatMs } from '../../../i18n/format-ms.js';
 import type { CrashTrial } from '../../../teaching/timeouts/crash-trials.js';
-import { useAppState } from '../../ui/app-context.js';
+import { useApp } from '../../ui/app-context.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { useClusterSetupWords } from './number-field.js';
 import { placeDots } from './place-dots.js';
+import { WATCHED_TRIAL_DRAFT } from './setup-draft.js';
 
 const STEP_BY_KEY: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
@@ -36,13 +37,15 @@ interface TrialPlotProps {
 export function TrialPlot({ trials, settings, isStale, summaryId, onWatch }: TrialPlotProps) {
   const words = useClusterSetupWords().newLeader;
   const [plot, size] = useElementSize<HTMLDivElement>();
-  const watched = useAppState(({ leftSetup }) => leftSetup?.watched);
+  const { drafts } = useApp().raftarium;
+  const [watched] = useState(() => drafts.read(WATCHED_TRIAL_DRAFT));
   const [wanted, setWanted] = useState(watched ?? 0);
   useEffect(() => {
+    drafts.write(WATCHED_TRIAL_DRAFT, undefined);
     // After a run, the keyboard continues at its dot, unless the user has moved on.
     if (watched !== undefined && plot.current?.closest('.sheet')?.matches(':focus') === true)
       plot.current.focus();
-  }, [plot, watched]);
+  }, [drafts, plot, watched]);
 
   const { dots, radius, scale, axisY, axisRight, longerX } = placeDots(trials, settings, size);
   const clamp = (position: number) => Math.max(0, Math.min(dots.length - 1, position));

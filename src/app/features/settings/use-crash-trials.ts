@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { Origin } from '../../../core/simulation/world.js';
 import { runCrashTrials, type Trial } from '../../../teaching/timeouts/crash-trials.js';
-import type { SetupDraft } from '../../store/left-setup.js';
 import { runInTimeSlices } from '../../store/time-slicing.js';
-import { runOriginOfDraft } from './setup-draft.js';
+import { runOriginOfDraft, type SetupDraft } from './setup-draft.js';
 
 interface DraftTrials {
   readonly draft: SetupDraft;

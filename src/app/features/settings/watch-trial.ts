@@ -4,10 +4,10 @@ import { inAllLanguages } from '../../../i18n/catalogs/in-all-languages.js';
 import type { ClusterSetupWords } from '../../../i18n/en/cluster-setup.js';
 import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
 import type { CrashTrial } from '../../../teaching/timeouts/crash-trials.js';
-import type { LeftSetup } from '../../store/left-setup.js';
 import { DEFAULT_PLAYBACK_SPEED, PLAYBACK_SPEEDS } from '../../store/playback-speeds.js';
 import { openRunDocumentWithProgress } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
+import { WATCHED_TRIAL_DRAFT } from './setup-draft.js';
 
 /** In simulated ms. */
 const TIME_BEFORE_CRASH = 30;
@@ -18,7 +18,7 @@ const MAX_WATCHING_TIME = 60_000;
 export async function watchTrial(
   raftarium: Raftarium,
   trial: CrashTrial,
-  leftSetup: LeftSetup,
+  position: number,
 ): Promise<void> {
   const { liveSource } = raftarium.store.getState();
   if (liveSource !== null) return liveSource.showUnsupportedNotice();
@@ -27,7 +27,8 @@ export async function watchTrial(
   if (problems === null) return;
   raftarium.showProblems(problems);
   if (problems.length > 0) return;
-  raftarium.showDemonstration(covered, { sheet: 'setup', leftSetup });
+  raftarium.showDemonstration(covered, { sheet: 'setup' });
+  raftarium.drafts.write(WATCHED_TRIAL_DRAFT, position);
   raftarium.selectTab('story');
   raftarium.play();
 }

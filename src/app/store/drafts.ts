@@ -1,0 +1,60 @@
+import {
+  boundedStringValidator,
+  tryValidate,
+  type Validator,
+} from '../../core/history/json-validators.js';
+import { readStored, writeStored } from './browser-storage.js';
+
+/** Identifies the input of one field or form. Its value must be JSON. */
+export interface DraftKey<Value> {
+  readonly name: string;
+  /** Checks a stored value. One that fails counts as missing. */
+  readonly validate: Validator<Value>;
+}
+
+export const textDraftKey = (name: string, maxLength = Infinity): DraftKey<string> => ({
+  name,
+  validate: boundedStringValidator(maxLength),
+});
+
+/** What the user has entered into sheets and forms. */
+export interface Drafts {
+  /** The draft, which keeps its identity until the next write; undefined if there is none. */
+  readonly read: <Value>(key: DraftKey<Value>) => Value | undefined;
+  /** Undefined discards the draft. */
+  readonly write: <Value>(key: DraftKey<Value>, value: NoInfer<Value> | undefined) => void;
+  readonly subscribe: (listener: () => void) => () => void;
+}
+
+const STORAGE_PREFIX = 'raftarium.draft.';
+
+/**
+ * Drafts are in session storage, so each tab has its own, and students' names and results end with the tab. Frames
+ * share that storage with their tab, so an embed keeps its drafts only in memory.
+ */
+export function createDrafts(isEmbed: () => boolean): Drafts {
+  const values = new Map<string, unknown>();
+  const listeners = new Set<() => void>();
+  return {
+    read<Value>(key: DraftKey<Value>): Value | undefined {
+      if (!values.has(key.name) && !isEmbed()) values.set(key.name, readStoredDraft(key));
+      return values.get(key.name) as Value | undefined;
+    },
+    write({ name }, value): void {
+      values.set(name, value);
+      if (!isEmbed()) writeStored('session', STORAGE_PREFIX + name, value);
+      for (const listener of listeners) listener();
+    },
+    subscribe(listener): () => void {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+  };
+}
+
+function readStoredDraft<Value>({ name, validate }: DraftKey<Value>): Value | undefined {
+  const stored = readStored('session', STORAGE_PREFIX + name);
+  if (stored === undefined) return undefined;
+  const result = tryValidate((ctx) => validate(stored, name, ctx));
+  return result.ok ? result.value : undefined;
+}
