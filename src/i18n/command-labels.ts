@@ -11,3 +11,19 @@ export function commandLabel(labels: CommandLabels, command: SimulationCommand):
   const label = labels[command.do] as (command: SimulationCommand) => string;
   return label(command);
 }
+
+/** A change to a run that its commands do not describe. */
+type RunEditName =
+  | 'start-over'
+  | 'new-cluster'
+  | 'replace-run'
+  | 'change-members'
+  | 'correct-run'
+  | 'rename-branch'
+  | 'delete-branch'
+  | 'change-run';
+
+export type RunEditLabels = Readonly<Record<RunEditName, string>>;
+
+/** What Undo calls an action. */
+export type UserActionName = RunEditName | readonly SimulationCommand[];

@@ -260,7 +260,7 @@ test('A user who leaves their run for a scenario can return to it as they left i
   page,
 }) => {
   await app.openPaused();
-  const back = page.getByRole('button', { name: words.settings.previous });
+  const back = page.getByRole('button', { name: words.page.top.exit });
   await expect(back).toHaveCount(0);
   await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S2' })`);
   const seed = await page.evaluate('raftarium.world().seed');
@@ -271,8 +271,8 @@ test('A user who leaves their run for a scenario can return to it as they left i
       name: new RegExp(`^${words.scenarios.descriptions['slow-network'].title}`),
     })
     .click();
-  await app.openSetup();
-  await expect(back).toBeVisible();
+  await expect(list).toBeHidden();
+  await page.reload();
   await back.click();
   expect(await app.time()).toBe(200);
   expect(await page.evaluate('raftarium.world().seed')).toBe(seed);

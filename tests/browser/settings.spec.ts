@@ -76,7 +76,7 @@ test('Setup is a draft: Exit leaves no trace, and a new cluster keeps the previo
   await app.changeSetting(words.settings.servers, '4');
   await expect(app.nodes()).toHaveCount(4);
   expect(await page.evaluate('raftarium.world().capabilities')).toEqual([]);
-  await (await app.openSetup()).getByRole('button', { name: words.settings.previous }).click();
+  await page.getByRole('button', { name: words.page.playback.undo }).click();
   await expect(app.nodes()).toHaveCount(3);
   expect(await world()).toBe(before);
 });

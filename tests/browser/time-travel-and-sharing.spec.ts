@@ -192,8 +192,12 @@ test.describe('Time travel', () => {
     await page.getByRole('button', { name: words.page.branches.first, exact: true }).click();
     await expect(app.node(leader)).toHaveAccessibleName(textPattern(words.page.roles.leader));
     await page.getByRole('button', { name: words.branches.remove('The leader dies') }).click();
-    await expect(names).toHaveCount(1);
-    await page.getByRole('button', { name: words.branches.restore }).click();
+    await expect(names).toHaveCount(0);
+    const { playback, runEditLabels, branches } = words.page;
+    await page
+      .getByTitle(playback.withAction(playback.undo, runEditLabels['delete-branch']))
+      .click();
+    await page.getByText(branches.count(2)).click();
     await expect(names.nth(1)).toHaveText('The leader dies');
   });
 });

@@ -155,7 +155,7 @@ describe('sessionStorage', () => {
     expect([...session]).toEqual([['raftarium-desk', 'open']]);
   });
 
-  it('holds a simulated run, the run before it and a detour in their released form', () => {
+  it('holds a simulated run, the user’s own run and a detour in their released form', () => {
     const raftarium = openPage();
     raftarium.dispatch({ do: 'kill', node: 'S2' });
     openLessonStep(raftarium, lessonNamed('stored-detour'), 0);
@@ -163,7 +163,14 @@ describe('sessionStorage', () => {
     raftarium.dispatch({ do: 'kill', node: 'S1' });
     const saved = leavePage();
     const runFile: unknown = expect.stringContaining('"raftarium":');
-    expect(saved).toEqual([expect.any(Boolean), runFile, ADDRESS, runFile, expect.any(Object)]);
+    expect(saved).toEqual([
+      expect.any(Boolean),
+      runFile,
+      ADDRESS,
+      null,
+      expect.any(Object),
+      { covered: runFile, replaced: null, undone: null },
+    ]);
     expect(String(new FieldNames().add('detour', saved[4]))).toBe(
       'detour.lesson[].said: 0\ndetour.lesson[]: path said step\ndetour: branch events lesson tab time\n',
     );

@@ -15,8 +15,12 @@ import {
   scenarioNameInUrl,
   TRACE_HASH_PREFIX,
 } from '../urls/page-urls.js';
-import { takeSavedBrowserTab, type SavedBrowserTab } from '../store/saved-browser-tab.js';
-import { restoreSavedBrowserTab } from './restore-browser-tab.js';
+import {
+  takeSavedBrowserTab,
+  writeSavedBrowserTab,
+  type SavedBrowserTab,
+} from '../store/saved-browser-tab.js';
+import { restoreOwnRuns, restoreSavedBrowserTab } from './restore-browser-tab.js';
 import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadPresenter } from '../features/presenter/lazy.js';
 import {
@@ -28,30 +32,39 @@ import { loadLogQuestions } from '../features/log-questions/lazy.js';
 import { loadLesson } from '../features/lesson/lazy.js';
 
 /**
- * After a reload, opens the previous run; otherwise the run in the address, or the last one of this tab. Returns
+ * After a reload, opens the run that was open; otherwise the run in the address, or the last one of this tab. Returns
  * whether there was one. Real nodes in the address are offered as well.
  */
 export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
-  if (isEmbedded()) return openRunFromUrl(raftarium);
+  if (isEmbedded()) return openRunFromUrlOrTab(raftarium, null);
   // Opening a run closes any sheet, and can change the address.
   const { hash } = window.location;
-  const isOpen = await openRunFromUrlOrTab(raftarium);
+  const savedTab = takeSavedBrowserTab();
+  const isOpen = await openRunFromUrlOrTab(raftarium, savedTab);
+  // A second reload can come before the page has begun to save its runs.
+  if (isOpen && savedTab !== null) writeSavedBrowserTab(savedTab);
   offerAttachFromHash(raftarium, hash);
   return isOpen;
 }
 
-async function openRunFromUrlOrTab(raftarium: Raftarium): Promise<boolean> {
+async function openRunFromUrlOrTab(
+  raftarium: Raftarium,
+  savedTab: SavedBrowserTab | null,
+): Promise<boolean> {
   const [navigation] = performance.getEntriesByType('navigation');
   const isReload =
     navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
-  const savedTab = takeSavedBrowserTab();
   const shouldRestore = isReload && savedTab !== null && canRestore(savedTab);
-  if (!shouldRestore && (await openRunFromUrl(raftarium))) return true;
+  const hasOwnRun = savedTab !== null && (await restoreOwnRuns(raftarium, savedTab));
+  if (!shouldRestore && (await openRunFromUrl(raftarium))) {
+    if (!hasOwnRun) raftarium.clearUndoHistory();
+    return true;
+  }
   if (savedTab === null) return false;
   // Problems with the address are also shown beside the previous run.
   const { problems, sheet } = raftarium.store.getState();
   const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
-  const isOpen = await restoreSavedBrowserTab(raftarium, savedTab);
+  const isOpen = await restoreSavedBrowserTab(raftarium, savedTab, hasOwnRun);
   raftarium.showProblems(problems);
   if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.toggleSheet(sheet);
   if (isOpen && recording !== undefined)

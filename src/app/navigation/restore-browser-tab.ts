@@ -1,6 +1,7 @@
 import { SavedRunReplayer } from '../../core/history/saved-run-replayer.js';
 import { inflateFromBase64Url } from '../../formats/deflate-base64url.js';
 import { parseRunFile } from '../../formats/run-file.js';
+import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { loadWithProgress } from '../store/load-with-progress.js';
 import { openRunDocumentWithProgress } from '../store/run-document.js';
 import type { Raftarium } from '../store/store.js';
@@ -10,19 +11,61 @@ import { isRecordedRun, type StoredTraceFiles } from '../store/stored-trace-file
 import { MAX_OPENED_BYTES, openUserFiles } from '../features/open-files/open-files.js';
 import { loadLesson } from '../features/lesson/lazy.js';
 
-/** Opens the last run again, playing if it was. Returns whether it was opened. */
+function parseStoredFile(file: SavedBrowserTab['run'] | null | undefined): ScenarioDocument | null {
+  const result = typeof file === 'string' ? parseRunFile(file, file.length) : null;
+  return result?.ok === true ? result.value : null;
+}
+
+/** Returns whether there is a document, and it was opened. */
+async function reopen(
+  raftarium: Raftarium,
+  document: ScenarioDocument | null,
+  isOwn: boolean,
+): Promise<boolean> {
+  if (document === null) return false;
+  const problems = await openRunDocumentWithProgress(raftarium, document, undefined, isOwn);
+  return problems?.length === 0;
+}
+
+/** The run that was open, if it is the user's own. */
+function openOwnRunOf({ run, detour, ownRuns }: SavedBrowserTab): ScenarioDocument | null {
+  if (ownRuns?.covered != null || detour?.lesson != null) return null;
+  const document = parseStoredFile(run);
+  return document?.subject === undefined ? document : null;
+}
+
+/**
+ * Restores the user's own run with those that Undo, Redo and Setup lead to, whatever the page opens next. Returns whether
+ * there was an own run.
+ */
+export async function restoreOwnRuns(raftarium: Raftarium, tab: SavedBrowserTab): Promise<boolean> {
+  const { ownRuns } = tab;
+  const previous = parseStoredFile(tab.previousRun);
+  const isPreviousOwn = ownRuns == null && previous?.subject === undefined;
+  if (!isPreviousOwn && (await reopen(raftarium, previous, false))) raftarium.returnToFreePlay();
+  const replaced = isPreviousOwn ? previous : parseStoredFile(ownRuns?.replaced);
+  let hasOwnRun = false;
+  for (const document of [replaced, openOwnRunOf(tab) ?? parseStoredFile(ownRuns?.covered)]) {
+    if (!(await reopen(raftarium, document, true))) continue;
+    // The first one has replaced the default run, which the user never saw.
+    if (!hasOwnRun) raftarium.clearUndoHistory();
+    hasOwnRun = true;
+  }
+  if (await reopen(raftarium, parseStoredFile(ownRuns?.undone), true)) raftarium.undo();
+  return hasOwnRun;
+}
+
+/** Opens the last run again, playing if it was, after `restoreOwnRuns` with its result. Returns whether it is open. */
 export async function restoreSavedBrowserTab(
   raftarium: Raftarium,
-  { playing, run, previousRun, detour }: SavedBrowserTab,
+  tab: SavedBrowserTab,
+  hasOwnRun = false,
 ): Promise<boolean> {
-  // The run that is opened next keeps this one as the previous run.
-  const previous = previousRun === null ? null : parseRunFile(previousRun, previousRun.length);
-  if (previous?.ok === true) await openRunDocumentWithProgress(raftarium, previous.value);
+  const { playing, run, detour } = tab;
   if (typeof run !== 'string') return restoreTraceFiles(raftarium, run, detour);
-  const result = parseRunFile(run, run.length);
-  if (!result.ok) return false;
-  const problems = await openRunDocumentWithProgress(raftarium, result.value);
-  if (problems?.length !== 0) return false;
+  const isOpen =
+    openOwnRunOf(tab) === null ? await reopen(raftarium, parseStoredFile(run), false) : hasOwnRun;
+  if (!isOpen) return false;
   const { subject } = raftarium.store.getState();
   if (subject?.lesson !== undefined) (await loadLesson()).resumeLesson(raftarium, subject);
   else {
@@ -62,6 +105,7 @@ async function restoreTraceFiles(
   const run = raftarium.run();
   // Repeats the user's actions.
   await loadWithProgress(raftarium, new SavedRunReplayer(run).play(branches));
+  raftarium.clearUndoHistory();
   raftarium.goToBranch(run.branches[branch]?.id ?? 0);
   raftarium.seekEvent(events);
   if (detour !== null) await restoreStoredDetour(raftarium, detour);

@@ -1,6 +1,5 @@
 import type { Run } from '../../core/history/run.js';
-import { findReopenProblems, formatRunFile } from '../../formats/run-file.js';
-import { previousRunDocument, toRunDocument } from '../store/run-document.js';
+import { findReopenProblems } from '../../formats/run-file.js';
 import { visibleExerciseCode } from '../store/log-sheet-actions.js';
 import type { AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
@@ -14,9 +13,7 @@ import {
   scenarioUrl,
 } from '../urls/page-urls.js';
 import { offerAttachFromHash, openRunFromUrl } from './open-url.js';
-import { detourToStore } from './stored-detour.js';
-import { traceFilesToStore, type StoredTraceFiles } from '../store/stored-trace-files.js';
-import { writeSavedBrowserTab, type SavedBrowserTab } from '../store/saved-browser-tab.js';
+import { saveBrowserTab } from './save-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
 
@@ -58,47 +55,15 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
     if (subjectChanged || hasDetached || hashOf(state) !== hashOf(before))
       showScenarioInUrl(raftarium);
   });
-  window.addEventListener('pagehide', () => saveTab(raftarium));
-  warnWhenStorageFull(raftarium);
-}
-
-/** Saves the last run in the tab. Returns what was saved, or null if there is no room for it. */
-function saveTab(raftarium: Raftarium): string | StoredTraceFiles | null {
-  const { playing } = raftarium.store.getState();
-  try {
-    // A recorded run can only be restored from its files.
-    const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
-    const savedTab = {
-      playing,
-      run,
-      url: window.location.href,
-      previousRun: null,
-      detour: detourToStore(raftarium),
-    };
-    writeSavedBrowserTab(savedTab);
-    savePreviousRun(raftarium, savedTab);
-    return run;
-  } catch {
-    return null;
-  }
-}
-
-/** Adds the previous run, if there is room for both. */
-function savePreviousRun(raftarium: Raftarium, savedTab: SavedBrowserTab): void {
-  const before = previousRunDocument(raftarium);
-  if (before === null) return;
-  try {
-    writeSavedBrowserTab({ ...savedTab, previousRun: formatRunFile(before) });
-  } catch {
-    // The current run is already saved.
-  }
+  window.addEventListener('pagehide', () => saveBrowserTab(raftarium));
+  saveAfterActions(raftarium);
 }
 
 /**
- * Warns once if a reload would lose the run, because storage is full or the run is too long. A warning when the page is
- * left would be too late.
+ * Saves the run after each action, and warns once if it is too long to reopen. When the page is left, it would be too late
+ * to learn that, or that storage is full.
  */
-function warnWhenStorageFull(raftarium: Raftarium): void {
+function saveAfterActions(raftarium: Raftarium): void {
   let warnedRun: Run | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let lastSize = 0;
@@ -110,12 +75,12 @@ function warnWhenStorageFull(raftarium: Raftarium): void {
     timer = setTimeout(() => {
       const run = raftarium.run();
       if (run === warnedRun) return;
-      const saved = saveTab(raftarium);
+      const saved = saveBrowserTab(raftarium);
       // Files of a recorded run are as long as they were when they were opened.
       const problems = typeof saved === 'string' ? findReopenProblems(saved) : [];
-      if (saved !== null && problems.length === 0) return;
+      if (problems.length === 0) return;
       warnedRun = run;
-      raftarium.showProblems(saved === null ? [{ kind: 'no-room' }] : problems);
+      raftarium.showProblems(problems);
     }, CHECK_DELAY_MS);
   });
 }

@@ -22,6 +22,7 @@ import type { ClientReply } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
 import type { LogSheet } from './log-sheet.js';
+import type { UserActionName } from '../../i18n/command-labels.js';
 import type { Preferences } from './preferences.js';
 import type { Playhead } from './playhead.js';
 import type { LiveClusterSource } from './live-cluster-source.js';
@@ -181,21 +182,22 @@ export interface RunPosition {
   readonly playhead: Playhead;
   readonly speed: number;
   readonly subject: RunSubject | null;
-  /** Null unless the position is on a detour. */
-  readonly detourStart: DetourStart | null;
 }
 
-/** A run that a mode has replaced, as the user left it. */
+/** A run as the user left it, for a mode or by an action. Exit and Undo return to it. */
 export interface CoveredRun {
   readonly position: RunPosition;
   readonly state: RunState &
     Pick<AppState, 'playing' | 'speed' | 'tab' | 'baseTab' | 'view' | 'logView'>;
-  readonly previousRun: RunPosition | null;
+  readonly branches: SavedBranches;
 }
 
 /** A mode that has taken the page away from somewhere, and the place to which Exit returns. */
 export type StackedMode =
-  /** `returnTo` is null if the open run was given its subject later. Exit then stays in that run. */
+  /**
+   * `returnTo` is null if the user's own run was given its subject later. Exit then stays in that run. The mode outlasts
+   * the subject if an action replaces the scenario's run.
+   */
   | { readonly mode: 'subject'; readonly returnTo: CoveredRun | null }
   /** The run shows the effect of `edits`. */
   | { readonly mode: 'counterexample'; readonly returnTo: CoveredRun; readonly edits: LineEdits }
@@ -210,19 +212,11 @@ export interface LeftSheet {
   readonly openQuestion?: QuestionName;
 }
 
-/** The branches of the open run, and the position in them. */
-export interface UndoPoint {
-  readonly branches: SavedBranches;
-  readonly branch: number;
-  readonly playhead: Playhead;
-  readonly detourStart: DetourStart | null;
-}
-
 export interface UndoableAction {
-  readonly commands: readonly SimulationCommand[];
-  readonly before: UndoPoint;
+  readonly name: UserActionName;
+  readonly before: CoveredRun;
   /** The point at which the user took the action back, if they ever did. */
-  readonly after?: UndoPoint;
+  readonly after?: CoveredRun;
 }
 
 /** Undo and Redo move the last action of one list to the end of the other. */
@@ -260,8 +254,6 @@ export interface RunState {
   /** Notes on the opened run, until the user closes them. */
   readonly loadNotes: LoadWarnings | null;
   readonly senderNote: SenderNote | null;
-  /** The list of branches offers to restore it. */
-  readonly lastDeletedBranch: Branch | null;
   readonly undoHistory: UndoHistory;
 }
 
@@ -328,7 +320,8 @@ export interface AppState extends RunState {
   readonly loadProgress: LoadProgress | null;
   /** The addresses with which the Connect sheet opens. */
   readonly attachOffer: string;
-  readonly previousRun: RunPosition | null;
+  /** The last recording, or changed scenario, that the user has left. Never their own run, which Exit and Undo keep. */
+  readonly previousRun: CoveredRun | null;
   readonly preferences: Preferences;
 }
 

@@ -2,11 +2,15 @@ import { detourStartOf, withDetourStart } from './detour.js';
 import type { PlayheadController } from './playhead-controller.js';
 import type { ViewActions } from './view-actions.js';
 import { lessonToolOf, type DetourStart } from './app-state.js';
-import { EMPTY_UNDO_HISTORY } from './undo-history.js';
+import type { UndoRecorder } from './undo-recorder.js';
 
 export type BranchActions = ReturnType<typeof createBranchActions>;
 
-export function createBranchActions(controller: PlayheadController, viewActions: ViewActions) {
+export function createBranchActions(
+  controller: PlayheadController,
+  viewActions: ViewActions,
+  recorder: UndoRecorder,
+) {
   const { getState: get, setState: set } = controller.store;
   return {
     /** Opens another branch, at the same time if it is long enough. */
@@ -22,30 +26,25 @@ export function createBranchActions(controller: PlayheadController, viewActions:
     },
 
     renameBranch(id: number, name: string | null): void {
-      controller.run.rename(id, name);
-      controller.publishBranches();
+      recorder.asOneAction('rename-branch', () => {
+        controller.run.rename(id, name);
+        controller.publishBranches();
+      });
     },
 
     /** If the branch is open, its parent is opened at the fork. */
     removeBranch(id: number): void {
       const { run, branch } = controller;
-      const lastDeletedBranch = run.branch(id);
-      run.remove(id);
-      if (id === branch.id || id === detourStartOf(get())?.branch)
-        set(withDetourStart(get(), null));
-      const parentId = id === branch.id ? lastDeletedBranch.parent : null;
-      controller.branch = run.branch(parentId ?? branch.id);
-      if (parentId !== null) controller.goToEvent(lastDeletedBranch.fork);
-      set({ lastDeletedBranch, undoHistory: EMPTY_UNDO_HISTORY });
-      controller.publishBranches();
-    },
-
-    /** Restores the branch that was deleted last. */
-    restoreBranch(): void {
-      const { lastDeletedBranch } = get();
-      if (lastDeletedBranch !== null) controller.run.restore(lastDeletedBranch.id);
-      set({ lastDeletedBranch: null, undoHistory: EMPTY_UNDO_HISTORY });
-      controller.publishBranches();
+      const { parent, fork } = run.branch(id);
+      recorder.asOneAction('delete-branch', () => {
+        if (id === branch.id || id === detourStartOf(get())?.branch)
+          set(withDetourStart(get(), null));
+        run.remove(id);
+        const parentId = id === branch.id ? parent : null;
+        controller.branch = run.branch(parentId ?? branch.id);
+        if (parentId !== null) controller.goToEvent(fork);
+        controller.publishBranches();
+      });
     },
 
     /** Marks the open branch as a detour, from which Exit returns to `detourStart`. */

@@ -5,25 +5,25 @@ import { isOnDetour, isScriptedRun, detourStartAt, withDetourStart } from './det
 import type { PlayheadController } from './playhead-controller.js';
 import { setActiveTool } from './active-tool.js';
 import { lessonToolOf, type ClientRequestStatus, type Tool } from './app-state.js';
-import { currentUndoPoint } from './undo-actions.js';
-import { EMPTY_UNDO_HISTORY, withNewAction } from './undo-history.js';
+import type { UndoRecorder } from './undo-recorder.js';
+import { EMPTY_UNDO_HISTORY } from './undo-history.js';
 
-export function createCommandActions(controller: PlayheadController) {
+export function createCommandActions(controller: PlayheadController, recorder: UndoRecorder) {
   const { getState: get, setState: set } = controller.store;
 
   /**
    * Carries out a command at the playhead. In the past, this starts a new branch. In a scripted run it always does,
-   * so that the script can continue unchanged afterwards. Returns false if real nodes or a tool took the command.
+   * so that the script can continue unchanged afterwards.
    */
-  function carryOut(command: SimulationCommand): boolean {
+  function carryOut(command: SimulationCommand): void {
     const { liveSource, tool, presenting } = get();
     // On a phone, the expanded panel covers the command's effect. In presenter mode it lies beside the cluster.
     if (!presenting && get().isPanelExpanded) set({ isPanelExpanded: false });
     if (liveSource !== null) {
       liveSource.dispatch(command);
-      return false;
+      return;
     }
-    if (tool?.onCommand?.(command) === true) return false;
+    if (tool?.onCommand?.(command) === true) return;
     const { run, branch, playhead } = controller;
     const { moment: before, time } = playhead;
     const state = { ...get(), branch };
@@ -47,15 +47,13 @@ export function createCommandActions(controller: PlayheadController) {
     controller.publish();
     if (forked) controller.publishBranches();
     if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
-    return true;
   }
 
   /** Carries out commands as one action, which Undo takes back as a whole. */
   function dispatchAll(commands: readonly SimulationCommand[]): void {
-    const before = currentUndoPoint(controller);
-    const wereAdded = commands.map(carryOut);
-    if (wereAdded.includes(true))
-      set({ undoHistory: withNewAction(get().undoHistory, { commands, before }) });
+    recorder.asOneAction(commands, () => {
+      for (const command of commands) carryOut(command);
+    });
   }
 
   return {

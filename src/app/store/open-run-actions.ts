@@ -4,32 +4,28 @@ import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { Origin } from '../../core/simulation/world.js';
 import type { PlayheadController } from './playhead-controller.js';
 import type { Playhead } from './playhead.js';
-import {
-  lessonToolOf,
-  type CoveredRun,
-  type LeftSheet,
-  type RunPosition,
-  type Tool,
-} from './app-state.js';
+import type { CoveredRun, LeftSheet, RunPosition, StackedMode } from './app-state.js';
+import { ownRunOf, runBelow, runToCover, simulatedPosition, uncoverRun } from './covered-run.js';
 import { detourStartOf, withDetourStart } from './detour.js';
-import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
+import { findMode, withMode, withoutModes } from './mode-stack.js';
 import type { LiveClusterSource } from './live-cluster-source.js';
-import { pickRunState } from './run-state.js';
+import { isPredicting } from './page-modes.js';
 import { setupOf } from './setup-of.js';
+import { EMPTY_UNDO_HISTORY } from './undo-history.js';
+import type { UndoRecorder } from './undo-recorder.js';
 
-/** The free play at the bottom of the covered runs; null if that run has since been given a subject. */
-function freePlayUnder(covered: CoveredRun): CoveredRun | null {
-  if (isFreePlay(covered.state)) return covered;
-  const below = covered.state.modeStack.find((entry) => entry.mode !== 'detour')?.returnTo;
-  return below == null ? null : freePlayUnder(below);
+/** The view that the text of scenarios, lessons and counterexamples is about. */
+const PREPARED_VIEW = { view: 'cluster', logView: 'logs', tab: 'story', baseTab: 'story' } as const;
+
+type RunPlace = Pick<RunPosition, 'run' | 'branch' | 'playhead'>;
+
+function startOf(origin: Origin): RunPlace {
+  const run = new Run(origin);
+  return { run, branch: 0, playhead: { moment: run.at(0, 0), time: 0 } };
 }
 
-/** Predicting moves on to the next run, and a change of members stops following its run once it is covered. */
-const toolToResume = (tool: Tool | null): Tool | null =>
-  tool?.name === 'predict' || tool?.name === 'members' ? (lessonToolOf(tool) ?? null) : tool;
-
-/** Actions that open another run or real nodes, and that return to the previous run. */
-export function createOpenRunActions(controller: PlayheadController) {
+/** Actions that open another run or real nodes. A run covers the user's own until Exit, or replaces it until Undo. */
+export function createOpenRunActions(controller: PlayheadController, recorder: UndoRecorder) {
   const { getState: get, setState: set } = controller.store;
 
   function closeLiveSource(): void {
@@ -37,109 +33,123 @@ export function createOpenRunActions(controller: PlayheadController) {
     set({ liveSource: null, followsLive: false });
   }
 
-  /** The position in the simulated run, even while real nodes are shown. */
-  function simulatedPosition(): RunPosition {
-    const { speed, subject, modeStack } = get();
-    const detourStart = detourStartOf({ modeStack });
-    const { run, branch, playhead } = controller;
-    const covered = findMode(modeStack, 'live')?.returnTo.position;
-    return covered ?? { run, branch: branch.id, playhead, speed, subject, detourStart };
-  }
-
-  /** Everything that a mode must save before it replaces the simulated run. */
-  function runToCover(): CoveredRun {
-    const { modeStack, tool, playing, speed, tab, baseTab, view, logView, previousRun } = get();
-    const runState = { ...pickRunState(get()), tool: toolToResume(tool) };
-    const state = { ...runState, playing, speed, tab, baseTab, view, logView };
-    return (
-      findMode(modeStack, 'live')?.returnTo ?? { position: simulatedPosition(), state, previousRun }
-    );
-  }
-
   /** Scenarios and counterexamples can be reopened, so they are kept only if the user changed them. */
-  function keepAsPreviousRun({ position, state }: CoveredRun): void {
-    const hasUserActions = position.run.branches.some(({ actions }) => actions.length > 0);
-    const isUsersRun = isFreePlay(state) && position.playhead.moment.world.events > 0;
-    const isChanged = hasUserActions && position.subject?.lesson === undefined;
-    if (position.run.isRecorded || isUsersRun || isChanged) set({ previousRun: position });
+  function leaveOpenRun(): void {
+    const covered = runToCover(controller);
+    const { run, subject } = covered.position;
+    const hasUserActions = run.branches.some(({ actions }) => actions.length > 0);
+    const isChanged = hasUserActions && subject?.lesson === undefined;
+    if (runBelow(covered.state) !== null && (run.isRecorded || isChanged))
+      set({ previousRun: covered });
+    closeLiveSource();
   }
 
-  function uncover({ position: { run, branch, playhead }, state, previousRun }: CoveredRun): void {
-    keepAsPreviousRun(runToCover());
-    if (get().previousRun?.run === run) set({ previousRun });
-    closeLiveSource();
+  function uncover(covered: CoveredRun): void {
+    leaveOpenRun();
     set({ playing: false, isPanelExpanded: false });
+    uncoverRun(controller, covered);
+  }
+
+  function show({ run, branch, playhead }: RunPlace, state: Partial<CoveredRun['state']>): void {
+    leaveOpenRun();
+    recorder.watch(run);
     controller.run = run;
     controller.open(run, branch, playhead, state);
   }
 
-  /** `edits` has the changed rules, if the run is meant to show their effect. */
-  function startNewRun(origin: Origin, edits: LineEdits | null = null): void {
-    const { liveSource, modeStack } = get();
-    if (liveSource !== null) {
-      liveSource.showUnsupportedNotice();
-      return;
-    }
-    const covered = runToCover();
-    keepAsPreviousRun(covered);
-    // One counterexample takes the place of another.
-    const returnTo = findMode(modeStack, 'counterexample')?.returnTo ?? covered;
-    const run = new Run(origin);
-    const start = { moment: run.at(0, 0), time: 0 };
-    controller.run = run;
-    controller.open(run, 0, start, {
-      modeStack: edits === null ? [] : [{ mode: 'counterexample', returnTo, edits }],
+  /** One subject takes the place of another, so Exit leads from each of them to free play. */
+  const modesOverOwnRun = (): readonly StackedMode[] => [
+    { mode: 'subject', returnTo: ownRunOf(runToCover(controller)) },
+  ];
+
+  /** Puts a run in the place of the open one. By default, it is the user's own run only if that one was. */
+  function replaceRun(place: RunPlace, isOwn = runBelow(get()) === null): void {
+    const { tool } = get();
+    recorder.asOneAction('replace-run', () => {
+      recorder.noteEdit();
+      show(place, {
+        modeStack: isOwn ? [] : modesOverOwnRun(),
+        ...(isPredicting(tool) && { tool }),
+      });
     });
   }
 
-  /** One subject takes the place of another, so Exit leads from each of them to free play. */
-  function openRun(
-    run: Run,
-    branchId: number,
-    playhead: Playhead,
-    subject: RunSubject | null,
-  ): void {
-    const covered = runToCover();
-    keepAsPreviousRun(covered);
-    closeLiveSource();
-    set({ playing: false });
-    controller.run = run;
-    controller.open(run, branchId, playhead, {
-      subject,
-      modeStack: subject === null ? [] : [{ mode: 'subject', returnTo: freePlayUnder(covered) }],
-    });
+  /** Returns true, and tells the user, if real nodes are shown. */
+  function refuseIfLive(): boolean {
+    const { liveSource } = get();
+    liveSource?.showUnsupportedNotice();
+    return liveSource !== null;
   }
 
   return {
-    simulatedPosition,
-    runToCover,
-    startNewRun,
-    openRun,
+    simulatedPosition: (): RunPosition => simulatedPosition(controller),
+    runToCover: (): CoveredRun => runToCover(controller),
+    replaceRun,
 
-    /** Starts an empty cluster with the same setup, seed and speed. It plays only if this one does. */
-    startOver(): void {
-      startNewRun({
-        ...setupOf(controller.playhead.moment.world),
-        seed: controller.run.origin.seed,
+    /** `edits` has the changed rules, if the run is meant to show their effect. */
+    startNewRun(origin: Origin, edits: LineEdits | null = null): void {
+      if (refuseIfLive()) return;
+      if (edits === null) {
+        recorder.asOneAction('new-cluster', () => {
+          replaceRun(startOf(origin), true);
+        });
+        return;
+      }
+      // One counterexample takes the place of another.
+      const returnTo =
+        findMode(get().modeStack, 'counterexample')?.returnTo ?? runToCover(controller);
+      show(startOf(origin), {
+        ...PREPARED_VIEW,
+        modeStack: [{ mode: 'counterexample', returnTo, edits }],
       });
     },
 
-    /** Returns to the previous run at its last position. The current one becomes the previous run. */
+    /** Opens a run, paused: as the user's own, or else over it. */
+    openRun(
+      run: Run,
+      branch: number,
+      playhead: Playhead,
+      subject: RunSubject | null,
+      isOwn = subject === null,
+    ): void {
+      const place = { run, branch, playhead };
+      const modeStack = modesOverOwnRun();
+      set({ playing: false });
+      if (isOwn) replaceRun(place, true);
+      else show(place, { ...PREPARED_VIEW, subject, modeStack });
+    },
+
+    /** Starts an empty cluster with the same setup, seed and speed. It plays only if this one does. */
+    startOver(): void {
+      if (refuseIfLive()) return;
+      const { playhead, run } = controller;
+      recorder.asOneAction('start-over', () => {
+        replaceRun(startOf({ ...setupOf(playhead.moment.world), seed: run.origin.seed }));
+      });
+    },
+
+    /** Opens the previous run over the user's own, as it was left. */
     returnToPreviousRun(): void {
       const { previousRun } = get();
       if (previousRun === null) return;
-      const { run, branch, playhead, subject, speed, detourStart } = previousRun;
-      set({ previousRun: null });
-      openRun(run, branch, playhead, subject);
-      set({ speed, ...withDetourStart(get(), detourStart) });
+      const modes = withDetourStart(
+        { modeStack: modesOverOwnRun() },
+        detourStartOf(previousRun.state),
+      );
+      // Its history could lead back to an outdated copy of the user's own run.
+      const state = {
+        ...previousRun.state,
+        ...modes,
+        undoHistory: EMPTY_UNDO_HISTORY,
+        playing: false,
+      };
+      uncover({ ...previousRun, state });
     },
 
-    /** Leaves a scenario, lesson or recording for the run that was open before. It plays on if it was playing. */
+    /** Leaves a scenario, lesson or recording for the user's own run. It plays on if it was playing. */
     returnToFreePlay(): void {
-      const freePlay = freePlayUnder(runToCover());
-      set({ lecture: null, tab: 'story', baseTab: 'story', isPanelExpanded: false });
-      if (freePlay === null) set({ subject: null, modeStack: [], lastStop: null, isAtStop: false });
-      else uncover(freePlay);
+      set({ lecture: null });
+      uncover(ownRunOf(runToCover(controller)));
     },
 
     /** Leaves a counterexample for the sheet that it came from. A class stays open. */
@@ -166,7 +176,7 @@ export function createOpenRunActions(controller: PlayheadController) {
 
     /** Shows real nodes. The simulated run keeps its position. */
     attachLiveSource(liveSource: LiveClusterSource): void {
-      const returnTo = runToCover();
+      const returnTo = runToCover(controller);
       const { subject } = get();
       closeLiveSource();
       const modeStack = withMode(withoutModes(get().modeStack, 'detour'), {
@@ -186,7 +196,7 @@ export function createOpenRunActions(controller: PlayheadController) {
 
     /** Returns to the simulated run. */
     detachLiveSource(): void {
-      uncover(runToCover());
+      uncover(runToCover(controller));
     },
 
     followLive(): void {

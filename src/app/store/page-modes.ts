@@ -44,7 +44,7 @@ export const isRunCoveredBySheet = ({ sheet, presenterWindow }: AppState): boole
 export const isRunPausedBySheet = (state: AppState): boolean =>
   isRunCoveredBySheet(state) && state.sheet !== 'make';
 
-/** Predicting outlasts a detour and a simulated run, unless it only interrupts a lesson. */
+/** Predicting outlasts a detour and a new cluster, unless it only interrupts a lesson. */
 export function isPredicting(tool: AppState['tool']): boolean {
   return tool?.name === 'predict' && tool.suspendedLesson === undefined;
 }

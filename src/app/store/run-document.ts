@@ -13,7 +13,7 @@ import { visibleSenderNote } from './view-actions.js';
 import { loadWithProgress } from './load-with-progress.js';
 import type { Playhead } from './playhead.js';
 import type { Raftarium } from './store.js';
-import { lessonProgressOf, type RunPosition } from './app-state.js';
+import { lessonProgressOf, type CoveredRun, type RunPosition } from './app-state.js';
 import { findDiskProblems } from '../../core/safety/disk-problems.js';
 
 /** The current run with the position in it, or the current lesson. */
@@ -33,12 +33,14 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   };
 }
 
-/** The previous run with the position in it; null if there is none, or if it can only be read from its own files. */
-export function previousRunDocument(raftarium: Raftarium): ScenarioDocument | null {
-  const { previousRun } = raftarium.store.getState();
-  if (previousRun === null || previousRun.run.isRecorded) return null;
-  const { subject } = previousRun;
-  return { ...serializePosition(previousRun, null), ...(subject !== null && { subject }) };
+/** A run as it was left, with the position in it; null if it can only be read from its own files. */
+export function coveredRunDocument({ position, branches }: CoveredRun): ScenarioDocument | null {
+  const { run, subject } = position;
+  if (run.isRecorded) return null;
+  return {
+    ...serializePosition({ ...position, run: run.copy(branches) }, null),
+    ...(subject !== null && { subject }),
+  };
 }
 
 function serializePosition(
@@ -87,6 +89,7 @@ export async function openRunDocumentWithProgress(
   raftarium: Raftarium,
   document: ScenarioDocument,
   maxEvents: number = RUN_FILE_LIMITS.events,
+  isOwn = document.subject === undefined,
 ): Promise<readonly ValidationProblem[] | null> {
   // The outline needs the library, which a plain run should not wait for.
   const subjectOf =
@@ -94,7 +97,9 @@ export async function openRunDocumentWithProgress(
       ? plainSubject
       : (await import('../../teaching/story/scenario-outline.js')).subjectWithOutline;
   const replayed = await loadWithProgress(raftarium, replayDocument(document, maxEvents));
-  return replayed === null ? null : showReplayedRun(raftarium, document, replayed, subjectOf);
+  return replayed === null
+    ? null
+    : showReplayedRun(raftarium, document, replayed, subjectOf, isOwn);
 }
 
 function showReplayedRun(
@@ -102,11 +107,12 @@ function showReplayedRun(
   document: ScenarioDocument,
   replayed: ReplayedRun | ValidationProblem,
   subjectOf: SubjectReader,
+  isOwn?: boolean,
 ): readonly ValidationProblem[] {
   if ('kind' in replayed) return [replayed];
   const { speed, selected, events } = document.view;
   const subject = subjectOf(document, replayed.run);
-  raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, subject);
+  raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, subject, isOwn);
   const { difference } = replayed;
   const disks = findDiskProblems(document.run.origin);
   if (difference !== null || disks.length > 0) {

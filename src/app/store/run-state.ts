@@ -16,7 +16,6 @@ export function createRunState(): RunState {
     timeWindow: null,
     loadNotes: null,
     senderNote: null,
-    lastDeletedBranch: null,
     undoHistory: EMPTY_UNDO_HISTORY,
   };
 }

@@ -1,4 +1,5 @@
 import type { LessonProgress } from './app-state.js';
+import { readStored, writeStored } from './browser-storage.js';
 import type { StoredTraceFiles } from './stored-trace-files.js';
 
 /** A key of `sessionStorage`. */
@@ -16,6 +17,16 @@ export interface StoredDetour {
   readonly lesson: readonly [file: string, progress: LessonProgress] | null;
 }
 
+/** The files of the user's own runs, other than the open one. */
+export interface StoredOwnRuns {
+  /** The run to which Exit returns. */
+  readonly covered: string | null;
+  /** The run to which Undo returns. */
+  readonly replaced: string | null;
+  /** The run to which Redo returns. */
+  readonly undone: string | null;
+}
+
 /** The run that a tab keeps across a reload. */
 export interface SavedBrowserTab {
   readonly playing: boolean;
@@ -26,6 +37,8 @@ export interface SavedBrowserTab {
   /** The file of the run to which the user could return. */
   readonly previousRun: string | null;
   readonly detour: StoredDetour | null;
+  /** Earlier releases lack this, and store the user's own run as `previousRun`. */
+  readonly ownRuns?: StoredOwnRuns | null;
 }
 
 /** The form in storage, where a tab of an earlier release may have left it. */
@@ -35,31 +48,24 @@ type StoredTab = readonly [
   url: string,
   previousRun?: string | null,
   detour?: StoredDetour | null,
+  ownRuns?: StoredOwnRuns | null,
 ];
 
-/** Throws if the browser has no room for the run, or forbids storage. */
-export function writeSavedBrowserTab({
-  playing,
-  run,
-  url,
-  previousRun,
-  detour,
-}: SavedBrowserTab): void {
-  const stored: StoredTab = [playing, run, url, previousRun, detour];
-  sessionStorage.setItem(LAST_RUN_STORAGE_KEY, JSON.stringify(stored));
+/** Returns false if the browser has no room for the run, or forbids storage. */
+export function writeSavedBrowserTab(tab: SavedBrowserTab): boolean {
+  const { playing, run, url, previousRun, detour, ownRuns = null } = tab;
+  const stored: StoredTab = [playing, run, url, previousRun, detour, ownRuns];
+  return writeStored('session', LAST_RUN_STORAGE_KEY, stored);
 }
+
+const isStoredTab = (value: unknown): value is StoredTab =>
+  Array.isArray(value) && value[1] != null;
 
 /** Removes the saved run from storage, so that one that breaks the page is not opened twice. */
 export function takeSavedBrowserTab(): SavedBrowserTab | null {
-  try {
-    const stored = JSON.parse(
-      sessionStorage.getItem(LAST_RUN_STORAGE_KEY) ?? 'null',
-    ) as StoredTab | null;
-    sessionStorage.removeItem(LAST_RUN_STORAGE_KEY);
-    if (stored === null) return null;
-    const [playing, run, url, previousRun = null, detour = null] = stored;
-    return { playing, run, url, previousRun, detour };
-  } catch {
-    return null;
-  }
+  const stored = readStored('session', LAST_RUN_STORAGE_KEY);
+  writeStored('session', LAST_RUN_STORAGE_KEY, undefined);
+  if (!isStoredTab(stored)) return null;
+  const [playing, run, url, previousRun = null, detour = null, ownRuns = null] = stored;
+  return { playing, run, url, previousRun, detour, ownRuns };
 }

@@ -19,6 +19,7 @@ import { createStopActions } from './stop-actions.js';
 import { leaveInspectWhenDeselected } from './auto-leave-inspect-tab.js';
 import { createOpenRunActions } from './open-run-actions.js';
 import { createUndoActions } from './undo-actions.js';
+import { UndoRecorder } from './undo-recorder.js';
 
 export type Raftarium = ReturnType<typeof createRaftarium>;
 
@@ -38,15 +39,16 @@ export function createRaftarium(
   const store = createStore<AppState>()(() => createInitialState(run, preferences));
   leaveInspectWhenDeselected(store);
   const controller = new PlayheadController(store, run, { lingersAtStops, pausesAtEnd });
+  const recorder = new UndoRecorder(controller);
   const viewActions = createViewActions(store);
-  const branchActions = createBranchActions(controller, viewActions);
+  const branchActions = createBranchActions(controller, viewActions, recorder);
   const actions = {
     ...viewActions,
     ...branchActions,
     ...createPlaybackActions(controller, viewActions),
     ...createSeekActions(controller, viewActions, branchActions),
-    ...createCommandActions(controller),
-    ...createOpenRunActions(controller),
+    ...createCommandActions(controller, recorder),
+    ...createOpenRunActions(controller, recorder),
   };
   return {
     store,
@@ -69,7 +71,7 @@ export function createRaftarium(
     branch: (): Branch => controller.latestBranch,
 
     ...actions,
-    ...createUndoActions(controller),
+    ...createUndoActions(controller, recorder),
     ...createLogSheetActions(store),
     ...createStopActions(controller, actions),
     ...createExitActions(store, actions),

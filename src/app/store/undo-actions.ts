@@ -1,25 +1,41 @@
-import type { UndoHistory, UndoPoint } from './app-state.js';
+import type { CoveredRun, UndoHistory } from './app-state.js';
+import { runBelow, runToCover, uncoverRun } from './covered-run.js';
 import { detourStartOf, withDetourStart } from './detour.js';
 import type { PlayheadController } from './playhead-controller.js';
+import { EMPTY_UNDO_HISTORY, toUndoPoint } from './undo-history.js';
+import type { UndoRecorder } from './undo-recorder.js';
 
-export function currentUndoPoint({ run, branch, playhead, store }: PlayheadController): UndoPoint {
-  const detourStart = detourStartOf(store.getState());
-  return { branches: run.saveBranches(), branch: branch.id, playhead, detourStart };
-}
-
-export function createUndoActions(controller: PlayheadController) {
+export function createUndoActions(controller: PlayheadController, recorder: UndoRecorder) {
   const { getState: get, setState: set } = controller.store;
 
-  function revertTo(point: UndoPoint, undoHistory: UndoHistory): void {
-    set({ ...withDetourStart(get(), null), undoHistory, selection: null, causalChain: null });
-    controller.run.revertTo(point.branches);
-    controller.branch = controller.run.branch(point.branch);
-    controller.moveTo(point.playhead);
+  function revertTo(point: CoveredRun, undoHistory: UndoHistory): void {
+    const { position, state, branches } = point;
+    const changes = { undoHistory, playing: false, selection: null, causalChain: null };
+    if (position.run !== controller.run) {
+      // Undo leaves the view alone, unless it leads into a scenario or out of one.
+      const { view, logView, baseTab } = runBelow(state) === runBelow(get()) ? get() : state;
+      uncoverRun(controller, {
+        ...point,
+        state: { ...state, ...changes, view, logView, baseTab, tab: baseTab },
+      });
+      return;
+    }
+    set({ ...withDetourStart(get(), null), ...changes });
+    controller.run.revertTo(branches);
+    controller.branch = controller.run.branch(position.branch);
+    controller.moveTo(position.playhead);
     controller.publishBranches();
-    set(withDetourStart(get(), point.detourStart));
+    set(withDetourStart(get(), detourStartOf(state)));
   }
 
   return {
+    asOneAction: recorder.asOneAction.bind(recorder),
+
+    /** For changes that the page makes while it opens. */
+    clearUndoHistory(): void {
+      set({ undoHistory: EMPTY_UNDO_HISTORY });
+    },
+
     /** Takes back the last action with all that followed it, and pauses just before it. */
     undo(): void {
       const { liveSource, undoHistory } = get();
@@ -27,7 +43,7 @@ export function createUndoActions(controller: PlayheadController) {
       const { done, undone } = undoHistory;
       const action = done.at(-1);
       if (action === undefined) return;
-      const after = currentUndoPoint(controller);
+      const after = toUndoPoint(runToCover(controller));
       revertTo(action.before, {
         done: done.slice(0, -1),
         undone: [...undone, { ...action, after }],

@@ -20,9 +20,10 @@ export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): s
     case 'presenting':
       return top.present;
     case 'subject':
-      if (subject?.lesson !== undefined) return lessonKind(subject.lesson.name, modes);
-      if (subject !== null && hasChallengeGoal(subject)) return modes.challenge;
-      return subject?.recording === undefined ? modes.scenario : modes.recording;
+      if (subject === null) return modes.detour;
+      if (subject.lesson !== undefined) return lessonKind(subject.lesson.name, modes);
+      if (hasChallengeGoal(subject)) return modes.challenge;
+      return subject.recording === undefined ? modes.scenario : modes.recording;
     default:
       return mode && modes[mode];
   }

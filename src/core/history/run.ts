@@ -5,7 +5,9 @@ import {
   findActionAfter,
   actionsBefore,
   appendMoment,
-  copyEvents,
+  restoreBranches,
+  saveBranch,
+  withOwnLists,
   isScriptedCommandDue,
   findLastCheckpoint,
   branchOwningEvent,
@@ -47,9 +49,10 @@ export interface BranchData {
  */
 export class Run implements RunSource {
   readonly origin: Origin;
+  /** Called before each change to the actions, the branches or their names. Playing on is no such change. */
+  onBeforeEdit: (() => void) | null = null;
   /** Parents come before their children. */
   #branches = new Map<number, MutableBranch>();
-  readonly #deleted = new Map<number, MutableBranch>();
   #nextId = 0;
   #revision = 0;
   readonly #recording: ImportedTraceBranch | null;
@@ -170,6 +173,7 @@ export class Run implements RunSource {
    * from the start. In the past, this starts a new branch. Returns the current branch.
    */
   addAction(id: number, moment: Moment, timed: TimedCommand): Branch {
+    this.onBeforeEdit?.();
     const branch = this.#branchToContinue(id, moment);
     while (isScriptedCommandDue(branch.tip)) appendMoment(branch, nextMoment(branch.tip));
     this.#appendAction(branch, timed);
@@ -178,6 +182,7 @@ export class Run implements RunSource {
 
   /** The same, in place of the script's commands from this time on. */
   addActionInsteadOfScript(id: number, moment: Moment, timed: TimedCommand): Branch {
+    this.onBeforeEdit?.();
     const branch = this.#branchToContinue(id, moment);
     this.#appendAction(branch, timed);
     return toReadonlyBranch(branch);
@@ -185,11 +190,15 @@ export class Run implements RunSource {
 
   /** Starts a branch that shares this number of events. */
   fork(id: number, events: number): Branch {
+    this.onBeforeEdit?.();
     return toReadonlyBranch(this.#fork(this.#get(id), events));
   }
 
   rename(id: number, name: string | null): void {
-    this.#get(id).name = name;
+    const branch = this.#get(id);
+    if (branch.name === name) return;
+    this.onBeforeEdit?.();
+    branch.name = name;
   }
 
   /**
@@ -199,12 +208,13 @@ export class Run implements RunSource {
   remove(id: number): void {
     const branch = this.#get(id);
     if (branch.parent === null) throw new RangeError('the first branch stays');
+    this.onBeforeEdit?.();
     this.#branches.delete(id);
-    this.#deleted.set(id, branch);
     const children = [...this.#branches.values()].filter(({ parent }) => parent === branch);
     const [heir, ...others] = children.toSorted((a, b) => b.fork - a.fork);
     if (heir === undefined) return;
-    heir.checkpoints.unshift(...branch.checkpoints.filter(({ world }) => world.events < heir.fork));
+    const inherited = branch.checkpoints.filter(({ world }) => world.events < heir.fork);
+    heir.checkpoints = [...inherited, ...heir.checkpoints];
     // In a hand-written run, a branch can leave before its parent begins.
     heir.fork = Math.min(heir.fork, branch.fork);
     heir.parent = branch.parent;
@@ -212,25 +222,31 @@ export class Run implements RunSource {
     this.#branches = sortParentsFirst(this.#branches.values());
   }
 
-  /** Brings a deleted branch back, with those that it came from. Its former children keep the inherited part. */
-  restore(id: number): void {
-    const branch = this.#deleted.get(id);
-    if (branch === undefined) return;
-    this.#deleted.delete(id);
-    this.#branches.set(id, branch);
-    if (branch.parent !== null) this.restore(branch.parent.id);
-    this.#branches = sortParentsFirst(this.#branches.values());
-  }
-
   saveBranches(): SavedBranches {
-    return new Map([...this.#branches.values()].map((branch) => [branch, copyEvents(branch)]));
+    return [...this.#branches.values()].map(saveBranch);
   }
 
-  /** Returns to saved branches, which keep their present names. None may have been deleted or restored since. */
   revertTo(saved: SavedBranches): void {
-    for (const [branch, events] of saved) Object.assign(branch, copyEvents(events));
-    this.#branches = sortParentsFirst(saved.keys());
+    this.#branches = restoreBranches(saved);
     this.#revision++;
+  }
+
+  /** An independent run with the present branches, or with saved ones. */
+  copy(saved = this.saveBranches()): Run {
+    const copy = new Run(this.origin, this.#recording);
+    copy.revertTo(saved.map(withOwnLists));
+    copy.#nextId = this.#nextId;
+    return copy;
+  }
+
+  /** Adds a branch that was made in a copy of this run, and returns it. This run must not have been edited since. */
+  addBranchFrom(copy: Run, id: number): Branch {
+    const made = copy.#get(id);
+    const parent = this.#get((made.parent ?? made).id);
+    this.onBeforeEdit?.();
+    const branch = { ...withOwnLists(made), id: this.#nextId++, parent };
+    this.#branches.set(branch.id, branch);
+    return toReadonlyBranch(branch);
   }
 
   /** While this number stays the same, branches only grow, so results about their events can be cached. */
@@ -313,7 +329,7 @@ export class Run implements RunSource {
     const recorded = this.at(branch.id, branch.fork);
     const due = nextEventAt(this.#toResumable(branch, recorded, at).world);
     branch.tip = this.#toResumable(branch, recorded, Math.min(at, due));
-    branch.checkpoints[0] = branch.tip;
+    branch.checkpoints = branch.checkpoints.with(0, branch.tip);
   }
 
   #isRecorded({ parent }: MutableBranch): boolean {

@@ -8,8 +8,6 @@ export const enBranches = {
   rename: (name: string) => `Rename “${name}”`,
   compareWith: (name: string) => `Compare with “${name}”`,
   remove: (name: string) => `Delete “${name}”`,
-  deleted: (name: string) => `“${name}” has been deleted.`,
-  restore: 'Restore',
   note: 'If you go back and act, a new branch starts. The old one is kept.',
   /** The comparison of two branches. */
   compare: {

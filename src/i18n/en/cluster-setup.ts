@@ -38,7 +38,7 @@ export const enClusterSetup = {
     'These changes need no restart. Running timers and messages in flight are not affected.',
   start: 'Start a new cluster',
   apply: 'Apply to this run',
-  previous: 'Back to the previous run',
+  previous: 'Back to what you tried',
   servers: 'Servers',
   members: 'Initial members',
   timing: 'Timing and network',

@@ -1,4 +1,4 @@
-import type { CommandLabels } from '../command-labels.js';
+import type { CommandLabels, RunEditLabels } from '../command-labels.js';
 
 export const enCommandLabels: CommandLabels = {
   request: ({ command }) => `Send ${command}`,
@@ -33,4 +33,15 @@ export const enCommandLabels: CommandLabels = {
   weather: ({ strength }) => (strength === 0 ? 'Stop the random faults' : 'Start random faults'),
   edit: ({ edits }) => (Object.keys(edits).length === 0 ? 'Restore Figure 2' : 'Change Figure 2'),
   mistake: ({ mistake }) => (mistake === null ? 'Fix the bug' : 'Switch on a bug'),
+};
+
+export const enRunEditLabels: RunEditLabels = {
+  'start-over': 'Start over',
+  'new-cluster': 'Start a new cluster',
+  'replace-run': 'Replace the run',
+  'change-members': 'Change the members',
+  'correct-run': 'Run again with correct Raft',
+  'rename-branch': 'Rename a branch',
+  'delete-branch': 'Delete a branch',
+  'change-run': 'Change the run',
 };

@@ -4,7 +4,7 @@ import { enMessageLabels } from './message-labels.js';
 import { enVerdicts } from './verdicts.js';
 import { enBugNames } from './bug-names.js';
 import { enGreeting } from './greeting.js';
-import { enCommandLabels } from './command-labels.js';
+import { enCommandLabels, enRunEditLabels } from './command-labels.js';
 
 /** In the code, a section with D is in Ongaro's dissertation. */
 const nameSources = (sections: string) => sections.replaceAll('D§', 'thesis §');
@@ -17,6 +17,7 @@ export const en = {
   verdicts: enVerdicts,
   bugNames: enBugNames,
   commandLabels: enCommandLabels,
+  runEditLabels: enRunEditLabels,
 
   preset: {
     'memory-only': 'Minimal, memory only',
@@ -291,6 +292,7 @@ export const en = {
     timeline: 'The run so far',
     undo: 'Undo',
     redo: 'Redo',
+    withAction: (button: string, action: string) => `${button}: ${action}`,
     wholeRun: 'Whole run',
     /** Labels under the timeline. */
     marks: {

@@ -9,8 +9,6 @@ export const zhBranches: BranchesWords = {
   rename: (name) => `重命名“${name}”`,
   compareWith: (name) => `与“${name}”比较`,
   remove: (name) => `删除“${name}”`,
-  deleted: (name) => `已删除“${name}”。`,
-  restore: '恢复分支',
   note: '回到之前的某个时刻再操作，会产生新的分支；原来的分支仍然保留。',
   compare: {
     title: '同一时刻的两个分支',

@@ -22,7 +22,7 @@ export const zhClusterSetup: ClusterSetupWords = {
   applyNote: '这些修改无需重启。已在运行的计时器和在途消息不受影响。',
   start: '启动新集群',
   apply: '应用到本次运行',
-  previous: '回到上一次运行',
+  previous: '回到上次的尝试',
   servers: '服务器',
   members: '初始成员',
   timing: '计时与网络',

@@ -1,4 +1,4 @@
-import type { CommandLabels } from '../command-labels.js';
+import type { CommandLabels, RunEditLabels } from '../command-labels.js';
 
 export const zhCommandLabels: CommandLabels = {
   request: ({ command }) => `发送 ${command}`,
@@ -31,4 +31,15 @@ export const zhCommandLabels: CommandLabels = {
   weather: ({ strength }) => (strength === 0 ? '停止随机故障' : '制造随机故障'),
   edit: ({ edits }) => (Object.keys(edits).length === 0 ? '恢复图 2' : '修改图 2'),
   mistake: ({ mistake }) => (mistake === null ? '修复错误' : '加入一个错误'),
+};
+
+export const zhRunEditLabels: RunEditLabels = {
+  'start-over': '重新开始',
+  'new-cluster': '启动新集群',
+  'replace-run': '替换运行',
+  'change-members': '变更成员',
+  'correct-run': '用正确的 Raft 重新运行',
+  'rename-branch': '重命名分支',
+  'delete-branch': '删除分支',
+  'change-run': '修改运行',
 };

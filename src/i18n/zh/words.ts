@@ -5,7 +5,7 @@ import { zhMessageLabels } from './message-labels.js';
 import { zhVerdicts } from './verdicts.js';
 import { zhBugNames } from './bug-names.js';
 import { zhGreeting } from './greeting.js';
-import { zhCommandLabels } from './command-labels.js';
+import { zhCommandLabels, zhRunEditLabels } from './command-labels.js';
 
 const nameSources = (sections: string) =>
   sections.replaceAll('D§', '博士论文 §').replaceAll(', ', '、');
@@ -18,6 +18,7 @@ export const zh: Words = {
   verdicts: zhVerdicts,
   bugNames: zhBugNames,
   commandLabels: zhCommandLabels,
+  runEditLabels: zhRunEditLabels,
 
   preset: {
     'memory-only': '最小实现，仅内存',
@@ -277,6 +278,7 @@ export const zh: Words = {
     timeline: '到目前为止的运行',
     undo: '撤销',
     redo: '重做',
+    withAction: (button, action) => `${button}：${action}`,
     wholeRun: '整个运行',
     marks: {
       start: '开始',

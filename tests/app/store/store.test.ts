@@ -162,7 +162,7 @@ describe('The store', () => {
     expect(raftarium.store.getState().pausedWhileHidden).toBe(false);
   });
 
-  it('switches between the current and the previous run, and restores each one’s position', () => {
+  it('undoes and redoes a new cluster, and restores each run’s position', () => {
     const raftarium = createStore();
     const { store } = raftarium;
     stepUntil(raftarium, () => findLeader(worldOf(raftarium)) !== null);
@@ -175,24 +175,15 @@ describe('The store', () => {
     raftarium.setSpeed(1);
     raftarium.dispatch({ do: 'kill', node: 'S2' });
     const killed = worldOf(raftarium);
-    raftarium.returnToPreviousRun();
+    raftarium.undo();
+    raftarium.undo();
     expect({ ...raftarium.playhead(), run: raftarium.run() }).toEqual(position);
     expect(raftarium.run()).toBe(position.run);
     expect(store.getState()).toMatchObject({ playing: false, speed: 5 });
 
-    raftarium.returnToPreviousRun();
+    raftarium.redo();
+    raftarium.redo();
     expect(worldOf(raftarium)).toBe(killed);
-  });
-
-  it('keeps the last run with user actions as the previous run when untouched runs follow', () => {
-    const raftarium = createStore();
-    expect(raftarium.store.getState().previousRun).toBeNull();
-    raftarium.dispatch({ do: 'kill', node: 'S2' });
-    const run = raftarium.run();
-    for (const seed of [7, 8, 9]) raftarium.startNewRun({ seed });
-    raftarium.returnToPreviousRun();
-    expect(raftarium.run()).toBe(run);
-    expect(raftarium.store.getState().previousRun).toBeNull();
   });
 
   it('restores a deleted branch with its actions', () => {
@@ -207,8 +198,7 @@ describe('The store', () => {
     raftarium.removeBranch(id);
     expect(store.getState().branches).toHaveLength(1);
 
-    raftarium.restoreBranch();
-    expect(store.getState()).toMatchObject({ lastDeletedBranch: null });
+    raftarium.undo();
     expect(raftarium.run().toData()).toEqual(before);
     raftarium.goToBranch(id);
     expect(worldOf(raftarium)).toBe(killed);

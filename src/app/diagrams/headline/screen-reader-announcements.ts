@@ -15,7 +15,7 @@ import { describeMessageInFlight } from '../stage/message-descriptions.js';
 import { currentHeadline, hasSameHeadline } from './current-headline.js';
 import { describeVerdict } from './describe-verdict.js';
 import { headlineForMoment } from './headline-content.js';
-import { commandLabel } from '../../../i18n/command-labels.js';
+import { userActionLabel } from '../../ui/user-action-label.js';
 
 /** The page's texts, and those for screen readers only. */
 type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
@@ -62,10 +62,10 @@ const isAtUserAction = ({ branch, moment }: AppState) =>
 export function describeUndoOrRedo(
   { undoHistory: now }: AppState,
   { undoHistory: before }: AppState,
-  { aloud, commandLabels }: ScreenReaderWords,
+  words: ScreenReaderWords,
 ): string | null {
-  const nameOf = ({ commands }: UndoableAction): string =>
-    joinSentences([...new Set(commands.map((command) => commandLabel(commandLabels, command)))]);
+  const { aloud } = words;
+  const nameOf = ({ name }: UndoableAction): string => userActionLabel(name, words);
   const [done, undone] = [now.done.at(-1), now.undone.at(-1)];
   if (undone !== undefined && undone.before === before.done.at(-1)?.before)
     return aloud.undone(nameOf(undone));

@@ -119,7 +119,6 @@ function TimerButtons({ close }: Pick<Props, 'close'>) {
   );
 }
 
-/** Setup leads back to the run that was left. */
 function StartOverButton({ close }: Pick<Props, 'close'>) {
   const { startOver } = useFaultWords().more;
   const { raftarium } = useApp();

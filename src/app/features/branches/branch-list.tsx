@@ -15,21 +15,12 @@ export function BranchList() {
   const { raftarium } = useApp();
   const branches = useAppState((state) => state.branches);
   const current = useAppState((state) => state.branch.id);
-  const deleted = useAppState((state) => state.lastDeletedBranch);
   const [compared, setCompared] = useState<number | null>(null);
   const [renamed, setRenamed] = useState<number | null>(null);
   const nameOf = (branch: Branch) => branchDisplayName(branch, pageWords);
   const other = branches.find(({ id }) => id === compared && id !== current);
   return (
     <div className="branch-list">
-      {deleted !== null && (
-        <p className="row" role="status">
-          {words.deleted(nameOf(deleted))}{' '}
-          <button type="button" onClick={() => raftarium.restoreBranch()}>
-            {words.restore}
-          </button>
-        </p>
-      )}
       <ul className="branches">
         {branches.map((branch) => (
           <li className="line" key={branch.id} aria-current={branch.id === current}>

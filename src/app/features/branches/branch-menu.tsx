@@ -5,12 +5,10 @@ import { MenuButton } from '../../ui/menu.js';
 
 const BranchList = lazyComponent(async () => (await import('./branch-list.js')).BranchList);
 
-/** Appears once the run has had a second branch, and stays while a deleted one can be restored. */
 export function BranchMenu() {
   const words = useWords().branches;
   const count = useAppState((state) => state.branches.length);
-  const canRestore = useAppState((state) => state.lastDeletedBranch !== null);
-  if (count < 2 && !canRestore) return null;
+  if (count < 2) return null;
   return (
     <MenuButton
       label={words.title}

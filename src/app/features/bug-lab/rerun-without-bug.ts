@@ -13,11 +13,18 @@ export async function openRerunWithoutBug(
   violationMoment: Moment,
   branchName: string,
 ): Promise<void> {
-  const work = rerunWithCorrectRaft(raftarium.run(), raftarium.branch().id, violationMoment);
-  const branch = await loadWithProgress(raftarium, work);
-  if (branch === null) return;
-  raftarium.renameBranch(branch.id, branchName);
-  const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
-  raftarium.goToBranch(branch.id);
-  raftarium.markAsDetour(detourStart);
+  const run = raftarium.run();
+  const { undoHistory } = raftarium.store.getState();
+  // The user can act while the rerun is worked out, so it is made in a copy, and dropped if they do.
+  const copy = run.copy();
+  const work = rerunWithCorrectRaft(copy, raftarium.branch().id, violationMoment);
+  const rerun = await loadWithProgress(raftarium, work);
+  if (rerun === null || raftarium.store.getState().undoHistory !== undoHistory) return;
+  raftarium.asOneAction('correct-run', () => {
+    const { id } = run.addBranchFrom(copy, rerun.id);
+    raftarium.renameBranch(id, branchName);
+    const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
+    raftarium.goToBranch(id);
+    raftarium.markAsDetour(detourStart);
+  });
 }

@@ -7,7 +7,7 @@ import { findReopenProblems, formatRunFile } from '../../../formats/run-file.js'
 import type { Raftarium } from '../../store/store.js';
 import { formatMs } from '../../ui/formatting.js';
 import { pageBaseUrl } from '../../urls/page-urls.js';
-import { LAST_RUN_STORAGE_KEY, writeSavedBrowserTab } from '../../store/saved-browser-tab.js';
+import { takeSavedBrowserTab, writeSavedBrowserTab } from '../../store/saved-browser-tab.js';
 
 /** Plays the real run's faults in a simulation in a new tab, so that both can be watched side by side. */
 export function simulateLiveFaultsInNewTab(
@@ -35,13 +35,10 @@ export function simulateLiveFaultsInNewTab(
 
 /** Hands the run over in session storage, which a new tab inherits and which holds longer runs than a link. */
 function openTab(file: string): boolean {
-  try {
-    // It opens paused, so that the headline says what it is.
-    writeSavedBrowserTab({ playing: false, run: file, url: '', previousRun: null, detour: null });
-    const tab = window.open(`${pageBaseUrl()}${window.location.search}`);
-    sessionStorage.removeItem(LAST_RUN_STORAGE_KEY);
-    return tab !== null;
-  } catch {
-    return false;
-  }
+  // It opens paused, so that the headline says what it is.
+  const saved = { playing: false, run: file, url: '', previousRun: null, detour: null };
+  if (!writeSavedBrowserTab(saved)) return false;
+  const tab = window.open(`${pageBaseUrl()}${window.location.search}`);
+  takeSavedBrowserTab();
+  return tab !== null;
 }

@@ -1,4 +1,7 @@
-import { replayWithSpareServer } from '../../../teaching/explain/members/replay-with-spare-server.js';
+import {
+  replayWithSpareServer,
+  type RunWithSpareServer,
+} from '../../../teaching/explain/members/replay-with-spare-server.js';
 import {
   displayedConfiguration,
   isSameNodeSet,
@@ -77,16 +80,23 @@ export async function startDraftedMembershipChange(
 ): Promise<void> {
   const before = worldOf(raftarium);
   const size = requiredServerCount(before, draft);
-  if (needsNewCluster(before, draft)) startNewCluster(raftarium, draft);
-  else if (size > before.servers.length) {
-    const wereAdded = await addServers(raftarium, draft, size);
-    if (!wereAdded) return;
-  }
+  const isNewCluster = needsNewCluster(before, draft);
+  const needsServers = !isNewCluster && size > before.servers.length;
+  const { time } = raftarium.playhead();
+  const grown = needsServers ? await replayWithMoreServers(raftarium, draft, size) : null;
+  if (needsServers && grown === null) return;
+  raftarium.asOneAction('change-members', () => {
+    if (isNewCluster) startNewCluster(raftarium, draft);
+    if (grown !== null)
+      raftarium.replaceRun({ run: grown.run, branch: 0, playhead: { moment: grown.moment, time } });
+    requestChange(raftarium, { ...draft, size, changesHistory: false });
+  });
+}
 
-  const started = { ...draft, size, changesHistory: false };
-  const plan = planMembershipDraft(worldOf(raftarium), started);
+function requestChange(raftarium: Raftarium, draft: MembershipDraft): void {
+  const plan = planMembershipDraft(worldOf(raftarium), draft);
   // A new cluster may fail to elect a leader, for example if most messages are lost.
-  if (plan === null) return startMembersTool(raftarium, started);
+  if (plan === null) return startMembersTool(raftarium, draft);
   raftarium.setTool(null);
   raftarium.dispatch({
     do: 'reconfigure',
@@ -94,7 +104,7 @@ export async function startDraftedMembershipChange(
     ...(!draft.catchUp && { catchUp: false }),
   });
   if (!isSameNodeSet(plan.next.voters, draft.wanted.voters))
-    startMembersTool(raftarium, { ...started, isRunning: true });
+    startMembersTool(raftarium, { ...draft, isRunning: true });
   raftarium.play();
 }
 
@@ -120,27 +130,25 @@ function hasCommittedAll(world: World): boolean {
 }
 
 /**
- * A simulated cluster has a fixed number of processes, so the run is repeated with more. Returns false if the user
+ * A simulated cluster has a fixed number of processes, so the run is repeated with more. Returns null if the user
  * gives up meanwhile, or if the run's past would change; the draft then says so.
  */
-async function addServers(
+async function replayWithMoreServers(
   raftarium: Raftarium,
   draft: MembershipDraft,
   size: number,
-): Promise<boolean> {
-  const { time } = raftarium.playhead();
+): Promise<RunWithSpareServer | null> {
   let { moment } = raftarium.playhead();
   let [run, branch] = [raftarium.run(), raftarium.branch()];
   while (moment.world.servers.length < size) {
     const grown = await loadWithProgress(raftarium, replayWithSpareServer(run, branch, moment));
-    if (grown === null || memberSelectionOf(raftarium) !== draft) return false;
+    if (grown === null || memberSelectionOf(raftarium) !== draft) return null;
     if (grown === 'differs') {
       setMemberSelection(raftarium, { ...draft, changesHistory: true });
-      return false;
+      return null;
     }
     ({ run, moment } = grown);
     branch = run.branch(0);
   }
-  raftarium.openRun(run, 0, { moment, time }, null);
-  return true;
+  return { run, moment };
 }

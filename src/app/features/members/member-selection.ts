@@ -214,8 +214,7 @@ export function simulateQuorumGuess(raftarium: Raftarium, guess: QuorumGuess): v
     raftarium.play();
     return;
   }
-  for (const command of commandsToTryQuizAnswer(chosen, raftarium.playhead().moment.world))
-    raftarium.dispatch(command);
+  raftarium.dispatchAll(commandsToTryQuizAnswer(chosen, raftarium.playhead().moment.world));
   setMemberSelection(raftarium, { ...guess, isRunning: true });
   if (quizOutcome(question, chosen, raftarium.playhead().moment.world) === 'open') raftarium.play();
 }

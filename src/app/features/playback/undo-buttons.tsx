@@ -1,9 +1,14 @@
 import { Redo2, Undo2 } from 'lucide-react';
 import { useApp, useAppState, useIsLive, useWords } from '../../ui/app-context.js';
+import type { UndoableAction } from '../../store/app-state.js';
+import { userActionLabel } from '../../ui/user-action-label.js';
 
 /** Redo appears with the first Undo, and stays until the next action, so that it never leaves under the pointer. */
 export function UndoButtons() {
-  const { undo, redo } = useWords().playback;
+  const words = useWords();
+  const { undo, redo, withAction } = words.playback;
+  const titleOf = (button: string, action: UndoableAction | undefined): string =>
+    action === undefined ? button : withAction(button, userActionLabel(action.name, words));
   const { raftarium } = useApp();
   const { done, undone } = useAppState((state) => state.undoHistory);
   // With real nodes, a press says why nothing can be undone.
@@ -15,7 +20,7 @@ export function UndoButtons() {
         className="plain"
         type="button"
         aria-label={undo}
-        title={undo}
+        title={titleOf(undo, done.at(-1))}
         aria-keyshortcuts="Control+Z Meta+Z"
         aria-disabled={done.length === 0 && !isLive}
         onClick={() => raftarium.undo()}
@@ -28,7 +33,7 @@ export function UndoButtons() {
           className="plain"
           type="button"
           aria-label={redo}
-          title={redo}
+          title={titleOf(redo, undone.at(-1))}
           aria-keyshortcuts="Control+Shift+Z Meta+Shift+Z"
           aria-disabled={undone.length === 0}
           onClick={() => raftarium.redo()}

@@ -22,11 +22,13 @@ export function openCorrectedBranch(
 ): void {
   const fork = forkEventBefore(run, step);
   const existing = run.branches.find((branch) => branch.parent === 0 && branch.fork === fork);
-  const id = existing?.id ?? createCorrectedBranch(run, fork + 1);
-  raftarium.renameBranch(id, name);
-  const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
-  raftarium.goToBranch(id);
-  raftarium.markAsDetour(detourStart);
+  raftarium.asOneAction('correct-run', () => {
+    const id = existing?.id ?? createCorrectedBranch(run, fork + 1);
+    raftarium.renameBranch(id, name);
+    const detourStart = detourStartAt(raftarium.store.getState(), raftarium.playhead());
+    raftarium.goToBranch(id);
+    raftarium.markAsDetour(detourStart);
+  });
   // The branch starts with a command, followed by the event that replaces the step.
   raftarium.seekEvent(fork + 2);
   raftarium.selectTab('inspect');

@@ -1,0 +1,58 @@
+import { formatRunFile } from '../../formats/run-file.js';
+import type { CoveredRun } from '../store/app-state.js';
+import { ownRunOf } from '../store/covered-run.js';
+import { isFreePlay } from '../store/mode-stack.js';
+import { coveredRunDocument, toRunDocument } from '../store/run-document.js';
+import {
+  writeSavedBrowserTab,
+  type SavedBrowserTab,
+  type StoredOwnRuns,
+} from '../store/saved-browser-tab.js';
+import type { Raftarium } from '../store/store.js';
+import { traceFilesToStore } from '../store/stored-trace-files.js';
+import { detourToStore } from './stored-detour.js';
+
+/** Saves the tab's runs for a reload. Returns the open run as it was saved, or null if there is no room for it. */
+export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
+  const { playing, previousRun } = raftarium.store.getState();
+  // A recorded run can only be restored from its files.
+  const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
+  const ownRuns = ownRunsToStore(raftarium.runToCover());
+  const tab = {
+    playing,
+    run,
+    url: window.location.href,
+    previousRun: null,
+    detour: detourToStore(raftarium),
+  };
+  // With too little room, the runs that matter least are left out.
+  const isSaved =
+    writeSavedBrowserTab({ ...tab, ownRuns, previousRun: fileOf(previousRun) }) ||
+    writeSavedBrowserTab({ ...tab, ownRuns: { ...ownRuns, replaced: null, undone: null } }) ||
+    writeSavedBrowserTab(tab);
+  return isSaved ? run : null;
+}
+
+function fileOf(covered: CoveredRun | null | undefined): string | null {
+  const document = covered && coveredRunDocument(covered);
+  return document ? formatRunFile(document) : null;
+}
+
+/** Each run is replayed when the page opens, so only one is kept for Undo, and one for Redo. */
+function ownRunsToStore(open: CoveredRun): StoredOwnRuns {
+  const own = ownRunOf(open);
+  const isWorthKeeping = ({ position, branches }: CoveredRun): boolean =>
+    position.run !== own.position.run && branches.some(({ tip }) => tip.world.events > 0);
+  const undone = [open, own].flatMap(({ state }) => state.undoHistory.undone);
+  return {
+    covered: isFreePlay(open.state) ? null : fileOf(own),
+    replaced: fileOf(earlierOwnRuns(own).findLast(isWorthKeeping)),
+    undone: fileOf(undone.map(({ after }) => ownRunOf(after)).find(isWorthKeeping)),
+  };
+}
+
+/** The user's own run before each action, oldest first. Under a scenario, that run has a history of its own. */
+function earlierOwnRuns({ state }: CoveredRun): readonly CoveredRun[] {
+  const runs = new Set(state.undoHistory.done.map(({ before }) => ownRunOf(before)));
+  return [...runs].flatMap((own) => [...earlierOwnRuns(own), own]);
+}
