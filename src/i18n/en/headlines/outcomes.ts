@@ -36,7 +36,7 @@ export const enOutcomeHeadlines = {
   'lost-too-few-votes': 'Too few votes reached {candidate} in time.',
 
   'write-committed': '{leader} has committed {command}.',
-  'writes-committed': '{leader} has committed every entry up to {command}.',
+  'writes-committed': '{leader} has committed everything up to {command}.',
   'write-is-safe':
     '{count|It is|They are} safe: {count|it|the last} is from this term, and a majority confirmed it.',
   'write-blocked': '{leader} cannot commit {command} for now.',
