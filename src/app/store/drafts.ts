@@ -1,5 +1,6 @@
 import {
   boundedStringValidator,
+  throwUnexpectedValue,
   tryValidate,
   type Validator,
 } from '../../core/history/json-validators.js';
@@ -16,6 +17,22 @@ export const textDraftKey = (name: string, maxLength = Infinity): DraftKey<strin
   name,
   validate: boundedStringValidator(maxLength),
 });
+
+export const choiceValidator =
+  <Value>(choices: readonly Value[]): Validator<Value> =>
+  (value, path) =>
+    choices.find((one) => one === value) ?? throwUnexpectedValue(path, 'text');
+
+export const choiceDraftKey = <Value>(
+  name: string,
+  choices: readonly Value[],
+): DraftKey<Value> => ({
+  name,
+  validate: choiceValidator(choices),
+});
+
+export const checkboxDraftKey = (name: string): DraftKey<boolean> =>
+  choiceDraftKey(name, [true, false]);
 
 /** What the user has entered into sheets and forms. */
 export interface Drafts {

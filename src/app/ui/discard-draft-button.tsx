@@ -5,21 +5,31 @@ import type { Markup } from './jsx/jsx-runtime.js';
 interface Props<Value> {
   /** Undefined if there is nothing to discard. */
   readonly draft: Value | undefined;
+  /** A draft that the sheet keeps while it shows something else, such as a link's content. */
+  readonly kept?: Value | undefined;
+  /** False if the sheet returns to something other than the run. */
+  readonly usesRun?: boolean;
   readonly onChange: (draft: Value | undefined) => void;
 }
 
 /** Takes a sheet from its draft to the current run. While the sheet stays open, a second click takes that back. */
-export function DiscardDraftButton<Value>({ draft, onChange }: Props<Value>): Markup {
+export function DiscardDraftButton<Value>({
+  draft,
+  kept,
+  usesRun = true,
+  onChange,
+}: Props<Value>): Markup {
   const words = useWords().draft;
   const [discarded, setDiscarded] = useState<Value>();
-  if (draft === undefined && discarded === undefined) return null;
+  const restorable = kept ?? discarded;
+  if (draft === undefined && restorable === undefined) return null;
   function toggle(): void {
     setDiscarded(draft);
-    onChange(draft === undefined ? discarded : undefined);
+    onChange(draft === undefined ? restorable : undefined);
   }
   return (
     <button type="button" onClick={toggle}>
-      {draft === undefined ? words.restore : words.discard}
+      {draft === undefined ? words.restore : words[usesRun ? 'useRun' : 'discard']}
     </button>
   );
 }

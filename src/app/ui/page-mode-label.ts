@@ -19,6 +19,8 @@ export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): s
       return viewpoint && modes.viewpoint(viewpoint.node);
     case 'presenting':
       return top.present;
+    case 'demonstration':
+      return subject?.lesson === undefined ? modes.demonstration : modes.lesson;
     case 'subject':
       if (subject === null) return modes.detour;
       if (subject.lesson !== undefined) return lessonKind(subject.lesson.name, modes);

@@ -68,6 +68,8 @@ export const enLessonUi = {
     unmark: 'Remove this stop',
     begin: 'Make a step of each action',
     add: 'Add a step up to this moment',
+    draft: 'Your draft',
+    continueDraft: 'Continue the draft',
     take: 'Try it',
     faulty: 'Students would notice these mistakes in your lesson:',
     shareAnyway: 'Share it anyway',

@@ -1,6 +1,7 @@
 /** Presenter mode. */
 export const enPresenter = {
   plan: {
+    showCurrent: 'Show the current lecture',
     intro:
       'Choose lessons and scenarios, and put them in order. The link opens the first one in presenter mode, and your clicker moves from one to the next.',
     what: 'Lesson or scenario',

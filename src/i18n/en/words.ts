@@ -401,7 +401,11 @@ export const en = {
     range: formatDurationRange,
   },
 
-  draft: { discard: 'Discard draft, use this run', restore: 'Restore draft' },
+  draft: {
+    discard: 'Discard draft',
+    useRun: 'Discard draft, use this run',
+    restore: 'Restore draft',
+  },
   sheets: {
     'break-it': 'Break it',
     challenges: 'Challenges',

@@ -57,6 +57,8 @@ export const zhLessonUi: LessonWords = {
     unmark: '去掉这一站',
     begin: '每个操作生成一步',
     add: '再加一步，到这一刻为止',
+    draft: '你的草稿',
+    continueDraft: '继续编辑草稿',
     take: '试学一遍',
     faulty: '这节课有以下错误，学生上课时会遇到：',
     shareAnyway: '仍然分享',

@@ -3,6 +3,7 @@ import type { PresenterWords } from '../en/presenter.js';
 /** Presenter mode. */
 export const zhPresenter: PresenterWords = {
   plan: {
+    showCurrent: '显示正在讲的课',
     intro: '选择课程和场景，并排好顺序。打开链接即从第一项开始演示，可用翻页笔逐项切换。',
     what: '课程或场景',
     lessons: '课程',

@@ -384,7 +384,7 @@ export const zh: Words = {
     range: formatDurationRange,
   },
 
-  draft: { discard: '丢弃草稿，改用本次运行', restore: '恢复草稿' },
+  draft: { discard: '丢弃草稿', useRun: '丢弃草稿，改用本次运行', restore: '恢复草稿' },
   sheets: {
     'break-it': '改坏它',
     challenges: '挑战',

@@ -1,14 +1,16 @@
-import { useState, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import type { BugName } from '../../../core/edits/bugs.js';
 import { capabilitiesNeededByEdits, type LineEdits } from '../../../core/edits/editable-lines.js';
 import { activeBugsAt } from '../../../core/history/corrected-rerun.js';
-import type { NodeId } from '../../../core/raft/node.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import { commandToAddCapabilities } from '../../../teaching/bug-lab/add-required-capabilities.js';
 import { useApp, useAppState, useNodeIds, useWords } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 import { openRerunWithoutBug } from '../bug-lab/rerun-without-bug.js';
 import { useBugLabWords, useViolationProofWords } from '../bug-lab/words.js';
+import { SHOWN_RULES_DRAFT } from '../bug-lab/rule-draft-keys.js';
 
 interface Props {
   readonly edits: LineEdits;
@@ -23,7 +25,8 @@ export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
   const { raftarium } = useApp();
   const ids = useNodeIds();
   const world = useAppState((state) => state.moment.world);
-  const [node, setNode] = useState<NodeId | null>(null);
+  const [chosen, setNode] = useDraft(textDraftKey('rules.server'));
+  const node = ids.find((id) => id === chosen) ?? null;
   const newCluster = commandToAddCapabilities(
     capabilitiesNeededByEdits(edits, world.capabilities),
     world,
@@ -34,6 +37,8 @@ export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
     const change: SimulationCommand =
       bug === null ? { do: 'edit', edits } : { do: 'mistake', mistake: bug, node };
     raftarium.dispatchAll(newCluster === null ? [change] : [newCluster, change]);
+    raftarium.drafts.write(SHOWN_RULES_DRAFT, undefined);
+    setNode(undefined);
   }
 
   return (
@@ -46,7 +51,7 @@ export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
         <select
           aria-label={words.where}
           value={node ?? ''}
-          onChange={({ target }) => setNode(target.value || null)}
+          onChange={({ target }) => setNode(target.value)}
         >
           {[null, ...ids].map((id) => (
             <option key={id} value={id ?? ''}>

@@ -22,6 +22,9 @@ import { RuleEditVerdict } from './rule-edit-verdict.js';
 import '../../ui/gallery.css';
 import './break-it-sheet.css';
 
+const isSame = (one: RuleDraft | undefined, other: RuleDraft): boolean =>
+  JSON.stringify(one) === JSON.stringify(other);
+
 /** Known bugs, Raft's rules as boxes, and the verdict on the changed ones. A known bug is just such a change. */
 export function BreakItSheet() {
   const { raftarium } = useApp();
@@ -55,7 +58,7 @@ export function BreakItSheet() {
 
   function change(changed: RuleDraft | undefined): void {
     controller.stop();
-    setDraft(JSON.stringify(changed) === JSON.stringify(rulesOfRun) ? undefined : changed);
+    setDraft(isSame(changed, rulesOfRun) ? undefined : changed);
   }
 
   function show(rules: RuleDraft | undefined): void {
@@ -109,9 +112,10 @@ export function BreakItSheet() {
       >
         <DiscardDraftButton
           draft={draft === rulesOfRun ? undefined : draft}
+          kept={Object.keys(typed).length === 0 || isSame(typed, draft) ? undefined : typed}
           onChange={(rules) => {
             show(rules);
-            if (JSON.stringify(draft) === JSON.stringify(typed)) setTyped(rules);
+            if (isSame(typed, draft) || Object.keys(typed).length === 0) setTyped(rules);
           }}
         />
       </RuleEditor>

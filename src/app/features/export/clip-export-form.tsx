@@ -5,6 +5,8 @@ import { PLAYBACK_SPEEDS } from '../../store/playback-speeds.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { branchEndTime } from '../../diagrams/timeline/time-window.js';
+import { choiceDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 import { SelectField } from './select-field.js';
 import { recordClip, CLIP_FORMATS, estimateClipBytes, type ClipFormat } from './record-clip.js';
 import {
@@ -25,8 +27,11 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   const { clip: words, saved, failed } = useCatalogWords(pictureExportWords);
   const { raftarium } = useApp();
   const { playback } = useWords();
-  const [speed, setSpeed] = useState(() => raftarium.store.getState().speed);
-  const [format, setFormat] = useState<ClipFormat>('gif');
+  const speedOfRun = useAppState((state) => state.speed);
+  const [speed = speedOfRun, setSpeed] = useDraft(
+    choiceDraftKey<number>('clip.speed', PLAYBACK_SPEEDS),
+  );
+  const [format = 'gif', setFormat] = useDraft(choiceDraftKey('clip.format', FORMAT_NAMES));
   const { rate, extension } = CLIP_FORMATS[format];
   const [progress, setProgress] = useState<number | null>(null);
   const [status, setStatus] = useState('');

@@ -5,6 +5,9 @@ import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
 import type { Theme } from '../../store/preferences.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { useDiagramLayers } from '../../diagrams/diagram-layers.js';
+import type { DraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
+import { enumValidator, optionalFieldsValidator } from '../../../core/history/json-validators.js';
 import { SelectField } from './select-field.js';
 import { ClipExportForm } from './clip-export-form.js';
 import { PICTURE_VIEWS, type PictureView } from './picture-content.js';
@@ -12,6 +15,17 @@ import type { PictureOptions } from './offscreen-page.js';
 import { PicturePreview } from './picture-preview.js';
 import { exportFileName, renderPictureFile } from './render-picture-file.js';
 import { downloadFile } from '../share/download-file.js';
+
+type PictureChoices = Partial<Pick<PictureOptions, 'subject' | 'theme' | 'language'>>;
+
+const PICTURE_DRAFT: DraftKey<PictureChoices> = {
+  name: 'picture',
+  validate: optionalFieldsValidator({
+    subject: enumValidator(PICTURE_VIEWS, 'text'),
+    theme: enumValidator<Theme>(['light', 'dark'], 'text'),
+    language: enumValidator(Object.keys(LANGUAGE_NAMES) as Language[], 'text'),
+  }),
+};
 
 /** Exports a picture of the current moment with the user's note, or a clip. Both have the same options. */
 export function PictureExportForm({
@@ -86,11 +100,14 @@ function PictureActions({
 }
 
 /** The defaults match the page. */
-function usePictureOptions(): readonly [PictureOptions, (options: PictureOptions) => void] {
+function usePictureOptions(): readonly [PictureOptions, (changes: PictureChoices) => void] {
   const { theme, language } = useAppState((state) => state.preferences);
-  const [overrides, setOverrides] = useState<Partial<PictureOptions>>({});
+  const [overrides, setOverrides] = useDraft(PICTURE_DRAFT);
   const layers = useDiagramLayers();
-  return [{ subject: 'all', theme, language, layers, ...overrides }, setOverrides];
+  return [
+    { subject: 'all', theme, language, layers, ...overrides },
+    (changes) => setOverrides({ ...overrides, ...changes }),
+  ];
 }
 
 function PictureOptionFields({
@@ -98,7 +115,7 @@ function PictureOptionFields({
   onChange,
 }: {
   readonly options: PictureOptions;
-  readonly onChange: (options: PictureOptions) => void;
+  readonly onChange: (changes: PictureChoices) => void;
 }) {
   const words = useCatalogWords(pictureExportWords);
   const { themes, language } = useWords().top;
@@ -110,7 +127,7 @@ function PictureOptionFields({
           label={words.subject}
           value={options.subject}
           options={PICTURE_VIEWS.map((one) => [one, words.subjects[one]])}
-          onChange={(subject: PictureView) => onChange({ ...options, subject })}
+          onChange={(subject: PictureView) => onChange({ subject })}
         />
       )}
       <SelectField
@@ -120,13 +137,13 @@ function PictureOptionFields({
           ['light', themes.light],
           ['dark', themes.dark],
         ]}
-        onChange={(theme: Theme) => onChange({ ...options, theme })}
+        onChange={(theme: Theme) => onChange({ theme })}
       />
       <SelectField
         label={language}
         value={options.language}
         options={Object.entries(LANGUAGE_NAMES) as [Language, string][]}
-        onChange={(one: Language) => onChange({ ...options, language: one })}
+        onChange={(one: Language) => onChange({ language: one })}
       />
     </>
   );

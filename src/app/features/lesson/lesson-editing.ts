@@ -21,9 +21,8 @@ import {
 } from '../../../teaching/scenarios/lesson-steps.js';
 import { toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
+import { EMPTY_DESCRIPTION, saveEditedSubject } from './lesson-draft.js';
 import { cachedStepRanges } from './step-lookup.js';
-
-const EMPTY_DESCRIPTION: RunSubject = { name: null, title: null, watch: null, expect: null };
 
 /** The run's description for editing. Of a library scenario, only the marks are kept. An edit outdates the outline. */
 export function editableRunDescription(subject: RunSubject | null): RunSubject {
@@ -38,7 +37,7 @@ const currentDescription = ({ store }: Raftarium): RunSubject =>
 
 export function updateRunDescription(raftarium: Raftarium, changes: Partial<RunSubject>): void {
   const subject = { ...currentDescription(raftarium), ...changes };
-  if (subject.lesson === undefined) raftarium.setSubject(subject);
+  if (subject.lesson === undefined) saveEditedSubject(raftarium, subject);
   else setPart(raftarium, editablePart(raftarium), subject);
 }
 
@@ -83,7 +82,7 @@ function setPart(
     test,
   }: Omit<Lesson, 'name'> = lesson ?? { parts: [changed], part: 0, test: false };
   if (changed.steps.length === 0 && before.length === 1) {
-    raftarium.setSubject(subject);
+    saveEditedSubject(raftarium, subject);
     return;
   }
   // The start may have been picked on a longer branch.
@@ -98,7 +97,7 @@ function setPart(
   });
   // A changed lesson no longer belongs to the course. Its title identifies its progress and results, if it has one.
   const name = subject.title === null ? `untitled-${resultChecksum(JSON.stringify(parts))}` : null;
-  raftarium.setSubject({ ...subject, lesson: { name, parts, part, test } });
+  saveEditedSubject(raftarium, { ...subject, lesson: { name, parts, part, test } });
 }
 
 /** The part with each button tied to its command, so that steps can move or go. */

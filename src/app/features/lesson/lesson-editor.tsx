@@ -1,5 +1,5 @@
 import { BookmarkPlus, Plus, Trash2 } from 'lucide-react';
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { commandLabel } from '../../../i18n/command-labels.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
@@ -19,11 +19,14 @@ import {
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { formatMs } from '../../ui/formatting.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { keepLatestResult } from '../../ui/keep-latest-result.js';
 import { createRunLink } from '../../urls/create-run-link.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';
 import { Stage } from '../../diagrams/stage/stage.js';
+import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
+import { useDraft } from '../../ui/use-draft.js';
 import { PlaybackBar } from '../playback/playback-bar.js';
 import {
   addStepAtPlayhead,
@@ -35,10 +38,17 @@ import {
   withMark,
 } from './lesson-editing.js';
 import { StepFields } from './lesson-editor-step.js';
-import { openLessonStep } from './lesson-runner.js';
+import {
+  discardLessonDraft,
+  findClosedLessonDraft,
+  LESSON_DRAFT,
+  openLessonDraft,
+  reattachLessonDraft,
+  tryLesson,
+} from './lesson-draft.js';
 import { LocalizedTextField } from './localized-text-field.js';
 import { findCustomLessonProblems } from './open-lesson.js';
-import { useLessonWords } from './words.js';
+import { useLessonWords, useLocalizer } from './words.js';
 import './lesson-editor.css';
 
 interface Props {
@@ -50,12 +60,51 @@ interface Props {
  * any run.
  */
 export function LessonEditorSheet({ shareMenu }: Props) {
+  const { raftarium } = useApp();
+  useLayoutEffect(() => reattachLessonDraft(raftarium), [raftarium]);
+  const [file, setFile] = useDraft(LESSON_DRAFT);
+  // Whether the draft is open depends on the subject.
+  useAppState(({ subject }) => subject);
+  const closed = findClosedLessonDraft(raftarium)?.subject;
+  function changeDraft(restored: string | undefined): void {
+    if (restored === undefined) return discardLessonDraft(raftarium);
+    setFile(restored);
+    void openLessonDraft(raftarium);
+  }
   return (
     <div className="lesson-editor">
-      <LessonFields shareMenu={shareMenu} />
+      <div className="lesson-fields scrolling stack">
+        {closed === undefined ? (
+          <LessonFields shareMenu={shareMenu} />
+        ) : (
+          <ClosedDraft draft={closed} />
+        )}
+        <p className="row">
+          <DiscardDraftButton draft={file} usesRun={closed !== undefined} onChange={changeDraft} />
+        </p>
+      </div>
       <MomentPreview />
       <PlaybackBar />
     </div>
+  );
+}
+
+/** Takes the place of the fields, since typing into them would replace the draft. */
+function ClosedDraft({ draft }: { readonly draft: RunSubject }): Markup {
+  const { raftarium } = useApp();
+  const words = useLessonWords().make;
+  const localize = useLocalizer();
+  const question = currentPartSteps(draft).find(({ ask }) => ask !== undefined)?.ask;
+  return (
+    <>
+      <h2 className="section-title">{words.draft}</h2>
+      <p>{localize(draft.title ?? question ?? '')}</p>
+      <p className="row">
+        <button type="button" className="primary" onClick={() => void openLessonDraft(raftarium)}>
+          {words.continueDraft}
+        </button>
+      </p>
+    </>
   );
 }
 
@@ -88,7 +137,7 @@ function LessonFields({ shareMenu }: Props) {
     if (mayTakeFocus()) queueMicrotask(() => list.current?.querySelector('input')?.focus());
   }, []);
   return (
-    <div className="lesson-fields scrolling stack">
+    <>
       <ol className="stack" ref={list}>
         {Array.from({ length: Math.max(1, steps.length) }, (_, i) => (
           <li key={i}>
@@ -108,7 +157,7 @@ function LessonFields({ shareMenu }: Props) {
           </button>
         ) : (
           <>
-            <button type="button" onClick={() => openLessonStep(raftarium, draft, 0)}>
+            <button type="button" onClick={() => tryLesson(raftarium, draft)}>
               {words.take}
             </button>
             <button
@@ -126,7 +175,7 @@ function LessonFields({ shareMenu }: Props) {
         <summary>{words.description}</summary>
         <DescriptionFields draft={draft} />
       </details>
-    </div>
+    </>
   );
 }
 

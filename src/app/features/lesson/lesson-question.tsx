@@ -2,9 +2,11 @@ import { Check, X } from 'lucide-react';
 import { useId } from 'react';
 import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import {
   questionsWithSavedAnswers,
+  lessonIdOf,
   loadLessonProgress,
   saveFreeTextAnswer,
 } from './progress-storage.js';
@@ -12,6 +14,8 @@ import { answerLessonQuestion, type ActiveLessonStep } from './lesson-runner.js'
 import { useLessonWords, useLocalizer } from './words.js';
 import { lessonProgressOf } from '../../store/app-state.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
+import { checkboxDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 
 /** A question. Once it is answered, the feedback follows and, when the run shows it, the correct answer. */
 export function LessonQuestion({
@@ -157,6 +161,11 @@ function AnswerFeedback({
   );
 }
 
+function PointCheckbox({ name }: { readonly name: string }): Markup {
+  const [isTicked = false, setTicked] = useDraft(checkboxDraftKey(`point.${name}`));
+  return <input type="checkbox" checked={isTicked} onChange={() => setTicked(!isTicked)} />;
+}
+
 /** A free-text answer. Afterwards, the learner compares it with the expected points. */
 function FreeTextAnswer({
   points,
@@ -170,6 +179,7 @@ function FreeTextAnswer({
   const { raftarium } = useApp();
   const subject = useAppState((state) => state.subject);
   const step = useAppState(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
+  const attempt = subject && `${lessonIdOf(subject)}.${loadLessonProgress(subject).restarts ?? 0}`;
   return (
     <>
       <small className="in-words">{words.field}</small>
@@ -190,10 +200,11 @@ function FreeTextAnswer({
         <>
           <p className="ask">{words.didYouMention}</p>
           <ul className="points">
-            {points.map((point) => (
+            {points.map((point, i) => (
               <li key={localize(point)}>
                 <label className="with-icon">
-                  <input type="checkbox" /> <span>{withNonBreakingPhrases(localize(point))}</span>
+                  <PointCheckbox name={`${attempt}.${step}.${i}`} />{' '}
+                  <span>{withNonBreakingPhrases(localize(point))}</span>
                 </label>
               </li>
             ))}

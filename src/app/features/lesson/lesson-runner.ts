@@ -7,6 +7,7 @@ import {
   type RunSubject,
 } from '../../../teaching/scenarios/scenario-document.js';
 import { hiddenPagePartsAt } from '../../../teaching/scenarios/hidden-page-parts.js';
+import { findMode } from '../../store/mode-stack.js';
 import { openRunDocument } from '../../store/run-document.js';
 import {
   lessonProgressOf,
@@ -60,7 +61,7 @@ export function openLessonStep(raftarium: Raftarium, subject: RunSubject, step: 
   const { lesson } = subject;
   const located = lesson && locateLessonStep(lesson, step);
   if (lesson === undefined || located == null) return;
-  const { tool, subject: previousSubject } = raftarium.store.getState();
+  const { tool, modeStack, subject: previousSubject } = raftarium.store.getState();
   const progress =
     previousSubject?.lesson?.parts === lesson.parts ? lessonProgressOf(tool) : undefined;
   let path = progress?.path;
@@ -72,6 +73,9 @@ export function openLessonStep(raftarium: Raftarium, subject: RunSubject, step: 
     raftarium.showProblems(problems);
     if (problems.length > 0) return;
     path = raftarium.branch().id;
+    // An author who tries a lesson returns to the editor from each of its runs.
+    const trial = progress && findMode(modeStack, 'demonstration');
+    if (trial !== undefined) raftarium.showDemonstration(trial.returnTo, trial.leftSheet);
   }
   seekOnBranch(raftarium, path, located.range.begins);
   const { [step]: _, ...otherAnswers } = progress?.said ?? {};

@@ -7,6 +7,8 @@ import type { LessonWords } from '../../../i18n/en/lesson-ui.js';
 import { formatLogSheetHash } from '../../urls/log-sheet-hash.js';
 import { pageBaseUrl } from '../../urls/page-urls.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 import {
   latestSubmissions,
   findTaskMismatches,
@@ -29,7 +31,7 @@ import './student-results-checker.css';
 export function StudentResultsChecker() {
   const words = useLessonWords().check;
   const { raftarium } = useApp();
-  const [text, setText] = useState('');
+  const [text = '', setText] = useDraft(textDraftKey('results'));
   const [parsed, setParsed] = useState<ParsedResults>({
     submissions: [],
     damaged: [],

@@ -12,6 +12,8 @@ import {
 } from '../../../formats/lesson-result.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 import {
   questionsOf,
   questionsWithSavedAnswers,
@@ -86,8 +88,9 @@ export function SubmitResultForm({
   readonly isFolded?: boolean;
 }) {
   const words = useLessonWords().submit;
-  const [studentName, setStudentName] = useState(student ?? '');
-  const [codeWord, setCodeWord] = useState('');
+  const [typedName = '', setStudentName] = useDraft(textDraftKey('submit.name'));
+  const studentName = student ?? typedName;
+  const [codeWord = '', setCodeWord] = useDraft(textDraftKey(`submit.word.${result.about}`));
   const [copied, setCopied] = useState('');
   const [at] = useState(() => Math.floor(Date.now() / 1000));
   const line =

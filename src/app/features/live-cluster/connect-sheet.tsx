@@ -4,6 +4,8 @@ import { hasRemoteAddress, type AttachProblem } from '../../store/live-cluster/n
 import { attachToCluster } from '../../store/live-cluster/attach-to-cluster.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 import { useLiveClusterWords } from './words.js';
 import './live-cluster.css';
 
@@ -20,7 +22,8 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
   const words = useLiveClusterWords();
   const { sheets } = useWords();
   const { raftarium } = useApp();
-  const [text, setText] = useState(initialAddresses);
+  // A link's addresses have a draft of their own, so that the field shows what is tried.
+  const [text = initialAddresses, setText] = useDraft(textDraftKey(`connect.${initialAddresses}`));
   const [busy, setBusy] = useState<'looking' | 'permission' | null>(null);
   const [problem, setProblem] = useState<AttachProblem | null>(null);
   const needsConfirmation = hasRemoteAddress(initialAddresses);

@@ -9,27 +9,48 @@ import { TASK_KINDS, type TaskKind } from '../../../teaching/log-questions/exerc
 import { useCatalogWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';
+import { choiceValidator, type DraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
+import {
+  enumValidator,
+  listValidator,
+  optionalFieldsValidator,
+} from '../../../core/history/json-validators.js';
 import { newAssignment } from './exercise-attempts.js';
 import { withOptionToggled } from './toggle-option.js';
 import '../../ui/check.css';
 import './exercise.css';
 
+const ASSIGNMENT_DRAFT: DraftKey<
+  Partial<{ kinds: readonly TaskKind[]; servers: number; tasksPerKind: number }>
+> = {
+  name: 'assignment',
+  validate: optionalFieldsValidator({
+    kinds: listValidator(TASK_KINDS.length, enumValidator(TASK_KINDS, 'text')),
+    servers: choiceValidator<number>(SERVER_COUNTS),
+    tasksPerKind: choiceValidator<number>(TASKS_PER_KIND),
+  }),
+};
+
 /** For teachers: the kinds and size of an exercise, and the link for the class. */
 export function AssignmentSheet() {
   const { assign: words, questions } = useCatalogWords(logExerciseWords);
-  const [assignment, setAssignment] = useState(() => newAssignment(2));
+  // Only the choices are kept. Next week's exercise needs other tasks, and so another link.
+  const [fresh] = useState(() => newAssignment(2));
+  const [choices, setChoices] = useDraft(ASSIGNMENT_DRAFT);
+  const assignment = { ...fresh, ...choices };
   const [copied, setCopied] = useState('');
   const { kinds } = assignment;
   const link = `${pageBaseUrl()}${EXERCISE_HASH_PREFIX}${formatAssignment(assignment)}`;
   const copyNote = link === copied ? words.copied : words.note;
   const toggle = (toggled: TaskKind) =>
-    setAssignment({ ...assignment, kinds: withOptionToggled(TASK_KINDS, kinds, toggled) });
+    setChoices({ ...choices, kinds: withOptionToggled(TASK_KINDS, kinds, toggled) });
   const countPicker = (field: 'servers' | 'tasksPerKind', counts: readonly number[]) => (
     <label>
       {words[field]}{' '}
       <select
         value={assignment[field]}
-        onChange={({ target }) => setAssignment({ ...assignment, [field]: Number(target.value) })}
+        onChange={({ target }) => setChoices({ ...choices, [field]: Number(target.value) })}
       >
         {counts.map((count) => (
           <option key={count} value={count}>

@@ -10,6 +10,8 @@ import {
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 import { SubmitResultForm } from '../lesson/lazy.js';
 import {
   areAttemptsSaved,
@@ -92,7 +94,7 @@ function NameForm({
   readonly onStart: (attempt: ExerciseAttempt) => void;
 }) {
   const words = useCatalogWords(logExerciseWords);
-  const [name, setName] = useState('');
+  const [name = '', setName] = useDraft(textDraftKey('exercise.name', MAX_NAME_LENGTH));
   const assignment = parseAssignment(code);
   if (assignment === null)
     return (
@@ -103,7 +105,10 @@ function NameForm({
   return (
     <Form
       className="exercise stack narrow"
-      onSubmit={() => onStart(startOrResumeAttempt(assignment, name))}
+      onSubmit={() => {
+        onStart(startOrResumeAttempt(assignment, name));
+        setName(undefined);
+      }}
     >
       <h2 className="section-title">{words.title}</h2>
       <p>{words.nameIntro}</p>

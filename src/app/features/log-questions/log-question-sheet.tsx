@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import {
   electablePhrases,
   entryVerdictPhrases,
@@ -17,7 +17,8 @@ import { BlankVoteTable, ElectAnswer } from './elect-answer.js';
 import { ExerciseButtons } from './exercise-buttons.js';
 import { safetyClass } from './safety-class.js';
 import { LogEditor } from './log-editor.js';
-import { findInputProblem, inputOf } from './log-input.js';
+import { findInputProblem } from './log-input.js';
+import { DiscardLogsButton, useLogInput } from './logs-draft.js';
 import { OccurAnswer } from './occur-answer.js';
 import { continueFromLogs } from './open-witness.js';
 import { SafeAnswer } from './safe-answer.js';
@@ -37,9 +38,7 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const words = useLogSheetWords();
   const say = useLogSentences();
   const { raftarium } = useApp();
-  const [lastInput, setInput] = useState(() => inputOf(question));
-  // A link can replace the question, and with it the drafts.
-  const input = lastInput.question === question ? lastInput : inputOf(question);
+  const [input, setInput] = useLogInput(sheet);
   const problem = findInputProblem(input);
   const latest = useLogAnswer(question);
   const answered = problem === null ? latest : null;
@@ -64,11 +63,7 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
       <LogEditor
         input={input}
         markCell={(cell) => (answered === null ? '' : markOf(cell, sheet, answered))}
-        onChange={(next) => {
-          setInput(next);
-          if (next.question !== question)
-            raftarium.showLogSheet({ question: next.question, hidden });
-        }}
+        onChange={setInput}
       />
       <AnswerSection
         {...section('occur')}
@@ -163,6 +158,7 @@ function SheetFooter({
         {words.hideAnswers}
       </ToggleSwitch>
       <p className="note">{words.shareHint}</p>
+      <DiscardLogsButton sheet={sheet} />
       <button
         type="button"
         disabled={possible === null}

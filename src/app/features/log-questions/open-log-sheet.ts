@@ -9,18 +9,51 @@ import {
 import { findLogProblem } from '../../../teaching/log-questions/log-limits.js';
 import { LOG_ANSWER_NAMES, type LogSheet } from '../../store/log-sheet.js';
 import type { Raftarium } from '../../store/store.js';
+import type { DraftKey } from '../../store/drafts.js';
+import {
+  boundedStringValidator,
+  listValidator,
+  nullableValidator,
+  objectValidator,
+  throwUnexpectedValue,
+} from '../../../core/history/json-validators.js';
 import { currentTermsOf, questionOf } from './edit-question.js';
 
-/** Opens the sheet with the run's logs. If those make no question, it shows the last question, or else an example. */
+export interface LogsDraft {
+  /** The question, as in its address. */
+  readonly hash: string;
+  /** By server, the text of a row that cannot be drawn as entries; otherwise null. */
+  readonly rows: readonly (string | null)[];
+}
+
+export const LOGS_DRAFT: DraftKey<LogsDraft> = {
+  name: 'logs',
+  validate: objectValidator<LogsDraft>({
+    hash: (hash, path) =>
+      typeof hash === 'string' && findLogProblem(parseLogSheetHash(hash).question) === null
+        ? hash
+        : throwUnexpectedValue(path, 'text'),
+    rows: listValidator(
+      LOG_QUESTION_LIMITS.maxServers,
+      nullableValidator(boundedStringValidator(Infinity)),
+    ),
+  }),
+};
+
+/** Opens the sheet with the user's draft, or else the run's logs. If those make no question, it shows the last one, or an example. */
 export function openLogSheetForRun(raftarium: Raftarium): void {
   const { logSheet } = raftarium.store.getState();
   const { question = EXAMPLE_LOGS['figure-8'], hidden = [] } = logSheet ?? {};
-  const ofRun = questionAboutWorld(raftarium.playhead().moment.world);
-  raftarium.showLogSheet({ question: ofRun ?? question, hidden });
+  const draft = raftarium.drafts.read(LOGS_DRAFT);
+  const own =
+    draft === undefined
+      ? questionAboutWorld(raftarium.playhead().moment.world)
+      : parseLogSheetHash(draft.hash).question;
+  raftarium.showLogSheet({ question: own ?? question, hidden });
 }
 
 /** Null if all logs agree, or if they need more than a question has: snapshots, changing members, or more room. */
-function questionAboutWorld({ servers }: World): LogQuestion | null {
+export function questionAboutWorld({ servers }: World): LogQuestion | null {
   const isPlain = servers.every(
     ({ node: { log, firstConfiguration } }) =>
       log.snapshot === null && log.configured === null && firstConfiguration === null,
@@ -54,7 +87,7 @@ const numbersIn = (text: string | null) =>
   text === null || text === '-' ? [] : text.split(',').map(Number);
 
 /** The inverse of `formatLogSheetHash`. The question can be damaged or beyond the limits. */
-function parseLogSheetHash(hash: string): LogSheet {
+export function parseLogSheetHash(hash: string): LogSheet {
   const params = new URLSearchParams(hash.slice(1));
   const serversIn = (name: string) => numbersIn(params.get(name)).map((number) => number - 1);
   const question = questionOf({

@@ -1,6 +1,8 @@
 import { useState } from 'react';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
 import { writtenName, serversOf } from '../../../teaching/log-questions/term-logs.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 import { currentTermsOf, questionOf } from './edit-question.js';
 import { useLogSheetWords } from './words.js';
 import { withOptionToggled } from './toggle-option.js';
@@ -20,8 +22,9 @@ export function QuestionOptions({
 }) {
   const words = useLogSheetWords();
   const { logs, currentTerms = [], leader, crashed = [] } = question;
-  const [termsText, setTermsText] = useState([currentTerms].flat().join(' '));
-  const [areTermsValid, setTermsValid] = useState(true);
+  const accepted = [currentTerms].flat().join(' ');
+  const [termsText, setTermsText] = useState(accepted);
+  const [refused, setRefused] = useDraft(textDraftKey(`logs.terms.${accepted}`));
   const servers = serversOf(logs);
   const change = (fields: Partial<Parameters<typeof questionOf>[0]>) =>
     onChange(questionOf({ ...question, ...fields }));
@@ -31,13 +34,14 @@ export function QuestionOptions({
         {words.currentTerms}
         <input
           type="text"
-          value={termsText}
+          value={refused ?? termsText}
           maxLength={40}
           placeholder={words.any}
-          aria-invalid={!areTermsValid}
+          aria-invalid={refused !== undefined}
           onChange={({ target: { value } }) => {
             setTermsText(value);
-            setTermsValid(change({ currentTerms: currentTermsOf(numbersIn(value)) }));
+            const isValid = change({ currentTerms: currentTermsOf(numbersIn(value)) });
+            setRefused(isValid ? undefined : value);
           }}
         />
         <span className="note">{words.currentTermsHint}</span>

@@ -12,6 +12,7 @@ import { precompressTraceFiles } from '../../store/stored-trace-files.js';
 import { decodeIfEncoded } from '../../urls/decode-if-encoded.js';
 import { rememberRemoteLessonUrl } from '../../urls/remote-lesson-link.js';
 import { loadLesson } from '../lesson/lazy.js';
+import { SHOWN_RULES_DRAFT } from '../bug-lab/rule-draft-keys.js';
 
 /**
  * Opens a run, or shows its problems and keeps the current one. Returns whether it was opened. `text` is given for
@@ -32,8 +33,10 @@ async function openParsedRun(
   // Shows the file's description if there is a side panel for it, or if it states a challenge's goal.
   if (!isLesson && subject !== undefined) raftarium.selectTab('story');
   // Without a description, the edited lines are what the run is about.
-  if (subject === undefined && Object.keys(raftarium.run().origin.edits ?? {}).length > 0)
+  if (subject === undefined && Object.keys(raftarium.run().origin.edits ?? {}).length > 0) {
+    raftarium.drafts.write(SHOWN_RULES_DRAFT, undefined);
     raftarium.toggleSheet('break-it');
+  }
   const { ignored = [] } = result;
   const garbled = text === null ? null : findUndecodableCharacter(text);
   const lessonProblems =

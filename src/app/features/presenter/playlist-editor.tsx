@@ -7,10 +7,13 @@ import {
   SCENARIOS_BY_TOPIC,
   type ScenarioTopic,
 } from '../../../teaching/scenarios/scenario-names.js';
-import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useApp, useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { useScenarioWords } from '../scenarios/words.js';
 import { pageBaseUrl } from '../../urls/page-urls.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
+import { choiceDraftKey, type DraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
+import { boundedStringValidator, listValidator } from '../../../core/history/json-validators.js';
 import {
   findPlaylistItem,
   formatPlaylistHash,
@@ -23,6 +26,14 @@ import { openLectureFromHash } from './lecture-runner.js';
 import { usePlaylistTitleLookup } from './use-playlist-titles.js';
 import './playlist-editor.css';
 
+/** A new tab starts with the playlist that was last edited in any tab, but then keeps its own. */
+const PLAYLIST_DRAFT: DraftKey<readonly string[]> = {
+  name: 'playlist',
+  validate: listValidator(Infinity, boundedStringValidator(Infinity)),
+};
+
+const NEXT_ITEM_DRAFT = choiceDraftKey('playlist.next', ALL_PLAYLIST_ITEMS.map(playlistItemName));
+
 /** Puts lessons, scenarios and comparisons into an order, for a link that opens them one after the other. */
 export function LecturePlaylistEditor() {
   return (
@@ -34,9 +45,13 @@ export function LecturePlaylistEditor() {
 
 function Editor() {
   const { plan } = useCatalogWords(presenterWords);
+  const { restore } = useWords().draft;
   const { raftarium } = useApp();
   const currentItems = useAppState((state) => state.lecture?.items);
-  const [names, setNames] = useState<readonly string[]>(() => currentItems ?? loadDraftPlaylist());
+  const [lastEdited] = useState(loadDraftPlaylist);
+  const [draft = lastEdited, setNames] = useDraft(PLAYLIST_DRAFT);
+  const [showsLecture, setShowsLecture] = useState(draft.length === 0);
+  const names = (showsLecture ? currentItems : undefined) ?? draft;
   const [copied, setCopied] = useState(false);
   const titleFor = usePlaylistTitleLookup();
   const items = names.flatMap((name) => findPlaylistItem(name) ?? []);
@@ -45,6 +60,7 @@ function Editor() {
 
   function updateNames(next: readonly string[]): void {
     setNames(next);
+    setShowsLecture(false);
     saveDraftPlaylist(next);
     setCopied(false);
   }
@@ -56,6 +72,13 @@ function Editor() {
   return (
     <div className="class-plan stack reading-column">
       <p className="note">{plan.intro}</p>
+      {currentItems !== undefined && draft.length > 0 && currentItems.join() !== draft.join() && (
+        <p>
+          <button type="button" onClick={() => setShowsLecture(!showsLecture)}>
+            {showsLecture ? restore : plan.showCurrent}
+          </button>
+        </p>
+      )}
       <ol>
         {items.map((item, i) => {
           const title = titleFor(item);
@@ -129,7 +152,8 @@ function AddItemField({
 }) {
   const { plan } = useCatalogWords(presenterWords);
   const words = useScenarioWords();
-  const [selected, setSelected] = useState(playlistItemName(ALL_PLAYLIST_ITEMS[0] as PlaylistItem));
+  const [selected = playlistItemName(ALL_PLAYLIST_ITEMS[0] as PlaylistItem), setSelected] =
+    useDraft(NEXT_ITEM_DRAFT);
   const id = useId();
   const option = (item: PlaylistItem) => (
     <option key={playlistItemName(item)} value={playlistItemName(item)}>

@@ -4,6 +4,8 @@ import { flushSync } from 'react-dom';
 import { questionWords } from '../../../i18n/catalogs/questions.js';
 import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';
 import { useCatalogWords } from '../../ui/app-context.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 import { OpenFileButton } from '../open-files/open-file-button.js';
 import {
   CapabilityComparisonCards,
@@ -22,7 +24,7 @@ import './scenario-gallery.css';
 export function ScenarioGallery() {
   const { gallery, topics } = useScenarioWords();
   const words = useCatalogWords(questionWords);
-  const [typed, setTyped] = useState('');
+  const [typed = '', setTyped] = useDraft(textDraftKey('scenarios.search'));
   const query = useDeferredValue(typed.trim());
   const [sectionInView, setSectionInView] = useState<GallerySection>('questions');
   const list = useRef<HTMLDivElement>(null);

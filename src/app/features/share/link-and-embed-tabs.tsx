@@ -15,6 +15,8 @@ import {
   useWords,
 } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
+import { checkboxDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
 import '../../ui/check.css';
 import { formatIframeCode } from './iframe-code.js';
 import { useShareLink } from './use-share-link.js';
@@ -24,7 +26,8 @@ export function ShareLinkTab({
   onNote,
 }: {
   readonly note: string;
-  readonly onNote: (note: string) => void;
+  /** Null if the link cannot carry a note. */
+  readonly onNote: ((note: string) => void) | null;
 }) {
   const words = useCatalogWords(shareWords);
   const liveWords = useCatalogWords(liveClusterWords).share;
@@ -38,14 +41,12 @@ export function ShareLinkTab({
     return state.comparison && words.comparison;
   });
   const isLive = useIsLive() && ofCover === null;
-  const isRecorded = useIsRecorded();
   const { link, latestLink } = useShareLink(note);
   const [copied, setCopied] = useState<string | null>(null);
   const explanations = ofCover ?? ofRun;
   if (link === undefined) return null;
   if (link === null) return <NoLinkNote />;
   const copyNote = copied === link ? explanations.copied : explanations.note;
-  const acceptsNote = !isLive && !isRecorded && ofCover === null;
 
   async function send(): Promise<void> {
     const url = await latestLink();
@@ -58,7 +59,7 @@ export function ShareLinkTab({
       <p className="note" role="status">
         {isLive ? liveWords.note : copyNote}
       </p>
-      {acceptsNote && (
+      {onNote !== null && (
         <input
           value={note}
           maxLength={SCENARIO_LIMITS.says}
@@ -93,7 +94,7 @@ export function EmbedTab({ note }: { readonly note: string }) {
   const { frameNote } = useExplanations();
   const { title } = useWords();
   const preferences = useAppState((state) => state.preferences);
-  const [isForSlide, setForSlide] = useState(false);
+  const [isForSlide = false, setForSlide] = useDraft(checkboxDraftKey('share.slide'));
   const { link, latestLink } = useShareLink(note);
   const [copied, setCopied] = useState<string | null>(null);
   if (link === undefined) return null;

@@ -1,8 +1,19 @@
 import { Suspense, useId, useState } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
+import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
 import { visibleQuestion, visibleSenderNote } from '../../store/view-actions.js';
-import { useApp, useAppState, useCatalogWords, useIsLive, useWords } from '../../ui/app-context.js';
+import {
+  useApp,
+  useAppState,
+  useCatalogWords,
+  useIsLive,
+  useIsRecorded,
+  useWords,
+} from '../../ui/app-context.js';
 import { TabList } from '../../ui/tab-list.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { useDraft } from '../../ui/use-draft.js';
+import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
 import { PictureExportForm } from '../export/lazy.js';
 import { WarnIfLessonHasProblems } from '../lesson/lazy.js';
 import { ShareFileTab } from './share-file-tab.js';
@@ -25,7 +36,12 @@ export function ShareForm() {
   const hasOnlyLink = useAppState((state) => (state.comparison ?? visibleQuestion(state)) !== null);
   const isAskingAboutLogs = useAppState(({ sheet }) => sheet === 'logs');
   const [chosenTab, setTab] = useState<ShareTab>('link');
-  const [note, setNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
+  const [senderNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
+  const [typed = senderNote, setDraft] = useDraft(textDraftKey('share.note', SCENARIO_LIMITS.says));
+  const isRecorded = useIsRecorded();
+  const acceptsNote = !isLive && !isRecorded && !hasOnlyLink && !isAskingAboutLogs;
+  const note = acceptsNote ? typed : '';
+  const setNote = (text: string): void => setDraft(text === senderNote ? undefined : text);
   // Other people's browsers cannot reach the user's real servers from a frame.
   const runTabs = TABS.filter((name) => name !== 'embed' || !isLive);
   const pageTabs: readonly ShareTab[] = hasOnlyLink ? ['link'] : runTabs;
@@ -50,7 +66,7 @@ export function ShareForm() {
           {(tab === 'link' || tab === 'embed') && (
             <WarnIfLessonHasProblems>
               {tab === 'link' ? (
-                <ShareLinkTab note={note} onNote={setNote} />
+                <ShareLinkTab note={note} onNote={acceptsNote ? setNote : null} />
               ) : (
                 <EmbedTab note={note} />
               )}
@@ -61,6 +77,9 @@ export function ShareForm() {
           )}
           {tab === 'file' && <ShareFileTab note={note} />}
         </Suspense>
+        {tab === 'link' && acceptsNote && senderNote !== '' && (
+          <DiscardDraftButton draft={note === senderNote ? undefined : note} onChange={setDraft} />
+        )}
       </div>
     </div>
   );

@@ -1,0 +1,101 @@
+import { toRunFileJson } from '../../../core/history/run-file-json.js';
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
+import type { RunData } from '../../../core/history/run.js';
+import { parseRunFile } from '../../../formats/run-file.js';
+import {
+  scenarioToJson,
+  type RunSubject,
+  type ScenarioDocument,
+} from '../../../teaching/scenarios/scenario-document.js';
+import { lessonToolOf } from '../../store/app-state.js';
+import { textDraftKey } from '../../store/drafts.js';
+import { isFreePlay } from '../../store/mode-stack.js';
+import { openRunDocumentWithProgress, toRunDocument } from '../../store/run-document.js';
+import type { Raftarium } from '../../store/store.js';
+import { openLessonStep } from './lesson-runner.js';
+
+/** The file of the lesson or scenario that was last edited, with its run. */
+export const LESSON_DRAFT = textDraftKey('lesson');
+
+export const EMPTY_DESCRIPTION: RunSubject = { name: null, title: null, watch: null, expect: null };
+
+const fileOf = (document: ScenarioDocument): string => JSON.stringify(scenarioToJson(document));
+
+function parseFile(file: string | undefined): ScenarioDocument | undefined {
+  const parsed = file === undefined ? null : parseRunFile(file, file.length);
+  return parsed?.ok === true ? parsed.value : undefined;
+}
+
+/** `setTool(null)` would keep the lesson's tool. */
+function stopTakingLesson({ store }: Raftarium): void {
+  if (lessonToolOf(store.getState().tool) !== undefined) store.setState({ tool: null });
+}
+
+/** Gives the run an edited subject, which is then the draft. */
+export function saveEditedSubject(raftarium: Raftarium, subject: RunSubject): void {
+  if (subject.lesson === undefined) stopTakingLesson(raftarium);
+  raftarium.setSubject(subject);
+  const { lesson, title, watch, marks = {} } = subject;
+  const isEmpty = (lesson ?? title ?? watch) === null && Object.keys(marks).length === 0;
+  raftarium.drafts.write(
+    LESSON_DRAFT,
+    isEmpty ? undefined : fileOf({ ...toRunDocument(raftarium), subject }),
+  );
+}
+
+/** The draft, unless the open run has it as its subject. */
+export function findClosedLessonDraft({ drafts, store }: Raftarium): ScenarioDocument | undefined {
+  const draft = parseFile(drafts.read(LESSON_DRAFT));
+  const { subject } = store.getState();
+  if (draft === undefined || subject === null) return draft;
+  // Reading a file puts its fields into one order.
+  const open = parseFile(fileOf({ ...draft, subject }));
+  return JSON.stringify(open?.subject) === JSON.stringify(draft.subject) ? undefined : draft;
+}
+
+/** Equal for runs that differ only in how far they have played. */
+function commandsOf({ origin, branches }: RunData): string {
+  const run = { origin, branches: branches.map((branch) => ({ ...branch, events: 0 })) };
+  return JSON.stringify(toRunFileJson(run, RUN_FILE_DEFAULTS.view));
+}
+
+/** Gives the open run its draft back, if the draft is about this run. */
+export function reattachLessonDraft(raftarium: Raftarium): void {
+  const state = raftarium.store.getState();
+  const isBlank = isFreePlay(state) || state.subject === EMPTY_DESCRIPTION;
+  const draft = findClosedLessonDraft(raftarium);
+  if (!isBlank || draft?.subject === undefined) return;
+  const run = raftarium.run().toData();
+  const hasPlayedAsFar = draft.run.branches.every(
+    ({ events }, i) => events <= (run.branches[i]?.events ?? 0),
+  );
+  if (hasPlayedAsFar && commandsOf(run) === commandsOf(draft.run))
+    raftarium.setSubject(draft.subject);
+}
+
+/** Opens the editor with the draft, in the draft's own run. */
+export async function openLessonDraft(raftarium: Raftarium): Promise<void> {
+  reattachLessonDraft(raftarium);
+  const draft = findClosedLessonDraft(raftarium);
+  const problems = draft === undefined ? [] : await openRunDocumentWithProgress(raftarium, draft);
+  if (problems === null) return;
+  raftarium.showProblems(problems);
+  if (raftarium.store.getState().sheet !== 'make') raftarium.toggleSheet('make');
+}
+
+/** Removes the draft, also from the open run. */
+export function discardLessonDraft(raftarium: Raftarium): void {
+  if (findClosedLessonDraft(raftarium) === undefined)
+    saveEditedSubject(raftarium, EMPTY_DESCRIPTION);
+  else raftarium.drafts.write(LESSON_DRAFT, undefined);
+}
+
+/** Shows the lesson as a learner sees it. Exit returns to the editor. */
+export function tryLesson(raftarium: Raftarium, subject: RunSubject): void {
+  // A lesson that is being taken would go on in the author's run.
+  stopTakingLesson(raftarium);
+  const covered = raftarium.runToCover();
+  openLessonStep(raftarium, subject, 0);
+  if (raftarium.run() !== covered.position.run)
+    raftarium.showDemonstration(covered, { sheet: 'make' });
+}

@@ -1,0 +1,134 @@
+import * as fc from 'fast-check';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { SHOWN_RULES_DRAFT } from '../../../src/app/features/bug-lab/rule-draft-keys.js';
+import {
+  findClosedLessonDraft,
+  LESSON_DRAFT,
+  openLessonDraft,
+  tryLesson,
+} from '../../../src/app/features/lesson/lesson-draft.js';
+import {
+  addStepAtPlayhead,
+  currentPartSteps,
+  updateRunDescription,
+  updateStep,
+} from '../../../src/app/features/lesson/lesson-editing.js';
+import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
+import { countLessonSteps } from '../../../src/app/features/lesson/step-lookup.js';
+import { loadCourseLessons } from '../../../src/app/features/lesson/syllabus.js';
+import { LOGS_DRAFT } from '../../../src/app/features/log-questions/open-log-sheet.js';
+import { SETUP_DRAFT, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
+import { textDraftKey, type DraftKey } from '../../../src/app/store/drafts.js';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
+import type { RunSubject } from '../../../src/teaching/scenarios/scenario-document.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+
+const stored = new Map<string, string>();
+
+beforeEach(() => {
+  stored.clear();
+  vi.stubGlobal('sessionStorage', {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => stored.set(key, value),
+    removeItem: (key: string) => stored.delete(key),
+  });
+});
+
+const loadPage = (): Raftarium => createRaftarium({ seed: 1 }, returningVisitorPreferences);
+const subjectOf = (page: Raftarium): RunSubject => page.store.getState().subject!;
+const NOTE = textDraftKey('note');
+
+it('An embed neither reads nor changes the drafts of its tab', () => {
+  loadPage().drafts.write(NOTE, 'page');
+  const embed = loadPage();
+  embed.setEmbedding('frame');
+  expect(embed.drafts.read(NOTE)).toBeUndefined();
+  embed.drafts.write(NOTE, 'embed');
+  expect([embed, loadPage()].map(({ drafts }) => drafts.read(NOTE))).toEqual(['embed', 'page']);
+});
+
+it('A draft stays in memory if storage is forbidden', () => {
+  vi.stubGlobal('sessionStorage', undefined);
+  const { drafts } = loadPage();
+  drafts.write(NOTE, 'kept');
+  expect(drafts.read(NOTE)).toBe('kept');
+});
+
+const setup = setupDraftOf(loadPage().playhead().moment.world);
+
+it.each<[DraftKey<unknown>, unknown, unknown]>([
+  [NOTE, 'text', 7],
+  [SETUP_DRAFT, setup, { ...setup, nodes: 99 }],
+  [SHOWN_RULES_DRAFT, { vote: 'half (' }, { vote: null }],
+  [LOGS_DRAFT, { hash: '#logs=1/1/-', rows: [null, 'x'] }, { hash: '#logs=x', rows: [] }],
+])('A reload keeps a valid draft of $name, and drops a damaged one', (key, valid, damaged) => {
+  loadPage().drafts.write(key, valid);
+  expect(loadPage().drafts.read(key)).toEqual(valid);
+  loadPage().drafts.write(key, damaged);
+  expect(loadPage().drafts.read(key)).toBeUndefined();
+});
+
+it('A damaged lesson counts as no draft', () => {
+  loadPage().drafts.write(LESSON_DRAFT, '{"steps":');
+  expect(findClosedLessonDraft(loadPage())).toBeUndefined();
+});
+
+it('An edited lesson of the course stays open, and Try it returns from its last run', async () => {
+  const lessons = await loadCourseLessons();
+  const page = loadPage();
+  openLessonStep(
+    page,
+    lessons.find(({ lesson }) => lesson!.parts.length > 1)!,
+    0,
+  );
+  updateStep(page, 0, { ask: 'Mine' });
+  expect(findClosedLessonDraft(page)).toBeUndefined();
+  const subject = subjectOf(page);
+  tryLesson(page, subject);
+  openLessonStep(page, subject, countLessonSteps(subject.lesson!) - 1);
+  page.exit();
+  expect(page.store.getState()).toMatchObject({ sheet: 'make', subject, tool: null });
+});
+
+const EDITS: readonly ((page: Raftarium) => void)[] = [
+  (page) => updateStep(page, 0, { ask: 'Who?' }),
+  (page) => updateStep(page, 0, { answers: [{ say: '', right: false, reply: 'No' }] }),
+  (page) => updateRunDescription(page, { title: 'Mine' }),
+  addStepAtPlayhead,
+];
+
+/** Each returns a page if it is a reload. */
+const SLIPS: readonly ((page: Raftarium) => Raftarium | void)[] = [
+  loadPage,
+  (page) => page.exit(),
+  (page) => page.exitAll(),
+  (page) => page.seekBy(130),
+  (page) => page.seekBy(-70),
+  (page) => void page.dispatch({ do: 'time-out', node: 'S1' }),
+  (page) => void page.undo(),
+  (page) => page.startNewRun({ seed: 2 }),
+  (page) => void (subjectOf(page) && tryLesson(page, subjectOf(page))),
+];
+
+it('The editor reopens with the last edit, whatever happens in between', async () => {
+  const round = fc.tuple(
+    fc.constantFrom(...EDITS),
+    fc.array(fc.constantFrom(...SLIPS), { maxLength: 4 }),
+  );
+  await fc.assert(
+    fc.asyncProperty(fc.array(round, { maxLength: 5 }), async (rounds) => {
+      stored.clear();
+      let page = loadPage();
+      const written = (): unknown => [subjectOf(page).title, currentPartSteps(subjectOf(page))];
+      for (const [edit, slips] of rounds) {
+        edit(page);
+        const before = written();
+        for (const slip of slips) page = slip(page) ?? page;
+        await openLessonDraft(page);
+        expect(findClosedLessonDraft(page)).toBeUndefined();
+        expect(written()).toEqual(before);
+      }
+    }),
+    { numRuns: 40 },
+  );
+});
