@@ -1,4 +1,4 @@
-import { factPattern, situationPattern, words } from '../support/words.js';
+import { factPattern, actionPattern, words } from '../support/words.js';
 import {
   clientReplyText,
   singleIndexPhrase,
@@ -104,7 +104,7 @@ test('A request times out when a majority is down, and the headline says why', a
   // During playback, the headline describes the situation if nothing has just happened.
   for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
   await app.playButton.click();
-  await page.getByRole('heading', { name: situationPattern('no-majority') }).waitFor();
+  await page.getByRole('heading', { name: actionPattern('too-few-run') }).waitFor();
   await app.step();
   await app.stepUntil('headline', factPattern('client-gives-up'));
   await app.filterStory();

@@ -1,4 +1,4 @@
-import type { Moment } from '../../core/history/moment.js';
+import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/classify-cluster-situation.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
@@ -42,7 +42,7 @@ export function reportEpisode(moment: Moment, beforeBeat: World | null = null): 
     opening === null ? findClosedEpisode(moment) : { phase: 'open', opening };
   const action = findLatestAction(earlier === null ? moment : before);
   // Random faults follow each other too quickly for each to start with an empty second line.
-  const since = action === null || action.isAutomatic ? 0 : (action.repeats[0] ?? action).at;
+  const since = action === null || action.isAutomatic ? null : (action.repeats[0] ?? action);
   // The only effect in the present tense must not outlast its leader.
   const sideEffects = findUnstatedEffects(before, episode, since).filter(
     ({ kind, node }) => kind !== 'searching' || findServer(moment.world, node)?.node.leadership,
@@ -60,7 +60,7 @@ const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][
 function findUnstatedEffects(
   moment: Moment,
   episode: Episode,
-  since: number,
+  since: TimedFact | null,
 ): readonly SideEffect[] {
   let found: SideEffect | null = null;
   for (const effect of findSideEffects(moment, since)) {

@@ -26,7 +26,7 @@ export interface LostElection {
   readonly isPreVote: boolean;
 }
 
-/** It lasts until the next action, commit or election, so there is time to read why the server lost. */
+/** It lasts until the next action, commit, election or repair, so there is time to read why the server lost. */
 export function findLostElection(moment: Moment): LostElection | null {
   const { world } = moment;
   const timeout = findSingleTimeout(moment);
@@ -42,7 +42,8 @@ export function findLostElection(moment: Moment): LostElection | null {
   const elections = starts.filter(({ kind }) => kind === 'election-started');
   const isPreVote = elections.every((fact) => fact.node !== candidate);
   const wins = facts.filter((fact) => fact.kind === 'became-leader');
-  if (wins.some((win) => win.node === candidate || win.term > term)) return null;
+  const isRepairing = facts.some(({ kind }) => kind === 'next-index-lowered');
+  if (wins.some((win) => win.node === candidate || win.term > term || isRepairing)) return null;
   // Another server's election matters more than a failed pre-vote.
   if (isPreVote && (elections.length + wins.length > 0 || node.currentTerm >= term)) return null;
   const last = facts.find((fact) => fact.kind === 'committed' || isRefusedVote(fact));

@@ -8,7 +8,7 @@ import { areCommitsSafe, isEntryCommitted } from '../explain/entry-status.js';
 import { nodesConnectedTo } from '../explain/reachable-nodes.js';
 import { findLackedWrites, type IndexedEntry } from './lacked-writes.js';
 import { hasWholeLog, isClientEntry } from './leader-log.js';
-import { recentFacts } from './recent-facts.js';
+import { isAction, recentFacts } from './recent-facts.js';
 
 /** Something that has followed the latest action, and that still holds. */
 export type SideEffect = { readonly node: NodeId } & (
@@ -39,11 +39,12 @@ export type SideEffect = { readonly node: NodeId } & (
 /** Older facts are no longer news. */
 const MAX_FACTS = 200;
 
-/** The side effects from a time in ms on, the latest first. */
-export function* findSideEffects(moment: Moment, since: number): Generator<SideEffect> {
+/** The side effects of an action, or all recent ones; the latest first. Those of the beat that it cut short count too. */
+export function* findSideEffects(moment: Moment, action: TimedFact | null): Generator<SideEffect> {
   let count = 0;
   for (const timed of recentFacts(moment)) {
-    if (timed.at < since || ++count > MAX_FACTS) return;
+    const isEarlier = action !== null && timed.event < action.event;
+    if ((isEarlier && (timed.at < action.at || isAction(timed))) || ++count > MAX_FACTS) return;
     const server = 'rule' in timed.fact ? findServer(moment.world, timed.fact.node) : undefined;
     if (server?.status === 'up') yield* sideEffectsOf(moment, timed, server.node);
     // A commit holds even if its leader is gone.
