@@ -16,6 +16,7 @@ import { readPreferences, writePreferences } from '../../src/app/store/preferenc
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { openTraceFiles } from '../../src/app/store/open-traces.js';
 import { parseScenario, type RunSubject } from '../../src/teaching/scenarios/scenario-document.js';
+import { MemoryStorage } from '../support/memory-storage.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { formatOwnTrace, simulateWorlds } from '../support/traces.js';
 import { FieldNames } from './field-names.js';
@@ -23,24 +24,6 @@ import { FieldNames } from './field-names.js';
 /* A release finds in the browser what earlier ones stored there, so keys and fields keep their names. */
 
 const ADDRESS = 'https://raftarium.example/';
-
-class MemoryStorage extends Map<string, string> {
-  getItem(key: string): string | null {
-    return this.get(key) ?? null;
-  }
-
-  setItem(key: string, value: string): void {
-    this.set(key, value);
-  }
-
-  removeItem(key: string): void {
-    this.delete(key);
-  }
-
-  parse(key: string): unknown {
-    return JSON.parse(this.getItem(key) ?? 'null');
-  }
-}
 
 const local = new MemoryStorage();
 const session = new MemoryStorage();

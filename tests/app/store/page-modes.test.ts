@@ -133,6 +133,21 @@ describe('Entering and leaving a mode', () => {
     );
   });
 
+  it.each(['subject', 'counterexample', 'demonstration'] as const)(
+    'puts the user’s view and Predict aside until %s is left',
+    (mode) => {
+      const page = openFreePlay();
+      page.showLogView('values');
+      page.showView('space-time');
+      ENTER.predict(page);
+      const { view, logView, tool } = page.store.getState();
+      ENTER[mode](page);
+      expect(page.store.getState()).toMatchObject({ view: 'cluster', logView: 'logs', tool: null });
+      page.exit();
+      expect(page.store.getState()).toMatchObject({ view, logView, tool });
+    },
+  );
+
   it.each(REPLACING_RUN)('carries nothing of the covered run into %s', (mode) => {
     const page = openFreePlay();
     for (const change of [...Object.values(CHANGES), crash]) change(page);

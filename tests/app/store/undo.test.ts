@@ -87,6 +87,33 @@ describe('Undo', () => {
     expect(stateOf(page)).toEqual(stateOf(untouched));
   });
 
+  it('takes back several commands over simulated time as one action', () => {
+    const page = openFreePlay();
+    const before = stateOf(page);
+    page.asOneAction('change-run', () => {
+      page.dispatch(crash('S1'));
+      page.seekBy(500);
+      page.dispatch(crash('S2'));
+    });
+    page.undo();
+    expect(stateOf(page)).toEqual(before);
+  });
+
+  it('takes back an edit that a feature made directly in the run', () => {
+    const page = openFreePlay();
+    const before = stateOf(page);
+    page.run().fork(0, 0);
+    page.undo();
+    expect(stateOf(page)).toEqual(before);
+  });
+
+  it('shares a branch’s lists between its points', () => {
+    const page = openFreePlay();
+    for (const node of ['S1', 'S2', 'S3']) page.dispatch(crash(node));
+    const saved = page.store.getState().undoHistory.done.flatMap(({ before }) => before.branches);
+    expect(new Set(saved.flatMap((branch) => [branch.actions, branch.checkpoints])).size).toBe(2);
+  });
+
   it('cannot be redone after another action', () => {
     const page = openFreePlay();
     page.dispatch(crash('S1'));

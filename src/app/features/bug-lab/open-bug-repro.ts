@@ -13,7 +13,6 @@ export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
 
 /** Plays the run that was just opened, unless the user prefers reduced motion. */
 export function playFromStart(raftarium: Raftarium): void {
-  raftarium.showView('cluster');
   raftarium.pause();
   if (!window.matchMedia('(prefers-reduced-motion: reduce)').matches) raftarium.play();
 }

@@ -1,0 +1,74 @@
+import { TYPED_RULES_DRAFT } from '../../../src/app/features/bug-lab/rule-draft-keys.js';
+import {
+  loadLessonProgress,
+  saveFreeTextAnswer,
+} from '../../../src/app/features/lesson/progress-storage.js';
+import { loadLessonFile } from '../../../src/app/features/lesson/syllabus.js';
+import {
+  latestAttempt,
+  newAssignment,
+  startOrResumeAttempt,
+} from '../../../src/app/features/log-questions/exercise-attempts.js';
+import {
+  loadBestChallengeScores,
+  saveChallengeScore,
+} from '../../../src/app/features/scenarios/challenge-scores.js';
+import { SETUP_DRAFT, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
+import { readPreferences, writePreferences } from '../../../src/app/store/preferences.js';
+import type { Raftarium } from '../../../src/app/store/store.js';
+import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
+import { pick } from './page-actions.js';
+
+/** Something that the user has entered, and how to find it again. A later input with the same name replaces it. */
+export interface SavedInput {
+  readonly name: string;
+  readonly value: unknown;
+  readonly read: (page: Raftarium) => unknown;
+}
+
+export type InputAction = (page: Raftarium, choice: number) => SavedInput | Promise<SavedInput>;
+
+/** Each tab has its own. */
+export const DRAFTS: Readonly<Record<string, InputAction>> = {
+  typeRule(page, choice) {
+    const value = { vote: `term > ${choice} &&` };
+    page.drafts.write(TYPED_RULES_DRAFT, value);
+    return { name: 'rules', value, read: ({ drafts }) => drafts.read(TYPED_RULES_DRAFT) };
+  },
+  fillSetup(page, seed) {
+    page.drafts.write(SETUP_DRAFT, { ...setupDraftOf(page.playhead().moment.world), seed });
+    return { name: 'setup', value: seed, read: ({ drafts }) => drafts.read(SETUP_DRAFT)?.seed };
+  },
+};
+
+/** All tabs share these. */
+export const PROGRESS: Readonly<Record<string, InputAction>> = {
+  async writeAnswer(_, choice) {
+    const name = pick(['leader', 'write'], choice);
+    const subject = await loadLessonFile(LESSON_LOADERS[name]);
+    const value = `Answer ${choice}`;
+    saveFreeTextAnswer(subject, 0, value);
+    return { name, value, read: () => loadLessonProgress(subject).wrote?.[0] };
+  },
+  changeSetting(page, choice) {
+    const name = pick(['letterKeys', 'skipQuiet', 'everyEvent'], choice);
+    const before = page.store.getState().preferences;
+    page.updatePreferences({ [name]: !before[name] });
+    writePreferences(page.store.getState().preferences, before);
+    return { name, value: !before[name], read: () => readPreferences()[name] };
+  },
+  startExercise(_, choice) {
+    const assignment = { ...newAssignment(1), servers: 3, id: pick(['aaaa', 'bbbb'], choice) };
+    const value = `Student ${choice}`;
+    const { code } = startOrResumeAttempt(
+      { ...assignment, kinds: assignment.kinds.slice(0, 1) },
+      value,
+    );
+    return { name: code, value, read: () => latestAttempt(code)?.who };
+  },
+  solveChallenge(_, steps) {
+    const name = `challenge-${steps}`;
+    saveChallengeScore(name, steps);
+    return { name, value: steps, read: () => loadBestChallengeScores()[name] };
+  },
+};

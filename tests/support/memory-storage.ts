@@ -1,0 +1,17 @@
+export class MemoryStorage extends Map<string, string> {
+  getItem(key: string): string | null {
+    return this.get(key) ?? null;
+  }
+
+  setItem(key: string, value: string): void {
+    this.set(key, value);
+  }
+
+  removeItem(key: string): void {
+    this.delete(key);
+  }
+
+  parse(key: string): unknown {
+    return JSON.parse(this.getItem(key) ?? 'null');
+  }
+}
