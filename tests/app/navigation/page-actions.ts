@@ -1,3 +1,4 @@
+import { expect } from 'vitest';
 import { openBugRepro } from '../../../src/app/features/bug-lab/open-bug-repro.js';
 import { openRerunWithoutBug } from '../../../src/app/features/bug-lab/rerun-without-bug.js';
 import {
@@ -47,8 +48,15 @@ const ANSWER = answerLogQuestion(LOGS) as PossibleLogs;
 
 async function confirmMembers(page: Raftarium): Promise<void> {
   const draft = memberSelectionOf(page);
+  const names = page.run().branches.map(({ name }) => name);
   if (draft?.kind === 'draft' && draft.wanted.voters.length > 0)
     await startDraftedMembershipChange(page, draft);
+  expect(
+    page
+      .run()
+      .branches.slice(0, names.length)
+      .map(({ name }) => name),
+  ).toEqual(names);
 }
 
 /** Actions that change the open run. */

@@ -87,6 +87,19 @@ function expectSameFuture(page: Raftarium): void {
   expect(world).toEqual(run.at(branch, world.events).world);
 }
 
+/** What Undo should call each action that is not named after its commands. */
+const UNDO_NAMES = new Map<PageAction, string>([
+  [EDITS.addServer, 'change-members'],
+  [EDITS.removeServer, 'change-members'],
+  [EDITS.startOver, 'start-over'],
+  [EDITS.fixIt, 'correct-run'],
+  [EDITS.renameBranch, 'rename-branch'],
+  [EDITS.deleteBranch, 'delete-branch'],
+  [NEW_RUNS.newCluster, 'new-cluster'],
+  [NEW_RUNS.continueFromLogs, 'replace-run'],
+  [NEW_RUNS.openFile, 'replace-run'],
+]);
+
 const edit =
   (action: PageAction, startsOwnRun = false): Step =>
   async (model, tab, choice) => {
@@ -100,6 +113,9 @@ const edit =
       return expect(done).toBe(undoHistory.done);
     expect([done.length, undone.length]).toEqual([undoHistory.done.length + 1, 0]);
     expect(workIn(ownRun(page))).toEqual(isOwn ? workIn(page.run()) : model.ownWork);
+    expect(done.at(-1)?.name).toEqual(
+      UNDO_NAMES.get(action) ?? [page.branch().actions.at(-1)?.timed.command],
+    );
     model.seenAt.set(done.at(-1)!.before, before);
     const seeksFar = choice % 25 === 12;
     if (seeksFar) page.seekBy(LONG_SEEK);
@@ -192,6 +208,13 @@ const COMBINATIONS = {
     move(MOVES.back),
     edit(EDITS.crash),
     edit(EDITS.deleteBranch),
+  ],
+  branchAndAdd: [
+    edit(EDITS.addServer),
+    move(MOVES.forward),
+    move(MOVES.back),
+    edit(EDITS.send),
+    edit(EDITS.addServer),
   ],
   tryInLesson: [open(OPENINGS.lesson), edit(EDITS.send), move(MOVES.lessonStep), undo],
   undoAndFix: [

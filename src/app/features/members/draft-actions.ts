@@ -88,7 +88,11 @@ export async function startDraftedMembershipChange(
   raftarium.asOneAction('change-members', () => {
     if (isNewCluster) startNewCluster(raftarium, draft);
     if (grown !== null)
-      raftarium.replaceRun({ run: grown.run, branch: 0, playhead: { moment: grown.moment, time } });
+      raftarium.replaceRun({
+        run: grown.run,
+        branch: grown.branch.id,
+        playhead: { moment: grown.moment, time },
+      });
     requestChange(raftarium, { ...draft, size, changesHistory: false });
   });
 }
@@ -147,8 +151,7 @@ async function replayWithMoreServers(
       setMemberSelection(raftarium, { ...draft, changesHistory: true });
       return null;
     }
-    ({ run, moment } = grown);
-    branch = run.branch(0);
+    ({ run, branch, moment } = grown);
   }
-  return { run, moment };
+  return { run, branch, moment };
 }

@@ -1,4 +1,4 @@
-import type { Branch } from '../../../core/history/run-source.js';
+import type { Branch, UserCommandAtEvent } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { SavedRunReplayer } from '../../../core/history/saved-run-replayer.js';
 import { Run } from '../../../core/history/run.js';
@@ -6,22 +6,24 @@ import type { SimulationCommand, TimedCommand } from '../../../core/simulation/c
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
 
-/** A run whose only branch ends at a moment. */
+/** A repeated run, with the branch and the moment that match the given ones. */
 export interface RunWithSpareServer {
   readonly run: Run;
+  readonly branch: Branch;
   readonly moment: Moment;
 }
 
 /**
- * Repeats a branch up to a moment with one more server, which has waited outside the cluster from its start. Random
- * values are drawn for each server and link, so the others do the same as before. Returns `differs` if they don't, as with random
- * faults, which choose among all servers. Yields the progress from 0 to 1.
+ * Repeats all branches of a run with one more server, which has waited outside the moment's cluster from its start. Random
+ * values are drawn for each server and link, so the others do the same as before. Returns `differs` if they don't up to that
+ * moment, as with random faults, which choose among all servers. Yields the progress from 0 to 1.
  */
 export function* replayWithSpareServer(
-  { origin, isRecorded }: Run,
-  { actions }: Branch,
+  original: Run,
+  current: Branch,
   { world, feed }: Moment,
 ): Generator<number, RunWithSpareServer | 'differs'> {
+  const { origin, isRecorded, branches } = original;
   if (isRecorded) return 'differs';
   const ids = world.servers.map(({ id }) => id);
   const larger = { nodes: ids.length + 1, members: initialMembersOf(world).members ?? ids };
@@ -45,21 +47,28 @@ export function* replayWithSpareServer(
     ...(clusterStart === undefined && larger),
     ...(agenda && { agenda }),
   });
-  const pastActions = actions
-    .filter(({ after }) => after < world.events)
-    .map(({ after, timed }) => ({
-      after,
-      timed: adjust(timed, after + 1 >= (clusterStart?.event ?? 0)),
-    }));
-  yield* new SavedRunReplayer(run, Infinity).play([
-    { name: null, parent: null, fork: 0, actions: pastActions, events: world.events },
-  ]);
-  const moment = run.branch(0).tip;
+  const clusterAction = lastClusterAction(current, world.events);
+  const adjusted = original.toData().branches.map((data, i) => ({
+    ...data,
+    actions: data.actions.map(({ after, timed }) => {
+      const isInCurrentCluster =
+        after + 1 >= (clusterStart?.event ?? 0) &&
+        lastClusterAction(branches[i]!, after + 1) === clusterAction;
+      return { after, timed: adjust(timed, isInCurrentCluster) };
+    }),
+  }));
+  yield* new SavedRunReplayer(run, Infinity).play(adjusted);
+  const branch = run.branch(branches.findIndex(({ id }) => id === current.id));
+  const moment = run.at(branch.id, Math.min(world.events, branch.tip.world.events));
   const isSame =
     moment.world.servers.length === larger.nodes &&
     fingerprintOf(moment.world, ids.length) === fingerprintOf(world, ids.length);
-  return isSame ? { run, moment } : 'differs';
+  return isSame ? { run, branch, moment } : 'differs';
 }
+
+/** The last action that started a cluster within a number of events. Branches share the object up to their fork. */
+const lastClusterAction = ({ actions }: Branch, events: number): UserCommandAtEvent | undefined =>
+  actions.findLast(({ after, timed }) => after < events && timed.command.do === 'cluster');
 
 const fingerprintOf = ({ time, servers }: World, count: number) =>
   JSON.stringify([
