@@ -1,5 +1,4 @@
 import type { Branch } from '../../core/history/run-source.js';
-import type { LineEdits } from '../../core/edits/editable-lines.js';
 import type { Moment } from '../../core/history/moment.js';
 import type {
   DecisionOutcome,
@@ -199,8 +198,8 @@ export type StackedMode =
    * the subject if an action replaces the scenario's run.
    */
   | { readonly mode: 'subject'; readonly returnTo: CoveredRun | null }
-  /** The run shows the effect of `edits`. */
-  | { readonly mode: 'counterexample'; readonly returnTo: CoveredRun; readonly edits: LineEdits }
+  /** The run shows the effect of changed rules. */
+  | { readonly mode: 'counterexample'; readonly returnTo: CoveredRun }
   /** The run shows the answer to a question, or how a dot in Setup comes about. */
   | { readonly mode: 'demonstration'; readonly returnTo: CoveredRun; readonly leftSheet: LeftSheet }
   | { readonly mode: 'detour'; readonly returnTo: DetourStart }

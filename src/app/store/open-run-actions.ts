@@ -1,4 +1,3 @@
-import type { LineEdits } from '../../core/edits/editable-lines.js';
 import { Run } from '../../core/history/run.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { Origin } from '../../core/simulation/world.js';
@@ -86,21 +85,22 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     runToCover: (): CoveredRun => runToCover(controller),
     replaceRun,
 
-    /** `edits` has the changed rules, if the run is meant to show their effect. */
-    startNewRun(origin: Origin, edits: LineEdits | null = null): void {
+    /** Gives the user a new run of their own. */
+    startNewRun(origin: Origin): void {
       if (refuseIfLive()) return;
-      if (edits === null) {
-        recorder.asOneAction('new-cluster', () => {
-          replaceRun(startOf(origin), true);
-        });
-        return;
-      }
-      // One counterexample takes the place of another.
+      recorder.asOneAction('new-cluster', () => {
+        replaceRun(startOf(origin), true);
+      });
+    },
+
+    /** Opens a run that shows the effect of changed rules. One counterexample takes the place of another. */
+    showCounterexample(origin: Origin): void {
+      if (refuseIfLive()) return;
       const returnTo =
         findMode(get().modeStack, 'counterexample')?.returnTo ?? runToCover(controller);
       show(startOf(origin), {
         ...PREPARED_VIEW,
-        modeStack: [{ mode: 'counterexample', returnTo, edits }],
+        modeStack: [{ mode: 'counterexample', returnTo }],
       });
     },
 

@@ -74,20 +74,18 @@ describe('Exit', () => {
     const raftarium = openFreePlay();
     openScenario(raftarium);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
-    raftarium.startNewRun(DEFAULT_RUN_ORIGIN, { vote: 'true' });
+    raftarium.showCounterexample(DEFAULT_RUN_ORIGIN);
     raftarium.exitAll();
     expect(modeOf(raftarium)).toBeNull();
   });
 });
 
 describe('A counterexample', () => {
-  const edits = { vote: 'true' };
-
   it('is left for Break it, with the user’s own run', () => {
     const raftarium = openFreePlay();
     const run = raftarium.run();
     for (const seed of [1, 2]) {
-      raftarium.startNewRun({ ...DEFAULT_RUN_ORIGIN, seed }, edits);
+      raftarium.showCounterexample({ ...DEFAULT_RUN_ORIGIN, seed });
       raftarium.seekBy(500);
     }
     expect(modeOf(raftarium)).toBe('counterexample');
@@ -101,7 +99,7 @@ describe('A counterexample', () => {
   it('is left by the page’s name without opening Break it', () => {
     const raftarium = openFreePlay();
     raftarium.setPresenting(true);
-    raftarium.startNewRun(DEFAULT_RUN_ORIGIN, edits);
+    raftarium.showCounterexample(DEFAULT_RUN_ORIGIN);
     raftarium.exitAll();
     expect(modeOf(raftarium)).toBeNull();
   });

@@ -38,7 +38,7 @@ const ENTER: Readonly<Record<PageMode, Change>> = {
     };
     page.setTool({ name: 'predict', prediction });
   },
-  counterexample: (page) => page.startNewRun({ seed: 1 }, { vote: 'true' }),
+  counterexample: (page) => page.showCounterexample({ seed: 1 }),
   demonstration(page) {
     const covered = page.runToCover();
     openScenario(page);

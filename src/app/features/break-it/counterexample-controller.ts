@@ -68,8 +68,8 @@ class SearchController {
   openCounterexample(): void {
     const search = this.store.getState();
     const found = search?.broken ?? search?.stall;
-    if (search === null || found == null) return;
-    this.#raftarium.startNewRun(found.origin, search.question.edits);
+    if (found == null) return;
+    this.#raftarium.showCounterexample(found.origin);
   }
 
   /** Opens the counterexample, paused at one of its events. */

@@ -7,7 +7,7 @@ import { SHOWN_RULES_DRAFT } from './rule-draft-keys.js';
 /** Opens the shortest run that shows a bug. */
 export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
   raftarium.drafts.write(SHOWN_RULES_DRAFT, BUG_EDITS[bug]);
-  raftarium.startNewRun(runSetupOfRepro(bug, BUG_REPROS[bug]), BUG_EDITS[bug]);
+  raftarium.showCounterexample(runSetupOfRepro(bug, BUG_REPROS[bug]));
   playFromStart(raftarium);
 }
 
