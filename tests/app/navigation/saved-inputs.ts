@@ -3,6 +3,11 @@ import {
   loadLessonProgress,
   saveFreeTextAnswer,
 } from '../../../src/app/features/lesson/progress-storage.js';
+import { LESSON_DRAFT, tryLesson } from '../../../src/app/features/lesson/lesson-draft.js';
+import {
+  updateRunDescription,
+  updateStep,
+} from '../../../src/app/features/lesson/lesson-editing.js';
 import { loadLessonFile } from '../../../src/app/features/lesson/syllabus.js';
 import {
   latestAttempt,
@@ -34,6 +39,17 @@ export const DRAFTS: Readonly<Record<string, InputAction>> = {
     const value = { vote: `term > ${choice} &&` };
     page.drafts.write(TYPED_RULES_DRAFT, value);
     return { name: 'rules', value, read: ({ drafts }) => drafts.read(TYPED_RULES_DRAFT) };
+  },
+  writeLesson(page, choice) {
+    const title = `My lesson ${choice}`;
+    updateRunDescription(page, { title });
+    updateStep(page, 0, { say: 'Watch.' });
+    if (choice % 2 === 0) tryLesson(page, page.store.getState().subject!);
+    return {
+      name: 'lesson',
+      value: true,
+      read: ({ drafts }) => drafts.read(LESSON_DRAFT)?.includes(title),
+    };
   },
   fillSetup(page, seed) {
     page.drafts.write(SETUP_DRAFT, { ...setupDraftOf(page.playhead().moment.world), seed });
