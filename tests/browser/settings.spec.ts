@@ -54,7 +54,7 @@ test('A memory-only node loses its log when it is killed', async ({ app, page })
   );
 });
 
-test('Setup is a draft: Exit leaves no trace, and a new cluster keeps the previous run', async ({
+test('Setup is a draft: Exit leaves the run alone, and Undo takes back a new cluster', async ({
   app,
   page,
 }) => {
@@ -75,7 +75,7 @@ test('Setup is a draft: Exit leaves no trace, and a new cluster keeps the previo
 
   await app.changeSetting(words.settings.servers, '4');
   await expect(app.nodes()).toHaveCount(4);
-  expect(await page.evaluate('raftarium.world().capabilities')).toEqual([]);
+  expect(await page.evaluate('raftarium.world().capabilities')).toContain('lease-reads');
   await page.getByRole('button', { name: words.page.playback.undo }).click();
   await expect(app.nodes()).toHaveCount(3);
   expect(await world()).toBe(before);

@@ -136,6 +136,7 @@ test.describe('Time travel', () => {
     await page.keyboard.press('k');
     await app.advance(100);
     const field = app.actions.getByRole('textbox').or(app.actions.getByRole('combobox'));
+    await field.fill('SET');
     await field.press('ControlOrMeta+z');
     expect(await app.time()).toBe(700);
     await field.blur();
