@@ -7,7 +7,7 @@ interface Props<Value> {
   readonly draft: Value | undefined;
   /** A draft that the sheet keeps while it shows something else, such as a link's content. */
   readonly kept?: Value | undefined;
-  /** False if the sheet returns to something other than the run. */
+  /** True if the label should say that the run takes the place of the draft. */
   readonly usesRun?: boolean;
   readonly onChange: (draft: Value | undefined) => void;
 }
@@ -16,7 +16,7 @@ interface Props<Value> {
 export function DiscardDraftButton<Value>({
   draft,
   kept,
-  usesRun = true,
+  usesRun = false,
   onChange,
 }: Props<Value>): Markup {
   const words = useWords().draft;

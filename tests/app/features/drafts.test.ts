@@ -104,10 +104,10 @@ const SLIPS: readonly ((page: Raftarium) => Raftarium | void)[] = [
   (page) => page.exitAll(),
   (page) => page.seekBy(130),
   (page) => page.seekBy(-70),
-  (page) => void page.dispatch({ do: 'time-out', node: 'S1' }),
-  (page) => void page.undo(),
+  (page) => page.dispatch({ do: 'time-out', node: 'S1' }),
+  (page) => page.undo(),
   (page) => page.startNewRun({ seed: 2 }),
-  (page) => void (subjectOf(page) && tryLesson(page, subjectOf(page))),
+  (page) => (subjectOf(page) === null ? undefined : tryLesson(page, subjectOf(page))),
 ];
 
 it('The editor reopens with the last edit, whatever happens in between', async () => {
