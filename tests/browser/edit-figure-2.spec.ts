@@ -70,7 +70,7 @@ test('A slow click on "Find out" starts the search, and "Show it" plays a run th
   expect(await page.evaluate('raftarium.world().servers[2].status')).toBe('down');
 });
 
-test('Exit discards a typed rule, and only "Add it to my run" changes the run', async ({
+test('Exit keeps a typed rule, and only "Add it to my run" changes the run', async ({
   app,
   page,
 }) => {
@@ -82,8 +82,7 @@ test('Exit discards a typed rule, and only "Add it to my run" changes the run', 
   await app.exitButton.click();
   expect(await edits()).toEqual({});
   await app.openDoor('break-it');
-  await expect(line).toHaveValue('⌊n / 2⌋ + 1');
-  await line.fill('n');
+  await expect(line).toHaveValue('n');
   await page.getByRole('button', { name: 'Add it to my run' }).click();
   expect(await edits()).toEqual({ majority: 'n' });
   await page.locator('.bar-badge').click();

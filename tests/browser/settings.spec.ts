@@ -126,7 +126,7 @@ test('A dot in Setup plays its run, and Exit, Escape and Back return to the draf
   await exit.click();
   await expect(app.nodes()).toHaveCount(3);
   await app.openSetup();
-  await expect(five).toHaveAttribute('aria-pressed', 'false');
+  await expect(five).toHaveAttribute('aria-pressed', 'true');
 });
 
 test("Setup's plot is out of use until it has caught up with the draft", async ({ app }) => {

@@ -7,6 +7,9 @@ import { subjectWithOutline } from '../../../teaching/story/scenario-outline.js'
 import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/built-in-trace-loaders.js';
 import { openRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
+import { textDraftKey } from '../../store/drafts.js';
+
+export const SEARCH_DRAFT = textDraftKey('scenarios.search');
 
 /** Opens a scenario from the library, paused. */
 export function openScenario(raftarium: Raftarium, name: ScenarioName): void {
@@ -38,6 +41,8 @@ export function openComparisonByName(raftarium: Raftarium, name: string): boolea
 
 /** Shows the answer to a learner's question. An unknown name is treated like that of a scenario. */
 export function openQuestionByName(raftarium: Raftarium, name: string): boolean {
+  // The results of an earlier search would cover the answer.
+  raftarium.drafts.write(SEARCH_DRAFT, undefined);
   const match = QUESTION_NAMES.find((one) => one === name);
   if (match === undefined) showUnknownName(raftarium, name, QUESTION_NAMES);
   else raftarium.showQuestion(match);

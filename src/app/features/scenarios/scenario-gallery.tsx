@@ -4,7 +4,6 @@ import { flushSync } from 'react-dom';
 import { questionWords } from '../../../i18n/catalogs/questions.js';
 import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';
 import { useCatalogWords } from '../../ui/app-context.js';
-import { textDraftKey } from '../../store/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { OpenFileButton } from '../open-files/open-file-button.js';
 import {
@@ -14,6 +13,7 @@ import {
   TopicScenarioCards,
 } from './gallery-cards.js';
 import { GALLERY_SECTIONS, type GallerySection } from './gallery-sections.js';
+import { SEARCH_DRAFT } from './open-scenario.js';
 import { QuestionList } from './question-list.js';
 import { SearchResults } from './search-results.js';
 import { useScenarioWords } from './words.js';
@@ -24,7 +24,7 @@ import './scenario-gallery.css';
 export function ScenarioGallery() {
   const { gallery, topics } = useScenarioWords();
   const words = useCatalogWords(questionWords);
-  const [typed = '', setTyped] = useDraft(textDraftKey('scenarios.search'));
+  const [typed = '', setTyped] = useDraft(SEARCH_DRAFT);
   const query = useDeferredValue(typed.trim());
   const [sectionInView, setSectionInView] = useState<GallerySection>('questions');
   const list = useRef<HTMLDivElement>(null);
