@@ -267,3 +267,13 @@ it(
     );
   },
 );
+
+// The few sequences of a quick run can miss these.
+it.each(Object.entries(COMBINATIONS))('loses nothing in the combination %s', async (_, steps) => {
+  const tab = new BrowserTab();
+  const ownWork = workIn(tab.page.run());
+  const model: TabModel = { ownWork, drafts: new Map(), progress: new Map(), seenAt: new Map() };
+  // This choice seeks far, and moves on to a lesson's second step.
+  await inOrder(steps)(model, tab, 237);
+  expectNothingLost(model, tab);
+});
