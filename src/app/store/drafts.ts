@@ -11,6 +11,8 @@ export interface DraftKey<Value> {
   readonly name: string;
   /** Checks a stored value. One that fails counts as missing. */
   readonly validate: Validator<Value>;
+  /** Set for long work of the user's own, which a new tab then offers too. */
+  readonly outlastsTab?: true;
 }
 
 export const textDraftKey = (name: string, maxLength = Infinity): DraftKey<string> => ({
@@ -57,7 +59,13 @@ export function createDrafts(isEmbed: () => boolean): Drafts {
       if (!values.has(key.name) && !isEmbed()) values.set(key.name, readStoredDraft(key));
       return values.get(key.name) as Value | undefined;
     },
-    write({ name }, value): void {
+    write({ name, outlastsTab }, value): void {
+      if (outlastsTab && !isEmbed())
+        replaceSharedDraft(
+          name,
+          values.get(name) ?? readStored('session', STORAGE_PREFIX + name),
+          value,
+        );
       values.set(name, value);
       if (!isEmbed()) writeStored('session', STORAGE_PREFIX + name, value);
       for (const listener of listeners) listener();
@@ -70,8 +78,20 @@ export function createDrafts(isEmbed: () => boolean): Drafts {
 }
 
 function readStoredDraft<Value>({ name, validate }: DraftKey<Value>): Value | undefined {
-  const stored = readStored('session', STORAGE_PREFIX + name);
+  const stored = readStored('session', STORAGE_PREFIX + name) ?? sharedDrafts(name).at(-1);
   if (stored === undefined) return undefined;
   const result = tryValidate((ctx) => validate(stored, name, ctx));
   return result.ok ? result.value : undefined;
+}
+
+/** The drafts that outlast their tabs, the latest last. */
+function sharedDrafts(name: string): readonly unknown[] {
+  const stored = readStored('local', STORAGE_PREFIX + name);
+  return Array.isArray(stored) ? stored : [];
+}
+
+/** Replaces only the version that this tab had, so that the drafts of other tabs stay. */
+function replaceSharedDraft(name: string, before: unknown, value: unknown): void {
+  const others = sharedDrafts(name).filter((one) => JSON.stringify(one) !== JSON.stringify(before));
+  writeStored('local', STORAGE_PREFIX + name, value === undefined ? others : [...others, value]);
 }

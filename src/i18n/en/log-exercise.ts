@@ -5,6 +5,7 @@ import { enLogSheet } from './log-sheet.js';
 /** Exercises on logs: setting one, answering it and marking it. */
 export const enLogExercise = {
   title: 'Exercise on logs',
+  continueExercise: 'Continue the exercise',
   newExercise: 'New exercise',
   questions: enLogSheet.questions,
   numbered: (number: number, question: string) => `${number}. ${question}`,

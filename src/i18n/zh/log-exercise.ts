@@ -3,6 +3,7 @@ import { zhLogSheet } from './log-sheet.js';
 
 export const zhLogExercise: LogExerciseWords = {
   title: '日志练习',
+  continueExercise: '继续练习',
   newExercise: '新练习',
   questions: zhLogSheet.questions,
   numbered: (number, question) => `${number}. ${question}`,

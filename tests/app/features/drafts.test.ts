@@ -47,6 +47,25 @@ it('An embed neither reads nor changes the drafts of its tab', () => {
   expect([embed, loadPage()].map(({ drafts }) => drafts.read(NOTE))).toEqual(['embed', 'page']);
 });
 
+it('The lessons of two tabs both outlast them', () => {
+  const shared = new Map<string, string>();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => shared.get(key),
+    setItem: shared.set.bind(shared),
+  });
+  vi.stubGlobal('sessionStorage', undefined);
+  const [first, second] = [loadPage().drafts, loadPage().drafts];
+  first.write(LESSON_DRAFT, 'a');
+  second.write(LESSON_DRAFT, 'b');
+  first.write(LESSON_DRAFT, 'a, longer');
+  for (const expected of ['a, longer', 'b', undefined]) {
+    const { drafts } = loadPage();
+    expect(drafts.read(LESSON_DRAFT)).toBe(expected);
+    drafts.write(LESSON_DRAFT, undefined);
+  }
+  vi.unstubAllGlobals();
+});
+
 it('A draft stays in memory if storage is forbidden', () => {
   vi.stubGlobal('sessionStorage', undefined);
   const { drafts } = loadPage();

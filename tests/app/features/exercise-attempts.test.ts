@@ -3,7 +3,8 @@ import {
   areAttemptsSaved,
   latestAttempt,
   startOrResumeAttempt,
-  updateAttempt,
+  finishAttempt,
+  saveTicks,
 } from '../../../src/app/features/log-questions/exercise-attempts.js';
 import { parseAssignment } from '../../../src/teaching/log-questions/exercise-assignment.js';
 
@@ -22,7 +23,7 @@ afterEach(() => vi.unstubAllGlobals());
 describe('an attempt at an exercise', () => {
   it('stays finished when the name is entered again in another spelling', () => {
     stubStorage();
-    updateAttempt({ ...start('Ann'), finished: 5 });
+    finishAttempt(start('Ann'), 5);
     expect(start('Bob').finished).toBeNull();
     expect(start(' ANN ').finished).toBe(5);
     expect(latestAttempt(CODE)?.who).toBe('Ann');
@@ -31,8 +32,15 @@ describe('an attempt at an exercise', () => {
   it('cannot be changed from a tab that was opened before it was finished', () => {
     stubStorage();
     const inOtherTab = start('Ann');
-    const finished = updateAttempt({ ...inOtherTab, finished: 5 });
-    expect(updateAttempt({ ...inOtherTab, finished: 9 })).toEqual(finished);
+    const finished = finishAttempt(inOtherTab, 5);
+    expect(finishAttempt(inOtherTab, 9)).toEqual(finished);
+  });
+
+  it('keeps the ticks of another tab', () => {
+    stubStorage();
+    const inBothTabs = start('Ann');
+    saveTicks(inBothTabs, 0, ['S2']);
+    expect(finishAttempt(inBothTabs, 5).exercise.tasks[0]?.ticked).toEqual(['S2']);
   });
 
   it.each(['{', '7', '[{"code":1}]'])('starts afresh if the storage holds %s', (stored) => {
@@ -43,7 +51,7 @@ describe('an attempt at an exercise', () => {
 
   it('is kept in memory if the browser refuses to save it', () => {
     vi.stubGlobal('localStorage', undefined);
-    updateAttempt({ ...start('Cleo'), finished: 5 });
+    finishAttempt(start('Cleo'), 5);
     expect([start('Cleo').finished, areAttemptsSaved()]).toEqual([5, false]);
   });
 });

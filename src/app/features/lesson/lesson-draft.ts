@@ -8,14 +8,14 @@ import {
   type ScenarioDocument,
 } from '../../../teaching/scenarios/scenario-document.js';
 import { lessonToolOf } from '../../store/app-state.js';
-import { textDraftKey } from '../../store/drafts.js';
+import { textDraftKey, type DraftKey } from '../../store/drafts.js';
 import { isFreePlay } from '../../store/mode-stack.js';
 import { openRunDocumentWithProgress, toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { openLessonStep } from './lesson-runner.js';
 
 /** The file of the lesson or scenario that was last edited, with its run. */
-export const LESSON_DRAFT = textDraftKey('lesson');
+export const LESSON_DRAFT: DraftKey<string> = { ...textDraftKey('lesson'), outlastsTab: true };
 
 export const EMPTY_DESCRIPTION: RunSubject = { name: null, title: null, watch: null, expect: null };
 

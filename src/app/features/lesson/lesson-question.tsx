@@ -1,8 +1,9 @@
 import { Check, X } from 'lucide-react';
-import { useId } from 'react';
+import { useId, useRef } from 'react';
 import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { useOtherTabSave } from '../../ui/use-other-tab-save.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import {
   questionsWithSavedAnswers,
@@ -180,6 +181,11 @@ function FreeTextAnswer({
   const subject = useAppState((state) => state.subject);
   const step = useAppState(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
   const attempt = subject && `${lessonIdOf(subject)}.${loadLessonProgress(subject).restarts ?? 0}`;
+  const savedText = (): string => (subject && loadLessonProgress(subject).wrote?.[step]) ?? '';
+  const field = useRef<HTMLTextAreaElement>(null);
+  useOtherTabSave(() => {
+    if (field.current !== null) field.current.value = savedText();
+  });
   return (
     <>
       <small className="in-words">{words.field}</small>
@@ -187,7 +193,8 @@ function FreeTextAnswer({
         rows={3}
         aria-label={words.inWords}
         placeholder={words.inWords}
-        defaultValue={subject === null ? '' : loadLessonProgress(subject).wrote?.[step]}
+        ref={field}
+        defaultValue={savedText()}
         onChange={({ target }) => {
           if (subject !== null) saveFreeTextAnswer(subject, step, target.value);
         }}

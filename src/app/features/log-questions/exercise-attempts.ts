@@ -63,7 +63,8 @@ type AttemptKey = Pick<ExerciseAttempt, 'code' | 'who'>;
 const isSameAttempt = (a: AttemptKey, b: AttemptKey): boolean =>
   a.code === b.code && normalizeName(a.who) === normalizeName(b.who);
 
-const findAttempt = (key: AttemptKey) => loadAttempts().find((one) => isSameAttempt(one, key));
+export const findAttempt = (key: AttemptKey): ExerciseAttempt | undefined =>
+  loadAttempts().find((one) => isSameAttempt(one, key));
 
 const withAttempt = (
   attempts: readonly ExerciseAttempt[],
@@ -115,8 +116,28 @@ export function startPractice(): ExerciseAttempt {
   return saveAttempt(createAttempt({ code: PRACTICE_CODE, who: '' }, newAssignment(1)));
 }
 
-/** Saves a change, unless the attempt is already finished. Returns the attempt that counts. */
-export function updateAttempt(changed: ExerciseAttempt): ExerciseAttempt {
-  const saved = findAttempt(changed);
-  return saved?.finished == null ? saveAttempt(changed) : saved;
+/** Changes the saved attempt, unless another tab has finished or replaced it. Returns the attempt that counts. */
+function updateAttempt(
+  shown: ExerciseAttempt,
+  change: (saved: ExerciseAttempt) => Partial<ExerciseAttempt>,
+): ExerciseAttempt {
+  const saved = findAttempt(shown) ?? shown;
+  const isOpen = saved.finished === null && saved.began === shown.began;
+  return isOpen ? saveAttempt({ ...saved, ...change(saved) }) : saved;
 }
+
+export const saveTicks = (
+  attempt: ExerciseAttempt,
+  at: number,
+  ticked: readonly string[],
+): ExerciseAttempt =>
+  updateAttempt(attempt, ({ exercise }) => ({
+    exercise: {
+      ...exercise,
+      tasks: exercise.tasks.map((task, i) => (i === at ? { ...task, ticked } : task)),
+    },
+  }));
+
+/** `finished` is in ms since 1970. */
+export const finishAttempt = (attempt: ExerciseAttempt, finished: number): ExerciseAttempt =>
+  updateAttempt(attempt, () => ({ finished }));

@@ -1,20 +1,22 @@
 import { RotateCcw } from 'lucide-react';
 import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
 import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
-import { PRACTICE_CODE, startPractice } from './exercise-attempts.js';
+import { latestAttempt, PRACTICE_CODE, startPractice } from './exercise-attempts.js';
 
 /** Buttons that lead from "Ask about any logs" to practice, and to the teacher's link. */
 export function ExerciseButtons() {
   const { raftarium } = useApp();
   const words = useCatalogWords(logExerciseWords);
+  const isUnfinished = latestAttempt(PRACTICE_CODE)?.finished === null;
   function practise(): void {
-    startPractice();
+    if (!isUnfinished) startPractice();
     raftarium.showExercise(PRACTICE_CODE);
   }
   return (
     <>
       <button type="button" onClick={practise}>
-        <RotateCcw size="1em" aria-hidden="true" /> {words.newExercise}
+        <RotateCcw size="1em" aria-hidden="true" />{' '}
+        {isUnfinished ? words.continueExercise : words.newExercise}
       </button>
       <button type="button" onClick={() => raftarium.toggleSheet('assign')}>
         {useWords().sheets.assign}

@@ -13,14 +13,17 @@ import { mayTakeFocus } from '../../ui/is-embedded.js';
 import { textDraftKey } from '../../store/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { SubmitResultForm } from '../lesson/lazy.js';
+import { useOtherTabSave } from '../../ui/use-other-tab-save.js';
 import {
   areAttemptsSaved,
+  findAttempt,
+  finishAttempt,
   latestAttempt,
+  saveTicks,
   MAX_NAME_LENGTH,
   PRACTICE_CODE,
   startOrResumeAttempt,
   startPractice,
-  updateAttempt,
   type ExerciseAttempt,
 } from './exercise-attempts.js';
 import { ExerciseTaskView } from './exercise-task-view.js';
@@ -38,12 +41,9 @@ function Exercise({ code }: { readonly code: string }) {
   const [attempt, setAttempt] = useState(
     () => latestAttempt(code) ?? (isPractice ? startPractice() : null),
   );
+  useOtherTabSave(() => setAttempt(attempt && (findAttempt(attempt) ?? attempt)));
   if (attempt === null) return <NameForm code={code} onStart={setAttempt} />;
   const { who, began, finished, exercise } = attempt;
-  const tick = (at: number, ticked: readonly string[]) => {
-    const tasks = exercise.tasks.map((task, i) => (i === at ? { ...task, ticked } : task));
-    setAttempt(updateAttempt({ ...attempt, exercise: { ...exercise, tasks } }));
-  };
   return (
     <div className="exercise stack" key={began}>
       <header className="row">
@@ -68,13 +68,13 @@ function Exercise({ code }: { readonly code: string }) {
           task={task}
           number={i + 1}
           showsSolution={finished !== null}
-          onTick={(ticked) => tick(i, ticked)}
+          onTick={(ticked) => setAttempt(saveTicks(attempt, i, ticked))}
         />
       ))}
       {finished === null && (
         <FinishButton
           attempt={attempt}
-          onFinish={() => setAttempt(updateAttempt({ ...attempt, finished: Date.now() }))}
+          onFinish={() => setAttempt(finishAttempt(attempt, Date.now()))}
         />
       )}
     </div>
