@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { Branch } from '../../../core/history/run-source.js';
 import { branchesWords } from '../../../i18n/catalogs/branches.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useBlurOnLeave } from '../../ui/use-blur-on-leave.js';
 import { branchDisplayName } from '../../ui/branch-name.js';
 import { formatMs } from '../../ui/formatting.js';
 import { BranchComparison } from './branch-comparison.js';
@@ -95,6 +96,7 @@ const focusAndSelect = (field: HTMLInputElement | null): void => {
 function NameField({ branch, onDone }: { readonly branch: Branch; readonly onDone: () => void }) {
   const { raftarium } = useApp();
   const oldName = branchDisplayName(branch, useWords());
+  useBlurOnLeave();
   return (
     <input
       ref={focusAndSelect}
