@@ -326,3 +326,20 @@ test.describe('Sharing and saving', () => {
     expect(await app.seed()).toBe(7);
   });
 });
+
+test('Ctrl+Z straight after Send undoes the request, and Undo then looks disabled', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await app.stepUntilLeader();
+  const undo = page.getByRole('button', { name: words.page.playback.undo, exact: true });
+  const colorOfUndo = () => undo.evaluate((button) => getComputedStyle(button).color);
+  await app.commandField.fill('SET x = 9');
+  await app.commandField.press('Enter');
+  await expect(undo).toBeEnabled();
+  const enabledColor = await colorOfUndo();
+  await app.commandField.press('ControlOrMeta+z');
+  await expect(undo).toBeDisabled();
+  await expect.poll(colorOfUndo).not.toBe(enabledColor);
+});

@@ -9,6 +9,7 @@ export function installUndoKeys(raftarium: Raftarium, page: Document = document)
 
   function onKeyDown(event: KeyboardEvent): void {
     const { key, code, ctrlKey, metaKey, altKey, shiftKey } = event;
+    if (key === 'Enter') hasUnsentText = false;
     if (altKey || !(ctrlKey || metaKey)) return;
     const letter = shortcutKeyOf({
       key,
@@ -36,6 +37,5 @@ export function installUndoKeys(raftarium: Raftarium, page: Document = document)
   const options = { signal: listeners.signal };
   page.addEventListener('keydown', onKeyDown, options);
   page.addEventListener('input', () => (hasUnsentText = true), options);
-  page.addEventListener('submit', () => (hasUnsentText = false), options);
   return () => listeners.abort();
 }

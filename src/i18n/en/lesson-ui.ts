@@ -55,7 +55,7 @@ export const enLessonUi = {
   make: {
     intro:
       'Write a question and its answers, and tick the correct one to get a link. Whoever opens it answers, and then watches what happens.',
-    unsaved: 'Your lesson exists only in this tab. Keep the link to edit it later.',
+    unsaved: 'Your lesson exists only in this browser. Keep the link to edit it later.',
     link: 'Link to your lesson',
     thisMoment: 'Ask about this moment',
     question: (from: string, to: string) => `Asked at ${from} ms, then plays to ${to} ms`,

@@ -44,7 +44,7 @@ export const zhLessonUi: LessonWords = {
   forTeachers: '教师工具',
   make: {
     intro: '写下问题和选项，再选出正确答案，就能得到链接。对方打开后先作答，再看接下来发生什么。',
-    unsaved: '课程只保存在这个标签页里。留好链接，以后还能修改。',
+    unsaved: '课程只保存在这个浏览器里。留好链接，以后还能修改。',
     link: '这节课的链接',
     thisMoment: '就这一刻出一道题',
     question: (from, to) => `在 ${from} 毫秒提问，然后播放到 ${to} 毫秒`,
