@@ -35,6 +35,7 @@ function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]
     letterKeys: true,
     skipQuiet: true,
     everyEvent: false,
+    inspectDetails: false,
     newcomer: true,
   });
   if (kind === 'first') {

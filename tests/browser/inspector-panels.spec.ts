@@ -6,9 +6,10 @@ import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 
-/** Selects the first message in flight with this label. */
+/** Selects the first message in flight with this label, and shows its details. */
 async function selectMessage(app: RaftariumPage, label: RegExp): Promise<void> {
   await app.page.getByRole('button', { name: label }).first().dispatchEvent('click');
+  await app.showInspectDetails();
   await expect(app.panel).toContainText('POST /');
 }
 
@@ -234,7 +235,7 @@ test.describe('Inspect', () => {
     await page.keyboard.press('Escape');
     await expect(app.votes).toBeVisible();
     await app.openTab('inspect');
-    await expect(app.panel).toHaveText(words.page.tabs.nothingSelected);
+    await expect(app.panel).toContainText('currentTerm');
   });
 });
 

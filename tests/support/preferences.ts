@@ -8,5 +8,6 @@ export const returningVisitorPreferences: Preferences = {
   letterKeys: true,
   skipQuiet: true,
   everyEvent: false,
+  inspectDetails: false,
   newcomer: false,
 };

@@ -14,6 +14,8 @@ export interface Preferences {
   readonly skipQuiet: boolean;
   /** True if steps also stop at heartbeats and lost messages. */
   readonly everyEvent: boolean;
+  /** True if Inspect shows a message's JSON, and all about a server. */
+  readonly inspectDetails: boolean;
   /** True to open with the greeting and its offer of lesson 1. Accepting the offer ends this. */
   readonly newcomer: boolean;
 }
@@ -24,10 +26,8 @@ const STORAGE_KEY = 'raftarium.preferences';
 export function readPreferences(): Preferences {
   const browserTheme = window.matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
   const browserLanguage = navigator.language.startsWith('zh') ? 'zh' : 'en';
-  const { theme, language, text, letterKeys, skipQuiet, everyEvent, newcomer } = readStoredFields(
-    'local',
-    STORAGE_KEY,
-  );
+  const { theme, language, text, letterKeys, skipQuiet, everyEvent, inspectDetails, newcomer } =
+    readStoredFields('local', STORAGE_KEY);
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : browserTheme,
     language: language === 'en' || language === 'zh' ? language : browserLanguage,
@@ -35,6 +35,7 @@ export function readPreferences(): Preferences {
     letterKeys: letterKeys !== false,
     skipQuiet: skipQuiet !== false,
     everyEvent: everyEvent === true,
+    inspectDetails: inspectDetails === true,
     newcomer: newcomer !== false,
   };
 }

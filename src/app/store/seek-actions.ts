@@ -25,6 +25,7 @@ export function createSeekActions(
     atTime: (time) => controller.source.atTime(controller.branch.id, time),
     peek: (moment) => controller.peek(moment),
     markedTimes: Object.values(get().subject?.marks ?? {}),
+    showsVariables: get().tab === 'inspect',
   });
 
   /** The moment to which the next step leads. */

@@ -6,12 +6,15 @@ import { factPriority } from '../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { isAtDuplicatedMessage, type Moment } from '../../core/history/moment.js';
 import type { Fact } from '../../core/simulation/facts.js';
+import { hasChangedCell, variableRowsOf } from '../../teaching/explain/variable-table.js';
 import { fillsTally } from '../../teaching/marks/mark-event.js';
 import type { BranchPast } from './mark-finder.js';
 
 export interface SteppedBranch extends BranchPast {
   /** The times in ms that the run's file marks. */
   readonly markedTimes: readonly number[];
+  /** True while the servers' variables are shown, so that each change of one needs a step. */
+  readonly showsVariables: boolean;
 }
 
 /** A step skips at most this many ms, plus an election timeout. */
@@ -19,9 +22,14 @@ const MAX_SKIPPED_MS = 2000;
 
 const maxSkippedMs = ({ world }: Moment) => MAX_SKIPPED_MS + world.settings.electionTimeout[1];
 
-/** Lost and late messages have a headline too, but are too frequent. */
+const isLateVote = (fact: Fact): boolean =>
+  fact.kind === 'reply-ignored' && fact.reason === 'election-over';
+
+/** Other late messages and lost ones have a headline too, but are too frequent. */
 const isNotableFact = (fact: Fact): boolean =>
-  fillsTally(fact) || (factPriority(fact) > 0 && !hasFactPurpose(fact, 'passes'));
+  fillsTally(fact) ||
+  isLateVote(fact) ||
+  (factPriority(fact) > 0 && !hasFactPurpose(fact, 'passes'));
 
 /** A duplicated message counts, to show that nothing happens twice. */
 export const isNotableEvent = (moment: Moment): boolean =>
@@ -32,7 +40,11 @@ export const isNotableEvent = (moment: Moment): boolean =>
 
 function isNotableOrMarked(before: Moment, moment: Moment, branch: SteppedBranch): boolean {
   const { time } = moment.world;
-  return isNotableEvent(moment) || (time > before.world.time && branch.markedTimes.includes(time));
+  return (
+    isNotableEvent(moment) ||
+    (time > before.world.time && branch.markedTimes.includes(time)) ||
+    (branch.showsVariables && variableRowsOf(before.world, moment.world).some(hasChangedCell))
+  );
 }
 
 /** The moment to which a step forward leads; the same one at the end of a run. */

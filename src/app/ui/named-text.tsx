@@ -1,9 +1,8 @@
-import { useEffect, useState } from 'react';
 import { termColorClass } from './formatting.js';
 import { withNonBreakingPhrases } from './non-breaking-phrases.js';
 import { splitIntoNames, type NamedObject, type TextPiece } from './split-into-names.js';
 import { useDeepEqualSlice } from './use-deep-equal-slice.js';
-import { useSetPointedName } from './use-pointed-name.js';
+import { usePointingProps } from './use-pointed-name.js';
 import type { Markup } from './jsx/jsx-runtime.js';
 
 const CLASS_BY_KIND = { server: 'server-name', entry: 'entry-name log-entry', term: 'term-name' };
@@ -59,24 +58,12 @@ function Name({
   readonly object: NamedObject;
   readonly isTabStop: boolean;
 }): Markup {
-  const setPointedName = useSetPointedName();
-  const [isPointed, setIsPointed] = useState(false);
-  // The cleanup also runs if the sentence changes under the pointer, which fires no event.
-  useEffect(() => {
-    if (!isPointed) return undefined;
-    setPointedName(name);
-    return () => setPointedName((pointed) => (pointed === name ? null : pointed));
-  }, [isPointed, name, setPointedName]);
   return (
-    // A tap fires the mouse events too, and unlike pointer events they last until the next tap.
     <span
       className={`object-name ${CLASS_BY_KIND[name.kind]} ${termColorClass(term)} ${state ?? ''}`}
       translate={name.kind === 'term' ? undefined : 'no'}
       tabIndex={isTabStop ? 0 : -1}
-      onMouseEnter={() => setIsPointed(true)}
-      onMouseLeave={() => setIsPointed(false)}
-      onFocus={() => setIsPointed(true)}
-      onBlur={() => setIsPointed(false)}
+      {...usePointingProps(name)}
     >
       {text}
     </span>

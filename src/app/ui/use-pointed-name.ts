@@ -2,7 +2,9 @@ import {
   createContext,
   createElement,
   useContext,
+  useEffect,
   useState,
+  type DOMAttributes,
   type Dispatch,
   type ReactNode,
   type SetStateAction,
@@ -16,14 +18,29 @@ export type ObjectName =
   | { readonly kind: 'entry'; readonly command: string }
   | { readonly kind: 'term'; readonly term: number };
 
-type PointedNameSetter = Dispatch<SetStateAction<ObjectName | null>>;
+/** Inspect also points at places in some servers' logs, and at a leader's marks under a follower's log. */
+export type PointedName =
+  | ObjectName
+  | {
+      readonly kind: 'indexes';
+      readonly ids: readonly NodeId[];
+      readonly from: number;
+      readonly to: number;
+    }
+  | {
+      readonly kind: 'nextIndex' | 'matchIndex';
+      readonly leader: NodeId;
+      readonly follower: NodeId;
+    };
 
-const NameContext = createContext<ObjectName | null>(null);
+type PointedNameSetter = Dispatch<SetStateAction<PointedName | null>>;
+
+const NameContext = createContext<PointedName | null>(null);
 const SetterContext = createContext<PointedNameSetter>(() => {});
 
 /** Without a provider, as in an exported picture, nothing can be pointed at. */
 export function PointedNameProvider({ children }: { readonly children: ReactNode }): Markup {
-  const [name, setName] = useState<ObjectName | null>(null);
+  const [name, setName] = useState<PointedName | null>(null);
   return createElement(
     SetterContext,
     { value: setName },
@@ -32,10 +49,25 @@ export function PointedNameProvider({ children }: { readonly children: ReactNode
 }
 
 /** The name that the user points at, has tapped or has focused. */
-export function usePointedName(): ObjectName | null {
+export function usePointedName(): PointedName | null {
   return useContext(NameContext);
 }
 
-export function useSetPointedName(): PointedNameSetter {
-  return useContext(SetterContext);
+/** The handlers of an element that spots an object in the diagrams while it is pointed at. */
+export function usePointingProps(name: PointedName | null): DOMAttributes<HTMLElement> {
+  const setPointedName = useContext(SetterContext);
+  const [isPointed, setIsPointed] = useState(false);
+  // The cleanup also runs if the text changes under the pointer, which fires no event.
+  useEffect(() => {
+    if (!isPointed) return undefined;
+    setPointedName(name);
+    return () => setPointedName((pointed) => (pointed === name ? null : pointed));
+  }, [isPointed, name, setPointedName]);
+  // A tap fires the mouse events too, and unlike pointer events they last until the next tap.
+  return {
+    onMouseEnter: () => setIsPointed(true),
+    onMouseLeave: () => setIsPointed(false),
+    onFocus: () => setIsPointed(true),
+    onBlur: () => setIsPointed(false),
+  };
 }

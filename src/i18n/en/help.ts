@@ -52,7 +52,7 @@ export const enHelp = {
       ['D L S N', 'drop, delay, duplicate, deliver the selected message'],
       ['G', 'predict: before each decision, say what will happen'],
       ['H', 'by hand: choose what happens next'],
-      ['I', 'Inspect, and back to Story'],
+      ['I', 'Inspect each step’s message and variables; back to Story'],
       ['P', 'presenter mode, on and off'],
       ['M', 'Break it'],
       ['Shift N', 'new run with another seed'],

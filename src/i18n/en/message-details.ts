@@ -63,6 +63,8 @@ export const enMessageDetails = {
     `sent ${formatMs(sent)}, ${done ? 'arrived' : 'arrives'} ${formatMs(arrives)}`,
   sentLost: (sent: number) => `sent ${formatMs(sent)}, lost`,
   inFlight: (arrives: number) => `in flight, arrives ${formatMs(arrives)}`,
+  reply: 'Reply',
+  inReplyTo: 'In reply to',
   waiting: 'no reply yet',
   processing: 'waiting to learn that the entry is committed',
   failures: {

@@ -13,13 +13,21 @@ export const enNodeInspector = {
   heardAgo: (ms: number) => `It last heard from its leader ${formatMs(ms)} ms ago.`,
   asKnown: (id: string) => `What ${id} knows`,
   asKnownNote: 'Its own state; for the others, only what their messages said',
-  persistent: 'On disk',
+  persistent: 'disk',
   persistentMemory: 'Belongs on disk, but only in memory',
-  volatile: 'In memory',
-  /** Real servers can differ: etcd saves commitIndex, and a buggy server may not save its vote. */
-  inFigure2: (place: string) => `${place} (Figure 2)`,
-  leaders: 'As leader',
-  leadersNote: 'reset after each election',
+  volatile: 'memory',
+  hint: 'Step to see each message and what it changes. Or click a server, link or message.',
+  details: 'Details',
+  less: 'Less',
+  table: {
+    title: 'All servers’ variables',
+    variable: 'Variable',
+    unknown: 'unknown',
+    changed: (old: string, value: string) => `${value}, was ${old}`,
+    /** etcd saves commitIndex, and a buggy server may not save its vote. */
+    diskMayDiffer: '“Disk” follows Figure 2. These servers may differ.',
+    noDisk: 'currentTerm, votedFor and the log belong on disk.',
+  },
   entries: (count: number) => (count === 1 ? '1 entry' : `${count} entries`),
   election: 'timer',
   heartbeat: 'heartbeat',
@@ -29,7 +37,6 @@ export const enNodeInspector = {
   none: 'none',
   panic: 'It crashed because of an error in its code:',
   offNotVoter: 'off: not a voter',
-  upTo: (index: number) => `up to index ${index}`,
 
   noOp: {
     title: 'No-op',

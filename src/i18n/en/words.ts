@@ -344,8 +344,6 @@ export const en = {
     hide: 'Hide',
     predict: 'Predict',
     votes: 'Votes',
-    nothingSelected:
-      'Click a server, link or message to see its details. Click a log entry, or “Why?” after the headline, to see its causes.',
   },
 
   /** The actions, and the reasons why one can be impossible. */

@@ -59,6 +59,8 @@ export const zhMessageDetails: MessageDetailsWords = {
     `${formatMs(sent)} 发出，${formatMs(arrives)} ${done ? '到达' : '将到达'}`,
   sentLost: (sent) => `${formatMs(sent)} 发出，已丢失`,
   inFlight: (arrives) => `在途，${formatMs(arrives)} 到达`,
+  reply: '应答',
+  inReplyTo: '对应的请求',
   waiting: '尚无应答',
   processing: '等待得知条目已提交',
   failures: {

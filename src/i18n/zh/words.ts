@@ -328,8 +328,6 @@ export const zh: Words = {
     hide: '收起',
     predict: '预测',
     votes: '投票',
-    nothingSelected:
-      '点击服务器、链路或消息，可以查看详情。点击日志条目或标题后的“为什么？”，可以查看原因。',
   },
 
   actions: {

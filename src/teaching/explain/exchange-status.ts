@@ -9,6 +9,8 @@ import type { RunSource } from '../../core/history/run-source.js';
 export interface MessageArrival {
   readonly at: number;
   readonly facts: readonly Fact[];
+  /** The world just before that event. */
+  readonly before: World;
 }
 
 /** The state of an exchange at a moment. */
@@ -65,8 +67,9 @@ class ExchangeTracker {
 
   recordEvent(world: World): void {
     const { time, event, exchanges } = world;
-    const arrived = this.#lastWorld === null ? null : findExchangeOfEvent(this.#lastWorld, world);
-    if (arrived !== null) this.#recordArrival(arrived, { at: time, facts: event.facts });
+    const before = this.#lastWorld;
+    const arrived = before && findExchangeOfEvent(before, world);
+    if (before && arrived) this.#recordArrival(arrived, { at: time, facts: event.facts, before });
     this.#lastWorld = world;
     const current = exchanges.find(
       (one) => one.id === this.exchange.id && isSameRequest(one, this.exchange),

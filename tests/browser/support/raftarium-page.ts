@@ -432,6 +432,11 @@ export class RaftariumPage {
     return this.sheet().locator('.rule-verdict');
   }
 
+  async showInspectDetails(): Promise<void> {
+    const toggle = this.panel.locator('.details-toggle');
+    if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click();
+  }
+
   async selectNode(id: string): Promise<void> {
     await this.page.keyboard.press(id.slice(1));
     await this.openTab('inspect');

@@ -5,7 +5,7 @@ import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-mark
 import type { Entry, Log } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
-import { usePointedName, type ObjectName } from '../../ui/use-pointed-name.js';
+import { usePointedName, type PointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { entryAppearancesOf } from './entry-appearance.js';
 import { LogCell, logCellState, type CellState } from './log-cell.js';
@@ -59,11 +59,12 @@ export function LogEntries(props: Props) {
     const taken = struck.find(({ index }) => index === to)?.taken ?? 0;
     const box = { left: slot.left + taken, width: slot.width - taken };
     const widthEm = box.width / em;
+    const isPointed = isRangeNamed(id, { from, to }, pointed);
     if (from > log.length) {
       const missing = renderMissing?.({ from, to }, widthEm);
       return (
         missing && (
-          <span key={column.from} style={box}>
+          <span key={column.from} style={box} className={isPointed ? 'pointed' : undefined}>
             {missing}
           </span>
         )
@@ -91,7 +92,7 @@ export function LogEntries(props: Props) {
     const classes = [
       markOfKind('land') && `landing phase ${isAfterCheck ? 'after-check' : ''}`,
       widthEm >= WIDE_CELL_EM && 'wide',
-      !isFold && isEntryNamed(log.at(to), pointed) && 'pointed',
+      (isPointed || (!isFold && isEntryNamed(log.at(to), pointed))) && 'pointed',
     ];
     return (
       <span
@@ -130,7 +131,15 @@ export function LogEntries(props: Props) {
   );
 }
 
-function isEntryNamed({ command, term }: Entry, name: ObjectName | null): boolean {
+function isRangeNamed(id: string, { from, to }: IndexRange, name: PointedName | null): boolean {
+  return (
+    name?.kind === 'indexes' &&
+    name.ids.includes(id) &&
+    Math.max(from, name.from) <= Math.min(to, name.to)
+  );
+}
+
+function isEntryNamed({ command, term }: Entry, name: PointedName | null): boolean {
   if (name?.kind === 'entry') return shortCommand(command) === name.command;
   return name?.kind === 'term' && term === name.term;
 }

@@ -3,6 +3,7 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { World } from '../../../core/simulation/world.js';
 import { useCatalogWords, useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
+import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
 
@@ -53,6 +54,9 @@ export function MatchAndNextIndexMarks(props: MatchAndNextProps) {
   const em = useRootFontSizePx();
   const match = leader.node.leadership?.matchIndex[follower] ?? 0;
   const next = leader.node.leadership?.nextIndex[follower] ?? 1;
+  const pointed = usePointedName();
+  const isPointed = (kind: 'nextIndex' | 'matchIndex'): boolean =>
+    pointed?.kind === kind && pointed.leader === leader.id && pointed.follower === follower;
   const xOf = (index: number) =>
     index > length
       ? columns.x(length) + PAST_END_EM * em
@@ -61,13 +65,13 @@ export function MatchAndNextIndexMarks(props: MatchAndNextProps) {
     <>
       {match > 0 && (
         <i
-          className="log-mark match"
+          className={`log-mark match ${isPointed('matchIndex') ? 'pointed' : ''}`}
           style={{ width: columns.x(match) }}
           title={`matchIndex ${match}`}
         />
       )}
       <span
-        className="log-mark next phase"
+        className={`log-mark next phase ${isPointed('nextIndex') ? 'pointed' : ''}`}
         style={{ '--x': `${xOf(next)}px`, '--earlier-x': `${xOf(slidesFrom ?? next)}px` }}
         title={`nextIndex ${next}`}
       >

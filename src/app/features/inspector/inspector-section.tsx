@@ -22,24 +22,19 @@ export function InspectorSection({
   );
 }
 
-/** A field of the paper. Lists have brackets, as in the paper. */
+/** A field of the paper. */
 export function InspectorField({
   field,
-  list = false,
   children,
 }: {
   readonly field: GlossaryId;
-  readonly list?: boolean;
   readonly children: React.ReactNode;
 }) {
   const isUnknown = useUnrecordedFields().has(field);
   return (
     <p className="field spread">
       <code>
-        <GlossaryTerm field={field}>
-          {field}
-          {list && '[]'}
-        </GlossaryTerm>
+        <GlossaryTerm field={field}>{field}</GlossaryTerm>
       </code>
       <span>{isUnknown ? '?' : children}</span>
     </p>

@@ -1,156 +1,71 @@
-import type { ExchangeStatus } from '../../../teaching/explain/exchange-status.js';
-import {
-  listRpcRuleChecks,
-  findRpcDecision,
-  type RpcRuleCheck,
-} from '../../../teaching/explain/rpc-rule-checks.js';
-import type { MessageDetailsWords } from '../../../i18n/en/message-details.js';
-import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import type { Fact } from '../../../core/simulation/facts.js';
 import { toMessageRef } from '../../../core/simulation/world-draft.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
+import type { ExchangeStatus } from '../../../teaching/explain/exchange-status.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { useRunWords } from '../../ui/use-run-words.js';
-import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
-import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
-import { CopyAsCurlButton } from './copy-as-curl-button.js';
-import { MessageBodyJson } from './message-json.js';
-import { describeRequestChanges } from './request-changes.js';
+import { DetailsToggle, useShowsDetails } from './details-toggle.js';
+import { describeMissingReply, MessageDetails } from './message-details.js';
+import { MessageFields } from './message-fields.js';
 import { useExchangeStatus, useMessageInspectorWords } from './use-exchange-status.js';
-import { ReceiverRuleChecklist, SenderReaction } from './receiver-rule-checklist.js';
-import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
-import '../../ui/inspector-headings.css';
-import './inspector.css';
 
-/** One HTTP exchange: its result and the reason, the request, the reply, and what happens next. */
-export function MessageInspector({ exchange }: { readonly exchange: Exchange }) {
+/** A request or a reply field by field, and below it the other half of the exchange. */
+export function MessageInspector({
+  exchange,
+  isReply,
+}: {
+  readonly exchange: Exchange;
+  readonly isReply: boolean;
+}): Markup {
+  const words = useMessageInspectorWords();
   const progress = useExchangeStatus(exchange);
-  const [from, to] = senderAndReceiver(exchange);
+  const showsDetails = useShowsDetails();
+  const { from, to, path, reply } = progress.exchange;
+  const hasReply = reply?.body != null && !isUnsent(progress);
+  const isReplyFirst = isReply && hasReply && !showsDetails;
   return (
     <>
-      <header className="inspector-head row">
+      <header className="spread">
         <h2 translate="no">
-          {from} → {to}
+          {isReplyFirst ? `${to} → ${from}` : `${from} → ${to}`} <code>{path}</code>
         </h2>
-        <Decision progress={progress} />
+        <DetailsToggle />
       </header>
-      <div className="inspector-columns of-message">
-        <RequestSection progress={progress} />
-        {progress.status !== 'not-sent' && (
-          <section className="group">
-            <ReplySection progress={progress} />
-          </section>
-        )}
-        <ReceiverRuleChecklist progress={progress} />
-        <div>
-          <SenderReaction progress={progress} />
-          <CopyAsCurlButton key={exchange.id} exchange={exchange} />
-        </div>
-      </div>
+      {showsDetails ? (
+        <MessageDetails progress={progress} />
+      ) : (
+        <>
+          <MessageFields progress={progress} isReply={isReplyFirst} />
+          <div className="other-half">
+            {hasReply && (
+              <>
+                <h3>{isReplyFirst ? words.inReplyTo : words.reply}</h3>
+                <MessageFields progress={progress} isReply={!isReplyFirst} isBrief />
+              </>
+            )}
+            <DeliveryNote progress={progress} />
+          </div>
+        </>
+      )}
     </>
   );
 }
 
-interface ProgressProps {
-  readonly progress: ExchangeStatus;
-}
+/** A recording can contain the arrival of a message without its sending. */
+const isUnsent = ({ status, received, heard }: ExchangeStatus): boolean =>
+  status === 'not-sent' && received === null && heard === null;
 
-/** The receiver's decision and its reason. Until there is one, the purpose of the message. */
-function Decision({ progress }: ProgressProps) {
+/** Says why there is no reply, or why it will not arrive. */
+function DeliveryNote({ progress }: { readonly progress: ExchangeStatus }): Markup {
+  const words = useMessageInspectorWords();
+  const { facts } = useRunWords();
   const { exchange, status, received } = progress;
-  const words = useRunWords();
-  const whyWords = useMessageInspectorWords();
-  const decision = received === null ? comingLossOf(progress) : findRpcDecision(received.facts);
-  if (decision !== null) {
-    const { title, why } = formatFactHeadline(words.facts, decision);
-    return (
-      <p className="why">
-        {withNonBreakingPhrases(title)} <small>{withNonBreakingPhrases(why ?? '')}</small>
-      </p>
-    );
+  if (isUnsent(progress)) return <p>{words.notSent}</p>;
+  if (exchange.lost !== null) {
+    const loss = { kind: 'message-lost', loss: exchange.lost, ...toMessageRef(exchange) } as const;
+    return <p>{formatFactHeadline(facts, loss).title}</p>;
   }
-  const outlook = status === 'over' ? '' : whyWords.underWay(exchange.to);
-  return (
-    <p className="why">
-      {senderAndReceiver(exchange)[0]} {messageVerbPhrase(exchange, words)}{' '}
-      <small>
-        {status === 'not-sent'
-          ? whyWords.notSent
-          : `${messageLabelOf(exchange, words).meaning}. ${outlook}`}
-      </small>
-    </p>
-  );
-}
-
-/** The simulation reports a loss when the message would have arrived, but it is known before that. */
-const comingLossOf = ({ exchange, status }: ExchangeStatus): Fact | null =>
-  status === 'not-sent' || exchange.lost === null
-    ? null
-    : { kind: 'message-lost', loss: exchange.lost, ...toMessageRef(exchange) };
-
-function RequestSection({ progress }: ProgressProps) {
-  const words = useMessageInspectorWords();
-  const { exchange, received, before } = progress;
-  const changes = describeRequestChanges(exchange, before);
-  const decidingCheck =
-    received === null ? undefined : listRpcRuleChecks(exchange, received.facts).at(-1);
-  return (
-    <section className="group">
-      <h3>
-        <code>POST {exchange.path}</code>{' '}
-        <span className="note">{formatRequestTimes(exchange, words)}</span>
-      </h3>
-      <MessageBodyJson
-        value={exchange.request}
-        compared={decidingCheck === undefined ? [] : FIELDS_BY_CHECK[decidingCheck.asks]}
-      />
-      {changes.length > 0 && <p className="note">{words.differs(changes)}</p>}
-    </section>
-  );
-}
-
-/** The fields of a request that each check compares. */
-const FIELDS_BY_CHECK: Readonly<Record<RpcRuleCheck['asks'], readonly string[]>> = {
-  term: ['term'],
-  vote: ['candidateId'],
-  log: ['lastLogIndex', 'lastLogTerm'],
-  'entry-before': ['prevLogIndex', 'prevLogTerm'],
-  conflict: ['entries'],
-  'new-entries': ['entries'],
-  commit: ['leaderCommit'],
-  'in-snapshot': ['prevLogIndex'],
-  'new-snapshot': ['lastIncludedIndex'],
-  leads: ['command'],
-};
-
-function formatRequestTimes(exchange: Exchange, words: MessageDetailsWords): string {
-  const { phase, lost, reply, sentAt, arrivesAt } = exchange;
-  const isLost = reply === null && (phase === 'silent' || (phase === 'request' && lost));
-  if (isLost) return words.sentLost(sentAt);
-  return words.sent(sentAt, arrivesAt, phase !== 'request');
-}
-
-function ReplySection({ progress: { exchange, status } }: ProgressProps) {
-  const words = useMessageInspectorWords();
-  const { reply, phase, lost } = exchange;
-  const isOver = status === 'over';
-  if (reply === null) {
-    const pending = phase === 'served' ? words.processing : words.waiting;
-    return <p className="note">{isOver ? words.failures['timed-out'] : pending}</p>;
-  }
-  if (reply.failure !== null)
-    return <p className="panic warning">{words.failures[reply.failure]}</p>;
-  const { sentAt, arrivesAt } = reply;
-  const arrival = isOver ? words.sent(sentAt, arrivesAt, true) : words.inFlight(arrivesAt);
-  const times = lost || phase === 'silent' ? words.sentLost(sentAt) : arrival;
-  return (
-    <>
-      <h3>
-        <code>
-          {reply.status} {reply.status === 200 ? 'OK' : 'Service Unavailable'}
-        </code>{' '}
-        <span className="note">{times}</span>
-      </h3>
-      <MessageBodyJson value={reply.body} compared={[]} />
-    </>
-  );
+  if (exchange.reply?.body != null) return null;
+  const isUnderWay = received === null && status === 'open' && exchange.phase === 'request';
+  return <p>{isUnderWay ? words.underWay(exchange.to) : describeMissingReply(progress, words)}</p>;
 }

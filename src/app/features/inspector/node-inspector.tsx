@@ -1,23 +1,11 @@
 import { Suspense, useCallback } from 'react';
-import type { GlossaryId } from '../../../i18n/glossary-paper-references.js';
 import { nodeInspectorWords } from '../../../i18n/catalogs/node-inspector.js';
 import type { NodeInspectorWords } from '../../../i18n/en/node-inspector.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { canLead } from '../../../core/raft/quorum.js';
-import {
-  isServerRunning,
-  wasNeverReached,
-  type RaftServer,
-} from '../../../core/server/raft-server.js';
+import { wasNeverReached, type RaftServer } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
-import {
-  useApp,
-  useWords,
-  useAppState,
-  useIsLive,
-  useShowsRealServers,
-  useCatalogWords,
-} from '../../ui/app-context.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
@@ -25,29 +13,30 @@ import { displayedTimerOf, formatTimeLeft } from '../../diagrams/stage/timer-dis
 import { SessionAndSnapshotSections, CapabilityStatusSections } from './capability-sections.js';
 import { InspectorField, InspectorSection, KeyValueList } from './inspector-section.js';
 import { loadNodeKnowledge, PeerKnowledgeList } from '../node-knowledge/lazy.js';
-import '../../ui/inspector-headings.css';
-import './inspector.css';
+import { DetailsToggle, useShowsDetails } from './details-toggle.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
 interface ServerProps {
   readonly server: RaftServer;
 }
 
-/** A server's state in the order of Figure 2, and the content of its state machine. */
+/** What the table of variables does not say about a server. */
 export function NodeInspector({ id }: { readonly id: NodeId }) {
-  const { stage, tabs } = useWords();
+  const { stage } = useWords();
+  const showsDetails = useShowsDetails();
   const words = useCatalogWords(nodeInspectorWords);
   const { server } = useAppState(
     (state) => ({ server: findServer(state.moment.world, id) }),
     arePropsEqualIgnoringTimers,
   );
   const isViewpoint = useAppState((state) => state.viewpoint?.node === id);
-  if (server === undefined) return <p className="empty">{tabs.nothingSelected}</p>;
+  if (server === undefined) return <p className="faint">{words.hint}</p>;
   if (wasNeverReached(server)) {
     return (
-      <header className="inspector-head row">
+      <>
         <h2 translate="no">{id}</h2>
         <p>{stage.neverSeen}</p>
-      </header>
+      </>
     );
   }
   return (
@@ -59,11 +48,14 @@ export function NodeInspector({ id }: { readonly id: NodeId }) {
           {words.panic} <code>{server.panic}</code>
         </p>
       )}
-      <div className="inspector-columns">
-        <StateSections server={server} />
-        <CapabilityStatusSections server={server} />
-        <SessionAndSnapshotSections server={server} />
-      </div>
+      <TimerField server={server} />
+      {showsDetails && (
+        <>
+          <CapabilityStatusSections server={server} />
+          <ContentSections server={server} />
+          <SessionAndSnapshotSections server={server} />
+        </>
+      )}
     </>
   );
 }
@@ -82,18 +74,22 @@ function NodeHeader({ server, isViewpoint }: ServerProps & { readonly isViewpoin
   const isFollowing = server.status === 'up' && node.leadership === null && node.leaderId !== null;
   const showKnowledge = async () => (await loadNodeKnowledge()).toggleNodeView(raftarium, id);
   return (
-    <header className="inspector-head row">
-      <h2>{describeServer(server, words.titles)}</h2>
-      <p>{isFollowing && <PlayheadText text={lastContact} />}</p>
+    <>
+      <header className="spread">
+        <h2>{describeServer(server, words.titles)}</h2>
+        <DetailsToggle />
+      </header>
+      <p className="muted">{isFollowing && <PlayheadText text={lastContact} />}</p>
       <button
         type="button"
+        className="compact as-known"
         aria-pressed={isViewpoint}
         title={words.asKnownNote}
         onClick={() => void showKnowledge()}
       >
         {words.asKnown(id)}
       </button>
-    </header>
+    </>
   );
 }
 
@@ -106,33 +102,16 @@ function describeServer(server: RaftServer, titles: NodeInspectorWords['titles']
   return node.leaderId === null ? titles.alone(id) : titles.follows(id, node.leaderId);
 }
 
-function StateSections({ server }: ServerProps) {
+function ContentSections({
+  server: {
+    node: { log },
+    machine,
+  },
+}: ServerProps): Markup {
   const words = useCatalogWords(nodeInspectorWords);
-  const memoryOnly = useAppState((state) => state.moment.world.preset === 'memory-only');
-  const isLive = useIsLive();
-  const isReal = useShowsRealServers();
-  const heading = (place: string) => (isReal ? words.inFigure2(place) : place);
-  const { node, machine } = server;
-  const { log, leadership } = node;
-  const showsLastIndex = !memoryOnly && (isLive ? log.length : log.start) > 0;
-  const isStopped = !isServerRunning(server);
   return (
     <>
-      <InspectorSection
-        title={memoryOnly ? words.persistentMemory : heading(words.persistent)}
-        note={showsLastIndex ? words.upTo(log.length) : undefined}
-      >
-        <InspectorField field="currentTerm">{node.currentTerm}</InspectorField>
-        <InspectorField field="votedFor">{node.votedFor ?? words.none}</InspectorField>
-        <InspectorField field="log" list>
-          {words.entries(log.length - log.start)}
-        </InspectorField>
-      </InspectorSection>
-      <InspectorSection title={heading(words.volatile)}>
-        <InspectorField field="commitIndex">{isStopped ? '—' : node.commitIndex}</InspectorField>
-        <InspectorField field="lastApplied">{isStopped ? '—' : node.lastApplied}</InspectorField>
-        <TimerField server={server} />
-      </InspectorSection>
+      <InspectorField field="log">{words.entries(log.length - log.start)}</InspectorField>
       <InspectorSection title={<GlossaryTerm field="machine">{words.machine}</GlossaryTerm>}>
         {machine.size === 0 ? (
           <p className="note">{words.machineEmpty}</p>
@@ -140,34 +119,7 @@ function StateSections({ server }: ServerProps) {
           <KeyValueList machine={machine} />
         )}
       </InspectorSection>
-      {leadership !== null && (
-        <InspectorSection title={words.leaders} note={words.leadersNote}>
-          <FollowerIndexes field="nextIndex" indexes={leadership.nextIndex} />
-          <FollowerIndexes field="matchIndex" indexes={leadership.matchIndex} />
-        </InspectorSection>
-      )}
     </>
-  );
-}
-
-function FollowerIndexes({
-  field,
-  indexes,
-}: {
-  readonly field: GlossaryId;
-  readonly indexes: Readonly<Record<NodeId, number>>;
-}) {
-  return (
-    <InspectorField field={field} list>
-      {Object.entries(indexes).map(([peer, index]) => (
-        <span key={peer} className="pair">
-          <small className="detail" translate="no">
-            {peer}
-          </small>{' '}
-          {index}
-        </span>
-      ))}
-    </InspectorField>
   );
 }
 

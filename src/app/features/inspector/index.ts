@@ -1,2 +1,0 @@
-export { MessageInspector } from './message-inspector.js';
-export { NodeInspector } from './node-inspector.js';

@@ -1,0 +1,98 @@
+import { useMemo, useState } from 'react';
+import { mostImportantFact } from '../../../core/history/fact-priority.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
+import { startsNewCluster, type World } from '../../../core/simulation/world.js';
+import { nodeInspectorWords } from '../../../i18n/catalogs/node-inspector.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
+import { findReceivedExchange } from '../../../teaching/explain/find-exchange-of-event.js';
+import {
+  useApp,
+  useAppState,
+  useCatalogWords,
+  useWorldIgnoringTimers,
+} from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
+import { useElementSize } from '../../ui/use-element-size.js';
+import { useRunWords } from '../../ui/use-run-words.js';
+import { MessageInspector } from './message-inspector.js';
+import { NodeInspector } from './node-inspector.js';
+import { VariableTable } from './variable-table.js';
+import '../../ui/inspector-headings.css';
+import './inspector.css';
+
+/** The selection or the latest event, and all servers' variables. While it is hidden, it does not follow the run. */
+export function Inspector(): Markup {
+  const [ref, { width }] = useElementSize<HTMLDivElement>();
+  return (
+    <div ref={ref} className="inspector">
+      {width > 0 && <InspectorParts />}
+    </div>
+  );
+}
+
+interface InspectedStep {
+  readonly before: World;
+  readonly after: World;
+  readonly received: Exchange | null;
+}
+
+function InspectorParts(): Markup {
+  const step = useInspectedStep();
+  const world = useWorldIgnoringTimers();
+  return (
+    <>
+      <div className="inspected">
+        <InspectedSubject step={step} />
+      </div>
+      <VariableTable before={step?.before ?? world} after={step?.after ?? world} />
+    </>
+  );
+}
+
+/** The latest event of a paused run; null while it plays, because events then pass too fast to be read. */
+function useInspectedStep(): InspectedStep | null {
+  const { raftarium } = useApp();
+  const after = useAppState(({ playing, moment }) => (playing ? null : moment.world));
+  const branch = useAppState((state) => state.branch.id);
+  return useMemo(() => {
+    if (after === null) return null;
+    const isFirst = after.events === 0 || startsNewCluster(after);
+    const before = isFirst ? after : raftarium.runSource().at(branch, after.events - 1).world;
+    // A live cluster forgets its oldest moments.
+    if (before.events >= after.events) return { before: after, after, received: null };
+    return { before, after, received: findReceivedExchange(before, after) };
+  }, [after, branch, raftarium]);
+}
+
+function InspectedSubject({ step }: { readonly step: InspectedStep | null }): Markup {
+  const selection = useAppState((state) => state.selection);
+  if (selection?.kind === 'node') return <NodeInspector id={selection.id} />;
+  if (selection?.kind === 'message')
+    return <SelectedMessage key={selection.exchange.id} exchange={selection.exchange} />;
+  if (step?.received)
+    return <MessageInspector exchange={step.received} isReply={step.received.phase === 'reply'} />;
+  return <EventDescription step={step} />;
+}
+
+/** The half that was clicked stays on top, although the selection moves on from a request to its reply. */
+function SelectedMessage({ exchange }: { readonly exchange: Exchange }): Markup {
+  const [isReply] = useState(exchange.phase === 'reply');
+  return <MessageInspector exchange={exchange} isReply={isReply} />;
+}
+
+/** A timeout, an action or a loss. */
+function EventDescription({ step }: { readonly step: InspectedStep | null }): Markup {
+  const words = useRunWords();
+  const { hint } = useCatalogWords(nodeInspectorWords);
+  const facts = step?.after.event.facts ?? [];
+  const fact = mostImportantFact(facts) ?? facts[0];
+  if (fact === undefined) return <p className="faint">{hint}</p>;
+  const { title, why = '' } = formatFactHeadline(words.facts, fact);
+  return (
+    <>
+      <h2>{withNonBreakingPhrases(title)}</h2>
+      <p className="muted">{withNonBreakingPhrases(why)}</p>
+    </>
+  );
+}

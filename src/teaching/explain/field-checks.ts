@@ -1,0 +1,90 @@
+import type { RequestVote } from '../../core/raft/messages.js';
+import { lastLogTerm, type Log } from '../../core/raft/node.js';
+import type { Exchange } from '../../core/simulation/exchange.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { findServer } from '../../core/simulation/world.js';
+import type { MessageArrival } from './exchange-status.js';
+import { findRpcDecision, listRpcRuleChecks, type RpcRuleCheck } from './rpc-rule-checks.js';
+
+/** For each field of a message that its receiver checked, whether it passed. */
+export type FieldChecks = Readonly<Record<string, boolean>>;
+
+export function requestFieldChecks(
+  exchange: Exchange,
+  { facts, before }: MessageArrival,
+): FieldChecks {
+  const log = findServer(before, exchange.to)?.node.log;
+  if (log === undefined) return {};
+  if (exchange.path === '/pre_vote') return preVoteChecks(exchange.request, facts, log);
+  return Object.fromEntries(
+    listRpcRuleChecks(exchange, facts).flatMap((check) => Object.entries(fieldsOfRule(check, log))),
+  );
+}
+
+function fieldsOfRule(check: RpcRuleCheck, log: Log): FieldChecks {
+  const { holds } = check;
+  switch (check.asks) {
+    case 'term':
+      return { term: holds };
+    case 'vote':
+      return { candidateId: holds };
+    case 'log':
+      return upToDateChecks(holds, check.last.term, log);
+    case 'entry-before':
+      return holds || check.prev.index <= log.length
+        ? { prevLogIndex: true, prevLogTerm: holds }
+        : { prevLogIndex: false };
+    case 'in-snapshot':
+      return { prevLogIndex: holds };
+    case 'new-snapshot':
+      return { lastIncludedIndex: holds };
+    // No value of a field can make these reject the request.
+    case 'conflict':
+    case 'new-entries':
+    case 'commit':
+    case 'leads':
+      return {};
+  }
+}
+
+/** The indexes are compared only if both logs end in the same term (§5.4.1). */
+function upToDateChecks(holds: boolean, lastTerm: number, log: Log): FieldChecks {
+  return lastTerm === lastLogTerm(log)
+    ? { lastLogTerm: true, lastLogIndex: holds }
+    : { lastLogTerm: holds };
+}
+
+function preVoteChecks(request: RequestVote, facts: readonly Fact[], log: Log): FieldChecks {
+  const decision = findRpcDecision(facts);
+  if (decision?.kind !== 'pre-vote-granted' && decision?.kind !== 'pre-vote-refused') return {};
+  if ('reason' in decision && decision.reason !== 'log-behind')
+    return { term: decision.reason !== 'stale-term' };
+  // The correct result, as for a vote. A bug can lead to a different reply.
+  const lead = request.lastLogTerm - lastLogTerm(log) || request.lastLogIndex - log.length;
+  return { term: true, ...upToDateChecks(lead >= 0, request.lastLogTerm, log) };
+}
+
+/** The facts which show that a server acted on the yes or no of a reply. */
+const ANSWER_FACTS: ReadonlySet<Fact['kind']> = new Set([
+  'vote-counted',
+  'pre-vote-counted',
+  'append-acknowledged',
+  'next-index-lowered',
+]);
+
+/** A reply's term passes if it is the receiver's own. That of a pre-vote can also be earlier. */
+export function replyFieldChecks(
+  exchange: Exchange,
+  { facts, before }: MessageArrival,
+): FieldChecks {
+  if (exchange.path === '/request' || exchange.reply?.body == null) return {};
+  const { body } = exchange.reply;
+  const ownTerm = findServer(before, exchange.from)?.node.currentTerm ?? 0;
+  const term = exchange.path === '/pre_vote' ? body.term <= ownTerm : body.term === ownTerm;
+  if (!facts.some(({ kind }) => ANSWER_FACTS.has(kind)))
+    return facts.some(({ kind }) => kind === 'term-adopted' || kind === 'reply-ignored')
+      ? { term }
+      : {};
+  if ('success' in body) return { term, success: body.success };
+  return 'voteGranted' in body ? { term, voteGranted: body.voteGranted } : { term };
+}
