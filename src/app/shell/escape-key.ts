@@ -18,7 +18,13 @@ export function handleEscapeKey(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const isRunInView = state.sheet === null && state.comparison === null;
   const mayExit = !state.presenting || BRIEF_MODES.has(currentPageMode(state));
-  if (isRunInView && controlsDisplayOf(state, raftarium.run().isRecorded) === 'shown') {
+  // A lecturer who closes a menu still wants the panel.
+  const keepsPanel = state.presenting && state.selection !== null;
+  if (
+    isRunInView &&
+    !keepsPanel &&
+    controlsDisplayOf(state, raftarium.run().isRecorded) === 'shown'
+  ) {
     raftarium.hideControls();
   } else if (isRunInView && hasSomethingToDismiss(state)) {
     raftarium.select(null);

@@ -108,6 +108,7 @@ export function shortcutActionFor(
       return () =>
         void loadPredict().then((predicting) => predicting.togglePredictionMode(raftarium));
     case 'i':
+      if (presenting && state.tab === 'inspect') return () => raftarium.hideControls();
       return () => raftarium.selectTab(state.tab === 'inspect' ? 'story' : 'inspect');
     case 'p':
       return () => raftarium.setPresenting(!presenting);

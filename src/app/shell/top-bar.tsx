@@ -1,5 +1,5 @@
 import { Menu } from 'lucide-react';
-import { Suspense } from 'react';
+import { Suspense, type ReactNode } from 'react';
 import { OpenFullPageLink } from '../features/embed/lazy.js';
 import { LogSheetButton } from '../features/log-questions/log-sheet-button.js';
 import { openPresenterWindow } from '../features/presenter/presenter-window-lifecycle.js';
@@ -7,6 +7,7 @@ import { ShareMenu } from '../features/share/share-menu.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { BrandLogo, ZhongIcon } from '../ui/icons.js';
 import { isEmbedded } from '../ui/is-embedded.js';
+import type { Markup } from '../ui/jsx/jsx-runtime.js';
 import { MenuButton } from '../ui/menu.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { AppearanceSettings } from './appearance-settings.js';
@@ -32,9 +33,21 @@ export function TopBar() {
             <AppearanceMenu />
           </>
         )}
-        {kind === 'for-presenter' && <PresenterWindowButton />}
+        {kind === 'for-presenter' && <PresenterButtons />}
         <Suspense>{kind === 'in-frame' && <OpenFullPageLink />}</Suspense>
-        {kind !== 'for-presenter' && <OverflowMenu />}
+        <OverflowMenu>
+          {kind === 'for-presenter' ? (
+            <>
+              <ValuesButton />
+              <PresenterButtons />
+            </>
+          ) : (
+            <>
+              <LearningButtons />
+              <ToolButtons />
+            </>
+          )}
+        </OverflowMenu>
       </div>
     </header>
   );
@@ -89,15 +102,32 @@ function ToolButtons() {
   );
 }
 
-function PresenterWindowButton() {
+function PresenterButtons(): Markup {
   const { raftarium } = useApp();
+  const { sheets, top } = useWords();
   return (
-    <button
-      type="button"
-      className="to-presenter-window"
-      onClick={() => openPresenterWindow(raftarium)}
-    >
-      {useWords().top.presenterWindow}
+    <>
+      <SheetToggleButton sheet="setup">{sheets.setup}</SheetToggleButton>
+      <button
+        type="button"
+        className="to-presenter-window"
+        onClick={() => openPresenterWindow(raftarium)}
+      >
+        {top.presenterWindow}
+      </button>
+    </>
+  );
+}
+
+function ValuesButton(): Markup {
+  const { raftarium } = useApp();
+  function show(): void {
+    raftarium.toggleSheet(null);
+    raftarium.showLogView('values');
+  }
+  return (
+    <button type="button" onClick={show}>
+      {useWords().logView.names.values}
     </button>
   );
 }
@@ -133,7 +163,7 @@ function AppearanceMenu() {
   );
 }
 
-function OverflowMenu() {
+function OverflowMenu({ children }: { readonly children: ReactNode }) {
   const { menu } = useWords().top;
   return (
     <MenuButton
@@ -155,8 +185,7 @@ function OverflowMenu() {
           >
             <SpaceTimeButton />
             <LogSheetButton />
-            <LearningButtons />
-            <ToolButtons />
+            {children}
           </div>
           <hr />
           <AppearanceSettings />

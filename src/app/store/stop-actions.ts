@@ -30,7 +30,8 @@ export function createStopActions(controller: PlayheadController, actions: Actio
   function advanceToNextStop(): void {
     const stop = nextStop(get());
     if (stop === null) return;
-    if (controlsDisplayOf(get(), controller.run.isRecorded) === 'shown') actions.hideControls();
+    const isPanelShown = controlsDisplayOf(get(), controller.run.isRecorded) === 'shown';
+    if (isPanelShown && !get().presenting) actions.hideControls();
     if (get().playing && !actions.isLingering()) goToStop(stop);
     else actions.playToNextStop();
   }

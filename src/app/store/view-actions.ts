@@ -6,6 +6,7 @@ import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../teaching/explain/causal-chain.js';
 import { findMode, withMode } from './mode-stack.js';
 import type { Preferences } from './preferences.js';
+import { controlsDisplayOf } from './story-layout.js';
 import type {
   LogViewName,
   Lecture,
@@ -105,7 +106,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
 
     /**
      * Selects an element and opens its details. A challenge stays in view until the second press on a node. In
-     * presenter mode the details would squeeze the logs, so they only open on request.
+     * presenter mode the details would squeeze the cluster, so they only open on request.
      */
     inspect(selection: DiagramSelection): void {
       const { tab, subject, presenting, selection: before } = get();
@@ -118,9 +119,10 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       if (!isFirstPress || !showsChallenge) this.openTemporaryTab('inspect');
     },
 
-    /** Opens a tab but keeps `baseTab`, to return to later. */
+    /** Opens a tab but keeps `baseTab`, to return to later. In presenter mode the tab stays, unless it covers a task. */
     openTemporaryTab(tab: PanelTab): void {
-      set({ tab, sheet: null, areControlsRequested: true });
+      const stays = get().presenting && controlsDisplayOf(get(), false) !== 'fixed';
+      set({ tab, sheet: null, areControlsRequested: true, ...(stays && { baseTab: tab }) });
     },
 
     selectTab(tab: PanelTab): void {
@@ -138,9 +140,10 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ openQuestion, sheet: 'scenarios', isPanelExpanded: false });
     },
 
-    /** Brings out a story's panel, with the details of the selection if there is one. */
+    /** Brings out a story's panel, with the details of the selection if there is one. A class gets those of the step. */
     showControls(): void {
-      this.openTemporaryTab(get().selection === null ? get().tab : 'inspect');
+      const { selection, presenting, tab } = get();
+      this.openTemporaryTab(selection === null && !presenting ? tab : 'inspect');
     },
 
     /** Puts a story's panel away, with everything that it was showing. */
@@ -185,7 +188,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ lecture });
     },
 
-    /** In a lecture, a sheet or the details of an element must not cover what happens next. */
+    /** In a lecture, a sheet must not cover what happens next, nor a temporary tab the next task. */
     restoreTabIfPresenting(): void {
       const { presenting, baseTab } = get();
       if (presenting) this.selectTab(baseTab);

@@ -36,6 +36,9 @@ const [MIN_WIDTH_FOR_ROLES_EM, FIGURE_ROOM_EM] = [24, 2.2];
 /** The least room that a role needs on its two sides together. */
 const ROLE_MARGINS_EM = 0.6;
 
+/** In a lower stage, the servers stand in a row. */
+const MIN_RING_HEIGHT_EM = 3;
+
 /** Extra space at the sides, by the stage's width, so that a client does not stand at the window's edge. */
 const sidePaddingEm = scaleLinear([40, 48], [0, 0.8]).clamp(true);
 
@@ -57,15 +60,16 @@ const ARRANGEMENTS: readonly Arrangement[] = [
 const LINK_CLEARANCE_EM = 1.2;
 const FLAT_TRIANGLE_WEIGHT = 0.5;
 
-/** True if the top server of three is so low that it crowds the link between the other two. */
-function isFlatTriangle({ points, disc }: RingLayout): boolean {
+/** True if the top server of three is so low that the link between the other two passes it within `clearance`. */
+function isFlatTriangle({ points, disc }: RingLayout, clearance = LINK_CLEARANCE_EM): boolean {
   const [top, right] = points;
   if (points.length !== 3 || top === undefined || right === undefined) return false;
-  return right.y - top.y < disc * OUTER_RADIUS_RATIO + LINK_CLEARANCE_EM;
+  return right.y - top.y < disc * OUTER_RADIUS_RATIO + clearance;
 }
 
 /** Places servers clockwise on a ring, with messages inside and labels outside, and as large as these allow. */
 export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLayout {
+  if (room.height < MIN_RING_HEIGHT_EM) return placeServersInRow(count, room);
   const areAllShown = count <= MAX_LABELLED_SERVERS;
   // Larger discs come with larger messages, which need longer links.
   const minGap = (disc: number) => Math.max(0.3, (areAllShown ? 1.5 : 1) * (disc ** 2 - 1));
@@ -101,7 +105,7 @@ export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLa
   );
   const options = cross(arrangements, new Set([0, tabs.height])).flatMap(([arrangement, top]) => {
     const layout = largestLayout(arrangement, top);
-    if (layout === undefined) return [];
+    if (layout === undefined || isFlatTriangle(layout, -layout.disc)) return [];
     const weight = arrangement.weight * (isFlatTriangle(layout) ? FLAT_TRIANGLE_WEIGHT : 1);
     const link = Math.min(shortestLink(layout.points), AMPLE_LINK_EM);
     return { layout, score: Math.min(layout.disc, AMPLE_DISC_EM) * link * weight };
@@ -114,6 +118,15 @@ export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLa
       captionSize: 'role',
     }
   );
+}
+
+function placeServersInRow(count: number, { width, height }: Size): RingLayout {
+  const pitch = width / count;
+  return {
+    points: range(count).map((i) => ({ x: (i + 0.5) * pitch, y: height / 2 })),
+    disc: (0.45 * Math.min(pitch, height)) / OUTER_RADIUS_RATIO,
+    captionSize: 'role',
+  };
 }
 
 /** A small stage has small discs, and gives the ring all the width that the roles leave. */

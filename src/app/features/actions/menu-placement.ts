@@ -12,13 +12,15 @@ interface Surroundings {
   readonly obstacles: readonly Box[];
   /** The logs show what an action is for, so the menu would rather leave its element than cover them. */
   readonly logs?: Box | undefined;
+  /** The menu stays below this edge if the window is high enough. */
+  readonly headlineBottom?: number | undefined;
 }
 
 /** The place beside an element at which a menu of this size hides the least. */
 export function placeMenuBeside(
   anchor: Box,
   { width, height }: Pick<Box, 'width' | 'height'>,
-  { region, viewport, obstacles, logs }: Surroundings,
+  { region, viewport, obstacles, logs, headlineBottom = 0 }: Surroundings,
 ): Box {
   const [above, below] = [anchor.y - GAP - height, anchor.y + anchor.height + GAP];
   const [left, right] = [anchor.x - GAP - width, anchor.x + anchor.width + GAP];
@@ -40,12 +42,13 @@ export function placeMenuBeside(
       ? []
       : corners.flatMap(({ x, y }) => [
           { x: Math.min(x, logs.x - GAP - width), y },
+          { x: Math.max(x, logs.x + logs.width + GAP), y },
           { x, y: Math.min(y, logs.y - GAP - height) },
           { x, y: Math.max(y, logs.y + logs.height + GAP) },
         ]);
   const places = [...corners, ...besideLogs].map(({ x, y }) => ({
     x: Math.max(GAP, Math.min(x, viewport.width - width - GAP)),
-    y: Math.max(GAP, Math.min(y, viewport.height - height - GAP)),
+    y: Math.max(GAP, Math.min(Math.max(y, headlineBottom), viewport.height - height - GAP)),
     width,
     height,
   }));

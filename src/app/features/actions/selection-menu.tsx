@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import type { DiagramSelection } from '../../store/app-state.js';
+import { partsHiddenByLesson } from '../../store/lesson-view.js';
 import {
   useApp,
   useAppState,
@@ -8,8 +9,9 @@ import {
   useWords,
   useWorldIgnoringTimers,
 } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { useFaultWords } from '../faults/words.js';
-import { CommandButton } from './action-button.js';
+import { ActionButton, CommandButton } from './action-button.js';
 import {
   toggleOneWayCutAction,
   toggleLinkCutAction,
@@ -65,7 +67,29 @@ function Menu({ selection, dismiss }: MenuProps) {
             onDone={dismiss}
           />
         ))}
+      <InspectButton onDone={dismiss} />
     </div>
+  );
+}
+
+/** Leads to the selection's details, where the click has not opened them. */
+function InspectButton({ onDone }: { readonly onDone: () => void }): Markup {
+  const { raftarium } = useApp();
+  const { inspect } = useWords().tabs;
+  const isOffered = useAppState(
+    (state) => state.tab !== 'inspect' && !partsHiddenByLesson(state).includes('details'),
+  );
+  function open(): void {
+    raftarium.openTemporaryTab('inspect');
+    raftarium.setPanelExpanded(true);
+    onDone();
+  }
+  return (
+    isOffered && (
+      <ActionButton className="wide" shortcut="I" onPress={open}>
+        {inspect}
+      </ActionButton>
+    )
   );
 }
 

@@ -64,6 +64,9 @@ function moveBeside(menu: HTMLElement, anchor: Element, region: Element): void {
     region: region.getBoundingClientRect(),
     viewport: { x: 0, y: 0, width, height },
     logs: menu.ownerDocument.querySelector('.log-view .log-rows')?.getBoundingClientRect(),
+    headlineBottom: menu.ownerDocument
+      .querySelector('.regions > .sentence')
+      ?.getBoundingClientRect().bottom,
     obstacles: [...region.querySelectorAll(OBSTACLE_SELECTOR)].map((element) =>
       element.getBoundingClientRect(),
     ),

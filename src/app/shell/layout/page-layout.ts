@@ -58,5 +58,13 @@ export function panelFormOf(state: AppState): 'expanded' | 'inline' | 'closed' {
   return showsCauses(state) || storyNeedsUserInput(state) ? 'inline' : 'closed';
 }
 
+/** True if the lecturer has opened the panel. A lesson or a tool needs the cluster, so its card stays below the logs. */
+export function panelNeedsColumn(state: AppState, isRecorded: boolean): boolean {
+  const controls = controlsDisplayOf(state, isRecorded);
+  if (!state.presenting || state.embedding === 'parts' || controls === 'hidden') return false;
+  if (controls === 'shown' || state.tab !== 'story') return true;
+  return state.isPanelExpanded && !storyNeedsUserInput(state);
+}
+
 export const showsCauses = ({ tab, causalChain }: AppState): boolean =>
   tab === 'inspect' && causalChain !== null;

@@ -7,7 +7,13 @@ import { hasOpenLessonQuestion } from '../../store/is-awaiting-quiz-answer.js';
 import { currentLessonStep, partsHiddenByLesson } from '../../store/lesson-view.js';
 import { controlsDisplayOf } from '../../store/story-layout.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
-import { diagramOfStep, pageLayoutOf, panelFormOf, showsCauses } from './page-layout.js';
+import {
+  diagramOfStep,
+  pageLayoutOf,
+  panelFormOf,
+  panelNeedsColumn,
+  showsCauses,
+} from './page-layout.js';
 import { useHasOverflowed } from './use-has-overflowed.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */
@@ -58,8 +64,10 @@ function layoutAttributes(
   return {
     'data-layout': layout,
     'data-view': state.view,
+    'data-log-view': state.logView,
     'data-tab': tab,
     'data-panel': layout === 'story' ? undefined : panelFormOf(state),
+    'data-panel-column': flag(panelNeedsColumn(state, isRecorded)),
     'data-can-hide-panel': flag(controlsDisplayOf(state, isRecorded) === 'shown'),
     'data-idle-panel': flag(tab === 'story' && tool === null && !isChallenge),
     'data-many-servers': flag(hasManyServers),
