@@ -210,7 +210,7 @@ test.describe('Causes', () => {
         await page.locator('[data-node="S1"]').first().click();
         if (await page.locator('.panel-button').isVisible())
           await page.locator('.panel-button').click();
-        await page.locator('.inspector-head > button').click();
+        await page.locator('.as-known').click();
         // On a phone, the panel closes to uncover the cluster.
         if (await page.locator('.panel-button').isVisible())
           await page.locator('.panel-button').click();

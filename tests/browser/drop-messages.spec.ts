@@ -51,7 +51,7 @@ test('Inspect says at once that a dropped request is lost', async ({ app, page }
   await app.advance(5);
   await page.locator('.message:not(.reply)').last().press('Enter');
   await app.selectionAction('drop').click();
-  await expect(page.locator('.inspector-head')).toContainText(factPattern('message-lost'));
+  await expect(app.panel).toContainText(factPattern('message-lost'));
 });
 
 test('By hand, the list starts at its top, also after a long Story', async ({ app, page }) => {

@@ -9,7 +9,7 @@ test.describe('The tooltip of a Raft term', () => {
   }) => {
     await app.openPaused();
     await app.selectNode('S1');
-    const name = termButton(app.panel, 'votedFor');
+    const name = glossaryTerm(app.panel, 'votedFor');
     await name.hover();
     const tooltip = page.getByRole('tooltip');
     await expect(tooltip).toHaveText(/Figure 2, §5\.2$/);
@@ -24,7 +24,7 @@ test.describe('The tooltip of a Raft term', () => {
     await expect(tooltip).toHaveCount(0);
   });
 
-  test('exists for every field of a message’s JSON', async ({ app, page }) => {
+  test('exists for every field of a message', async ({ app, page }) => {
     await app.openPaused();
     await app.step();
     await app.messages().first().focus();
@@ -35,7 +35,7 @@ test.describe('The tooltip of a Raft term', () => {
       // An explanation stays while the pointer is on it, and can cover the next name.
       await app.headline.hover();
       await expect(page.getByRole('tooltip')).toHaveCount(0);
-      await termButton(app.panel, `"${name}"`).hover();
+      await glossaryTerm(app.panel, name).hover();
       await expect(page.getByRole('tooltip')).toHaveText(/Figure 2, §5/);
     }
     await page.keyboard.press('Escape');
@@ -51,7 +51,7 @@ test.describe('The tooltip of a Raft term', () => {
       [app.log, new RegExp(`^${words.page.log.committed}`)],
       [app.panel, 'currentTerm'],
     ] as const) {
-      await termButton(region, name).hover();
+      await glossaryTerm(region, name).hover();
       const tooltip = page.getByRole('tooltip');
       await expect(tooltip).toBeInViewport({ ratio: 1 });
       await app.headline.hover();
@@ -63,12 +63,13 @@ test.describe('The tooltip of a Raft term', () => {
     await app.openPaused();
     // Only a leader has all of these.
     await app.selectNode((await app.stepUntilLeader()).leader);
+    await app.showInspectDetails();
     for (const [region, name, description] of [
       [app.panel, 'currentTerm', /Figure 2, §5\.1$/],
-      [app.panel, 'nextIndex[]', /Figure 2, §5\.3$/],
+      [app.panel, /nextIndex/, /Figure 2, §5\.3$/],
       [app.panel, words.inspector.machine, /§2$/],
     ] as const) {
-      const control = termButton(region, name);
+      const control = glossaryTerm(region, name);
       await app.stepButton.focus();
       await focusByKey(control);
       await expect(control).toHaveAccessibleDescription(description);
@@ -83,7 +84,7 @@ test.describe('The tooltip of a Raft term', () => {
   test('appears in Help', async ({ app, page }) => {
     await app.openPaused();
     await page.keyboard.press('?');
-    await termButton(app.help, new RegExp(`^${words.page.log.committed}`)).hover();
+    await glossaryTerm(app.help, new RegExp(`^${words.page.log.committed}`)).hover();
     await expect(page.getByRole('tooltip')).toBeVisible();
   });
 
@@ -91,7 +92,7 @@ test.describe('The tooltip of a Raft term', () => {
     await app.openPaused();
     await app.selectNode('S1');
     await app.switchLanguage('中文');
-    await page.getByRole('button', { name: 'votedFor' }).hover();
+    await glossaryTerm(page, 'votedFor').hover();
     await expect(page.getByRole('tooltip')).toHaveText(/图 2，§5\.2$/);
   });
 
@@ -101,11 +102,11 @@ test.describe('The tooltip of a Raft term', () => {
     test('appears on a tap, until something else is tapped', async ({ app, page }) => {
       await app.openPaused();
       await app.selectNode('S1');
-      await termButton(app.panel, 'currentTerm').tap();
+      await glossaryTerm(app.panel, 'currentTerm').tap();
       await expect(page.getByRole('tooltip')).toContainText('§5.1');
       // The explanation covers the next name.
       await app.headline.tap();
-      await termButton(app.panel, 'votedFor').tap();
+      await glossaryTerm(app.panel, 'votedFor').tap();
       await expect(page.getByRole('tooltip')).toContainText('§5.2');
       await app.headline.tap();
       await expect(page.getByRole('tooltip')).toHaveCount(0);
@@ -113,8 +114,10 @@ test.describe('The tooltip of a Raft term', () => {
   });
 });
 
-function termButton(region: Locator | Page, name: string | RegExp): Locator {
-  return region.getByRole('button', { name, exact: true });
+function glossaryTerm(region: Locator | Page, name: string | RegExp): Locator {
+  return region
+    .getByRole('button', { name, exact: true })
+    .or(region.locator('code.explained').getByText(name, { exact: true }));
 }
 
 /** Like the Tab key, because a focus set by a script is not visible. */

@@ -80,7 +80,7 @@ test.describe('Keyboard', () => {
     await expect(app.inFlight()).toHaveCount(2);
     await app.messages().first().focus();
     await page.keyboard.press('Enter');
-    await expect(app.panel).toContainText('POST /request_vote');
+    await expect(app.panel).toContainText('/request_vote');
     await page.keyboard.press('Tab');
 
     await page.keyboard.press('s');
@@ -208,7 +208,7 @@ test.describe('Keyboard', () => {
     await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
     await app.messages().first().focus();
     await page.keyboard.press('Enter');
-    await expect(app.panel).toContainText('POST /request_vote');
+    await expect(app.panel).toContainText('/request_vote');
     await app.node('S3').focus();
     await page.keyboard.press(' ');
     await expect(app.node('S3')).toHaveAttribute('aria-pressed', 'true');

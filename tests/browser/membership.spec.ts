@@ -166,7 +166,7 @@ test('Buttons retry a request, choose a local read, take a snapshot, and transfe
   await press(app, enStateMachine.take);
   await press(app, enStateMachine.takeUpTo(3));
   await app.selectNode('S1');
-  await expect(app.nodeField('lastIncludedIndex')).toHaveText('lastIncludedIndex3');
+  await expect(app.variable('snapshot', 'S1')).toHaveText(/3$/);
   await app.node('S2').press('Enter');
   await app.selectionAction('makeLeader').click();
   await app.advance(100);

@@ -27,6 +27,7 @@ test('The leader stores a request, replicates it and commits it, and the followe
     app.inFlight().filter({ hasText: words.messageDescriptions.append.entries(1) }),
   ).toHaveCount(2);
   await app.selectNode(leader);
+  await app.showInspectDetails();
   await expect(app.panel).toContainText(words.inspector.machineEmpty);
 
   // A follower stores it, which the leader does not know yet.
@@ -42,7 +43,7 @@ test('The leader stores a request, replicates it and commits it, and the followe
   await expect(app.headlineRegion).toContainText(clientReplyText('5'));
   await expect(app.panel.getByRole('definition')).toHaveText('5');
   await expect(app.panel.getByRole('term')).toHaveText(/^x/);
-  await expect(app.nodeField('commitIndex')).toHaveText('commitIndex1');
+  await expect(app.variable('commitIndex', leader)).toHaveText('0→1');
 
   // The followers learn of the commit with the next heartbeat.
   for (let learned = 0; learned < 2; learned++) {

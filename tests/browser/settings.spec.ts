@@ -34,7 +34,7 @@ test('A memory-only node loses its log when it is killed', async ({ app, page })
   await chooseMemoryOnly(app);
   await app.startNewRun(1);
   await app.selectNode('S1');
-  await expect(app.panel).toContainText(words.inspector.persistentMemory);
+  await expect(app.panel).toContainText(words.inspector.table.noDisk);
 
   const { followers } = await app.stepUntilLeader();
   await app.sendCommand('SET x = 5');

@@ -8,6 +8,7 @@ import { isAtDuplicatedMessage, type Moment } from '../../core/history/moment.js
 import type { Fact } from '../../core/simulation/facts.js';
 import { hasChangedCell, variableRowsOf } from '../../teaching/explain/variable-table.js';
 import { fillsTally } from '../../teaching/marks/mark-event.js';
+import { areWorldsEqualIgnoringTimers } from './equal-ignoring-timers.js';
 import type { BranchPast } from './mark-finder.js';
 
 export interface SteppedBranch extends BranchPast {
@@ -38,12 +39,17 @@ export const isNotableEvent = (moment: Moment): boolean =>
   isAtDuplicatedMessage(moment) ||
   moment.safety.violations.at(-1)?.event === moment.world.events;
 
+/** Most events only reset a timer, which is much quicker to see. */
+const changesVariable = ({ world: before }: Moment, { world }: Moment): boolean =>
+  !areWorldsEqualIgnoringTimers(before, world) &&
+  variableRowsOf(before, world).some(hasChangedCell);
+
 function isNotableOrMarked(before: Moment, moment: Moment, branch: SteppedBranch): boolean {
   const { time } = moment.world;
   return (
     isNotableEvent(moment) ||
     (time > before.world.time && branch.markedTimes.includes(time)) ||
-    (branch.showsVariables && variableRowsOf(before.world, moment.world).some(hasChangedCell))
+    (branch.showsVariables && changesVariable(before, moment))
   );
 }
 

@@ -1,6 +1,7 @@
 import { arrivalTimeOf, exchangeDueAt, type Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
+import { fieldChecksOf, type FieldChecks } from './field-checks.js';
 import { findExchangeOfEvent } from './find-exchange-of-event.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { RunSource } from '../../core/history/run-source.js';
@@ -9,8 +10,7 @@ import type { RunSource } from '../../core/history/run-source.js';
 export interface MessageArrival {
   readonly at: number;
   readonly facts: readonly Fact[];
-  /** The world just before that event. */
-  readonly before: World;
+  readonly checks: FieldChecks;
 }
 
 /** The state of an exchange at a moment. */
@@ -69,7 +69,12 @@ class ExchangeTracker {
     const { time, event, exchanges } = world;
     const before = this.#lastWorld;
     const arrived = before && findExchangeOfEvent(before, world);
-    if (before && arrived) this.#recordArrival(arrived, { at: time, facts: event.facts, before });
+    if (before && arrived)
+      this.#recordArrival(arrived, {
+        at: time,
+        facts: event.facts,
+        checks: fieldChecksOf(arrived, event.facts, before),
+      });
     this.#lastWorld = world;
     const current = exchanges.find(
       (one) => one.id === this.exchange.id && isSameRequest(one, this.exchange),

@@ -2,17 +2,22 @@ import type { RequestVote } from '../../core/raft/messages.js';
 import { lastLogTerm, type Log } from '../../core/raft/node.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { findServer } from '../../core/simulation/world.js';
-import type { MessageArrival } from './exchange-status.js';
+import { findServer, type World } from '../../core/simulation/world.js';
 import { findRpcDecision, listRpcRuleChecks, type RpcRuleCheck } from './rpc-rule-checks.js';
 
 /** For each field of a message that its receiver checked, whether it passed. */
 export type FieldChecks = Readonly<Record<string, boolean>>;
 
-export function requestFieldChecks(
-  exchange: Exchange,
-  { facts, before }: MessageArrival,
+/** The checks of the request or reply that arrived in an event with these facts. */
+export function fieldChecksOf(
+  arrived: Exchange,
+  facts: readonly Fact[],
+  before: World,
 ): FieldChecks {
+  return (arrived.phase === 'reply' ? replyChecks : requestChecks)(arrived, facts, before);
+}
+
+function requestChecks(exchange: Exchange, facts: readonly Fact[], before: World): FieldChecks {
   const log = findServer(before, exchange.to)?.node.log;
   if (log === undefined) return {};
   if (exchange.path === '/pre_vote') return preVoteChecks(exchange.request, facts, log);
@@ -73,10 +78,7 @@ const ANSWER_FACTS: ReadonlySet<Fact['kind']> = new Set([
 ]);
 
 /** A reply's term passes if it is the receiver's own. That of a pre-vote can also be earlier. */
-export function replyFieldChecks(
-  exchange: Exchange,
-  { facts, before }: MessageArrival,
-): FieldChecks {
+function replyChecks(exchange: Exchange, facts: readonly Fact[], before: World): FieldChecks {
   if (exchange.path === '/request' || exchange.reply?.body == null) return {};
   const { body } = exchange.reply;
   const ownTerm = findServer(before, exchange.from)?.node.currentTerm ?? 0;

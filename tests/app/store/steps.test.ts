@@ -4,6 +4,7 @@ import { currentHeadline } from '../../../src/app/diagrams/headline/current-head
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
+import { hasChangedCell, variableRowsOf } from '../../../src/teaching/explain/variable-table.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { arbitraryFaultyOrigin } from '../../support/random-runs.js';
 import { factPattern } from '../../support/words.js';
@@ -83,3 +84,27 @@ it.each([1, 2, 3, 138_035])(
     );
   },
 );
+
+it('A step stops at a vote that arrives after the win', () => {
+  const page = createRaftarium({ seed: 1 }, preferences);
+  const facts = Array.from({ length: 7 }, () => {
+    page.stepOver(1);
+    return page.playhead().moment.world.event.facts;
+  });
+  expect(facts.flat()).toContainEqual(expect.objectContaining({ reason: 'election-over' }));
+});
+
+it('While Inspect is open, a step passes over no change of a variable', () => {
+  const property = fc.property(arbitraryStart, (start) => {
+    const page = open(start);
+    page.selectTab('inspect');
+    page.dispatch({ do: 'request', to: 'leader', command: 'SET x = 1' });
+    const worldAt = (event: number) => page.run().at(page.branch().id, event).world;
+    let from = positionOf(page).event;
+    for (const { event } of stepForward(page).slice(1)) {
+      expect(variableRowsOf(worldAt(from), worldAt(event - 1)).filter(hasChangedCell)).toEqual([]);
+      from = event;
+    }
+  });
+  fc.assert(property, { numRuns: 40 });
+});

@@ -167,9 +167,12 @@ export class RaftariumPage {
     });
   }
 
-  /** A field of a node, such as `currentTerm`, with its value. */
-  nodeField(name: string): Locator {
-    return this.panel.getByRole('paragraph').filter({ hasText: name });
+  /** The cell of a server's variable in Inspect. */
+  variable(name: string, id: string): Locator {
+    return this.panel
+      .getByRole('row', { name })
+      .getByRole('cell')
+      .nth(Number(id.slice(1)) - 1);
   }
 
   async time(): Promise<number> {

@@ -52,11 +52,24 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
  * The world after the event that a paused headline is about. That is the beat's event, unless a later one has a
  * sentence. A routine heartbeat only counts for users who step through every event.
  */
-export function headlineEventOf({ moment, preferences, beat }: AppState): World | null {
+export function headlineEventOf({
+  moment,
+  preferences,
+  beat,
+  tab,
+  causalChain,
+}: AppState): World | null {
   if (preferences.everyEvent || moment.deviations.current || notableFactsOf(moment).length > 0)
+    return moment.world;
+  const isOwnEvent = causalChain === null || causalChain.effect === moment.world.events;
+  // Steps stop here while Inspect is open, and the headline must be about the same reply.
+  if (tab === 'inspect' && isOwnEvent && moment.world.event.facts.some(raisesMatchIndex))
     return moment.world;
   return beat === null || isNamedSubject(beat.latest.fact) ? null : beat.latest.after;
 }
+
+const raisesMatchIndex = (fact: Fact): boolean =>
+  fact.kind === 'append-acknowledged' && fact.matchIndex > fact.before;
 
 const HEADLINE_FIELDS = [
   'speed',

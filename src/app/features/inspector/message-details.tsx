@@ -35,9 +35,11 @@ export function MessageDetails({ progress }: ProgressProps): Markup {
 }
 
 function BodyJson({ body }: { readonly body: object }): Markup {
+  // Lines break at the spaces between fields.
+  const fields = Object.entries(body).map(([name, value]) => `"${name}":${JSON.stringify(value)}`);
   return (
     <pre className="json" tabIndex={0}>
-      {JSON.stringify(body, null, 1).replaceAll(/\n */g, ' ')}
+      {`{${fields.join(', ')}}`}
     </pre>
   );
 }

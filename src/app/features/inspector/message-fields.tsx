@@ -3,7 +3,6 @@ import type { Entry } from '../../../core/raft/node.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { ExchangeStatus } from '../../../teaching/explain/exchange-status.js';
-import { replyFieldChecks, requestFieldChecks } from '../../../teaching/explain/field-checks.js';
 import { termOrUnknown, UNKNOWN_VALUE } from '../../../teaching/explain/variable-table.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
@@ -27,9 +26,7 @@ export function MessageFields({
   const body: Readonly<Record<string, unknown>> = {
     ...(isReply ? exchange.reply?.body : exchange.request),
   };
-  const checks = isReply
-    ? heard && replyFieldChecks(exchange, heard)
-    : received && requestFieldChecks(exchange, received);
+  const checks = (isReply ? heard : received)?.checks;
   // The heartbeats of some other systems name no previous entry.
   const lacksPrevious = received?.facts.some((fact) => 'uncompared' in fact) === true;
   const fields = Object.entries(body).filter(
