@@ -195,6 +195,7 @@ export const runLinkCodec = objectCodec({
     disks: arrayCodec(diskCodec),
     capabilities: arrayCodec(capabilityCodec),
     members: nodeListCodec,
+    leader: nodeCodec,
   }),
   agenda: deltaListCodec(commandCodec(['at']), 'at'),
   branches: arrayCodec(

@@ -9,6 +9,9 @@ import {
 } from '../../src/teaching/bug-lab/repro-builders.js';
 import type { BugName } from '../../src/core/edits/bugs.js';
 import type { Origin } from '../../src/core/simulation/world.js';
+import { ETCD_CAPABILITIES } from '../../src/core/raft/capabilities.js';
+import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';
+import { continuedOrigin, logsFromDigits } from '../support/continued-logs.js';
 
 const log = (...terms: readonly number[]): readonly Entry[] =>
   terms.map((term, i) => ({ term, command: `SET x = ${i + 1}` }));
@@ -192,6 +195,30 @@ const played = (cluster: Partial<Origin>, ...commands: readonly ReproCommand[]):
 
 /** Rare situations, each in a run of its own. */
 export const RARE_RUNS: Readonly<Record<string, Origin>> = {
+  'initial leader of Figure 7': continuedOrigin(EXAMPLE_LOGS['figure-7']),
+  'initial leader with capabilities': {
+    ...continuedOrigin(EXAMPLE_LOGS['figure-7']),
+    capabilities: ETCD_CAPABILITIES,
+  },
+  'initial leader with its own entries': continuedOrigin({
+    logs: logsFromDigits('112445|112|112333|112445|1124455'),
+    leader: 4,
+  }),
+  'initial leader that has crashed': continuedOrigin({ ...EXAMPLE_LOGS['figure-6'], crashed: [0] }),
+  'initial leader of a past term': continuedOrigin({
+    logs: logsFromDigits('122|12|1'),
+    currentTerms: [2, 3, 3],
+    leader: 0,
+  }),
+  'initial leader whose voter forgets': {
+    ...continuedOrigin({ logs: logsFromDigits('1||'), currentTerms: [1, 1, 0], leader: 0 }),
+    agenda: [
+      { at: 0, command: { do: 'partition', groups: [['S1']] } },
+      { at: 5, command: { do: 'wipe', node: 'S2' } },
+      { at: 10, command: { do: 'restart', node: 'S2' } },
+      { at: 15, command: { do: 'time-out', node: 'S3' } },
+    ],
+  },
   'the leader commits, and is cut off before it can say so': played(
     {},
     send(260, 'SET x = 1'),

@@ -12,3 +12,13 @@ export function setupOf(world: World): Omit<Origin, 'seed'> {
     settings,
   };
 }
+
+/** A run's start with another setup; null if it had no logs, or if they do not fit that setup. */
+export function withInitialLogs(setup: Origin, start: Origin): Origin | null {
+  const { nodes = 3, preset, members, settings = {}, capabilities = [], seed } = setup;
+  const fits =
+    start.disks?.length === nodes &&
+    preset !== 'memory-only' &&
+    (members ?? start.members) === undefined;
+  return fits ? { ...start, preset: 'figure-2', seed, settings, capabilities } : null;
+}

@@ -6,8 +6,8 @@ import { isSameEntry, type Entry, type Log } from '../raft/log.js';
 import type { NodeId, RaftNode } from '../raft/node.js';
 import { voterSetsOf, type VoterSets } from '../raft/quorum.js';
 import { FIGURE_2_RULES } from '../raft/rules.js';
-import type { World } from '../simulation/world.js';
-import type { PersistentList } from '../util/persistent-list.js';
+import { findAllLeaders, type World } from '../simulation/world.js';
+import { PersistentList } from '../util/persistent-list.js';
 
 /** How far one leader has replicated the entries from its own term. */
 export interface TermReplication {
@@ -20,20 +20,33 @@ export interface TermReplication {
   readonly storedUpTo: Readonly<Record<NodeId, number>>;
   /** The last of these entries that a majority stored; 0 if there is none. */
   readonly committedUpTo: number;
+  /** Set if a server had left this term before the run began, so that its copies are not known. */
+  readonly isPartlyKnown?: true;
 }
 
 /** One item for each leader, in the order of their elections. */
 export type CommitHistory = PersistentList<TermReplication>;
 
-/** The history after an event. `before` is null at the start of a cluster. */
+/** The history at the start of a cluster, with the copies that its leader has made before. */
+export function initialCommitHistory(world: World): CommitHistory {
+  const nodes = world.servers.map(({ node }) => node);
+  const replicationOf = (leader: RaftNode): TermReplication => ({
+    ...startReplication(leader),
+    ...(nodes.some((node) => node.currentTerm > leader.currentTerm) && { isPartlyKnown: true }),
+  });
+  const started = findAllLeaders(world).map(({ node }) => replicationOf(node));
+  return nodes.reduce(withLogOf, PersistentList.of(started));
+}
+
+/** The history after an event. */
 export function withReplication(
   history: CommitHistory,
-  before: World | null,
+  before: World,
   after: World,
 ): CommitHistory {
   let updated = history;
   for (const [i, { node }] of after.servers.entries()) {
-    const old = before?.servers[i]?.node;
+    const old = before.servers[i]?.node;
     const isElected = node.leadership !== null && !isLeaderOf(old, node.currentTerm);
     if (isElected) updated = updated.append(startReplication(node));
     if (isElected || node.log !== old?.log) updated = withLogOf(updated, node);

@@ -10,10 +10,10 @@ import type { TimedCommand } from '../simulation/command.js';
 import type { Fact } from '../simulation/facts.js';
 import { startsNewCluster, createWorld, type Origin, type World } from '../simulation/world.js';
 import { createTimeline, withUpdatedLanes, type RunTimeline } from './timeline.js';
-import { withReplication, type CommitHistory } from './commit-history.js';
+import { initialCommitHistory, withReplication, type CommitHistory } from './commit-history.js';
 import { NO_DEVIATIONS, withDeviation, type Deviations } from './deviations.js';
 import { factTrait } from './fact-traits.js';
-import { addFactToVoteHistory, type VoteHistory } from './vote-history.js';
+import { addFactToVoteHistory, initialVoteHistory, type VoteHistory } from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
 
 /** A fact with its time in ms and the number of its event. */
@@ -58,8 +58,8 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
   return {
     world,
     safety: initialSafetyState(world, disks),
-    votes: PersistentList.empty,
-    commits: withReplication(PersistentList.empty, null, world),
+    votes: initialVoteHistory(world),
+    commits: initialCommitHistory(world),
     timeline: createTimeline(world),
     feed: PersistentList.empty,
     answers: PersistentList.empty,
@@ -119,7 +119,7 @@ export function momentFromWorldAndSafety(
   // Routine heartbeats change no role or term.
   if (!isRoutine) timeline = withUpdatedLanes(timeline, world);
   const commits = startsNewCluster(world)
-    ? withReplication(PersistentList.empty, null, world)
+    ? initialCommitHistory(world)
     : withReplication(moment.commits, moment.world, world);
   const duplicated = duplicatedExchanges(moment, world);
   return {

@@ -40,7 +40,7 @@ export interface RunWithSavedView {
 export const FIRST_RUN_FILE_VERSION = 1;
 
 /** The latest file format. */
-export const RUN_FILE_VERSION = 4;
+export const RUN_FILE_VERSION = 5;
 
 /** The fields that differ from the defaults. */
 function withoutDefaults<T extends object>(
@@ -81,6 +81,7 @@ export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object
 
 /** The oldest version whose releases play this run as we do. */
 export function fileVersionOfRun(run: RunData): number {
+  if (run.origin.leader !== undefined) return 5;
   if (needsVersion3(run)) return 3;
   return needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
 }
@@ -147,6 +148,7 @@ function canonicalOrigin({
   edits = {},
   settings,
   disks = [],
+  leader,
   agenda = [],
 }: Origin): Origin {
   const changed = withoutDefaults(DEFAULT_SETTINGS, { ...DEFAULT_SETTINGS, ...settings });
@@ -158,6 +160,7 @@ function canonicalOrigin({
     edits,
     settings: changed,
     disks,
+    ...(leader !== undefined && { leader }),
     agenda,
   };
   return {

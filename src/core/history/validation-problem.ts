@@ -23,6 +23,7 @@ export type ExpectedValueKind =
   | 'flag'
   | 'mistake'
   | 'agreement'
+  | 'elected'
   | 'node-or-leader'
   // For expectations and lessons
   | 'scenario'

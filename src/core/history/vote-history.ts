@@ -1,8 +1,9 @@
 import { hasFixedMembers, type NodeId } from '../raft/node.js';
-import { voterSetsOf, type VoterSets } from '../raft/quorum.js';
+import { hasQuorum, voterSetsOf, type VoterSets } from '../raft/quorum.js';
 import { PersistentList } from '../util/persistent-list.js';
 import type { Fact } from '../simulation/facts.js';
-import { findServer, linkName, type World } from '../simulation/world.js';
+import { findServer, initialLeaderOf, linkName, type World } from '../simulation/world.js';
+import { hasVotedFor } from '../simulation/initial-leader.js';
 
 /** A voter's reply to a candidate. `granted` means given but not counted yet; it can still get lost. */
 export interface Ballot {
@@ -26,6 +27,18 @@ export interface TermVotes {
 
 /** All votes by term, for terms with at least one candidate. */
 export type VoteHistory = PersistentList<TermVotes>;
+
+/** The election of the leader that a run starts with; empty unless the disks still show its majority. */
+export function initialVoteHistory(world: World): VoteHistory {
+  const leader = initialLeaderOf(world);
+  if (leader === undefined) return PersistentList.empty;
+  const { id: candidate, currentTerm: term } = leader;
+  const voters = world.servers.filter(({ node }) => hasVotedFor(node, leader)).map(({ id }) => id);
+  if (!hasQuorum(voterSetsOf(leader), voters)) return PersistentList.empty;
+  const ballots = voters.map((voter): Ballot => ({ voter, candidate, state: 'counted', at: 0 }));
+  const votes = PersistentList.of<TermVotes>([{ term, ballots, leader: candidate }]);
+  return withVoters(votes, { term, node: candidate }, world);
+}
 
 /** Adds the vote in a fact about an election. Other facts can only change who is absent. */
 export function addFactToVoteHistory(

@@ -1,7 +1,7 @@
 import { isSameEntry, type Log } from '../raft/log.js';
 import { resetToEmptyNode, termAt, type RaftNode } from '../raft/node.js';
 import { PersistentList } from '../util/persistent-list.js';
-import type { InitialDisk, World } from '../simulation/world.js';
+import { initialLeaderOf, type InitialDisk, type World } from '../simulation/world.js';
 import { checkStateMachineSafety } from './state-machine-safety.js';
 import { checkFreshReads, checkSameKvState } from './client-guarantee-checks.js';
 import {
@@ -32,7 +32,7 @@ export function initialSafetyState(
   world: World,
   disks: readonly Pick<InitialDisk, 'committed'>[] = [],
 ): SafetyCheckerState {
-  return world.servers.reduce((state, { node }, i) => {
+  const ofDisks = world.servers.reduce((state, { node }, i) => {
     if (node.log.length === 0 || startsTooLate(state, node)) return state;
     const padded = padToSnapshot(state, node);
     const stored = checkLogMatching(padded, resetToEmptyNode(node), node, world);
@@ -40,6 +40,8 @@ export function initialSafetyState(
     const applied = withFirstSeenEntries(stored.applied, node, node.lastApplied);
     return { ...stored, committed, applied };
   }, EMPTY_SAFETY_CHECKER_STATE);
+  const leader = initialLeaderOf(world);
+  return leader === undefined ? ofDisks : checkElection(ofDisks, leader, world);
 }
 
 /**

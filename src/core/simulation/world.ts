@@ -7,7 +7,7 @@ import {
   type CapabilityName,
 } from '../raft/capabilities.js';
 import { EMPTY_CONFIGURATION } from '../raft/configuration.js';
-import { nextDeadline, type NodeId } from '../raft/node.js';
+import { nextDeadline, type NodeId, type RaftNode } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 import { isSnapshotDue } from '../server/step-server.js';
 import {
@@ -30,12 +30,13 @@ import {
   type SimulationSettings,
 } from './settings.js';
 import { stepTimeFor } from './step-time.js';
+import { asInitialLeader } from './initial-leader.js';
 
 export { stepTimeFor };
 
 /** The last event of a world, with its results. */
 export type WorldEvent = { readonly facts: readonly Fact[] } & (
-  | { readonly kind: 'start' }
+  | { readonly kind: 'start'; readonly leader?: NodeId }
   /** A node acts by itself: one of its timers expires, or it takes a snapshot. */
   | { readonly kind: 'timer'; readonly node: NodeId }
   | { readonly kind: 'message'; readonly exchange: Exchange }
@@ -120,6 +121,8 @@ export interface Origin {
   readonly settings?: Partial<SimulationSettings>;
   /** Initial disks, S1's first. Other nodes start with empty ones. */
   readonly disks?: readonly InitialDisk[];
+  /** Leads the term on its disk from the start. The disks must pass `canStartAsLeader`. */
+  readonly leader?: NodeId;
   readonly agenda?: readonly TimedCommand[];
 }
 
@@ -137,7 +140,7 @@ export function createWorld(origin: Origin): World {
     throw new RangeError(`a cluster cannot have the capabilities ${capabilities.join(', ')}`);
   const settings = { ...DEFAULT_SETTINGS, ...origin.settings };
   const cluster = { nodes, preset, capabilities, edits, disks };
-  return {
+  const world: World = {
     seed,
     settings,
     time: 0,
@@ -147,6 +150,22 @@ export function createWorld(origin: Origin): World {
     agenda: agenda.toSorted((a, b) => a.at - b.at),
     event: { kind: 'start', facts: [] },
   };
+  return origin.leader === undefined ? world : withInitialLeader(world, origin.leader);
+}
+
+function withInitialLeader(world: World, leader: NodeId): World {
+  const index = world.servers.findIndex(({ id }) => id === leader);
+  const server = world.servers[index];
+  if (server === undefined) throw new RangeError(`the leader ${leader} is not in the cluster`);
+  const time = stepTimeFor(world.seed, world.settings, index, 0);
+  const node = asInitialLeader(server.node, time, rulesOf(world));
+  const servers = world.servers.with(index, { ...server, node });
+  return { ...world, servers, event: { kind: 'start', leader, facts: [] } };
+}
+
+/** The leader that a run starts with, if this is its first world. */
+export function initialLeaderOf({ event, servers }: World): RaftNode | undefined {
+  return servers.find(({ id }) => event.kind === 'start' && id === event.leader)?.node;
 }
 
 export function isValidClusterSize(nodes: number): boolean {

@@ -144,6 +144,8 @@ export const enFileProblems = {
     node: 'a server of this cluster, such as "S1",',
     flag: 'true or false,',
     mistake: 'the name of a bug, such as "one-timer",',
+    elected:
+      'a server that the others have elected, according to the terms, votes and logs on the disks',
     agreement: 'a number of entries that agrees with the other disks',
     'node-or-leader': '"leader" or a server of this cluster, such as "S1",',
     scenario: 'the name of a scenario, such as "figure-8",',

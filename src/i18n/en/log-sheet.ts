@@ -48,6 +48,14 @@ export const enLogSheet = {
   showHow: 'Show how',
   noEntries: 'These logs have no entries yet.',
   continueFromHere: 'Continue from here',
+  leaderCrashed: (server: string) =>
+    `${server} has crashed, so the run continues without a leader.`,
+  notKept: (parts: readonly string[]) => `Not kept if you continue: ${parts.join(', ')}.`,
+  setupParts: {
+    memoryOnly: 'running without disks',
+    spareServers: 'spare servers',
+    bugs: 'bugs and edited rules',
+  },
   hideAnswers: 'Hide the answers',
   showAnswer: 'Show the answer',
   shareHint: 'Share gives you a link or a picture of this sheet, with the answers shown or hidden.',

@@ -122,6 +122,7 @@ export const zhFileProblems: FileProblemWords = {
     node: '本集群的一台服务器，例如 "S1"',
     flag: ' true 或 false',
     mistake: '已知 bug 的名称，例如 "one-timer"',
+    elected: '按磁盘上的任期、投票和日志，已由其他服务器选出的服务器',
     agreement: '已提交的条目数；这些条目须与其他服务器磁盘上的一致',
     'node-or-leader': ' "leader" 或本集群的一台服务器，例如 "S1"',
     scenario: '一个场景的名称，例如 "figure-8"',

@@ -52,7 +52,11 @@ export function isEntryCommitted(state: CommitState, index: number, entry: Entry
   );
   if (committer !== null) return true;
   if (safety.violations.length > 0 || !areAllLogsKnown(world)) return null;
-  const hasSeenItsLeader = findLastReplication(commits, ({ term }) => term === entry.term) !== null;
+  const hasSeenItsLeader =
+    findLastReplication(
+      commits,
+      ({ term, isPartlyKnown }) => term === entry.term && !isPartlyKnown,
+    ) !== null;
   return hasSeenItsLeader || canLeaderLack(world, index, entry) ? false : null;
 }
 

@@ -76,6 +76,7 @@ class EvidenceCollector {
 
   recordEvent(before: World, after: World): void {
     const { facts } = after.event;
+    if (before.events === 0) this.#recordVotesOnDisks(before);
     if (startsNewCluster(after)) this.evidence = [];
     const factSteps = facts.flatMap((fact) => this.#stepOfFact(fact, before, after) ?? []);
     const steps = [...factSteps, ...this.#entrySteps(before, after)];
@@ -83,6 +84,11 @@ class EvidenceCollector {
       const wrong = this.#isWrong(step, before, after);
       this.evidence.push({ at: after.time, event: after.events, wrong, step });
     }
+  }
+
+  #recordVotesOnDisks({ servers }: World): void {
+    for (const { id, node } of servers)
+      if (node.votedFor !== null) this.#votes.set(`${id} ${node.currentTerm}`, node.votedFor);
   }
 
   #stepOfFact(fact: Fact, before: World, after: World): EvidenceStep | null {

@@ -247,11 +247,12 @@ const claimsOfLogs = (logs: TermLogs): RunClaim[] =>
 
 /**
  * Free play from the disks that `rounds` leave. These include the terms and the votes, without which a term could get a
- * second leader.
+ * second leader. The question's leader still leads.
  */
 export function freePlayFromRounds(
   question: LogQuestion,
   rounds: readonly Round[],
+  setup: Pick<Origin, 'settings' | 'capabilities'> = {},
 ): ScenarioDocument {
   const player = new WitnessPlayer(question);
   player.playPast(rounds);
@@ -263,11 +264,8 @@ export function freePlayFromRounds(
     at: 0,
     command: { do: 'kill', node: serverName(server) } as const,
   }));
-  // It opens after the crashes, because a user's command cancels the rest of the agenda.
-  return {
-    ...documentOf({ seed: 1, nodes: disks.length, disks, agenda }),
-    ...(agenda.length > 0 && { from: 1 }),
-  };
+  const leader = question.leader === undefined ? {} : { leader: serverName(question.leader) };
+  return documentOf({ ...setup, seed: 1, nodes: disks.length, disks, ...leader, agenda });
 }
 
 const documentOf = (origin: Origin): ScenarioDocument => ({

@@ -1,4 +1,3 @@
-import { RUN_FILE_VERSION } from '../../core/history/run-file-json.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../core/safety/safety-state.js';
 import { CLAIM_WILDCARD } from './claim.js';
 import type { ScenarioName } from './scenario-names.js';
@@ -92,7 +91,7 @@ const VERSION_3_SCENARIO_NAMES: readonly ScenarioName[] = ['catch-up'];
 export function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (name === null || VERSION_1_SCENARIO_NAMES.includes(name)) return 1;
   if (VERSION_2_SCENARIO_NAMES.includes(name)) return 2;
-  return VERSION_3_SCENARIO_NAMES.includes(name) ? 3 : RUN_FILE_VERSION;
+  return VERSION_3_SCENARIO_NAMES.includes(name) ? 3 : 4;
 }
 
 const VERSION_2_CLAIMS = ['answered', 'snapshot', 'members', 'changes', 'changesRefused'];

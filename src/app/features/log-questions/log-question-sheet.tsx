@@ -7,7 +7,7 @@ import {
 } from '../../../i18n/describe/log-answers.js';
 import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
 import type { LogCell, LogProblem } from '../../../teaching/log-questions/log-question.js';
-import { logOf } from '../../../teaching/log-questions/term-logs.js';
+import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
 import { LOG_ANSWER_NAMES, type LogAnswerName, type LogSheet } from '../../store/log-sheet.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
@@ -25,6 +25,7 @@ import { SafeAnswer } from './safe-answer.js';
 import type { PossibleQuestion } from './show-how-button.js';
 import { useLogAnswer, type AnsweredQuestion } from './use-log-answer.js';
 import { useLogSentences, useLogSheetWords } from './words.js';
+import { droppedSetupParts, ownWorldOf } from './continued-setup.js';
 import './log-question-sheet.css';
 
 /** The sheet "Ask about any logs". */
@@ -146,6 +147,8 @@ function SheetFooter({
 }) {
   const words = useLogSheetWords();
   const { raftarium } = useApp();
+  const { leader, crashed = [] } = sheet.question;
+  const dropped = droppedSetupParts(ownWorldOf(raftarium)).map((part) => words.setupParts[part]);
   return (
     <footer className="row">
       <ExerciseButtons />
@@ -168,6 +171,10 @@ function SheetFooter({
       >
         {words.continueFromHere}
       </button>
+      {possible && leader !== undefined && crashed.includes(leader) && (
+        <p className="muted">{words.leaderCrashed(writtenName(sheet.question, leader))}</p>
+      )}
+      {possible && dropped.length > 0 && <p className="muted">{words.notKept(dropped)}</p>}
     </footer>
   );
 }

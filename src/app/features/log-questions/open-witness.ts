@@ -12,6 +12,7 @@ import {
 } from '../../../teaching/log-questions/witness-scenario.js';
 import { openRunDocumentWithProgress } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
+import { ownWorldOf } from './continued-setup.js';
 
 /** Plays how the logs occur, or how they lead on to a goal. Exit returns to the sheet. */
 export async function openWitness(
@@ -39,13 +40,14 @@ function roundsToReach(question: LogQuestion, answer: PossibleLogs, goal: Witnes
   return roundsToKeep(question, answer, goal.entry);
 }
 
-/** Starts free play with the question's logs, paused. */
+/** Starts free play with the question's logs and leader, paused. */
 export async function continueFromLogs(
   raftarium: Raftarium,
   question: LogQuestion,
   { rounds }: PossibleLogs,
 ): Promise<void> {
-  const freePlay = freePlayFromRounds(question, rounds);
+  const { settings, capabilities } = ownWorldOf(raftarium);
+  const freePlay = freePlayFromRounds(question, rounds, { settings, capabilities });
   const problems = await openRunDocumentWithProgress(raftarium, freePlay);
   if (problems === null) return;
   raftarium.showProblems(problems);

@@ -19,6 +19,8 @@ import {
   type SetupDraft,
 } from './setup-draft.js';
 import { TimingFields } from './timing-fields.js';
+import { isFreePlay } from '../../store/mode-stack.js';
+import { withInitialLogs } from '../../store/setup-of.js';
 import './cluster-setup.css';
 
 /** A draft of the cluster: its size, its timing, and the kind of Raft that it runs. */
@@ -27,6 +29,7 @@ export function ClusterSetupForm() {
   const capabilityTexts = useCatalogWords(capabilityWords);
   const { raftarium } = useApp();
   const hasPreviousRun = useAppState(({ previousRun }) => previousRun !== null);
+  const isOwnRun = useAppState(isFreePlay);
   const [before] = useState(() => setupDraftOf(raftarium.playhead().moment.world));
   const [draft = before, setDraft] = useDraft(SETUP_DRAFT);
   useBlurOnLeave();
@@ -35,6 +38,9 @@ export function ClusterSetupForm() {
     setDraft(isSameSetup(before, changed) ? undefined : changed);
   }
   const settings = settingsToApply(before, draft);
+  const withLogs = isOwnRun
+    ? withInitialLogs(runOriginOfDraft(draft), raftarium.run().origin)
+    : null;
   const closeAnd = (act: () => void) => () => {
     raftarium.toggleSheet(null);
     act();
@@ -65,6 +71,17 @@ export function ClusterSetupForm() {
               onClick={confirmWith(() => raftarium.dispatch({ do: 'configure', settings }))}
             >
               {words.apply}
+            </button>
+          )}
+          {withLogs !== null && (
+            <button
+              type="button"
+              onClick={confirmWith(() => {
+                raftarium.startNewRun(withLogs);
+                raftarium.seekBy(0);
+              })}
+            >
+              {words.startWithLogs}
             </button>
           )}
           <button
