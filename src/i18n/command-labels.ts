@@ -18,6 +18,7 @@ type RunEditName =
   | 'new-cluster'
   | 'replace-run'
   | 'change-members'
+  | 'make-leader'
   | 'correct-run'
   | 'rename-branch'
   | 'delete-branch'

@@ -224,6 +224,14 @@ export interface UndoHistory {
   readonly undone: readonly Required<UndoableAction>[];
 }
 
+/** The events of a branch from the user's last action to the result of Make leader. */
+export interface LeaderAttempt {
+  readonly node: NodeId;
+  readonly branch: number;
+  readonly firstEvent: number;
+  readonly resultEvent: number;
+}
+
 /** From 0 to 1. */
 export interface LoadProgress {
   readonly fraction: number;
@@ -253,6 +261,7 @@ export interface RunState {
   /** Notes on the opened run, until the user closes them. */
   readonly loadNotes: LoadWarnings | null;
   readonly senderNote: SenderNote | null;
+  readonly leaderAttempt: LeaderAttempt | null;
   readonly undoHistory: UndoHistory;
 }
 

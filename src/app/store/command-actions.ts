@@ -7,9 +7,29 @@ import { setActiveTool } from './active-tool.js';
 import { lessonToolOf, type ClientRequestStatus, type Tool } from './app-state.js';
 import type { UndoRecorder } from './undo-recorder.js';
 import { EMPTY_UNDO_HISTORY } from './undo-history.js';
+import { scheduleAttempt, unfinishedAttempt, withdrawAttempt } from './leader-attempt.js';
+import {
+  commandToCampaign,
+  resumeLeaderPlan,
+  startLeaderPlan,
+} from '../../teaching/episodes/leader-plan.js';
+import { findElectionResultEvent } from '../../teaching/episodes/lost-election.js';
 
-export function createCommandActions(controller: PlayheadController, recorder: UndoRecorder) {
+/** With these, the user asks for another election than that of Make leader. */
+const ELECTION_COMMANDS = new Set<SimulationCommand['do']>([
+  'time-out',
+  'transfer',
+  'meet',
+  'cluster',
+]);
+
+export function createCommandActions(
+  controller: PlayheadController,
+  recorder: UndoRecorder,
+  play: () => void,
+) {
   const { getState: get, setState: set } = controller.store;
+  const { stopPolicy } = controller;
 
   /**
    * Carries out a command at the playhead. In the past, this starts a new branch. In a scripted run it always does,
@@ -49,15 +69,60 @@ export function createCommandActions(controller: PlayheadController, recorder: U
     if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
   }
 
-  /** Carries out commands as one action, which Undo takes back as a whole. */
+  /** Carries out commands as one action, which Undo takes back as a whole. An unfinished Make leader goes on if it can. */
   function dispatchAll(commands: readonly SimulationCommand[]): void {
+    if (commands.length === 0) return;
     recorder.asOneAction(commands, () => {
+      const attempt = withdrawAttempt(controller);
       for (const command of commands) carryOut(command);
+      if (attempt === null) return;
+      const isOverruled = commands.some((command) => ELECTION_COMMANDS.has(command.do));
+      const plan = isOverruled
+        ? null
+        : resumeLeaderPlan(controller.playhead.moment.world, attempt.node);
+      if (plan !== null) scheduleAttempt(controller, attempt.node, plan);
+      if (stopPolicy.pausesAtElectionResult && unfinishedAttempt(controller) === null)
+        controller.pause();
     });
+  }
+
+  function startAttempt(node: NodeId): void {
+    const { run, branch, playhead } = controller;
+    const { moment, time } = playhead;
+    const plan = startLeaderPlan(
+      moment.world,
+      node,
+      (command) =>
+        run.copy().addAction(branch.id, moment, { at: Math.floor(time), command }).tip.world,
+    );
+    const first = plan?.first ?? commandToCampaign(moment.world, node);
+    carryOut(first);
+    const isTakenByLesson = controller.latestBranch.actions.at(-1)?.timed.command !== first;
+    if (isTakenByLesson) return;
+    scheduleAttempt(
+      controller,
+      node,
+      plan ?? {
+        actions: [],
+        resultEvent: findElectionResultEvent(controller.playhead.moment, node),
+      },
+    );
   }
 
   return {
     dispatchAll,
+
+    /** Makes a simulated server the leader, or lets it lose one election. A paused run plays to the result. */
+    makeLeader(node: NodeId): void {
+      recorder.asOneAction('make-leader', () => {
+        if (withdrawAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
+          controller.pause();
+        startAttempt(node);
+      });
+      const playsToResult = !get().playing && unfinishedAttempt(controller) !== null;
+      if (playsToResult) play();
+      stopPolicy.pausesAtElectionResult = playsToResult;
+    },
 
     dispatch: (command: SimulationCommand): void => dispatchAll([command]),
 

@@ -39,7 +39,12 @@ export interface PlaybackSpeeds {
 const SLOWDOWN_BEFORE_EVENT_MS = 3;
 
 /** `time-slice` means that there are too many events for the page to keep up, so time passes more slowly. */
-type InterruptionReason = 'scenario-stop' | 'question' | 'violation' | 'time-slice';
+type InterruptionReason =
+  | 'scenario-stop'
+  | 'question'
+  | 'election-result'
+  | 'violation'
+  | 'time-slice';
 
 /** The moment after an event, or still the one before it if playing was interrupted there. */
 export interface PlayedEvent {

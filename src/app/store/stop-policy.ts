@@ -13,6 +13,8 @@ export interface StopOptions {
 export class StopPolicy {
   /** True after Next stop, until the next Play. */
   pausesAtNextStop = false;
+  /** True after Make leader in a paused run, until the next Play. */
+  pausesAtElectionResult = false;
   readonly #options: StopOptions;
 
   constructor(options: StopOptions) {

@@ -42,12 +42,13 @@ export function createRaftarium(
   const recorder = new UndoRecorder(controller);
   const viewActions = createViewActions(store);
   const branchActions = createBranchActions(controller, viewActions, recorder);
+  const playbackActions = createPlaybackActions(controller, viewActions);
   const actions = {
     ...viewActions,
     ...branchActions,
-    ...createPlaybackActions(controller, viewActions),
+    ...playbackActions,
     ...createSeekActions(controller, viewActions, branchActions),
-    ...createCommandActions(controller, recorder),
+    ...createCommandActions(controller, recorder, playbackActions.play),
     ...createOpenRunActions(controller, recorder),
   };
   return {

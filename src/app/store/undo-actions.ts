@@ -20,7 +20,7 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
       });
       return;
     }
-    set({ ...withDetourStart(get(), null), ...changes });
+    set({ ...withDetourStart(get(), null), ...changes, leaderAttempt: state.leaderAttempt });
     controller.run.revertTo(branches);
     controller.branch = controller.run.branch(position.branch);
     controller.moveTo(position.playhead);

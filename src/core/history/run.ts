@@ -194,6 +194,18 @@ export class Run implements RunSource {
     return toReadonlyBranch(this.#fork(this.#get(id), events));
   }
 
+  /** Ends a branch at one of its own moments, unless another branch shares a later one. */
+  truncate(id: number, tip: Moment): void {
+    const branch = this.#get(id);
+    const { events } = tip.world;
+    if (this.branches.some(({ parent, fork }) => parent === id && fork > events)) return;
+    this.onBeforeEdit?.();
+    branch.actions = actionsBefore(branch.actions, events);
+    branch.checkpoints = branch.checkpoints.filter(({ world }) => world.events <= events);
+    branch.tip = tip;
+    this.#revision++;
+  }
+
   rename(id: number, name: string | null): void {
     const branch = this.#get(id);
     if (branch.name === name) return;

@@ -40,6 +40,7 @@ export const enRunEditLabels: RunEditLabels = {
   'new-cluster': 'Start a new cluster',
   'replace-run': 'Replace the run',
   'change-members': 'Change the members',
+  'make-leader': 'Make leader',
   'correct-run': 'Run again with correct Raft',
   'rename-branch': 'Rename a branch',
   'delete-branch': 'Delete a branch',

@@ -181,6 +181,9 @@ export const en = {
   },
 
   headline: {
+    waitsForEntries: (node: string, leader: string) =>
+      `${node} waits for ${leader}’s entries before it takes over.`,
+    logTooOld: (node: string) => `${node}’s log is too far behind to win.`,
     label: 'What is happening',
     at: (ms: string, sentences: readonly string[]) => `${ms} ms: ${sentences.join(' ')}`,
     broken: (what: string, why: string) => `${what}. ${why}`,

@@ -38,6 +38,7 @@ export const zhRunEditLabels: RunEditLabels = {
   'new-cluster': '启动新集群',
   'replace-run': '替换运行',
   'change-members': '变更成员',
+  'make-leader': '设为领导者',
   'correct-run': '用正确的 Raft 重新运行',
   'rename-branch': '重命名分支',
   'delete-branch': '删除分支',

@@ -174,6 +174,8 @@ export const zh: Words = {
   },
 
   headline: {
+    waitsForEntries: (node, leader) => `${node} 先等待 ${leader} 的条目，再接任`,
+    logTooOld: (node) => `${node} 的日志不够新，无法当选。`,
     label: '正在发生的事',
     at: (ms, sentences) => `${ms} 毫秒：${sentences.join('。')}`,
     broken: (what, why) => `${what}。${why}`,

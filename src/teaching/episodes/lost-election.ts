@@ -1,13 +1,14 @@
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import { nextMoment, type Moment, type TimedFact } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { otherVotersOf } from '../../core/raft/quorum.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
-import { findLeader, findServer, type World } from '../../core/simulation/world.js';
+import { findLeader, findServer, nextEventAt, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
 import { isAttemptToLead, isRefusedVote } from './latest-action.js';
 import { canKeepLeading } from './opening.js';
 import { isAction, recentFacts } from './recent-facts.js';
+import { roundTripMs } from './leader-plan.js';
 
 type Refusal = FactOfKind<'vote-refused' | 'pre-vote-refused'>;
 
@@ -73,6 +74,25 @@ export function findLostElection(moment: Moment): LostElection | null {
     if (voters.length > 0) return { ...lost, reason, voters };
   }
   return { ...lost, reason: 'too-few-votes' };
+}
+
+/** The number of the coming event that best shows the result of a server's timeout. */
+export function findElectionResultEvent(timedOut: Moment, id: NodeId): number {
+  // A pre-vote takes a round trip of its own.
+  const end = timedOut.world.time + 2 * roundTripMs(timedOut.world);
+  let moment = timedOut;
+  let refusalEvent: number | null = null;
+  while (nextEventAt(moment.world) <= end) {
+    moment = nextMoment(moment);
+    const { world } = moment;
+    const hasWon = world.event.facts.some(
+      (fact) => fact.kind === 'became-leader' && fact.node === id,
+    );
+    if (hasWon || findLostElection(moment)) return world.events;
+    if (world.event.facts.some((fact) => isRefusedVote(fact) && fact.candidate === id))
+      refusalEvent = world.events;
+  }
+  return refusalEvent ?? moment.world.events;
 }
 
 const votersOf = (refusals: readonly Refusal[]): readonly NodeId[] =>

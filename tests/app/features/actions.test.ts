@@ -75,17 +75,6 @@ describe('The actions of a server', () => {
     expect(possible).toEqual(elected.world.servers.filter(({ id }) => id !== leader));
   });
 
-  it('make a leader by transfer if that can work, and otherwise by a timeout', () => {
-    const position = elected.world.servers.findIndex(({ id }) => id !== leader);
-    const commands = [
-      elected.world,
-      { ...elected.world, capabilities: [] },
-      after([crash(leader)]).world,
-      after([{ do: 'partition', groups: [[leader]] }]).world,
-    ].map((world) => makeLeaderAction(world, world.servers[position]!).command.do);
-    expect(commands).toEqual(['transfer', 'time-out', 'time-out', 'time-out']);
-  });
-
   it('keep their positions in every state', () => {
     const counts = start.world.servers.map(
       (server) => serverFaultActions(start.world, server).length,

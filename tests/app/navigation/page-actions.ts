@@ -43,7 +43,7 @@ type PageActions = Readonly<Record<string, PageAction>>;
 export const pick = <const Item>(items: readonly Item[], choice: number): Item =>
   items[choice % items.length]!;
 
-const LOGS = { logs: [[1, 1], [1], [1, 2]] };
+const LOGS = { logs: [[1, 1], [1], [1, 2]], leader: 2 };
 const ANSWER = answerLogQuestion(LOGS) as PossibleLogs;
 
 async function confirmMembers(page: Raftarium): Promise<void> {
@@ -68,6 +68,8 @@ export const EDITS = {
     const validate = commandValidatorFor(page.playhead().moment.world.servers.length);
     if (tryValidate((ctx) => validate(command, '', ctx)).ok) page.dispatch(command);
   },
+  makeLeader: (page, choice) =>
+    page.makeLeader(pick(page.playhead().moment.world.servers, choice).id),
   addServer(page) {
     startAddServerDraft(page);
     return confirmMembers(page);

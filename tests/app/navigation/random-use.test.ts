@@ -91,6 +91,7 @@ function expectSameFuture(page: Raftarium): void {
 const UNDO_NAMES = new Map<PageAction, string>([
   [EDITS.addServer, 'change-members'],
   [EDITS.removeServer, 'change-members'],
+  [EDITS.makeLeader, 'make-leader'],
   [EDITS.startOver, 'start-over'],
   [EDITS.fixIt, 'correct-run'],
   [EDITS.renameBranch, 'rename-branch'],
@@ -113,8 +114,11 @@ const edit =
       return expect(done).toBe(undoHistory.done);
     expect([done.length, undone.length]).toEqual([undoHistory.done.length + 1, 0]);
     expect(workIn(ownRun(page))).toEqual(isOwn ? workIn(page.run()) : model.ownWork);
+    const { events } = page.playhead().moment.world;
     expect(done.at(-1)?.name).toEqual(
-      UNDO_NAMES.get(action) ?? [page.branch().actions.at(-1)?.timed.command],
+      UNDO_NAMES.get(action) ?? [
+        page.branch().actions.findLast(({ after }) => after < events)?.timed.command,
+      ],
     );
     model.seenAt.set(done.at(-1)!.before, before);
     const seeksFar = choice % 25 === 12;
@@ -215,6 +219,15 @@ const COMBINATIONS = {
     move(MOVES.back),
     edit(EDITS.send),
     edit(EDITS.addServer),
+  ],
+  interruptMakeLeader: [
+    edit(NEW_RUNS.continueFromLogs, true),
+    edit(EDITS.makeLeader),
+    move(MOVES.step),
+    edit(EDITS.send),
+    edit(EDITS.crash),
+    undo,
+    reload,
   ],
   tryInLesson: [open(OPENINGS.lesson), edit(EDITS.send), move(MOVES.lessonStep), undo],
   undoAndFix: [

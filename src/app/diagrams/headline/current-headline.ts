@@ -13,11 +13,14 @@ import { differOnlyInAnimatedParts } from '../../store/redraw-throttle.js';
 import { watchLineOf } from '../../store/watch-line.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { headlineForMoment, notableFactsOf } from './headline-content.js';
+import { leaderAttemptHeadline } from './leader-attempt-headline.js';
 
 /** The run's own headline. While playing, it follows episodes or stops; when paused, it explains one event. */
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
+  const ofAttempt = leaderAttemptHeadline(state, words);
+  if (ofAttempt !== null) return ofAttempt;
   if (!state.playing || (state.isInBeat && waitsForDeviation(state, state.beat?.latest)))
     return headlineForMoment(state.moment, words, headlineFactsOf(state), state.cellsShowCommands);
   const title = watchLineOf(state, words);
@@ -76,6 +79,7 @@ const HEADLINE_FIELDS = [
   'isInBeat',
   'lastStop',
   'tool',
+  'leaderAttempt',
   'showsGreeting',
   'cellsShowCommands',
 ] as const;

@@ -71,7 +71,9 @@ export function CommandButton({ action, onDone, children, ...props }: CommandPro
       {...props}
       impossible={impossible}
       onPress={() => {
-        raftarium.dispatch(action.command);
+        const { name, command } = action;
+        if (name === 'makeLeader' && command.do === 'time-out') raftarium.makeLeader(command.node);
+        else raftarium.dispatch(command);
         onDone?.();
       }}
     >

@@ -3,7 +3,7 @@ import { configurationOf, type NodeId } from '../../../core/raft/node.js';
 import { otherVotersOf } from '../../../core/raft/quorum.js';
 import { mayBeUp, type RaftServer } from '../../../core/server/raft-server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { findLeader, linkName, type World } from '../../../core/simulation/world.js';
+import { findLeader, findServer, linkName, type World } from '../../../core/simulation/world.js';
 import { nodesConnectedTo } from '../../../teaching/explain/reachable-nodes.js';
 import type { Action, ActionName, ImpossibleReason } from './action.js';
 
@@ -50,24 +50,24 @@ function isCutOff({ servers, cuts }: World, node: NodeId): boolean {
   return others.length > 0 && others.every(({ id }) => cuts.includes(linkName(node, id)));
 }
 
-/** Asks the leader to hand over if it can. Otherwise the server times out, and may lose its election. */
+/** For a simulated server. The store's `makeLeader` chooses the commands, of which a timeout is the usual one. */
 export function makeLeaderAction(world: World, server: RaftServer): Action {
-  const leader = findLeader(world);
-  const canTransfer =
-    world.capabilities.includes('transfer') &&
-    leader?.status === 'up' &&
-    nodesConnectedTo(world, leader.id).includes(server.id);
-  if (canTransfer) return transferAction(world, server.id);
   return {
     name: 'makeLeader',
     command: { do: 'time-out', node: server.id },
-    impossible: obstacleToElection(server),
+    impossible: obstacleToElection(world, server),
   };
 }
 
-function obstacleToElection({ status, node }: RaftServer): ImpossibleReason | undefined {
+function obstacleToElection(
+  world: World,
+  { id, status, node }: RaftServer,
+): ImpossibleReason | undefined {
   if (status !== 'up') return 'notRunning';
-  if (node.leadership !== null) return 'isLeader';
+  const isInLaterTerm = (other: NodeId): boolean =>
+    findServer(world, other)!.node.currentTerm > node.currentTerm;
+  if (node.leadership !== null)
+    return nodesConnectedTo(world, id).some(isInLaterTerm) ? undefined : 'isLeader';
   return node.electionTimer === null ? 'notVoter' : undefined;
 }
 

@@ -1,0 +1,47 @@
+import type { NodeId } from '../../../core/raft/node.js';
+import { findServer } from '../../../core/simulation/world.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { formatHeadline, joinSentences, phrase } from '../../../i18n/phrases.js';
+import { hasElectableLog, leaderAheadOf } from '../../../teaching/episodes/leader-plan.js';
+import { findLostElection } from '../../../teaching/episodes/lost-election.js';
+import { followsCorrectRules } from '../../../teaching/explain/entry-status.js';
+import { isConnectedToMajority } from '../../../teaching/explain/reachable-nodes.js';
+import type { AppState } from '../../store/app-state.js';
+import { presentHeadline, type HeadlineContent } from './episode-headline.js';
+
+/** What Make leader waits for, or why it has failed; null where the usual headline will do. */
+export function leaderAttemptHeadline(state: AppState, words: Words): HeadlineContent | null {
+  const { leaderAttempt, branch, moment, playing } = state;
+  const { world } = moment;
+  if (leaderAttempt?.branch !== branch.id || world.events < leaderAttempt.firstEvent) return null;
+  const { node, resultEvent } = leaderAttempt;
+  if (world.events < resultEvent) {
+    const isWaiting = playing && world.events <= (branch.actions.at(-1)?.after ?? 0);
+    const leader = isWaiting ? leaderAheadOf(world, node) : null;
+    return leader === null ? null : { title: words.headline.waitsForEntries(node, leader) };
+  }
+  return playing || world.events === resultEvent ? lossHeadline(state, node, words) : null;
+}
+
+function lossHeadline(state: AppState, candidate: NodeId, words: Words): HeadlineContent | null {
+  const { moment, playing } = state;
+  const { world } = moment;
+  if (findServer(world, candidate)?.node.leadership !== null) return null;
+  const hasMajority = isConnectedToMajority(world, candidate);
+  const isLogTooOld =
+    hasMajority && followsCorrectRules(moment) && !hasElectableLog(world, candidate);
+  const logReason = words.headline.logTooOld(candidate);
+  const lost = findLostElection(moment);
+  if (lost?.candidate === candidate) {
+    const headline = presentHeadline(moment, words, state.cellsShowCommands);
+    if (!isLogTooOld || lost.reason === 'log-behind') return playing ? null : headline;
+    // Voters check the term first, so their refusals can hide why another timeout would not help.
+    return { ...headline, why: joinSentences(words.facts, [headline.why ?? '', logReason]) };
+  }
+  // Another election or a commit has begun a new episode, but the run has paused for this one.
+  if (playing || (hasMajority && !isLogTooOld)) return null;
+  const title = phrase('not-elected', { candidate });
+  return hasMajority
+    ? { ...formatHeadline(words.facts, [title]), why: logReason }
+    : formatHeadline(words.facts, [title, phrase('lost-no-majority', { candidate })]);
+}

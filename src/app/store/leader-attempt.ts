@@ -1,0 +1,50 @@
+/*
+ * Make leader writes its later commands into the branch at once, ahead of the playhead. So steps, links and Undo treat
+ * them like any others.
+ */
+import type { NodeId } from '../../core/raft/node.js';
+import type { LeaderPlan } from '../../teaching/episodes/leader-plan.js';
+import type { LeaderAttempt } from './app-state.js';
+import type { PlayheadController } from './playhead-controller.js';
+
+/** The attempt that the playhead is in; null once the run has been played to its result. */
+export function unfinishedAttempt(controller: PlayheadController): LeaderAttempt | null {
+  const attempt = controller.store.getState().leaderAttempt;
+  if (attempt?.branch !== controller.branch.id) return null;
+  const hasBegun = controller.playhead.moment.world.events >= attempt.firstEvent;
+  return hasBegun && controller.latestBranch.tip.world.events < attempt.resultEvent
+    ? attempt
+    : null;
+}
+
+/** Adds a plan to the branch, which must end at the playhead. */
+export function scheduleAttempt(
+  controller: PlayheadController,
+  node: NodeId,
+  { actions, resultEvent }: LeaderPlan,
+): void {
+  const { run, playhead, store } = controller;
+  const branch = controller.branch.id;
+  let tip = playhead.moment;
+  for (const { after, timed } of actions) {
+    for (let events = tip.world.events; events < after; events++) tip = run.next(branch, tip);
+    ({ tip } = run.addAction(branch, tip, timed));
+  }
+  const firstEvent = playhead.moment.world.events;
+  store.setState({ leaderAttempt: { node, branch, firstEvent, resultEvent } });
+  controller.publishBranches();
+}
+
+/** Returns the unfinished attempt, and takes back its coming commands, which would make the next action start a branch. */
+export function withdrawAttempt(controller: PlayheadController): LeaderAttempt | null {
+  const { run, playhead, store } = controller;
+  if (store.getState().leaderAttempt === null) return null;
+  const attempt = unfinishedAttempt(controller);
+  const { id, actions } = controller.latestBranch;
+  if (attempt !== null && actions.some(({ after }) => after >= playhead.moment.world.events)) {
+    run.truncate(id, playhead.moment);
+    controller.publishBranches();
+  }
+  store.setState({ leaderAttempt: null });
+  return attempt;
+}

@@ -1,0 +1,164 @@
+/*
+ * Finds ordinary commands that make a server the leader. A run is deterministic, so each idea is simply tried out.
+ */
+import type { UserCommandAtEvent } from '../../core/history/run-source.js';
+import type { NodeId, RaftNode } from '../../core/raft/node.js';
+import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
+import { advanceWorldOneEvent, advanceWorldToTime } from '../../core/simulation/advance-world.js';
+import { applyUserCommand } from '../../core/simulation/apply-command.js';
+import type { SimulationCommand } from '../../core/simulation/command.js';
+import { isUpToDateFor } from '../../core/simulation/initial-leader.js';
+import { findServer, nextEventAt, type World } from '../../core/simulation/world.js';
+import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
+import { hasWholeLog } from './leader-log.js';
+import { canKeepLeading } from './opening.js';
+
+export interface LeaderPlan {
+  readonly actions: readonly UserCommandAtEvent[];
+  /** The number of the event that decides the election. */
+  readonly resultEvent: number;
+}
+
+/** A patient server catches up first, and waits for the replies to each timeout. That is easier to follow, but a rival can be faster. */
+const PACES = ['patient', 'hurried'] as const;
+type Pace = (typeof PACES)[number];
+
+/** These limits keep a hopeless search from blocking the page. */
+const MAX_EVENTS = 10_000;
+const MAX_TIMEOUTS_WAITED = 8;
+const MAX_TIMEOUTS_AT_ONCE = 10;
+const TRIES_PER_TIMEOUT = 30;
+
+/** Confirming the log, TimeoutNow or a pre-vote, and the election. */
+const ROUND_TRIPS_TO_WIN = 3;
+
+const nodeOf = (world: World, id: NodeId): RaftNode => findServer(world, id)!.node;
+
+const connectedNodes = (world: World, id: NodeId): readonly RaftNode[] =>
+  nodesConnectedTo(world, id).map((other) => nodeOf(world, other));
+
+const connectedLeader = (world: World, id: NodeId): RaftNode | undefined =>
+  connectedNodes(world, id)
+    .toSorted((a, b) => b.currentTerm - a.currentTerm)
+    .find((node) => node.leadership !== null && node.id !== id);
+
+/** The leader that can reach a server, if it has entries that the server lacks. */
+export function leaderAheadOf(world: World, id: NodeId): NodeId | null {
+  const leader = connectedLeader(world, id);
+  return leader === undefined || hasWholeLog(nodeOf(world, id).log, leader) ? null : leader.id;
+}
+
+/** True if a server can reach a majority whose logs allow a vote for it. */
+export function hasElectableLog(world: World, id: NodeId): boolean {
+  const node = nodeOf(world, id);
+  const voters = connectedNodes(world, id).filter((voter) => isUpToDateFor(node, voter));
+  return hasQuorum(
+    voterSetsOf(node),
+    voters.map((voter) => voter.id),
+  );
+}
+
+/** The longest time in ms that a request and its reply can take. */
+export function roundTripMs({ settings, oddities }: World): number {
+  const slowest = Object.values(oddities.links).map(({ latency }) => latency?.[1] ?? 0);
+  return 2 * Math.max(settings.latency[1], ...slowest);
+}
+
+const canTransfer = (world: World, id: NodeId): boolean =>
+  world.capabilities.includes('transfer') && connectedLeader(world, id) !== undefined;
+
+/** A timeout. The leader of an old term has no election timer, and learns of the new term through its heartbeats. */
+export const commandToCampaign = (world: World, id: NodeId): SimulationCommand => ({
+  do: nodeOf(world, id).leadership === null ? 'time-out' : 'beat',
+  node: id,
+});
+
+/** A command to give at once, and the plan that follows it; null if the server cannot win. */
+export function startLeaderPlan(
+  world: World,
+  id: NodeId,
+  worldAfter: (command: SimulationCommand) => World,
+): (LeaderPlan & { readonly first: SimulationCommand }) | null {
+  const commands: SimulationCommand[] = [];
+  const ahead = leaderAheadOf(world, id);
+  if (canTransfer(world, id)) commands.push({ do: 'transfer', to: id });
+  if (ahead !== null) commands.push({ do: 'beat', node: ahead });
+  commands.push(commandToCampaign(world, id));
+  for (const pace of PACES) {
+    for (const first of commands) {
+      const plan = searchPlan(worldAfter(first), id, pace);
+      if (plan !== null) return { ...plan, first };
+    }
+  }
+  return null;
+}
+
+/** A plan for a server that is already on its way; null if it can no longer win. */
+export const resumeLeaderPlan = (world: World, id: NodeId): LeaderPlan | null =>
+  searchPlan(world, id, 'patient') ?? searchPlan(world, id, 'hurried');
+
+/** Lets time pass until the server wins, by itself or after more commands. */
+function searchPlan(start: World, id: NodeId, pace: Pace): LeaderPlan | null {
+  if (!isConnectedToMajority(start, id)) return null;
+  const leader = connectedLeader(start, id);
+  const [, timeout] = start.settings.electionTimeout;
+  const repairMs = leaderAheadOf(start, id) === null ? 0 : leader!.log.length * roundTripMs(start);
+  const hasChance = leader !== undefined || hasElectableLog(start, id);
+  const end = start.time + (hasChance ? MAX_TIMEOUTS_WAITED * timeout + repairMs : 0);
+  const interval = Math.ceil(Math.min(timeout / TRIES_PER_TIMEOUT, roundTripMs(start)));
+  let [world, triedEvents] = [start, 0];
+  for (
+    let at = start.time;
+    at <= end && world.events - start.events + triedEvents < MAX_EVENTS;
+    at += interval
+  ) {
+    if (at > start.time) world = advanceWorldToTime(world, at);
+    const hasRivalWon = (connectedLeader(world, id)?.currentTerm ?? 0) > (leader?.currentTerm ?? 0);
+    if (hasRivalWon && pace === 'patient') return null;
+    for (const commands of optionsAt(world, id, pace)) {
+      const { events } = world;
+      const actions = commands.map((command, i) => ({ after: events + i, timed: { at, command } }));
+      const after = actions.reduce((one, { timed }) => applyUserCommand(one, timed), world);
+      const { last, hasWon } = playElection(after, id);
+      if (hasWon) return { actions, resultEvent: last.events };
+      triedEvents += last.events - events;
+    }
+  }
+  return null;
+}
+
+/** The lists of commands that are worth trying now, the shortest first. */
+function* optionsAt(world: World, id: NodeId, pace: Pace): Generator<readonly SimulationCommand[]> {
+  const { candidacy, leadership, currentTerm } = nodeOf(world, id);
+  const isSuccessor = connectedLeader(world, id)?.leadership?.beyond?.transfer?.to === id;
+  if (isSuccessor || (candidacy ?? leadership) !== null) yield [];
+  if (isSuccessor || leadership !== null) return;
+  if (canTransfer(world, id)) yield [{ do: 'transfer', to: id }];
+  const awaitsVotes =
+    candidacy !== null &&
+    world.exchanges.some(({ from, lost, held }) => from === id && lost === null && !held);
+  const waits = pace === 'patient' && (awaitsVotes || leaderAheadOf(world, id) !== null);
+  if (waits || !hasElectableLog(world, id)) return;
+  const timeOut = { do: 'time-out', node: id } as const;
+  yield [timeOut];
+  // With pre-vote, a timeout does not raise the term.
+  if (pace === 'patient' || world.capabilities.includes('pre-vote')) return;
+  const gap = Math.max(...connectedNodes(world, id).map((node) => node.currentTerm)) - currentTerm;
+  // The second count also passes a rival that is about to time out.
+  for (const length of [gap + 1, gap + 2])
+    if (length > 1 && length <= MAX_TIMEOUTS_AT_ONCE) yield Array.from({ length }, () => timeOut);
+}
+
+/** The world at the server's win, or else at the end of the wait. A win counts if it outlasts the first heartbeat. */
+function playElection(
+  start: World,
+  id: NodeId,
+): { readonly last: World; readonly hasWon: boolean } {
+  const leads = (world: World): boolean => nodeOf(world, id).leadership !== null;
+  const end = start.time + ROUND_TRIPS_TO_WIN * roundTripMs(start);
+  let last = start;
+  while (!leads(last) && nextEventAt(last) <= end) last = advanceWorldOneEvent(last);
+  if (!leads(last)) return { last, hasWon: false };
+  const later = advanceWorldToTime(last, last.time + roundTripMs(last));
+  return { last, hasWon: leads(later) && canKeepLeading(later, nodeOf(later, id)) };
+}
