@@ -128,7 +128,10 @@ for (const [width, height] of [
   test.describe(`At ${width} × ${height}`, () => {
     test.use({ viewport: { width, height }, hasTouch: width < 900 });
 
-    test('no server’s menu covers the logs, also in presenter mode', async ({ app, page }) => {
+    test('no server’s menu covers the logs or the headline, also in presenter mode', async ({
+      app,
+      page,
+    }) => {
       await app.openPaused();
       await app.changeSetting('Servers', '5');
       for (const key of '12345p12345') {
@@ -144,6 +147,8 @@ for (const [width, height] of [
           logs.y - menu.y - menu.height,
           menu.y - logs.y - logs.height,
         );
+        const headline = await boundingBoxOf(app.headlineRegion);
+        expect(menu.y, `S${key}`).toBeGreaterThan(headline.y + headline.height - 1);
         expect(gap, `S${key}`).toBeGreaterThanOrEqual(0);
       }
     });

@@ -115,7 +115,9 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   await expect(page.getByRole('banner').getByRole('button')).toHaveText([
     words.page.top.skip,
     words.page.top.exit,
+    words.page.sheets.setup,
     words.page.top.presenterWindow,
+    '',
   ]);
   await expect(app.log).toBeInViewport();
   expect(Math.round(await smallestFontSize(page))).toBeGreaterThanOrEqual(19);

@@ -105,13 +105,15 @@ export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLa
   );
   const options = cross(arrangements, new Set([0, tabs.height])).flatMap(([arrangement, top]) => {
     const layout = largestLayout(arrangement, top);
-    if (layout === undefined || isFlatTriangle(layout, -layout.disc)) return [];
+    if (layout === undefined) return [];
     const weight = arrangement.weight * (isFlatTriangle(layout) ? FLAT_TRIANGLE_WEIGHT : 1);
     const link = Math.min(shortestLink(layout.points), AMPLE_LINK_EM);
     return { layout, score: Math.min(layout.disc, AMPLE_DISC_EM) * link * weight };
   });
+  const best = greatest(options, ({ score }) => score)?.layout;
+  // Countdowns are not worth a link through the middle of a disc.
+  if (best !== undefined && !isFlatTriangle(best, -best.disc)) return best;
   return (
-    greatest(options, ({ score }) => score)?.layout ??
     layoutsWithoutCountdowns(count, room, tabs).find(fits) ?? {
       points: [],
       disc: 0,
