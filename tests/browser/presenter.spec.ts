@@ -4,6 +4,7 @@ import { factPattern, lessonTitle, words } from '../support/words.js';
 import { countTextSizeReads } from './support/text-size-reads.js';
 import { logCellName } from './support/accessible-names.js';
 import { expectNoAxeViolations } from './support/axe.js';
+import { boundingBoxOf } from './support/bounding-box.js';
 import { expect, test } from './support/fixtures.js';
 
 test('A clicker’s keys step forward, step back and blank the screen, whichever control was clicked last', async ({
@@ -124,7 +125,9 @@ test('A clicker leads from one item of a class to the next, and the class’s me
     words.page.top.skip,
     /1\/3/,
     words.page.top.exit,
+    words.page.sheets.setup,
     words.page.top.presenterWindow,
+    '',
   ]);
   await expect(async () => {
     await page.keyboard.press('PageDown');
@@ -161,4 +164,65 @@ test('Clicking a dashed entry says whether it is committed', async ({ app }) => 
   await expect(entry).toBeInViewport();
   await app.page.keyboard.press('Escape');
   await expect(panel).toBeHidden();
+});
+
+for (const servers of [3, 7, 9]) {
+  test(`With ${servers} servers, an open panel keeps its column through actions and steps`, async ({
+    app,
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await app.open('/?present=yes&play=no');
+    if (servers > 3) await app.changeSetting('Servers', `${servers}`);
+    await app.advance(600);
+    const stepButton = await boundingBoxOf(app.stepButton);
+    const name = words.page.tabs.inspect;
+    await app.node('S1').click();
+    await app.selectionMenu().getByRole('button', { name }).click();
+    await app.actOnServer('S2', 'crash');
+    await page.keyboard.press('Escape');
+    await app.stepButton.click();
+    await expect(page.getByRole('tab', { name, selected: true })).toBeVisible();
+    expect((await boundingBoxOf(app.panel)).height).toBeGreaterThanOrEqual(480);
+    await expect(app.logRow(`S${servers}`)).toBeInViewport({ ratio: 0.99 });
+    expect(await boundingBoxOf(app.stepButton)).toEqual(stepButton);
+    await page.keyboard.press('i');
+    await expect(app.panel).toBeHidden();
+  });
+}
+
+test('A client’s retry counts twice, and with sessions only once', async ({ app, page }) => {
+  const client = page.locator('.clients');
+  const retry = app.selectionMenu().getByRole('button', { name: words.clients.retry });
+  async function loseReply(): Promise<void> {
+    await app.advance(1000);
+    await (await app.openMore()).getByRole('textbox').fill('ADD n 1');
+    await page.keyboard.press('Enter');
+    await app.action('crashLeader').click();
+    await app.advance(4000);
+  }
+  await app.open('/?present=yes&play=no');
+  await loseReply();
+  await client.click();
+  await retry.click();
+  await app.advance(100);
+  await expect(app.clients).toContainText(words.clients.value('n', '2'));
+
+  await (await app.openSetup()).getByText('Client sessions', { exact: true }).click();
+  await app.confirmSetup();
+  await loseReply();
+  await page.keyboard.press('Tab');
+  await client.press('Enter');
+  await expect(retry).toBeFocused();
+  await page.keyboard.press('Enter');
+  await app.advance(100);
+  await expect(app.clients).toContainText(words.clients.value('n', '1'));
+});
+
+test('An open panel stays when the clicker goes to the next stop', async ({ app, page }) => {
+  await app.open('/scenario/replication/?present=yes&play=no');
+  await app.openTab('rules');
+  await page.keyboard.press('PageDown');
+  await expect(app.pauseButton).toBeVisible();
+  await expect(app.panel).toBeVisible();
 });

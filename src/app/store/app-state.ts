@@ -30,6 +30,8 @@ import type { SavedBranches } from '../../core/history/mutable-branch.js';
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
   | { readonly kind: 'node'; readonly id: NodeId }
+  /** The clients beside a node. */
+  | { readonly kind: 'clients'; readonly node: NodeId }
   /** A link in both directions, with its first node first. */
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'message'; readonly exchange: Exchange; readonly hasEnded: boolean };

@@ -40,6 +40,8 @@ export interface Moment {
   readonly feed: PersistentList<TimedFact>;
   /** Successful replies to clients, which the feed leaves out. */
   readonly answers: PersistentList<TimedFact>;
+  /** Clients' requests to the current cluster, and how they ended. */
+  readonly clientFacts: PersistentList<TimedFact>;
   /** The number of clients' requests so far. */
   readonly requestCount: number;
   /** The open exchanges that were duplicated on purpose, and their copies. */
@@ -63,6 +65,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     timeline: createTimeline(world),
     feed: PersistentList.empty,
     answers: PersistentList.empty,
+    clientFacts: PersistentList.empty,
     requestCount: 0,
     duplicated: [],
     deviations: NO_DEVIATIONS,
@@ -95,6 +98,9 @@ export function momentFromWorldAndSafety(
 ): Moment {
   let { votes, timeline, feed, answers, requestCount } = moment;
   if (startsNewCluster(world)) votes = PersistentList.empty;
+  let clientFacts: Moment['clientFacts'] = startsNewCluster(world)
+    ? PersistentList.empty
+    : moment.clientFacts;
   const { event } = world;
   const isDuplicated = event.kind === 'message' && moment.duplicated.includes(event.exchange.id);
   let isRoutine = true;
@@ -106,6 +112,8 @@ export function momentFromWorldAndSafety(
       votes = addFactToVoteHistory(votes, fact, world.time, world);
     const timedFact = toTimedFact(world, fact, isDuplicated);
     if (fact.kind === 'client-asked') requestCount++;
+    if (fact.kind === 'client-asked' || fact.kind === 'client-answered')
+      clientFacts = clientFacts.append(timedFact);
     if (priority > 0) feed = feed.append(timedFact);
     else if (fact.kind === 'client-answered') answers = answers.append(timedFact);
   }
@@ -130,6 +138,7 @@ export function momentFromWorldAndSafety(
     timeline,
     feed,
     answers,
+    clientFacts,
     requestCount,
     duplicated,
     deviations,

@@ -26,6 +26,8 @@ export interface TrackedClientRequest {
   readonly name?: string;
   /** Its own name and number, in a cluster with sessions. */
   readonly session?: ClientIdAndSequence;
+  /** What it sent besides the command. A retry sends the same. */
+  readonly options?: Omit<ClientRequest, 'command'>;
   /** Set for a read that needs no log entry. */
   readonly skipsLog?: true;
   /** Null while it waits. */
@@ -48,38 +50,59 @@ type ErrorReply = Exclude<ClientReply, { index: number }>;
 const VISIBLE_AFTER_REPLY_MS = 150;
 /** Time in ms within which the same request after a failure counts as the same client. */
 const RETRY_WINDOW_MS = 1500;
+/** A request without an answer can be of any age, so this many older facts are read too. */
+const OLDER_FACTS = 40;
 
 /**
- * The clients at each node, in order of arrival: those that wait, and those that finished in the last `visibleMs`.
+ * The clients at each node, in order of arrival: those that wait, those that finished in the last `visibleMs`, and
+ * the latest one if it got no answer.
  * Derived from open calls and recent events, so that a moment always shows the same clients.
  */
 export function visibleClientRequests(
   moment: Moment,
   visibleMs: number = VISIBLE_AFTER_REPLY_MS,
 ): readonly TrackedClientRequest[] {
-  const { world, feed, answers, requestCount } = moment;
+  const { world, clientFacts, requestCount } = moment;
   const calls = world.exchanges.filter(({ from }) => from === CLIENT_SENDER_ID);
   const open = new Set(calls.map(({ id }) => id));
   const since = calls.reduce(
     (first, { sentAt }) => Math.min(first, sentAt),
     world.time - EXCHANGE_TIMEOUT_MS - RETRY_WINDOW_MS,
   );
-  const facts = factsSince(feed, since);
+  const facts = factsSince(clientFacts, since, OLDER_FACTS);
   const recentRequests = facts.filter(({ fact }) => fact.kind === 'client-asked').length;
-  const all = [...facts, ...factsSince(answers, since)].toSorted((a, b) => a.event - b.event);
-  return buildClientCalls(all, requestCount - recentRequests, moment)
-    .map((client) => ({ ...client, end: open.has(client.call) ? null : resultOf(client) }))
-    .filter(({ end }) => end === null || world.time - end.at < visibleMs);
+  const clients = buildClientCalls(facts, requestCount - recentRequests, moment).map((client) => ({
+    ...client,
+    end: open.has(client.call) ? null : resultOf(client),
+  }));
+  return clients.filter(
+    (client) =>
+      client.end === null ||
+      world.time - client.end.at < visibleMs ||
+      (client === clients.at(-1) && isUnanswered(client)),
+  );
 }
 
-/** Events of the current cluster since a time, oldest first. */
-function factsSince(feed: Moment['feed'], since: number): readonly TimedFact[] {
-  let first = feed.length + 1;
-  while (first > 1 && feed.at(first - 1).at >= since) {
-    if (feed.at(first - 1).fact.kind === 'cluster-begun') break;
-    first--;
-  }
-  return feed.slice(first);
+/** The name and number of the latest request, if it has this command and got no answer. */
+export function findUnansweredSession(
+  moment: Moment,
+  command: string,
+): ClientIdAndSequence | undefined {
+  const latest = visibleClientRequests(moment, 0).at(-1);
+  return latest?.command === command && isUnanswered(latest) ? latest.session : undefined;
+}
+
+/** The facts since a time, with some older ones before them, oldest first. */
+function factsSince(facts: Moment['clientFacts'], since: number, older = 0): readonly TimedFact[] {
+  let first = facts.length + 1;
+  while (first > 1 && facts.at(first - 1).at >= since) first--;
+  return facts.slice(Math.max(1, first - older));
+}
+
+/** True if the call has ended with no word on whether the command took effect. */
+function isUnanswered({ end }: TrackedClientRequest): boolean {
+  if (end === null || end.answer === 'done') return false;
+  return 'failure' in end.answer || ['outcome-unknown', 'unreachable'].includes(end.answer.error);
 }
 
 /** The calls in these facts, numbered after the earlier ones. */
@@ -97,14 +120,18 @@ function buildClientCalls(
   /** The latest call of each client that has a name. */
   const callByName = new Map<string, number>();
   const eventByCall = new Map<number, number>();
+  let latestCall: number | undefined;
   let number = earlierRequests;
   for (const { at, event, fact } of facts) {
     if (fact.kind === 'client-asked') {
-      const { call, node, command, read, client: name } = fact;
+      const { call, node, command, read, sequence, client: name } = fact;
       const session = rules.hasSessions() ? sessionIn(fact) : null;
       const key = session && `${session.sequence} ${session.client}`;
       const lastFailed = lastFailedByCommand.get(command);
-      const isRetry = lastFailed?.end && at - lastFailed.end.at <= RETRY_WINDOW_MS;
+      const isRetry =
+        lastFailed?.end &&
+        (at - lastFailed.end.at <= RETRY_WINDOW_MS ||
+          (lastFailed.call === latestCall && isUnanswered(lastFailed)));
       const retried = isRetry ? lastFailed : undefined;
       const previous = key === null ? retried : bySession.get(key);
       if (previous !== undefined) clients.delete(previous.call);
@@ -124,12 +151,18 @@ function buildClientCalls(
         askedAt: at,
         tries: 1 + (previous?.tries ?? 0),
         end: null,
+        options: {
+          ...(read && { read }),
+          ...(name !== undefined && { client: name }),
+          ...(sequence !== undefined && { sequence }),
+        },
         ...(name !== undefined && { name }),
         ...(session && { session }),
         ...(chooseReadMode(command, read, rules) !== 'log' && { skipsLog: true }),
       };
       clients.set(call, client);
       if (key !== null) bySession.set(key, client);
+      latestCall = call;
       number++;
     } else if (fact.kind === 'client-answered') {
       const { call, answer } = fact;
@@ -154,10 +187,10 @@ const sessionIn = ({ client, sequence }: ClientRequest): ClientIdAndSequence | n
 
 /** The numbered requests to the current cluster since a time in ms, oldest first. */
 export function sessionRequestsSince(
-  { feed }: Moment,
+  { clientFacts }: Moment,
   since: number,
 ): readonly (ClientIdAndSequence & { readonly command: string })[] {
-  return factsSince(feed, since).flatMap(({ fact }) => {
+  return factsSince(clientFacts, since).flatMap(({ fact }) => {
     if (fact.kind !== 'client-asked') return [];
     const session = sessionIn(fact);
     return session === null ? [] : { ...session, command: fact.command };
@@ -171,7 +204,9 @@ export function sessionRequestsSince(
 export function nextClientSequence(moment: Moment): ClientIdAndSequence {
   const { agenda, servers } = moment.world;
   const busy = new Set([
-    ...visibleClientRequests(moment, 0).map(({ session }) => session?.client),
+    ...visibleClientRequests(moment)
+      .filter(({ end }) => end === null)
+      .map(({ session }) => session?.client),
     ...agenda.map(({ command }) => (command.do === 'request' ? command.client : undefined)),
   ]);
   let free = 1;

@@ -24,6 +24,8 @@ export const enClientStatus = {
   stale: (value: string) => `${value} (stale)`,
   doneWith: (value: string) => `done, ${value}`,
   numbered: (command: string, sequence: number) => `number ${sequence}, ${command}`,
+  at: (id: string) => `Clients at ${id}`,
+  retry: 'Retry',
   attempt: (tries: number) => `try ${tries}`,
 };
 

@@ -19,6 +19,7 @@ export const enFaultControls = {
   menu: {
     of: (name: string) => `Actions for ${name}`,
     message: 'Actions for this message',
+    clients: 'Actions for these clients',
     linkTo: 'Link to …',
   },
 

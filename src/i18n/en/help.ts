@@ -77,7 +77,7 @@ export const enHelp = {
         'Snapshot: replaces the first entries of a log with the values that they produced. §7',
       install: 'InstallSnapshot: for a follower that needs entries the leader no longer has. §7',
       numbered: 'A request with its sequence number. A retry has the same number. §8',
-      skipped: 'Crossed out: a duplicate. It is in the log, but is not executed again. §8',
+      skipped: 'Hollow: a duplicate. It is in the log, but is not executed again. §8',
       learner:
         'Learner, with a thin rim and no timer: it gets entries, but doesn’t count towards a majority.',
       outsider: 'Grey and dashed: a server that is not a member.',
@@ -142,7 +142,7 @@ export const enHelp = {
     },
     clients: {
       title: 'Clients',
-      note: 'Clients appear next to the server they contact. They have no colour, because they belong to no term.',
+      note: 'Clients appear next to the server they contact. They have no colour, because they belong to no term. One that got no reply stays until the next request. Click a client to retry.',
       waits: 'is waiting',
       done: 'got a reply',
       stale: 'read a stale value',

@@ -22,5 +22,7 @@ export const zhClientStatus: ClientStatusWords = {
   stale: (value) => `${value}（旧值）`,
   doneWith: (value) => `已完成，${value}`,
   numbered: (command, sequence) => `${command}（序列号 ${sequence}）`,
+  at: (id) => `访问 ${id} 的客户端`,
+  retry: '重试',
   attempt: (tries) => `第 ${tries} 次`,
 };

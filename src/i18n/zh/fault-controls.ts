@@ -14,7 +14,12 @@ export const zhFaultControls: FaultWords = {
     randomFaultsNote: '故障由本次的随机种子决定。关闭随机故障后，链路全部恢复，宕机的服务器重启。',
   },
 
-  menu: { of: (name) => `对 ${name} 的操作`, message: '对这条消息的操作', linkTo: '选择链路……' },
+  menu: {
+    of: (name) => `对 ${name} 的操作`,
+    message: '对这条消息的操作',
+    clients: '对这些客户端的操作',
+    linkTo: '选择链路……',
+  },
 
   notes: {
     meet: '所有选举计时器同时到期，选票可能分裂。',

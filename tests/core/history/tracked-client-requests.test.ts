@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   visibleClientRequests,
+  findUnansweredSession,
   nextClientSequence,
 } from '../../../src/core/history/tracked-client-requests.js';
 import { createFirstMoment, type Moment } from '../../../src/core/history/moment.js';
@@ -106,6 +107,18 @@ describe('A client', () => {
       { tries: 2 },
       { tries: 1 },
     ]);
+  });
+
+  it('stays until the next request when it got no reply', () => {
+    const asked = sendRequest(playFor(firstLeaderMoment(), 50));
+    const late = playFor(applyUserCommand(asked, { do: 'kill', node: leaderIn(asked) }), 6000);
+    expect(visibleClientRequests(late)).toMatchObject([
+      { end: { answer: { failure: 'connection-reset' } } },
+    ]);
+    expect(visibleClientRequests(sendRequest(late, 'SET y = 1'))).toMatchObject([
+      { number: 1, tries: 1 },
+    ]);
+    expect(visibleClientRequests(sendRequest(late))).toMatchObject([{ number: 0, tries: 2 }]);
   });
 
   it('gets a new number when it repeats a request that succeeded', () => {
@@ -235,6 +248,15 @@ describe('With sessions and ReadIndex', () => {
     });
     const lost = applyUserCommand(sendAdd(first), { do: 'kill', node: leaderIn(first) });
     expect(nextClientSequence(untilAllReplied(lost))).toEqual({ client: 'C1', sequence: 2 });
+  });
+
+  it('only the same command repeats the number of an unanswered request', () => {
+    const asked = sendAdd(first);
+    const lost = playFor(applyUserCommand(asked, { do: 'kill', node: leaderIn(first) }), 500);
+    expect(findUnansweredSession(lost, 'ADD x 1')).toEqual({ client: 'C1', sequence: 1 });
+    expect(findUnansweredSession(lost, 'ADD x 2')).toBeUndefined();
+    expect(findUnansweredSession(asked, 'ADD x 1')).toBeUndefined();
+    expect(findUnansweredSession(untilAllReplied(asked), 'ADD x 1')).toBeUndefined();
   });
 
   it('a retry is shown as the same client with the first result', () => {

@@ -1,7 +1,7 @@
 import { max } from 'd3';
 import type { TrackedClientRequest } from '../../../core/history/tracked-client-requests.js';
 import { clientStatusWords } from '../../../i18n/catalogs/client-status.js';
-import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { useCatalogWords } from '../../ui/app-context.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { useBeat, useBeatMotion } from '../../ui/use-beat.js';
 import {
@@ -14,7 +14,6 @@ import {
 import {
   middleOf,
   type Box,
-  type LabelBoxes,
   type StageGeometry,
   type Point,
   type Size,
@@ -53,42 +52,6 @@ interface Props {
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
 }
-
-export function AllClientQueues({
-  clients,
-  boxes,
-  geometry,
-}: {
-  readonly clients: readonly TrackedClientRequest[];
-  readonly boxes: LabelBoxes;
-  readonly geometry: StageGeometry;
-}) {
-  const { raftarium } = useApp();
-  // A client's Retry is among the actions of its server, which the keyboard can also reach.
-  return geometry.spots.map((spot) => {
-    const box = boxes[spot.id];
-    return (
-      box && (
-        <g
-          key={spot.id}
-          className="clients"
-          onClick={() => raftarium.inspect({ kind: 'node', id: spot.id })}
-        >
-          <ClientQueue
-            clients={sortClients(clients.filter(({ node }) => node === spot.id))}
-            {...{ box, spot, geometry }}
-          />
-        </g>
-      )
-    );
-  });
-}
-
-/** Waiting clients come first, then those with the newest replies. */
-const sortClients = (clients: readonly TrackedClientRequest[]) => [
-  ...clients.filter(({ end }) => end === null),
-  ...clients.filter(({ end }) => end !== null).toReversed(),
-];
 
 const queuedLookOf = ({ end }: TrackedClientRequest) => (end === null ? 'behind' : 'gone');
 

@@ -28,7 +28,7 @@ import type { ServerGroup } from './server-groups.js';
 import { StageNote } from './stage-note.js';
 import { useServerGroups } from './use-server-groups.js';
 import { useStageLabels } from './use-stage-labels.js';
-import { AllClientQueues } from './client-queues.js';
+import { SelectableClients } from './selectable-clients.js';
 import { StageScreenReaderLists } from './screen-reader-lists.js';
 
 const NO_SERVERS: readonly RaftServer[] = [];
@@ -154,7 +154,7 @@ export function ClusterDiagram({
                     )
                   );
                 })}
-              <AllClientQueues clients={clients} boxes={clientBoxes} geometry={geometry} />
+              <SelectableClients clients={clients} boxes={clientBoxes} geometry={geometry} />
               {notes.filter(({ owner }) => owner.at !== 'ring').map(renderNote)}
             </svg>
             <StageAnimationLayer

@@ -1,5 +1,6 @@
 import { Suspense, useCallback, useEffect, useLayoutEffect, useState } from 'react';
 import { isInFlight } from '../../../core/simulation/exchange.js';
+import { visibleClients } from '../../diagrams/stage/use-visible-clients.js';
 import type { AppState, DiagramSelection } from '../../store/app-state.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { SelectionMenu } from './lazy.js';
@@ -37,7 +38,7 @@ function endsChoice({ moment }: AppState): boolean {
   return event.kind === 'command' && event.command.do !== 'clock';
 }
 
-/** A message that has arrived has no actions, and some modes give a selection another meaning. */
+/** A message that has arrived or a client that has left has no actions, and some modes give a selection another meaning. */
 function actionableSelection(state: AppState): DiagramSelection | null {
   const { selection, tool, viewpoint } = state;
   // The menu would float above the sheet.
@@ -46,5 +47,8 @@ function actionableSelection(state: AppState): DiagramSelection | null {
   const isChoosing = tool?.name === 'partition' || tool?.name === 'members' || awaitsPrediction;
   const hasArrived =
     selection?.kind === 'message' && (selection.hasEnded || !isInFlight(selection.exchange));
-  return isChoosing || hasArrived || viewpoint !== null ? null : selection;
+  const haveLeft =
+    selection?.kind === 'clients' &&
+    !visibleClients(state).some(({ node }) => node === selection.node);
+  return isChoosing || hasArrived || haveLeft || viewpoint !== null ? null : selection;
 }

@@ -18,11 +18,12 @@ import {
   messageActions,
   SHORTCUTS,
 } from './selection-actions.js';
+import { RetryButtons } from './retry-buttons.js';
 import { ServerActionButtons } from './server-action-buttons.js';
 import { useMenuAnchor } from './use-menu-anchor.js';
 import './selection-menu.css';
 
-/** The actions of the selected server, link or message, beside it. This is not a popover, so all keys keep working. */
+/** The actions of the selected server, client, link or message, beside it. This is not a popover, so all keys keep working. */
 export function SelectionMenu(props: MenuProps) {
   const view = useAppState((state) => state.view);
   return <Menu key={`${view} ${nameOf(props.selection)}`} {...props} />;
@@ -32,6 +33,8 @@ function nameOf(selection: DiagramSelection): string {
   switch (selection.kind) {
     case 'node':
       return selection.id;
+    case 'clients':
+      return `clients ${selection.node}`;
     case 'link':
       return `${selection.from} – ${selection.to}`;
     case 'message':
@@ -53,7 +56,9 @@ function Menu({ selection, dismiss }: MenuProps) {
       ref={menu}
       className={`selection-menu popup selection-actions of-${kind}`}
       role="group"
-      aria-label={kind === 'message' ? words.message : words.of(nameOf(selection))}
+      aria-label={
+        kind === 'message' || kind === 'clients' ? words[kind] : words.of(nameOf(selection))
+      }
     >
       {kind === 'node' && <ServerActionButtons id={selection.id} onDone={dismiss} />}
       {kind === 'node' && <LinkPicker id={selection.id} />}
@@ -67,7 +72,11 @@ function Menu({ selection, dismiss }: MenuProps) {
             onDone={dismiss}
           />
         ))}
-      <InspectButton onDone={dismiss} />
+      {kind === 'clients' ? (
+        <RetryButtons node={selection.node} />
+      ) : (
+        <InspectButton onDone={dismiss} />
+      )}
     </div>
   );
 }

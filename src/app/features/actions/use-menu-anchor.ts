@@ -6,6 +6,7 @@ import { placeMenuBeside } from './menu-placement.js';
 /** The selected element, in the cluster or in the space-time diagram. */
 const ANCHOR_SELECTORS: Readonly<Record<DiagramSelection['kind'], string>> = {
   node: '[data-node][aria-pressed="true"], .lane-names [aria-pressed="true"]',
+  clients: '.clients[aria-pressed="true"]',
   link: '.pressable-link[aria-pressed="true"]',
   message: '.selected:is(.message, .way)',
 };

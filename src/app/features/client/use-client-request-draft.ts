@@ -1,10 +1,14 @@
 import { useEffect, useState } from 'react';
-import { nextClientSequence } from '../../../core/history/tracked-client-requests.js';
+import {
+  findUnansweredSession,
+  nextClientSequence,
+} from '../../../core/history/tracked-client-requests.js';
 import { formatKvCommand, parseKvCommand, toHalfWidth } from '../../../core/kv/command.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { chooseReadMode, READ_MODES, supportsReadMode } from '../../../core/server/read-modes.js';
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { findLeader, findServer, rulesOf } from '../../../core/simulation/world.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useRequestInput, type ReadMode } from './request-input.js';
 
@@ -66,8 +70,12 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
     if (!parsed.ok || problem !== null) return false;
     // The canonical form, as in a log. Released versions of the page can only read that form in links.
     const command = formatKvCommand(parsed.command);
+    const { moment } = raftarium.playhead();
+    // Repeating an unanswered request is a retry, as it is without sessions.
     const session =
-      !isRead && rules.hasSessions() && nextClientSequence(raftarium.playhead().moment);
+      !isRead &&
+      rules.hasSessions() &&
+      (findUnansweredSession(moment, command) ?? nextClientSequence(moment));
     raftarium.dispatch({ do: 'request', to, command, ...(read && { read }), ...session });
     setInput({ ...input, text: '', lastSent: command });
     return true;
@@ -80,7 +88,10 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
       setFailed(false);
     },
     suggestion,
-    label: request.trim().replace(/^SET /i, ''),
+    label:
+      parsed.ok && parsed.command.do === 'ADD'
+        ? shortCommand(formatKvCommand(parsed.command))
+        : request.trim().replace(/^SET /i, ''),
     readModes,
     readMode: chooseReadMode('GET x', read, rules),
     setReadMode: (readMode) => setInput({ ...input, readMode }),
