@@ -83,9 +83,7 @@ test.describe('The message inspector', () => {
     await selectMessage(app, /POST \/request_vote/);
     await app.stepUntil('headline', factPattern('votes-for'));
     await app.advance(6);
-    await app.page
-      .getByRole('button', { name: words.page.actions.names.drop, exact: true })
-      .click();
+    await app.page.keyboard.press('d');
     await expect(app.panel).toContainText(
       textPattern(words.messageDetails.expected({ says: 'nothing' }, ANY_VALUE, ANY_VALUE)),
     );

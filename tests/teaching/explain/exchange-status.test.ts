@@ -50,7 +50,7 @@ describe('The status of an exchange', () => {
         for (const { exchange, moment, facts } of endedMessagesIn(run)) {
           const status = replayExchangeStatus(run, 0, exchange, moment);
           const arrival = exchange.phase === 'request' ? status.received : status.heard;
-          expect(arrival).toMatchObject({ at: moment.world.time, facts });
+          expect([arrival?.at, arrival?.facts]).toEqual([moment.world.time, facts]);
         }
       }),
       { numRuns: 6 },

@@ -25,7 +25,7 @@ export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Ele
     const side = anchor.closest('[role="tabpanel"]') === null ? 'below' : 'beside';
     const { x, y } = positionTooltip(anchor.getBoundingClientRect(), size, { width, height }, side);
     element.style.translate = `${Math.round(x)}px ${Math.round(y)}px`;
-    const control = anchor.matches('button, select')
+    const control = anchor.matches('button, select, .explained')
       ? anchor
       : anchor.querySelector('button, select');
     control?.setAttribute('aria-describedby', id);

@@ -160,7 +160,7 @@ function ValueCell({
           value
         ) : (
           <mark>
-            <span>{`${old}→`}</span>
+            <span>{old === NO_VALUE ? `${old} →` : `${old}→`}</span>
             <wbr />
             <b>{value}</b>
           </mark>
