@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
-import { mostImportantFact } from '../../../core/history/fact-priority.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { startsNewCluster, type World } from '../../../core/simulation/world.js';
 import { nodeInspectorWords } from '../../../i18n/catalogs/node-inspector.js';
-import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { findReceivedExchange } from '../../../teaching/explain/find-exchange-of-event.js';
+import { headlineForMoment } from '../../diagrams/headline/headline-content.js';
 import {
+  useWords,
   useApp,
   useAppState,
   useCatalogWords,
@@ -14,7 +14,6 @@ import {
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { useElementSize } from '../../ui/use-element-size.js';
-import { useRunWords } from '../../ui/use-run-words.js';
 import { MessageInspector } from './message-inspector.js';
 import { NodeInspector } from './node-inspector.js';
 import { VariableTable } from './variable-table.js';
@@ -72,7 +71,7 @@ function InspectedSubject({ step }: { readonly step: InspectedStep | null }): Ma
     return <SelectedMessage key={selection.exchange.id} exchange={selection.exchange} />;
   if (step?.received)
     return <MessageInspector exchange={step.received} isReply={step.received.phase === 'reply'} />;
-  return <EventDescription step={step} />;
+  return <EventDescription />;
 }
 
 /** The half that was clicked stays on top, although the selection moves on from a request to its reply. */
@@ -82,13 +81,13 @@ function SelectedMessage({ exchange }: { readonly exchange: Exchange }): Markup 
 }
 
 /** A timeout, an action or a loss. */
-function EventDescription({ step }: { readonly step: InspectedStep | null }): Markup {
-  const words = useRunWords();
+function EventDescription(): Markup {
+  const words = useWords();
   const { hint } = useCatalogWords(nodeInspectorWords);
-  const facts = step?.after.event.facts ?? [];
-  const fact = mostImportantFact(facts) ?? facts[0];
-  if (fact === undefined) return <p className="faint">{hint}</p>;
-  const { title, why = '' } = formatFactHeadline(words.facts, fact);
+  const moment = useAppState((state) => (state.playing ? null : state.moment));
+  if (moment === null || moment.world.event.facts.length === 0)
+    return <p className="faint">{hint}</p>;
+  const { title, why = '' } = headlineForMoment(moment, words, moment.world.event.facts);
   return (
     <>
       <h2>{withNonBreakingPhrases(title)}</h2>
