@@ -12,7 +12,7 @@ const LOG_CHECK: Lines = ['checked', 'log-matches'];
 const READS: Lines = ['confirms-read', 'leader-contact'];
 
 /** The lines on which it depends whether the copies that a leader counts justify a commit. */
-export const COMMIT_LINES: Lines = [...MAJORITY, ...REPLIES, ...LOG_CHECK, 'commit'];
+export const COMMIT_LINES: Lines = [...MAJORITY, ...REPLIES, ...LOG_CHECK, 'append', 'commit'];
 
 /** The reasons that state a rule, with the lines that can break it. A guarantee depends on `all` of them. */
 const LINES_BY_RULE = {

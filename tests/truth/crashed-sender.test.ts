@@ -7,11 +7,10 @@ import { knownRuns, randomRuns } from './runs.js';
 const RUNS = Number(process.env['RUNS'] ?? 10);
 
 /** The claim of `headline.stillInFlight`. */
-function isOutlivedByEntries({ servers, exchanges, time }: World, sender: string): boolean {
+function isOutlivedByEntries({ servers, exchanges }: World, sender: string): boolean {
   const down = new Set(servers.filter(({ status }) => status === 'down').map(({ id }) => id));
   const travelling = exchanges.filter(
-    ({ phase, lost, held, arrivesAt }) =>
-      phase === 'request' && !lost && !held && arrivesAt >= time,
+    ({ phase, lost, held }) => phase === 'request' && !lost && !held,
   );
   return (
     down.has(sender) &&

@@ -38,10 +38,11 @@ export const sideEffectClaims: readonly Claim[] = [
         scene.isMarked(index, entry.term),
     ),
   ),
-  claim('retry-was-skipped', ({ history, is }, { node, index }) => {
+  claim('retry-was-skipped', (scene, { node, index }) => {
+    const { history, is } = scene;
     const entries = [...history.logsOf(node), is(node).log].flatMap(entriesOf);
     const retry = entries.findLast((entry) => entry.index === index);
-    return entries.some(
+    return allEntries(scene).some(
       (entry) =>
         entry.index < index &&
         entry.session !== undefined &&

@@ -72,13 +72,19 @@ function findUnexpectedTimeout(
   let timeout: TimedFact | null = null;
   let roundEndsAt = (action?.at ?? 0) + roundMs;
   let term = Infinity;
+  const startsLaterTerm = (fact: Fact): boolean =>
+    fact.kind === 'election-started' &&
+    fact.rule !== 'transfer' &&
+    fact.term > term &&
+    isConnectedToMajority(world, fact.node);
   for (const timed of later) {
     const { fact, at } = timed;
     if (isRefusedVote(fact) || factTrait(fact, 'episode') === 'result') roundEndsAt = at;
-    else if (isAttemptToLead(world, fact) && (at >= roundEndsAt || fact.term > term))
+    else if ((isAttemptToLead(world, fact) && at >= roundEndsAt) || startsLaterTerm(fact))
       [timeout, roundEndsAt] = [timed, at + roundMs];
-    if (fact.kind === 'election-started' && timed.event === (timeout ?? action)?.event)
-      ({ term } = fact);
+    const opensRound =
+      fact.kind === 'election-started' && timed.event === (timeout ?? action)?.event;
+    if (opensRound || fact.kind === 'vote-refused') ({ term } = fact);
   }
   return timeout;
 }

@@ -1,4 +1,5 @@
 import { factTrait } from '../../core/history/fact-traits.js';
+import { crashedNodeOf } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
@@ -42,11 +43,14 @@ const MAX_FACTS = 200;
 /** The side effects of an action, or all recent ones; the latest first. Those of the beat that it cut short count too. */
 export function* findSideEffects(moment: Moment, action: TimedFact | null): Generator<SideEffect> {
   let count = 0;
+  const crashedSince = new Set<NodeId | null>();
   for (const timed of recentFacts(moment)) {
     const isEarlier = action !== null && timed.event < action.event;
     if ((isEarlier && (timed.at < action.at || isAction(timed))) || ++count > MAX_FACTS) return;
     const server = 'rule' in timed.fact ? findServer(moment.world, timed.fact.node) : undefined;
-    if (server?.status === 'up') yield* sideEffectsOf(moment, timed, server.node);
+    crashedSince.add(crashedNodeOf(timed.fact));
+    if (server?.status === 'up' && !crashedSince.has(server.id))
+      yield* sideEffectsOf(moment, timed, server.node);
     // A commit holds even if its leader is gone.
     if (timed.fact.kind === 'committed') yield* commitOf(moment, timed.fact, timed.event);
   }
@@ -158,7 +162,7 @@ function isSearching(moment: Moment, leader: RaftNode, id: NodeId, event: number
 function hasCaughtUp(moment: Moment, { fact, event, at }: TimedFact, { log }: RaftNode): boolean {
   const leader = findLeader(moment.world)?.node;
   if (!storesEntries(fact) || leader === undefined || moment.world.stream !== null) return false;
-  if (!hasWholeLog(log, leader)) return false;
+  if (!hasWholeLog(log, leader) || moment.safety.violations.length > 0) return false;
   // An entry can wait for the reply to the previous one, and still be on time.
   const onTimeFrom = at - 3 * moment.world.settings.latency[1];
   for (const { fact: other, ...when } of recentFacts(moment)) {

@@ -63,18 +63,18 @@ async function confirmMembers(page: Raftarium): Promise<void> {
 export const EDITS = {
   crash: (page) => page.dispatch({ do: 'kill', node: 'S1' }),
   send: (page, choice) => page.sendClientRequest(`SET a = ${choice}`),
-  command(page, choice) {
+  command: (page, choice) => {
     const command = pick(Object.values(COMMAND_EXAMPLES), choice);
     const validate = commandValidatorFor(page.playhead().moment.world.servers.length);
     if (tryValidate((ctx) => validate(command, '', ctx)).ok) page.dispatch(command);
   },
   makeLeader: (page, choice) =>
     page.makeLeader(pick(page.playhead().moment.world.servers, choice).id),
-  addServer(page) {
+  addServer: (page) => {
     startAddServerDraft(page);
     return confirmMembers(page);
   },
-  removeServer(page) {
+  removeServer: (page) => {
     startRemoveServerDraft(page, 'S2');
     return confirmMembers(page);
   },
@@ -82,7 +82,7 @@ export const EDITS = {
   fixIt: (page) => openRerunWithoutBug(page, page.playhead().moment, 'Fixed'),
   renameBranch: (page, choice) =>
     page.renameBranch(pick(page.run().branches, choice).id, `Try ${choice}`),
-  deleteBranch(page, choice) {
+  deleteBranch: (page, choice) => {
     const [, ...others] = page.run().branches;
     if (others.length > 0) page.removeBranch(pick(others, choice).id);
   },
@@ -103,7 +103,7 @@ export const OPENINGS = {
     openScenario(page, pick(['replication', 'leader-crash', 'figure-8-mistake'], choice)),
   lesson: (page, choice) => openLessonByName(page, pick(['leader', 'write', 'test-a'], choice)),
   showMe: (page) => showAnswer(page, 'two-leaders'),
-  showHow(page) {
+  showHow: (page) => {
     page.showLogSheet({ question: LOGS, hidden: [] });
     return openWitness(page, LOGS, ANSWER);
   },
@@ -116,12 +116,12 @@ export const MOVES = {
   forward: (page, choice) => page.seekBy(choice % 700),
   back: (page, choice) => page.seekBy(-(choice % 300)),
   step: (page) => page.stepEvent(),
-  play(page) {
+  play: (page) => {
     // At a lesson's end, Play opens the next lesson in the background.
     if (activeLessonStep(page.store.getState()) === null) page.play();
   },
   goToBranch: (page, choice) => page.goToBranch(pick(page.run().branches, choice).id),
-  lessonStep(page, choice) {
+  lessonStep: (page, choice) => {
     const { subject } = page.store.getState();
     if (subject !== null) openLessonStep(page, subject, choice % 4);
   },
@@ -141,7 +141,7 @@ export const MOVES = {
       choice,
     )(page),
   present: (page) => page.setPresenting(!page.store.getState().presenting),
-  visitRealServers(page) {
+  visitRealServers: (page) => {
     page.attachLiveSource({
       run: new Run({ seed: 2 }),
       latestTime: () => 0,

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { chooseHeadlineKind } from '../../../src/app/diagrams/headline/headline-kind.js';
 import { activeLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
@@ -62,9 +62,10 @@ function undo(model: TabModel, { page }: BrowserTab): void {
   const point = page.store.getState().undoHistory.done.at(-1)?.before;
   const before = seen(page);
   page.undo();
-  if (point === undefined) return expect(seen(page)).toEqual(before);
   // A point from before a reload is unknown to the model.
-  if (model.seenAt.has(point)) expect(seen(page)).toEqual(model.seenAt.get(point));
+  const expected = point === undefined ? before : model.seenAt.get(point);
+  if (expected !== undefined) assert.deepEqual(seen(page), expected);
+  if (point === undefined) return;
   model.seenAt.set(page.store.getState().undoHistory.undone.at(-1)!.after, before);
   model.ownWork = workIn(ownRun(page));
 }
@@ -288,5 +289,5 @@ it.each(Object.entries(COMBINATIONS))('loses nothing in the combination %s', asy
   const model: TabModel = { ownWork, drafts: new Map(), progress: new Map(), seenAt: new Map() };
   // This choice seeks far, and moves on to a lesson's second step.
   await inOrder(steps)(model, tab, 237);
-  expectNothingLost(model, tab);
+  expect(() => expectNothingLost(model, tab)).not.toThrow();
 });

@@ -121,7 +121,7 @@ export const briefClaims: readonly Claim[] = [
   ),
   claim('commit-rule', ({ configurations, history, after, is }, { node, to }) => {
     const term = is(node).currentTerm;
-    const hasEntry = (log: Log): boolean => termIn(log, to) === term;
+    const hasEntry = (log: Log): boolean => to <= log.start || termIn(log, to) === term;
     const holders = after.servers
       .map(({ id }) => id)
       .filter((id) => [is(id).log, ...history.logsOf(id)].some(hasEntry));
