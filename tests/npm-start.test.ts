@@ -19,6 +19,11 @@ it.skipIf(process.platform === 'win32')(
     onTestFinished(() => void process.kill(-server.pid!));
     const get = (path: string) => fetch(new URL(path, url));
     await expect.poll(async () => (await get('/scenario/figure-8/')).status).toBe(200);
+    const redirected = await get('/lesson/write?present=yes');
+    expect([redirected.status, redirected.url]).toEqual([
+      200,
+      `${url.origin}/lesson/write/?present=yes`,
+    ]);
     const page = await (await get('/')).text();
     expect(page).toMatch(/assets\/index-[\w-]+\.js/);
     expect(page).not.toContain('manifest.webmanifest');

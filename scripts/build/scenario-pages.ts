@@ -61,7 +61,12 @@ export const scenarioPagesPlugin: Plugin = {
     const { outDir } = config.build;
     return () =>
       middlewares.use(({ url = '' }, response, next) => {
-        if (existsSync(join(outDir, new URL(url, 'file:').pathname))) {
+        const { pathname, search } = new URL(url, 'file:');
+        if (!pathname.endsWith('/') && existsSync(join(outDir, pathname, 'index.html'))) {
+          response.writeHead(302, { location: `${basename(pathname)}/${search}` }).end();
+          return;
+        }
+        if (existsSync(join(outDir, pathname))) {
           next();
           return;
         }
