@@ -32,3 +32,19 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
       - run: npm ci
       - run: npm run ${{ matrix.script }}
+
+  quick-test:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm test

@@ -1,8 +1,11 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { formatCurlCommand } from '../../../src/app/features/inspector/curl-command.js';
 
-it.each([
+// Windows usually has no `sh`.
+const hasShell = spawnSync('sh', ['-c', 'true']).status === 0;
+
+it.runIf(hasShell).each([
   ['S2', "SET x = it's"],
   ["S2; echo '$(echo a)'", 'SET x = $(echo b) `echo c`\u009B'],
   ['\u001B[2J\nS2', 'GET x'],
