@@ -54,10 +54,23 @@ export function HeadlineText({
   );
 }
 
+const ABBREVIATION = /\b(?:i\.e|e\.g|vs|cf|approx|et al|fig|prof|dr)\.\s+$/i;
+
+/** Other abbreviations can end a sentence, but not before a word in lower case. */
+const FINAL_ABBREVIATION = /\b(?:etc|incl|resp|[a-z]\.[a-z])\.\s+$/i;
+
 /**
- * Splits a text into sentences with their trailing spaces, in either language. A section such as `§5.4.2` does not
- * end a sentence.
+ * Splits a text into sentences with their trailing spaces, in either language. Neither a section such as `§5.4.2` nor
+ * an abbreviation ends a sentence.
  */
 export function splitSentences(text: string): readonly string[] {
-  return text.split(/(?<=[.?!]\s+)(?=\p{L})|(?<=[。？！])/u).filter((sentence) => sentence !== '');
+  const sentences: string[] = [];
+  for (const part of text.split(/(?<=[.?!]\s+)(?=\p{L})|(?<=[。？！])/u)) {
+    const last = sentences.at(-1) ?? '';
+    const continues =
+      ABBREVIATION.test(last) || (FINAL_ABBREVIATION.test(last) && /^\p{Ll}/u.test(part));
+    if (continues) sentences.splice(-1, 1, last + part);
+    else if (part !== '') sentences.push(part);
+  }
+  return sentences;
 }
