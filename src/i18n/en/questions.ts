@@ -312,7 +312,7 @@ export const enQuestions = {
   results: 'Best matches',
   found: (count: number) => `${count} found`,
   noMatch: 'Nothing matches, so here are the questions that others ask.',
-  noAnswer: 'Nothing here answers that. These are the nearest topics.',
+  noAnswer: 'No exact match. These are the nearest topics.',
   /** The title of a definition. */
   stateMachine: 'Applying entries to the state machine',
   /** The kind of a result. */

@@ -268,7 +268,7 @@ export const zhQuestions: QuestionWords = {
   results: '最相关的结果',
   found: (count) => `找到 ${count} 项`,
   noMatch: '没有找到，下面是其他人常问的问题。',
-  noAnswer: '这里没有这个问题的答案，下面是最接近的主题。',
+  noAnswer: '没有完全匹配的结果。以下是最接近的主题。',
   stateMachine: '把条目应用到状态机',
   kinds: {
     question: '问题',
