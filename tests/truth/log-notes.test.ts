@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
-import { logNotePhrase } from '../../src/i18n/describe/log-answers.js';
+import { logNotePhrase, logProblemPhrase } from '../../src/i18n/describe/log-answers.js';
 import { enLogAnswers } from '../../src/i18n/en/log-answers.js';
 import { formatPhrases } from '../../src/i18n/phrases.js';
+import { zhLogAnswers } from '../../src/i18n/zh/log-answers.js';
+import { LOG_QUESTION_LIMITS } from '../../src/teaching/log-questions/log-question.js';
 import { parseLogs } from '../../src/teaching/log-questions/parse-logs.js';
 import { formatLogs, questionOf } from '../teaching/log-questions/ask.js';
 
@@ -25,4 +27,20 @@ it.each([
   ['index 1 2\n1: 3\n2: 3\n3:', '3 | 3 | -'],
 ])('following a note, as in %j, gives the other reading', (text, logs) => {
   expect(formatLogs(questionOf(text))).toBe(logs);
+});
+
+it.each([
+  ['S1: 1 1 2 (term 4)', '“term 4” comes after the entries', '“term 4”写在了条目之后'],
+  ['A=[1,1,2] B=[1,1] C=[1,3]', 'several lists', '多个列表'],
+  ['{0: [1, 1], 1: [1, 1], 2: [1, 3]}', 'several lists', '多个列表'],
+  ['[][]int{{1, 1, 2}, {1, 1}, {1, 3}}', 'has code', '含有代码'],
+  ["logs = {'s1': [1, 1, 2], 's2': [1, 1], 's3': [1, 3]}", 'has code', '含有代码'],
+  ['S1: 1 -> 1 -> 2', '“->” was not understood', '无法理解“->”'],
+  ['| Server | currentTerm | Log |\n| S1 | 4 | 1 1 2 |', 'The columns', '各列'],
+])('the refusal of %j names its cause', (text, english, chinese) => {
+  const parsed = parseLogs(text);
+  const phrases =
+    'problem' in parsed ? [logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)] : [];
+  expect(formatPhrases(enLogAnswers, phrases)).toContain(english);
+  expect(formatPhrases(zhLogAnswers, phrases)).toContain(chinese);
 });

@@ -112,6 +112,10 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   hole: '“{written}” has a gap, so it was not read. Give a term for every entry up to the last, as in “1 1 2”.',
   pairs:
     '“{written}” seems to have pairs of numbers. Which number is the term? Write only the terms, as in “S1: 1 1 2”.',
+  'several-lists':
+    '“{written}” has code or several lists where one log was expected. Give each server a line with only its name and terms, as in “S1: 1 1 2”.',
+  'after-terms':
+    '“{written}” comes after the entries. Put a role or a current term before the colon, as in “S1 (leader, term 4): 1 1 2”.',
   'other-columns':
     'The columns of “{written}” were not understood. Give each server a row with only its name and terms, as in “S1: 1 1 2”. Add current terms as “currentTerm: 4”.',
   'no-name':

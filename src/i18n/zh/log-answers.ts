@@ -101,6 +101,10 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
     '无法把“{written}”读作日志或设置。请删除它，或照其他日志的写法来写，例如“S1: 1 1 2”。',
   hole: '“{written}”中有空位，所以没有读取。请写出每个条目的任期，直到最后一个，例如“1 1 2”。',
   pairs: '“{written}”中似乎有成对的数字。哪个是任期？请只写任期，例如“S1: 1 1 2”。',
+  'several-lists':
+    '“{written}”应是一份日志，却含有代码或多个列表。请每台服务器写一行，只写名称和任期，例如“S1: 1 1 2”。',
+  'after-terms':
+    '“{written}”写在了条目之后。角色和当前任期请写在冒号之前，例如“S1 (领导者, 任期 4): 1 1 2”。',
   'other-columns':
     '无法理解“{written}”的各列。请每台服务器写一行，只写名称和任期，例如“S1: 1 1 2”。当前任期请另写作“currentTerm: 4”。',
   'no-name': '无法确定“{written}”属于哪台服务器。请在每份日志前写上名称和冒号，例如“S1: 1 1 2”。',

@@ -1,4 +1,5 @@
 /* Reads the entries of the rows that are logs. */
+import { CRASHED_WORD, LEADER_WORD, TERM_WORD } from './log-labels.js';
 import { LOG_QUESTION_LIMITS, type LogNote, type TermLog } from './log-question.js';
 import { SEVERAL_TERMS, UnreadableLogs, type Row } from './log-rows.js';
 
@@ -8,11 +9,11 @@ export const termIn = (cell: string): number => Number(/^t?(\d+)(?:\.0+)?$/i.exe
 const isTerm = (cell: string) => termIn(cell) >= 1 && termIn(cell) <= LOG_QUESTION_LIMITS.maxTerm;
 
 /** `x←3`, `x=3` */
-const ASSIGNMENT = String.raw`(?<!\p{L})\p{L}\w* *(?:←|<-|:?=) *-?\w+`;
+export const ASSIGNMENT = String.raw`(?<!\p{L})\p{L}\w* *(?:←|<-|:?=) *-?\w+`;
 /** The `add` in `1(add)`, `1:add` and `(1, add)` */
 const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\(\d+, ?)(?!t\d)\p{L}[^(),:\t]*?(?=[),\t]| +t?\d+ ?:|$)`;
 /** `term=2` and `1 (leader)` say more than a command. */
-const RAFT_WORD = String.raw`\w*(?:term|index|commit|vote|leader|follower|crashed|down)`;
+export const RAFT_WORD = String.raw`\w*(?:term|index|commit|vote|leader|follower|crashed|down)`;
 const COMMAND = new RegExp(`(?!${RAFT_WORD})(?:${ASSIGNMENT}|${WORDS_AFTER_TERM})`, 'giu');
 /** Stands in for a command. No row contains a line break. */
 const MARK = '\n';
@@ -20,15 +21,34 @@ const MARK_BESIDE_TERM = /(?<=\d)[ ,:]*\(?\n\)?|\n[ :]*(?=t?\d)/g;
 
 const BRACKET = /[()[\]{}<>⟨⟩【】]/g;
 const GROUP = /[([{<⟨【][^()[\]{}<>⟨⟩【】]*[)\]}>⟩】]/g;
-/** `3.1`, `3:1`, `3(1)`, or lists within a log */
-const JOINED_NUMBERS = /(?:^|[\s,(])\d+(?:[:/@^-]\d|\.0*[1-9]| ?\(\d+\))|\], *\[/;
+/** `3.1`, `3:1` or `3(1)` */
+const JOINED_NUMBERS = /(?:^|[\s,(])\d+(?:[:/@^-]\d|\.0*[1-9]| ?\(\d+\))/;
 /** `[(1,2)]` */
 const PAIR_IN_LIST = /[([{] *[([{<⟨] *\d+[, ]+\d+[, ]*[)\]}>⟩][, ]*[)\]}]/;
 
-function hasPairs(terms: string): boolean {
+/** `1(t1)`, `1[1]`, `1:t1`, `1(term 1)` or `1 [1] 2 [1]` */
+const INDEX_WITH_TERM =
+  /\d[([{<⟨【:/@](?:t|term|任期)?[ =]?\d+(?![\d ,]*[ ,]\d)|(?:\d+ [([{<⟨【](?:t|term|任期)?[ =]?\d+[)\]}>⟩】][\s,]*){2}/i;
+/** `1 t1, 2 t1` or `t1 (1) t1 (2)` */
+const ALTERNATING = /^\W*(?:(?:\d+\W+t\d+\b\W*)+|(?:t\d+\W+\d+\b\W*)+)$/i;
+const PAIRS = [PAIR_IN_LIST, JOINED_NUMBERS, INDEX_WITH_TERM, ALTERNATING];
+/** `B=[` or `1: [` among the entries */
+const NAMED_LIST = /\w *[:=] *[[{]/;
+/** `->` or `→` between two terms */
+const ARROW = /(?<=\d[\s\])]*)(?:[-=]+>|→)(?=[\s[(]*t?\d)/i;
+const STATE_AFTER_TERMS = new RegExp(
+  String.raw`(?<=\d\W+)(?:${LEADER_WORD}|${CRASHED_WORD}|${TERM_WORD}[ :=]*\d+)(?=\W*$)`,
+  'i',
+);
+
+/** Refuses numbers that are grouped in any way, since they are not simply terms. */
+function checkNoGroups(row: Row, terms: string): void {
   const groups = terms.match(GROUP) ?? [];
-  const hasGroupedNumbers = groups.length > 1 && groups.some((group) => SEVERAL_TERMS.test(group));
-  return hasGroupedNumbers || PAIR_IN_LIST.test(terms) || JOINED_NUMBERS.test(terms);
+  const hasLists = groups.length > 1 && groups.some((group) => SEVERAL_TERMS.test(group));
+  const arePairs = groups.every((group) => group.match(/\d+/g)?.length === 2);
+  if (NAMED_LIST.test(terms) || (!arePairs && (hasLists || /\], *\[/.test(terms))))
+    throw new UnreadableLogs('several-lists', row);
+  if (hasLists || PAIRS.some((form) => form.test(terms))) throw new UnreadableLogs('pairs', row);
 }
 
 /** A table has one term in each column, or the whole log in one. */
@@ -40,7 +60,9 @@ function hasOtherColumns(terms: string): boolean {
 /** A row's cells without their commands: terms, blanks or invalid text. */
 export function cellsOf(row: Row): readonly string[] {
   const terms = row.body.replaceAll(COMMAND, MARK).replaceAll(MARK_BESIDE_TERM, ' ');
-  if (hasPairs(terms)) throw new UnreadableLogs('pairs', row);
+  const arrow = ARROW.exec(terms)?.[0];
+  if (arrow) throw new UnreadableLogs('not-a-term', row, arrow);
+  checkNoGroups(row, terms);
   if (terms.includes(MARK)) throw new UnreadableLogs('unclear-commands', row);
   if (hasOtherColumns(terms)) throw new UnreadableLogs('other-columns', row);
   const cells = terms
@@ -81,23 +103,36 @@ function readLoneNumber(text: string, firstTerms: readonly number[]) {
 
 function termsOf(row: Row, cells: readonly string[]): TermLog {
   const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
+  const state = STATE_AFTER_TERMS.exec(row.body)?.[0];
+  if (invalid !== undefined && state && /^\W*t?\d/i.test(row.body))
+    throw new UnreadableLogs('after-terms', row, state);
   if (invalid !== undefined) throw new UnreadableLogs('not-a-term', row, invalid);
   if (cells.some(isBlank)) throw new UnreadableLogs('hole', row);
   return cells.map(termIn);
 }
 
-const commandsOf = ({ body }: Row) =>
-  (body.match(COMMAND) ?? []).map((command) => command.replaceAll(' ', '').replace(/<-|:?=/, '←'));
-
-/** Every entry has a command, or none has. One index and term mean one command. */
+/** Every entry has a command, or none has. */
 function checkCommands(rows: readonly Row[], logs: readonly TermLog[]): void {
-  if (rows.flatMap(commandsOf).length === 0) return;
+  const table = rows.map((row, server) => ({
+    row,
+    commands: row.body.match(COMMAND) ?? [],
+    terms: logs[server] ?? [],
+  }));
+  if (table.every(({ commands }) => commands.length === 0)) return;
+  const unclear = table.find(({ commands, terms }) => commands.length !== terms.length);
+  if (unclear) throw new UnreadableLogs('unclear-commands', unclear.row);
+  checkSameCommands(table);
+}
+
+/** One index and term mean one command. */
+export function checkSameCommands(
+  table: readonly { row: Row; commands: readonly string[]; terms: TermLog }[],
+): void {
   const commandsByEntry = new Map<string, string>();
-  for (const [server, row] of rows.entries()) {
-    const [commands, log = []] = [commandsOf(row), logs[server]];
-    if (commands.length !== log.length) throw new UnreadableLogs('unclear-commands', row);
-    for (const [i, command] of commands.entries()) {
-      const entry = `${i} ${log[i]}`;
+  for (const { row, commands, terms } of table) {
+    for (const [i, written] of commands.entries()) {
+      const command = written.replaceAll(' ', '').replace(/<-|:?=/, '←');
+      const entry = `${i} ${terms[i]}`;
       if ((commandsByEntry.get(entry) ?? command) !== command)
         throw new UnreadableLogs('different-commands', row, command);
       commandsByEntry.set(entry, command);

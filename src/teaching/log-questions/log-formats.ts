@@ -26,12 +26,15 @@ export function splitIntoRows(allLines: readonly Line[]): Reading {
 
 function chooseFormat(lines: readonly Line[]): Format {
   if (isTable(lines)) return readTableRow;
-  // An address or a list of lists holds all the logs. Only titles and settings stand beside it.
+  // An address or a list of lists holds all the logs. Only titles, indexes and settings stand beside it.
   const [logs = '', ...otherLogs] = lines
     .flatMap(partsOf)
     .filter((part) => STARTS_WITH_LOG.test(part));
   if (otherLogs.length === 0 && isAddress(logs)) return (line) => readParts(line, readAddress);
-  if (otherLogs.length === 0 && isListOfLists(logs)) return (line) => readParts(line, readLists);
+  const startsWithIndexes =
+    areIndexes(logs) && otherLogs[0]?.startsWith('[[') && lines.some(({ text }) => text === logs);
+  const [lists = '', ...others] = startsWithIndexes ? otherLogs : [logs, ...otherLogs];
+  if (others.length === 0 && isListOfLists(lists)) return (line) => readParts(line, readLists);
   return (line) => readParts(line, readOneRow);
 }
 
@@ -126,15 +129,25 @@ const LIST_OF_LISTS = new RegExp(
 );
 const LONE_BRACKET = /^\s*(?:[[{]|[\]}][,;]?)\s*$/;
 const isListOfLists = (text: string) => LIST_OF_LISTS.test(text.trim());
+const areIndexes = (text: string): boolean =>
+  SEVERAL_TERMS.test(text) && countsUp(text.trim().split(/[\s,]+/));
 
 /** Line breaks mean nothing in a JSON array. */
 function withListsJoined(lines: readonly Line[]): readonly Line[] {
-  const text = lines.map((line) => line.text.trim()).join(' ');
-  if (/^ *\[ *\[/.test(text) && isListOfLists(text)) return [{ line: 1, text }];
+  const start = lines.findIndex(({ text }) => /^\s*\[/.test(text));
+  const end = lines.findLastIndex(({ text }) => /\]\s*$/.test(text)) + 1;
+  const text = lines
+    .slice(start, end)
+    .map((line) => line.text.trim())
+    .join(' ')
+    .replaceAll('[ ', '[');
+  if (/^ *\[ *\[/.test(text) && isListOfLists(text))
+    return lines.toSpliced(start, end - start, { line: lines[start]?.line ?? 1, text });
   return lines.filter((line) => !LONE_BRACKET.test(line.text));
 }
 
 function readLists(part: Line): Reading {
+  if (areIndexes(part.text)) return { rows: [rowOf(part, `index: ${part.text}`)], notes: [] };
   if (!isListOfLists(part.text)) return readOneRow(part);
   const rows = (part.text.match(LIST) ?? []).map((text) => rowOf({ ...part, text }));
   const lists = rows.map(wordsOf);

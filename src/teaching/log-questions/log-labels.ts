@@ -22,6 +22,11 @@ const OWN_TERM = anyOf(
 const REMARK = String.raw`\((?=\p{L}{2}|\p{L}\))(?:[\p{L} ,:=-]|(?<=${TERM_WORD}[ :=]*)\d\d?)+\)`;
 /** ` (leader, term 4)`, ` crashed` or `*` */
 const ROLES = String.raw`(?: *${REMARK}|[ ,(]*${anyOf(ROLE, OWN_TERM)}\)?|\*){0,4}`;
+/** The end of `1 1 2 (leader)`. Without a role, `(term 4)` may be about the last entry. */
+export const ROLES_AFTER_ENTRIES = new RegExp(
+  String.raw` *\(${ROLE}(?:[ ,]+${anyOf(ROLE, OWN_TERM)})*\)[\s,]*$`,
+  'iu',
+);
 /** The end of `S1 log:`, `S1.log =` and `S1 candidate:` */
 const WORDS_AFTER_NAME = String.raw`[ .](?:log|terms?)${END_OF_WORD}(?! \d+:)|(?: \p{L}{2,})+(?= *:)`;
 
@@ -52,11 +57,12 @@ const LABELS = [
   String.raw`(?<name>${WORDS}(?: \d+)?)(?: ?(?=\()${ROLES})?(?= *[:=\t])`,
   String.raw`(?<name>${WORDS})(?: ?(?=\()${ROLES})?(?=,)`,
   String.raw`(?<name>\d+)(?= *:(?:\s|$))`,
-  String.raw`(?<name>\d[.)])(?=:| *$| +\()`,
+  String.raw`(?<name>\d[.)])(?=:|\s*$| +\()`,
   String.raw`(?<name>(?!t\d)[\p{L}#][^:\t,]*|\d+(?:\.\d+){3})(?=:)`,
   String.raw`(?<name>log\(\w+\)|#(?=[\s,]))`,
 ].map((source) => new RegExp(`^${source}`, 'iu'));
 const STARTS_WITH_COMMAND = /^(?:[xyz]=\w|\w+ *(?:←|<-))/;
+const EMPTY_LOG = /^(?:empty|none|空)[\s,]*$/i;
 const END_OF_LABEL = /^ *(?:[-=]>|→|:=?|=)? *[\t,]?/;
 const INDENT = /^[\s,{]*(?=[\p{L}(])/u;
 
@@ -72,7 +78,8 @@ export interface LabelledText {
 export function splitOffLabel(text: string): LabelledText {
   const start = text.replace(INDENT, '');
   const match = LABELS.map((form) => form.exec(start)).find((found) => found !== null);
-  if (!match || STARTS_WITH_COMMAND.test(start)) return { label: '', name: '', body: start };
+  if (!match || STARTS_WITH_COMMAND.test(start) || EMPTY_LOG.test(start))
+    return { label: '', name: '', body: start };
   const [label] = match;
   const body = start.slice(label.length).replace(END_OF_LABEL, '');
   return { label, name: match.groups?.['name'] ?? '', body };

@@ -38,8 +38,26 @@ const LINE_BREAK = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/;
 /** `---` and `|:-|:-|`, but not the empty logs `- | - | -` */
 const TABLE_RULE = /^(?=.*(?:---|==|:-|-:|--.*[|+])|\s*\|.*-.*\|\s*$)[\s|:+=-]*$/;
 
-export const linesOf = (whole: string): readonly Line[] =>
-  whole
-    .split(LINE_BREAK)
-    .map((text, i) => ({ text: withoutMarkup(text), line: i + 1 }))
-    .filter(({ text }) => !TABLE_RULE.test(text));
+const cellCountOf = ({ text }: Line): number => text.split('|').length;
+
+/** In a table without names, `| - |` is an empty log, except where Markdown has its rule. */
+function isEmptyLogInTable(row: Line, lines: readonly Line[]): boolean {
+  if (!/^\s*\| +- +\|(?: +(?:- +)?\|)*\s*$/.test(row.text)) return false;
+  const [first = row, ...others] = lines.filter(({ text }) => text.includes('|'));
+  const mayBeRule =
+    row === others[0] &&
+    cellCountOf(row) === cellCountOf(first) &&
+    row.text !== first.text &&
+    others.every((other) => cellCountOf(other) <= cellCountOf(row));
+  return !mayBeRule && !others.some(({ text }) => /\p{L}.*\| *\d/u.test(text));
+}
+
+export function linesOf(whole: string): readonly Line[] {
+  // In a numbered list, the dot of a lone `3.` is not a full stop.
+  const isNumbered = /^ *\d\. +[\d[-]/m.test(whole);
+  const lines = whole.split(LINE_BREAK).map((text, i) => ({
+    text: isNumbered && /^ *\d\. *$/.test(text) ? text : withoutMarkup(text),
+    line: i + 1,
+  }));
+  return lines.filter((line) => !TABLE_RULE.test(line.text) || isEmptyLogInTable(line, lines));
+}

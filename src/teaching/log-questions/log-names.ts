@@ -40,6 +40,37 @@ function rowsWithNumbers(rows: readonly Row[]): readonly Row[] {
   return areRowNumbers(numbersIn(unclear, /^(\d)/)) ? unclear : [];
 }
 
+/** Returns the row with `S 1` read as `S1`, or the same row if it starts otherwise. */
+function withNameJoined(row: Row): Row {
+  if (row.label.length !== 1 || !/^[|\s]*[a-z] +\d/i.test(row.text)) return row;
+  const text = row.text.replace(/(?<=[a-z]) +/i, '');
+  const joined = rowOf({ ...row, text }, row.label + row.body);
+  // The terms stay in their columns.
+  const indent = row.indent + row.text.length - text.length;
+  return /^[a-z]\d$/i.test(joined.name) ? { ...joined, indent } : row;
+}
+
+/** A PDF turns S₁ into `S 1`. The number belongs to the name if a colon follows, or if it tells the rows apart. */
+export function readSplitNames(written: readonly Row[]): Reading {
+  const names = written.map((row) => withNameJoined(row).name);
+  const notes: LogNote[] = [];
+  const rows = written.map((row) => {
+    const joined = withNameJoined(row);
+    if (joined === row || /^\d *(?:\(.*\) *)?[:=](?: +(?!\p{L})|$)/u.test(row.body)) return joined;
+    const alike = names.filter((name) => areAlike(name, joined.name));
+    const tellsApart = alike.length > 1 && new Set(alike).size === alike.length;
+    if (tellsApart && (!isRoleName(row.name) || row.body.includes(':'))) {
+      if (!/[:=]/.test(row.body)) notes.push({ kind: 'first-column-as-names' });
+      return joined;
+    }
+    if (!tellsApart && keyOf(row.name) !== 's') return row;
+    if (names.filter((name) => name !== '').length === 1) throw new UnreadableLogs('no-name', row);
+    notes.push({ kind: 'first-column-as-terms' });
+    return row;
+  });
+  return { rows, notes };
+}
+
 /** Finds the labels whose end shows only beside the other rows. */
 export function readLeadingNumbers(rows: readonly Row[]): Reading {
   const followers = followersWithoutNumbers(rows);
@@ -63,9 +94,11 @@ export function withLabelsJoined(rows: readonly Row[]): readonly Row[] {
     return above !== undefined && isLoneLabel(above) && row?.label === '' && above.line < row.line;
   };
   if (!rows.every((row, i) => isLoneLabel(row) || isBelowLabel(i))) return rows;
-  return rows.flatMap((row, i) =>
-    isBelowLabel(i) ? [] : { ...row, body: isBelowLabel(i + 1) ? (rows[i + 1]?.body ?? '') : '' },
-  );
+  return rows.flatMap((row, i) => {
+    const below = isBelowLabel(i + 1) ? rows[i + 1] : undefined;
+    const rolesAfter = [row.rolesAfter, below?.rolesAfter].join('');
+    return isBelowLabel(i) ? [] : { ...row, body: below?.body ?? '', rolesAfter };
+  });
 }
 
 /** `1.`, `(1)` and `s1` all mean S1. */

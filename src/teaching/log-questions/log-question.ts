@@ -172,6 +172,8 @@ export interface LogProblem {
     | 'not-a-log'
     | 'hole'
     | 'pairs'
+    | 'several-lists'
+    | 'after-terms'
     | 'other-columns'
     | 'no-name'
     | 'bad-name'

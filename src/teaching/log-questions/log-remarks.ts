@@ -5,6 +5,7 @@ import {
   CRASHED_WORD,
   hasWord,
   isServerName,
+  keyOf,
   LEADER_WORD,
   remarkIn,
   SERVER_WORD,
@@ -26,7 +27,7 @@ const FAILURE = String.raw`${CRASHED_WORD}|crashes|fail(?:s|ed)|dead|offline|par
 const NEGATION = 'old|former|previous|ex|deposed|stale|was|not|no|旧|前任';
 
 /** `Assume Node 2 is down` does, and `Can S1 become leader?` does not. */
-function statesFact({ text }: Row): boolean {
+export function statesFact({ text }: Row): boolean {
   const isQuestion = QUESTION.test(text);
   const role = isQuestion
     ? 'is (?:the )?leader|leader is'
@@ -55,6 +56,14 @@ export function isTitle(row: Row, logs: readonly Row[]): boolean {
   if (label === '' || hasWord(`(?:${TITLE_WORD})`, name)) return true;
   const isLikeLog = logs.some((other) => other !== row && areAlike(name, other.name));
   return name !== '' && !isServerName(name) && !isLikeLog;
+}
+
+/** A lone `(a)` names a part of a figure or an exercise, unless it may be one of the servers. */
+export function isCaption(row: Row, place: number, logs: readonly Row[]): boolean {
+  if (!/^(?:[([]?[a-z][)\].]:?|a)$/i.test(row.text.replaceAll(/[\s,;|]/g, ''))) return false;
+  const keys = logs.filter((other) => other !== row).map(({ name }) => keyOf(name));
+  if (keys.length < 2 || keys.some((key) => /^[a-z]$/.test(key))) return false;
+  return keys.includes('1') || (place === 0 && !keys.includes('2'));
 }
 
 /** `S1 (slow)` gets a note. `S1 (old leader)` and `S1 (offline)` are refused. */

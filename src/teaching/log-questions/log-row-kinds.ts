@@ -1,17 +1,27 @@
 /* Gives each row one kind, by the rules in docs/log-questions.md. */
+import { findCommandRows } from './log-command-rows.js';
 import { isBlank, termIn } from './log-entries.js';
 import {
   CRASHED_WORD,
   INDEX_WORD,
   isFollower,
+  isServerName,
   keyOf,
   isWord,
   LEADER_WORD,
+  ROLES_AFTER_ENTRIES,
   SERVER_WORD,
   TERM_WORD,
 } from './log-labels.js';
-import { isSentence, isTitle, OTHER_STATE, STARTS_WITH_WORD } from './log-remarks.js';
-import { hasNoEntries, isComment, UnreadableLogs, wordsOf, type Row } from './log-rows.js';
+import { isCaption, isSentence, isTitle, OTHER_STATE, STARTS_WITH_WORD } from './log-remarks.js';
+import {
+  countsUp,
+  hasNoEntries,
+  isComment,
+  UnreadableLogs,
+  wordsOf,
+  type Row,
+} from './log-rows.js';
 
 type RowKind = 'empty' | 'title' | 'setting' | 'heading' | 'log';
 export type RowsByKind = Readonly<Record<RowKind, readonly Row[]>>;
@@ -38,11 +48,34 @@ export function classifyRows(written: readonly Row[]): RowsByKind {
     heading: [],
     log: [],
   };
-  const possibleLogs = rows.filter(
-    (row) => !isHeading(row) && !isSetting(row, rows) && !isSentence(row, rows),
-  );
-  for (const row of rows) byKind[kindOf(row, rows, possibleLogs)].push(row);
-  return byKind;
+  const content = rows.filter((row) => !isHeading(row) && !isSetting(row, rows));
+  const possibleLogs = content.filter((row) => !isSentence(row, rows));
+  const commandRows = findCommandRows(content);
+  for (const row of rows)
+    byKind[commandRows.includes(row) ? 'title' : kindOf(row, rows, possibleLogs)].push(row);
+  const captions = byKind.log.filter(isCaption);
+  return {
+    ...byKind,
+    title: [...captions, ...byKind.title],
+    log: byKind.log.filter((row) => !captions.includes(row)).map(withRolesSplitOff),
+  };
+}
+
+function withRolesSplitOff(log: Row): Row {
+  const roles = ROLES_AFTER_ENTRIES.exec(log.body);
+  return roles ? { ...log, body: log.body.slice(0, roles.index), rolesAfter: roles[0] } : log;
+}
+
+function mayBeLog(row: Row): boolean {
+  const words = wordsOf(row);
+  const areIndexes = isHeading(row) || (words.length > 2 && countsUp(words));
+  return isServerName(row.name) || (termIn(words[0] ?? '') > 0 && !areIndexes);
+}
+
+/** Rows that start with `term` are logs if there are several, and nothing else may be a log. */
+function areTermRowsLogs(rows: readonly Row[]): boolean {
+  const termRows = rows.filter(({ label }) => /^(?:terms?|任期)$/i.test(label));
+  return termRows.length > 1 && rows.every((row) => termRows.includes(row) || !mayBeLog(row));
 }
 
 function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): RowKind {
@@ -58,7 +91,7 @@ function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): R
 /** `leader: S1` and `leader: 1` are settings. `leader: 1 1 2` is a log, and so is `leader: 1` beside `follower: 1`. */
 function isSetting(row: Row, rows: readonly Row[]): boolean {
   if (hasNoEntries(row)) return false;
-  if (isWord(TERM_WORD, row.label)) return true;
+  if (isWord(TERM_WORD, row.label)) return !areTermRowsLogs(rows);
   const isLeader = isWord(LEADER_WORD, row.label);
   if (!isLeader && !isWord(CRASHED_WORD, row.label)) return false;
   const words = wordsOf(row);

@@ -9,6 +9,8 @@ export interface Line {
 export interface Row extends Line, LabelledText {
   /** The number of spaces before `text`. */
   readonly indent: number;
+  /** The `(leader)` of `S1: 1 1 2 (leader)`, which is not part of `body`. */
+  readonly rolesAfter?: string;
 }
 
 /** Ends the reading. `parseLogs` catches it. */

@@ -25,7 +25,8 @@ export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
   };
 }
 
-const hasInLabel = (word: string, { label }: Row) => hasWord(word, label);
+const wholeLabelOf = ({ label, rolesAfter = '' }: Row): string => label + rolesAfter;
+const hasInLabel = (word: string, row: Row) => hasWord(word, wholeLabelOf(row));
 
 function serversWithRole(role: string, { logs, names, settings }: Table): readonly number[] {
   // In `old leader: 1 2`, the role is part of a name, and may or may not hold.
@@ -70,7 +71,7 @@ const TERM_IN_LABEL = new RegExp(String.raw`${TERM_WORD}\D*(\d+)`, 'i');
 
 /** No term, one for all servers, or one for each. A missing one is NaN, which the limits refuse. */
 function currentTermsOf({ logs, settings }: Table, leader = -1): readonly number[] {
-  const byServer = logs.map(({ label }) => Number(TERM_IN_LABEL.exec(label)?.[1]));
+  const byServer = logs.map((row) => Number(TERM_IN_LABEL.exec(wholeLabelOf(row))?.[1]));
   const [setting, second] = settings.filter((row) => hasInLabel(TERM_WORD, row));
   if (second) throw new UnreadableLogs('given-twice', second, second.label);
   if (setting) {

@@ -5,7 +5,7 @@ import { readMargin } from './log-gaps.js';
 import { splitOffHeading } from './log-heading.js';
 import { findLogProblem, withNewServer } from './log-limits.js';
 import { linesOf } from './log-lines.js';
-import { readLeadingNumbers, readNames } from './log-names.js';
+import { readLeadingNumbers, readNames, readSplitNames } from './log-names.js';
 import {
   LOG_QUESTION_LIMITS,
   type LogNote,
@@ -42,7 +42,8 @@ export function parseLogs(text: string): ParsedLogs {
 
 function readQuestion(text: string) {
   const split = splitIntoRows(linesOf(text));
-  const labelled = readLeadingNumbers(split.rows);
+  const joined = readSplitNames(split.rows);
+  const labelled = readLeadingNumbers(joined.rows);
   const rows = classifyRows(labelled.rows);
   const { heading, logs: logRows, notes: headingNotes } = splitOffHeading(rows);
   const { margin, notes: marginNotes } = readMargin(logRows, heading);
@@ -51,6 +52,7 @@ function readQuestion(text: string) {
   const table = { logs: logRows, names, settings: rows.setting };
   const notes: LogNote[] = [
     ...split.notes,
+    ...joined.notes,
     ...labelled.notes,
     ...rows.title.map((title) => ({ kind: 'line-skipped', text: title.text }) as const),
     ...logRows.flatMap(remarkNotes),

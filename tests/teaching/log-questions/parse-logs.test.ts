@@ -60,6 +60,9 @@ describe('parseLogs', () => {
     'S1: 1(add) 1(mov) 2(jmp)\nS2: 1(add) 1(mov)\nS3: 1(add) 3(ret)',
     'S1: (1, x=3) (1, y=1) (2, x=2)\nS2: (1, x=3) (1, y=1)\nS3: (1, x=3) (3, y=9)',
     'Server\tLog\nS1\t1 1 2\nS2\t1 1\nS3\t1 3',
+    'S 1 : 1 1 2\nS 2 : 1 1\nS 3 : 1 3',
+    'S 3: 1 3 | S 1: 1 1 2 | S2: 1 1',
+    '| 1 | 1 | 2 |\n| - | - | - |\n| 1 | 1 | |\n| 1 | 3 | |',
   ])('reads %j without a note', (text) => {
     expect(read(text)).toEqual(['1 1 2 | 1 1 | 1 3']);
   });
@@ -103,8 +106,41 @@ describe('parseLogs', () => {
     ['第3题\n1 1 2\n1 1\n1 3', 'line-skipped'],
     ['Logs:\n1 1 2\n1 1\n1 3', 'line-skipped'],
     ['1,1,2\n,,\n1,1,\n1,3,', 'empty-row-skipped'],
+    ['S 1 1 1 2\nS 2 1 1\nS 3 1 3', 'first-column-as-names'],
+    ['S 1 1 1 2\nS2 1 1\nS3 1 3', 'first-column-as-names'],
+    ['(a)\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'line-skipped'],
+    ['S1: 1 1 2\nS2: 1 1\nS3: 1 3\n(d)', 'line-skipped'],
+    ['S1 term: 1 1 2\nS1 cmd: a b c\nS2: 1 1\nS3: 1 3', 'line-skipped'],
+    ['a)\n1 1 2\n1 1\n1 3', 'line-skipped'],
+    ['1 2 3\n[[1,1,2],[1,1],[1,3]]', 'header-skipped'],
+    ['Logs:\n[\n[\n1,\n1,\n2\n],\n[1,1],\n[1,3]\n]', 'line-skipped'],
+    ['terms: 1 1 2\nterms: 1 1\nterms: 1 3', 'named-by-order'],
   ])('reads %j with the note %s', (text, note) => {
     expect(read(text)).toEqual(['1 1 2 | 1 1 | 1 3', note]);
+  });
+
+  it.each([
+    'S1\t1\t2\n\tadd\tmov\nS2\t1\n\tadd\nS3\t-',
+    'S1: 1 2\nx←3 y←1\nS2: 1\nx←3\nS3: -',
+    'S1: 1 2\ncmd: x=3 y=1\nS2: 1\ncmd: x=3\nS3:',
+    'S1: 1 2\ncmd: set x 1, set y 2\nS2: 1\ncmd: set x 1\nS3:',
+    'S1: 1 2\nSET x=1 SET y=2\nS2: 1\nSET x=1\nS3:',
+    '1,2\nadd,mov\n1,\nadd,\n-',
+  ])('skips the commands under each row of terms in %j', (text) => {
+    expect(read(text)).toEqual(['1 2 | 1 | -', 'line-skipped', 'line-skipped']);
+  });
+
+  it.each([
+    '1(t1) 2(t1) 3(t2)',
+    '1 (T1)',
+    '1[1] 2[1]',
+    '1 [1] 2 [1]',
+    't1(1) t1(2)',
+    '1 t1, 2 t1',
+    '1:t1 2:t1',
+    '1 (term 1) 2 (term 1)',
+  ])('refuses the indexes and terms %s as pairs', (log) => {
+    expect(read(`S1: ${log}`)).toMatchObject({ kind: 'pairs' });
   });
 
   it('lists the servers that it read when any word could be a name', () => {
@@ -140,10 +176,14 @@ describe('parseLogs', () => {
       'first-column-as-terms',
     ],
     ['Nœud,1,2\nS1,1,2\nS2,1\nS3,1', '1 2 | 1 | 1', 'header-skipped'],
+    ['Ann,1\nBob,\nCy,', '1 | - | -', 'read-as-servers'],
     ['Ann: 1\nBob: 1\nCy:', '1 | 1 | -', 'read-as-servers'],
     ['10 11 | 10 | -', '10 11 | 10, | -', 'read-as-one-term'],
     ['11 12 | 11 | -', '11 12 | 11, | -', 'read-as-one-term'],
     ['1 1 2', '1 1 2 | - | -', 'completed'],
+    ['S1: 1\nBob=2', '1 | 2 | -', 'read-as-servers', 'completed'],
+    ['1 2\n[1][1][2]', '1 2 | 1 1 2 | -', 'completed'],
+    ['1 2\n[\n[\n2\n],\n[],\n[]\n]', '2 | - | -', 'header-skipped'],
     ['    10 11 12 13\nS1:  3\nS2:  3  3  4\nS3:  3  3  5', '3 | 3 3 4 | 3 3 5', 'indexes-shifted'],
   ])('reads %j as %s, and says so', (text, ...expected) => {
     expect(read(text)).toEqual(expected);
@@ -158,6 +198,11 @@ describe('parseLogs', () => {
     '1\nempty\n2',
     '1\n-\n2',
     'S1,1\nS2,\nS3,2',
+    '(a) 1\n(b)\n(c) 2',
+    '| 1 |\n| empty |\n| 2 |',
+    '| 1. | 1 |\n| 2. | |\n| 3. | 2 |',
+    '1. 1\n2. \n3. 2',
+    '| 1 | |\n|---|---|\n| - | |\n| 2 | |',
   ])('finds the empty log in %j', (text) => {
     expect(read(text)).toEqual(['1 | - | 2']);
   });
@@ -173,6 +218,9 @@ describe('parseLogs', () => {
     '[[1,2],[1],[1]] | term: 4 | leader: S1 | crashed: S2',
     'Leader (S1): 1 2\ncrashed S2: 1\nS3 follower 1\nterm 4',
     'term 4 | 1 2 | 1 | 1 | leader S1 | down S2',
+    'S1: 1 2 (leader)\nS2: 1 (crashed)\nS3: 1 (follower)\nterm 4',
+    '1 2 (leader, term 4) | 1 (down) | 1',
+    'S1:\n1 2（领导者，任期 4）\nS2:\n1（宕机）\nS3:\n1',
   ])('finds the term, the leader and the crashed server in %j', (text) => {
     expect(read(text)).toEqual(['1 2 | 1 | 1 | currentTerm: 4 | leader: S1 | crashed: S2']);
   });
@@ -235,7 +283,7 @@ describe('parseLogs', () => {
     ['S1 (old leader): 1 1\nS2: 1\nS3: 1', 'not-a-log', 1],
     ['Leader 1 1 2\nFollower 1 1 1\nFollower 2 1 1', 'not-a-log', 2],
     ['Old leader: 1 1\nAnn: 1\nBob: 1', 'not-a-log', 1],
-    ['logs = [[1, 1, 2], [1, 1], [1, 3]]', 'pairs', 1],
+    ['logs = [[1, 1, 2], [1, 1], [1, 3]]', 'several-lists', 1],
     ['| 1 | 1 | 2 |', 'unclear-empty-log', 1],
     ['S1: 1 x=1, 1\nS2: 1 x=1', 'unclear-commands', 1],
     ['S1: 1 x=1, 2 y=1\nS2: 1 x=1, 2 y=2', 'different-commands', 2],
@@ -248,7 +296,11 @@ describe('parseLogs', () => {
     ['1 2 3 4 log index\n1   2\n1', 'hole', 2],
     ['index: 1 2 3 4\nS1:        2 3\nS2:        2', 'hole', 2],
     ['S1: [(1,2)]\nS2: []', 'pairs', 1],
-    ['1.\n2. 1\n3. 1', 'no-name', 1],
+    ['1\n2. 1\n3. 1', 'no-name', 1],
+    ['1 1 2\nAssume S2 fails', 'not-a-log', 2],
+    ['S 1 1 1 2', 'no-name', 1],
+    ['S1: 1 (leader)\nS2: 1 (leader)', 'two-leaders', 2],
+    ['S1: 1 2\nx←1 y←1\nS2: 1 2\nx←1 y←2', 'different-commands', 4],
     ['Host: 1 2 3\n1 1\n1', 'no-name', 2],
     ['[(1,2)]', 'pairs', 1],
     ['[[1,1],[2,1],[3,2]]', 'pairs', 1],
@@ -261,7 +313,7 @@ describe('parseLogs', () => {
     ['S1: 1\nS2: 1\nS2: 1', 'given-twice', 3],
     ['S0: 1\nS1: 1\nS2: 1\nleader: S3', 'unknown-server', 4],
     ['1 1 2 | 4\n1 1 | 4', 'other-columns', 1],
-    ['1 2 3 <- leader\n1 2', 'not-a-term', 1],
+    ['1 2 3 <- leader\n1 2', 'after-terms', 1],
   ])('refuses bad text number %#', (text, kind, line) => {
     expect(read(text)).toMatchObject({ kind, ...(line && { line }) });
   });

@@ -1,0 +1,66 @@
+/* A slide may have a row of commands under each row of terms. */
+import { ASSIGNMENT, checkSameCommands, isBlank, RAFT_WORD, termIn } from './log-entries.js';
+import { hasWord, isFreeName, isServerName } from './log-labels.js';
+import { statesFact } from './log-remarks.js';
+import { countsUp, wordsOf, type Row } from './log-rows.js';
+
+const COMMAND_LABEL =
+  /^[\s,;|]*(?:[a-z]\d )?(?:(?:command|cmd|op|operation|value)s?\b|命令) *[:=]?/i;
+const EMPTY_FIRST_CELL = /^(?:[,;]|\| *\|)/;
+const VERB = '(?:set|put|write) ';
+const STARTS_WITH_VERB = new RegExp(String.raw`^\W*${VERB}`, 'i');
+const ONE_COMMAND = new RegExp(String.raw`(?:${VERB})?${ASSIGNMENT}|\S+`, 'giu');
+
+function termsIn(row: Row): readonly number[] {
+  const numbers = wordsOf(row)
+    .filter((word) => !isBlank(word))
+    .map(termIn);
+  return Number.isNaN(numbers[0]) ? [] : numbers.filter((term) => term > 0);
+}
+
+const isCommand = (cell: string): boolean =>
+  /^\p{L}[^:]*$/u.test(cell.replace(':=', '=')) &&
+  !isBlank(cell) &&
+  Number.isNaN(termIn(cell)) &&
+  !hasWord(RAFT_WORD, cell);
+
+/** Under `Ann,1`, the row `Bob,` is an empty log. Under `S1,1`, the row `add,` is not. */
+function mayBeNextLog(log: Row, row: Row): boolean {
+  const { text, name, indent } = row;
+  if (name === '') return false;
+  if (isServerName(name) || (wordsOf(row).length === 1 && termsIn(row).length === 1)) return true;
+  if (indent > log.indent || EMPTY_FIRST_CELL.test(text)) return false;
+  return !isFreeName(name) || (log.label !== '' && !isServerName(log.name));
+}
+
+/** Returns a command for each term of `log`, or null if `row` may be something else. */
+function commandsUnder(log: Row, row: Row): readonly string[] | null {
+  const count = termsIn(log).length;
+  const isMarked = COMMAND_LABEL.test(row.text) || STARTS_WITH_VERB.test(row.text);
+  if (count === 0 || statesFact(row) || (!isMarked && mayBeNextLog(log, row))) return null;
+  const cells = row.text
+    .replace(COMMAND_LABEL, '')
+    .split(/[\t,;|[\]]/)
+    .flatMap((cell) => cell.trim() || []);
+  const hasOneInEachCell = cells.length > 1 || (count === 1 && isMarked);
+  const commands = hasOneInEachCell ? cells : (cells[0]?.match(ONE_COMMAND) ?? []);
+  return commands.length === count && commands.every(isCommand) ? commands : null;
+}
+
+/** Returns the rows of commands. They need a label, unless every log with entries has such a row. */
+export function findCommandRows(rows: readonly Row[]): readonly Row[] {
+  const found = rows.flatMap((log, i) => {
+    const row = rows[i + 1];
+    const commands = row?.line === log.line + 1 ? commandsUnder(log, row) : null;
+    return row && commands ? { log, row, commands, terms: termsIn(log) } : [];
+  });
+  const lacksCommands = (row: Row, i: number): boolean =>
+    !found.some((pair) => pair.log === row || pair.row === row) &&
+    !(i === 0 && countsUp(wordsOf(row)));
+  const withTerms = rows.filter((row) => termsIn(row).length > 0);
+  const certain = withTerms.some(lacksCommands)
+    ? found.filter(({ row }) => COMMAND_LABEL.test(row.text))
+    : found;
+  checkSameCommands(certain);
+  return certain.map(({ row }) => row);
+}
