@@ -3,15 +3,19 @@ import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
-test('A saved picture crosses out a duplicate entry without covering it', async ({ app, page }) => {
+test('A saved picture shows a duplicate entry, and does not cross it out', async ({
+  app,
+  page,
+}) => {
   await app.open('/scenario/with-sessions/?play=no');
   await app.advance(2000);
   const duplicates = page.locator('.cell.skipped');
   await expect(duplicates.first()).toBeVisible();
   await app.openShare('picture');
   const svg = (await downloadWith(page, words.export.svg)).toString();
-  // Each line is an outline with four corners.
-  expect(svg.match(/d="M([\d.]+,){7}[\d.]+Z"/g)).toHaveLength(await duplicates.count());
+  // A line across a cell would be an outline with four corners.
+  expect(svg.match(/d="M([\d.]+,){7}[\d.]+Z"/g)).toBeNull();
+  expect(svg).toContain(await duplicates.first().locator('code').innerText());
 });
 
 test('A saved picture has the stripes that tell terms 1, 7 and 13 apart', async ({ app, page }) => {

@@ -7,7 +7,12 @@ import { setActiveTool } from './active-tool.js';
 import { lessonToolOf, type ClientRequestStatus, type Tool } from './app-state.js';
 import type { UndoRecorder } from './undo-recorder.js';
 import { EMPTY_UNDO_HISTORY } from './undo-history.js';
-import { scheduleAttempt, unfinishedAttempt, withdrawAttempt } from './leader-attempt.js';
+import {
+  scheduleAttempt,
+  skipToResult,
+  unfinishedAttempt,
+  withdrawAttempt,
+} from './leader-attempt.js';
 import {
   commandToCampaign,
   resumeLeaderPlan,
@@ -119,6 +124,8 @@ export function createCommandActions(
           controller.pause();
         startAttempt(node);
       });
+      // Playing would leave the mode in which the user chooses each event.
+      if (get().tool?.name === 'by-hand') return skipToResult(controller);
       const playsToResult = !get().playing && unfinishedAttempt(controller) !== null;
       if (playsToResult) play();
       stopPolicy.pausesAtElectionResult = playsToResult;

@@ -48,3 +48,15 @@ export function withdrawAttempt(controller: PlayheadController): LeaderAttempt |
   store.setState({ leaderAttempt: null });
   return attempt;
 }
+
+/** Moves the playhead to the result of the unfinished attempt, or to a violation before it. */
+export function skipToResult(controller: PlayheadController): void {
+  const { resultEvent = 0 } = unfinishedAttempt(controller) ?? {};
+  while (controller.playhead.moment.world.events < resultEvent) {
+    const { moment: before, time } = controller.playhead;
+    const moment = controller.moments.next(before);
+    controller.playhead = { moment, time: Math.max(time, moment.world.time) };
+    if (moment === before || !controller.recordMoment(moment, before)) break;
+  }
+  controller.pause();
+}

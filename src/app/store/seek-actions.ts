@@ -51,6 +51,10 @@ export function createSeekActions(
     const origin = controller.playhead;
     let eventCount = peekNextStep().world.events - origin.moment.world.events;
     if (eventCount === 0) return;
+    // Inspect would show a finished exchange above changes that it did not cause.
+    const { selection, tab } = get();
+    if (selection?.kind === 'message' && selection.hasEnded && tab === 'inspect')
+      set({ selection: null, baseTab: tab });
     while (advanceOneEvent() && eventCount > 1) eventCount--;
     controller.pause();
     stepOrigins.set(controller.playhead, origin);

@@ -9,8 +9,6 @@ export const enVotesAndLogMarks = {
   joint: 'old+new',
   sets: { old: 'old', new: 'new' },
   parts: { learner: 'learner', outsider: 'outside' },
-  conflict: (term: number) => `all from term ${term}`,
-  skips: (count: number) => `back ${count} in one step`,
   votes: {
     title: 'Votes by term',
     outcome: 'Outcome',

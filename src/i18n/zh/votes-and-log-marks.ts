@@ -8,8 +8,6 @@ export const zhVotesAndLogMarks: VotesAndLogMarksWords = {
   joint: '旧+新',
   sets: { old: '旧', new: '新' },
   parts: { learner: '学习者', outsider: '非成员' },
-  conflict: (term) => `都属于任期 ${term}`,
-  skips: (count) => `一次回退 ${count} 个条目`,
   votes: {
     title: '各任期投票',
     outcome: '结果',

@@ -1,7 +1,6 @@
-import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { World } from '../../../core/simulation/world.js';
-import { useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
@@ -101,15 +100,8 @@ export function MatchAndNextKey() {
 
 /** A bracket around the entries that one rejection covers, while it is in flight and when the leader reads it. */
 export function ConflictRangeBracket({ follower, columns }: FollowerProps) {
-  const words = useCatalogWords(votesAndLogMarksWords);
   const conflict = useDeepEqualSlice(({ moment }) => findConflictRange(moment.world, follower));
-  if (conflict === null) return null;
-  const { from, to, term } = conflict;
-  return (
-    <div className="skipped-term" style={indexRangeBounds(columns, conflict)}>
-      <b>{term === null ? words.skips(to - from + 1) : words.conflict(term)}</b>
-    </div>
-  );
+  return conflict && <div className="skipped-term" style={indexRangeBounds(columns, conflict)} />;
 }
 
 function findConflictRange({ event, exchanges }: World, id: string) {
@@ -119,7 +111,7 @@ function findConflictRange({ event, exchanges }: World, id: string) {
       fact.follower === id &&
       fact.before > fact.nextIndex + 1
     ) {
-      return { from: fact.nextIndex, to: fact.before - 1, term: null };
+      return { from: fact.nextIndex, to: fact.before - 1 };
     }
   }
   for (const exchange of exchanges) {
@@ -128,7 +120,7 @@ function findConflictRange({ event, exchanges }: World, id: string) {
     const { conflictIndex, conflictTerm } = exchange.reply?.body ?? {};
     const to = exchange.request.prevLogIndex;
     if (conflictIndex !== undefined && conflictTerm !== undefined && conflictIndex < to) {
-      return { from: conflictIndex, to, term: conflictTerm };
+      return { from: conflictIndex, to };
     }
   }
   return null;

@@ -27,7 +27,7 @@ export function MessageInspector({
     <>
       <header className="spread">
         <h2 translate="no">
-          {isReplyFirst ? `${to} → ${from}` : `${from} → ${to}`} <code>{path}</code>
+          {isReplyFirst ? `${words.reply} ${to} → ${from}` : `${from} → ${to}`} <code>{path}</code>
         </h2>
         <DetailsToggle />
       </header>
