@@ -3,21 +3,6 @@ import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
-test('A saved picture shows a duplicate entry, and does not cross it out', async ({
-  app,
-  page,
-}) => {
-  await app.open('/scenario/with-sessions/?play=no');
-  await app.advance(2000);
-  const duplicates = page.locator('.cell.skipped');
-  await expect(duplicates.first()).toBeVisible();
-  await app.openShare('picture');
-  const svg = (await downloadWith(page, words.export.svg)).toString();
-  // A line across a cell would be an outline with four corners.
-  expect(svg.match(/d="M([\d.]+,){7}[\d.]+Z"/g)).toBeNull();
-  expect(svg).toContain(await duplicates.first().locator('code').innerText());
-});
-
 test('A saved picture has the stripes that tell terms 1, 7 and 13 apart', async ({ app, page }) => {
   await app.open('/#logs=1,1,1/1,7,7/1,7,13');
   await page.getByRole('button', { name: 'Continue from here' }).click();

@@ -116,29 +116,6 @@ export function capturePseudoElements(
     ) as [number, number, number, number];
     const x = box.left + Number.parseFloat(elementStyle.borderLeftWidth) + left;
     const y = box.top + Number.parseFloat(elementStyle.borderTopWidth) + top;
-    const rect = new DOMRect(x, y, width, height);
-    const path = polygonPath(style.clipPath, rect);
-    return captureCssBox(style, rect, context).map((drawable) =>
-      path === null ? drawable : { ...drawable, matrix: DEFAULT_PATH_STYLE.matrix, path },
-    );
+    return captureCssBox(style, new DOMRect(x, y, width, height), context);
   });
-}
-
-/** The path of a CSS `polygon()` in a box; null for any other value. */
-function polygonPath(value: string, { x, y, width, height }: DOMRect): string | null {
-  if (!value.startsWith('polygon(')) return null;
-  const lengths = value.match(/calc\(.*?\)|-?[\d.]+(px|%)/g) ?? [];
-  const coordinates = lengths.map((length, i) =>
-    i % 2 === 0 ? x + resolveLength(length, width) : y + resolveLength(length, height),
-  );
-  return `M${coordinates.join()}Z`;
-}
-
-/** A computed length such as `calc(100% - 2px)`. */
-function resolveLength(length: string, percentBase: number): number {
-  const terms = length.replaceAll(' ', '').match(/-?[\d.]+%?/g) ?? [];
-  return terms.reduce(
-    (sum, term) => sum + Number.parseFloat(term) * (term.endsWith('%') ? percentBase / 100 : 1),
-    0,
-  );
 }
