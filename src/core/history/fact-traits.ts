@@ -64,6 +64,8 @@ export type FactPurpose =
   | 'decides'
   /** Shows the reaction to a reply, or its consequences. */
   | 'reacts'
+  /** Acts on the yes or no of a reply. */
+  | 'uses reply'
   /** Leads to the reply to a client's request that another node forwarded. */
   | 'answers'
   /** Causes requests. */
@@ -157,7 +159,7 @@ const TRAITS = {
     story: null,
     episode: null,
     priority: voteCountPriority,
-    does: ['reacts', 'sets granted'],
+    does: ['reacts', 'uses reply', 'sets granted'],
   },
   'became-leader': {
     ...election,
@@ -221,7 +223,7 @@ const TRAITS = {
     story: null,
     episode: null,
     priority: voteCountPriority,
-    does: ['reacts', 'sets granted'],
+    does: ['reacts', 'uses reply', 'sets granted'],
   },
   'stepped-down': {
     ...election,
@@ -305,14 +307,14 @@ const TRAITS = {
     priority: null,
     entries: ({ follower, before, matchIndex }) =>
       matchIndex === before ? null : { node: follower, from: before + 1, to: matchIndex },
-    does: ['reacts', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex'],
+    does: ['reacts', 'uses reply', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex'],
   },
   'next-index-lowered': {
     ...log,
     story: null,
     episode: null,
     priority: 4,
-    does: ['reacts', 'sends /append_entries', 'sets nextIndex', 'recurs'],
+    does: ['reacts', 'uses reply', 'sends /append_entries', 'sets nextIndex', 'recurs'],
   },
   committed: {
     ...log,

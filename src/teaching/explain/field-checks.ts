@@ -1,3 +1,4 @@
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { RequestVote } from '../../core/raft/messages.js';
 import { lastLogTerm, type Log } from '../../core/raft/node.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
@@ -69,21 +70,13 @@ function preVoteChecks(request: RequestVote, facts: readonly Fact[], log: Log): 
   return { term: true, ...upToDateChecks(lead >= 0, request.lastLogTerm, log) };
 }
 
-/** The facts which show that a server acted on the yes or no of a reply. */
-const ANSWER_FACTS: ReadonlySet<Fact['kind']> = new Set([
-  'vote-counted',
-  'pre-vote-counted',
-  'append-acknowledged',
-  'next-index-lowered',
-]);
-
 /** A reply's term passes if it is the receiver's own. That of a pre-vote can also be earlier. */
 function replyChecks(exchange: Exchange, facts: readonly Fact[], before: World): FieldChecks {
   if (exchange.path === '/request' || exchange.reply?.body == null) return {};
   const { body } = exchange.reply;
   const ownTerm = findServer(before, exchange.from)?.node.currentTerm ?? 0;
   const term = exchange.path === '/pre_vote' ? body.term <= ownTerm : body.term === ownTerm;
-  if (!facts.some(({ kind }) => ANSWER_FACTS.has(kind)))
+  if (!facts.some((fact) => hasFactPurpose(fact, 'uses reply')))
     return facts.some(({ kind }) => kind === 'term-adopted' || kind === 'reply-ignored')
       ? { term }
       : {};
