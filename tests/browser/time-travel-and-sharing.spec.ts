@@ -331,8 +331,8 @@ test('Ctrl+Z straight after Send undoes the request, and Undo then looks disable
   app,
   page,
 }) => {
-  await app.openEmptyRun();
-  await app.stepUntilLeader();
+  await app.openPaused();
+  await app.advance(1000);
   const undo = page.getByRole('button', { name: words.page.playback.undo, exact: true });
   const colorOfUndo = () => undo.evaluate((button) => getComputedStyle(button).color);
   await app.commandField.fill('SET x = 9');
