@@ -35,7 +35,7 @@ function openOwnRunOf({ run, detour, ownRuns }: SavedBrowserTab): ScenarioDocume
 }
 
 /**
- * Restores the user's own run with those that Undo, Redo and Setup lead to, whatever the page opens next. Returns whether
+ * Restores the user's own run with those that Undo, Redo and Setup lead to, before the page opens any other. Returns whether
  * there was an own run.
  */
 export async function restoreOwnRuns(raftarium: Raftarium, tab: SavedBrowserTab): Promise<boolean> {

@@ -58,12 +58,12 @@ export function readSplitNames(written: readonly Row[]): Reading {
     const joined = withNameJoined(row);
     if (joined === row || /^\d *(?:\(.*\) *)?[:=](?: +(?!\p{L})|$)/u.test(row.body)) return joined;
     const alike = names.filter((name) => areAlike(name, joined.name));
-    const tellsApart = alike.length > 1 && new Set(alike).size === alike.length;
-    if (tellsApart && (!isRoleName(row.name) || row.body.includes(':'))) {
+    const areDistinct = alike.length > 1 && new Set(alike).size === alike.length;
+    if (areDistinct && (!isRoleName(row.name) || row.body.includes(':'))) {
       if (!/[:=]/.test(row.body)) notes.push({ kind: 'first-column-as-names' });
       return joined;
     }
-    if (!tellsApart && keyOf(row.name) !== 's') return row;
+    if (!areDistinct && keyOf(row.name) !== 's') return row;
     if (names.filter((name) => name !== '').length === 1) throw new UnreadableLogs('no-name', row);
     notes.push({ kind: 'first-column-as-terms' });
     return row;

@@ -129,7 +129,7 @@ const SLIPS: readonly ((page: Raftarium) => Raftarium | void)[] = [
   (page) => (subjectOf(page) === null ? undefined : tryLesson(page, subjectOf(page))),
 ];
 
-it('The editor reopens with the last edit, whatever happens in between', async () => {
+it('The editor reopens with the last edit after any sequence of actions', async () => {
   const round = fc.tuple(
     fc.constantFrom(...EDITS),
     fc.array(fc.constantFrom(...SLIPS), { maxLength: 4 }),
