@@ -7,6 +7,7 @@ import { memberSelectionOf } from '../../../src/app/features/members/member-sele
 import { lessonProgressOf, type CoveredRun } from '../../../src/app/store/app-state.js';
 import { ownRunOf } from '../../../src/app/store/covered-run.js';
 import { isOnDetour } from '../../../src/app/store/detour.js';
+import { isFreePlay } from '../../../src/app/store/mode-stack.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { toRunFileJson } from '../../../src/core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
@@ -30,7 +31,7 @@ interface TabModel {
   /** The same map in both tabs. */
   readonly progress: Map<string, SavedInput>;
   /** What the user saw at each point to which Undo or Redo leads. */
-  readonly seenAt: Map<CoveredRun, unknown>;
+  readonly seenAt: Map<CoveredRun, object>;
 }
 
 type Step = (model: TabModel, tab: BrowserTab, choice: number) => void | Promise<void>;
@@ -44,7 +45,7 @@ function workIn(run: Run): unknown {
 
 const ownRun = (page: Raftarium): Run => ownRunOf(page.runToCover()).position.run;
 
-function seen(page: Raftarium): unknown {
+function seen(page: Raftarium): object {
   const state = page.store.getState();
   return {
     run: page.run().toData(),
@@ -58,12 +59,18 @@ function seen(page: Raftarium): unknown {
   };
 }
 
+/** Undo does not return into a mode that the user has left: after leaving their lesson, an author has no detours. */
+function expectedAt(model: TabModel, page: Raftarium, point: CoveredRun): object | undefined {
+  const then = model.seenAt.get(point);
+  return then && isFreePlay(page.store.getState()) ? { ...then, isOnDetour: false } : then;
+}
+
 function undo(model: TabModel, { page }: BrowserTab): void {
   const point = page.store.getState().undoHistory.done.at(-1)?.before;
   const before = seen(page);
   page.undo();
   // A point from before a reload is unknown to the model.
-  const expected = point === undefined ? before : model.seenAt.get(point);
+  const expected = point === undefined ? before : expectedAt(model, page, point);
   if (expected !== undefined) assert.deepEqual(seen(page), expected);
   if (point === undefined) return;
   model.seenAt.set(page.store.getState().undoHistory.undone.at(-1)!.after, before);
@@ -72,7 +79,7 @@ function undo(model: TabModel, { page }: BrowserTab): void {
 
 function redo(model: TabModel, { page }: BrowserTab): void {
   const point = page.store.getState().undoHistory.undone.at(-1)?.after;
-  const expected = point === undefined ? seen(page) : model.seenAt.get(point);
+  const expected = point === undefined ? seen(page) : expectedAt(model, page, point);
   page.redo();
   if (expected !== undefined) expect(seen(page)).toEqual(expected);
   model.ownWork = workIn(ownRun(page));
