@@ -163,6 +163,8 @@ function hasCaughtUp(moment: Moment, { fact, event, at }: TimedFact, { log }: Ra
   const leader = findLeader(moment.world)?.node;
   if (!storesEntries(fact) || leader === undefined || moment.world.stream !== null) return false;
   if (!hasWholeLog(log, leader) || moment.safety.violations.length > 0) return false;
+  // In a membership change, the leader appends the next entry before this could be read.
+  if (leader.log.last()?.configuration !== undefined) return false;
   // An entry can wait for the reply to the previous one, and still be on time.
   const onTimeFrom = at - 3 * moment.world.settings.latency[1];
   for (const { fact: other, ...when } of recentFacts(moment)) {
