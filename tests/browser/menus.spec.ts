@@ -53,7 +53,10 @@ test('A click where a vote just was selects it, although it has arrived', async 
   await page.clock.resume();
   await expect(vote).toHaveClass(/selected/);
   await expect(
-    app.panel.getByRole('heading', { name: `${first} → S3 /request_vote`, exact: true }),
+    app.panel.getByRole('heading', {
+      name: `${words.messageDetails.reply} ${first} → S3 /request_vote`,
+      exact: true,
+    }),
   ).toBeVisible();
   expect(await countVotes()).toBe(2);
   await app.selectionAction('drop').click();

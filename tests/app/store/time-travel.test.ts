@@ -44,7 +44,13 @@ describe('Going back and forward', () => {
     raftarium.seekBy(600);
     const { feed } = state(raftarium).moment;
     const minor = ['message-lost', 'call-refused', 'reply-ignored'];
-    const stops = feed.slice(1).filter(({ fact }) => !minor.includes(fact.kind));
+    // A late vote is a step, although it is ignored.
+    const stops = feed
+      .slice(1)
+      .filter(
+        ({ fact }) =>
+          !minor.includes(fact.kind) || ('reason' in fact && fact.reason === 'election-over'),
+      );
     const expected = [...new Set(stops.map(({ event }) => event))];
     const end = state(raftarium).moment.world.events;
     expect(expected.length).toBeLessThan(end / 3);
