@@ -1,5 +1,4 @@
-import { useRef } from 'react';
-import { mainEventsOf, NO_MAIN_EVENTS } from '../../teaching/story/main-events.js';
+import { mainEventsOf, type MainEvents } from '../../teaching/story/main-events.js';
 import {
   stopsFromMarks,
   type StoryEvent,
@@ -9,19 +8,23 @@ import {
 import type { AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import { activeStops, storyTime } from '../store/scenario-stops.js';
-import { useAppState } from './app-context.js';
+import { useApp, useAppState } from './app-context.js';
 
 /** Predict and lessons must not reveal what comes next. */
 export const hidesFutureStoryItems = ({ tool, subject }: AppState): boolean =>
   tool?.name === 'predict' || subject?.lesson !== undefined;
 
+/** A cache for all panels of a page, so that opening one does not read the whole run again. */
+const lastMainEvents = new WeakMap<Raftarium, MainEvents>();
+
 /** The main events of the branch, oldest first, including those after the playhead. */
 export function useMainEvents(): readonly StoryEvent[] {
-  const known = useRef(NO_MAIN_EVENTS);
+  const { raftarium } = useApp();
   return useAppState((state) => {
     const { feed } = hidesFutureStoryItems(state) ? state.moment : state.branch.tip;
-    known.current = mainEventsOf(feed, known.current);
-    return known.current.items;
+    const events = mainEventsOf(feed, lastMainEvents.get(raftarium));
+    lastMainEvents.set(raftarium, events);
+    return events.items;
   });
 }
 

@@ -12,30 +12,64 @@ type Feed = PersistentList<TimedFact>;
 export interface MainEvents {
   readonly feed: Feed;
   readonly items: readonly StoryEvent[];
+  readonly checkpoint: Checkpoint;
 }
 
-export const NO_MAIN_EVENTS: MainEvents = { feed: PersistentList.empty, items: [] };
+/** The main events of a shorter feed. Those before its last run never change, so they are not repeated here. */
+interface Checkpoint {
+  readonly feed: Feed;
+  readonly runStart: number;
+  readonly run: readonly StoryEvent[];
+  readonly previous: Checkpoint | null;
+}
+
+export const NO_MAIN_EVENTS: MainEvents = {
+  feed: PersistentList.empty,
+  items: [],
+  checkpoint: { feed: PersistentList.empty, runStart: 0, run: [], previous: null },
+};
+
+const FACTS_PER_CHECKPOINT = 128;
 
 /** A search in the feed goes back this many facts. */
 const MAX_FACTS_SEARCHED = 200;
 
 /**
- * If the feed continues the one of `earlier`, only its new facts are read, and `items` keeps its identity unless one
- * of them changes a main event.
+ * The main events of a feed. What it shares with the feed of `earlier` is not read again. If it continues that feed,
+ * `items` keeps its identity unless a main event changes.
  */
 export function mainEventsOf(feed: Feed, earlier: MainEvents = NO_MAIN_EVENTS): MainEvents {
   if (feed === earlier.feed) return earlier;
-  const known = feed.extends(earlier.feed) ? earlier : NO_MAIN_EVENTS;
+  const known = feed.extends(earlier.feed) ? earlier : atSharedCheckpoint(earlier, feed);
+  let { checkpoint } = known;
   let items: StoryEvent[] | null = null;
   for (let position = known.feed.length + 1; position <= feed.length; position++) {
-    const { fact } = feed.at(position);
+    const { fact, event } = feed.at(position);
+    const isDue = position > checkpoint.feed.length + FACTS_PER_CHECKPOINT;
+    // Only between events, because an item can depend on the later facts of its event.
+    if (isDue && feed.at(position - 1).event < event)
+      checkpoint = checkpointOf(feed.truncate(position - 1), items ?? known.items, checkpoint);
     const isAppended = fact.kind === 'entry-stored' && fact.rule === 'leaders-2';
     if (!isAppended && factTrait(fact, 'story') === null) continue;
     items ??= [...known.items];
     if (isAppended) noteAppendedRequest(items, fact);
     else addStoryEvent(items, eventAt(feed, position, items));
   }
-  return { feed, items: items ?? known.items };
+  return { feed, items: items ?? known.items, checkpoint };
+}
+
+function checkpointOf(feed: Feed, items: readonly StoryEvent[], previous: Checkpoint): Checkpoint {
+  const runStart = runStartOf(items);
+  return { feed, runStart, run: items.slice(runStart), previous };
+}
+
+/** The main events as they were at the last checkpoint that another feed continues. */
+function atSharedCheckpoint(known: MainEvents, other: Feed): MainEvents {
+  let { checkpoint } = known;
+  while (checkpoint.previous !== null && !other.extends(checkpoint.feed))
+    checkpoint = checkpoint.previous;
+  const { feed, runStart, run } = checkpoint;
+  return { feed, items: known.items.slice(0, runStart).concat(run), checkpoint };
 }
 
 function eventAt(feed: Feed, position: number, items: readonly StoryEvent[]): StoryEvent {

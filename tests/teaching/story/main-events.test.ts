@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nextMoment, createFirstMoment, type Moment } from '../../../src/core/history/moment.js';
 import { findLeader, findServer } from '../../../src/core/simulation/world.js';
@@ -124,6 +125,36 @@ describe('The main events', () => {
     const known = mainEventsOf(afterWrites(elected, 2).feed);
     const { feed } = playFor(applyUserCommand(elected, { do: 'kill', node: leader }), 1500);
     expect(mainEventsOf(feed, known).items).toEqual(mainEventsOf(feed).items);
+  });
+
+  describe('of a long run', () => {
+    const streaming = applyUserCommand(elected, { do: 'stream', every: 100, to: 'leader' });
+
+    it.each([0, 0.5])(
+      'do not depend on the branches seen before, with faults of strength %s',
+      (strength) => {
+        const moments = [applyUserCommand(streaming, { do: 'weather', strength })];
+        while (moments.length < 3000) moments.push(nextMoment(moments.at(-1)!));
+        let known = NO_MAIN_EVENTS;
+        fc.assert(
+          fc.property(fc.nat(2999), fc.nat(800), (fork, ms) => {
+            const { feed } = playFor(
+              applyUserCommand(moments[fork]!, { do: 'time-out', node: 'S1' }),
+              ms,
+            );
+            known = mainEventsOf(feed, known);
+            expect(known.items).toEqual(mainEventsOf(feed).items);
+          }),
+          { numRuns: 40 },
+        );
+      },
+    );
+
+    it('keep their older items when the last events are undone', () => {
+      const before = playFor(streaming, 10_000);
+      const known = mainEventsOf(playFor(before, 500).feed);
+      expect(mainEventsOf(before.feed, known).items[0]).toBe(known.items[0]);
+    });
   });
 
   it.each(['storm', 'figure-8', 'with-snapshots', 'two-majorities'] as const)(
