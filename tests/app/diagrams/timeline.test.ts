@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import {
   layOutTermSegments,
   termSegmentLabels,
@@ -10,7 +10,6 @@ import {
   placeTicks,
   stopWidth,
   type PlacedText,
-  type TimelineItem,
 } from '../../../src/app/diagrams/timeline/mark-placement.js';
 import {
   createTimeScale,
@@ -25,6 +24,13 @@ import { findAllLeaders } from '../../../src/core/simulation/world.js';
 import { PersistentList } from '../../../src/core/util/persistent-list.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
+import {
+  storyEventOf,
+  type StoryEvent,
+  type StoryItem,
+  type StoryStop,
+} from '../../../src/teaching/story/story-items.js';
+import type { Fact } from '../../../src/core/simulation/facts.js';
 import { textWidth } from '../../../src/app/ui/text-width.js';
 
 const roleRange = (from: number, term: number, role: RolePeriod['role']): RolePeriod => ({
@@ -193,20 +199,33 @@ describe('The visible spans of a lane', () => {
 const layout = layOutTimeline({ width: 1000, height: 71 }, 14);
 const wholeRun = createTimeScale([0, END_MS], layout.edges);
 
-const itemAt = (at: number, kind: TimelineItem['kind'], label: string): TimelineItem => ({
-  at,
+const eventAt = (at: number, kind: StoryEvent['kind'], command: string): StoryEvent => ({
+  ...storyEventOf({ at, event: at, fact: { kind: 'client-asked', command } as Fact }),
   kind,
-  label,
-  onPress() {},
 });
 
-const anyItems = (kinds: readonly TimelineItem['kind'][], maxLength: number) =>
+const stopAt = (at: number, name: string): StoryStop => ({
+  kind: 'stop',
+  place: 'between',
+  number: 1,
+  at,
+  name,
+});
+
+function labelOf(item: StoryItem): string {
+  if (item.kind === 'stop') return item.name as string;
+  return item.fact.kind === 'client-asked' ? item.fact.command : '';
+}
+
+const anyLabel = fc.string({ maxLength: 24 });
+const anyEvent = fc
+  .tuple(fc.nat(END_MS), fc.constantFrom('crash', 'elected', 'commit', 'request'), anyLabel)
+  .map((parts) => eventAt(...parts));
+const anyStop = fc.tuple(fc.nat(END_MS), anyLabel).map((parts) => stopAt(...parts));
+const anyItems = <Item extends StoryItem>(anyItem: fc.Arbitrary<Item>, maxLength: number) =>
   fc
-    .array(fc.tuple(fc.nat(END_MS), fc.constantFrom(...kinds), fc.string({ maxLength: 24 })), {
-      maxLength,
-      size: 'max',
-    })
-    .map((items) => items.map((item) => itemAt(...item)).toSorted((a, b) => a.at - b.at));
+    .array(anyItem, { maxLength, size: 'max' })
+    .map((items) => items.toSorted((a, b) => a.at - b.at));
 
 /** The labels that overlap the one before them or an edge. */
 function overlapping(labels: readonly PlacedText[]): readonly PlacedText[] {
@@ -227,8 +246,8 @@ const request = (at: number) =>
 describe('The marks under the band', () => {
   it('have labels that overlap neither each other, the times nor an edge', () => {
     fc.assert(
-      fc.property(anyItems(['fault', 'major', 'medium', 'minor'], 80), (items) => {
-        const placed = placeTimelineEvents(items, wholeRun, layout);
+      fc.property(anyItems(anyEvent, 80), (items) => {
+        const placed = placeTimelineEvents(items, labelOf, wholeRun, layout);
         expect(
           overlapping([
             ...placed.flatMap(({ label }) => label ?? []),
@@ -239,19 +258,21 @@ describe('The marks under the band', () => {
     );
   });
 
-  it('keep a crash and its label among thousands of requests', () => {
+  it('keep a crash and its label among thousands of requests, and word only the placed ones', () => {
     const items = upTo(END_MS).map((at) =>
-      at === 1234 ? itemAt(at, 'fault', 'S1 crashes') : itemAt(at, 'minor', 'x=1 sent'),
+      at === 1234 ? eventAt(at, 'crash', 'S1 crashes') : eventAt(at, 'request', 'x=1 sent'),
     );
-    const placed = placeTimelineEvents(items, wholeRun, layout);
+    const label = vi.fn<typeof labelOf>(labelOf);
+    const placed = placeTimelineEvents(items, label, wholeRun, layout);
+    expect(label).toHaveBeenCalledTimes(placed.length);
     expect(placed.length).toBeLessThan(120);
     expect(placed.map(({ label }) => label?.text)).toContain('S1 crashes');
   });
 
   it('include every stop, with room to press it, and put no name under another stop', () => {
     fc.assert(
-      fc.property(anyItems(['stop'], 12), fc.nat(11), (stops, index) => {
-        const placed = placeTimelineStops(stops, stops[index], wholeRun, layout);
+      fc.property(anyItems(anyStop, 12), fc.nat(11), (stops, index) => {
+        const placed = placeTimelineStops(stops, stops[index], labelOf, wholeRun, layout);
         expect(placed.map(({ item }) => item)).toEqual(stops);
         for (const [i, { x }] of placed.entries()) {
           expect(x - (placed[i - 1]?.x ?? -Infinity)).toBeGreaterThan(stopWidth(layout) - 0.01);

@@ -1,21 +1,12 @@
 import { bisector } from 'd3';
-import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
 import { formatMs } from '../../ui/formatting.js';
 import { textWidth } from '../../ui/text-width.js';
+import { MARK_KINDS, MARK_KINDS_BY_PRIORITY, type MarkKind } from './mark-kinds.js';
 import type { HorizontalBounds, TimelineLayout, TimeScale } from './timeline-layout.js';
 
-/** A main event of the run, or a stop of a scenario. */
-export interface TimelineItem {
-  /** In ms. */
-  readonly at: number;
-  /** Empty for a mark without words. */
-  readonly label: string;
-  /** Events get their marks and labels in this order. */
-  readonly kind: 'stop' | 'fault' | 'major' | 'medium' | 'minor';
-  /** Set if `kind` is `stop`. */
-  readonly stop?: StoryStop;
-  readonly onPress: () => void;
-}
+/** Returns the words under an item's mark, which can be empty. */
+export type LabelOf = (item: StoryItem) => string;
 
 /** A text under the band, centred at `x` in px. */
 export interface PlacedText {
@@ -24,7 +15,8 @@ export interface PlacedText {
 }
 
 export interface PlacedItem {
-  readonly item: TimelineItem;
+  readonly item: StoryItem;
+  readonly kind: MarkKind | 'stop';
   readonly x: number;
   readonly label: PlacedText | null;
 }
@@ -36,26 +28,42 @@ const TICK_GAP_EM = 12;
 /** Width of a stop's button, in em and at least in px (WCAG 2.2, 2.5.8). */
 const STOP_WIDTH = { em: 1.6, px: 24 };
 
-const KINDS_BY_PRIORITY = ['fault', 'major', 'medium', 'minor'] as const;
-
 /** Marks for the visible events, from left to right. Neither marks nor labels overlap; the less important ones go. */
 export function placeTimelineEvents(
-  items: readonly TimelineItem[],
+  events: readonly StoryEvent[],
+  labelOf: LabelOf,
   scale: TimeScale,
   layout: TimelineLayout,
 ): readonly PlacedItem[] {
   const marks = new Row(layout.width, 0);
   const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
   const radius = (MARK_WIDTH_EM * layout.fontSize) / 2;
-  const visible = itemsInView(items, scale);
-  return KINDS_BY_PRIORITY.flatMap((kind) =>
-    visible.flatMap((item) => {
-      if (item.kind !== kind) return [];
+  // A long run has far more events than there is room for.
+  const candidates = spacedEvents(
+    itemsInView(events, scale),
+    scale.invert(radius) - scale.invert(0),
+  );
+  return MARK_KINDS_BY_PRIORITY.flatMap((kind) =>
+    candidates[kind].flatMap((item) => {
       const x = scale(item.at);
       if (marks.claim(x, radius, 0) === null) return [];
-      return [{ item, x, label: placeLabel(item.label, x, labels, layout) }];
+      return [{ item, kind, x, label: placeLabel(labelOf(item), x, labels, layout) }];
     }),
   ).toSorted((a, b) => a.x - b.x);
+}
+
+/** For each kind of mark, its events that are at least `gapMs` apart. */
+function spacedEvents(
+  events: readonly StoryEvent[],
+  gapMs: number,
+): Record<MarkKind, readonly StoryEvent[]> {
+  const kept: Record<MarkKind, StoryEvent[]> = { fault: [], major: [], medium: [], minor: [] };
+  for (const event of events) {
+    const kind = MARK_KINDS[event.kind];
+    if (kind !== null && event.at >= (kept[kind].at(-1)?.at ?? -Infinity) + gapMs)
+      kept[kind].push(event);
+  }
+  return kept;
 }
 
 /**
@@ -63,8 +71,9 @@ export function placeTimelineEvents(
  * current stop gets its name first.
  */
 export function placeTimelineStops(
-  stops: readonly TimelineItem[],
-  current: TimelineItem | undefined,
+  stops: readonly StoryStop[],
+  current: StoryStop | undefined,
+  labelOf: LabelOf,
   scale: TimeScale,
   layout: TimelineLayout,
 ): readonly PlacedItem[] {
@@ -76,13 +85,13 @@ export function placeTimelineStops(
   );
   const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
   const radius = stopWidth(layout) / 2;
-  const place = (item: TimelineItem): PlacedItem => {
+  const place = (item: StoryStop): PlacedItem => {
     const i = visible.indexOf(item);
     const [before = -Infinity, x = 0, after = Infinity] = [i - 1, i, i + 1].map(
       (at) => positions[at],
     );
-    const label = placeLabel(item.label, x, labels, layout, [before + radius, after - radius]);
-    return { item, x, label };
+    const label = placeLabel(labelOf(item), x, labels, layout, [before + radius, after - radius]);
+    return { item, kind: 'stop', x, label };
   };
   const first = current !== undefined && visible.includes(current) ? place(current) : null;
   return visible.map((item) => (item === first?.item ? first : place(item)));
@@ -110,9 +119,12 @@ export function placeTicks(
     .filter(claim);
 }
 
-const byTime = bisector(({ at }: TimelineItem) => at);
+const byTime = bisector(({ at }: StoryItem) => at);
 
-function itemsInView(items: readonly TimelineItem[], scale: TimeScale): readonly TimelineItem[] {
+function itemsInView<Item extends StoryItem>(
+  items: readonly Item[],
+  scale: TimeScale,
+): readonly Item[] {
   const [from = 0, to = 0] = scale.domain();
   return items.slice(byTime.left(items, from), byTime.right(items, to));
 }

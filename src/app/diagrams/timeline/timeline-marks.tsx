@@ -1,19 +1,15 @@
 import { memo } from 'react';
+import type { StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
 import { useWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { StopSymbol } from '../../ui/stop-symbol.js';
-import {
-  stopWidth,
-  type PlacedItem,
-  type PlacedText,
-  type TimelineItem,
-} from './mark-placement.js';
+import { stopWidth, type PlacedItem, type PlacedText, type LabelOf } from './mark-placement.js';
 import type { TimelineLayout } from './timeline-layout.js';
 
 interface Props {
   readonly placed: readonly PlacedItem[];
   /** The last stop that the playhead has reached. */
-  readonly current: TimelineItem | undefined;
+  readonly current: StoryStop | undefined;
   readonly layout: TimelineLayout;
 }
 
@@ -28,7 +24,8 @@ export const TimelineMarks = memo(function TimelineMarks({
   const y = bottom + (hasMarkRow ? 0.85 * fontSize : 0);
   const labelY = bottom + 2.55 * fontSize;
   const radius = 0.3 * fontSize;
-  const isDot = ({ kind }: TimelineItem) => (kind === 'stop' ? !hasMarkRow : kind !== 'fault');
+  const isDot = (kind: PlacedItem['kind']): boolean =>
+    kind === 'stop' ? !hasMarkRow : kind !== 'fault';
   return (
     <g className="timeline-marks">
       {ticks.map(({ text, x }) => (
@@ -39,10 +36,10 @@ export const TimelineMarks = memo(function TimelineMarks({
           </text>
         </g>
       ))}
-      {placed.map(({ item, x, label }) => (
-        <g key={x} className={item.kind === 'stop' ? stopState(item, current) : item.kind}>
-          {item.kind === 'fault' && <path d={crossPath(x, y, radius)} />}
-          {isDot(item) && <circle cx={x} cy={y} r={radius} />}
+      {placed.map(({ item, kind, x, label }) => (
+        <g key={x} className={item.kind === 'stop' ? stopState(item, current) : kind}>
+          {kind === 'fault' && <path d={crossPath(x, y, radius)} />}
+          {isDot(kind) && <circle cx={x} cy={y} r={radius} />}
           {label !== null && (
             <text x={label.x} y={labelY}>
               {label.text}
@@ -54,26 +51,31 @@ export const TimelineMarks = memo(function TimelineMarks({
   );
 });
 
+interface ButtonProps extends Props {
+  readonly labelOf: LabelOf;
+  readonly onPress: (item: StoryItem) => void;
+}
+
 /** The start, the numbered stops and the end of a scenario. */
-export function ScenarioStopButtons({ placed, current, layout }: Props) {
+export function ScenarioStopButtons({ placed, current, layout, labelOf, onPress }: ButtonProps) {
   const words = useWords().playback;
   const top = layout.bandTop + layout.bandHeight;
   return (
     <div className="timeline-stops" role="group" aria-label={words.stops}>
-      {placed.map(({ item, x }) => {
-        const { stop, label } = item;
-        if (stop === undefined) return null;
-        const time = formatMs(item.at);
+      {placed.map(({ item: stop, x }) => {
+        if (stop.kind !== 'stop') return null;
+        const label = labelOf(stop);
+        const time = formatMs(stop.at);
         return (
           <button
             key={stop.number}
             type="button"
-            className={stopState(item, current)}
+            className={stopState(stop, current)}
             aria-label={stop.place === 'between' ? words.stop(stop.number, label, time) : label}
-            aria-current={item === current}
+            aria-current={stop === current}
             title={label}
             style={{ left: x, top, width: stopWidth(layout) }}
-            onClick={item.onPress}
+            onClick={() => onPress(stop)}
           >
             <span className="counter">
               <StopSymbol stop={stop} />
@@ -85,7 +87,7 @@ export function ScenarioStopButtons({ placed, current, layout }: Props) {
   );
 }
 
-function stopState(stop: TimelineItem, current: TimelineItem | undefined): string {
+function stopState(stop: StoryStop, current: StoryStop | undefined): string {
   if (stop === current) return 'current';
   return current === undefined || stop.at > current.at ? 'coming' : 'passed';
 }

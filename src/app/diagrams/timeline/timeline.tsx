@@ -1,4 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
+import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
 import { storyTime } from '../../store/scenario-stops.js';
 import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
@@ -10,7 +11,7 @@ import {
   placeTimelineStops,
   placeTicks,
   type PlacedItem,
-  type TimelineItem,
+  type LabelOf,
 } from './mark-placement.js';
 import { TermBand, TermLabels } from './term-band.js';
 import { fullTimelineLengthMs } from './time-window.js';
@@ -26,9 +27,12 @@ import { TimelinePlayhead } from './timeline-playhead.js';
 import { usePlayheadValue } from './use-playhead-value.js';
 import { useScrubbing } from './use-scrubbing.js';
 
-interface Props {
-  /** Either a scenario's stops or the run's main events, earliest first. */
-  readonly items: readonly TimelineItem[];
+/** The timeline marks a scenario's stops or, if there are none, the run's main events. Both are in the order of time. */
+export interface TimelineItems {
+  readonly stops: readonly StoryStop[];
+  readonly events: readonly StoryEvent[];
+  readonly labelOf: LabelOf;
+  readonly onPress: (item: StoryItem) => void;
 }
 
 interface DrawingProps {
@@ -37,7 +41,7 @@ interface DrawingProps {
 }
 
 /** The whole run as one band of terms, with marks under it. It is also the slider that moves the playhead. */
-export function Timeline({ items }: Props) {
+export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
   const [box, size] = useElementSize<HTMLDivElement>();
   const textSize = useRootFontSizePx();
   const layout = useMemo(() => layOutTimeline(size, textSize), [size, textSize]);
@@ -47,14 +51,12 @@ export function Timeline({ items }: Props) {
     () => createTimeScale(zoomedWindow ?? [0, length], layout.edges),
     [layout, length, zoomedWindow],
   );
-  const hasStops = items[0]?.kind === 'stop';
-  const current = useAppState((state) =>
-    hasStops ? items.findLast(({ at }) => at <= storyTime(state)) : undefined,
-  );
+  const hasStops = stops.length > 0;
+  const current = useAppState((state) => stops.findLast(({ at }) => at <= storyTime(state)));
   const placed = useMemo(() => {
-    if (hasStops) return placeTimelineStops(items, current, scale, layout);
-    return layout.hasMarkRow ? placeTimelineEvents(items, scale, layout) : [];
-  }, [current, hasStops, items, layout, scale]);
+    if (hasStops) return placeTimelineStops(stops, current, labelOf, scale, layout);
+    return layout.hasMarkRow ? placeTimelineEvents(events, labelOf, scale, layout) : [];
+  }, [current, events, hasStops, labelOf, layout, scale, stops]);
   // A zoomed band no longer starts at 0, so it needs times.
   const showsTicks = zoomedWindow !== null && layout.hasMarkRow;
   const ticks = useMemo(
@@ -63,7 +65,7 @@ export function Timeline({ items }: Props) {
   );
   return (
     <div className="timeline" ref={box}>
-      <Scrubber {...{ scale, layout, placed }}>
+      <Scrubber {...{ scale, layout, placed, onPress }}>
         {size.width > 0 && (
           <svg width={size.width} height={size.height} aria-hidden="true">
             <CausesHighlight {...{ scale, layout }} />
@@ -72,7 +74,9 @@ export function Timeline({ items }: Props) {
           </svg>
         )}
       </Scrubber>
-      {hasStops && layout.hasMarkRow && <ScenarioStopButtons {...{ placed, current, layout }} />}
+      {hasStops && layout.hasMarkRow && (
+        <ScenarioStopButtons {...{ placed, current, layout, labelOf, onPress }} />
+      )}
     </div>
   );
 }
@@ -81,8 +85,13 @@ function Scrubber({
   scale,
   layout,
   placed,
+  onPress,
   children,
-}: DrawingProps & { readonly placed: readonly PlacedItem[]; readonly children: ReactNode }) {
+}: DrawingProps &
+  Pick<TimelineItems, 'onPress'> & {
+    readonly placed: readonly PlacedItem[];
+    readonly children: ReactNode;
+  }) {
   const words = useWords();
   const { moment, branch } = useScreenReaderState();
   return (
@@ -95,7 +104,7 @@ function Scrubber({
       aria-valuemax={Math.max(branch.tip.world.time, moment.world.time)}
       aria-valuenow={moment.world.time}
       aria-valuetext={describeTimeline(moment.world, words)}
-      {...useScrubbing(scale, layout, placed)}
+      {...useScrubbing(scale, layout, placed, onPress)}
     >
       {children}
     </div>

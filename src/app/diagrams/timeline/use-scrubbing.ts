@@ -13,6 +13,7 @@ export function useScrubbing(
   scale: TimeScale,
   { bandTop, bandHeight, hasMarkRow }: TimelineLayout,
   marks: readonly PlacedItem[],
+  onPress: (item: PlacedItem['item']) => void,
 ): DOMAttributes<HTMLElement> {
   const { raftarium } = useApp();
   const pressed = useRef<PlacedItem | null>(null);
@@ -34,7 +35,7 @@ export function useScrubbing(
       raftarium.seekTime(scale.invert(x));
     },
     onPointerUp() {
-      pressed.current?.item.onPress();
+      if (pressed.current !== null) onPress(pressed.current.item);
       pressed.current = null;
     },
     onWheel(event) {

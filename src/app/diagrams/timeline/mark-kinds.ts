@@ -1,0 +1,26 @@
+import type { StoryEventKind } from '../../../core/history/fact-traits.js';
+
+/** Events get their marks and labels in this order. */
+export const MARK_KINDS_BY_PRIORITY = ['fault', 'major', 'medium', 'minor'] as const;
+
+export type MarkKind = (typeof MARK_KINDS_BY_PRIORITY)[number];
+
+/** Each write is stored several times, which would crowd the timeline. */
+export const MARK_KINDS: Readonly<Record<StoryEventKind, MarkKind | null>> = {
+  store: null,
+  'catch-up': 'medium',
+  crash: 'fault',
+  elected: 'major',
+  restart: 'major',
+  cut: 'fault',
+  heal: 'major',
+  commit: 'medium',
+  snapshot: 'medium',
+  request: 'minor',
+  election: 'minor',
+  unreachable: 'fault',
+  'step-down': 'minor',
+  freeze: 'minor',
+  resume: 'minor',
+  other: 'minor',
+};
