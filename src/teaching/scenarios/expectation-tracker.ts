@@ -1,5 +1,6 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { Run } from '../../core/history/run.js';
+import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import {
   initialExpectationStatuses,
   updateExpectationStatuses,
@@ -12,8 +13,10 @@ interface TrackedBranch {
   readonly parent: number | null;
   readonly fork: number;
   last: Moment;
+  /** The branch's actions when `last` was checked. */
+  actions: readonly UserCommandAtEvent[];
   /** The status of the expectations after each event that changed it, starting at the fork. */
-  readonly changes: { readonly events: number; readonly statuses: ExpectationStatuses }[];
+  changes: { readonly events: number; readonly statuses: ExpectationStatuses }[];
 }
 
 /**
@@ -33,7 +36,7 @@ export class ExpectationTracker {
 
   /** The status after a number of events of a branch, or at its end if it is shorter. */
   at(id: number, events: number): ExpectationStatuses {
-    if (this.#revision !== this.#run.revision) this.#branches.clear();
+    if (this.#revision !== this.#run.revision) this.#forgetRevertedEvents();
     this.#revision = this.#run.revision;
     const tracked = this.#branches.get(id) ?? this.#startBranch(id);
     const { parent, fork, changes } = tracked;
@@ -42,8 +45,29 @@ export class ExpectationTracker {
     return changes.findLast((change) => change.events <= events)?.statuses ?? [];
   }
 
+  /** Keeps what is known of each branch up to its first changed action, so that Undo does not replay the whole run. */
+  #forgetRevertedEvents(): void {
+    const { branches } = this.#run;
+    for (const [id, tracked] of this.#branches) {
+      const branch = branches.find((one) => one.id === id);
+      if (branch?.parent !== tracked.parent || branch.fork !== tracked.fork) {
+        this.#branches.delete(id);
+        continue;
+      }
+      const kept = Math.min(
+        branch.tip.world.events,
+        tracked.actions.find((action, i) => action !== branch.actions[i])?.after ?? Infinity,
+        branch.actions.find((action, i) => action !== tracked.actions[i])?.after ?? Infinity,
+      );
+      if (kept >= tracked.last.world.events) continue;
+      tracked.last = this.#run.at(id, kept);
+      tracked.changes = tracked.changes.filter(({ events }) => events <= kept);
+    }
+  }
+
   #trackUntil(id: number, tracked: TrackedBranch, events: number): void {
-    const end = Math.min(events, this.#run.branch(id).tip.world.events);
+    const { tip, actions } = this.#run.branch(id);
+    const end = Math.min(events, tip.world.events);
     let { last } = tracked;
     while (last.world.events < end) {
       const statuses = tracked.changes.at(-1)?.statuses ?? [];
@@ -54,6 +78,7 @@ export class ExpectationTracker {
         tracked.changes.push({ events: last.world.events, statuses: updated });
     }
     tracked.last = last;
+    tracked.actions = [...actions];
   }
 
   #startBranch(id: number): TrackedBranch {
@@ -63,7 +88,7 @@ export class ExpectationTracker {
       parent === null
         ? initialExpectationStatuses(this.#expectations, last)
         : this.at(parent, fork);
-    const tracked = { parent, fork, last, changes: [{ events: fork, statuses }] };
+    const tracked = { parent, fork, last, actions: [], changes: [{ events: fork, statuses }] };
     this.#branches.set(id, tracked);
     return tracked;
   }

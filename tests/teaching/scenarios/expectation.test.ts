@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest';
+import * as fc from 'fast-check';
+import { describe, expect, it, vi } from 'vitest';
 import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import type { RunClaim } from '../../../src/teaching/scenarios/claim.js';
 import type { ScenarioDocument } from '../../../src/teaching/scenarios/scenario-document.js';
@@ -201,6 +202,45 @@ describe('The expectation tracker', () => {
       const fresh = new ExpectationTracker(run, expectations);
       expect(tracker.at(0, events)).toEqual(fresh.at(0, events));
     }
+  });
+
+  it('agrees with a new tracker after any actions and reverts', () => {
+    const anyStep = fc.record({
+      kind: fc.constantFrom('play', 'kill', 'restart', 'fork', 'revert'),
+      n: fc.nat(60),
+      isChecked: fc.boolean(),
+    });
+    fc.assert(
+      fc.property(fc.array(anyStep, { minLength: 20 }), (steps) => {
+        const { run } = SavedRunReplayer.of(leaderCrash.run);
+        const tracker = new ExpectationTracker(run, expectations);
+        const saved = [run.saveBranches()];
+        for (const { kind, n, isChecked } of steps) {
+          const { id, tip } = run.branches[n % run.branches.length]!;
+          if (kind === 'play') for (let i = 0; i < n; i++) run.next(id, run.branch(id).tip);
+          else if (kind === 'fork') run.fork(id, tip.world.events);
+          else if (kind === 'revert') run.revertTo(saved[n % saved.length]!);
+          else run.addAction(id, tip, { at: tip.world.time, command: { do: kind, node: 'S1' } });
+          saved.push(run.saveBranches());
+          const fresh = new ExpectationTracker(run, expectations);
+          for (const branch of isChecked ? run.branches : [])
+            expect(tracker.at(branch.id, Infinity)).toEqual(fresh.at(branch.id, Infinity));
+        }
+      }),
+    );
+  });
+
+  it('does not check the events before a reverted action again', () => {
+    const { run } = SavedRunReplayer.of(leaderCrash.run);
+    for (let i = 0; i < 100; i++) run.next(0, run.branch(0).tip);
+    const [{ tip }, saved] = [run.branch(0), run.saveBranches()];
+    run.addAction(0, tip, { at: tip.world.time, command: { do: 'kill', node: 'S1' } });
+    const tracker = new ExpectationTracker(run, expectations);
+    expect(tracker.at(0, Infinity).at(-1)?.is).toBe('met');
+    run.revertTo(saved);
+    const next = vi.spyOn(run, 'next');
+    expect(tracker.at(0, Infinity).at(-1)?.is).toBe('open');
+    expect(next).not.toHaveBeenCalled();
   });
 
   it('continues a branch from its parent’s statuses at the fork', () => {
