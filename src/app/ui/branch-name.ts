@@ -1,6 +1,7 @@
 import type { Branch } from '../../core/history/run-source.js';
 import type { Words } from '../../i18n/en/words.js';
 import { commandLabel } from '../../i18n/command-labels.js';
+import { binarySearch } from '../../core/util/binary-search.js';
 
 /** The user's name for a branch, or else the action that began it. A file can have a branch without either. */
 export function branchDisplayName(
@@ -9,7 +10,7 @@ export function branchDisplayName(
 ): string {
   if (name !== null) return name;
   if (parent === null) return branches.first;
-  const first = actions.find(({ after }) => after >= fork);
+  const first = actions[binarySearch(0, actions.length, (i) => actions[i]!.after >= fork)];
   return first === undefined
     ? branches.number(id + 1)
     : commandLabel(commandLabels, first.timed.command);
