@@ -424,3 +424,16 @@ test('The top bar names a lossy network and random faults, of which Start over k
   await expect(badge).toHaveCount(0);
   expect(await page.evaluate('raftarium.world().settings.loss')).toBe(0.3);
 });
+
+test('A lossy link has gaps, unlike those of a cut link', async ({ app, page }) => {
+  await app.openPaused();
+  await page.evaluate(`
+    raftarium.dispatch({ do: 'link', from: 'S1', to: 'S2', latency: null, loss: 0.3 });
+    raftarium.dispatch({ do: 'cut', from: 'S2', to: 'S1' })`);
+  const lines = link(app, 'S1', 'S2').locator('.link');
+  await expect(lines).toHaveCount(3);
+  const dashes = await lines.evaluateAll((all) =>
+    all.map((line) => getComputedStyle(line).strokeDasharray),
+  );
+  expect(new Set(dashes).size).toBe(3);
+});

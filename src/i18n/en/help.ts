@@ -128,6 +128,8 @@ export const enHelp = {
       mismatch: 'rejected',
       forwarded: 'a client’s request, forwarded',
       lost: 'lost on the way',
+      slow: 'the link is slow',
+      lossy: 'the link loses messages',
       cut: 'the link is cut',
       oneWay: 'cut one way',
       sides: 'a partition: the servers on a band can reach each other',

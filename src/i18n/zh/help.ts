@@ -123,6 +123,8 @@ export const zhHelp: HelpWords = {
       mismatch: '拒绝',
       forwarded: '转发的客户端请求',
       lost: '途中丢失',
+      slow: '链路较慢',
+      lossy: '链路会丢包',
       cut: '链路已切断',
       oneWay: '单向切断',
       sides: '网络分区：同一色带上的服务器互相连通',

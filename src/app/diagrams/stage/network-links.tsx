@@ -3,13 +3,22 @@ import { isServerRunning } from '../../../core/server/raft-server.js';
 import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
 import type { NetworkSide } from '../../../teaching/marks/network-sides.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import {
   MAX_LABELLED_SERVERS,
   type StageGeometry,
   type NodePlacement,
   type Point,
 } from './geometry.js';
-import { linkCurveBetween, laneBetween, lanePathData, pointOnLane } from './message-lanes.js';
+import { linkFaultOf, wavePathData, type LinkFault } from './link-faults.js';
+import {
+  linkCurveBetween,
+  laneBetween,
+  laneLength,
+  lanePathData,
+  pointOnLane,
+  type MessageLane,
+} from './message-lanes.js';
 
 export interface NetworkLinksProps {
   readonly world: World;
@@ -24,6 +33,8 @@ interface LinkAppearance {
   /** True if messages from `a` to `b` are cut off, and those from `b` to `a`. */
   readonly there: boolean;
   readonly back: boolean;
+  readonly faultThere: LinkFault | null;
+  readonly faultBack: LinkFault | null;
   /** True if one of its ends does not run. */
   readonly isIdle: boolean;
   /** True for a cut that the bands already show. */
@@ -51,6 +62,8 @@ export function networkLinksOf({
       b,
       there: world.cuts.includes(linkName(a.id, b.id)),
       back: world.cuts.includes(linkName(b.id, a.id)),
+      faultThere: linkFaultOf(world, a.id, b.id),
+      faultBack: linkFaultOf(world, b.id, a.id),
       isIdle: !ends.every(isServerRunning),
       isBetweenSides: crossesPartition === true && areEndsOnBands,
     };
@@ -78,28 +91,38 @@ export function nodePairs({
   return spots.flatMap((a, i) => spots.slice(i + 1).map((b) => [a, b] as const));
 }
 
-export const CUT_SLASHES_PATH = 'M-9,9L-1,-9M1,9L9,-9';
+/** On a shorter link, waves and gaps would go unnoticed without arrows. */
+const MIN_PATTERN_EM = 1.2;
 
 interface ShapeProps extends LinkAppearance {
   readonly geometry: StageGeometry;
   readonly selected?: boolean;
 }
 
-/** A link between two nodes, which can be cut in either direction. */
+/** A link between two nodes. If its directions differ, each one that is cut or faulty is an arrow beside it. */
 export const NetworkLinkLine = memo(function NetworkLinkLine(props: ShapeProps) {
-  const { geometry, a, b, there, back, isIdle, isBetweenSides, selected = false } = props;
+  const { geometry, a, b, isIdle, isBetweenSides, selected = false } = props;
+  const { em } = geometry;
   const axis = linkCurveBetween(geometry, a, b);
   const path = lanePathData(axis, 1);
-  const isCutBothWays = there && back;
-  const idleClass = isIdle ? 'idle' : '';
-  const middle = pointOnLane(axis, 0.5);
+  const there = props.there ? 'cut' : props.faultThere;
+  const back = props.back ? 'cut' : props.faultBack;
+  const fitsOnLink = there === 'cut' || laneLength(axis) >= MIN_PATTERN_EM * em;
+  const both = there === back && fitsOnLink ? there : null;
   return (
     <g className={isBetweenSides && !selected ? 'between-sides' : undefined}>
       <path className={`halo ${selected ? 'selected' : ''}`} d={path} />
-      <path className={`link ${isCutBothWays ? 'broken' : idleClass}`} d={path} />
-      {isCutBothWays && <Slashes {...middle} />}
-      {there && !back && <OneWayCut geometry={geometry} from={a} to={b} />}
-      {back && !there && <OneWayCut geometry={geometry} from={b} to={a} />}
+      {both ? (
+        <FaultyLine lane={axis} fault={both} em={em} />
+      ) : (
+        <>
+          <path className={`link ${isIdle ? 'idle' : ''}`} d={path} />
+          {there && (
+            <FaultyLine lane={laneBetween(geometry, a, b)} fault={there} em={em} isOneWay />
+          )}
+          {back && <FaultyLine lane={laneBetween(geometry, b, a)} fault={back} em={em} isOneWay />}
+        </>
+      )}
     </g>
   );
 });
@@ -109,35 +132,36 @@ function Slashes({ x, y, angle }: Point & { readonly angle: number }) {
   return (
     <path
       className="slashes"
-      d={CUT_SLASHES_PATH}
+      d="M-9,9L-1,-9M1,9L9,-9"
       transform={`translate(${x},${y}) rotate(${uprightAngle})`}
     />
   );
 }
 
-export const ARROWHEAD_PATH = 'M0,-5L10,0L0,5Z';
+export interface FaultyLineProps {
+  readonly lane: MessageLane;
+  readonly fault: LinkFault | 'cut';
+  readonly em: number;
+  readonly isOneWay?: boolean;
+}
 
-/** A link that is cut in one direction: a dotted path with slashes and an arrow. */
-function OneWayCut({
-  geometry,
-  from,
-  to,
-}: {
-  readonly geometry: StageGeometry;
-  readonly from: NodePlacement;
-  readonly to: NodePlacement;
-}) {
-  const lane = laneBetween(geometry, from, to);
+/** Dots with slashes for a cut, waves for a slow link, and gaps for a lossy one. */
+export function FaultyLine({ lane, fault, em, isOneWay = false }: FaultyLineProps): Markup {
   const end = pointOnLane(lane, 1);
   return (
     <>
-      <path className="link broken one-way" d={lanePathData(lane, 1)} />
       <path
-        className="arrow"
-        d={ARROWHEAD_PATH}
-        transform={`translate(${end.x},${end.y}) rotate(${end.angle})`}
+        className={fault === 'cut' ? 'link broken' : `link faulty ${fault}`}
+        d={fault.includes('slow') ? wavePathData(lane, em) : lanePathData(lane, 1)}
       />
-      <Slashes {...pointOnLane(lane, 0.5)} />
+      {isOneWay && (
+        <path
+          className="link-arrow"
+          d="M-3,-4.5L6,0L-3,4.5Z"
+          transform={`translate(${end.x},${end.y}) rotate(${end.angle})`}
+        />
+      )}
+      {fault === 'cut' && <Slashes {...pointOnLane(lane, 0.5)} />}
     </>
   );
 }

@@ -20,7 +20,8 @@ import {
 } from '../../diagrams/stage/draw-message-shapes.js';
 import { messageGlyphOf } from '../../diagrams/stage/message-glyphs.js';
 import { nodeRadiiFor } from '../../diagrams/stage/stage-layout.js';
-import { ARROWHEAD_PATH, CUT_SLASHES_PATH } from '../../diagrams/stage/network-links.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { FaultyLine, type FaultyLineProps } from '../../diagrams/stage/network-links.js';
 import { nodeClassNames, NodeShape } from '../../diagrams/stage/node-disc.js';
 import '../../diagrams/space-time/space-time-diagram.css';
 
@@ -127,23 +128,14 @@ export function LegendMessageFigure({ exchange }: { readonly exchange: Exchange 
   );
 }
 
-export function LegendCutLinkFigure() {
+/** A faulty link. One way, the fault is from left to right, and messages to the right use the lower lane. */
+export function LegendLinkFigure(props: Pick<FaultyLineProps, 'fault' | 'isOneWay'>): Markup {
+  const to = props.isOneWay ? { x: 34, y: 6 } : { x: 46, y: 0 };
+  const lane = { from: { ...to, x: -46 }, control: { ...to, x: 0 }, to };
   return (
     <svg {...LINK_SVG_PROPS}>
-      <path className="link broken" d="M-46,0H46" />
-      <path className="slashes" d={CUT_SLASHES_PATH} />
-    </svg>
-  );
-}
-
-/** A link that is cut from left to right. Messages to the right use the lower lane. */
-export function LegendOneWayCutFigure() {
-  return (
-    <svg {...LINK_SVG_PROPS}>
-      <path className="link" d="M-46,-6H46" />
-      <path className="link broken" d="M-46,6H34" />
-      <path className="arrow" d={ARROWHEAD_PATH} transform="translate(34,6)" />
-      <path className="slashes" d={CUT_SLASHES_PATH} transform="translate(0,6)" />
+      {props.isOneWay && <path className="link" d="M-46,-6H46" />}
+      <FaultyLine lane={lane} em={BASE_TEXT_SIZE_PX} {...props} />
     </svg>
   );
 }

@@ -18,12 +18,11 @@ import { messageLabelOf } from '../../diagrams/stage/message-labels.js';
 import {
   LegendTermSegmentFigure,
   LegendClientFigure,
-  LegendCutLinkFigure,
+  LegendLinkFigure,
   LegendElectionTimerFigure,
   LegendLaneFigure,
   LegendMessageFigure,
   LegendNodeFigure,
-  LegendOneWayCutFigure,
   LegendPartitionFigure,
 } from './legend-figures.js';
 import { capabilitySymbolsIn } from './capability-symbols.js';
@@ -130,11 +129,19 @@ function MessagesSection({ words }: Props) {
           </li>
         ))}
         <li>
-          <LegendCutLinkFigure />
+          <LegendLinkFigure fault="slow" />
+          {words.messages.slow}
+        </li>
+        <li>
+          <LegendLinkFigure fault="lossy" />
+          {words.messages.lossy}
+        </li>
+        <li>
+          <LegendLinkFigure fault="cut" />
           {words.messages.cut}
         </li>
         <li>
-          <LegendOneWayCutFigure />
+          <LegendLinkFigure fault="cut" isOneWay />
           {words.messages.oneWay}
         </li>
         <li>
