@@ -1,4 +1,7 @@
 /* oxlint-disable unicorn/consistent-function-scoping -- A function that runs in the page cannot use this file's scope. */
+import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { findCoveredEntries } from './support/covered-entries.js';
+import { hideDrawings } from './support/cut-off-parts.js';
 import { expect, test } from './support/fixtures.js';
 
 /** Stops with a count, a comparison of two logs, and an overwrite, in ms. */
@@ -55,6 +58,23 @@ for (const [width, height] of [
       expect(await page.locator('.log').evaluate(findCoveredTexts)).toEqual([]);
       expect(await firstColumn()).toEqual(before);
     }
+  });
+}
+
+for (const [width, height] of [
+  [1366, 700],
+  [390, 664],
+  [844, 340],
+] as const) {
+  test(`No marker covers an entry at any stop, at ${width} × ${height}`, async ({ app, page }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await app.open();
+    await hideDrawings(page);
+    const scenarios = SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name));
+    const { covered, overwrites } = await page.evaluate(findCoveredEntries, scenarios);
+    expect(covered).toEqual([]);
+    expect(overwrites).toBeGreaterThan(0);
   });
 }
 

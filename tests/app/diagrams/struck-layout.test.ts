@@ -22,3 +22,17 @@ it.each([
     expect(placed.map(({ form, text }) => `${form} ${text}`).join()).toBe(forms);
   },
 );
+
+it.each([
+  [5.5, 10.5],
+  [4.5, 0],
+])('At nextIndex, a slot of %s em keeps the whole text, and spares %s px', (slotEm, spared) => {
+  const columns = layOutColumns(
+    { length: 6, compacted: 0, pinned: [], breaks: [] },
+    6 * slotEm * EM,
+    EM,
+  );
+  const next = strike!.index;
+  const [placed] = layOutStruckEntries(strike!, next, { columns, isTall: true, em: EM, next });
+  expect(placed).toMatchObject({ text: 'x=2 t2', spared });
+});

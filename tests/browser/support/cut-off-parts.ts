@@ -28,6 +28,14 @@ const PARTS = [
 /** The cluster and the timeline fill whatever room they get, and move nothing else. Drawing takes most of the time. */
 const WITHOUT_DRAWINGS = '#root :is(.stage, .timeline > *) { display: none } #root { opacity: 0 }';
 
+export async function hideDrawings(page: Page): Promise<void> {
+  await page.evaluate((rules) => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(rules);
+    document.adoptedStyleSheets.push(sheet);
+  }, WITHOUT_DRAWINGS);
+}
+
 /**
  * Goes through the open run of free play, the scenarios and the lessons with a clicker's key, and lists each part that
  * is not whole. It runs inside the page, and waits for a frame only when the logs' room has changed.
@@ -37,11 +45,7 @@ export async function findCutOffParts(
   scenarioNames: readonly string[],
   lessonNames: readonly string[],
 ) {
-  await page.evaluate((rules) => {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(rules);
-    document.adoptedStyleSheets.push(sheet);
-  }, WITHOUT_DRAWINGS);
+  await hideDrawings(page);
   return page.evaluate(
     async ({ scenarios, lessons, parts, commands }) => {
       // The page can only call functions that are defined here.

@@ -49,8 +49,8 @@ export const LogRow = memo(function LogRow(props: Props) {
   const isSelected = useAppState(
     ({ selection }) => selection?.kind === 'node' && selection.id === id,
   );
-  const hasMarks =
-    leader?.node.leadership?.nextIndex[id] !== undefined && !unrecorded.has('nextIndex');
+  const next = unrecorded.has('nextIndex') ? undefined : leader?.node.leadership?.nextIndex[id];
+  const hasMarks = leader && next !== undefined;
   const pointed = usePointedName();
   const motion = useBeatMotion<HTMLLIElement>(moving !== undefined);
   const marks = moving?.marks.filter((mark) => mark.node === id) ?? [];
@@ -60,7 +60,9 @@ export const LogRow = memo(function LogRow(props: Props) {
   ];
   const knownCommitIndex = unrecorded.has('commitIndex') ? '?' : commitIndex;
   const em = useRootFontSizePx();
-  const struck = strike ? layOutStruckEntries(strike, log.length, { columns, isTall, em }) : [];
+  const struck = strike
+    ? layOutStruckEntries(strike, log.length, { columns, isTall, em, next })
+    : [];
   const hasDot = (index: number) => index > log.length + behind && index <= length;
   return (
     <li
@@ -85,6 +87,13 @@ export const LogRow = memo(function LogRow(props: Props) {
           struck={struck}
           renderMissing={({ from }) => hasDot(from) && <i className="missing-dot" />}
         />
+        {hasMarks && (
+          <MatchAndNextIndexMarks
+            {...{ leader, columns, length, struck }}
+            follower={id}
+            slidesFrom={marks.find((mark) => mark.kind === 'next-index')?.before}
+          />
+        )}
         {struck.map((placed) => (
           <StruckEntry
             key={placed.index}
@@ -94,13 +103,6 @@ export const LogRow = memo(function LogRow(props: Props) {
         ))}
         {behind > 0 && !struck.some(({ form }) => form === 'in-slot') && (
           <MissingEntriesLabel length={log.length} behind={behind} columns={columns} />
-        )}
-        {hasMarks && (
-          <MatchAndNextIndexMarks
-            {...{ leader, columns, length }}
-            follower={id}
-            slidesFrom={marks.find((mark) => mark.kind === 'next-index')?.before}
-          />
         )}
         {hasMarks && <ConflictRangeBracket follower={id} columns={columns} />}
       </div>

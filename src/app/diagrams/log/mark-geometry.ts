@@ -75,10 +75,12 @@ const rightMiddleOf = ({ x, y, width, height }: Box): Point => ({
   y: y + height / 2,
 });
 
-function badgeAt(box: Box, sign: Badge['sign'], em: number): Badge {
+function badgeAt(box: Box, sign: Badge['sign'], { em, rows }: LogGeometry): Badge {
   const point = rightMiddleOf(box);
   if (sign === 'dot') return { ...point, sign, radius: BADGE_RADIUS_EM.dot * em };
-  if (box.width >= WIDE_CELL_EM * em) return { ...point, sign, radius: BADGE_RADIUS_EM.side * em };
+  // In a low row, a long name or a deleted entry can reach the edge of the slot.
+  if (rows.isTall && box.width >= WIDE_CELL_EM * em)
+    return { ...point, sign, radius: BADGE_RADIUS_EM.side * em };
   return { x: point.x, y: box.y + 0.1 * em, sign, radius: BADGE_RADIUS_EM.corner * em };
 }
 
@@ -110,7 +112,7 @@ function placeMarks(event: MarkedEvent, geometry: LogGeometry): DrawnMarks {
   // The verdicts are about the contradiction, so any other sign would go unexplained.
   const contradiction = contradictionOf(event);
   const marks = contradiction ? [contradiction] : event.marks;
-  const { logs, em } = geometry;
+  const { logs } = geometry;
   const isEmpty = ({ node, column }: RowPlace) =>
     typeof column === 'number' &&
     Math.max(1, column) > (logs.find((log) => log.node === node)?.length ?? 0);
@@ -133,7 +135,7 @@ function placeMarks(event: MarkedEvent, geometry: LogGeometry): DrawnMarks {
       const [first, last] = [chain[0], chain.at(-1)];
       return first && last && first !== last ? [lineBetween(first.box, last.box)] : [];
     }),
-    badges: all.map(({ box, sign }) => badgeAt(box, sign, em)),
+    badges: all.map(({ box, sign }) => badgeAt(box, sign, geometry)),
   };
 }
 

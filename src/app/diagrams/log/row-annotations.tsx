@@ -5,6 +5,7 @@ import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { indexRangeBounds, type LogColumns } from './log-columns.js';
+import type { PlacedStruckEntry } from './struck-layout.js';
 
 interface FollowerProps {
   readonly follower: string;
@@ -36,20 +37,21 @@ export function MissingEntriesLabel({
   );
 }
 
-/** A triangle for an index after the longest log stands this far from its end, in em. */
-const PAST_END_EM = 0.7;
+/** A triangle's distance from the left edge of its slot, in em: after the longest log, and beside a deleted entry. */
+const [PAST_END_EM, BESIDE_STRUCK_EM] = [0.7, 0.4];
 
 interface MatchAndNextProps extends FollowerProps {
   readonly leader: RaftServer;
   /** The length of the longest log. */
   readonly length: number;
+  readonly struck?: readonly PlacedStruckEntry[];
   /** The earlier nextIndex, while the triangle slides back from it. */
   readonly slidesFrom?: number | undefined;
 }
 
 /** The leader's knowledge of a follower, in the gap under its row: a line up to matchIndex, and a triangle at nextIndex. */
 export function MatchAndNextIndexMarks(props: MatchAndNextProps) {
-  const { leader, follower, columns, length, slidesFrom } = props;
+  const { leader, follower, columns, length, struck, slidesFrom } = props;
   const em = useRootFontSizePx();
   const match = leader.node.leadership?.matchIndex[follower] ?? 0;
   const next = leader.node.leadership?.nextIndex[follower] ?? 1;
@@ -60,6 +62,10 @@ export function MatchAndNextIndexMarks(props: MatchAndNextProps) {
     index > length
       ? columns.x(length) + PAST_END_EM * em
       : (columns.x(index - 1) + columns.x(index)) / 2;
+  // The triangle stands beside a deleted entry that hangs in its place, or is left out if the slot is too narrow.
+  const hanging = struck?.find(({ index, form }) => index === next && form === 'hanging');
+  const x = hanging ? hanging.box.left + BESIDE_STRUCK_EM * em : xOf(next);
+  const earlierX = slidesFrom === undefined ? x : xOf(slidesFrom);
   return (
     <>
       {match > 0 && (
@@ -69,13 +75,15 @@ export function MatchAndNextIndexMarks(props: MatchAndNextProps) {
           title={`matchIndex ${match}`}
         />
       )}
-      <span
-        className={`log-mark next phase ${isPointed('nextIndex') ? 'pointed' : ''}`}
-        style={{ '--x': `${xOf(next)}px`, '--earlier-x': `${xOf(slidesFrom ?? next)}px` }}
-        title={`nextIndex ${next}`}
-      >
-        <NextTriangle />
-      </span>
+      {hanging?.spared !== 0 && (
+        <span
+          className={`log-mark next phase ${isPointed('nextIndex') ? 'pointed' : ''}`}
+          style={{ '--x': `${x}px`, '--earlier-x': `${earlierX}px` }}
+          title={`nextIndex ${next}`}
+        >
+          <NextTriangle />
+        </span>
+      )}
     </>
   );
 }

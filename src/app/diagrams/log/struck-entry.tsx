@@ -8,14 +8,14 @@ interface Props extends PlacedStruckEntry {
 }
 
 /** A deleted entry: crossed out in its slot, then pushed aside by the entry that replaces it. */
-export function StruckEntry({ index, entry, box, form, text, taken, isMoving }: Props) {
+export function StruckEntry({ index, entry, box, form, text, taken, spared, isMoving }: Props) {
   const words = useWords().log;
   const phase = isMoving ? 'phase' : '';
   const label = words.cell(index, entry.command, entry.term, words.deleted);
   return (
     <div
       className={`struck ${form} ${phase}`}
-      style={{ ...box, '--taken': `${taken}px` }}
+      style={{ ...box, '--taken': `${taken}px`, '--spared': `${spared}px` }}
       role="img"
       aria-label={label}
       title={label}
