@@ -51,7 +51,7 @@ function commandsUnder(log: Row, row: Row): readonly string[] | null {
 export function findCommandRows(rows: readonly Row[]): readonly Row[] {
   const found = rows.flatMap((log, i) => {
     const row = rows[i + 1];
-    const commands = row?.line === log.line + 1 ? commandsUnder(log, row) : null;
+    const commands = row && row.line > log.line ? commandsUnder(log, row) : null;
     return row && commands ? { log, row, commands, terms: termsIn(log) } : [];
   });
   const lacksCommands = (row: Row, i: number): boolean =>

@@ -37,7 +37,7 @@ const NAMED_LIST = /\w *[:=] *[[{]/;
 /** `->` or `→` between two terms */
 const ARROW = /(?<=\d[\s\])]*)(?:[-=]+>|→)(?=[\s[(]*t?\d)/i;
 const STATE_AFTER_TERMS = new RegExp(
-  String.raw`(?<=\d\W+)(?:${LEADER_WORD}|${CRASHED_WORD}|${TERM_WORD}[ :=]*\d+)(?=\W*$)`,
+  String.raw`(?<=\d\W+)(?:${LEADER_WORD}|candidate|follower|${CRASHED_WORD}|${TERM_WORD}[ :=]*\d+)(?=\W*$)`,
   'i',
 );
 
@@ -101,12 +101,16 @@ function readLoneNumber(text: string, firstTerms: readonly number[]) {
   return { cells: isOneTerm ? [text] : text.split(''), note };
 }
 
+/** Returns the refusal of a row that ends with a role or a current term, or else null. */
+function findStateAfterTerms(row: Row): UnreadableLogs | null {
+  const state = /^\W*t?\d/i.test(row.body) && STATE_AFTER_TERMS.exec(row.body)?.[0];
+  return state ? new UnreadableLogs('after-terms', row, state) : null;
+}
+
 function termsOf(row: Row, cells: readonly string[]): TermLog {
   const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
-  const state = STATE_AFTER_TERMS.exec(row.body)?.[0];
-  if (invalid !== undefined && state && /^\W*t?\d/i.test(row.body))
-    throw new UnreadableLogs('after-terms', row, state);
-  if (invalid !== undefined) throw new UnreadableLogs('not-a-term', row, invalid);
+  if (invalid !== undefined)
+    throw findStateAfterTerms(row) ?? new UnreadableLogs('not-a-term', row, invalid);
   if (cells.some(isBlank)) throw new UnreadableLogs('hole', row);
   return cells.map(termIn);
 }
@@ -120,7 +124,8 @@ function checkCommands(rows: readonly Row[], logs: readonly TermLog[]): void {
   }));
   if (table.every(({ commands }) => commands.length === 0)) return;
   const unclear = table.find(({ commands, terms }) => commands.length !== terms.length);
-  if (unclear) throw new UnreadableLogs('unclear-commands', unclear.row);
+  if (unclear)
+    throw findStateAfterTerms(unclear.row) ?? new UnreadableLogs('unclear-commands', unclear.row);
   checkSameCommands(table);
 }
 

@@ -30,6 +30,7 @@ function withoutMarkup(text: string): string {
     .replaceAll(INVISIBLE, '')
     .replaceAll(CONTROL_CHARACTER, '\uFFFD')
     .replaceAll('、', ',')
+    .replace(/\((?:empty|none)\) *$/i, ' -')
     .replace(FULL_STOP, '')
     .replace(BULLET, '');
 }

@@ -40,6 +40,20 @@ function rowsWithNumbers(rows: readonly Row[]): readonly Row[] {
   return areRowNumbers(numbersIn(unclear, /^(\d)/)) ? unclear : [];
 }
 
+const LIST_NUMBER = /^[|\s]*[([]?(\d)[.)\]](?!\d)/;
+
+/** In a numbered list, `(2)` is a name, whatever follows it. If all numbers have brackets, they are terms. */
+function withListNumbersAsNames(rows: readonly Row[]): readonly Row[] {
+  const items = rows.filter(({ text }) => LIST_NUMBER.test(text));
+  const hasBareNumber = items.some(({ text }) => /(?<![([])\b\d/.test(text));
+  if (!hasBareNumber || !areRowNumbers(numbersIn(items, LIST_NUMBER))) return rows;
+  return rows.map((row) =>
+    items.includes(row) && row.label === ''
+      ? rowOf(row, row.body.replace(LIST_NUMBER, '$&:'))
+      : row,
+  );
+}
+
 /** Returns the row with `S 1` read as `S1`, or the same row if it starts otherwise. */
 function withNameJoined(row: Row): Row {
   if (row.label.length !== 1 || !/^[|\s]*[a-z] +\d/i.test(row.text)) return row;
@@ -76,7 +90,7 @@ export function readLeadingNumbers(rows: readonly Row[]): Reading {
   const followers = followersWithoutNumbers(rows);
   const numbered = rowsWithNumbers(rows);
   return {
-    rows: rows.map((row) =>
+    rows: withListNumbersAsNames(rows).map((row) =>
       followers.includes(row) || numbered.includes(row)
         ? rowOf(row, row.text.replace(/[ :]/, ': '))
         : row,
@@ -114,6 +128,9 @@ export const isRoleName = (name: string): boolean =>
 const fitsPlace = ({ name }: Row, server: number) =>
   [`${server + 1}`, 'abcdefg'[server]].includes(keyOf(name));
 
+const areNeighbouringLetters = (a: string, b: string): boolean =>
+  a.length === 1 && Math.abs(a.charCodeAt(0) - b.charCodeAt(0)) === 1;
+
 /** Without entries, `S2:` is an empty log, but `Answer:`, `leader:` and `x` may be anything. */
 function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   if (!hasNoEntries(row) || isFollower(row.label) || isRoleName(row.name) || fitsPlace(row, server))
@@ -121,7 +138,9 @@ function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   if (logs.length > 1 && logs.every(({ label }) => label === row.label)) return false;
   // A cluster has a second and a third server anyway.
   if (row.name !== '' && server > 0 && logs.length === LOG_QUESTION_LIMITS.minServers) return false;
-  if (row.name !== '') return isFreeName(row.name) || row.text.length === 1;
+  if (row.text.length === 1)
+    return !logs.some(({ name }) => areNeighbouringLetters(name, row.name));
+  if (row.name !== '') return isFreeName(row.name);
   return server > 0 || logs.some(({ label, name }) => label === '' || keyOf(name) === '1');
 }
 

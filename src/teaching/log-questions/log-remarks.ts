@@ -62,8 +62,8 @@ export function isTitle(row: Row, logs: readonly Row[]): boolean {
 export function isCaption(row: Row, place: number, logs: readonly Row[]): boolean {
   if (!/^(?:[([]?[a-z][)\].]:?|a)$/i.test(row.text.replaceAll(/[\s,;|]/g, ''))) return false;
   const keys = logs.filter((other) => other !== row).map(({ name }) => keyOf(name));
-  if (keys.length < 2 || keys.some((key) => /^[a-z]$/.test(key))) return false;
-  return keys.includes('1') || (place === 0 && !keys.includes('2'));
+  if (keys.some((key) => /^[a-z]$/.test(key))) return false;
+  return keys.includes('1') || (place === 0 && keys.length > 1 && !keys.includes('2'));
 }
 
 /** `S1 (slow)` gets a note. `S1 (old leader)` and `S1 (offline)` are refused. */

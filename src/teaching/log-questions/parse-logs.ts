@@ -21,9 +21,25 @@ import { serverName } from './term-logs.js';
 const { minServers } = LOG_QUESTION_LIMITS;
 const MAX_TEXT_LENGTH = 4000;
 
+/** The `x=` of `x=1 1 2` */
+const VARIABLE_AS_NAME = /(?<=(?:^|[|;]) *)([xyz])=/gm;
+
 /** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
 export function parseLogs(text: string): ParsedLogs {
   if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
+  const parsed = readText(text);
+  if (!('problem' in parsed)) return parsed;
+  // `x=1` is a command wherever it can be one. Otherwise, x may be a server.
+  const withColons = text.replaceAll(VARIABLE_AS_NAME, '$1:');
+  const named = withColons === text ? parsed : readText(withColons);
+  if ('problem' in named) return parsed;
+  const { names = [] } = named.question;
+  // Under servers such as S1 or A, it is a stray command.
+  if (!/^[u-z]$/.test(names[0] ?? '')) return parsed;
+  return { ...named, notes: [...named.notes, { kind: 'read-as-servers', names }] };
+}
+
+function readText(text: string): ParsedLogs {
   try {
     const read = readQuestion(text);
     let { question } = read;

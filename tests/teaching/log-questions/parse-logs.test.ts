@@ -111,6 +111,7 @@ describe('parseLogs', () => {
     ['(a)\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'line-skipped'],
     ['S1: 1 1 2\nS2: 1 1\nS3: 1 3\n(d)', 'line-skipped'],
     ['S1 term: 1 1 2\nS1 cmd: a b c\nS2: 1 1\nS3: 1 3', 'line-skipped'],
+    ['x=1 1 2\ny=1 1\nz=1 3', 'read-as-servers'],
     ['a)\n1 1 2\n1 1\n1 3', 'line-skipped'],
     ['1 2 3\n[[1,1,2],[1,1],[1,3]]', 'header-skipped'],
     ['Logs:\n[\n[\n1,\n1,\n2\n],\n[1,1],\n[1,3]\n]', 'line-skipped'],
@@ -125,6 +126,7 @@ describe('parseLogs', () => {
     'S1: 1 2\ncmd: x=3 y=1\nS2: 1\ncmd: x=3\nS3:',
     'S1: 1 2\ncmd: set x 1, set y 2\nS2: 1\ncmd: set x 1\nS3:',
     'S1: 1 2\nSET x=1 SET y=2\nS2: 1\nSET x=1\nS3:',
+    '| S1 | 1 | 2 |\n|---|---|---|\n| | add | mov |\n| S2 | 1 |\n| | add |\n| S3 | |',
     '1,2\nadd,mov\n1,\nadd,\n-',
   ])('skips the commands under each row of terms in %j', (text) => {
     expect(read(text)).toEqual(['1 2 | 1 | -', 'line-skipped', 'line-skipped']);
@@ -141,6 +143,33 @@ describe('parseLogs', () => {
     '1 (term 1) 2 (term 1)',
   ])('refuses the indexes and terms %s as pairs', (log) => {
     expect(read(`S1: ${log}`)).toMatchObject({ kind: 'pairs' });
+  });
+
+  it.each([
+    'S1 S2 S3 S4',
+    '1. 2. 3. 4.',
+    '(1) (2) (3) (4)',
+    '[1] [2] [3] [4]',
+    'w x y z',
+    'leader follower follower follower',
+  ])('reads the names %s with each separator, and each form of an empty log', (names) => {
+    for (const separator of [' ', '\t', ',']) {
+      for (const empty of ['', '-', '[]', '(empty)']) {
+        const logs = [[1, 1], [2], [empty], [1, 3]];
+        const text = names
+          .split(' ')
+          .map((name, i) => [name, ...logs[i]!].join(separator))
+          .join('\n');
+        expect({ text, ...parseLogs(text) }).toMatchObject({
+          text,
+          question: { logs: logs.with(2, []) },
+        });
+      }
+    }
+  });
+
+  it.each(['[1]\n[2]\n[3]', 'x=3 1\ny=1 2\nz=1 3'])('finds no names in %j', (text) => {
+    expect(read(text)).toEqual(['1 | 2 | 3']);
   });
 
   it('lists the servers that it read when any word could be a name', () => {
@@ -176,6 +205,8 @@ describe('parseLogs', () => {
       'first-column-as-terms',
     ],
     ['Nœud,1,2\nS1,1,2\nS2,1\nS3,1', '1 2 | 1 | 1', 'header-skipped'],
+    ['x=1\ny=2\nz=1', '1 | 2 | 1', 'read-as-servers'],
+    ['(a)\nS1: 1 1', '1 1 | - | -', 'line-skipped', 'completed'],
     ['Ann,1\nBob,\nCy,', '1 | - | -', 'read-as-servers'],
     ['Ann: 1\nBob: 1\nCy:', '1 | 1 | -', 'read-as-servers'],
     ['10 11 | 10 | -', '10 11 | 10, | -', 'read-as-one-term'],
@@ -298,6 +329,9 @@ describe('parseLogs', () => {
     ['S1: [(1,2)]\nS2: []', 'pairs', 1],
     ['1\n2. 1\n3. 1', 'no-name', 1],
     ['1 1 2\nAssume S2 fails', 'not-a-log', 2],
+    ['x=1\nx=2\ny=1', 'unclear-commands', 1],
+    ['A: 1\nB: 1\nC: 1\nx=2', 'unclear-commands', 4],
+    ['S1: 1 1 2 (candidate)', 'after-terms', 1],
     ['S 1 1 1 2', 'no-name', 1],
     ['S1: 1 (leader)\nS2: 1 (leader)', 'two-leaders', 2],
     ['S1: 1 2\nx←1 y←1\nS2: 1 2\nx←1 y←2', 'different-commands', 4],
