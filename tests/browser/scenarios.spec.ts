@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { enQuestions } from '../../src/i18n/en/questions.js';
+import { zhQuestions } from '../../src/i18n/zh/questions.js';
 import { readFileSync } from 'node:fs';
 import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
@@ -368,9 +369,43 @@ test('A typed question gets its answer, stays above its run, and is where Exit l
   await expect(page.getByRole('banner')).toContainText(question);
   await page.getByRole('button', { name: words.page.top.exit }).click();
   await expect(page.getByText(answer)).toBeInViewport();
-  await sheet.getByRole('searchbox').fill('How do I bake sourdough bread?');
-  await expect(sheet.getByRole('status')).toHaveText(enQuestions.noAnswer);
 });
+
+for (const [language, texts, answerable, topic, offTopic, claim] of [
+  [
+    'en',
+    enQuestions,
+    'purpose of heartbeats',
+    'What are heartbeats for?',
+    'How do I bake sourdough bread?',
+    /^No exact match/,
+  ],
+  [
+    'zh',
+    zhQuestions,
+    '任期是做什么用的？',
+    '任期有什么用？',
+    '今天的网络电影好看吗',
+    /^没有完全匹配/,
+  ],
+] as const) {
+  test(`Above weak matches, the search denies only an exact match, in ${language}`, async ({
+    app,
+  }) => {
+    await app.open(`/?play=no&lang=${language}`);
+    const sheet = await app.openScenarioList();
+    const results = sheet.getByRole('list', { name: texts.results });
+    for (const query of [offTopic, answerable]) {
+      await sheet.getByRole('searchbox').fill('qqqzzz');
+      await expect(sheet.getByRole('status')).toHaveText(texts.noMatch);
+      await expect(results).toBeHidden();
+      await sheet.getByRole('searchbox').fill(query);
+      await expect(sheet.getByRole('status')).toHaveText(claim);
+      await expect(results).not.toContainText(query);
+    }
+    await expect(results.getByRole('listitem').first()).toContainText(topic);
+  });
+}
 
 test('The line under the logs does not approve of a stale read', async ({ app, page }) => {
   await app.open('/#question=leader-read');
