@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { formatCurlCommand } from '../../../src/app/features/inspector/curl-command.js';
 
-// Windows usually has no `sh`.
-const hasShell = spawnSync('sh', ['-c', 'true']).status === 0;
+// Windows has no `sh`, or that of Git, which gets its arguments by other rules of quoting.
+const hasShell = process.platform !== 'win32' && spawnSync('sh', ['-c', 'true']).status === 0;
 
 it.runIf(hasShell).each([
   ['S2', "SET x = it's"],
