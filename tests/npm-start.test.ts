@@ -3,9 +3,11 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import { reserveEndpoints } from './support/real-processes.js';
 
+const VITE_CHUNK_WARNING_BYTES = 500_000;
+
 // Windows has no process groups with which to end the server.
 it.skipIf(process.platform === 'win32')(
-  '`npm start` serves a fresh build without a service worker, at the given host and port',
+  '`npm start` serves a fresh build in small files, without a service worker, at the given host and port',
   async () => {
     mkdirSync('node_modules/.cache/page', { recursive: true });
     writeFileSync('node_modules/.cache/page/index.html', 'stale');
@@ -26,6 +28,8 @@ it.skipIf(process.platform === 'win32')(
     ]);
     const page = await (await get('/')).text();
     expect(page).toMatch(/assets\/index-[\w-]+\.js/);
+    for (const [script] of page.matchAll(/assets\/[\w-]+\.js/g))
+      expect((await (await get(script)).text()).length).toBeLessThan(VITE_CHUNK_WARNING_BYTES);
     expect(page).not.toContain('manifest.webmanifest');
     expect((await get('/service-worker.js')).status).toBe(404);
   },
