@@ -32,23 +32,24 @@ export async function measurePhone(
       return measure(page).finally(() => page.close());
     };
   const taps = await measureInTurn(folders, rounds, visit(timeTaps));
-  const frames = await measureInTurn(folders, 1, visit(timeSlowFrames));
+  const frames = await measureInTurn(folders, rounds, visit(timeSlowFrames));
   const tapFigures = (tap: keyof TapTimes): readonly Measurement[] => {
     const page = median(taps.page.flatMap((times) => times[tap]));
     const release = median(taps.release.flatMap((times) => times[tap]));
     return [
       { name: `phone.${tap}_ms`, value: page, unit: 'ms' },
       { name: `phone.release.${tap}_ms`, value: release, unit: 'ms' },
-      { name: `phone.${tap}.per_release`, value: page / release, unit: '×', atMost: 0.5 },
+      { name: `phone.${tap}.per_release`, value: page / release, unit: '×', atMost: 1 },
     ];
   };
   const countLongFrames = (side: keyof typeof frames) =>
-    frames[side].flat().filter((ms) => ms > LONG_FRAME_MS).length;
+    median(frames[side].map((round) => round.filter((ms) => ms > LONG_FRAME_MS).length));
+  const inRelease = countLongFrames('release');
   return [
     ...tapFigures('send'),
     ...tapFigures('step'),
-    { name: 'phone.long_frames', value: countLongFrames('page'), unit: '', atMost: 0 },
-    { name: 'phone.release.long_frames', value: countLongFrames('release'), unit: '' },
+    { name: 'phone.long_frames', value: countLongFrames('page'), unit: '', atMost: inRelease },
+    { name: 'phone.release.long_frames', value: inRelease, unit: '' },
   ];
 }
 

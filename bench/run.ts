@@ -8,6 +8,7 @@ import { measureHistory } from './history.js';
 import { measureHttp } from './http.js';
 import { measureKeys } from './keys.js';
 import { measureLinks } from './link-length.js';
+import { measureLongRuns } from './long-run.js';
 import { measurePage } from './page.js';
 import { measurePhone } from './phone.js';
 import { measureSearch } from './search.js';
@@ -16,16 +17,15 @@ import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, against: { type: 'string' } },
+  options: { json: { type: 'string' }, against: { type: 'string', default: '35ea6ee1' } },
   allowPositionals: true,
 });
 
-/** Runs a group that compares the page with the release that its targets refer to, or with `--against COMMIT`. */
-function compareWith(
-  release: string,
+/** Runs a group that compares the page with the latest release, or with `--against COMMIT`. */
+function compareWithRelease(
   measure: (bench: BenchBrowser, releaseFolder: string) => Promise<readonly Measurement[]>,
 ): Promise<readonly Measurement[]> {
-  const commit = values.against ?? release;
+  const commit = values.against;
   reportProgress(`building ${commit}`);
   const folder = buildCommit(findCommit(commit));
   return withBenchBrowser((bench) => measure(bench, folder));
@@ -42,8 +42,9 @@ const groups: Readonly<
   link: measureLinks,
   traces: measureTraces,
   page: () => withBenchBrowser(measurePage),
-  phone: () => compareWith('14832caa', measurePhone),
-  startup: () => compareWith('bf63ec66', measureStartup),
+  long: () => withBenchBrowser(measureLongRuns),
+  phone: () => compareWithRelease(measurePhone),
+  startup: () => compareWithRelease(measureStartup),
   strangers: () => withBenchBrowser(measureDamagedInputs),
   http: measureHttp,
 };

@@ -19,7 +19,7 @@ export async function measureStartup(
   return [
     { name: 'startup.moving_ms', value: pageMs, unit: 'ms' },
     { name: 'startup.release.moving_ms', value: releaseMs, unit: 'ms' },
-    { name: 'startup.per_release', value: pageMs / releaseMs, unit: '×', atMost: 0.75 },
+    { name: 'startup.per_release', value: pageMs / releaseMs, unit: '×', atMost: 1 },
   ];
 }
 

@@ -1,6 +1,7 @@
 import { expect, test as base } from '@playwright/test';
 import type { BenchBrowser } from '../../bench/bench-browser.js';
 import { measureDamagedInputs } from '../../bench/damaged-inputs.js';
+import { measureLongRuns } from '../../bench/long-run.js';
 import type { Measurement } from '../../bench/measurements.js';
 import { measurePage } from '../../bench/page.js';
 import { measurePhone } from '../../bench/phone.js';
@@ -20,6 +21,11 @@ function expectFinite(figures: readonly Measurement[]): void {
 test('The benchmark page gives a finite value for each of its figures', async ({ bench }) => {
   const times = { settleMs: 0, measureMs: 0, leakMs: 0 };
   expectFinite(await measurePage(bench, { rounds: 1, loads: 1, entries: 5, events: 50, ...times }));
+});
+
+test('The benchmark long gives a finite value for each of its figures', async ({ bench }) => {
+  const ms = { faults: 400, lecture: 400 };
+  expectFinite(await measureLongRuns(bench, { ms, rounds: 1, frames: 1 }));
 });
 
 test('The benchmark startup sees the drawing move', async ({ bench }) => {
