@@ -211,3 +211,9 @@ it.each([true, false])(
     expect(text).toBe('x=30');
   },
 );
+
+it('A narrow cell leaves out the “t” of a term that would not fit with it', () => {
+  const room = { widthEm: CELL_WIDTH_EM.besideFolds, isTall: true };
+  expect(layOutCell('x=5000', 16, room).className).toBe('term-only');
+  expect(layOutCell('x=5000', 1685, room).className).toBe('term-only number-only');
+});

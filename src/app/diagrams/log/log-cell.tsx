@@ -62,11 +62,8 @@ export function layOutCell(
     return { className: 'beside', text };
   if (fitsAbove && !(isWide && fitsBeside)) return { className: 'above', text };
   if (fitsBeside) return { className: 'beside small-text', text };
-  if (!isWide)
-    return {
-      className: widthEm >= MIN_WIDTH_EM.term ? 'term-only' : 'term-only number-only',
-      text,
-    };
+  const fitsTerm = widthEm >= Math.max(MIN_WIDTH_EM.term, smallWidthEm(`t${term}`));
+  if (!isWide) return { className: fitsTerm ? 'term-only' : 'term-only number-only', text };
   // Names such as “old+new” have narrower letters and no value, so they are left to the browser's ellipsis.
   const maxChars = text.includes('=')
     ? (isTall ? aboveEm : besideEm) / smallWidthEm('0')
