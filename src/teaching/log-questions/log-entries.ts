@@ -45,7 +45,7 @@ const STATE_AFTER_TERMS = new RegExp(
 function checkNoGroups(row: Row, terms: string): void {
   const groups = terms.match(GROUP) ?? [];
   const hasLists = groups.length > 1 && groups.some((group) => SEVERAL_TERMS.test(group));
-  const arePairs = groups.every((group) => group.match(/\d+/g)?.length === 2);
+  const arePairs = groups.every((group) => group.match(/\d+|[a-z]+(?=[,\]])/gi)?.length === 2);
   if (NAMED_LIST.test(terms) || (!arePairs && (hasLists || /\], *\[/.test(terms))))
     throw new UnreadableLogs('several-lists', row);
   if (hasLists || PAIRS.some((form) => form.test(terms))) throw new UnreadableLogs('pairs', row);

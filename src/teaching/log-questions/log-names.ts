@@ -128,9 +128,6 @@ export const isRoleName = (name: string): boolean =>
 const fitsPlace = ({ name }: Row, server: number) =>
   [`${server + 1}`, 'abcdefg'[server]].includes(keyOf(name));
 
-const areNeighbouringLetters = (a: string, b: string): boolean =>
-  a.length === 1 && Math.abs(a.charCodeAt(0) - b.charCodeAt(0)) === 1;
-
 /** Without entries, `S2:` is an empty log, but `Answer:`, `leader:` and `x` may be anything. */
 function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   if (!hasNoEntries(row) || isFollower(row.label) || isRoleName(row.name) || fitsPlace(row, server))
@@ -138,8 +135,9 @@ function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   if (logs.length > 1 && logs.every(({ label }) => label === row.label)) return false;
   // A cluster has a second and a third server anyway.
   if (row.name !== '' && server > 0 && logs.length === LOG_QUESTION_LIMITS.minServers) return false;
+  // A lone letter is a name beside x and y, but not out of turn beside A and B.
   if (row.text.length === 1)
-    return !logs.some(({ name }) => areNeighbouringLetters(name, row.name));
+    return logs.length === 1 || logs.some((log, i) => log.name.length !== 1 || fitsPlace(log, i));
   if (row.name !== '') return isFreeName(row.name);
   return server > 0 || logs.some(({ label, name }) => label === '' || keyOf(name) === '1');
 }

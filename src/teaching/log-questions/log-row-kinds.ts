@@ -49,8 +49,10 @@ export function classifyRows(written: readonly Row[]): RowsByKind {
     log: [],
   };
   const content = rows.filter((row) => !isHeading(row) && !isSetting(row, rows));
-  const possibleLogs = content.filter((row) => !isSentence(row, rows));
-  const commandRows = findCommandRows(content);
+  const commandRows = findCommandRows(content.filter((row) => !isEmpty(row)));
+  const possibleLogs = content.filter(
+    (row) => !commandRows.includes(row) && !isSentence(row, rows),
+  );
   for (const row of rows)
     byKind[commandRows.includes(row) ? 'title' : kindOf(row, rows, possibleLogs)].push(row);
   const captions = byKind.log.filter(isCaption);
@@ -78,8 +80,10 @@ function areTermRowsLogs(rows: readonly Row[]): boolean {
   return termRows.length > 1 && rows.every((row) => termRows.includes(row) || !mayBeLog(row));
 }
 
+const isEmpty = (row: Row): boolean => row.label === '' && hasNoEntries(row);
+
 function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): RowKind {
-  if (row.label === '' && hasNoEntries(row)) return 'empty';
+  if (isEmpty(row)) return 'empty';
   if (isComment(row) || isSentence(row, rows)) return 'title';
   if (isSetting(row, rows)) return 'setting';
   if (isHeading(row)) return 'heading';
