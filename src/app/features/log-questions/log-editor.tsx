@@ -1,5 +1,5 @@
 import { Plus, X } from 'lucide-react';
-import { useEffect, useEffectEvent, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import {
   logNotePhrase,
@@ -46,6 +46,7 @@ export function LogEditor({
 }) {
   const words = useLogSheetWords();
   const section = useRef<HTMLElement>(null);
+  const [showsOptions, setShowsOptions] = useState(false);
   const { question } = input;
   const { logs } = question;
   const canRemove = logs.length > minServers;
@@ -95,9 +96,13 @@ export function LogEditor({
           {words.clear}
         </button>
         <ExampleMenu onChoose={(example) => onChange(inputOf(example))} />
-        <MenuButton label={words.options} button={words.options}>
-          {() => <QuestionOptions question={question} onChange={change} />}
-        </MenuButton>
+        <button
+          type="button"
+          aria-expanded={showsOptions}
+          onClick={() => setShowsOptions(!showsOptions)}
+        >
+          {words.options}
+        </button>
         <button
           type="button"
           aria-label={words.addServer}
@@ -137,6 +142,7 @@ export function LogEditor({
           </>
         )}
       />
+      {showsOptions && <QuestionOptions question={question} onChange={change} />}
       <EditFeedback input={input} onDiscard={() => changeAndFocus(inputOf(question), 0)} />
     </section>
   );

@@ -11,6 +11,12 @@ import '../../ui/check.css';
 /** Any other word gives NaN, which is refused. */
 const numbersIn = (text: string) => (text.normalize('NFKC').match(/[^\s,]+/g) ?? []).map(Number);
 
+/** The logs lie between the options and their button. */
+function reveal(options: HTMLElement | null): void {
+  options?.focus({ preventScroll: true });
+  options?.scrollIntoView({ block: 'nearest' });
+}
+
 /** The optional parts of a question: current terms, a leader and crashed servers. */
 export function QuestionOptions({
   question,
@@ -29,12 +35,18 @@ export function QuestionOptions({
   const change = (fields: Partial<Parameters<typeof questionOf>[0]>) =>
     onChange(questionOf({ ...question, ...fields }));
   return (
-    <div className="log-options stack">
-      <label className="row spread">
+    <div
+      className="log-options row"
+      role="group"
+      aria-label={words.options}
+      tabIndex={-1}
+      ref={reveal}
+    >
+      <label className="row">
         {words.currentTerms}
         <input
           type="text"
-          value={refused ?? termsText}
+          value={refused ?? (numbersIn(termsText).join(' ') === accepted ? termsText : accepted)}
           maxLength={40}
           placeholder={words.any}
           aria-invalid={refused !== undefined}
@@ -46,7 +58,7 @@ export function QuestionOptions({
         />
         <span className="note">{words.currentTermsHint}</span>
       </label>
-      <label className="row spread">
+      <label className="row">
         {words.leader}
         <select
           value={leader ?? ''}
