@@ -91,6 +91,7 @@ describe('A menu beside an element', () => {
       region: viewport,
       viewport,
       obstacles,
+      keptFree: [],
     });
 
   it('opens above it, or below if there is no room', () => {

@@ -1,7 +1,11 @@
+import { cross, sum } from 'd3';
 import type { Box } from '../../diagrams/stage/geometry.js';
 
 /** In px, between a menu and its element or the edge of the window. */
 const GAP = 8;
+
+/** In px. From further away, a menu would no longer seem to belong to its element. */
+const MAX_DISTANCE = 64;
 
 interface Surroundings {
   /** The menu should stay inside this box. */
@@ -10,58 +14,43 @@ interface Surroundings {
   readonly viewport: Box;
   /** The menu should not cover these. */
   readonly obstacles: readonly Box[];
-  /** The logs show what an action is for, so the menu would rather leave its element than cover them. */
-  readonly logs?: Box | undefined;
-  /** The menu stays below this edge if the window is high enough. */
-  readonly headlineBottom?: number | undefined;
+  /** Parts of the page that stay uncovered. If no place leaves them all free, the last ones give way first. */
+  readonly keptFree: readonly Box[];
 }
 
 /** The place beside an element at which a menu of this size hides the least. */
 export function placeMenuBeside(
   anchor: Box,
   { width, height }: Pick<Box, 'width' | 'height'>,
-  { region, viewport, obstacles, logs, headlineBottom = 0 }: Surroundings,
+  { region, viewport, obstacles, keptFree }: Surroundings,
 ): Box {
-  const [above, below] = [anchor.y - GAP - height, anchor.y + anchor.height + GAP];
-  const [left, right] = [anchor.x - GAP - width, anchor.x + anchor.width + GAP];
-  // Centred, or flush with either edge of the element.
-  const corners = [0.5, 0, 1].flatMap((share) => {
-    const x = anchor.x + share * (anchor.width - width);
-    const y = anchor.y + share * (anchor.height - height);
-    return [
-      { x, y: above },
-      { x, y: below },
-      { x: right, y },
-      { x: left, y },
-    ];
-  });
-  // A lower place lets the topmost server's menu clear the tabs.
-  corners.push(...[right, left].map((x) => ({ x, y: anchor.y + anchor.height / 2 })));
-  const besideLogs =
-    logs === undefined
-      ? []
-      : corners.flatMap(({ x, y }) => [
-          { x: Math.min(x, logs.x - GAP - width), y },
-          { x: Math.max(x, logs.x + logs.width + GAP), y },
-          { x, y: Math.min(y, logs.y - GAP - height) },
-          { x, y: Math.max(y, logs.y + logs.height + GAP) },
-        ]);
-  const places = [...corners, ...besideLogs].map(({ x, y }) => ({
-    x: Math.max(GAP, Math.min(x, viewport.width - width - GAP)),
-    y: Math.max(GAP, Math.min(Math.max(y, headlineBottom), viewport.height - height - GAP)),
+  const boxes = [anchor, ...keptFree];
+  const isNear = (box: Box): boolean => distance(box, anchor) <= MAX_DISTANCE;
+  const neighbours = obstacles.filter(isNear);
+  // Centred on the element, flush with one of its edges, or next to any of the boxes.
+  const startsOn = (axis: 'x' | 'y', side: 'width' | 'height', length: number): number[] =>
+    [
+      ...[0.5, 0, 1].map((share) => anchor[axis] + share * (anchor[side] - length)),
+      ...cross([GAP, 1], [...boxes, ...neighbours]).flatMap(([gap, box]) => [
+        box[axis] - gap - length,
+        box[axis] + box[side] + gap,
+      ]),
+    ].map((start) => Math.max(GAP, Math.min(start, viewport[side] - length - GAP)));
+  let places = cross(startsOn('x', 'width', width), startsOn('y', 'height', height), (x, y) => ({
+    x,
+    y,
     width,
     height,
   }));
-  const clear = places.filter((place) => logs === undefined || overlap(place, logs) === 0);
+  const wishes = [isNear, ...boxes.map((box) => (place: Box) => overlap(place, box) === 0)];
+  for (const wish of wishes) if (places.some(wish)) places = places.filter(wish);
   // Hiding the element itself is worst, and hiding a neighbour is worse than leaving the region.
-  const cost = (place: Box) =>
+  const cost = (place: Box): number =>
     500 * overlap(place, anchor) +
-    20 * obstacles.reduce((sum, obstacle) => sum + overlap(place, obstacle), 0) -
+    20 * sum(obstacles, (obstacle) => overlap(place, obstacle)) -
     overlap(place, region) +
-    200 * distance(place, anchor);
-  return (clear.length > 0 ? clear : places).reduce((best, place) =>
-    cost(place) < cost(best) - 1 ? place : best,
-  );
+    1200 * distance(place, anchor);
+  return places.reduce((best, place) => (cost(place) < cost(best) - 1 ? place : best));
 }
 
 function distance(a: Box, b: Box): number {

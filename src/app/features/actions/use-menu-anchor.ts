@@ -11,7 +11,17 @@ const ANCHOR_SELECTORS: Readonly<Record<DiagramSelection['kind'], string>> = {
   message: '.selected:is(.message, .way)',
 };
 
-const OBSTACLE_SELECTOR = '[data-node], .node text, .lane-names button, [role="tab"]';
+const OBSTACLE_SELECTOR =
+  '[data-node], .stage text, .lane-names button, [role="tab"], .way.selected';
+
+/** What a menu leaves free besides its element, the most important first. */
+const KEPT_FREE_SELECTORS = [
+  '.regions > .sentence',
+  '.page > .bar',
+  '.transport > .buttons',
+  '.transport',
+  '.log-view .log-rows',
+];
 
 /**
  * Keeps a menu beside the selected element, which it looks for in the menu's parent. A click elsewhere dismisses the
@@ -61,27 +71,37 @@ export function useMenuAnchor(
 
 function moveBeside(menu: HTMLElement, anchor: Element, region: Element): void {
   const { clientWidth: width, clientHeight: height } = menu.ownerDocument.documentElement;
-  const { x, y } = placeMenuBeside(boxOfAnchor(anchor), menu.getBoundingClientRect(), {
-    region: region.getBoundingClientRect(),
+  const [size, room] = [menu.getBoundingClientRect(), region.getBoundingClientRect()];
+  const { x, y } = placeMenuBeside(boxOfAnchor(anchor, room, size), size, {
+    region: room,
     viewport: { x: 0, y: 0, width, height },
-    logs: menu.ownerDocument.querySelector('.log-view .log-rows')?.getBoundingClientRect(),
-    headlineBottom: menu.ownerDocument
-      .querySelector('.regions > .sentence')
-      ?.getBoundingClientRect().bottom,
-    obstacles: [...region.querySelectorAll(OBSTACLE_SELECTOR)].map((element) =>
-      element.getBoundingClientRect(),
-    ),
+    keptFree: KEPT_FREE_SELECTORS.flatMap((selector) => boxesIn(menu.ownerDocument, selector)),
+    obstacles: boxesIn(region, OBSTACLE_SELECTOR),
   });
   Object.assign(menu.style, { left: `${x}px`, top: `${y}px`, visibility: 'visible' });
 }
 
+function boxesIn(parent: ParentNode, selector: string): Box[] {
+  return [...parent.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
+}
+
+/** The share of a lane that its menu leaves free. The rest is mostly beyond the playhead. */
+const LANE_SHARE = 0.9;
+
 /** The size of the part of a line that its menu leaves free, in px. */
 const LINE_ANCHOR_SIZE = 28;
 
-/** A slanted line has a large box, so its menu is placed beside its middle. */
-function boxOfAnchor(anchor: Element): Box {
+/** The box that a menu is about. */
+function boxOfAnchor(anchor: Element, region: Box, menu: Box): Box {
   const box = anchor.getBoundingClientRect();
+  // Beside a lane's name, a wide menu would hide most of the lane.
+  if (anchor.matches('.lane-names *') && menu.width > region.width / 2) {
+    // Above or below the lane, it would hide most of a low diagram.
+    const { y, height } = menu.height > 0.6 * region.height ? region : box;
+    return { x: box.x, y, width: LANE_SHARE * region.width, height };
+  }
   if (!anchor.matches('.pressable-link, .way')) return box;
+  // A slanted line has a large box, so its menu is placed beside its middle.
   return {
     x: box.x + (box.width - LINE_ANCHOR_SIZE) / 2,
     y: box.y + (box.height - LINE_ANCHOR_SIZE) / 2,
