@@ -15,6 +15,8 @@ const BREAKPOINTS: Readonly<Record<string, string>> = {
   '--one-column': '(--narrow) or (--upright)',
   '--two-columns': 'not (--one-column)',
   '--phone': '(--narrow) and (--upright)',
+  // In px, because a projector in presenter mode is as low in rem.
+  '--sideways-phone': '(--two-columns) and (height < 400px) and (width < 1000px)',
   '--tablet': '(not (--narrow)) and (--upright) and (--tall)',
   '--small-frame': '(width >= 30rem) and (--narrow) and (not (--upright))',
   '--compact': 'width < 56rem',
@@ -33,7 +35,7 @@ const BREAKPOINTS: Readonly<Record<string, string>> = {
   '--narrow-for-playback': 'width < 34rem',
   '--narrow-for-safety-line': 'width < 41rem',
   '--one-column-sheet': 'width < 50rem',
-  '--narrow-for-navigation': 'width < 52rem',
+  '--narrow-for-navigation': '(width < 52rem) or (--sideways-phone)',
   '--narrow-for-legend': 'width < 60rem',
   '--narrow-for-undo-labels': 'width < 64rem',
 };

@@ -217,7 +217,11 @@ function placesOfRegions(page: Page): Promise<readonly string[]> {
 /** Regions that overlap or leave the window, and controls that leave their region. */
 function findMisplacedRegions(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
-    const names = '.bar .sentence .main-view .acts .log-view .details-panel .transport'.split(' ');
+    // The actions can stand in the top bar, between its parts.
+    const names =
+      '.brand .to-lessons .bar-end .bar .sentence .main-view .acts .log-view .details-panel .transport'.split(
+        ' ',
+      );
     const regions = names.flatMap((name) => {
       const one = document.querySelector(`.page ${name}`);
       return one?.checkVisibility({ visibilityProperty: true })
@@ -232,6 +236,7 @@ function findMisplacedRegions(page: Page): Promise<readonly string[]> {
       for (const b of regions.slice(i + 1)) {
         // Scrolled content passes behind the controls at the bottom.
         if (b.name === '.transport') continue;
+        if (b.one.contains(a.one) || (a.name === '.bar' && b.name === '.acts')) continue;
         const overlapX = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
         const overlapY = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
         if (overlapX > 1 && overlapY > 1) found.push(`${a.name} on ${b.name}`);

@@ -82,11 +82,24 @@ function placeMenu(menu: HTMLElement, button: HTMLElement): void {
   const { clientWidth, clientHeight } = button.ownerDocument.documentElement;
   const { left, right, top, bottom } = button.getBoundingClientRect();
   const opensDown = top < clientHeight - bottom;
+  const wanted = GAP + (opensDown ? Math.max(bottom, highestTopOf(menu)) : clientHeight - top);
+  // A tall menu covers its button before it scrolls.
+  const inset = `${Math.min(wanted, clientHeight - menu.offsetHeight - GAP)}px`;
   const x = left < clientWidth / 3 ? left : right - menu.offsetWidth;
   Object.assign(menu.style, {
     left: `${Math.max(GAP, Math.min(x, clientWidth - menu.offsetWidth - GAP))}px`,
-    top: opensDown ? `${bottom + GAP}px` : 'auto',
-    bottom: opensDown ? 'auto' : `${clientHeight - top + GAP}px`,
-    maxHeight: `${(opensDown ? clientHeight - bottom : top) - 2 * GAP}px`,
+    top: opensDown ? inset : 'auto',
+    bottom: opensDown ? 'auto' : inset,
   });
+}
+
+/** The lower edge of the headline, if the menu would hide most of it and fits below it. Otherwise 0. */
+function highestTopOf(menu: HTMLElement): number {
+  const page = menu.ownerDocument;
+  const headline = page
+    .querySelector('main:not([inert]) > .sentence, .sheet header:has(h1)')
+    ?.getBoundingClientRect();
+  if (headline === undefined || menu.offsetWidth < headline.width / 2) return 0;
+  const room = page.documentElement.clientHeight - headline.bottom - 2 * GAP;
+  return menu.offsetHeight < room ? headline.bottom : 0;
 }

@@ -45,10 +45,9 @@ export function ActionBar({ isPanelHidden = false }: { readonly isPanelHidden?: 
         }
       >
         {(close) => (
-          <>
+          <MoreActions draft={draft} close={close}>
             {isPanelHidden && <ShowPanelButton onDone={close} />}
-            <MoreActions draft={draft} close={close} />
-          </>
+          </MoreActions>
         )}
       </MenuButton>
     </section>

@@ -3,6 +3,7 @@ import { MAX_TYPED_COMMAND_LENGTH } from '../../../core/kv/command.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
 import { useCatalogWords, useWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
+import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import type { ClientRequestDraft } from '../client/use-client-request-draft.js';
 
 interface Props {
@@ -11,7 +12,7 @@ interface Props {
   readonly sendClassName?: string;
 }
 
-/** The field for a client's request, and Send. An error, or the choice of how to read, appears above it. */
+/** The field for a client's request, and Send. An error, or the choice of how to read, appears next to it. */
 export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
   const words = useWords().client;
   const errorId = useId();
@@ -51,7 +52,7 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
       </button>
       {error !== null && (
         <p className="action-hint popup error" id={errorId} role="alert">
-          {error}
+          {withNonBreakingPhrases(error)}
         </p>
       )}
       {error === null && draft.readModes.length > 0 && <ReadModePicker draft={draft} />}

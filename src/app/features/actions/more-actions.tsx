@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { useApp, useAppState, useIsLive, useWords } from '../../ui/app-context.js';
 import { ClientRequestForm } from './client-request-form.js';
@@ -11,26 +12,37 @@ import { commandsToTimeOutAll, leaderDecidesVote, serversWithTimers } from './ti
 interface Props {
   readonly draft: ClientRequestDraft;
   readonly close: () => void;
+  /** The first item. */
+  readonly children: ReactNode;
 }
 
 /** The menu More. It starts with the fixed actions for which the bar has no room. */
-export function MoreActions({ draft, close }: Props) {
+export function MoreActions({ draft, close, children }: Props) {
   return (
     <div className="more-actions">
-      <ClientRequestForm draft={draft} onSent={close} />
-      <PartitionOrHealButton className="menu-item" onDone={close} />
-      <AddServerButton className="menu-item" onDone={close} />
+      <div>
+        {children}
+        <ClientRequestForm draft={draft} onSent={close} />
+        <PartitionOrHealButton className="menu-item" onDone={close} />
+        <AddServerButton className="menu-item" onDone={close} />
+      </div>
       {!useIsLive() && (
         <>
           <hr className="add-server" />
-          <RequestStreamPicker />
-          <RandomFaultPicker />
+          <div>
+            <RequestStreamPicker />
+            <RandomFaultPicker />
+          </div>
           <hr />
-          <TimerButtons close={close} />
+          <div>
+            <TimerButtons close={close} />
+          </div>
           <hr />
-          <SnapshotsButton close={close} />
-          <ManualModeButton close={close} />
-          <StartOverButton close={close} />
+          <div>
+            <SnapshotsButton close={close} />
+            <ManualModeButton close={close} />
+            <StartOverButton close={close} />
+          </div>
         </>
       )}
     </div>

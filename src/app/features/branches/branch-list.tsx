@@ -30,11 +30,11 @@ export function BranchList() {
             ) : (
               <button
                 type="button"
-                className="branch-name"
+                className="branch-name text-button"
                 title={words.goTo(nameOf(branch))}
                 onClick={() => branch.id !== current && raftarium.goToBranch(branch.id)}
               >
-                <span className="truncated">{nameOf(branch)}</span>
+                {nameOf(branch)}
               </button>
             )}
             <small className="note">

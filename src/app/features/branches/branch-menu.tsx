@@ -1,7 +1,8 @@
-import { ChevronUp } from 'lucide-react';
+import { ChevronUp, GitBranch } from 'lucide-react';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { lazyComponent } from '../../ui/lazy-component.js';
 import { MenuButton } from '../../ui/menu.js';
+import './branch-menu.css';
 
 const BranchList = lazyComponent(async () => (await import('./branch-list.js')).BranchList);
 
@@ -12,10 +13,15 @@ export function BranchMenu() {
   return (
     <MenuButton
       label={words.title}
+      buttonLabel={words.count(count)}
       button={
         <>
-          {words.count(count)}
-          <ChevronUp size="1em" />
+          <span className="branch-count line">
+            {words.count(count)} <ChevronUp size="1em" />
+          </span>
+          <span className="branch-count short line">
+            <GitBranch size="1em" /> {count}
+          </span>
         </>
       }
     >

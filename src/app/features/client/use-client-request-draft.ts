@@ -3,7 +3,12 @@ import {
   findUnansweredSession,
   nextClientSequence,
 } from '../../../core/history/tracked-client-requests.js';
-import { formatKvCommand, parseKvCommand, toHalfWidth } from '../../../core/kv/command.js';
+import {
+  formatKvCommand,
+  parseKvCommand,
+  toHalfWidth,
+  type KvCommand,
+} from '../../../core/kv/command.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { chooseReadMode, READ_MODES, supportsReadMode } from '../../../core/server/read-modes.js';
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
@@ -12,7 +17,7 @@ import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useRequestInput, type ReadMode } from './request-input.js';
 
-/** An error covers a part of the cluster, so it goes after this time. */
+/** An error covers a part of the page, so it goes after this time. */
 const ERROR_DISPLAY_MS = 8000;
 
 /** The user's next request. */
@@ -21,7 +26,7 @@ export interface ClientRequestDraft {
   readonly setText: (text: string) => void;
   /** Sent if nothing is typed. */
   readonly suggestion: string;
-  /** The request in short, for a button. */
+  /** The request in short, for a button. Empty if it is malformed. */
   readonly label: string;
   /** Empty unless the request is a read, and the cluster has several ways to answer it. */
   readonly readModes: readonly ReadMode[];
@@ -88,10 +93,7 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
       setFailed(false);
     },
     suggestion,
-    label:
-      parsed.ok && parsed.command.do === 'ADD'
-        ? shortCommand(formatKvCommand(parsed.command))
-        : request.trim().replace(/^SET /i, ''),
+    label: parsed.ok ? labelOf(parsed.command, request) : '',
     readModes,
     readMode: chooseReadMode('GET x', read, rules),
     setReadMode: (readMode) => setInput({ ...input, readMode }),
@@ -99,6 +101,12 @@ export function useClientRequestDraft(to: NodeId = CURRENT_LEADER_ALIAS): Client
     error: hasFailed ? problem : null,
     send,
   };
+}
+
+function labelOf(command: KvCommand, typed: string): string {
+  return command.do === 'ADD'
+    ? shortCommand(formatKvCommand(command))
+    : typed.trim().replace(/^SET /i, '');
 }
 
 /** `SET x = 5` is followed by `SET x = 6`. */

@@ -20,9 +20,11 @@ export function ManualModePanel() {
   const { messages, timers } = listNextEventChoices(world);
   return (
     <section className="manual-mode-panel" aria-label={words.title} ref={scrollPanelToTop}>
-      <p className="note">{words.note}</p>
       <header className="spread">
-        <h3 className="subheading">{words.messages}</h3>
+        <div>
+          <h3 className="subheading">{words.messages}</h3>
+          <p className="note">{words.note}</p>
+        </div>
         <button
           className="compact"
           type="button"

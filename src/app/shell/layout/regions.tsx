@@ -1,7 +1,7 @@
 import { useRef, type ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
-import { lessonProgressOf, type AppState } from '../../store/app-state.js';
+import { activeToolTab, lessonProgressOf, type AppState } from '../../store/app-state.js';
 import { isOnDetour } from '../../store/detour.js';
 import { hasOpenLessonQuestion } from '../../store/is-awaiting-quiz-answer.js';
 import { currentLessonStep, partsHiddenByLesson } from '../../store/lesson-view.js';
@@ -57,7 +57,8 @@ function layoutAttributes(
   const { moment, subject, tab, tool } = state;
   const layout = pageLayoutOf(state, isRecorded);
   const hasManyServers = moment.world.servers.length >= MANY_SERVERS;
-  const isCrowded = layout === 'story' || hasManyServers || showsCauses(state);
+  const isCrowded =
+    layout === 'story' || hasManyServers || showsCauses(state) || activeToolTab(state) !== null;
   // Their line has the way back from Values, and reports a broken rule.
   const needsLogTabs = state.logView !== 'logs' || moment.safety.violations.length > 0;
   const isChallenge = subject !== null && hasChallengeGoal(subject);
@@ -70,6 +71,7 @@ function layoutAttributes(
     'data-panel-column': flag(panelNeedsColumn(state, isRecorded)),
     'data-can-hide-panel': flag(controlsDisplayOf(state, isRecorded) === 'shown'),
     'data-idle-panel': flag(tab === 'story' && tool === null && !isChallenge),
+    'data-by-hand': flag(tool?.name === 'by-hand'),
     'data-many-servers': flag(hasManyServers),
     'data-spares-log-tabs': flag(isCrowded && !needsLogTabs),
     'data-unexplained': partsHiddenByLesson(state).join(' '),
