@@ -1,0 +1,194 @@
+import type { Locator } from '@playwright/test';
+import { words } from '../support/words.js';
+import { boundingBoxOf } from './support/bounding-box.js';
+import { expect, test } from './support/fixtures.js';
+import { findClipped, gapTo } from './support/hidden-parts.js';
+
+const CONTROLS =
+  ':is(.bar, .acts, .transport) :is(button:not(.skip, .timeline *), select, code), .mode-name';
+const ALWAYS_FREE = ['.sentence', '.transport > .buttons'];
+
+async function expectUncovered(popup: Locator, parts: readonly string[]): Promise<void> {
+  await expect(popup).toBeInViewport({ ratio: 0.99 });
+  for (const part of parts) await expect.poll(() => gapTo(popup, part), part).toBeGreaterThan(-1);
+}
+
+for (const [width, height] of [
+  [1366, 625],
+  [1280, 720],
+  [820, 1100],
+  [360, 640],
+  [844, 390],
+  [667, 320],
+] as const) {
+  const isPhone = Math.min(width, height) < 400;
+
+  test.describe(`At ${width} × ${height}, also in presenter mode`, () => {
+    test.use({ viewport: { width, height }, hasTouch: width < 900 });
+
+    test('a server’s menu is near it, and leaves it, the headline and Play free', async ({
+      app,
+      page,
+    }) => {
+      await app.openPaused();
+      await app.changeSetting('Servers', '5');
+      for (const key of '12345v135p135v12345') {
+        await page.keyboard.press(key);
+        if (key === 'v')
+          await page
+            .locator('.lane-names button, [data-node]')
+            .filter({ visible: true })
+            .first()
+            .waitFor();
+        if ('pv'.includes(key)) continue;
+        const menu = page.getByRole('group', { name: words.faults.menu.of(`S${key}`) });
+        const server = `[data-node="S${key}"], .lane-names [aria-pressed="true"]`;
+        // Beside a lane, or on a phone, the logs can be the only room.
+        const sparesLogs = !isPhone && (await app.cluster.isVisible());
+        await expectUncovered(menu, [server, ...ALWAYS_FREE, ...(sparesLogs ? ['.log-rows'] : [])]);
+        expect(await gapTo(menu, `${server}, [data-view="space-time"] .main-view`)).toBeLessThan(
+          65,
+        );
+      }
+    });
+
+    test('no control is clipped, and More and a hint leave the headline and Play free', async ({
+      app,
+      page,
+    }) => {
+      await app.openPaused();
+      await app.advance(1000);
+      for (let mode = 0; mode < 2; mode++) {
+        const more = await app.openMore();
+        await app.action('meet').waitFor();
+        await expectUncovered(more, ALWAYS_FREE);
+        expect(await findClipped(page, CONTROLS)).toEqual([]);
+        await app.commandField.fill('x = 1000');
+        await page.keyboard.press('Enter');
+        await app.action('restart').click({ force: true });
+        await expectUncovered(app.actions.getByRole('alert'), [
+          ...ALWAYS_FREE,
+          '.log-rows',
+          '.acts > button',
+          '.exit',
+        ]);
+        expect(await findClipped(page, CONTROLS)).toEqual([]);
+        await page.keyboard.press('p');
+      }
+    });
+  });
+}
+
+test.describe('On a phone on its side', () => {
+  test.use({ viewport: { width: 667, height: 320 }, hasTouch: true });
+
+  test('the cluster has about half of the height, whatever the panel shows', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    await app.advance(1000);
+    for (const key of ['Escape', 'i', 'p', 'h']) {
+      await page.keyboard.press(key);
+      expect((await boundingBoxOf(app.cluster)).height, key).toBeGreaterThan(150);
+    }
+  });
+
+  test('the menus of messages and links leave them, the headline and Play free', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    await app.advance(185);
+    await app.messages().first().press('Enter');
+    await expectUncovered(app.selectionMenu(), ['.message.selected', ...ALWAYS_FREE]);
+    for (const link of await page.locator('.pressable-link').all()) {
+      await link.press('Enter');
+      await expectUncovered(page.locator('.of-link'), ALWAYS_FREE);
+    }
+  });
+
+  test('a server’s menu leaves most of Space-time free', async ({ app, page }) => {
+    await app.openPaused();
+    await page.keyboard.press('v');
+    await page.locator('.lane-names button').first().tap();
+    await expect(app.selectionMenu()).toBeVisible();
+    const { width } = await boundingBoxOf(page.locator('.main-view'));
+    expect((await boundingBoxOf(app.selectionMenu())).x).toBeGreaterThan(0.8 * width);
+  });
+
+  test('Space-time has its room and a way back in a lesson that hides the tabs', async ({
+    app,
+    page,
+  }) => {
+    await app.open('/lesson/majority/');
+    await page.locator('.step-track').waitFor();
+    await page.locator('.to-menu').tap();
+    await page.locator('.to-space-time').tap();
+    await expect(page.locator('.lane-names button').last()).toBeInViewport();
+    await page.getByRole('tab', { name: words.page.view.names.cluster }).tap();
+    await expect(app.cluster).toBeVisible();
+  });
+
+  test('Setup offers nine servers', async ({ app }) => {
+    await app.openPaused();
+    await app.changeSetting('Servers', '9');
+    await expect(app.nodes()).toHaveCount(9);
+  });
+
+  for (const [name, address, opener, parts] of [
+    ['☰', '/?play=no', '.to-menu', '.menu button'],
+    ['Values', '/?play=no', '.log-view [role="tab"]:last-child', '.values-view :is(li, button)'],
+    ['a lesson’s steps', '/lesson/majority/', '.step-track [aria-current]', '.step-track button'],
+  ] as const)
+    test(`no part of ${name} is clipped`, async ({ app, page }) => {
+      await app.open(address);
+      await page.locator(opener).tap({ force: true });
+      await expect.poll(() => findClipped(page, parts)).toEqual([]);
+    });
+});
+
+test('On a projector, By hand shows four messages with their buttons', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await app.openPaused();
+  await app.changeSetting('Servers', '5');
+  await page.evaluate("raftarium.pause(), raftarium.dispatch({ do: 'time-out', node: 'S1' })");
+  for (const key of 'ph') await page.keyboard.press(key);
+  const messages = '.manual-mode-panel ul:first-of-type li';
+  await expect(page.locator(messages)).toHaveCount(4);
+  expect(await findClipped(page, `${messages} button`)).toEqual([]);
+});
+
+test('Terms and roles leaves the logs free, and follows a change of them', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await page.locator('.log-view > .to-logs').click();
+  const { clear, options: name } = words.logSheet;
+  await page.getByRole('button', { name }).click();
+  const options = page.getByRole('group', { name });
+  await expectUncovered(options, ['.log-field']);
+  await options.getByRole('textbox').fill('9');
+  await page.getByRole('button', { name: clear, exact: true }).click();
+  await expect(options.getByRole('textbox')).toHaveValue('');
+});
+
+test('With large text on a phone, the actions scroll behind the playback buttons', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await app.openPaused();
+  await app.advance(1000);
+  await page.evaluate("document.documentElement.style.setProperty('--text-scale', 1.5)");
+  await expect.poll(() => gapTo(app.actions, '.transport')).toBeLessThan(0);
+  const [actions, bar] = [
+    await boundingBoxOf(app.actions),
+    await boundingBoxOf(page.locator('.transport')),
+  ];
+  const y = Math.max(actions.y, bar.y) + 1;
+  expect(await page.evaluate(`document.elementFromPoint(2, ${y}).className`)).toContain(
+    'transport',
+  );
+});
