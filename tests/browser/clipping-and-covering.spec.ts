@@ -130,6 +130,22 @@ test.describe('On a phone on its side', () => {
     await expect(app.cluster).toBeVisible();
   });
 
+  test('a server’s menu lies above the open panel', async ({ app }) => {
+    await app.openPaused();
+    await app.openTab('votes');
+    await app.actOnServer('S2', 'freeze');
+    await expect(app.selectionMenu()).toBeHidden();
+  });
+
+  test('a server’s menu closes while Space-time is still loading', async ({ app, page }) => {
+    await page.route('**/space-time-diagram-*.js', () => {});
+    await app.openPaused();
+    await app.node('S2').tap();
+    await expect(app.selectionMenu()).toBeVisible();
+    await page.keyboard.press('v');
+    await expect(app.selectionMenu()).toHaveCount(0);
+  });
+
   test('Setup offers nine servers', async ({ app }) => {
     await app.openPaused();
     await app.changeSetting('Servers', '9');

@@ -21,6 +21,7 @@ const KEPT_FREE_SELECTORS = [
   '.transport > .buttons',
   '.transport',
   '.log-view .log-rows',
+  '.node.selected .role',
 ];
 
 /**
@@ -37,7 +38,11 @@ export function useMenuAnchor(
     const region = menu?.parentElement;
     if (menu === null || region == null) return undefined;
     const page = menu.ownerDocument;
-    const findAnchor = () => region.querySelector<SVGElement>(ANCHOR_SELECTORS[kind]);
+    // While Space-time loads, the cluster is still there, but has no boxes.
+    const findAnchor = (): SVGElement | null =>
+      [...region.querySelectorAll<SVGElement>(ANCHOR_SELECTORS[kind])].find(
+        (element) => element.getClientRects().length > 0,
+      ) ?? null;
     let opener: SVGElement | null = null;
     const observer = new ResizeObserver(() => {
       const anchor = findAnchor();
