@@ -58,6 +58,8 @@ export function useMenuAnchor(
       if (findAnchor() === null || menu.offsetWidth === 0) dismiss();
       observer.observe(menu);
       observer.observe(region);
+      // A drawing follows its region one render later.
+      for (const drawing of region.querySelectorAll('svg')) observer.observe(drawing);
     });
     const onPointerDown = (event: PointerEvent) => {
       const path = event.composedPath();
