@@ -1,7 +1,7 @@
 import { createWorld, type World } from '../src/core/simulation/world.js';
 import { returningVisitorPreferences } from '../tests/support/preferences.js';
 import { createRaftarium } from '../src/app/store/store.js';
-import { openTraceFiles } from '../src/app/store/open-traces.js';
+import { openTraceFiles } from '../src/app/store/runs/open-traces.js';
 import { SimulationTraceWriter } from '../src/external/traces/trace-writer.js';
 import { cpuTimeMicros, cpuTimeOf, median, type Measurement } from './measurements.js';
 import { runWorkload, writeEvery70Ms } from './workload.js';

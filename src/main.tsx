@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { loadLanguage } from './i18n/languages.js';
 import { SAVE_FAILED_EVENT } from './app/store/browser-storage.js';
-import { GREETING_RUN_ORIGIN, DEFAULT_RUN_ORIGIN } from './app/store/default-run.js';
+import { GREETING_RUN_ORIGIN, DEFAULT_RUN_ORIGIN } from './app/store/runs/default-run.js';
 import { readPreferences, writePreferences } from './app/store/preferences.js';
 import { createRaftarium, type Raftarium } from './app/store/store.js';
 import {

@@ -11,7 +11,7 @@ export const SLOW_TESTS = [
   'tests/teaching/scenarios/scenario-command.test.ts',
   // Long searches, and every scenario frame by frame
   'tests/app/diagrams/{label-placement,reading-time}.test.ts',
-  'tests/app/store/between-stops.test.ts',
+  'tests/app/store/playback/between-stops.test.ts',
   'tests/truth/improvised-headlines.test.ts',
   'tests/node/check/{agree-on-language,check-node}.test.ts',
   'tests/teaching/log-questions/rules-of-thumb.test.ts',

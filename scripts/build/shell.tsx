@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { LANGUAGE_NAMES, loadLanguage, type Language } from '../../src/i18n/languages.js';
-import { GREETING_RUN_ORIGIN, DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
+import { GREETING_RUN_ORIGIN, DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { ActionBar } from '../../src/app/features/actions/action-bar.js';
 import { createAnnouncer } from '../../src/app/ui/screen-reader-announcer.js';

@@ -1,6 +1,9 @@
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
-import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
-import { DEFAULT_PLAYBACK_SPEED, PLAYBACK_SPEEDS } from '../../src/app/store/playback-speeds.js';
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
+import {
+  DEFAULT_PLAYBACK_SPEED,
+  PLAYBACK_SPEEDS,
+} from '../../src/app/store/playback/playback-speeds.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { recordFrames, findFrameMismatches } from './support/frame-consistency.js';

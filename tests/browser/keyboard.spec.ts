@@ -1,4 +1,4 @@
-import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import type { Page } from '@playwright/test';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, situationPattern, words } from '../support/words.js';

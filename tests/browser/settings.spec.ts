@@ -1,5 +1,5 @@
 import { boundingBoxOf } from './support/bounding-box.js';
-import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { enVotesAndLogMarks } from '../../src/i18n/en/votes-and-log-marks.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';

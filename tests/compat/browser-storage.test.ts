@@ -14,7 +14,7 @@ import {
 import { syncRunWithBrowser } from '../../src/app/navigation/run-url-and-storage-sync.js';
 import { readPreferences, writePreferences } from '../../src/app/store/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { openTraceFiles } from '../../src/app/store/open-traces.js';
+import { openTraceFiles } from '../../src/app/store/runs/open-traces.js';
 import { parseScenario, type RunSubject } from '../../src/teaching/scenarios/scenario-document.js';
 import { MemoryStorage } from '../support/memory-storage.js';
 import { returningVisitorPreferences } from '../support/preferences.js';

@@ -9,7 +9,7 @@ import {
   type LessonResult,
 } from '../../src/formats/lesson-result.js';
 import { findResultLines } from '../../src/formats/find-result-lines.js';
-import { toRunDocument, openRunDocument } from '../../src/app/store/run-document.js';
+import { toRunDocument, openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { CHALLENGE_SOLUTIONS } from '../support/challenge-solutions.js';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-validators.js';
 import type { RaftServer } from '../../src/core/server/raft-server.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
-import { openRunDocument } from '../../src/app/store/run-document.js';
+import { openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import released from './released-links.json';

@@ -8,7 +8,7 @@ import { storyWords } from '../../src/i18n/catalogs/story.js';
 import { PAPER_SECTION_BY_RULE } from '../../src/core/raft/facts.js';
 import { FIGURE_2_RULES } from '../../src/core/raft/rules.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
-import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { electFigure7Leader, FIGURE_7_FOLLOWERS } from '../support/figure-7.js';
 import { playFigure8D, playFigure8ToC } from '../support/figure-8.js';
 import { languages } from '../support/languages.js';

@@ -1,4 +1,4 @@
-import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Origin } from '../../src/core/simulation/world.js';

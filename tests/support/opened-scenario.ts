@@ -1,5 +1,5 @@
 import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
-import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from './preferences.js';

@@ -1,9 +1,9 @@
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import type { AppState } from '../../src/app/store/app-state.js';
-import { currentStop } from '../../src/app/store/scenario-stops.js';
-import { readingTimeMs } from '../../src/app/store/stop-reading-time.js';
+import { currentStop } from '../../src/app/store/playback/scenario-stops.js';
+import { readingTimeMs } from '../../src/app/store/playback/stop-reading-time.js';
 import type { Raftarium } from '../../src/app/store/store.js';
-import { visibleVerdicts } from '../../src/app/store/visible-verdicts.js';
+import { visibleVerdicts } from '../../src/app/store/playback/visible-verdicts.js';
 import type { Words } from '../../src/i18n/en/words.js';
 import { formatPhrase } from '../../src/i18n/phrases.js';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { visibleVerdicts } from '../../src/app/store/visible-verdicts.js';
+import { visibleVerdicts } from '../../src/app/store/playback/visible-verdicts.js';
 import { BUG_EDITS, type BugName } from '../../src/core/edits/bugs.js';
 import { replayEvent, withoutEdits } from '../../src/core/simulation/replay-event.js';
 import type { Origin } from '../../src/core/simulation/world.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { GREETING_RUN_ORIGIN } from '../../src/app/store/default-run.js';
+import { GREETING_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
 import { createWorld, findLeader, type World } from '../../src/core/simulation/world.js';

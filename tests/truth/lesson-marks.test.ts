@@ -9,7 +9,7 @@ import { openLessonByName } from '../../src/app/features/lesson/open-lesson.js';
 import { countLessonSteps } from '../../src/app/features/lesson/step-lookup.js';
 import { showAnswer } from '../../src/app/features/scenarios/open-place.js';
 import type { AppState } from '../../src/app/store/app-state.js';
-import { areElectionsScripted } from '../../src/app/store/lesson-view.js';
+import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { scenarioAt } from '../support/opened-scenario.js';
 

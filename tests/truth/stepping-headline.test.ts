@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
-import { isNotableEvent } from '../../src/app/store/step-targets.js';
+import { isNotableEvent } from '../../src/app/store/playback/step-targets.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { en } from '../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../support/preferences.js';

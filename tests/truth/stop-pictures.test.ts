@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { withLostMessages } from '../../src/app/diagrams/stage/messages-in-flight.js';
 import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
-import { visibleBeat } from '../../src/app/store/beats.js';
-import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
+import { visibleBeat } from '../../src/app/store/playback/beats.js';
+import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { createConsoleApi } from '../../src/app/store/console-api.js';
 import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';

@@ -1,4 +1,4 @@
-import { countActivePageModes } from '../store/page-modes.js';
+import { countActivePageModes } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { openRunFromUrl } from './open-url.js';
 import { scenarioNameInUrl } from '../urls/page-urls.js';

@@ -19,7 +19,7 @@ import {
   takeSavedBrowserTab,
   writeSavedBrowserTab,
   type SavedBrowserTab,
-} from '../store/saved-browser-tab.js';
+} from '../store/runs/saved-browser-tab.js';
 import { restoreOwnRuns, restoreSavedBrowserTab } from './restore-browser-tab.js';
 import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadPresenter } from '../features/presenter/lazy.js';

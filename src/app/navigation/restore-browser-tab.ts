@@ -2,12 +2,12 @@ import { SavedRunReplayer } from '../../core/history/saved-run-replayer.js';
 import { inflateFromBase64Url } from '../../formats/deflate-base64url.js';
 import { parseRunFile } from '../../formats/run-file.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
-import { loadWithProgress } from '../store/load-with-progress.js';
-import { openRunDocumentWithProgress } from '../store/run-document.js';
+import { loadWithProgress } from '../store/runs/load-with-progress.js';
+import { openRunDocumentWithProgress } from '../store/runs/run-document.js';
 import type { Raftarium } from '../store/store.js';
-import type { SavedBrowserTab } from '../store/saved-browser-tab.js';
+import type { SavedBrowserTab } from '../store/runs/saved-browser-tab.js';
 import { restoreStoredDetour } from './stored-detour.js';
-import { isRecordedRun, type StoredTraceFiles } from '../store/stored-trace-files.js';
+import { isRecordedRun, type StoredTraceFiles } from '../store/runs/stored-trace-files.js';
 import { MAX_OPENED_BYTES, openUserFiles } from '../features/open-files/open-files.js';
 import { loadLesson } from '../features/lesson/lazy.js';
 
@@ -96,7 +96,7 @@ async function restoreTraceFiles(
     return false;
   }
   if (!(await openUserFiles(raftarium, files))) return false;
-  const { goToTraceCluster, setTraceNoDisk } = await import('../store/open-traces.js');
+  const { goToTraceCluster, setTraceNoDisk } = await import('../store/runs/open-traces.js');
   const withDisk = raftarium.run();
   if (noDisk && isRecordedRun(withDisk)) await setTraceNoDisk(raftarium, withDisk, true);
   const opened = raftarium.run();

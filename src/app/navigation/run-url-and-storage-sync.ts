@@ -1,6 +1,6 @@
 import type { Run } from '../../core/history/run.js';
 import { findReopenProblems } from '../../formats/run-file.js';
-import { visibleExerciseCode } from '../store/log-sheet-actions.js';
+import { visibleExerciseCode } from '../store/modes/log-sheet-actions.js';
 import type { AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';

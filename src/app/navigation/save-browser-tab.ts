@@ -1,15 +1,15 @@
 import { formatRunFile } from '../../formats/run-file.js';
 import type { CoveredRun } from '../store/app-state.js';
-import { ownRunOf } from '../store/covered-run.js';
-import { isFreePlay } from '../store/mode-stack.js';
-import { coveredRunDocument, toRunDocument } from '../store/run-document.js';
+import { ownRunOf } from '../store/modes/covered-run.js';
+import { isFreePlay } from '../store/modes/mode-stack.js';
+import { coveredRunDocument, toRunDocument } from '../store/runs/run-document.js';
 import {
   writeSavedBrowserTab,
   type SavedBrowserTab,
   type StoredOwnRuns,
-} from '../store/saved-browser-tab.js';
+} from '../store/runs/saved-browser-tab.js';
 import type { Raftarium } from '../store/store.js';
-import { traceFilesToStore } from '../store/stored-trace-files.js';
+import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { detourToStore } from './stored-detour.js';
 
 /** Saves the tab's runs for a reload. Returns the open run as it was saved, or null if there is no room for it. */

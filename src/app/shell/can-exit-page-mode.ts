@@ -1,5 +1,5 @@
 import type { AppState } from '../store/app-state.js';
-import { currentPageMode } from '../store/page-modes.js';
+import { currentPageMode } from '../store/modes/page-modes.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 
 /** False in free play. A frame also keeps the scenario and the presenter mode that its author chose. */

@@ -1,7 +1,7 @@
 import type { AppState } from '../store/app-state.js';
-import { currentPageMode, type PageMode } from '../store/page-modes.js';
+import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
-import { controlsDisplayOf } from '../store/story-layout.js';
+import { controlsDisplayOf } from '../store/modes/story-layout.js';
 import { canExitPageMode } from './can-exit-page-mode.js';
 
 /** Some clickers send Escape. In front of a class, it leaves only these modes, so the lecture is never lost. */

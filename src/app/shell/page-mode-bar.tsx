@@ -2,8 +2,8 @@ import { X } from 'lucide-react';
 import { Suspense } from 'react';
 import { LectureMenu } from '../features/presenter/lazy.js';
 import { QuestionTitle, RunTitle } from '../features/scenarios/lazy.js';
-import { demonstratedQuestion } from '../store/mode-stack.js';
-import { currentPageMode, isRunCoveredBySheet, type PageMode } from '../store/page-modes.js';
+import { demonstratedQuestion } from '../store/modes/mode-stack.js';
+import { currentPageMode, isRunCoveredBySheet, type PageMode } from '../store/modes/page-modes.js';
 import {
   useApp,
   useAppState,

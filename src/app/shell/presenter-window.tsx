@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useLayoutEffect, useMemo, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { presenterWords } from '../../i18n/catalogs/presenter.js';
-import { isOnDetour } from '../store/detour.js';
+import { isOnDetour } from '../store/modes/detour.js';
 import { useHeadlineContent } from '../diagrams/headline/use-headline-content.js';
 import { headlineForMoment } from '../diagrams/headline/headline-content.js';
 import { AppProvider, useApp, useWords, useAppState, useCatalogWords } from '../ui/app-context.js';
@@ -10,7 +10,7 @@ import { RunTitle } from '../features/scenarios/index.js';
 import { useStopHeadline } from '../features/scenarios/stop-headline.js';
 import { StoryItemText } from '../features/story/story-row.js';
 import { localizeText } from '../../i18n/localized-text.js';
-import { nextStop } from '../store/scenario-stops.js';
+import { nextStop } from '../store/playback/scenario-stops.js';
 import { ActionBar } from '../features/actions/action-bar.js';
 import { ServerActionMenus } from '../features/actions/server-action-menus.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';

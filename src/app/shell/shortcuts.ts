@@ -1,13 +1,13 @@
 import { findServer } from '../../core/simulation/world.js';
-import { isRunPausedBySheet } from '../store/page-modes.js';
-import { currentStop } from '../store/scenario-stops.js';
+import { isRunPausedBySheet } from '../store/modes/page-modes.js';
+import { currentStop } from '../store/playback/scenario-stops.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLinkCut } from '../features/actions/toggle-link.js';
 import { playbackActionForKey, type PlaybackTarget } from '../features/playback/playback-keys.js';
 import { startRunWithNewSeed } from '../features/settings/start-run-with-new-seed.js';
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
 import { handleEscapeKey } from './escape-key.js';
-import { isAwaitingQuizAnswer } from '../store/is-awaiting-quiz-answer.js';
+import { isAwaitingQuizAnswer } from '../store/modes/is-awaiting-quiz-answer.js';
 import { loadPresenter } from '../features/presenter/lazy.js';
 import { loadScenarios } from '../features/scenarios/lazy.js';
 import { loadCauses } from '../features/causes/lazy.js';

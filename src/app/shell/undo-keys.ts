@@ -1,4 +1,4 @@
-import { isRunPausedBySheet } from '../store/page-modes.js';
+import { isRunPausedBySheet } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { shortcutKeyOf } from '../ui/shortcut-key.js';
 

@@ -20,10 +20,10 @@ import type { StoryStop } from '../../teaching/story/story-items.js';
 import type { ClientReply } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.js';
-import type { LogSheet } from './log-sheet.js';
+import type { LogSheet } from './modes/log-sheet.js';
 import type { UserActionName } from '../../i18n/command-labels.js';
 import type { Preferences } from './preferences.js';
-import type { Playhead } from './playhead.js';
+import type { Playhead } from './playback/playhead.js';
 import type { LiveClusterSource } from './live-cluster-source.js';
 import type { SavedBranches } from '../../core/history/mutable-branch.js';
 

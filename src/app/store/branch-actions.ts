@@ -1,8 +1,8 @@
-import { detourStartOf, withDetourStart } from './detour.js';
-import type { PlayheadController } from './playhead-controller.js';
+import { detourStartOf, withDetourStart } from './modes/detour.js';
+import type { PlayheadController } from './playback/playhead-controller.js';
 import type { ViewActions } from './view-actions.js';
 import { lessonToolOf, type DetourStart } from './app-state.js';
-import type { UndoRecorder } from './undo-recorder.js';
+import type { UndoRecorder } from './undo/undo-recorder.js';
 
 export type BranchActions = ReturnType<typeof createBranchActions>;
 

@@ -1,12 +1,12 @@
 import type { NodeId } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../core/simulation/command.js';
-import { hasBeats } from './beats.js';
-import { isOnDetour, isScriptedRun, detourStartAt, withDetourStart } from './detour.js';
-import type { PlayheadController } from './playhead-controller.js';
-import { setActiveTool } from './active-tool.js';
+import { hasBeats } from './playback/beats.js';
+import { isOnDetour, isScriptedRun, detourStartAt, withDetourStart } from './modes/detour.js';
+import type { PlayheadController } from './playback/playhead-controller.js';
+import { setActiveTool } from './modes/active-tool.js';
 import { lessonToolOf, type ClientRequestStatus, type Tool } from './app-state.js';
-import type { UndoRecorder } from './undo-recorder.js';
-import { EMPTY_UNDO_HISTORY } from './undo-history.js';
+import type { UndoRecorder } from './undo/undo-recorder.js';
+import { EMPTY_UNDO_HISTORY } from './undo/undo-history.js';
 import {
   scheduleAttempt,
   skipToResult,

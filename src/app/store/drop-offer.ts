@@ -5,8 +5,8 @@ import {
 } from '../../teaching/explain/crashed-sender.js';
 import { isByUser } from '../../teaching/marks/mark-event.js';
 import type { AppState } from './app-state.js';
-import { hasBeats } from './beats.js';
-import { followsStops } from './scenario-stops.js';
+import { hasBeats } from './playback/beats.js';
+import { followsStops } from './playback/scenario-stops.js';
 
 /**
  * The crashed server whose messages the headline offers to drop, or null. A playing run only offers it at the user's

@@ -1,6 +1,6 @@
 import type { Run } from '../../core/history/run.js';
 import type { Preferences } from './preferences.js';
-import { DEFAULT_PLAYBACK_SPEED } from './playback-speeds.js';
+import { DEFAULT_PLAYBACK_SPEED } from './playback/playback-speeds.js';
 import type { AppState } from './app-state.js';
 import { createRunState } from './run-state.js';
 

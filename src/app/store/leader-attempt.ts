@@ -5,7 +5,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { LeaderPlan } from '../../teaching/episodes/leader-plan.js';
 import type { LeaderAttempt } from './app-state.js';
-import type { PlayheadController } from './playhead-controller.js';
+import type { PlayheadController } from './playback/playhead-controller.js';
 
 /** The attempt that the playhead is in; null once the run has been played to its result. */
 export function unfinishedAttempt(controller: PlayheadController): LeaderAttempt | null {

@@ -1,5 +1,5 @@
 import type { RunState } from './app-state.js';
-import { EMPTY_UNDO_HISTORY } from './undo-history.js';
+import { EMPTY_UNDO_HISTORY } from './undo/undo-history.js';
 
 export function createRunState(): RunState {
   return {

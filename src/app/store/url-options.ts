@@ -1,6 +1,6 @@
 import { LANGUAGE_NAMES, type Language } from '../../i18n/languages.js';
 import type { Preferences, Theme } from './preferences.js';
-import { formatSpeed, PLAYBACK_SPEEDS } from './playback-speeds.js';
+import { formatSpeed, PLAYBACK_SPEEDS } from './playback/playback-speeds.js';
 
 /** The parts that `?parts=` can hide. The footer with the playback controls always stays. */
 const HIDEABLE_PARTS = ['bar', 'sentence', 'stage', 'actions', 'log'] as const;

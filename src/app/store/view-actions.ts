@@ -4,9 +4,9 @@ import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../teaching/explain/causal-chain.js';
-import { findMode, withMode } from './mode-stack.js';
+import { findMode, withMode } from './modes/mode-stack.js';
 import type { Preferences } from './preferences.js';
-import { controlsDisplayOf } from './story-layout.js';
+import { controlsDisplayOf } from './modes/story-layout.js';
 import type {
   LogViewName,
   Lecture,

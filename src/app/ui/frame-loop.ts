@@ -1,5 +1,8 @@
-import type { Playhead } from '../store/playhead.js';
-import { differOnlyInAnimatedParts, REDRAW_INTERVAL_MS } from '../store/redraw-throttle.js';
+import type { Playhead } from '../store/playback/playhead.js';
+import {
+  differOnlyInAnimatedParts,
+  REDRAW_INTERVAL_MS,
+} from '../store/playback/redraw-throttle.js';
 import type { Raftarium } from '../store/store.js';
 import { createAnimationLoop } from './animation-loop.js';
 

@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, useSyncExternalStore, type RefObject } from 'react';
 import type { Beat } from '../../teaching/marks/mark-types.js';
-import { visibleBeat } from '../store/beats.js';
+import { visibleBeat } from '../store/playback/beats.js';
 import { useApp, useAppState } from './app-context.js';
 import { skipUnchanged } from './frame-loop.js';
 

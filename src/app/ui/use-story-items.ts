@@ -7,7 +7,7 @@ import {
 } from '../../teaching/story/story-items.js';
 import type { AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
-import { activeStops, storyTime } from '../store/scenario-stops.js';
+import { activeStops, storyTime } from '../store/playback/scenario-stops.js';
 import { useApp, useAppState } from './app-context.js';
 
 /** Predict and lessons must not reveal what comes next. */

@@ -1,4 +1,4 @@
-import type { LogSheet } from '../store/log-sheet.js';
+import type { LogSheet } from '../store/modes/log-sheet.js';
 import { LOGS_HASH_PREFIX } from './page-urls.js';
 
 /** For example `#logs=1,1,2/1,1/-&terms=3&leader=1&crashed=2&hide=elect,safe`. Servers are counted from 1. */

@@ -1,6 +1,6 @@
 import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { BuiltInTraceName } from '../../teaching/scenarios/built-in-trace-loaders.js';
-import { LAST_RUN_STORAGE_KEY } from '../store/saved-browser-tab.js';
+import { LAST_RUN_STORAGE_KEY } from '../store/runs/saved-browser-tab.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 
 export const RUN_HASH_PREFIX = '#run=';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { startGreeting } from '../../../src/app/diagrams/headline/start-greeting.js';
-import { GREETING_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
-import { nextStop } from '../../../src/app/store/scenario-stops.js';
+import { GREETING_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
+import { nextStop } from '../../../src/app/store/playback/scenario-stops.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import type { Words } from '../../../src/i18n/en/words.js';
 import {

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { startGreeting } from '../../../src/app/diagrams/headline/start-greeting.js';
 import { suggestedAction } from '../../../src/app/features/actions/action-bar-actions.js';
-import { DEFAULT_RUN_ORIGIN, GREETING_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import {
+  DEFAULT_RUN_ORIGIN,
+  GREETING_RUN_ORIGIN,
+} from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { currentGreetingStep } from '../../../src/app/store/current-episode.js';
 import type { GreetingStep } from '../../../src/teaching/episodes/greeting-step.js';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { encodeRunLink } from '../../../src/formats/run-link.js';
 import { replayChallengeSolution, type LessonResult } from '../../../src/formats/lesson-result.js';
-import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
+import { toRunDocument, openRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import {
   latestSubmissions,

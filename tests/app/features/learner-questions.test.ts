@@ -3,9 +3,9 @@ import { splitSentences } from '../../../src/app/diagrams/headline/headline-text
 import { openPlace, showAnswer } from '../../../src/app/features/scenarios/open-place.js';
 import { openQuestionByName } from '../../../src/app/features/scenarios/open-scenario.js';
 import { coverHashOf } from '../../../src/app/urls/cover-hash.js';
-import { demonstratedQuestion } from '../../../src/app/store/mode-stack.js';
-import { currentPageMode } from '../../../src/app/store/page-modes.js';
-import { currentStop } from '../../../src/app/store/scenario-stops.js';
+import { demonstratedQuestion } from '../../../src/app/store/modes/mode-stack.js';
+import { currentPageMode } from '../../../src/app/store/modes/page-modes.js';
+import { currentStop } from '../../../src/app/store/playback/scenario-stops.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { questionWords } from '../../../src/i18n/catalogs/questions.js';
 import { localizeText } from '../../../src/i18n/localized-text.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { currentStop } from '../../../src/app/store/scenario-stops.js';
-import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { currentStop } from '../../../src/app/store/playback/scenario-stops.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
   startManualMode,

@@ -8,7 +8,7 @@ import {
   scenarioToJson,
   type LessonPart,
 } from '../../../src/teaching/scenarios/scenario-document.js';
-import { openRunDocument, toRunDocument } from '../../../src/app/store/run-document.js';
+import { openRunDocument, toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { lessonIdOf } from '../../../src/app/features/lesson/progress-storage.js';
 import type { LessonStep } from '../../../src/teaching/scenarios/lesson-steps.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';

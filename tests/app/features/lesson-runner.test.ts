@@ -10,10 +10,10 @@ import { localizeText } from '../../../src/i18n/localized-text.js';
 import { splitSentences } from '../../../src/app/diagrams/headline/headline-text.js';
 import { validateLessonStep } from '../../../src/teaching/scenarios/validate-lesson.js';
 import { LESSON_NAMES } from '../../../src/teaching/scenarios/lesson-loaders.js';
-import { isNarratedByLesson } from '../../../src/app/store/lesson-view.js';
-import { toRunDocument } from '../../../src/app/store/run-document.js';
+import { isNarratedByLesson } from '../../../src/app/store/modes/lesson-view.js';
+import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { parseRunFile, formatRunFile } from '../../../src/formats/run-file.js';
-import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
   locateLessonStep,

@@ -29,10 +29,10 @@ import {
   type TypedLog,
 } from '../../../src/app/features/log-questions/type-in-log.js';
 import { shortcutActionFor } from '../../../src/app/shell/shortcuts.js';
-import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
-import { visibleLogSheet } from '../../../src/app/store/log-sheet-actions.js';
-import { LOG_ANSWER_NAMES, type LogSheet } from '../../../src/app/store/log-sheet.js';
-import { currentPageMode } from '../../../src/app/store/page-modes.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
+import { visibleLogSheet } from '../../../src/app/store/modes/log-sheet-actions.js';
+import { LOG_ANSWER_NAMES, type LogSheet } from '../../../src/app/store/modes/log-sheet.js';
+import { currentPageMode } from '../../../src/app/store/modes/page-modes.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { answerLogQuestion } from '../../../src/teaching/log-questions/answer-log-question.js';
 import { EXAMPLE_LOGS } from '../../../src/teaching/log-questions/example-logs.js';

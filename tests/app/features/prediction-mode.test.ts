@@ -5,7 +5,7 @@ import {
 } from '../../../src/teaching/explain/prediction-question.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { findLeader, nextEventAt } from '../../../src/core/simulation/world.js';
-import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
   submitPrediction,

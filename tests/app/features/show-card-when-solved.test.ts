@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openRunDocument } from '../../../src/app/store/run-document.js';
+import { openRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { showChallengeCardWhenSolved } from '../../../src/app/features/scenarios/show-card-when-solved.js';
 import { customChallenge } from '../../support/custom-challenge.js';

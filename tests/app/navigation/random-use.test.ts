@@ -5,9 +5,9 @@ import { chooseHeadlineKind } from '../../../src/app/diagrams/headline/headline-
 import { activeLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
 import { memberSelectionOf } from '../../../src/app/features/members/member-selection.js';
 import { lessonProgressOf, type CoveredRun } from '../../../src/app/store/app-state.js';
-import { ownRunOf } from '../../../src/app/store/covered-run.js';
-import { isOnDetour } from '../../../src/app/store/detour.js';
-import { isFreePlay } from '../../../src/app/store/mode-stack.js';
+import { ownRunOf } from '../../../src/app/store/modes/covered-run.js';
+import { isOnDetour } from '../../../src/app/store/modes/detour.js';
+import { isFreePlay } from '../../../src/app/store/modes/mode-stack.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { toRunFileJson } from '../../../src/core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';

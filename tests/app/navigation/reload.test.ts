@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
-import { toRunDocument } from '../../../src/app/store/run-document.js';
+import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { formatRunFile } from '../../../src/formats/run-file.js';
 import { BrowserTab } from '../../support/browser-tab.js';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { panelTabFromStored } from '../../../src/app/navigation/stored-detour.js';
-import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 

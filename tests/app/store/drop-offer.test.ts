@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { senderOfDropOffer } from '../../../src/app/store/drop-offer.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';

@@ -3,7 +3,7 @@ import { LiveRun } from '../../../src/external/live/live-run.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
-import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import type { LiveClusterSource } from '../../../src/app/store/live-cluster-source.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';

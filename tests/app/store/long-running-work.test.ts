@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { parseRunFile } from '../../../src/formats/run-file.js';
 import { decodeRunLink } from '../../../src/formats/run-link.js';
-import { openRunDocumentWithProgress } from '../../../src/app/store/run-document.js';
+import { openRunDocumentWithProgress } from '../../../src/app/store/runs/run-document.js';
 import { runInTimeSlices } from '../../../src/app/store/time-slicing.js';
 import { createConsoleApi } from '../../../src/app/store/console-api.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';

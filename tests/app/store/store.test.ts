@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
-import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';

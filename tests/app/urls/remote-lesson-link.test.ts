@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
-import { toRunDocument } from '../../../src/app/store/run-document.js';
+import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { openLessonByName } from '../../../src/app/features/lesson/open-lesson.js';
 import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';

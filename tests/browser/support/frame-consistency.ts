@@ -5,8 +5,8 @@ import { roleOrStatusOf, type RaftServer } from '../../../src/core/server/raft-s
 import {
   differOnlyInAnimatedParts,
   REDRAW_INTERVAL_MS,
-} from '../../../src/app/store/redraw-throttle.js';
-import { beatScaleAt, quietPeriodSpeed } from '../../../src/app/store/playback-speeds.js';
+} from '../../../src/app/store/playback/redraw-throttle.js';
+import { beatScaleAt, quietPeriodSpeed } from '../../../src/app/store/playback/playback-speeds.js';
 import { formatMs, nodeAriaLabel } from '../../../src/app/ui/formatting.js';
 import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
 import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';

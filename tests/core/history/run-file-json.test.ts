@@ -20,7 +20,10 @@ import { Run, type RunData } from '../../../src/core/history/run.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld } from '../../../src/core/simulation/world.js';
-import { DEFAULT_PLAYBACK_SPEED, PLAYBACK_SPEEDS } from '../../../src/app/store/playback-speeds.js';
+import {
+  DEFAULT_PLAYBACK_SPEED,
+  PLAYBACK_SPEEDS,
+} from '../../../src/app/store/playback/playback-speeds.js';
 import { COMMAND_EXAMPLES } from '../../support/command-examples.js';
 import {
   arbitraryDocument,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openRunDocument } from '../../../src/app/store/run-document.js';
+import { openRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { findDiskProblems } from '../../../src/core/safety/disk-problems.js';
 import { formatRunFile, parseRunFile } from '../../../src/formats/run-file.js';

@@ -9,7 +9,7 @@ import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,
 } from '../../../src/teaching/scenarios/scenario-names.js';
-import { openRunDocument } from '../../../src/app/store/run-document.js';
+import { openRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { CHALLENGE_SOLUTIONS, type Solution } from '../../support/challenge-solutions.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';

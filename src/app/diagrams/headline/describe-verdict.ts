@@ -1,7 +1,7 @@
 import type { Words } from '../../../i18n/en/words.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
 import type { AppState } from '../../store/app-state.js';
-import { visibleVerdicts } from '../../store/visible-verdicts.js';
+import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
 import { headlineEventOf } from './current-headline.js';
 
 /** The verdict on a paused headline's event, with the compared values, for those who do not see the logs. Empty if there is none. */

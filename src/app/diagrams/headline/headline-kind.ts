@@ -1,8 +1,8 @@
 import { predictionStateOf, type AppState } from '../../store/app-state.js';
-import { isOnDetour } from '../../store/detour.js';
-import { currentStop } from '../../store/scenario-stops.js';
+import { isOnDetour } from '../../store/modes/detour.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
 import { visibleSenderNote } from '../../store/view-actions.js';
-import { isNarratedByLesson } from '../../store/lesson-view.js';
+import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 
 export type HeadlineKind = ReturnType<typeof chooseHeadlineKind>;
 

@@ -4,11 +4,11 @@ import type { AnnouncementWords } from '../../../i18n/en/screen-reader-announcem
 import type { Words } from '../../../i18n/en/words.js';
 import { formatFactHeadline, formatSituationHeadline } from '../../../i18n/format-headlines.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
-import { currentPageMode, countActivePageModes } from '../../store/page-modes.js';
-import { formatSpeed } from '../../store/playback-speeds.js';
+import { currentPageMode, countActivePageModes } from '../../store/modes/page-modes.js';
+import { formatSpeed } from '../../store/playback/playback-speeds.js';
 import { predictionStateOf, type AppState, type UndoableAction } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
-import { isNarratedByLesson } from '../../store/lesson-view.js';
+import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { describeMessageInFlight } from '../stage/message-descriptions.js';

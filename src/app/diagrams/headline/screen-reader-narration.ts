@@ -2,11 +2,11 @@ import { loadedWords } from '../../../i18n/languages.js';
 import { announcementWords } from '../../../i18n/catalogs/screen-reader-announcements.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
-import { detourStartOf, isOnDetour } from '../../store/detour.js';
-import { currentStop } from '../../store/scenario-stops.js';
+import { detourStartOf, isOnDetour } from '../../store/modes/detour.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
 import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
-import { isAwaitingQuizAnswer } from '../../store/is-awaiting-quiz-answer.js';
+import { isAwaitingQuizAnswer } from '../../store/modes/is-awaiting-quiz-answer.js';
 import {
   describeNewReply,
   describeShortcutEffects,

@@ -1,5 +1,5 @@
 import { findLeader } from '../../../core/simulation/world.js';
-import { GREETING_RUN_ORIGIN, GREETING_TIME_MS } from '../../store/default-run.js';
+import { GREETING_RUN_ORIGIN, GREETING_TIME_MS } from '../../store/runs/default-run.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** Greets a newcomer, in a page with the greeting's run. Any action ends the greeting, except a crash of the first leader. */

@@ -2,10 +2,10 @@ import type { RaftNode } from '../../../core/raft/node.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { AppState } from '../../store/app-state.js';
-import { visibleBeat } from '../../store/beats.js';
-import { hasOpenLessonQuestion } from '../../store/is-awaiting-quiz-answer.js';
-import { currentLessonStep } from '../../store/lesson-view.js';
-import { currentStop } from '../../store/scenario-stops.js';
+import { visibleBeat } from '../../store/playback/beats.js';
+import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
+import { currentLessonStep } from '../../store/modes/lesson-view.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
 import type { VerdictText } from './verdict-layout.js';
 
 const indexesOf = ({ id, commitIndex, lastApplied }: RaftNode, leader: RaftNode | undefined) => ({

@@ -1,5 +1,5 @@
 import type { Ref } from 'react';
-import { showsFigure2Names } from '../../store/lesson-view.js';
+import { showsFigure2Names } from '../../store/modes/lesson-view.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';

@@ -1,5 +1,5 @@
 import { formatPhrase } from '../../../i18n/phrases.js';
-import { visibleVerdicts } from '../../store/visible-verdicts.js';
+import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
 import { useWords } from '../../ui/app-context.js';
 import { NamedText } from '../../ui/named-text.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';

@@ -5,7 +5,7 @@ import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { MessageId } from '../../../teaching/marks/mark-types.js';
-import type { Playhead } from '../../store/playhead.js';
+import type { Playhead } from '../../store/playback/playhead.js';
 import type { FrameCallback } from '../../ui/frame-loop.js';
 import { stageMessagesOf, withLostMessages, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from './geometry.js';

@@ -6,7 +6,7 @@ import {
   type RaftServer,
 } from '../../../core/server/raft-server.js';
 import { findUnseenLeader } from '../../../teaching/explain/unseen-leader.js';
-import { partsHiddenByLesson } from '../../store/lesson-view.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useApp, useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';

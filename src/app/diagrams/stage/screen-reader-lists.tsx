@@ -7,7 +7,7 @@ import { leaderQuorumContact } from '../../../teaching/explain/members/leader-qu
 import { useWords, useScreenReaderState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleTallies } from '../../../teaching/marks/server-marks.js';
-import { visibleBeat } from '../../store/beats.js';
+import { visibleBeat } from '../../store/playback/beats.js';
 import type { ServerGroup } from './server-groups.js';
 import { tallyInWords } from './tally-forms.js';
 import { visibleClients } from './use-visible-clients.js';

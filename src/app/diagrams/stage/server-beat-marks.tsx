@@ -1,6 +1,6 @@
 import type { Beat } from '../../../teaching/marks/mark-types.js';
 import { findServerEvent } from '../../../teaching/marks/server-marks.js';
-import { partsHiddenByLesson } from '../../store/lesson-view.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useAppState } from '../../ui/app-context.js';
 import { CROWN_PATH } from '../../ui/icons.js';
 import { useBeatMotion } from '../../ui/use-beat.js';

@@ -2,7 +2,7 @@ import type { World } from '../../../core/simulation/world.js';
 import { buildViolationProof } from '../../../teaching/explain/violation-proof.js';
 import { findNetworkSides, type NetworkSide } from '../../../teaching/marks/network-sides.js';
 import { plannedPartitionGroupsOf } from '../../store/app-state.js';
-import { hasOpenLessonQuestion } from '../../store/is-awaiting-quiz-answer.js';
+import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { groupsOfSides, groupsOfTwoLeaders, type ServerGroup } from './server-groups.js';

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
 import { findServerEvent, visibleTallies } from '../../../teaching/marks/server-marks.js';
 import type { AppState } from '../../store/app-state.js';
-import { followsStops } from '../../store/scenario-stops.js';
+import { followsStops } from '../../store/playback/scenario-stops.js';
 import { useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice, useDeepEqualValue } from '../../ui/use-deep-equal-slice.js';
 import { layOutCaption } from './caption-layout.js';

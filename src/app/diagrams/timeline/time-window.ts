@@ -1,6 +1,6 @@
 import { lessonProgressOf, type AppState, type TimeWindow } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { activeStops } from '../../store/scenario-stops.js';
+import { activeStops } from '../../store/playback/scenario-stops.js';
 import { timelineLengthFor } from './timeline-layout.js';
 
 /** Minimum length of the visible part, in ms. */

@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
 import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/story/story-items.js';
-import { storyTime } from '../../store/scenario-stops.js';
+import { storyTime } from '../../store/playback/scenario-stops.js';
 import { useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useElementSize } from '../../ui/use-element-size.js';

@@ -5,7 +5,7 @@ import { findLeader } from '../../../core/simulation/world.js';
 import { currentGreetingStep } from '../../store/current-episode.js';
 import { findOutcome } from '../../../teaching/episodes/outcome.js';
 import type { AppState } from '../../store/app-state.js';
-import { currentPageMode } from '../../store/page-modes.js';
+import { currentPageMode } from '../../store/modes/page-modes.js';
 import type { Action, ActionName } from './action.js';
 
 export function crashLeaderAction({ world }: Moment): Action {

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import type { DiagramSelection } from '../../store/app-state.js';
-import { partsHiddenByLesson } from '../../store/lesson-view.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import {
   useApp,
   useAppState,

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import { findServer, rulesOf } from '../../../core/simulation/world.js';
 import { capabilityLabelWords } from '../../../i18n/catalogs/capability-labels.js';
 import { formatClockRate } from '../../../i18n/format-clock-rate.js';
-import { partsHiddenByLesson } from '../../store/lesson-view.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import {
   useApp,
   useAppState,

@@ -1,7 +1,7 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { rerunWithCorrectRaft } from '../../../core/history/corrected-rerun.js';
-import { detourStartAt } from '../../store/detour.js';
-import { loadWithProgress } from '../../store/load-with-progress.js';
+import { detourStartAt } from '../../store/modes/detour.js';
+import { loadWithProgress } from '../../store/runs/load-with-progress.js';
 import type { Raftarium } from '../../store/store.js';
 
 /**

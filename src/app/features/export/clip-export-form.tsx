@@ -1,7 +1,7 @@
 import { Clapperboard, Square } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { pictureExportWords } from '../../../i18n/catalogs/picture-export.js';
-import { PLAYBACK_SPEEDS } from '../../store/playback-speeds.js';
+import { PLAYBACK_SPEEDS } from '../../store/playback/playback-speeds.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { branchEndTime } from '../../diagrams/timeline/time-window.js';

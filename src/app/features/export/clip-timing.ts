@@ -1,11 +1,16 @@
 import type { Moment } from '../../../core/history/moment.js';
 import type { AppState } from '../../store/app-state.js';
-import { hasBeats } from '../../store/beats.js';
-import { MarkFinder } from '../../store/mark-finder.js';
-import { PlaybackPacer } from '../../store/playback-pacer.js';
-import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/playhead.js';
-import { activeStops, followsStops, nextStop, stopPositionAt } from '../../store/scenario-stops.js';
-import { stopReadingTimeMs } from '../../store/stop-reading-time.js';
+import { hasBeats } from '../../store/playback/beats.js';
+import { MarkFinder } from '../../store/playback/mark-finder.js';
+import { PlaybackPacer } from '../../store/playback/playback-pacer.js';
+import { advancePlayhead, type PlayedEvent, type Playhead } from '../../store/playback/playhead.js';
+import {
+  activeStops,
+  followsStops,
+  nextStop,
+  stopPositionAt,
+} from '../../store/playback/scenario-stops.js';
+import { stopReadingTimeMs } from '../../store/playback/stop-reading-time.js';
 import type { Raftarium } from '../../store/store.js';
 import type { Language } from '../../../i18n/languages.js';
 import type { PictureView } from './picture-content.js';

@@ -1,7 +1,7 @@
 import { Suspense } from 'react';
 import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
-import { currentStop } from '../../store/scenario-stops.js';
-import { partsHiddenByLesson } from '../../store/lesson-view.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';

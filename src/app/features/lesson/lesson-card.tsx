@@ -1,6 +1,6 @@
 import { useAppState } from '../../ui/app-context.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
-import { isOnDetour } from '../../store/detour.js';
+import { isOnDetour } from '../../store/modes/detour.js';
 import { LessonStepContent } from './lesson-step.js';
 import { useActiveStep } from './use-active-step.js';
 import { useLessonFocus } from './use-lesson-focus.js';

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { Suspense, use } from 'react';
-import { isOnDetour } from '../../store/detour.js';
+import { isOnDetour } from '../../store/modes/detour.js';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';

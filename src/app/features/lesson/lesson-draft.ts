@@ -9,8 +9,8 @@ import {
 } from '../../../teaching/scenarios/scenario-document.js';
 import { lessonToolOf } from '../../store/app-state.js';
 import { textDraftKey, type DraftKey } from '../../store/drafts.js';
-import { isFreePlay } from '../../store/mode-stack.js';
-import { openRunDocumentWithProgress, toRunDocument } from '../../store/run-document.js';
+import { isFreePlay } from '../../store/modes/mode-stack.js';
+import { openRunDocumentWithProgress, toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { openLessonStep } from './lesson-runner.js';
 

@@ -19,7 +19,7 @@ import {
   type LessonStep,
   type LocalizedText,
 } from '../../../teaching/scenarios/lesson-steps.js';
-import { toRunDocument } from '../../store/run-document.js';
+import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { EMPTY_DESCRIPTION, saveEditedSubject } from './lesson-draft.js';
 import { cachedStepRanges } from './step-lookup.js';

@@ -1,5 +1,5 @@
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
-import { isOnDetour } from '../../store/detour.js';
+import { isOnDetour } from '../../store/modes/detour.js';
 import { useAppState } from '../../ui/app-context.js';
 import { headlineOfStep, headlineOfText, type StepHeadline } from './step-headline.js';
 import { useActiveStep } from './use-active-step.js';

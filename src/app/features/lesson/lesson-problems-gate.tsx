@@ -1,7 +1,7 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { formatLessonProblem, fileProblemWords } from '../../../i18n/catalogs/file-problems.js';
 import { validateLesson } from '../../../teaching/scenarios/validate-lesson.js';
-import { toRunDocument } from '../../store/run-document.js';
+import { toRunDocument } from '../../store/runs/run-document.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { cachedStepRanges } from './step-lookup.js';
 import { useLessonWords } from './words.js';

@@ -7,8 +7,8 @@ import {
   type RunSubject,
 } from '../../../teaching/scenarios/scenario-document.js';
 import { hiddenPagePartsAt } from '../../../teaching/scenarios/hidden-page-parts.js';
-import { findMode } from '../../store/mode-stack.js';
-import { openRunDocument } from '../../store/run-document.js';
+import { findMode } from '../../store/modes/mode-stack.js';
+import { openRunDocument } from '../../store/runs/run-document.js';
 import {
   lessonProgressOf,
   type AppState,
@@ -17,7 +17,7 @@ import {
   type Tool,
 } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { isAwaitingQuizAnswer } from '../../store/is-awaiting-quiz-answer.js';
+import { isAwaitingQuizAnswer } from '../../store/modes/is-awaiting-quiz-answer.js';
 import {
   lessonStepPhase,
   locateLessonStep,

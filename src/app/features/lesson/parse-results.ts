@@ -3,7 +3,7 @@ import { findResultLines, type SubmittedResultLine } from '../../../formats/find
 import { replayChallengeSolution } from '../../../formats/lesson-result.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
-import { toRunDocument } from '../../store/run-document.js';
+import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { runInTimeSlices } from '../../store/time-slicing.js';
 import type { CheckedSubmission, OriginalChallenge } from './analyze-student-results.js';

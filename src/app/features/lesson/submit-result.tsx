@@ -3,7 +3,7 @@ import type { RunSubject } from '../../../teaching/scenarios/scenario-document.j
 import { isBuiltInLesson } from '../../../teaching/scenarios/lesson-versions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { encodeRunLink } from '../../../formats/run-link.js';
-import { toRunDocument } from '../../store/run-document.js';
+import { toRunDocument } from '../../store/runs/run-document.js';
 import {
   resultChecksum,
   formatResultLine,

@@ -7,7 +7,7 @@ import { findReopenProblems, formatRunFile } from '../../../formats/run-file.js'
 import type { Raftarium } from '../../store/store.js';
 import { formatMs } from '../../ui/formatting.js';
 import { pageBaseUrl } from '../../urls/page-urls.js';
-import { takeSavedBrowserTab, writeSavedBrowserTab } from '../../store/saved-browser-tab.js';
+import { takeSavedBrowserTab, writeSavedBrowserTab } from '../../store/runs/saved-browser-tab.js';
 
 /** Plays the real run's faults in a simulation in a new tab, so that both can be watched side by side. */
 export function simulateLiveFaultsInNewTab(

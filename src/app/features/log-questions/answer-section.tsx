@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react';
-import type { LogAnswerName } from '../../store/log-sheet.js';
+import type { LogAnswerName } from '../../store/modes/log-sheet.js';
 import { useApp } from '../../ui/app-context.js';
 import { useLogSheetWords } from './words.js';
 import './log-answers.css';

@@ -1,6 +1,6 @@
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import type { World } from '../../../core/simulation/world.js';
-import { ownRunOf } from '../../store/covered-run.js';
+import { ownRunOf } from '../../store/modes/covered-run.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** The world whose setup "Continue from here" keeps. A scenario's timing only suits its script. */

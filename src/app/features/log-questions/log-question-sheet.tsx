@@ -8,7 +8,11 @@ import {
 import { entryRangesOf } from '../../../teaching/log-questions/entry-ranges.js';
 import type { LogCell, LogProblem } from '../../../teaching/log-questions/log-question.js';
 import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
-import { LOG_ANSWER_NAMES, type LogAnswerName, type LogSheet } from '../../store/log-sheet.js';
+import {
+  LOG_ANSWER_NAMES,
+  type LogAnswerName,
+  type LogSheet,
+} from '../../store/modes/log-sheet.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';

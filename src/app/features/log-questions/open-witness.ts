@@ -10,7 +10,7 @@ import {
   scenarioFromRounds,
   type WitnessGoal,
 } from '../../../teaching/log-questions/witness-scenario.js';
-import { openRunDocumentWithProgress } from '../../store/run-document.js';
+import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { ownWorldOf } from './continued-setup.js';
 

@@ -8,7 +8,7 @@ import {
 } from '../../../teaching/explain/members/voter-change.js';
 import { membersOf, newestVoterSet } from '../../../core/raft/configuration.js';
 import { isValidClusterSize, type World } from '../../../core/simulation/world.js';
-import { loadWithProgress } from '../../store/load-with-progress.js';
+import { loadWithProgress } from '../../store/runs/load-with-progress.js';
 import type { Raftarium } from '../../store/store.js';
 import {
   capabilitiesForDraft,

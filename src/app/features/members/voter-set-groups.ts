@@ -9,7 +9,7 @@ import type { MembershipChangeWords } from '../../../i18n/en/membership-change.j
 import { configurationOf } from '../../../core/raft/node.js';
 import { tallyVoterSet } from '../../../core/raft/quorum.js';
 import { findLeader } from '../../../core/simulation/world.js';
-import { hasOpenLessonQuestion } from '../../store/is-awaiting-quiz-answer.js';
+import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { useAppState, useUnrecordedFields } from '../../ui/app-context.js';
 import { noteFormOf, plainLine, strongLine, verdictLine } from '../../diagrams/stage/note-forms.js';
 import type { ServerGroup } from '../../diagrams/stage/server-groups.js';

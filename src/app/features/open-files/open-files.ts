@@ -4,11 +4,11 @@ import { decodeTextFile } from '../../../formats/decode-text-file.js';
 import { parseRunFile, looksLikeRunFile } from '../../../formats/run-file.js';
 import { findUndecodableCharacter } from '../../../formats/diagnose-json-errors.js';
 import { decodeRunLink } from '../../../formats/run-link.js';
-import { openRunDocumentWithProgress } from '../../store/run-document.js';
+import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
 import type { TraceInputFile } from '../../../external/traces/parse-trace.js';
-import { precompressTraceFiles } from '../../store/stored-trace-files.js';
+import { precompressTraceFiles } from '../../store/runs/stored-trace-files.js';
 import { decodeIfEncoded } from '../../urls/decode-if-encoded.js';
 import { rememberRemoteLessonUrl } from '../../urls/remote-lesson-link.js';
 import { loadLesson } from '../lesson/lazy.js';
@@ -104,7 +104,7 @@ export async function openUserFiles(
   }
   // The code that shows a recorded run is fetched while the files are read.
   void loadTraceReport();
-  const { openTraceFiles } = await import('../../store/open-traces.js');
+  const { openTraceFiles } = await import('../../store/runs/open-traces.js');
   raftarium.showProblems([]);
   const problems = await openTraceFiles(raftarium, files);
   raftarium.showProblems(problems);

@@ -1,9 +1,9 @@
 import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
 import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
-import { isOnDetour } from '../../store/detour.js';
+import { isOnDetour } from '../../store/modes/detour.js';
 import type { AppState } from '../../store/app-state.js';
-import { currentStop } from '../../store/scenario-stops.js';
-import { isNotableEvent } from '../../store/step-targets.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
+import { isNotableEvent } from '../../store/playback/step-targets.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps } from '../lesson/step-lookup.js';
 import { loadLessonFile } from '../lesson/syllabus.js';

@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode } from 'react';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
-import { isOnDetour } from '../../store/detour.js';
+import { isOnDetour } from '../../store/modes/detour.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { locateLessonStep } from '../lesson/step-lookup.js';
 import { useLocalizer } from '../lesson/words.js';

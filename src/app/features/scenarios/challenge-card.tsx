@@ -12,7 +12,7 @@ import {
 } from '../../../teaching/scenarios/scenario-names.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import { openRunDocument } from '../../store/run-document.js';
+import { openRunDocument } from '../../store/runs/run-document.js';
 import { SubmitChallengeForm } from '../lesson/lazy.js';
 import { loadBestChallengeScores, saveChallengeScore } from './challenge-scores.js';
 import { GoalChecklist, useExpectationStatuses } from './goal-checklist.js';

@@ -7,8 +7,8 @@ import {
   type ScenarioPlace,
 } from '../../../teaching/scenarios/learner-questions.js';
 import type { LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
-import { demonstratedQuestion } from '../../store/mode-stack.js';
-import { activeStops } from '../../store/scenario-stops.js';
+import { demonstratedQuestion } from '../../store/modes/mode-stack.js';
+import { activeStops } from '../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadBugLab } from '../bug-lab/lazy.js';
 import { loadLesson } from '../lesson/lazy.js';

@@ -7,9 +7,9 @@ import {
 } from '../../../teaching/scenarios/built-in-trace-loaders.js';
 import { RECORDING_STOPS } from '../../../teaching/scenarios/recording-stops.js';
 import { numberStops } from '../../../teaching/story/scenario-outline.js';
-import { activeStops } from '../../store/scenario-stops.js';
+import { activeStops } from '../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
-import { precompressTraceFiles } from '../../store/stored-trace-files.js';
+import { precompressTraceFiles } from '../../store/runs/stored-trace-files.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
 
 /** Opens a recorded run that comes with the page, paused at its beginning. Returns whether it was opened. */
@@ -22,7 +22,7 @@ export async function openBundledRecording(
   // The code that shows a recorded run is fetched meanwhile.
   void loadTraceReport();
   const [{ openTraceFiles }, file] = await Promise.all([
-    import('../../store/open-traces.js'),
+    import('../../store/runs/open-traces.js'),
     BUILT_IN_TRACE_LOADERS[name](),
   ]);
   const files = [{ name: title, text: file.default.text }];

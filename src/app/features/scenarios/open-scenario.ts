@@ -5,7 +5,7 @@ import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
 import { subjectWithOutline } from '../../../teaching/story/scenario-outline.js';
 import { BUILT_IN_TRACE_NAMES } from '../../../teaching/scenarios/built-in-trace-loaders.js';
-import { openRunDocument } from '../../store/run-document.js';
+import { openRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { textDraftKey } from '../../store/drafts.js';
 

@@ -2,7 +2,7 @@ import type { ScenarioDescription } from '../../../i18n/comparison-descriptions.
 import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
-import { isOnDetour } from '../../store/detour.js';
+import { isOnDetour } from '../../store/modes/detour.js';
 import { useApp, useActiveToolTab, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { BuiltInChallengeCard, CustomChallengeCard } from './challenge-card.js';

@@ -5,7 +5,7 @@ import {
   SCENARIOS_BY_TOPIC,
 } from '../../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../../store/app-state.js';
-import { activeStops } from '../../store/scenario-stops.js';
+import { activeStops } from '../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../store/store.js';
 import { openRelatedScenario } from './open-related-scenario.js';
 import { openScenario } from './open-scenario.js';

@@ -3,7 +3,7 @@ import { headlineForMoment } from '../../diagrams/headline/headline-content.js';
 import type { HeadlineContent } from '../../diagrams/headline/episode-headline.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../diagrams/headline/why-button.js';
-import { currentStop } from '../../store/scenario-stops.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { RunIntroHeadline } from './run-intro-headline.js';
 

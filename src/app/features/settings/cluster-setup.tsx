@@ -19,8 +19,8 @@ import {
   type SetupDraft,
 } from './setup-draft.js';
 import { TimingFields } from './timing-fields.js';
-import { isFreePlay } from '../../store/mode-stack.js';
-import { withInitialLogs } from '../../store/setup-of.js';
+import { isFreePlay } from '../../store/modes/mode-stack.js';
+import { withInitialLogs } from '../../store/runs/setup-of.js';
 import './cluster-setup.css';
 
 /** A draft of the cluster: its size, its timing, and the kind of Raft that it runs. */

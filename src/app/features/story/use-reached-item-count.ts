@@ -1,5 +1,5 @@
 import { isItemReached, type StoryItem } from '../../../teaching/story/story-items.js';
-import { storyTime } from '../../store/scenario-stops.js';
+import { storyTime } from '../../store/playback/scenario-stops.js';
 import { useAppState } from '../../ui/app-context.js';
 
 /** The number of items up to the last one that the playhead has reached. */

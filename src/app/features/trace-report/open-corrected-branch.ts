@@ -2,7 +2,7 @@ import { extractFaultsAndRequests } from '../../../external/trace-replay/extract
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
-import { detourStartAt } from '../../store/detour.js';
+import { detourStartAt } from '../../store/modes/detour.js';
 import type { Raftarium } from '../../store/store.js';
 import type { TraceStep } from '../../../external/traces/trace.js';
 

@@ -14,7 +14,7 @@ import {
 import { groupFindingsByKind } from '../../../external/judge/judge-trace.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import type { TraceFileLocation, TraceStep } from '../../../external/traces/trace.js';
-import { goToTraceCluster, goToTraceStep, setTraceNoDisk } from '../../store/open-traces.js';
+import { goToTraceCluster, goToTraceStep, setTraceNoDisk } from '../../store/runs/open-traces.js';
 import { useApp, useAppState, useCatalogWords, useSimulatedSince } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';

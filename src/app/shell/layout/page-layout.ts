@@ -1,8 +1,8 @@
 import { activeToolTab, type AppState } from '../../store/app-state.js';
-import { hasOpenLessonQuestion } from '../../store/is-awaiting-quiz-answer.js';
-import { currentLessonStep, partsHiddenByLesson } from '../../store/lesson-view.js';
+import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
+import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { predictionAtPlayhead } from '../../store/prediction-at-playhead.js';
-import { controlsDisplayOf } from '../../store/story-layout.js';
+import { controlsDisplayOf } from '../../store/modes/story-layout.js';
 import { storyNeedsUserInput } from '../panel/story-tab.js';
 
 /** Which regions the page has. The style sheets of this folder arrange them. */

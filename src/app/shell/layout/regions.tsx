@@ -2,10 +2,10 @@ import { useRef, type ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import { activeToolTab, lessonProgressOf, type AppState } from '../../store/app-state.js';
-import { isOnDetour } from '../../store/detour.js';
-import { hasOpenLessonQuestion } from '../../store/is-awaiting-quiz-answer.js';
-import { currentLessonStep, partsHiddenByLesson } from '../../store/lesson-view.js';
-import { controlsDisplayOf } from '../../store/story-layout.js';
+import { isOnDetour } from '../../store/modes/detour.js';
+import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
+import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import { controlsDisplayOf } from '../../store/modes/story-layout.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import {
   diagramOfStep,

@@ -1,0 +1,42 @@
+import { isOnDetour } from './detour.js';
+import type { PlayheadController } from '../playback/playhead-controller.js';
+import { lessonToolOf, predictionStateOf, type Tool } from '../app-state.js';
+
+/** Null clears the tool. A lesson is suspended while another tool is active, and resumes afterwards. */
+export function setActiveTool(
+  { store: { getState, setState: set } }: PlayheadController,
+  tool: Tool | null,
+): void {
+  const { tool: current } = getState();
+  // A question selects what it asks about. Left selected, that would open its menu of actions.
+  if (predictionStateOf(current)?.pending?.answer === null) set({ selection: null });
+  const baseTool = lessonToolOf(current);
+  if (baseTool === undefined || tool?.name === 'lesson') set({ tool });
+  else if (tool !== null) {
+    const { stopAt, onCommand } = baseTool;
+    set({ tool: { stopAt, onCommand, ...tool, suspendedLesson: baseTool } });
+  } else set({ tool: baseTool });
+}
+
+/**
+ * Lets the active tool handle play or a step, and returns whether it did. If it did not, a tool that hides a lesson's
+ * step or a lecture's headline is cleared, and the lesson gets its chance.
+ */
+export function delegateToTool(
+  controller: PlayheadController,
+  handles: (tool: Tool) => boolean | undefined,
+): boolean {
+  const state = { ...controller.store.getState(), branch: controller.branch };
+  const { tool, presenting } = state;
+  if (tool === null) return false;
+  if (handles(tool) === true) return true;
+  const coversStep =
+    tool.name !== 'lesson' &&
+    tool.suspendedLesson !== undefined &&
+    tool.name !== 'predict' &&
+    !isOnDetour(state);
+  const coversHeadline = presenting && tool.name === 'partition';
+  if (!coversStep && !coversHeadline) return false;
+  setActiveTool(controller, null);
+  return delegateToTool(controller, handles);
+}

@@ -1,0 +1,71 @@
+import {
+  lessonToolOf,
+  type AppState,
+  type CoveredRun,
+  type RunPosition,
+  type Tool,
+} from '../app-state.js';
+import { findMode, isFreePlay } from './mode-stack.js';
+import type { PlayheadController } from '../playback/playhead-controller.js';
+import { pickRunState } from '../run-state.js';
+
+/** The position in the simulated run, even while real nodes are shown. */
+export function simulatedPosition({
+  run,
+  branch,
+  playhead,
+  store,
+}: PlayheadController): RunPosition {
+  const { speed, subject, modeStack } = store.getState();
+  const covered = findMode(modeStack, 'live')?.returnTo.position;
+  return covered ?? { run, branch: branch.id, playhead, speed, subject };
+}
+
+/** A change of members stops following its run once that is covered. */
+const toolToResume = (tool: Tool | null): Tool | null =>
+  tool?.name === 'members' ? (lessonToolOf(tool) ?? null) : tool;
+
+/** Everything needed to return to the simulated run as it is now. */
+export function runToCover(controller: PlayheadController): CoveredRun {
+  const state = controller.store.getState();
+  const { modeStack, tool, playing, speed, tab, baseTab, view, logView } = state;
+  const runState = { ...pickRunState(state), tool: toolToResume(tool) };
+  return (
+    findMode(modeStack, 'live')?.returnTo ?? {
+      position: simulatedPosition(controller),
+      state: { ...runState, playing, speed, tab, baseTab, view, logView },
+      branches: controller.run.saveBranches(),
+    }
+  );
+}
+
+/** A run that this one covers; null if this is the user's own run. */
+export const runBelow = ({ modeStack }: Pick<AppState, 'modeStack'>): CoveredRun | null =>
+  modeStack.filter((entry) => entry.mode !== 'detour').find(({ returnTo }) => returnTo !== null)
+    ?.returnTo ?? null;
+
+/** The user's own run, at the bottom of the covered ones, without any subject that it was given. */
+export function ownRunOf(covered: CoveredRun): CoveredRun {
+  const { position, state } = covered;
+  if (isFreePlay(state)) return covered;
+  const below = runBelow(state);
+  if (below !== null) return ownRunOf(below);
+  return {
+    ...covered,
+    position: { ...position, subject: null },
+    state: { ...state, subject: null, modeStack: [], tool: null, describedMoment: null },
+  };
+}
+
+/** Shows a run as it was left. */
+export function uncoverRun(
+  controller: PlayheadController,
+  { position, state, branches }: CoveredRun,
+): void {
+  const { getState: get, setState: set } = controller.store;
+  const { run, branch, playhead } = position;
+  if (get().previousRun?.position.run === run) set({ previousRun: null });
+  run.revertTo(branches);
+  controller.run = run;
+  controller.open(run, branch, playhead, state);
+}

@@ -1,0 +1,49 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { AppState } from '../app-state.js';
+import type { BranchActions } from '../branch-actions.js';
+import type { createCommandActions } from '../command-actions.js';
+import { currentPageMode, type PageMode } from './page-modes.js';
+import type { createOpenRunActions } from '../runs/open-run-actions.js';
+import type { ViewActions } from '../view-actions.js';
+
+type Actions = ViewActions &
+  BranchActions &
+  ReturnType<typeof createCommandActions> &
+  ReturnType<typeof createOpenRunActions>;
+
+/** The one way out of every sheet and mode. */
+export function createExitActions({ getState: get }: StoreApi<AppState>, actions: Actions) {
+  const leave: Readonly<Record<PageMode, () => void>> = {
+    sheet: () => actions.toggleSheet(null),
+    comparison: () => actions.setComparison(null),
+    tool: () => actions.setTool(null),
+    viewpoint: () => actions.setViewpoint(null),
+    detour: () => actions.endDetour(),
+    predict: () => actions.setTool(null),
+    counterexample: () => actions.returnToBreakIt(),
+    demonstration: () => actions.returnFromDemonstration(),
+    presenting: () => actions.setPresenting(false),
+    live: () => actions.detachLiveSource(),
+    subject: () => actions.returnToFreePlay(),
+  };
+
+  /** Leaves the innermost mode. Does nothing in free play. */
+  function exit(): void {
+    const mode = currentPageMode(get());
+    if (mode !== null) leave[mode]();
+  }
+
+  return {
+    exit,
+
+    /** Leaves every mode, back to free play. */
+    exitAll(): void {
+      // The run to which a mode returns can itself be on a detour.
+      while (currentPageMode(get()) !== null) {
+        exit();
+        // A counterexample or a demonstration leads back to a sheet.
+        actions.toggleSheet(null);
+      }
+    },
+  };
+}

@@ -1,0 +1,48 @@
+import type { TimedCommand } from '../../../core/simulation/command.js';
+import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
+import { hiddenPagePartsAt, type PagePart } from '../../../teaching/scenarios/hidden-page-parts.js';
+import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
+import { lessonProgressOf, type AppState } from '../app-state.js';
+import { isOnDetour } from './detour.js';
+
+/** Undefined outside a lesson, and while the learner tries something on another branch. */
+export function currentLessonStep({ subject, tool, branch }: AppState): LessonStep | undefined {
+  const progress = lessonProgressOf(tool);
+  if (progress?.path !== branch.id) return undefined;
+  return subject?.lesson?.parts.flatMap(({ steps }) => steps)[progress.step];
+}
+
+/** The lesson that teaches the names of Figure 2 puts them in the picture, but not in Help's. */
+export const showsFigure2Names = ({ subject, sheet }: AppState): boolean =>
+  subject?.lesson?.name === 'figure-2' && sheet === null;
+
+const firesTimer = ({ command }: TimedCommand) => command.do === 'time-out';
+
+/**
+ * True if a lesson's script decides who times out: it will fire a timer, or has done so and made all timeouts too long
+ * to matter. The countdowns would then point at the wrong server.
+ */
+export function areElectionsScripted(state: AppState): boolean {
+  const { lesson } = state.subject ?? {};
+  if (lesson === undefined || currentLessonStep(state) === undefined) return false;
+  const { agenda, settings } = state.moment.world;
+  const areTimeoutsLong = settings.electionTimeout[0] > DEFAULT_SETTINGS.electionTimeout[1];
+  const script = lesson.parts[lesson.part]?.run.origin.agenda ?? [];
+  return (areTimeoutsLong ? script : agenda).some(firesTimer);
+}
+
+/** A lesson hides the parts that it has not explained yet. Another tab, or the lesson editor, shows the whole page. */
+export function partsHiddenByLesson({ subject, tool, tab, sheet }: AppState): readonly PagePart[] {
+  const progress = lessonProgressOf(tool);
+  if (subject?.lesson === undefined || progress === undefined) return [];
+  const parts = hiddenPagePartsAt(subject.lesson, progress.step);
+  return tab !== 'story' || sheet === 'make' ? [] : parts;
+}
+
+/** True if a lesson's text replaces the run's own headlines. On a detour they return, once terms are explained. */
+export function isNarratedByLesson(state: AppState): boolean {
+  const hidden = partsHiddenByLesson(state);
+  return isOnDetour(state)
+    ? hidden.includes('terms') && !state.presenting
+    : hidden.includes('details');
+}

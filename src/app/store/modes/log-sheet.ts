@@ -1,0 +1,12 @@
+import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
+
+/** The three answers, in the order in which a clicker reveals them. */
+export const LOG_ANSWER_NAMES = ['occur', 'elect', 'safe'] as const;
+
+export type LogAnswerName = (typeof LOG_ANSWER_NAMES)[number];
+
+/** The content of the sheet "Ask about any logs". */
+export interface LogSheet {
+  readonly question: LogQuestion;
+  readonly hidden: readonly LogAnswerName[];
+}

@@ -1,0 +1,29 @@
+import type { AppState, StackedMode } from '../app-state.js';
+
+type ModeStack = AppState['modeStack'];
+type ModeName = StackedMode['mode'];
+
+type StackedModeOf<Name extends ModeName> = Extract<StackedMode, { readonly mode: Name }>;
+
+export const findMode = <Name extends ModeName>(
+  stack: ModeStack,
+  name: Name,
+): StackedModeOf<Name> | undefined =>
+  stack.find((entry): entry is StackedModeOf<Name> => entry.mode === name);
+
+export const withoutModes = (stack: ModeStack, ...names: readonly ModeName[]): ModeStack =>
+  stack.filter(({ mode }) => !names.includes(mode));
+
+/** A mode is on the stack at most once, so this replaces an earlier entry. */
+export const withMode = (stack: ModeStack, entry: StackedMode): ModeStack => [
+  ...withoutModes(stack, entry.mode),
+  entry,
+];
+
+/** True for the user's own run, also in presenter mode. */
+export const isFreePlay = ({ modeStack }: Pick<AppState, 'modeStack'>): boolean =>
+  modeStack.length === 0;
+
+/** The learner's question whose answer the run shows. */
+export const demonstratedQuestion = ({ modeStack }: AppState): AppState['openQuestion'] =>
+  findMode(modeStack, 'demonstration')?.leftSheet.openQuestion ?? null;

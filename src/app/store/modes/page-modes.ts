@@ -1,0 +1,50 @@
+import type { AppState, StackedMode } from '../app-state.js';
+import { isOnDetour } from './detour.js';
+import { findMode } from './mode-stack.js';
+
+const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean =>
+  findMode(modeStack, name) !== undefined;
+
+/**
+ * The test for each mode, in the order in which Exit leaves them. A mode with a place to return to is on the stack.
+ * Each of the others only covers or changes the view, and lasts while its field is set.
+ */
+const IS_ACTIVE = {
+  sheet: ({ sheet }) => sheet !== null,
+  comparison: ({ comparison }) => comparison !== null,
+  tool: ({ tool }) => tool !== null && tool.name !== 'lesson' && !isPredicting(tool),
+  viewpoint: ({ viewpoint }) => viewpoint !== null,
+  detour: isOnDetour,
+  predict: ({ tool }) => isPredicting(tool),
+  counterexample: (state) => isOnStack(state, 'counterexample') && !isOnStack(state, 'live'),
+  demonstration: (state) => isOnStack(state, 'demonstration') && !isOnStack(state, 'live'),
+  presenting: ({ presenting }) => presenting,
+  live: (state) => isOnStack(state, 'live'),
+  subject: (state) => isOnStack(state, 'subject'),
+} satisfies Record<string, (state: AppState) => boolean>;
+
+/** A state of the page that has a name in the top bar, and that Exit leaves. */
+export type PageMode = keyof typeof IS_ACTIVE;
+
+const MODES = Object.keys(IS_ACTIVE) as readonly PageMode[];
+
+/** The innermost mode, or null in free play. */
+export const currentPageMode = (state: AppState): PageMode | null =>
+  MODES.find((mode) => IS_ACTIVE[mode](state)) ?? null;
+
+/** The number of modes between the page and free play. */
+export const countActivePageModes = (state: AppState): number =>
+  MODES.filter((mode) => IS_ACTIVE[mode](state)).length;
+
+/** A sheet in the lecturer's window does not cover the run, except the question about logs, which is for the class. */
+export const isRunCoveredBySheet = ({ sheet, presenterWindow }: AppState): boolean =>
+  sheet === 'logs' || (sheet !== null && presenterWindow === null);
+
+/** A sheet holds the run, except the lesson editor, which shows the run and its controls itself. */
+export const isRunPausedBySheet = (state: AppState): boolean =>
+  isRunCoveredBySheet(state) && state.sheet !== 'make';
+
+/** Predicting outlasts a detour and a new cluster, unless it only interrupts a lesson. */
+export function isPredicting(tool: AppState['tool']): boolean {
+  return tool?.name === 'predict' && tool.suspendedLesson === undefined;
+}

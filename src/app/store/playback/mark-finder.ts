@@ -1,0 +1,148 @@
+import { shallow } from 'zustand/vanilla/shallow';
+import type { Moment } from '../../../core/history/moment.js';
+import { verdictsOf } from '../../../i18n/describe/verdicts.js';
+import { enVerdicts } from '../../../i18n/en/verdicts.js';
+import { formatPhrase } from '../../../i18n/phrases.js';
+import {
+  beatAt,
+  beatDurationMs,
+  beatOf,
+  beatOfEventAt,
+  majorBeatAt,
+  STAYS_MS,
+  steppedBeatAt,
+  strikesAt,
+  type RecentEvents,
+} from '../../../teaching/marks/beat.js';
+import { withWeighedEvent } from '../../../teaching/marks/deviation-weight.js';
+import { markEntry } from '../../../teaching/marks/mark-entry.js';
+import { BEAT_MS, isByUser } from '../../../teaching/marks/mark-event.js';
+import { beatOfServers } from '../../../teaching/marks/mark-servers.js';
+import type { Beat, MarkedEvent } from '../../../teaching/marks/mark-types.js';
+import type { MarkSubject } from '../../../teaching/scenarios/mark-subject.js';
+import type { AppState } from '../app-state.js';
+import type { Playhead } from './playhead.js';
+import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
+
+/** Real time to read that a crashed server's entries are still on their way, and to drop them. */
+const DROP_OFFER_MS = 6000;
+
+/** The past of the current branch. */
+export interface BranchPast {
+  /** The oldest moment that is still available. */
+  readonly first: () => Moment;
+  readonly atTime: (time: number) => Moment;
+  readonly peek: (moment: Moment) => Moment;
+}
+
+type Marks = Pick<AppState, 'beat' | 'strikes'>;
+
+/** The clock waits at least this long for a verdict with new words, in real ms. It then stays until the next beat. */
+const NEW_VERDICT_MS = 1300;
+
+/** Verdicts that read the same in English do so in every language. */
+const verdictTextsOf = (beat: Beat | null): readonly string[] =>
+  beat === null ? [] : verdictsOf(beat).map(({ phrase }) => formatPhrase(enVerdicts, phrase));
+
+/** True if a moment's event brings a verdict that no row showed before it. */
+function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
+  const latest = recent.at(-1);
+  if (latest?.after.events !== world.events || latest.durationMs === 0) return false;
+  const shown = verdictTextsOf(beatAt(recent.slice(0, -1), latest.before, world.time));
+  return verdictTextsOf(beatOf(latest, recent, world)).some((text) => !shown.includes(text));
+}
+
+/** Finds the marks at a playhead. The result never depends on the way there; the cache only saves replaying. */
+export class MarkFinder {
+  readonly #past: BranchPast;
+  readonly #cache = new WeakMap<Moment, RecentEvents>();
+  /** Every frame asks for the length of its moment's beat. */
+  readonly #beatMsCache = new WeakMap<Moment, number>();
+
+  constructor(past: BranchPast) {
+    this.#past = past;
+  }
+
+  addEvent(before: Moment, moment: Moment): void {
+    const recent = this.#cache.get(before);
+    // A user's command can come after commands of the script that were due.
+    if (recent !== undefined && moment.world.events === before.world.events + 1)
+      this.#cache.set(moment, withWeighedEvent(recent, before, moment));
+  }
+
+  lastEvent(moment: Moment): MarkedEvent | undefined {
+    return this.#recentEvents(moment).at(-1);
+  }
+
+  /** In real ms at the default speed. */
+  beatMs(moment: Moment): number {
+    const ms = this.#beatMsCache.get(moment) ?? this.#computeBeatMs(moment);
+    this.#beatMsCache.set(moment, ms);
+    return ms;
+  }
+
+  #computeBeatMs(moment: Moment): number {
+    if (isByUser(moment.world.event) && justCrashedSender(moment.world) !== null)
+      return DROP_OFFER_MS;
+    const recent = this.#recentEvents(moment);
+    if (moment.deviations.current && recent.at(-1)?.isDecisive) return BEAT_MS.long;
+    const marksMs = beatDurationMs(recent, moment.world);
+    if (!bringsNewVerdict(recent, moment)) return marksMs;
+    // The user's own action also opens a headline, which is read first.
+    const headlineMs = isByUser(moment.world.event) ? BEAT_MS.medium : 0;
+    return Math.max(marksMs, headlineMs + NEW_VERDICT_MS);
+  }
+
+  /** `about` is the subject of the stop or the lesson's step at the playhead. Marks that equal those `shown` keep their identity. */
+  marksAt(
+    { moment, time }: Playhead,
+    about: MarkSubject | undefined,
+    shown: Marks & Pick<AppState, 'playing' | 'isAtStop'>,
+  ): Marks {
+    const recent = this.#recentEvents(moment);
+    // A frame can fall exactly on a minor event, whose marks would only flash.
+    const findBeatBetweenStops = shown.playing ? majorBeatAt : steppedBeatAt;
+    const findBeat = shown.isAtStop ? beatAt : findBeatBetweenStops;
+    const beat = about ? this.#beatAbout(about, moment) : findBeat(recent, moment.world, time);
+    const strikes = about && 'servers' in about ? [] : strikesAt(recent, time);
+    return {
+      beat: shallow(beat?.events, shown.beat?.events) ? shown.beat : beat,
+      strikes: shallow(strikes, shown.strikes) ? shown.strikes : strikes,
+    };
+  }
+
+  #beatAbout(about: MarkSubject, moment: Moment): Beat | null {
+    if ('servers' in about) return beatOfServers(moment.world, about.servers, about.index);
+    // An event that is still to come would give the answer away.
+    if ('event' in about && about.event > moment.world.time) return null;
+    if ('event' in about)
+      return beatOfEventAt(
+        this.#recentEvents(
+          about.event < moment.world.time ? this.#past.atTime(about.event) : moment,
+        ),
+        about.event,
+        moment.world,
+      );
+    const entry = markEntry(moment, about.on, about.entry);
+    return entry && beatOf(entry, [], moment.world);
+  }
+
+  #recentEvents(moment: Moment): RecentEvents {
+    const recent = this.#cache.get(moment) ?? this.#replayUpTo(moment);
+    this.#cache.set(moment, recent);
+    return recent;
+  }
+
+  #replayUpTo({ world: { time, events } }: Moment): RecentEvents {
+    const from = time - STAYS_MS.strike;
+    let moment = from < 0 ? this.#past.first() : this.#past.atTime(from);
+    let recent: RecentEvents = [];
+    while (moment.world.events < events) {
+      const next = this.#past.peek(moment);
+      if (next === moment) break;
+      recent = withWeighedEvent(recent, moment, next);
+      moment = next;
+    }
+    return recent;
+  }
+}

@@ -1,0 +1,187 @@
+import type { Moment } from '../../../core/history/moment.js';
+import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { PlayheadController } from './playhead-controller.js';
+import { setActiveTool, delegateToTool } from '../modes/active-tool.js';
+import type { ViewActions } from '../view-actions.js';
+import { stopReadingTimeMs } from './stop-reading-time.js';
+import { isRunPausedBySheet } from '../modes/page-modes.js';
+import { advancePlayhead, type PlayedEvent, type Playhead } from './playhead.js';
+import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraw-throttle.js';
+import { startTimeSlice } from '../time-slicing.js';
+import { adjacentSpeed } from './playback-speeds.js';
+import { unfinishedAttempt } from '../leader-attempt.js';
+
+const PAUSING_REASONS = new Set<PlayedEvent['interruptedBy']>([
+  'violation',
+  'question',
+  'election-result',
+]);
+
+export function createPlaybackActions(controller: PlayheadController, viewActions: ViewActions) {
+  const { getState: get, setState: set } = controller.store;
+  const { stopPolicy: stops } = controller;
+  const redraws = createRedrawThrottle();
+
+  /** The real time in ms for which the playing run still stands at its stop. */
+  let lingerMs = 0;
+
+  const isLingering = () => lingerMs > 0 && get().isAtStop;
+
+  /** For each open menu, the function that closes it. */
+  const openMenus = new Set<() => void>();
+
+  /** The clock waits while the user chooses an action. Real servers cannot wait. */
+  function isClockHeld(): boolean {
+    const { liveSource, tool } = get();
+    return liveSource === null && (openMenus.size > 0 || tool?.name === 'partition');
+  }
+
+  /** Plays the run. This closes menus, and ends manual control. */
+  function play(): void {
+    for (const close of openMenus) close();
+    if (delegateToTool(controller, (tool) => tool.onAdvance?.('play'))) return;
+    if (get().tool?.name === 'by-hand') setActiveTool(controller, null);
+    viewActions.restoreTabIfPresenting();
+    stops.pausesAtNextStop = false;
+    stops.pausesAtElectionResult = false;
+    lingerMs = 0;
+    set({ playing: true, pausedWhileHidden: false });
+  }
+
+  /** A violation of a safety property interrupts the run, unless the text of the coming stop explains it. */
+  function playEvent(
+    before: Moment,
+    stop: StoryStop | null,
+    isOutOfTime: () => boolean,
+  ): PlayedEvent {
+    const { moments } = controller;
+    if (moments.nextAt(before) > (stop?.at ?? Infinity))
+      return { moment: before, interruptedBy: 'scenario-stop' };
+    const question = get().tool?.stopAt?.(before);
+    if (question === 'before') return { moment: before, interruptedBy: 'question' };
+    const attempt = stops.pausesAtElectionResult ? unfinishedAttempt(controller) : null;
+    const moment = moments.next(before);
+    const isSafe = controller.recordMoment(moment, before);
+    const isExplained = stop?.title !== undefined && stops.endsAtStop;
+    if (!isSafe && !isExplained) return { moment, interruptedBy: 'violation' };
+    if (question === 'after') return { moment, interruptedBy: 'question' };
+    if (moment.world.events === attempt?.resultEvent)
+      return { moment, interruptedBy: 'election-result' };
+    return isOutOfTime() ? { moment, interruptedBy: 'time-slice' } : { moment };
+  }
+
+  function arriveAtStop(stop: StoryStop): void {
+    controller.playhead = { moment: controller.playhead.moment, time: stop.at };
+    lingerMs = stopReadingTimeMs(stop, get().preferences.language);
+    if (stops.pausesAt(stop)) controller.pause();
+    else controller.publish();
+  }
+
+  /** While the panels must wait for their turn, the picture stays at `drawn`. */
+  function redrawPanels(now: number, drawn: Playhead): void {
+    if (differOnlyInAnimatedParts(get().moment, controller.playhead.moment)) {
+      controller.holdPlayhead(null);
+      if (redraws.isDue(now)) controller.publish();
+    } else if (redraws.tryRedraw(now)) controller.publish();
+    else controller.holdPlayhead(drawn);
+  }
+
+  return {
+    /** Advances a playing run. `now` is the time of the frame in ms. */
+    tick(realMs: number, now: number): void {
+      const { playing, speed, followsLive, liveSource, comparison } = get();
+      // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
+      if (!playing || isRunPausedBySheet(get()) || comparison !== null || isClockHeld()) return;
+      if (isLingering()) {
+        lingerMs -= realMs;
+        return;
+      }
+      const { moments, pacer, visiblePlayhead } = controller;
+      const stop = stops.comingStop(get());
+      const from = get().isAtStop
+        ? pacer.leaveStop(get(), controller.playhead)
+        : controller.playhead;
+      const end = Math.min(controller.maxTime, stop?.at ?? Infinity);
+      const elapsedMs = followsLive ? Math.max(0, end - from.time) / speed : realMs;
+      const isOutOfTime = startTimeSlice();
+      const { interruptedBy, ...playhead } = advancePlayhead(
+        from,
+        elapsedMs,
+        pacer.speedsAt(get(), from.time),
+        moments,
+        (before) => playEvent(before, stop, isOutOfTime),
+      );
+      controller.playhead = playhead;
+      const { moment, time, beatProgress } = playhead;
+      if (beatProgress !== undefined) {
+        if (moment !== get().moment) controller.publish();
+        return;
+      }
+      const hasReachedStop = stop !== null && time >= stop.at && moments.nextAt(moment) > stop.at;
+      if (hasReachedStop && interruptedBy !== 'violation') {
+        arriveAtStop(stop);
+        return;
+      }
+      controller.publishStop();
+      const isPastEnd = time > end;
+      if (isPastEnd) controller.playhead = { moment, time: end };
+      const hasCaughtUp = isPastEnd && liveSource !== null && speed >= 1;
+      if (hasCaughtUp && !followsLive) set({ followsLive: true });
+      const hasEnded = isPastEnd && liveSource === null;
+      if (hasEnded || PAUSING_REASONS.has(interruptedBy)) controller.pause();
+      else redrawPanels(now, visiblePlayhead);
+    },
+
+    play,
+    isLingering,
+    isClockHeld,
+
+    /** Stops the clock without changing `playing`, until the returned function is called. */
+    holdClockForMenu(close: () => void): () => void {
+      openMenus.add(close);
+      // The panels can be a few events behind, and the menu must offer what is possible now.
+      if (get().playing) controller.publish();
+      return () => void openMenus.delete(close);
+    },
+
+    /** Continues playing from an earlier playhead of this branch. */
+    playFrom(playhead: Playhead): void {
+      controller.moveTo(playhead);
+      play();
+    },
+
+    /** Shows the current moment as it looks while the run plays. A clip's frames are drawn this way. */
+    showAsPlaying(position: Omit<Playhead, 'moment'>): void {
+      controller.playhead = { moment: controller.playhead.moment, ...position };
+      set({ playing: true });
+      controller.publish();
+    },
+
+    playToNextStop(): void {
+      play();
+      stops.pausesAtNextStop = true;
+    },
+
+    pause: () => controller.pause(),
+
+    togglePlayback(): void {
+      if (get().playing) controller.pause();
+      else play();
+    },
+
+    pauseWhileHidden(): void {
+      const { playing, liveSource } = get();
+      if (!playing || liveSource !== null) return;
+      controller.pause();
+      set({ pausedWhileHidden: true });
+    },
+
+    setSpeed(speed: number): void {
+      set({ speed, followsLive: get().followsLive && speed >= 1 });
+    },
+
+    stepSpeed(steps: number): void {
+      this.setSpeed(adjacentSpeed(get().speed, steps));
+    },
+  };
+}

@@ -1,0 +1,155 @@
+import type { Moment } from '../../../core/history/moment.js';
+import { STAYS_MS } from '../../../teaching/marks/beat.js';
+import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { AppState } from '../app-state.js';
+import { beatMsOnPage, hasBeats } from './beats.js';
+import {
+  evenFastForward,
+  planFastForward,
+  type FastForward,
+  type TimedBeat,
+} from './fast-forward.js';
+import type { BranchPast, MarkFinder } from './mark-finder.js';
+import { beatScaleAt, DEFAULT_PLAYBACK_SPEED, quietPeriodSpeed } from './playback-speeds.js';
+import {
+  isQuietPeriod,
+  type MomentSource,
+  type PlaybackSpeeds,
+  type Playhead,
+} from './playhead.js';
+import { readingTimeMs } from './stop-reading-time.js';
+import { watchLineBefore } from './watch-line.js';
+
+/** The part of a scenario from one stop to the next. */
+interface Stretch {
+  /** In ms of the run. */
+  readonly from: number;
+  readonly stop: StoryStop;
+  /** The real ms up to its first beat, or else to its end, at the default speed. */
+  readonly untilFirstBeatMs: number;
+  readonly fastForward: FastForward | null;
+}
+
+/** A longer stretch plays normally, because looking ahead would block the page. */
+const MAX_EVENTS_PLANNED = 3000;
+/** Real time to notice a new headline. */
+const NOTICING_MS = 300;
+
+/** Decides how fast a run plays and where its clock waits, on the page and in clips. */
+export class PlaybackPacer {
+  readonly #branch: BranchPast & Pick<MomentSource, 'nextAt'>;
+  readonly #marks: MarkFinder;
+  readonly #comingStop: (state: AppState) => StoryStop | null;
+  readonly #stretches = new WeakMap<StoryStop, Stretch>();
+
+  constructor(
+    branch: BranchPast & Pick<MomentSource, 'nextAt'>,
+    marks: MarkFinder,
+    comingStop: (state: AppState) => StoryStop | null,
+  ) {
+    this.#branch = branch;
+    this.#marks = marks;
+    this.#comingStop = comingStop;
+  }
+
+  /** `time` is the playhead's, in ms. */
+  speedsAt(state: AppState, time: number): PlaybackSpeeds {
+    const { speed, preferences, beat } = state;
+    const beatMs = (moment: Moment) => this.#beatMs(state, moment);
+    const fastForward = this.#fastForwardAt(state, time);
+    if (fastForward !== null) {
+      const fast = speed * fastForward.factor;
+      return { speed: fast, quietSpeed: fast, beatMs };
+    }
+    // A mark would be gone before it has been read.
+    const skipsQuiet = preferences.skipQuiet && (beat === null || !hasBeats(state));
+    return { speed, quietSpeed: skipsQuiet ? quietPeriodSpeed(speed) : speed, beatMs };
+  }
+
+  /** The playhead that sets off from a stop. It waits, so that the headline is read before anything else asks for attention. */
+  leaveStop(state: AppState, playhead: Playhead): Playhead {
+    const stretch = this.#stretchOf(state);
+    if (stretch === null) return playhead;
+    const { language } = state.preferences;
+    const neededMs = NOTICING_MS + readingTimeMs(watchLineBefore(stretch.stop, language), language);
+    const freeMs =
+      this.#fastForwardAt(state, playhead.time) === null
+        ? (stretch.untilFirstBeatMs * DEFAULT_PLAYBACK_SPEED) / state.speed
+        : 0;
+    return { ...playhead, readingMs: Math.max(0, neededMs - freeMs) };
+  }
+
+  isFastForwarding(state: AppState, { time }: Playhead): boolean {
+    return !state.isAtStop && this.#fastForwardAt(state, time) !== null;
+  }
+
+  /** True for a beat that is fast-forwarded, or that was already shown at the last stop. */
+  isBeatSkipped(state: AppState): boolean {
+    const stretch = state.isAtStop || !hasBeats(state) ? null : this.#stretchOf(state);
+    if (stretch === null || state.beat === null) return false;
+    return !state.beat.events.some(
+      ({ after: { time, events } }) =>
+        time > stretch.from && (this.#fastForwardAt(state, time)?.beats.has(events) ?? true),
+    );
+  }
+
+  #beatMs(state: AppState, moment: Moment): number {
+    const fastForward = this.#fastForwardAt(state, moment.world.time);
+    if (fastForward !== null)
+      return (fastForward.beats.get(moment.world.events) ?? 0) * beatScaleAt(state.speed);
+    const event = hasBeats(state) ? this.#marks.lastEvent(moment) : undefined;
+    return event === undefined ? 0 : beatMsOnPage(state, event, this.#marks.beatMs(moment));
+  }
+
+  /** A user who slows the run down, or who turns skipping off, wants to see everything. */
+  #fastForwardAt(state: AppState, time: number): FastForward | null {
+    const { speed, preferences } = state;
+    if (speed < DEFAULT_PLAYBACK_SPEED || !preferences.skipQuiet) return null;
+    const stretch = this.#stretchOf(state);
+    if (stretch === null) return null;
+    const fastForward = hasBeats(state)
+      ? stretch.fastForward
+      : evenFastForward(stretch.from, stretch.stop.at, speed);
+    return fastForward !== null && time < fastForward.until ? fastForward : null;
+  }
+
+  #stretchOf(state: AppState): Stretch | null {
+    const stop = state.playing ? this.#comingStop(state) : null;
+    if (stop === null || state.lastStop === null) return null;
+    const stretch = this.#stretches.get(stop) ?? this.#planStretch(state.lastStop.at, stop);
+    this.#stretches.set(stop, stretch);
+    return stretch;
+  }
+
+  #planStretch(from: number, stop: StoryStop): Stretch {
+    const { atTime, nextAt, peek } = this.#branch;
+    const beats: TimedBeat[] = [];
+    let moment = atTime(from);
+    let [totalMs, untilFirstBeatMs] = [0, 0];
+    for (let count = 0; count < MAX_EVENTS_PLANNED; count++) {
+      const [start, end] = [Math.max(from, moment.world.time), Math.min(nextAt(moment), stop.at)];
+      const lastBeatAt = beats.at(-1)?.event.after.time ?? -Infinity;
+      totalMs += playingTimeMs(moment, start, end, lastBeatAt);
+      if (beats.length === 0) untilFirstBeatMs = totalMs;
+      if (nextAt(moment) > stop.at) {
+        const fastForward = planFastForward(from, stop, beats, totalMs);
+        return { from, stop, untilFirstBeatMs, fastForward };
+      }
+      const before = moment;
+      moment = peek(before);
+      this.#marks.addEvent(before, moment);
+      const [event, ms] = [this.#marks.lastEvent(moment), this.#marks.beatMs(moment)];
+      if (event !== undefined && ms > 0) beats.push({ event, ms });
+      totalMs += ms;
+    }
+    return { from, stop, untilFirstBeatMs, fastForward: null };
+  }
+}
+
+/** Estimates the real ms between two times without events, at the default speed. All times are in ms. */
+function playingTimeMs({ world }: Moment, from: number, to: number, lastBeatAt: number): number {
+  const quietFrom = isQuietPeriod(world) ? Math.max(from, lastBeatAt + STAYS_MS.mark) : to;
+  const quiet = Math.max(0, to - quietFrom);
+  const speed = DEFAULT_PLAYBACK_SPEED;
+  return (to - from - quiet) / speed + quiet / quietPeriodSpeed(speed);
+}

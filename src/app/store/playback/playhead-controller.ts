@@ -1,0 +1,217 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { Branch, RunSource } from '../../../core/history/run-source.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type { Run } from '../../../core/history/run.js';
+import { updateSelectionAfterEvent, messageSelectionAt } from '../update-selection.js';
+import { hasBeats } from './beats.js';
+import { MarkFinder, type BranchPast } from './mark-finder.js';
+import { PlaybackPacer } from './playback-pacer.js';
+import { pausedPlayhead, type MomentSource, type Playhead } from './playhead.js';
+import { createRunState } from '../run-state.js';
+import { stopPositionAt } from './scenario-stops.js';
+import { StopPolicy, type StopOptions } from './stop-policy.js';
+import type { AppState, CoveredRun } from '../app-state.js';
+
+/**
+ * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the
+ * store.
+ */
+export class PlayheadController {
+  readonly store: StoreApi<AppState>;
+  /** The page's own run with all its branches. */
+  run: Run;
+  /** The visible run, or the real processes shown instead of it. */
+  source: RunSource;
+  branch: Branch;
+  playhead: Playhead;
+  readonly moments: MomentSource = {
+    nextAt: (moment) => this.source.nextAt(this.branch.id, moment),
+    next: (moment) => this.source.next(this.branch.id, moment),
+  };
+  readonly #past: BranchPast = {
+    atTime: (time) => this.source.atTime(this.branch.id, time),
+    first: () => this.source.at(this.branch.id, 0),
+    peek: (moment) => this.peek(moment),
+  };
+  readonly #marks = new MarkFinder(this.#past);
+  readonly pacer = new PlaybackPacer(
+    { ...this.#past, nextAt: this.moments.nextAt },
+    this.#marks,
+    (state) => this.stopPolicy.comingStop(state),
+  );
+  readonly stopPolicy: StopPolicy;
+  #unpublishedMoments: Moment[] = [];
+  /** The playhead of the visible frame while it waits for the panels; null if it does not. */
+  #heldPlayhead: Playhead | null = null;
+
+  constructor(store: StoreApi<AppState>, run: Run, stopOptions: StopOptions) {
+    const { moment, branch } = store.getState();
+    this.store = store;
+    this.stopPolicy = new StopPolicy(stopOptions);
+    this.run = run;
+    this.source = run;
+    this.branch = branch;
+    this.playhead = { moment, time: moment.world.time };
+  }
+
+  /**
+   * The playhead for drawing a frame. Its moment looks like the one that the panels show, so it waits for them while
+   * they are redrawn less often than the run changes.
+   */
+  get visiblePlayhead(): Playhead {
+    return this.#heldPlayhead ?? this.playhead;
+  }
+
+  /** Keeps drawing this playhead until the panels catch up; null releases it. */
+  holdPlayhead(playhead: Playhead | null): void {
+    this.#heldPlayhead = playhead;
+  }
+
+  /** The current branch, including events that are not published yet. */
+  get latestBranch(): Branch {
+    return this.source.branch(this.branch.id);
+  }
+
+  /** The latest possible time of the playhead: the present for real processes, or the end of a recorded run. */
+  get maxTime(): number {
+    return this.store.getState().liveSource?.latestTime() ?? this.run.endTimeOf(this.branch.id);
+  }
+
+  /** The moment that follows, without moving there. */
+  peek(moment: Moment): Moment {
+    return this.source === this.run
+      ? this.run.peek(this.branch.id, moment)
+      : this.moments.next(moment);
+  }
+
+  /** Queues an event for the next `publish`. Returns false if it violates a safety property. */
+  recordMoment(moment: Moment, before: Moment): boolean {
+    this.#unpublishedMoments.push(moment);
+    if (hasBeats(this.store.getState())) this.#marks.addEvent(before, moment);
+    return moment.safety.violations.length <= before.safety.violations.length;
+  }
+
+  /** Shows the moment of the playhead in the panels. */
+  publish(): void {
+    this.#heldPlayhead = null;
+    const { selection, clientRequest, causalChain, moment, branch } = this.store.getState();
+    if (moment === this.playhead.moment && branch.id === this.branch.id) {
+      this.#publishChanges(this.#position());
+      return;
+    }
+    this.branch = this.latestBranch;
+    const updated = this.#unpublishedMoments.reduce(updateSelectionAfterEvent, {
+      selection,
+      clientRequest,
+      causalChain,
+    });
+    this.#unpublishedMoments = [];
+    this.store.setState({
+      ...updated,
+      ...this.#position(),
+      moment: this.playhead.moment,
+      branch: this.branch,
+    });
+  }
+
+  /** Tells the panels at once that the playhead has left a stop or finished a beat, which happens without an event. */
+  publishStop(): void {
+    if (this.#changesState(this.#stopPosition())) this.publish();
+  }
+
+  #publishChanges(fields: Partial<AppState>): void {
+    if (this.#changesState(fields)) this.store.setState(fields);
+  }
+
+  #changesState(fields: Partial<AppState>): boolean {
+    const state = this.store.getState();
+    return Object.entries(fields).some(([name, value]) => value !== state[name as keyof AppState]);
+  }
+
+  /** Everything in the state that depends on the playhead's time. */
+  #position(subject = this.store.getState().subject) {
+    const position = this.#stopPosition(subject);
+    const about = position.isAtStop
+      ? position.lastStop?.about
+      : this.store.getState().tool?.subjectAt?.(this.playhead.moment);
+    const marks = this.#marks.marksAt(this.playhead, about, {
+      ...this.store.getState(),
+      ...position,
+    });
+    const state = { ...this.store.getState(), subject, branch: this.branch, ...position, ...marks };
+    return {
+      ...position,
+      ...marks,
+      isBeatSkipped: this.pacer.isBeatSkipped(state),
+      isFastForwarding: this.pacer.isFastForwarding(state, this.playhead),
+    };
+  }
+
+  #stopPosition(subject = this.store.getState().subject) {
+    const { branch, playhead } = this;
+    const { liveSource } = this.store.getState();
+    const position = stopPositionAt({ subject, branch, liveSource }, playhead, () =>
+      this.moments.nextAt(playhead.moment),
+    );
+    return { ...position, isInBeat: playhead.beatProgress !== undefined };
+  }
+
+  publishBranches(): void {
+    this.branch = this.latestBranch;
+    this.store.setState({ branch: this.branch, branches: this.source.branches });
+  }
+
+  /** Moves the playhead and pauses. The selection is updated for that moment. */
+  moveTo(playhead: Playhead): void {
+    this.playhead = pausedPlayhead(playhead);
+    this.#unpublishedMoments = [];
+    const { selection } = this.store.getState();
+    this.store.setState({
+      playing: false,
+      showsGreeting: false,
+      followsLive: false,
+      pausedWhileHidden: false,
+      clientRequest: null,
+      selection:
+        selection?.kind === 'message' ? messageSelectionAt(playhead.moment, selection) : selection,
+    });
+    this.publish();
+  }
+
+  /** Pauses right after an event of this branch. Throws a RangeError if it does not exist. */
+  goToEvent(events: number): void {
+    const moment = this.source.at(this.branch.id, events);
+    this.moveTo({ moment, time: moment.world.time });
+  }
+
+  pause(): void {
+    this.playhead = pausedPlayhead(this.playhead);
+    this.store.setState({ playing: false, followsLive: false, pausedWhileHidden: false });
+    this.publish();
+  }
+
+  /** Shows another run. The fields of a run that `state` leaves out start afresh. */
+  open(
+    source: RunSource,
+    branchId: number,
+    playhead: Playhead,
+    state: Partial<CoveredRun['state']>,
+  ): void {
+    this.source = source;
+    this.branch = source.branch(branchId);
+    this.playhead = pausedPlayhead(playhead);
+    this.#unpublishedMoments = [];
+    this.#heldPlayhead = null;
+    this.store.setState({
+      ...createRunState(),
+      ...state,
+      ...this.#position(state.subject ?? null),
+      moment: playhead.moment,
+      branch: this.branch,
+      branches: source.branches,
+      comparison: null,
+      showsGreeting: false,
+      loadProgress: null,
+    });
+  }
+}

@@ -1,0 +1,113 @@
+import { classifySituation } from '../../../teaching/explain/classify-cluster-situation.js';
+import type { Moment } from '../../../core/history/moment.js';
+import { isInFlight } from '../../../core/simulation/exchange.js';
+import type { World } from '../../../core/simulation/world.js';
+
+/** A moment and the time of the playhead, which is between the moment's last event and the next one. */
+export interface Playhead {
+  readonly moment: Moment;
+  /** Simulated ms, with a fraction, since the playhead moves smoothly between events. */
+  readonly time: number;
+  /** From 0 to 1 while the clock stands still for the beat of the moment's event. Left out once it has finished. */
+  readonly beatProgress?: number;
+  /** After leaving a stop: the real ms for which the clock still waits for the headline to be read. */
+  readonly readingMs?: number;
+}
+
+/** A paused run waits for nothing, so its marks are finished. */
+export const pausedPlayhead = (playhead: Playhead): Playhead =>
+  (playhead.beatProgress ?? playhead.readingMs) === undefined
+    ? playhead
+    : { moment: playhead.moment, time: playhead.time };
+
+/** Finds the moments that follow: recorded ones or, at the end of a run, new ones. */
+export interface MomentSource {
+  /** The time of the next moment in ms; Infinity if there is none. */
+  readonly nextAt: (moment: Moment) => number;
+  readonly next: (moment: Moment) => Moment;
+}
+
+/** The speed of a run in simulated ms per real ms, in general and while no message is in flight. */
+export interface PlaybackSpeeds {
+  readonly speed: number;
+  readonly quietSpeed: number;
+  /** The real time in ms for which the clock stands still at a moment's event. */
+  readonly beatMs: (moment: Moment) => number;
+}
+
+/** A skipped quiet period ends this long before the next event. */
+const SLOWDOWN_BEFORE_EVENT_MS = 3;
+
+/** `time-slice` means that there are too many events for the page to keep up, so time passes more slowly. */
+type InterruptionReason =
+  | 'scenario-stop'
+  | 'question'
+  | 'election-result'
+  | 'violation'
+  | 'time-slice';
+
+/** The moment after an event, or still the one before it if playing was interrupted there. */
+export interface PlayedEvent {
+  readonly moment: Moment;
+  readonly interruptedBy?: InterruptionReason;
+}
+
+/** Moves the playhead by some real time. `playEvent` is called for every event that becomes due. */
+export function advancePlayhead(
+  from: Playhead,
+  realMs: number,
+  { speed, quietSpeed, beatMs }: PlaybackSpeeds,
+  moments: MomentSource,
+  playEvent = (moment: Moment): PlayedEvent => ({ moment: moments.next(moment) }),
+): Playhead & PlayedEvent {
+  let { moment, time, beatProgress } = from;
+  let remainingMs = realMs - (from.readingMs ?? 0);
+  if (from.readingMs !== undefined && remainingMs <= 0)
+    return { moment, time, readingMs: -remainingMs };
+  for (;;) {
+    if (beatProgress !== undefined) {
+      const durationMs = beatMs(moment);
+      const leftMs = (1 - beatProgress) * durationMs;
+      if (remainingMs < leftMs)
+        return { moment, time, beatProgress: beatProgress + remainingMs / durationMs };
+      remainingMs -= leftMs;
+      beatProgress = undefined;
+    }
+    if (remainingMs <= 0) return { moment, time };
+    const nextEventAt = moments.nextAt(moment);
+    const skips =
+      quietSpeed > speed &&
+      time < nextEventAt - SLOWDOWN_BEFORE_EVENT_MS &&
+      isQuietPeriod(moment.world);
+    const rate = skips ? quietSpeed : speed;
+    const until = skips ? nextEventAt - SLOWDOWN_BEFORE_EVENT_MS : nextEventAt;
+    if (until > time + remainingMs * rate) return { moment, time: time + remainingMs * rate };
+    remainingMs = Math.max(0, remainingMs - Math.max(0, until - time) / rate);
+    time = Math.max(time, until);
+    if (skips) continue;
+    const played = playEvent(moment);
+    if (played.interruptedBy !== undefined) return { ...played, time };
+    ({ moment } = played);
+    beatProgress = 0;
+  }
+}
+
+/** `time` is in simulated ms. `shouldStop` is called after each event and can end this early. */
+export function advancePlayheadTo(
+  from: Playhead,
+  time: number,
+  moments: MomentSource,
+  shouldStop: () => boolean = () => false,
+): Playhead {
+  let { moment } = from;
+  while (moments.nextAt(moment) <= time) {
+    moment = moments.next(moment);
+    if (shouldStop()) return { moment, time: Math.max(from.time, moment.world.time) };
+  }
+  return { moment, time: Math.max(time, moment.world.time) };
+}
+
+/** True if there is nothing to watch: no message is in flight, and no timers race to settle a split vote. */
+export function isQuietPeriod(world: World): boolean {
+  return !world.exchanges.some(isInFlight) && classifySituation(world).kind !== 'split';
+}

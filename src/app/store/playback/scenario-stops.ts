@@ -1,0 +1,62 @@
+import type { Branch, UserCommandAtEvent } from '../../../core/history/run-source.js';
+import type { ScenarioOutline, StoryStop } from '../../../teaching/story/story-items.js';
+import type { AppState } from '../app-state.js';
+import type { Playhead } from './playhead.js';
+
+type OpenRun = Pick<AppState, 'subject' | 'branch' | 'liveSource'>;
+
+/** The action at which a branch leaves the scenario's script; undefined if it never does. */
+function departureFromScript(
+  { script }: ScenarioOutline,
+  { actions }: Branch,
+): UserCommandAtEvent | undefined {
+  const shared = actions.findIndex((action, i) => action !== script[i]);
+  const [own, scripted] = [actions[shared], script[shared < 0 ? actions.length : shared]];
+  return own !== undefined && own.after <= (scripted?.after ?? Infinity) ? own : scripted;
+}
+
+/** The start, the stops and the end of the open scenario, up to the visitor's first action. */
+export function activeStops({ subject, branch, liveSource }: OpenRun): readonly StoryStop[] {
+  const outline = subject?.outline;
+  if (outline === undefined || liveSource !== null) return [];
+  const until = departureFromScript(outline, branch)?.timed.at ?? Infinity;
+  return outline.stops.filter(({ at }) => at <= until);
+}
+
+/** True while a scenario's stops lead through the run: the visitor has neither acted nor taken up a tool. */
+export function followsStops({ subject, branch, liveSource, tool }: AppState): boolean {
+  const outline = subject?.outline;
+  if (outline === undefined || liveSource !== null || tool !== null) return false;
+  return departureFromScript(outline, branch) === undefined;
+}
+
+/** The playhead's place among the stops. `nextEventAt` is in ms. */
+export function stopPositionAt(
+  run: OpenRun,
+  { moment, time, beatProgress, readingMs }: Playhead,
+  nextEventAt: () => number,
+): Pick<AppState, 'lastStop' | 'isAtStop'> {
+  const outline = run.subject?.outline;
+  const hasActed =
+    outline !== undefined &&
+    (departureFromScript(outline, run.branch)?.after ?? Infinity) < moment.world.events;
+  // A stop comes after all events of its millisecond, and after their beats.
+  const isComplete = () => beatProgress === undefined && nextEventAt() > time;
+  const isReached = ({ at }: StoryStop) => at < time || (at === time && (hasActed || isComplete()));
+  const lastStop = activeStops(run).findLast(isReached) ?? null;
+  return { lastStop, isAtStop: lastStop?.at === time && !hasActed && readingMs === undefined };
+}
+
+/** The stop whose text is the headline, or null. A tool, such as Predict, must not give it away. */
+export const currentStop = ({ lastStop, isAtStop, tool }: AppState): StoryStop | null =>
+  isAtStop && tool === null ? lastStop : null;
+
+/** The stop after the playhead; null after the end, or if the stops do not lead through the run. */
+export function nextStop(state: AppState): StoryStop | null {
+  if (!followsStops(state)) return null;
+  return activeStops(state).find(({ at }) => at > (state.lastStop?.at ?? -1)) ?? null;
+}
+
+/** The time in ms up to which the Story counts as reached. A stop can lie between two events. */
+export const storyTime = ({ moment, lastStop }: AppState): number =>
+  Math.max(moment.world.time, lastStop?.at ?? 0);

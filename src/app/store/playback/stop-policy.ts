@@ -1,0 +1,38 @@
+import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { AppState } from '../app-state.js';
+import { hasBeats } from './beats.js';
+import { nextStop } from './scenario-stops.js';
+
+/** What Play does with a scenario's stops. */
+export interface StopOptions {
+  readonly lingersAtStops: boolean;
+  readonly pausesAtEnd: boolean;
+}
+
+/** Decides at which of a scenario's stops a playing run lingers or pauses. */
+export class StopPolicy {
+  /** True after Next stop, until the next Play. */
+  pausesAtNextStop = false;
+  /** True after Make leader in a paused run, until the next Play. */
+  pausesAtElectionResult = false;
+  readonly #options: StopOptions;
+
+  constructor(options: StopOptions) {
+    this.#options = options;
+  }
+
+  /** True if the run will pause at a stop sooner or later. Otherwise, only a violation pauses it. */
+  get endsAtStop(): boolean {
+    return this.pausesAtNextStop || this.#options.pausesAtEnd;
+  }
+
+  /** The stop at which the run will pause or linger. A fast run in a frame keeps an even pace. */
+  comingStop(state: AppState): StoryStop | null {
+    const waits = this.endsAtStop || (this.#options.lingersAtStops && hasBeats(state));
+    return waits ? nextStop(state) : null;
+  }
+
+  pausesAt({ place }: StoryStop): boolean {
+    return this.pausesAtNextStop || (place === 'end' && this.#options.pausesAtEnd);
+  }
+}

@@ -1,0 +1,21 @@
+import type { Language } from '../../../i18n/languages.js';
+import { localizeText } from '../../../i18n/localized-text.js';
+import type { StoryStop } from '../../../teaching/story/story-items.js';
+
+/** About 240 English words or 400 Chinese characters a minute. */
+const MS_PER_CHARACTER: Readonly<Record<Language, number>> = { en: 45, zh: 150 };
+/** Time to notice the stop and to look at the picture. */
+const LOOKING_MS = 1500;
+/** For a stop that shows its event's headline. */
+const UNWRITTEN_STOP_MS = 3500;
+
+/** The real time in ms that it takes to read a text. */
+export const readingTimeMs = (text: string, language: Language): number =>
+  text.length * MS_PER_CHARACTER[language];
+
+/** The real time in ms for which a playing run lingers at a stop. */
+export function stopReadingTimeMs({ title, why = '' }: StoryStop, language: Language): number {
+  if (title === undefined) return UNWRITTEN_STOP_MS;
+  const text = localizeText(title, language) + localizeText(why, language);
+  return LOOKING_MS + readingTimeMs(text, language);
+}

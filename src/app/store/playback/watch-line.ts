@@ -1,0 +1,20 @@
+import { betweenStopsWords } from '../../../i18n/catalogs/between-stops.js';
+import type { Words } from '../../../i18n/en/words.js';
+import type { Language } from '../../../i18n/languages.js';
+import { localizeText } from '../../../i18n/localized-text.js';
+import type { StoryStop } from '../../../teaching/story/story-items.js';
+import type { AppState } from '../app-state.js';
+import { nextStop } from './scenario-stops.js';
+
+/** What to watch before a stop: its author's line, or else its name. */
+export function watchLineBefore({ watch, name }: StoryStop, language: Language): string {
+  if (watch !== undefined) return localizeText(watch, language);
+  const words = betweenStopsWords[language];
+  return name === undefined ? words.unnamed : words.next(localizeText(name, language));
+}
+
+/** The headline while the run plays to the next stop; null if no stop follows. */
+export function watchLineOf(state: AppState, { language }: Words): string | null {
+  const stop = nextStop(state);
+  return stop && watchLineBefore(stop, language);
+}

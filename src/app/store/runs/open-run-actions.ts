@@ -1,0 +1,218 @@
+import { Run } from '../../../core/history/run.js';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { Origin } from '../../../core/simulation/world.js';
+import type { PlayheadController } from '../playback/playhead-controller.js';
+import type { Playhead } from '../playback/playhead.js';
+import type { CoveredRun, LeftSheet, RunPosition, StackedMode } from '../app-state.js';
+import {
+  ownRunOf,
+  runBelow,
+  runToCover,
+  simulatedPosition,
+  uncoverRun,
+} from '../modes/covered-run.js';
+import { detourStartOf, withDetourStart } from '../modes/detour.js';
+import { findMode, withMode, withoutModes } from '../modes/mode-stack.js';
+import type { LiveClusterSource } from '../live-cluster-source.js';
+import { isPredicting } from '../modes/page-modes.js';
+import { setupOf } from './setup-of.js';
+import { EMPTY_UNDO_HISTORY } from '../undo/undo-history.js';
+import type { UndoRecorder } from '../undo/undo-recorder.js';
+
+/** The view that the text of scenarios, lessons and counterexamples is about. */
+const PREPARED_VIEW = { view: 'cluster', logView: 'logs', tab: 'story', baseTab: 'story' } as const;
+
+type RunPlace = Pick<RunPosition, 'run' | 'branch' | 'playhead'>;
+
+function startOf(origin: Origin): RunPlace {
+  const run = new Run(origin);
+  return { run, branch: 0, playhead: { moment: run.at(0, 0), time: 0 } };
+}
+
+/** Actions that open another run or real nodes. A run covers the user's own until Exit, or replaces it until Undo. */
+export function createOpenRunActions(controller: PlayheadController, recorder: UndoRecorder) {
+  const { getState: get, setState: set } = controller.store;
+
+  function closeLiveSource(): void {
+    get().liveSource?.close();
+    set({ liveSource: null, followsLive: false });
+  }
+
+  /** Scenarios and counterexamples can be reopened, so they are kept only if the user changed them. */
+  function leaveOpenRun(): void {
+    const covered = runToCover(controller);
+    const { run, subject } = covered.position;
+    const hasUserActions = run.branches.some(({ actions }) => actions.length > 0);
+    const isChanged = hasUserActions && subject?.lesson === undefined;
+    if (runBelow(covered.state) !== null && (run.isRecorded || isChanged))
+      set({ previousRun: covered });
+    closeLiveSource();
+  }
+
+  function uncover(covered: CoveredRun): void {
+    leaveOpenRun();
+    set({ playing: false, isPanelExpanded: false });
+    uncoverRun(controller, covered);
+  }
+
+  function show({ run, branch, playhead }: RunPlace, state: Partial<CoveredRun['state']>): void {
+    leaveOpenRun();
+    recorder.watch(run);
+    controller.run = run;
+    controller.open(run, branch, playhead, state);
+  }
+
+  /** One subject takes the place of another, so Exit leads from each of them to free play. */
+  const modesOverOwnRun = (): readonly StackedMode[] => [
+    { mode: 'subject', returnTo: ownRunOf(runToCover(controller)) },
+  ];
+
+  /** Puts a run in the place of the open one. By default, it is the user's own run only if that one was. */
+  function replaceRun(place: RunPlace, isOwn = runBelow(get()) === null): void {
+    const { tool } = get();
+    recorder.asOneAction('replace-run', () => {
+      recorder.noteEdit();
+      show(place, {
+        modeStack: isOwn ? [] : modesOverOwnRun(),
+        ...(isPredicting(tool) && { tool }),
+      });
+    });
+  }
+
+  /** Returns true, and tells the user, if real nodes are shown. */
+  function refuseIfLive(): boolean {
+    const { liveSource } = get();
+    liveSource?.showUnsupportedNotice();
+    return liveSource !== null;
+  }
+
+  return {
+    simulatedPosition: (): RunPosition => simulatedPosition(controller),
+    runToCover: (): CoveredRun => runToCover(controller),
+    replaceRun,
+
+    /** Gives the user a new run of their own. */
+    startNewRun(origin: Origin): void {
+      if (refuseIfLive()) return;
+      recorder.asOneAction('new-cluster', () => {
+        replaceRun(startOf(origin), true);
+      });
+    },
+
+    /** Opens a run that shows the effect of changed rules. One counterexample takes the place of another. */
+    showCounterexample(origin: Origin): void {
+      if (refuseIfLive()) return;
+      const returnTo =
+        findMode(get().modeStack, 'counterexample')?.returnTo ?? runToCover(controller);
+      show(startOf(origin), {
+        ...PREPARED_VIEW,
+        modeStack: [{ mode: 'counterexample', returnTo }],
+      });
+    },
+
+    /** Opens a run, paused: as the user's own, or else over it. */
+    openRun(
+      run: Run,
+      branch: number,
+      playhead: Playhead,
+      subject: RunSubject | null,
+      isOwn = subject === null,
+    ): void {
+      const place = { run, branch, playhead };
+      const modeStack = modesOverOwnRun();
+      set({ playing: false });
+      if (isOwn) replaceRun(place, true);
+      else show(place, { ...PREPARED_VIEW, subject, modeStack });
+    },
+
+    /** Starts an empty cluster with the same setup, seed and speed. It plays only if this one does. */
+    startOver(): void {
+      if (refuseIfLive()) return;
+      const { playhead, run } = controller;
+      recorder.asOneAction('start-over', () => {
+        replaceRun(startOf({ ...setupOf(playhead.moment.world), seed: run.origin.seed }));
+      });
+    },
+
+    /** Opens the previous run over the user's own, as it was left. */
+    returnToPreviousRun(): void {
+      const { previousRun } = get();
+      if (previousRun === null) return;
+      const modes = withDetourStart(
+        { modeStack: modesOverOwnRun() },
+        detourStartOf(previousRun.state),
+      );
+      // Its history could lead back to an outdated copy of the user's own run.
+      const state = {
+        ...previousRun.state,
+        ...modes,
+        undoHistory: EMPTY_UNDO_HISTORY,
+        playing: false,
+      };
+      uncover({ ...previousRun, state });
+    },
+
+    /** Leaves a scenario, lesson or recording for the user's own run. It plays on if it was playing. */
+    returnToFreePlay(): void {
+      set({ lecture: null });
+      uncover(ownRunOf(runToCover(controller)));
+    },
+
+    /** Leaves a counterexample for the sheet that it came from. A class stays open. */
+    returnToBreakIt(): void {
+      const entry = findMode(get().modeStack, 'counterexample');
+      if (entry === undefined) return;
+      uncover(entry.returnTo);
+      set({ sheet: 'break-it' });
+    },
+
+    /** Closes a sheet for the run that was just opened over `returnTo`. Exit leads back to both. */
+    showDemonstration(returnTo: CoveredRun, leftSheet: LeftSheet): void {
+      const modeStack = withMode(get().modeStack, { mode: 'demonstration', returnTo, leftSheet });
+      set({ modeStack, sheet: null });
+    },
+
+    /** Leaves a demonstration for the sheet that it came from. */
+    returnFromDemonstration(): void {
+      const entry = findMode(get().modeStack, 'demonstration');
+      if (entry === undefined) return;
+      uncover(entry.returnTo);
+      set(entry.leftSheet);
+    },
+
+    /** Shows real nodes. The simulated run keeps its position. */
+    attachLiveSource(liveSource: LiveClusterSource): void {
+      const returnTo = runToCover(controller);
+      const { subject } = get();
+      closeLiveSource();
+      const modeStack = withMode(withoutModes(get().modeStack, 'detour'), {
+        mode: 'live',
+        returnTo,
+      });
+      set({ liveSource, sheet: null, modeStack });
+      const { tip } = liveSource.run.branch(0);
+      controller.open(
+        liveSource.run,
+        0,
+        { moment: tip, time: tip.world.time },
+        { subject, modeStack },
+      );
+      this.followLive();
+    },
+
+    /** Returns to the simulated run. */
+    detachLiveSource(): void {
+      uncover(runToCover(controller));
+    },
+
+    followLive(): void {
+      set({ playing: true, speed: 1, followsLive: true, clientRequest: null });
+    },
+
+    /** Updates the panels after a live or recorded run has grown. */
+    publishNewEvents(): void {
+      controller.branch = controller.latestBranch;
+      set({ branch: controller.branch });
+    },
+  };
+}

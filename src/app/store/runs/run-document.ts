@@ -1,0 +1,162 @@
+import { RUN_FILE_LIMITS } from '../../../core/history/run-file-limits.js';
+import type { ValidationProblem } from '../../../core/history/validation-problem.js';
+import type { Moment } from '../../../core/history/moment.js';
+import {
+  SavedRunReplayer,
+  type ReplayEventCountMismatch,
+} from '../../../core/history/saved-run-replayer.js';
+import { Run } from '../../../core/history/run.js';
+import { runGeneratorToEnd } from '../../../core/util/progress-generators.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import type {
+  RunSubject,
+  ScenarioDocument,
+} from '../../../teaching/scenarios/scenario-document.js';
+import { visibleSenderNote } from '../view-actions.js';
+import { loadWithProgress } from './load-with-progress.js';
+import type { Playhead } from '../playback/playhead.js';
+import type { Raftarium } from '../store.js';
+import { lessonProgressOf, type CoveredRun, type RunPosition } from '../app-state.js';
+import { findDiskProblems } from '../../../core/safety/disk-problems.js';
+
+/** The current run with the position in it, or the current lesson. */
+export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
+  const state = raftarium.store.getState();
+  const { selection, tool } = state;
+  const says = visibleSenderNote(state);
+  const position = raftarium.simulatedPosition();
+  const { branch: branchId, subject } = position;
+  // If the learner left the lesson's run, that branch is saved; otherwise the lesson itself.
+  const progress = lessonProgressOf(tool);
+  const isOffLessonPath = progress !== undefined && progress.path !== branchId;
+  return {
+    ...serializePosition(position, selection?.kind === 'node' ? selection.id : null),
+    ...(subject !== null && !isOffLessonPath && { subject }),
+    ...(says !== null && { says }),
+  };
+}
+
+/** A run as it was left, with the position in it; null if it can only be read from its own files. */
+export function coveredRunDocument({ position, branches }: CoveredRun): ScenarioDocument | null {
+  const { run, subject } = position;
+  if (run.isRecorded) return null;
+  return {
+    ...serializePosition({ ...position, run: run.copy(branches) }, null),
+    ...(subject !== null && { subject }),
+  };
+}
+
+function serializePosition(
+  { run, branch, playhead: { moment, time }, speed }: RunPosition,
+  selected: NodeId | null,
+): Pick<ScenarioDocument, 'run' | 'view'> {
+  const branchIndex = run.branches.findIndex(({ id }) => id === branch);
+  return {
+    run: run.toData(),
+    view: { branch: branchIndex, events: moment.world.events, time, speed, selected },
+  };
+}
+
+/** A run that was replayed from its document, and the saved position. */
+interface ReplayedRun {
+  readonly run: Run;
+  readonly branch: number;
+  readonly playhead: Playhead;
+  readonly difference: ReplayEventCountMismatch | null;
+}
+
+/** Gives the subject of a document, whose run has been replayed. */
+type SubjectReader = (document: ScenarioDocument, run: Run) => RunSubject | null;
+
+const plainSubject: SubjectReader = ({ subject }) => subject ?? null;
+
+/** Opens a short run, paused. If it has problems, the current run stays. */
+export function openRunDocument(
+  raftarium: Raftarium,
+  document: ScenarioDocument,
+  subjectOf = plainSubject,
+): readonly ValidationProblem[] {
+  return showReplayedRun(
+    raftarium,
+    document,
+    runGeneratorToEnd(replayDocument(document)),
+    subjectOf,
+  );
+}
+
+/**
+ * Opens a run that can be long. The page stays responsive and shows the progress, and the user can cancel. Returns
+ * null if that happens, or if another run is opened in the meantime.
+ */
+export async function openRunDocumentWithProgress(
+  raftarium: Raftarium,
+  document: ScenarioDocument,
+  maxEvents: number = RUN_FILE_LIMITS.events,
+  isOwn = document.subject === undefined,
+): Promise<readonly ValidationProblem[] | null> {
+  // The outline needs the library, which a plain run should not wait for.
+  const subjectOf =
+    document.subject === undefined
+      ? plainSubject
+      : (await import('../../../teaching/story/scenario-outline.js')).subjectWithOutline;
+  const replayed = await loadWithProgress(raftarium, replayDocument(document, maxEvents));
+  return replayed === null
+    ? null
+    : showReplayedRun(raftarium, document, replayed, subjectOf, isOwn);
+}
+
+function showReplayedRun(
+  raftarium: Raftarium,
+  document: ScenarioDocument,
+  replayed: ReplayedRun | ValidationProblem,
+  subjectOf: SubjectReader,
+  isOwn?: boolean,
+): readonly ValidationProblem[] {
+  if ('kind' in replayed) return [replayed];
+  const { speed, selected, events } = document.view;
+  const subject = subjectOf(document, replayed.run);
+  raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, subject, isOwn);
+  const { difference } = replayed;
+  const disks = findDiskProblems(document.run.origin);
+  if (difference !== null || disks.length > 0) {
+    raftarium.setLoadNotes({ ignored: [], difference, disks });
+  }
+  const hasDescription = (subject?.challenge ?? subject?.watch) != null;
+  if (hasDescription && events === 0) raftarium.showDescription();
+  raftarium.setSpeed(speed);
+  raftarium.setSenderNote(document.says ?? null);
+  raftarium.select(selected === null ? null : { kind: 'node', id: selected });
+  return [];
+}
+
+/** Replays a run event by event, and yields its progress from 0 to 1. */
+function* replayDocument(
+  { run: data, view, from = 0 }: ScenarioDocument,
+  maxEvents: number = RUN_FILE_LIMITS.events,
+): Generator<number, ReplayedRun | ValidationProblem> {
+  const run = new Run(data.origin);
+  const replay = new SavedRunReplayer(run, maxEvents);
+  let moment: Moment;
+  try {
+    yield* replay.play(data.branches);
+    moment = yield* replay.findViewMoment(view);
+  } catch (error) {
+    if (error instanceof RangeError) return { kind: 'too-far', most: maxEvents };
+    throw error;
+  }
+  const branch = run.branches[view.branch]?.id ?? 0;
+  let { playedEvents } = replay;
+  // A run that opens at its very beginning includes the first commands of its script.
+  const until = from > 0 || view.events === 0 ? from : -1;
+  while (run.nextAt(branch, moment) <= until) {
+    // Events before `from` are not part of the document, but count as if they were.
+    const isNew = moment.world.events === run.branch(branch).tip.world.events;
+    if (isNew) playedEvents++;
+    if (isNew && playedEvents > maxEvents) return { kind: 'too-far', most: maxEvents };
+    moment = run.next(branch, moment);
+    yield moment.world.time / from;
+  }
+  const time = Math.max(view.time, from, moment.world.time);
+  const playhead = { moment, time: Math.min(time, run.nextAt(branch, moment)) };
+  return { run, branch, playhead, difference: replay.difference };
+}

@@ -1,0 +1,71 @@
+import type { LessonProgress } from '../app-state.js';
+import { readStored, writeStored } from '../browser-storage.js';
+import type { StoredTraceFiles } from './stored-trace-files.js';
+
+/** A key of `sessionStorage`. */
+export const LAST_RUN_STORAGE_KEY = 'raftarium.run';
+
+/** The start of a detour, which the run's file does not contain. */
+export interface StoredDetour {
+  /** The index of the branch that was left, since branches get new ids when a run is opened. */
+  readonly branch: number;
+  readonly events: number;
+  readonly time: number;
+  /** A `PanelTab`, or a name that an earlier release has stored. */
+  readonly tab: string;
+  /** The lesson that was left, as a file, and the progress in it. */
+  readonly lesson: readonly [file: string, progress: LessonProgress] | null;
+}
+
+/** The files of the user's own runs, other than the open one. */
+export interface StoredOwnRuns {
+  /** The run to which Exit returns. */
+  readonly covered: string | null;
+  /** The run to which Undo returns. */
+  readonly replaced: string | null;
+  /** The run to which Redo returns. */
+  readonly undone: string | null;
+}
+
+/** The run that a tab keeps across a reload. */
+export interface SavedBrowserTab {
+  readonly playing: boolean;
+  /** The text of a run file, or the files of a recorded run. */
+  readonly run: string | StoredTraceFiles;
+  /** The page's address at that time; empty if another tab handed the run over. */
+  readonly url: string;
+  /** The file of the run to which the user could return. */
+  readonly previousRun: string | null;
+  readonly detour: StoredDetour | null;
+  /** Earlier releases lack this, and store the user's own run as `previousRun`. */
+  readonly ownRuns?: StoredOwnRuns | null;
+}
+
+/** The form in storage, where a tab of an earlier release may have left it. */
+type StoredTab = readonly [
+  playing: boolean,
+  run: string | StoredTraceFiles,
+  url: string,
+  previousRun?: string | null,
+  detour?: StoredDetour | null,
+  ownRuns?: StoredOwnRuns | null,
+];
+
+/** Returns false if the browser has no room for the run, or forbids storage. */
+export function writeSavedBrowserTab(tab: SavedBrowserTab): boolean {
+  const { playing, run, url, previousRun, detour, ownRuns = null } = tab;
+  const stored: StoredTab = [playing, run, url, previousRun, detour, ownRuns];
+  return writeStored('session', LAST_RUN_STORAGE_KEY, stored);
+}
+
+const isStoredTab = (value: unknown): value is StoredTab =>
+  Array.isArray(value) && value[1] != null;
+
+/** Removes the saved run from storage, so that one that breaks the page is not opened twice. */
+export function takeSavedBrowserTab(): SavedBrowserTab | null {
+  const stored = readStored('session', LAST_RUN_STORAGE_KEY);
+  writeStored('session', LAST_RUN_STORAGE_KEY, undefined);
+  if (!isStoredTab(stored)) return null;
+  const [playing, run, url, previousRun = null, detour = null, ownRuns = null] = stored;
+  return { playing, run, url, previousRun, detour, ownRuns };
+}

@@ -1,0 +1,24 @@
+import { initialMembersOf } from '../../../core/simulation/initial-members.js';
+import type { Origin, World } from '../../../core/simulation/world.js';
+
+/** What a new run needs to have the same cluster and settings. */
+export function setupOf(world: World): Omit<Origin, 'seed'> {
+  const { servers, preset, settings, capabilities } = world;
+  return {
+    nodes: servers.length,
+    preset,
+    ...(capabilities.length > 0 && { capabilities }),
+    ...initialMembersOf(world),
+    settings,
+  };
+}
+
+/** A run's start with another setup; null if it had no logs, or if they do not fit that setup. */
+export function withInitialLogs(setup: Origin, start: Origin): Origin | null {
+  const { nodes = 3, preset, members, settings = {}, capabilities = [], seed } = setup;
+  const fits =
+    start.disks?.length === nodes &&
+    preset !== 'memory-only' &&
+    (members ?? start.members) === undefined;
+  return fits ? { ...start, preset: 'figure-2', seed, settings, capabilities } : null;
+}

@@ -1,0 +1,61 @@
+import type { BranchData, Run } from '../../../core/history/run.js';
+import type { Trace } from '../../../external/traces/trace.js';
+import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
+import { deflateToBase64Url } from '../../../formats/deflate-base64url.js';
+import { yieldToBrowser } from '../time-slicing.js';
+import type { Raftarium } from '../store.js';
+import type { TraceInputFile } from '../../../external/traces/parse-trace.js';
+
+/** The trace files that a tab had open, and the position in their run. */
+export interface StoredTraceFiles {
+  readonly names: readonly string[];
+  /** The content of each file; null if it was too large to keep. */
+  readonly packed: readonly string[] | null;
+  /** The index of the open cluster in these files. */
+  readonly cluster: number;
+  /** The user's branches, and the open one. */
+  readonly branches: readonly BranchData[];
+  readonly branch: number;
+  readonly events: number;
+  /** Present if the user has said that the servers have no disk. */
+  readonly noDisk?: true;
+}
+
+/** Fits into a tab's storage in any browser. */
+const MAX_STORED_CHARS = 2_500_000;
+
+const packedByTrace = new WeakMap<Trace, readonly string[] | null>();
+
+export const isRecordedRun = (run: Run): run is RecordedRun => run.isRecorded;
+
+/** Compresses the current run's files in advance, so that they can be saved when the page is left. */
+export async function precompressTraceFiles(
+  raftarium: Raftarium,
+  files: readonly TraceInputFile[],
+): Promise<void> {
+  const run = raftarium.run();
+  // The run is still visible while an earlier one is being opened.
+  if (!isRecordedRun(run) || packedByTrace.has(run.report.trace)) return;
+  packedByTrace.set(run.report.trace, null);
+  // Drawing the page comes first.
+  await yieldToBrowser();
+  const maxPerFile = MAX_STORED_CHARS / files.length;
+  const texts = await Promise.all(files.map(({ text }) => deflateToBase64Url(text, maxPerFile)));
+  if (texts.every((text) => text !== null)) packedByTrace.set(run.report.trace, texts);
+}
+
+/** The files of the current run; null if it did not come from files. */
+export function traceFilesToStore(raftarium: Raftarium): StoredTraceFiles | null {
+  const { run, branch: branchId, playhead } = raftarium.simulatedPosition();
+  if (!isRecordedRun(run)) return null;
+  const { report, recording } = run;
+  return {
+    names: report.files,
+    packed: packedByTrace.get(report.trace) ?? null,
+    cluster: report.trace.recordings.indexOf(recording),
+    branches: run.toData().branches,
+    branch: run.branches.findIndex(({ id }) => id === branchId),
+    events: playhead.moment.world.events,
+    ...(report.verdict.noDisk && { noDisk: true }),
+  };
+}

@@ -1,0 +1,61 @@
+import type { CoveredRun, UndoHistory } from '../app-state.js';
+import { runBelow, runToCover, uncoverRun } from '../modes/covered-run.js';
+import { detourStartOf, withDetourStart } from '../modes/detour.js';
+import type { PlayheadController } from '../playback/playhead-controller.js';
+import { EMPTY_UNDO_HISTORY, toUndoPoint } from './undo-history.js';
+import type { UndoRecorder } from './undo-recorder.js';
+
+export function createUndoActions(controller: PlayheadController, recorder: UndoRecorder) {
+  const { getState: get, setState: set } = controller.store;
+
+  function revertTo(point: CoveredRun, undoHistory: UndoHistory): void {
+    const { position, state, branches } = point;
+    const changes = { undoHistory, playing: false, selection: null, causalChain: null };
+    if (position.run !== controller.run) {
+      // Undo leaves the view alone, unless it leads into a scenario or out of one.
+      const { view, logView, baseTab } = runBelow(state) === runBelow(get()) ? get() : state;
+      uncoverRun(controller, {
+        ...point,
+        state: { ...state, ...changes, view, logView, baseTab, tab: baseTab },
+      });
+      return;
+    }
+    set({ ...withDetourStart(get(), null), ...changes, leaderAttempt: state.leaderAttempt });
+    controller.run.revertTo(branches);
+    controller.branch = controller.run.branch(position.branch);
+    controller.moveTo(position.playhead);
+    controller.publishBranches();
+    set(withDetourStart(get(), detourStartOf(state)));
+  }
+
+  return {
+    asOneAction: recorder.asOneAction.bind(recorder),
+
+    /** For changes that the page makes while it opens. */
+    clearUndoHistory(): void {
+      set({ undoHistory: EMPTY_UNDO_HISTORY });
+    },
+
+    /** Takes back the last action with all that followed it, and pauses just before it. */
+    undo(): void {
+      const { liveSource, undoHistory } = get();
+      liveSource?.showUnsupportedNotice('no-undo');
+      const { done, undone } = undoHistory;
+      const action = done.at(-1);
+      if (action === undefined) return;
+      const after = toUndoPoint(runToCover(controller));
+      revertTo(action.before, {
+        done: done.slice(0, -1),
+        undone: [...undone, { ...action, after }],
+      });
+    },
+
+    /** Returns to the point at which the user pressed Undo, and pauses. */
+    redo(): void {
+      const { done, undone } = get().undoHistory;
+      const action = undone.at(-1);
+      if (action === undefined) return;
+      revertTo(action.after, { done: [...done, action], undone: undone.slice(0, -1) });
+    },
+  };
+}

@@ -1,0 +1,20 @@
+import type { CoveredRun, UndoableAction, UndoHistory } from '../app-state.js';
+
+export const EMPTY_UNDO_HISTORY: UndoHistory = { done: [], undone: [] };
+
+/** Limits the memory for a script that sends thousands of commands. */
+const MAX_UNDOABLE_ACTIONS = 200;
+
+/** The run without its history, which would keep all earlier points in memory. */
+export const toUndoPoint = (covered: CoveredRun): CoveredRun => ({
+  ...covered,
+  state: { ...covered.state, undoHistory: EMPTY_UNDO_HISTORY },
+});
+
+/** A full history forgets its oldest action, unless that is the last way back to a replaced run. */
+export function withNewAction({ done }: UndoHistory, action: UndoableAction): UndoHistory {
+  if (done.length < MAX_UNDOABLE_ACTIONS) return { done: [...done, action], undone: [] };
+  const { run } = action.before.position;
+  const wayBack = done.findLastIndex(({ before }) => before.position.run !== run);
+  return { done: [...done.toSpliced(wayBack === 0 ? 1 : 0, 1), action], undone: [] };
+}

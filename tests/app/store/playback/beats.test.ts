@@ -1,0 +1,222 @@
+import { describe, expect, it } from 'vitest';
+import { openLessonByName } from '../../../../src/app/features/lesson/open-lesson.js';
+import { toggleNodeView } from '../../../../src/app/features/node-knowledge/toggle-node-view.js';
+import { visibleBeat, visibleStrikes } from '../../../../src/app/store/playback/beats.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
+import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
+import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { scenarioAt } from '../../../support/opened-scenario.js';
+
+const FRAME_MS = 20;
+/** The time of the frames in ms, which must never go back. */
+let clock = 0;
+
+/** Plays until a condition holds, and returns the real time in ms that this took. */
+function playUntil(raftarium: Raftarium, isDone: () => boolean): number {
+  const start = clock;
+  raftarium.play();
+  while (!isDone()) {
+    if (clock - start > 200_000) throw new Error('the condition never holds');
+    raftarium.tick(FRAME_MS, (clock += FRAME_MS));
+  }
+  return clock - start;
+}
+
+const isInBeat = (raftarium: Raftarium) => raftarium.playhead().beatProgress !== undefined;
+
+/** The real time in ms for which the clock stands still in a stretch of the run. */
+function waitingMs(raftarium: Raftarium, until: number): number {
+  let frames = 0;
+  playUntil(raftarium, () => {
+    if (isInBeat(raftarium)) frames++;
+    return raftarium.playhead().time >= until;
+  });
+  return frames * FRAME_MS;
+}
+
+function freePlayAt(time: number): Raftarium {
+  const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+  raftarium.seekBy(time);
+  return raftarium;
+}
+
+const marksOf = ({ store }: Raftarium) => {
+  const { beat, strikes } = store.getState();
+  return { strikes, events: beat?.events.map(({ fact, marks }) => ({ fact, marks })) };
+};
+
+describe('The clock', () => {
+  it.each([
+    [1 / 200, 2000],
+    [1 / 50, 2000],
+    [1 / 20, 800],
+    [1 / 10, 0],
+  ])('stands still for a commit at speed %d for %i ms', (speed, ms) => {
+    const raftarium = scenarioAt('replication', 330);
+    raftarium.setSpeed(speed);
+    expect(Math.abs(waitingMs(raftarium, 333) - ms)).toBeLessThanOrEqual(FRAME_MS);
+  });
+
+  it.each([3, 5, 9])(
+    'waits for the request, one copy and the commit of a write on %i servers',
+    (size) => {
+      const raftarium = createRaftarium(
+        { ...DEFAULT_RUN_ORIGIN, nodes: size },
+        returningVisitorPreferences,
+      );
+      raftarium.seekBy(1100);
+      raftarium.play();
+      raftarium.sendClientRequest('SET x = 5');
+      const start = clock;
+      const waits = new Map<number, string | undefined>();
+      playUntil(raftarium, () => {
+        const { latest } = raftarium.store.getState().beat ?? {};
+        if (isInBeat(raftarium))
+          waits.set(raftarium.playhead().moment.world.events, latest?.fact.kind);
+        return latest?.fact.kind === 'committed';
+      });
+      expect([...waits.values()]).toEqual(['entry-stored', 'append-accepted', 'committed']);
+      expect(clock - start).toBeLessThan(6000);
+    },
+  );
+
+  it('waits 1.6 s for the user’s own request', () => {
+    const raftarium = freePlayAt(1100);
+    raftarium.play();
+    raftarium.sendClientRequest('SET x = 5');
+    expect(Math.abs(waitingMs(raftarium, 1101) - 1600)).toBeLessThanOrEqual(FRAME_MS);
+  });
+
+  it('waits until a new verdict can be read, even if its mark is quickly drawn', () => {
+    expect(waitingMs(scenarioAt('catch-up', 1156), 1158)).toBeGreaterThan(1200);
+  });
+
+  it('does not wait for heartbeats', () => {
+    expect(waitingMs(freePlayAt(1100), 2000)).toBe(0);
+  });
+
+  it('does not wait for automatic requests', () => {
+    const raftarium = freePlayAt(1100);
+    raftarium.dispatch({ do: 'stream', to: 'leader', every: 50 });
+    expect(waitingMs(raftarium, 1500)).toBe(0);
+    expect(raftarium.playhead().moment.world.servers[0]?.node.commitIndex).toBeGreaterThan(5);
+  });
+
+  it('waits only for the first election of a server that is cut off', () => {
+    const raftarium = freePlayAt(1100);
+    raftarium.dispatch({ do: 'partition', groups: [['S1'], ['S2', 'S3']] });
+    expect(waitingMs(raftarium, 1500)).toBeGreaterThan(0);
+    expect(waitingMs(raftarium, 2500)).toBe(0);
+  });
+
+  it.each([0, 300, 1000])('commits five requests, %i ms apart, within 15 seconds', (gapMs) => {
+    const raftarium = freePlayAt(1100);
+    const start = clock;
+    for (let i = 0; i < 5; i++) {
+      playUntil(raftarium, () => clock >= start + i * gapMs);
+      raftarium.sendClientRequest(`SET z = ${i}`);
+    }
+    const isDone = () =>
+      raftarium.playhead().moment.world.servers.some(({ node }) => node.commitIndex === 7);
+    playUntil(raftarium, isDone);
+    expect(clock - start).toBeLessThan(15_000);
+  });
+});
+
+function inCommitBeat(): Raftarium {
+  const raftarium = scenarioAt('replication', 330);
+  playUntil(raftarium, () => (raftarium.playhead().beatProgress ?? 0) > 0.3);
+  return raftarium;
+}
+
+describe('A running beat', () => {
+  it('is finished when the run is paused', () => {
+    const raftarium = inCommitBeat();
+    const { moment, time } = raftarium.playhead();
+    raftarium.pause();
+    raftarium.tick(500, (clock += 500));
+    expect(raftarium.playhead()).toEqual({ moment, time });
+  });
+
+  it.each([
+    ['a step', (raftarium: Raftarium) => raftarium.stepOver(1)],
+    ['a step back', (raftarium: Raftarium) => raftarium.stepOver(-1)],
+    ['seeking', (raftarium: Raftarium) => raftarium.advanceTowards(332)],
+  ])('ends at once with %s', (_, act) => {
+    const raftarium = inCommitBeat();
+    act(raftarium);
+    expect(isInBeat(raftarium)).toBe(false);
+  });
+
+  it('gives way to that of the user’s action', () => {
+    const raftarium = inCommitBeat();
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    expect(raftarium.playhead().beatProgress).toBe(0);
+    expect(raftarium.store.getState().beat?.latest.fact.kind).toBe('killed');
+  });
+
+  it('finishes before its stop is reached', () => {
+    const raftarium = scenarioAt('replication', 327);
+    raftarium.playToNextStop();
+    while (raftarium.store.getState().playing) {
+      expect(raftarium.store.getState().isAtStop && isInBeat(raftarium)).toBe(false);
+      raftarium.tick(FRAME_MS, (clock += FRAME_MS));
+    }
+    expect(raftarium.playhead()).toEqual({ moment: raftarium.playhead().moment, time: 332 });
+  });
+});
+
+it.each(['figure-8', 'figure-7', 'storm'] as const)(
+  'The marks of %s are the same after playing as after seeking',
+  (name) => {
+    const [played, sought] = [scenarioAt(name), scenarioAt(name)];
+    let beats = 0;
+    for (let time = played.playhead().time + 7; time < 1200; time += 7) {
+      playUntil(played, () => played.playhead().time >= time);
+      played.pause();
+      const { moment, time: reached } = played.playhead();
+      if (played.runSource().nextAt(0, moment) <= reached) continue;
+      sought.seekStart();
+      sought.seekBy(reached);
+      if (isInBeat(played) && sought.store.getState().isAtStop) continue;
+      expect(marksOf(played)).toEqual(marksOf(sought));
+      if (marksOf(played).events !== undefined) beats++;
+    }
+    expect(beats).toBeGreaterThan(20);
+  },
+);
+
+const isDrawnAt = (time: number) => {
+  const raftarium = scenarioAt('figure-8', time);
+  raftarium.setSpeed(1);
+  const paused = visibleBeat(raftarium.store.getState()) !== null;
+  raftarium.play();
+  return [paused, visibleBeat(raftarium.store.getState()) !== null];
+};
+
+it('At high speed, only a winning tally and a strike are drawn, until the run is paused', () => {
+  expect([isDrawnAt(624), isDrawnAt(641), isDrawnAt(685)]).toEqual([
+    [true, false],
+    [true, true],
+    [true, true],
+  ]);
+});
+
+it('One server’s view shows no entry that another has deleted', () => {
+  const raftarium = scenarioAt('figure-8', 685);
+  const struckNodes = () => visibleStrikes(raftarium.store.getState()).map(({ node }) => node);
+  expect(struckNodes()).not.toEqual([]);
+  toggleNodeView(raftarium, 'S5');
+  expect(struckNodes()).toEqual([]);
+});
+
+it('A lesson that has not introduced elections marks one only while another tab shows the whole page', async () => {
+  const raftarium = freePlayAt(0);
+  await openLessonByName(raftarium, 'one-two');
+  raftarium.seekEvent(1);
+  const state = raftarium.store.getState();
+  expect(state.beat?.latest.fact.kind).toBe('became-leader');
+  expect(visibleBeat(state)).toBeNull();
+  raftarium.selectTab('votes');
+  expect(visibleBeat(raftarium.store.getState())).toBe(state.beat);
+});

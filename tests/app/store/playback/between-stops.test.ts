@@ -1,0 +1,172 @@
+import { describe, expect, it } from 'vitest';
+import { clipFrames } from '../../../../src/app/features/export/clip-timing.js';
+import { STARTER_SCENARIOS } from '../../../../src/app/features/scenarios/gallery-sections.js';
+import { openScenario } from '../../../../src/app/features/scenarios/open-scenario.js';
+import type { AppState } from '../../../../src/app/store/app-state.js';
+import { visibleBeat } from '../../../../src/app/store/playback/beats.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
+import { activeStops, nextStop } from '../../../../src/app/store/playback/scenario-stops.js';
+import { readingTimeMs } from '../../../../src/app/store/playback/stop-reading-time.js';
+import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
+import { watchLineBefore } from '../../../../src/app/store/playback/watch-line.js';
+import {
+  SCENARIO_NAMES,
+  type ScenarioName,
+} from '../../../../src/teaching/scenarios/scenario-names.js';
+import { returningVisitorPreferences } from '../../../support/preferences.js';
+
+const FRAME_MS = 50;
+let now = 0;
+
+function open(name: ScenarioName, preferences: Partial<AppState['preferences']> = {}): Raftarium {
+  const page = createRaftarium(DEFAULT_RUN_ORIGIN, {
+    ...returningVisitorPreferences,
+    ...preferences,
+  });
+  openScenario(page, name);
+  return page;
+}
+
+/** The state in each frame, until the run pauses or a condition holds. */
+function play(
+  page: Raftarium,
+  isDone: (state: AppState) => boolean = () => false,
+): readonly AppState[] {
+  const frames: AppState[] = [];
+  while (page.store.getState().playing && !isDone(page.store.getState())) {
+    page.tick(FRAME_MS, (now += FRAME_MS));
+    frames.push(page.store.getState());
+  }
+  return frames;
+}
+
+function playStretches(page: Raftarium) {
+  const stretches = [];
+  for (let stop; (stop = nextStop(page.store.getState()));) {
+    page.playToNextStop();
+    const frames = play(page);
+    stretches.push({ stop, frames, ms: frames.length * FRAME_MS });
+  }
+  return stretches;
+}
+
+const shownKinds = (frames: readonly AppState[]) => [
+  ...new Set(frames.flatMap((state) => visibleBeat(state)?.latest.fact.kind ?? [])),
+];
+
+it.each(['en', 'zh'] as const)(
+  'In %s, the next stop comes after its line is read, usually within 8 s and always within 12 s',
+  (language) => {
+    const stretches = SCENARIO_NAMES.flatMap((name) =>
+      playStretches(open(name, { language })).map(({ stop, ms }) => ({
+        name,
+        ms,
+        line: watchLineBefore(stop, language),
+      })),
+    );
+    expect(stretches.filter(({ ms }) => ms > 12_000)).toEqual([]);
+    expect(stretches.filter(({ ms, line }) => ms < readingTimeMs(line, language))).toEqual([]);
+    expect(stretches.filter(({ ms }) => ms <= 8000).length / stretches.length).toBeGreaterThan(0.7);
+  },
+  120_000,
+);
+
+it.each(STARTER_SCENARIOS)('Every stop of %s says what to watch', (name) => {
+  const [, ...stops] = activeStops(open(name).store.getState());
+  expect(stops.filter(({ watch }) => watch === undefined)).toEqual([]);
+});
+
+describe('Fast-forward', () => {
+  it('shows only the changes of the cluster, then the votes of a win at normal speed', () => {
+    const frames = playStretches(open('figure-8'))[2]?.frames ?? [];
+    expect(shownKinds(frames.filter((state) => state.isFastForwarding))).toEqual([
+      'killed',
+      'restarted',
+    ]);
+    expect(shownKinds(frames.filter((state) => !state.isFastForwarding))).toEqual([
+      'vote-granted',
+      'became-leader',
+    ]);
+  });
+
+  it('keeps the retries of a catch-up', () => {
+    const frames = playStretches(open('catch-up'))[4]?.frames ?? [];
+    expect(shownKinds(frames)).toEqual(['append-refused', 'next-index-lowered', 'servers-named']);
+  });
+
+  it.each([
+    [1 / 50, true, true],
+    [1 / 100, true, false],
+    [1 / 50, false, false],
+  ])('at speed %f with skipping %s is %s', (speed, skipQuiet, isOn) => {
+    const page = open('figure-8', { skipQuiet });
+    page.setSpeed(speed);
+    page.playToNextStop();
+    expect(play(page).some((state) => state.isFastForwarding)).toBe(isOn);
+  });
+
+  it('ends with a pause, which shows the skipped beat', () => {
+    const page = open('figure-8');
+    page.playToNextStop();
+    play(page, (state) => state.isFastForwarding && state.isBeatSkipped);
+    expect(visibleBeat(page.store.getState())).toBeNull();
+    page.pause();
+    expect(visibleBeat(page.store.getState())).not.toBeNull();
+    expect(page.store.getState().isFastForwarding).toBe(false);
+  });
+});
+
+it('The copy of a playing run, from which a picture is drawn, has finished marks', () => {
+  const [page, copy] = [open('replication'), open('replication')];
+  page.play();
+  play(page, (state) => state.isInBeat);
+  const { run, branch, playhead, subject } = page.simulatedPosition();
+  copy.openRun(run, branch, playhead, subject);
+  expect([page, copy].map((one) => 'beatProgress' in one.playhead())).toEqual([true, false]);
+});
+
+it('An embed with a headline lingers at each stop, and plays on after the end', () => {
+  const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences, true, false);
+  openScenario(page, 'stale-candidate');
+  page.play();
+  const frames = play(page, ({ moment }) => moment.world.time > 400);
+  const stops = frames.filter((state) => state.isAtStop).map((state) => state.lastStop?.number);
+  expect([...new Set(stops)]).toEqual([1, 2, 3, 4]);
+  expect(page.store.getState().playing).toBe(true);
+});
+
+it('A scenario’s clip reaches each stop when the page does, and lingers at its end', () => {
+  const page = open('figure-8');
+  page.play();
+  const played = play(page);
+  const range = { from: 30, to: 735, speed: 1 / 50 };
+  const clip = clipFrames(page, range, 1000 / FRAME_MS, { subject: 'all', language: 'en' });
+  for (const stop of activeStops(page.store.getState()).slice(1)) {
+    const inClip = clip.findIndex(
+      ({ time, beatEvent }) => time === stop.at && beatEvent === undefined,
+    );
+    const onPage = played.findIndex(({ lastStop }) => lastStop === stop);
+    expect(Math.abs(inClip - onPage) * FRAME_MS).toBeLessThan(500);
+  }
+  expect((clip.length - played.length) * FRAME_MS).toBeGreaterThan(5000);
+});
+
+const showsHalfDone = ({ moment: { world } }: AppState): boolean =>
+  world.agenda.some(
+    ({ at, command }) =>
+      at === world.time && world.event.kind === 'command' && command.do === world.event.command.do,
+  );
+
+it.each([true, false])(
+  'Scripted commands of one kind and time appear together, with skipping %s',
+  (skipQuiet) => {
+    // One frame can end exactly on the first command.
+    const faulty = SCENARIO_NAMES.filter((name) =>
+      playStretches(open(name, { skipQuiet })).some(
+        ({ frames }) => frames.filter(showsHalfDone).length > 1,
+      ),
+    );
+    expect(faulty).toEqual([]);
+  },
+  120_000,
+);

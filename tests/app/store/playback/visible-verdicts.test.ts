@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest';
+import {
+  answerLessonQuestion,
+  openLessonStep,
+  performLessonAction,
+} from '../../../../src/app/features/lesson/lesson-runner.js';
+import { openLessonByName } from '../../../../src/app/features/lesson/open-lesson.js';
+import type { AppState } from '../../../../src/app/store/app-state.js';
+import { visibleVerdicts } from '../../../../src/app/store/playback/visible-verdicts.js';
+import { locateLessonStep } from '../../../../src/app/features/lesson/step-lookup.js';
+import { en } from '../../../../src/i18n/en/words.js';
+import { EPISODE_RUNS, startEpisode } from '../../../support/episode-runs.js';
+import { scenarioAt } from '../../../support/opened-scenario.js';
+
+const keysIn = (state: AppState) =>
+  visibleVerdicts(state).flatMap(({ phrase, compared }) =>
+    compared ? [phrase.text, compared.text] : [phrase.text],
+  );
+
+it.each([
+  [{ playing: false, isAtStop: false, speed: 1 }, ['committed', 'current-term']],
+  [{ playing: true, isAtStop: true, speed: 1 / 20 }, ['committed', 'current-term']],
+  [{ playing: true, isAtStop: false, speed: 1 / 50 }, ['committed']],
+  [{ playing: true, isAtStop: false, speed: 1 / 20 }, []],
+])('With %j, a commit shows %j', (playback, keys) => {
+  expect(keysIn({ ...scenarioAt('replication', 332).store.getState(), ...playback })).toEqual(keys);
+});
+
+it.each(['automatic requests', 'joint change'] as const)(
+  'No verdict flashes or blinks during a run with %s',
+  (name) => {
+    const { reader } = startEpisode(EPISODE_RUNS[name], en);
+    reader.watch(20_000);
+    expect(reader.texts.filter(({ from, to }) => to - from < 1000)).toEqual([]);
+  },
+);
+
+/** The lesson on Figure 8, at the question whether x = 2 can still be lost. */
+async function atQuestionOnOverwrite() {
+  const raftarium = scenarioAt('replication');
+  await openLessonByName(raftarium, 'own-term');
+  openLessonStep(raftarium, raftarium.store.getState().subject!, 6);
+  return raftarium;
+}
+
+it.each([false, true])(
+  'A lesson’s question hides verdicts if presenting is %s',
+  async (presenting) => {
+    const { beat } = scenarioAt('replication', 332).store.getState();
+    const state = { ...(await atQuestionOnOverwrite()).store.getState(), beat, presenting };
+    expect(keysIn(state)).toEqual([]);
+    expect(keysIn({ ...state, tool: null })).toContain('committed');
+  },
+);
+
+it('An overwrite also counts the copies that earlier beats have struck', async () => {
+  const raftarium = await atQuestionOnOverwrite();
+  answerLessonQuestion(raftarium, 0);
+  performLessonAction(raftarium);
+  const { lesson } = raftarium.store.getState().subject!;
+  const { ends } = locateLessonStep(lesson!, 6)!.range;
+  for (
+    let clock = 0;
+    raftarium.playhead().moment.world.events < ends && clock < 100_000;
+    clock += 20
+  )
+    raftarium.tick(20, clock);
+  raftarium.seekEvent(ends);
+  expect(visibleVerdicts(raftarium.store.getState()).at(-1)?.compared?.values).toEqual({
+    had: 3,
+    left: 1,
+    size: 5,
+  });
+});
