@@ -10,7 +10,8 @@ export const SLOW_TESTS = [
   'tests/node/watch/watched-cluster.test.ts',
   'tests/teaching/scenarios/scenario-command.test.ts',
   // Long searches, and every scenario frame by frame
-  'tests/app/diagrams/{label-placement,reading-time}.test.ts',
+  'tests/app/diagrams/reading-time.test.ts',
+  'tests/app/diagrams/stage/labels/label-placement.test.ts',
   'tests/app/store/playback/between-stops.test.ts',
   'tests/truth/improvised-headlines.test.ts',
   'tests/node/check/{agree-on-language,check-node}.test.ts',

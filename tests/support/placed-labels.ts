@@ -1,11 +1,14 @@
 import type { StageGeometry } from '../../src/app/diagrams/stage/geometry.js';
-import { placeLabels, type PlacedLabel } from '../../src/app/diagrams/stage/label-placement.js';
+import {
+  placeLabels,
+  type PlacedLabel,
+} from '../../src/app/diagrams/stage/labels/label-placement.js';
 import { groupsOfSides } from '../../src/app/diagrams/stage/server-groups.js';
 import {
   stageLabelsOf,
   type StageLabel,
   type StageScene,
-} from '../../src/app/diagrams/stage/stage-labels.js';
+} from '../../src/app/diagrams/stage/labels/stage-labels.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { en, type Words } from '../../src/i18n/en/words.js';
 import { findNetworkSides } from '../../src/teaching/marks/network-sides.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { groupsOfSides } from '../../src/app/diagrams/stage/server-groups.js';
-import { tallyInWords } from '../../src/app/diagrams/stage/tally-forms.js';
+import { tallyInWords } from '../../src/app/diagrams/stage/labels/tally-forms.js';
 import {
   firstMomentOfWorld,
   momentFromNextWorld,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withLostMessages } from '../../src/app/diagrams/stage/messages-in-flight.js';
+import { withLostMessages } from '../../src/app/diagrams/stage/messages/messages-in-flight.js';
 import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
 import { visibleBeat } from '../../src/app/store/playback/beats.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';

@@ -11,7 +11,7 @@ import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
-import { describeMessageInFlight } from '../stage/message-descriptions.js';
+import { describeMessageInFlight } from '../stage/messages/message-descriptions.js';
 import { currentHeadline, hasSameHeadline } from './current-headline.js';
 import { describeVerdict } from './describe-verdict.js';
 import { headlineForMoment } from './headline-content.js';

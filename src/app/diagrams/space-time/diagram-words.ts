@@ -8,7 +8,7 @@ import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 import { spaceTimeWords } from '../../../i18n/catalogs/space-time.js';
 import { useWords, useCatalogWords } from '../../ui/app-context.js';
-import { messageVerbPhrase } from '../stage/message-descriptions.js';
+import { messageVerbPhrase } from '../stage/messages/message-descriptions.js';
 import { formatMs } from '../../ui/formatting.js';
 
 /** The page's text, with that of the diagram. */

@@ -12,10 +12,10 @@ import {
   isHeartbeat,
   messageGlyphOf,
   type MessageGlyph,
-} from '../stage/message-glyphs.js';
+} from '../stage/messages/message-glyphs.js';
 import { textWidth } from '../../ui/text-width.js';
-import { hasPositiveReply } from '../stage/message-labels.js';
-import { isConnectionError } from '../stage/messages-in-flight.js';
+import { hasPositiveReply } from '../stage/messages/message-labels.js';
+import { isConnectionError } from '../stage/messages/messages-in-flight.js';
 import { lineFractionAtPartition, partitionBarrierBoxes } from './partition-barriers.js';
 import { shortMessageLabel } from './short-message-labels.js';
 import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';

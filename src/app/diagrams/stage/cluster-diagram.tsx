@@ -25,10 +25,10 @@ import { useBeat } from '../../ui/use-beat.js';
 import { ServerBands } from './server-bands.js';
 import { RaysAndFallingCrowns, ServerSpots } from './server-beat-marks.js';
 import type { ServerGroup } from './server-groups.js';
-import { StageNote } from './stage-note.js';
+import { StageNote } from './labels/stage-note.js';
 import { useServerGroups } from './use-server-groups.js';
-import { useStageLabels } from './use-stage-labels.js';
-import { SelectableClients } from './selectable-clients.js';
+import { useStageLabels } from './labels/use-stage-labels.js';
+import { SelectableClients } from './clients/selectable-clients.js';
 import { StageScreenReaderLists } from './screen-reader-lists.js';
 
 const NO_SERVERS: readonly RaftServer[] = [];

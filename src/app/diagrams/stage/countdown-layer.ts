@@ -17,8 +17,8 @@ import {
   elementOfD3Selection,
   appendSvgMarker,
   type SvgGroupSelection,
-} from './draw-message-shapes.js';
-import { formatSvgPoints, pointOnCircle, roundToTenth } from './message-lanes.js';
+} from './messages/draw-message-shapes.js';
+import { formatSvgPoints, pointOnCircle, roundToTenth } from './messages/message-lanes.js';
 import { layOutCaption, type CaptionLayout } from './caption-layout.js';
 import {
   TIMER_WARNING_FRACTION,

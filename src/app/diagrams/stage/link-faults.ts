@@ -7,7 +7,7 @@ import {
   pointOnCircle,
   pointOnLane,
   type MessageLane,
-} from './message-lanes.js';
+} from './messages/message-lanes.js';
 
 export type LinkFault = 'slow' | 'lossy' | 'slow lossy';
 

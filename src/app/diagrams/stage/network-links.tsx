@@ -18,7 +18,7 @@ import {
   lanePathData,
   pointOnLane,
   type MessageLane,
-} from './message-lanes.js';
+} from './messages/message-lanes.js';
 
 export interface NetworkLinksProps {
   readonly world: World;

@@ -9,11 +9,11 @@ import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleTallies } from '../../../teaching/marks/server-marks.js';
 import { visibleBeat } from '../../store/playback/beats.js';
 import type { ServerGroup } from './server-groups.js';
-import { tallyInWords } from './tally-forms.js';
-import { visibleClients } from './use-visible-clients.js';
-import { clientLetter, describeClientStatus, clientResultValue } from './client-labels.js';
-import { describeMessageInFlight } from './message-descriptions.js';
-import { isConnectionError } from './messages-in-flight.js';
+import { tallyInWords } from './labels/tally-forms.js';
+import { visibleClients } from './clients/use-visible-clients.js';
+import { clientLetter, describeClientStatus, clientResultValue } from './clients/client-labels.js';
+import { describeMessageInFlight } from './messages/message-descriptions.js';
+import { isConnectionError } from './messages/messages-in-flight.js';
 import { displayedTimerOf, formatTimeLeft } from './timer-display.js';
 
 /** Nodes, their groups, clients and messages in flight as text lists for screen readers. */

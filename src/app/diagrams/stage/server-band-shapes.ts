@@ -1,7 +1,7 @@
 import { pairs, range } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { NodePlacement, Point, StageGeometry } from './geometry.js';
-import { linkCurveBetween, pointOnLane, unitVector } from './message-lanes.js';
+import { linkCurveBetween, pointOnLane, unitVector } from './messages/message-lanes.js';
 
 /** How far a band reaches beyond a server's ring. One that shares a server with another is narrower, so that both show. */
 const MARGINS_EM = [0.3, 0] as const;

@@ -1,5 +1,5 @@
 import type { Point, StageGeometry } from './geometry.js';
-import { formatSvgPoints, unitVector } from './message-lanes.js';
+import { formatSvgPoints, unitVector } from './messages/message-lanes.js';
 import { bandShapeOf, type BandShape } from './server-band-shapes.js';
 import type { ServerGroup } from './server-groups.js';
 

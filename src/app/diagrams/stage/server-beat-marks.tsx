@@ -6,9 +6,9 @@ import { CROWN_PATH } from '../../ui/icons.js';
 import { useBeatMotion } from '../../ui/use-beat.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import type { NodePlacement, StageGeometry } from './geometry.js';
-import { pointOnCircle } from './message-lanes.js';
+import { pointOnCircle } from './messages/message-lanes.js';
 import { crownPlacementOn } from './node-disc.js';
-import { RAYS_EM } from './label-candidates.js';
+import { RAYS_EM } from './labels/label-candidates.js';
 
 interface Props {
   readonly beat: Beat | null;

@@ -2,7 +2,13 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { Words } from '../../../i18n/en/words.js';
 import type { ViolationProof } from '../../../teaching/explain/violation-proof.js';
 import type { NetworkSide } from '../../../teaching/marks/network-sides.js';
-import { noteFormOf, plainLine, strongLine, verdictLine, type NoteForm } from './note-forms.js';
+import {
+  noteFormOf,
+  plainLine,
+  strongLine,
+  verdictLine,
+  type NoteForm,
+} from './labels/note-forms.js';
 
 /** Servers that share a band: a side of a partition, a set of voters, or the voters of a leader. */
 export interface ServerGroup {

@@ -3,7 +3,7 @@ import type { NodeId, RaftNode, Timer } from '../../../core/raft/node.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Point } from './geometry.js';
-import { pointOnCircle } from './message-lanes.js';
+import { pointOnCircle } from './messages/message-lanes.js';
 import { formatMs } from '../../../i18n/format-ms.js';
 
 /** Number of dots in a heartbeat interval. */

@@ -2,7 +2,10 @@ import type { NodeId } from '../../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../../core/simulation/command.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import { clientStatusWords } from '../../../i18n/catalogs/client-status.js';
-import { clientQueueAt, useVisibleClients } from '../../diagrams/stage/use-visible-clients.js';
+import {
+  clientQueueAt,
+  useVisibleClients,
+} from '../../diagrams/stage/clients/use-visible-clients.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { ActionButton } from './action-button.js';

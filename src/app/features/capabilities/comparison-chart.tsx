@@ -8,7 +8,7 @@ import { NodeLanes, roleRangesInWindow } from '../../diagrams/space-time/node-la
 import { nodeLaneY } from '../../diagrams/space-time/space-time-layout.js';
 import { LaneEventIcon } from '../../diagrams/space-time/event-icons.js';
 import { describeLaneEvent, useSpaceTimeWords } from '../../diagrams/space-time/diagram-words.js';
-import { hasPositiveReply } from '../../diagrams/stage/message-labels.js';
+import { hasPositiveReply } from '../../diagrams/stage/messages/message-labels.js';
 import { ClientRequestLines } from './client-request-lines.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
 import type { ComparisonChartData } from './comparison-chart-data.js';

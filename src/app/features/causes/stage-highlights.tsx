@@ -11,8 +11,8 @@ import {
 import {
   drawMessageWithArrow,
   messageClassNames,
-} from '../../diagrams/stage/draw-message-shapes.js';
-import { glyphOnLane } from '../../diagrams/stage/messages-in-flight.js';
+} from '../../diagrams/stage/messages/draw-message-shapes.js';
+import { glyphOnLane } from '../../diagrams/stage/messages/messages-in-flight.js';
 import {
   unitVector,
   laneBetween,
@@ -22,7 +22,7 @@ import {
   lanePolylinePoints,
   roundToTenth,
   type MessageLane,
-} from '../../diagrams/stage/message-lanes.js';
+} from '../../diagrams/stage/messages/message-lanes.js';
 import { CAUSE_BADGE_WIDTH_PX, CauseNumberBadge } from './cause-number-badge.js';
 import { nodesInChain, causeNumberOf, causeStepNodePairs } from './chain-queries.js';
 import './causes.css';

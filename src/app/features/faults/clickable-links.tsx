@@ -1,6 +1,6 @@
 import { useState, type KeyboardEvent } from 'react';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import { linkCurveBetween, lanePathData } from '../../diagrams/stage/message-lanes.js';
+import { linkCurveBetween, lanePathData } from '../../diagrams/stage/messages/message-lanes.js';
 import {
   NetworkLinkLine,
   linksClassName,

@@ -5,9 +5,9 @@ import {
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { messageTerm } from '../../diagrams/stage/draw-message-shapes.js';
-import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
-import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
+import { messageTerm } from '../../diagrams/stage/messages/draw-message-shapes.js';
+import { messageVerbPhrase } from '../../diagrams/stage/messages/message-descriptions.js';
+import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/messages/message-labels.js';
 import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
 import { useFaultWords } from './words.js';
 

@@ -11,14 +11,14 @@ import type { TermSegment } from '../../diagrams/timeline/term-segments.js';
 import { TermBand } from '../../diagrams/timeline/term-band.js';
 import { NodeLanes } from '../../diagrams/space-time/node-lanes.js';
 import { FrozenNodeMark } from '../faults/frozen-mark.js';
-import { ClientQueue } from '../../diagrams/stage/client-queues.js';
+import { ClientQueue } from '../../diagrams/stage/clients/client-queues.js';
 import { drawCountdown } from '../../diagrams/stage/countdown-layer.js';
 import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
 import {
   drawMessageWithArrow,
   messageClassNames,
-} from '../../diagrams/stage/draw-message-shapes.js';
-import { messageGlyphOf } from '../../diagrams/stage/message-glyphs.js';
+} from '../../diagrams/stage/messages/draw-message-shapes.js';
+import { messageGlyphOf } from '../../diagrams/stage/messages/message-glyphs.js';
 import { nodeRadiiFor } from '../../diagrams/stage/stage-layout.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { FaultyLine, type FaultyLineProps } from '../../diagrams/stage/network-links.js';

@@ -11,7 +11,12 @@ import { tallyVoterSet } from '../../../core/raft/quorum.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { useAppState, useUnrecordedFields } from '../../ui/app-context.js';
-import { noteFormOf, plainLine, strongLine, verdictLine } from '../../diagrams/stage/note-forms.js';
+import {
+  noteFormOf,
+  plainLine,
+  strongLine,
+  verdictLine,
+} from '../../diagrams/stage/labels/note-forms.js';
 import type { ServerGroup } from '../../diagrams/stage/server-groups.js';
 import type { MemberSelection } from './member-selection.js';
 import { useMembershipChangeWords } from './hooks.js';

@@ -1,6 +1,6 @@
 import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
-import { describeMessageInFlight } from '../../diagrams/stage/message-descriptions.js';
+import { describeMessageInFlight } from '../../diagrams/stage/messages/message-descriptions.js';
 import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
 
 /** A node's knowledge as text lists for screen readers. */

@@ -1,7 +1,7 @@
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
-import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
-import { messageLabelOf, senderAndReceiver } from '../../diagrams/stage/message-labels.js';
+import { messageVerbPhrase } from '../../diagrams/stage/messages/message-descriptions.js';
+import { messageLabelOf, senderAndReceiver } from '../../diagrams/stage/messages/message-labels.js';
 import { predictionAtPlayhead } from '../../store/prediction-at-playhead.js';
 import { usePredictWords } from './words.js';
 

@@ -9,7 +9,7 @@ import { CROWN_PATH } from '../../../ui/icons.js';
 import type { CaptionLayout } from '../../../diagrams/stage/caption-layout.js';
 import { WrappedStatus } from '../../../diagrams/stage/node-disc.js';
 import type { Point } from '../../../diagrams/stage/geometry.js';
-import { formatSvgPoints, roundToTenth } from '../../../diagrams/stage/message-lanes.js';
+import { formatSvgPoints, roundToTenth } from '../../../diagrams/stage/messages/message-lanes.js';
 
 const [CROWN_TOP, CROWN_BOTTOM] = [-7, 6.5];
 /** The corners of `CROWN_PATH`. */

@@ -1,0 +1,73 @@
+import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
+import type { ClientStatusWords } from '../../../../i18n/en/client-status.js';
+import { shortCommand } from '../../../../i18n/short-command-formats.js';
+import { parseKvCommand } from '../../../../core/kv/command.js';
+
+/** A client's own name if it is short enough for its figure, or else a letter in order of arrival. */
+export function clientLetter({ number, name }: TrackedClientRequest): string {
+  if (name !== undefined && name.length <= 2) return name;
+  return String.fromCharCode('A'.charCodeAt(0) + (number % 26));
+}
+
+/** The value that a client has learned from a GET or an ADD; null if there is none. */
+export function clientResultValue({
+  command,
+  end,
+}: TrackedClientRequest): readonly [key: string, value: string | null] | null {
+  const parsed = parseKvCommand(command);
+  if (end?.result === undefined || !parsed.ok) return null;
+  const { do: verb, key } = parsed.command;
+  return verb === 'GET' || (verb === 'ADD' && end.result !== null) ? [key, end.result] : null;
+}
+
+export function describeClientStatus(
+  client: TrackedClientRequest,
+  words: ClientStatusWords,
+): string {
+  const { end, tries } = client;
+  if (end === null) return tries === 1 ? words.waits : words.attempt(tries);
+  const value = clientResultValue(client);
+  if (end.isStale && value !== null) return words.stale(words.value(...value));
+  if (end.answer === 'done') return value === null ? words.done : words.value(...value);
+  if ('failure' in end.answer) return words[end.answer.failure];
+  const { error, leader } = end.answer;
+  return error === 'not-leader' ? words[error](leader) : words[error];
+}
+
+/**
+ * The texts for a client's bubble, from long to short: its command or, after a success, its result. A value is whole or
+ * left out, because a part of it would read as another value.
+ */
+export function clientBubbleTexts(
+  client: TrackedClientRequest,
+  words: ClientStatusWords,
+): readonly string[] {
+  const { command, end } = client;
+  const value = clientResultValue(client);
+  const short = shortCommand(command);
+  if (value !== null)
+    return [words.value(...value), `${value[0]}=${value[1] ?? '∅'}`, `${value[0]}=…`, '…'];
+  const longest = end?.answer === 'done' ? words.doneCommand(short) : command;
+  return [longest, short, short.replace(/=.*/, '=…'), '…'];
+}
+
+/** The texts for the line beside the bubble, from long to short: a session's number, a retry, or the reason for a failure. */
+export function clientRemarks(
+  client: TrackedClientRequest,
+  words: ClientStatusWords,
+): readonly string[] {
+  const status = clientDisplayStatus(client);
+  const isPlain = status === 'done' || (status === 'waits' && client.tries === 1);
+  const remarks = isPlain ? [] : [describeClientStatus(client, words)];
+  if (client.session === undefined) return remarks;
+  const number = `#${client.session.sequence}`;
+  return [[number, ...remarks].join(' · '), ...remarks, number];
+}
+
+export type ClientDisplayStatus = 'waits' | 'done' | 'stale' | 'refused' | 'gone';
+
+export function clientDisplayStatus({ end }: TrackedClientRequest): ClientDisplayStatus {
+  if (end === null) return 'waits';
+  if (end.answer === 'done') return end.isStale ? 'stale' : 'done';
+  return 'failure' in end.answer ? 'gone' : 'refused';
+}

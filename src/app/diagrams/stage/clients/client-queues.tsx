@@ -1,0 +1,285 @@
+import { max } from 'd3';
+import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
+import { clientStatusWords } from '../../../../i18n/catalogs/client-status.js';
+import { useCatalogWords } from '../../../ui/app-context.js';
+import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
+import { useBeat, useBeatMotion } from '../../../ui/use-beat.js';
+import {
+  clientBubbleTexts,
+  clientLetter,
+  clientDisplayStatus,
+  clientRemarks,
+  type ClientDisplayStatus,
+} from './client-labels.js';
+import {
+  middleOf,
+  type Box,
+  type StageGeometry,
+  type Point,
+  type Size,
+  type NodePlacement,
+} from '../geometry.js';
+import { unitVector } from '../messages/message-lanes.js';
+import './client-queues.css';
+
+/* All of these are in em. */
+/** Distance between clients in a queue, and between the first client and its bubble. */
+const [FIGURE_PITCH_EM, BUBBLE_GAP_EM] = [1.55, 0.42];
+/** Font size of a command, padding of a bubble, and size of its result sign. */
+const [COMMAND_EM, BUBBLE_PADDING_EM, SIGN_SIZE_EM] = [0.95, 0.9, 0.95];
+/** Height of a bubble, without and with its remark. */
+const [BUBBLE_HEIGHT_EM, HEIGHT_WITH_REMARK_EM] = [1.65, 2.8];
+const MAX_QUEUE_SLOTS = 4;
+/** A narrower place has only a figure. */
+const MIN_BUBBLE_WIDTH_EM = 3.5;
+
+/** Room for "x=1 done", for "x=1" with and without a figure, and for a figure alone. */
+export const SMALL_CLIENT_SIZES_EM: readonly Size[] = [6.9, 5.6, 4.2, FIGURE_PITCH_EM].map(
+  (width) => ({ width, height: BUBBLE_HEIGHT_EM }),
+);
+/** The larger sizes have room for a remark, or for both "x=1 done" and a figure. */
+export const CLIENT_SIZES_EM: readonly Size[] = [
+  ...[9.1, 7.4].map((width) => ({ width, height: HEIGHT_WITH_REMARK_EM })),
+  { width: 8.6, height: BUBBLE_HEIGHT_EM },
+  ...SMALL_CLIENT_SIZES_EM,
+];
+
+interface Props {
+  /** The clients of this node, the first in front. */
+  readonly clients: readonly TrackedClientRequest[];
+  /** The room for them, in px. */
+  readonly box: Box;
+  readonly spot: NodePlacement;
+  readonly geometry: StageGeometry;
+}
+
+const queuedLookOf = ({ end }: TrackedClientRequest) => (end === null ? 'behind' : 'gone');
+
+const bubbleWidthEm = (text: string, hasSign: boolean) =>
+  textWidth(text, COMMAND_EM, 'mono') + BUBBLE_PADDING_EM + (hasSign ? SIGN_SIZE_EM : 0);
+
+/**
+ * The clients beside a node. The first one has a bubble, and the others queue behind it as far as there is room. If
+ * not all waiting clients fit, the last place counts the others.
+ */
+export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
+  const words = useCatalogWords(clientStatusWords);
+  const [first] = clients;
+  const isJustAnswered =
+    useBeat()?.latest.after.event.facts.some(
+      (fact) => fact.kind === 'client-answered' && fact.call === first?.call,
+    ) === true;
+  const motion = useBeatMotion<SVGGElement>(isJustAnswered);
+  const { em } = geometry;
+  if (first === undefined) return null;
+  const status = clientDisplayStatus(first);
+  if (room.width < MIN_BUBBLE_WIDTH_EM * em)
+    return (
+      <g className={`client ${status}`} aria-hidden="true">
+        <ClientFigure
+          look={status === 'waits' ? 'behind' : status}
+          x={room.x + room.width / 2}
+          y={room.y + room.height / 2}
+          size={0.8 * em}
+          hasEye={first.skipsLog === true}
+        />
+      </g>
+    );
+
+  const waiting = clients.filter(({ end }) => end === null).length;
+  const roomEm = room.width / em - BUBBLE_GAP_EM;
+  const maxBubbleEm = roomEm - (waiting > 1 ? FIGURE_PITCH_EM : 0);
+  const textOf = (client: TrackedClientRequest) =>
+    clientBubbleTexts(client, words).find(
+      (text) => bubbleWidthEm(text, client.end !== null) <= maxBubbleEm,
+    ) ?? '';
+  const asked = { ...first, end: null };
+  const answered = { ...first, end: first.end ?? ({ at: 0, answer: 'done' } as const) };
+  // The bubble keeps its size when the reply arrives.
+  const bubbleEm =
+    max([asked, answered], (client) => bubbleWidthEm(textOf(client), client.end !== null)) ?? 0;
+  const slots = Math.min(MAX_QUEUE_SLOTS, Math.floor((roomEm - bubbleEm) / FIGURE_PITCH_EM));
+  const queue = clients.slice(0, Math.max(0, waiting > slots ? slots - 1 : slots));
+  // The bubble stands for the first client, even if there is no place for its figure.
+  const others = waiting - Math.max(1, queue.length);
+  const away = middleOf(room).x > spot.x ? 1 : -1;
+  const tail = queue.length > 0 ? away : 0;
+  // The bubble takes the corner that is nearest to the server.
+  const [width, height] = [bubbleEm * em, BUBBLE_HEIGHT_EM * em];
+  const bubble = {
+    x: room.x + (away === 1 ? 0 : room.width - width),
+    y: room.y + (middleOf(room).y < spot.y ? room.height - height : 0),
+    width,
+    height,
+  };
+  const near = away === 1 ? bubble.x : bubble.x + bubble.width;
+  const middle = bubble.y + bubble.height / 2;
+  const slotX = (slot: number) =>
+    near + away * (bubbleEm + BUBBLE_GAP_EM + (slot + 0.5) * FIGURE_PITCH_EM) * em;
+  const remark =
+    room.height >= HEIGHT_WITH_REMARK_EM * em &&
+    clientRemarks(first, words).find((text) => textWidth(text, SMALL_TEXT_EM * em) <= room.width);
+  return (
+    <g className={`client ${status}`} ref={motion} aria-hidden="true">
+      {status !== 'gone' && <ClientConnection box={bubble} spot={spot} geometry={geometry} />}
+      {isJustAnswered && (
+        <g className="before-reply phase">
+          <Bubble client={asked} text={textOf(asked)} box={bubble} tail={tail} em={em} />
+        </g>
+      )}
+      <g className={isJustAnswered ? 'after-reply phase' : undefined}>
+        <Bubble client={first} text={textOf(first)} box={bubble} tail={tail} em={em} />
+        {remark && (
+          <text
+            className="remark"
+            textAnchor={away === 1 ? 'start' : 'end'}
+            x={near}
+            y={bubble.y + (bubble.y > room.y ? -0.35 : 2.62) * em}
+          >
+            {remark}
+          </text>
+        )}
+      </g>
+      {queue.map((client, slot) => (
+        <ClientFigure
+          key={client.call}
+          look={client === first ? status : queuedLookOf(client)}
+          letter={clientLetter(client)}
+          hasEye={client.skipsLog === true}
+          x={slotX(slot)}
+          y={middle + 0.07 * em}
+          size={em}
+        />
+      ))}
+      {others > 0 && (
+        <text className="others" x={slotX(queue.length)} y={middle + 0.33 * em}>
+          +{others}
+        </text>
+      )}
+    </g>
+  );
+}
+
+/** A second outline behind the bubble stands for earlier attempts. Its tail points at the figure, if there is one. */
+function Bubble({
+  client,
+  text,
+  box: { x, y, width, height },
+  tail,
+  em,
+}: {
+  readonly client: TrackedClientRequest;
+  readonly text: string;
+  readonly box: Box;
+  readonly tail: 1 | 0 | -1;
+  readonly em: number;
+}) {
+  const status = clientDisplayStatus(client);
+  const hasSign = status !== 'waits';
+  return (
+    <g className={`speech ${status}`}>
+      {client.tries > 1 && (
+        <path
+          className="bubble before"
+          d={bubblePath(x + 0.3 * em, y - 0.2 * em, width, height, tail)}
+        />
+      )}
+      <path className="bubble" d={bubblePath(x, y, width, height, tail)} />
+      <text
+        className="command"
+        x={x + (width - (hasSign ? SIGN_SIZE_EM * em : 0)) / 2}
+        y={y + height / 2 + 0.33 * em}
+      >
+        {text}
+      </text>
+      {hasSign && (
+        <path
+          className="sign"
+          d={SIGN_PATHS[status]}
+          transform={`translate(${x + width - 0.8 * em},${y + height / 2}) scale(${em / 18})`}
+        />
+      )}
+    </g>
+  );
+}
+
+const EYE_PATH = 'M-9,5Q0,-6 9,5Q0,16 -9,5ZM-3,5a3,3 0 1 0 6,0a3,3 0 1 0 -6,0Z';
+const TICK_PATH = 'M-6,0.5L-2,5L6.5,-5';
+const CROSS_PATH = 'M-5,-5L5,5M5,-5L-5,5';
+const SIGN_PATHS = {
+  done: TICK_PATH,
+  stale: 'M0,-7V2M0,4.4V7',
+  refused: CROSS_PATH,
+  gone: CROSS_PATH,
+};
+
+function ClientFigure({
+  look,
+  letter,
+  hasEye,
+  x,
+  y,
+  size,
+}: Point & {
+  readonly look: ClientDisplayStatus | 'behind';
+  readonly letter?: string;
+  readonly hasEye: boolean;
+  readonly size: number;
+}) {
+  // Without a bubble, the figure itself shows whether it has its reply.
+  const showsReply = letter === undefined && look === 'done';
+  return (
+    <g className={`person ${look}`} transform={`translate(${x},${y}) scale(${size / 14})`}>
+      <circle cy="-9.5" r="4.6" />
+      <path d="M-10.5,12V3.5A7.5,7.5 0 0 1 -3,-3.5H3A7.5,7.5 0 0 1 10.5,3.5V12Z" />
+      {hasEye && <path className="eye" d={EYE_PATH} />}
+      {!hasEye && letter !== undefined && <text y="9.3">{letter}</text>}
+      {!hasEye && showsReply && (
+        <path className="tick" d={TICK_PATH} transform="translate(0,4.5)" />
+      )}
+    </g>
+  );
+}
+
+/** The outline of a speech bubble, with its tail on the right (1), on the left (-1), or without one. */
+function bubblePath(x: number, y: number, width: number, height: number, side: 1 | 0 | -1): string {
+  const to = side || 1;
+  const r = 0.28 * height;
+  const [near, far] = to === 1 ? [x, x + width] : [x + width, x];
+  const [tail, middle] = [0.2 * height, y + 0.55 * height];
+  const sweep = to === 1 ? 1 : 0;
+  const corner = (dx: number, dy: number) => `a${r},${r} 0 0 ${sweep} ${dx * r},${dy * r}`;
+  return [
+    `M${near + to * r},${y}H${far - to * r}${corner(to, 1)}`,
+    `V${middle - tail}L${far + side * 1.3 * tail},${middle}L${far},${middle + tail}`,
+    `V${y + height - r}${corner(-to, 1)}H${near + to * r}${corner(-to, -1)}V${y + r}${corner(to, -1)}Z`,
+  ].join('');
+}
+
+/** A shorter line would look like a speck. */
+const MIN_CONNECTION_EM = 0.8;
+
+/** A line from the nearest point of a client to the ring of its server. */
+function ClientConnection({
+  box,
+  spot,
+  geometry: { outerRadius, em },
+}: Pick<Props, 'spot' | 'geometry'> & { readonly box: Box }) {
+  const from = {
+    x: Math.max(box.x, Math.min(spot.x, box.x + box.width)),
+    y: Math.max(box.y, Math.min(spot.y, box.y + box.height)),
+  };
+  const { x, y } = unitVector(spot, from);
+  const [gap, reach] = [0.15 * em, outerRadius + 0.15 * em];
+  if (Math.hypot(from.x - spot.x, from.y - spot.y) - reach - gap < MIN_CONNECTION_EM * em)
+    return null;
+  return (
+    <line
+      className="connection"
+      x1={from.x - gap * x}
+      y1={from.y - gap * y}
+      x2={spot.x + reach * x}
+      y2={spot.y + reach * y}
+    />
+  );
+}

@@ -1,0 +1,42 @@
+import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
+import { clientStatusWords } from '../../../../i18n/catalogs/client-status.js';
+import { useApp, useAppState, useCatalogWords } from '../../../ui/app-context.js';
+import { buttonPressProps } from '../../../ui/button-press-props.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { ClientQueue } from './client-queues.js';
+import type { LabelBoxes, StageGeometry } from '../geometry.js';
+import { clientQueueAt } from './use-visible-clients.js';
+
+interface Props {
+  readonly clients: readonly TrackedClientRequest[];
+  readonly boxes: LabelBoxes;
+  readonly geometry: StageGeometry;
+}
+
+/** Each server's clients, as one button that opens their menu. */
+export function SelectableClients({ clients, boxes, geometry }: Props): Markup {
+  const { raftarium } = useApp();
+  const words = useCatalogWords(clientStatusWords);
+  const selected = useAppState(({ selection }) =>
+    selection?.kind === 'clients' ? selection.node : null,
+  );
+  return geometry.spots.map((spot) => {
+    const box = boxes[spot.id];
+    return (
+      box && (
+        <g
+          key={spot.id}
+          className="clients"
+          role="button"
+          tabIndex={0}
+          aria-label={words.at(spot.id)}
+          aria-pressed={selected === spot.id}
+          {...buttonPressProps(() => raftarium.select({ kind: 'clients', node: spot.id }))}
+        >
+          <rect x={box.x} y={box.y} width={box.width} height={box.height} />
+          <ClientQueue clients={clientQueueAt(clients, spot.id)} {...{ box, spot, geometry }} />
+        </g>
+      )
+    );
+  });
+}

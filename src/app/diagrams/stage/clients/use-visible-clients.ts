@@ -1,0 +1,31 @@
+import {
+  visibleClientRequests,
+  type TrackedClientRequest,
+} from '../../../../core/history/tracked-client-requests.js';
+import type { NodeId } from '../../../../core/raft/node.js';
+import type { AppState } from '../../../store/app-state.js';
+import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
+
+/** Real nodes run at real speed, so the result of a request stays visible for this time, in ms. */
+const LIVE_RESULT_DISPLAY_MS = 2000;
+
+/** The present clients. The list keeps its identity until one of them changes. */
+export function useVisibleClients(): readonly TrackedClientRequest[] {
+  return useDeepEqualSlice(visibleClients);
+}
+
+export function visibleClients({ moment, liveSource }: AppState): readonly TrackedClientRequest[] {
+  return visibleClientRequests(moment, liveSource === null ? undefined : LIVE_RESULT_DISPLAY_MS);
+}
+
+/** A server's clients: first those that wait, then those with the newest replies. */
+export function clientQueueAt(
+  all: readonly TrackedClientRequest[],
+  id: NodeId,
+): readonly TrackedClientRequest[] {
+  const clients = all.filter(({ node }) => node === id);
+  return [
+    ...clients.filter(({ end }) => end === null),
+    ...clients.filter(({ end }) => end !== null).toReversed(),
+  ];
+}

@@ -1,0 +1,262 @@
+import { cross, pairs, polygonContains, range } from 'd3';
+import type { NodeId } from '../../../../core/raft/node.js';
+import {
+  boxesCollide,
+  distanceToBox,
+  middleOf,
+  type Box,
+  type LabelBox,
+  type Point,
+  type Size,
+  type StageGeometry,
+} from '../geometry.js';
+import {
+  linkCurveBetween,
+  pointOnCircle,
+  pointOnLane,
+  unitVector,
+} from '../messages/message-lanes.js';
+import { nodePairs } from '../network-links.js';
+
+/** A label stands beside one of these servers, on the ring of one, or on the link between two. */
+export interface LabelOwner {
+  readonly at: 'server' | 'ring' | 'link' | 'cut-link';
+  readonly ids: readonly NodeId[];
+}
+
+/** In em. */
+export interface LabelSize extends Size {
+  /** The height of its first line, if the rest can give way to other labels. */
+  readonly minHeight?: number;
+}
+
+/** A possible place for a label, in px. */
+export interface LabelCandidate {
+  readonly box: LabelBox;
+  /** The part of the box that cannot give way. */
+  readonly minBox: LabelBox;
+  /** About its distance from the ideal place, in em. */
+  readonly cost: number;
+}
+
+/** The distances of a label from its server's ring, and the steps in which it moves around it. */
+const [GAPS_EM, STEP_EM] = [[0.35, 1, 1.9], { x: 0.8, y: 0.3 }] as const;
+/** Free space at the stage's edges, and for messages on both sides of a link. */
+const [EDGE_EM, LANE_CLEARANCE_EM] = [{ x: 0.2, y: 0.06 }, 0.8];
+/** Other servers are at least this much further from a label than its own, and preferably more. */
+const LEAD_EM = { min: 0.4, ample: 2 } as const;
+const WORD_EM: Size = { width: 5, height: 1.2 };
+/** The rays of a timeout stand on top of a ring. */
+export const RAYS_EM = { width: 1.6, height: 0.8 } as const;
+
+/** The places where a label clearly belongs to its owner, the cheapest first. They ignore other labels. */
+export function labelCandidatesFor(
+  owner: LabelOwner,
+  size: LabelSize,
+  geometry: StageGeometry,
+): readonly LabelCandidate[] {
+  const search = { server: besideServers, ring: onRing, link: onLink, 'cut-link': onLink }[
+    owner.at
+  ];
+  return search(owner, size, geometry).toSorted((a, b) => a.cost - b.cost);
+}
+
+function besideServers(
+  { ids }: LabelOwner,
+  size: LabelSize,
+  geometry: StageGeometry,
+): readonly LabelCandidate[] {
+  const { spots, outerRadius, em } = geometry;
+  const others = spots.filter(({ id }) => !ids.includes(id));
+  const isOutsideRing = createIsOutsideRing(geometry);
+  const candidates: LabelCandidate[] = [];
+  for (const spot of spots.filter(({ id }) => ids.includes(id))) {
+    const rays = boxAround(
+      { x: spot.x, y: spot.y - outerRadius - (RAYS_EM.height * em) / 2 },
+      RAYS_EM,
+      em,
+    );
+    const leadOf = (box: Box) => (distanceToNearest(others, box) - distanceToBox(box, spot)) / em;
+    for (const box of boxesAround(spot, size, geometry)) {
+      if (!isOnStage(box, geometry) || boxesCollide(box, rays)) continue;
+      if (leadOf(box) < LEAD_EM.min || !isOutsideRing(box)) continue;
+      const minBox = size.minHeight ? { ...box, height: size.minHeight * em } : box;
+      if (leadOf(minBox) >= LEAD_EM.min)
+        candidates.push({ box, minBox, cost: costBeside(spot, box, leadOf, geometry) });
+    }
+  }
+  return candidates;
+}
+
+/** The best place is close to the server, level with its name, on its outer side, and far from the others. */
+function costBeside(
+  spot: Point,
+  box: Box,
+  leadOf: (box: Box) => number,
+  { centre, outerRadius, em }: StageGeometry,
+): number {
+  const middle = middleOf(box);
+  const [dx, dy] = [(middle.x - spot.x) / em, (middle.y - spot.y) / em + STEP_EM.y];
+  const gap = (distanceToBox(box, spot) - outerRadius) / em;
+  // Of two equal places, the right one wins.
+  const offset = 0.6 * Math.abs(dy) + 0.1 * Math.abs(dx) - 0.01 * dx;
+  const inwards = 1.5 * Math.max(0, dx * unitVector(spot, centre).x);
+  // A word that is level with a server's name cannot be taken for another's.
+  const isLevel =
+    Math.abs(dy) < STEP_EM.y / 2 &&
+    box.width <= WORD_EM.width * em &&
+    box.height <= WORD_EM.height * em;
+  const ambiguity = isLevel
+    ? 0
+    : Math.max(0, LEAD_EM.ample - leadOf(box), -2 * leadOf(pointBox(middle)));
+  return gap + offset + inwards + ambiguity;
+}
+
+/** Boxes that slide along the four sides of a server, with their text aligned towards it. */
+function boxesAround(
+  spot: Point,
+  size: Size,
+  { outerRadius, em, width, height }: StageGeometry,
+): readonly LabelBox[] {
+  /** Steps of up to `limit` in both directions. The last ones stop at the stage's edges. */
+  const shifts = (step: number, limit: number, lowest: number, highest: number) => {
+    const steps = Math.floor(limit / (step * em));
+    const all = range(-steps, steps + 1).map((i) => i * step * em);
+    return [...new Set(all.map((shift) => Math.max(lowest + 1, Math.min(shift, highest - 1))))];
+  };
+  const [halfWidth, halfHeight] = [(size.width * em) / 2, (size.height * em) / 2];
+  const inset = { x: halfWidth + EDGE_EM.x * em, y: halfHeight + EDGE_EM.y * em };
+  const boxAt = (dx: number, dy: number) => {
+    const side = dx > 0 ? 'start' : 'end';
+    return boxAround(
+      { x: spot.x + dx, y: spot.y + dy },
+      size,
+      em,
+      Math.abs(dx) < halfWidth / 2 ? 'middle' : side,
+    );
+  };
+  return cross(GAPS_EM, [1, -1]).flatMap(([gap, side]) => {
+    const reach = outerRadius + gap * em;
+    return [
+      ...shifts(STEP_EM.y, reach + halfHeight, inset.y - spot.y, height - inset.y - spot.y).map(
+        (dy) => boxAt(side * (reach + halfWidth), dy),
+      ),
+      ...shifts(STEP_EM.x, reach + halfWidth, inset.x - spot.x, width - inset.x - spot.x).map(
+        (dx) => boxAt(dx, side * (reach + halfHeight)),
+      ),
+    ];
+  });
+}
+
+/** The inside of the ring is for messages. The links between neighbours enclose all others. */
+function createIsOutsideRing({ spots, outerRadius, em }: StageGeometry): (box: Box) => boolean {
+  const corners = spots.map(({ x, y }): [number, number] => [x, y]);
+  const clearance = LANE_CLEARANCE_EM * em;
+  const links = pairs([...spots, ...spots.slice(0, 1)], (a, b) => ({
+    start: a,
+    along: unitVector(a, b),
+    bounds: {
+      x: Math.min(a.x, b.x),
+      y: Math.min(a.y, b.y),
+      width: Math.abs(a.x - b.x),
+      height: Math.abs(a.y - b.y),
+    },
+  }));
+  return (box) => {
+    const { x, y } = middleOf(box);
+    const touchesLink = links.some(({ start, along, bounds }) => {
+      const distance = Math.abs((x - start.x) * along.y - (y - start.y) * along.x);
+      const extent = (box.width * Math.abs(along.y) + box.height * Math.abs(along.x)) / 2;
+      return distance - extent < clearance && boxesCollide(box, bounds, clearance);
+    });
+    return !touchesLink && !polygonContains(corners, [x, y]) && isClearOf(spots, box, outerRadius);
+  };
+}
+
+/** Clockwise from the top, in order of preference. */
+const RING_DEGREES = [180, 0];
+
+function onRing(
+  { ids }: LabelOwner,
+  size: Size,
+  geometry: StageGeometry,
+): readonly LabelCandidate[] {
+  const { spots, ring, em } = geometry;
+  const others = spots.filter(({ id }) => !ids.includes(id));
+  return cross(
+    spots.filter(({ id }) => ids.includes(id)),
+    RING_DEGREES,
+  ).flatMap(([spot, degrees], cost) => {
+    const { x, y } = pointOnCircle(ring, degrees);
+    const box = boxAround({ x: spot.x + x, y: spot.y + y }, size, em);
+    return isOnStage(box, geometry) && isClearOf(others, box, ring)
+      ? { box, minBox: box, cost }
+      : [];
+  });
+}
+
+/** Places along a link, as fractions of it, and distances from it. */
+const [LINK_FRACTIONS, LINK_OFFSETS_EM] = [range(0.1, 0.95, 0.1), range(-3.5, 3.6, 0.5)];
+/** The radius of the slashes in the middle of a cut link. */
+const SLASHES_EM = 0.9;
+/** On a shorter link, messages could not get past a label. */
+const SHORT_LINK_EM = 7;
+const AMONG_MESSAGES_COST = 6;
+
+function onLink(
+  { at, ids }: LabelOwner,
+  size: Size,
+  geometry: StageGeometry,
+): readonly LabelCandidate[] {
+  const { spots, ring, em } = geometry;
+  const links = nodePairs(geometry).map(([a, b]) => ({
+    isOwn: ids.includes(a.id) && ids.includes(b.id),
+    curve: linkCurveBetween(geometry, a, b),
+  }));
+  const own = links.find(({ isOwn }) => isOwn)?.curve;
+  if (own === undefined) return [];
+  const otherPoints = links.flatMap(({ isOwn, curve }) =>
+    isOwn ? [] : range(0, 1.01, 0.025).map((t) => pointOnLane(curve, t)),
+  );
+  const slashes = at === 'cut-link' ? [pointOnLane(own, 0.5)] : [];
+  const isOutsideRing = createIsOutsideRing(geometry);
+  const isShort = Math.hypot(own.to.x - own.from.x, own.to.y - own.from.y) < SHORT_LINK_EM * em;
+  const along = unitVector(own.from, own.to);
+  return cross(LINK_FRACTIONS, LINK_OFFSETS_EM).flatMap(([t, offset]) => {
+    const { x, y } = pointOnLane(own, t);
+    const middle = { x: x - along.y * offset * em, y: y + along.x * offset * em };
+    const box = boxAround(middle, size, em);
+    const isClear =
+      isOnStage(box, geometry) &&
+      isClearOf(spots, box, ring) &&
+      isClearOf(slashes, box, SLASHES_EM * em) &&
+      isClearOf(otherPoints, pointBox(middle), (Math.abs(offset) + LEAD_EM.min) * em);
+    if (!isClear || (isShort && !isOutsideRing(box))) return [];
+    const cost =
+      Math.abs(offset) + 4 * Math.abs(t - 0.5) + (isOutsideRing(box) ? 0 : AMONG_MESSAGES_COST);
+    return { box, minBox: box, cost };
+  });
+}
+
+function boxAround(
+  { x, y }: Point,
+  size: Size,
+  em: number,
+  anchor: LabelBox['anchor'] = 'middle',
+): LabelBox {
+  const [width, height] = [size.width * em, size.height * em];
+  return { x: x - width / 2, y: y - height / 2, width, height, anchor };
+}
+
+const pointBox = (point: Point): Box => boxAround(point, { width: 0, height: 0 }, 0);
+
+const distanceToNearest = (points: readonly Point[], box: Box): number =>
+  points.reduce((least, point) => Math.min(least, distanceToBox(box, point)), Infinity);
+
+const isClearOf = (points: readonly Point[], box: Box, distance: number): boolean =>
+  points.every((point) => distanceToBox(box, point) > distance);
+
+const isOnStage = (box: Box, { width, height, tabs, em }: StageGeometry): boolean =>
+  Math.min(box.x, width - box.x - box.width) >= EDGE_EM.x * em &&
+  Math.min(box.y, height - box.y - box.height) >= EDGE_EM.y * em &&
+  !(tabs && box.x < tabs.width && box.y < tabs.height);

@@ -1,0 +1,140 @@
+import { sum } from 'd3';
+import { boxesCollide, type Box, type LabelBox, type StageGeometry } from '../geometry.js';
+import {
+  labelCandidatesFor,
+  type LabelCandidate,
+  type LabelOwner,
+  type LabelSize,
+} from './label-candidates.js';
+
+/**
+ * Labels choose their places by `turn`. Of two that overlap, the one with the higher `priority` is shown. The rest are
+ * costs, where 1 equals 1 em of distance: for each step to a `shorter` form, extra for the `shortest`, and for `covering` such a label.
+ */
+const LABEL_KINDS = {
+  caption: { turn: 0, priority: 2, shorter: 5, shortest: 3, covering: 25 },
+  client: { turn: 1, priority: 4, shorter: 1.2, shortest: 8, covering: 40 },
+  clock: { turn: 2, priority: 1, shorter: 0, shortest: 0, covering: 25 },
+  group: { turn: 3, priority: 3, shorter: 1.5, shortest: 3, covering: 50 },
+  link: { turn: 4, priority: 0, shorter: 1, shortest: 8, covering: 20 },
+  tally: { turn: 5, priority: 5, shorter: 1.5, shortest: 5, covering: 50 },
+} as const;
+
+/** For covering a countdown, for touching another server's caption, and for a tally in the place of its server's clients. */
+const COSTS = { countdown: 5.5, touching: 6, sharing: 1.5 } as const;
+/** The space between two labels, and the distance below which they read as one. */
+const [GAP_EM, TOUCHING_EM] = [0.1, 1.1];
+
+export interface WantedLabel {
+  readonly kind: keyof typeof LABEL_KINDS;
+  readonly owner: LabelOwner;
+  /** From long to short. Their sizes must not change while the label is shown, or it would move. */
+  readonly forms: readonly LabelSize[];
+  /** The label is not there now, but keeps its place, so that nothing moves when it comes. */
+  readonly isAbsent?: boolean;
+}
+
+export type PlacedLabel<Label extends WantedLabel> = Label & {
+  /** In px. It keeps its identity while the label stays where it is. */
+  readonly box: LabelBox;
+  readonly formIndex: number;
+};
+
+interface Place extends LabelCandidate {
+  readonly formIndex: number;
+}
+
+interface Choice<Label = WantedLabel> extends Place {
+  readonly label: Label;
+}
+
+/** A place depends only on the label and those before it, so nearly every event repeats earlier searches. */
+type Searches = Map<string, { readonly place: Place | null; readonly next: Searches }>;
+const searchesByGeometry = new WeakMap<StageGeometry, Searches>();
+
+/**
+ * Places all stationary labels of the stage. Each is nearer to its owner than to any other, and overlaps nothing, or else
+ * it is shortened or left out. A label that appears can hide another, but never moves it.
+ */
+export function placeLabels<Label extends WantedLabel>(
+  labels: readonly Label[],
+  geometry: StageGeometry,
+): readonly PlacedLabel<Label>[] {
+  const choices = choosePlaces(labels, geometry);
+  const priorityOf = ({ label }: Choice) => LABEL_KINDS[label.kind].priority;
+  const shown: Choice<Label>[] = [];
+  for (const choice of choices.toSorted((a, b) => priorityOf(b) - priorityOf(a))) {
+    if (!choice.label.isAbsent && !shown.some(({ minBox }) => boxesCollide(minBox, choice.minBox)))
+      shown.push(choice);
+  }
+  return shown.map(({ label, box, minBox, formIndex }) => {
+    const isCovered = shown.some((other) => other.label !== label && boxesCollide(other.box, box));
+    return { ...label, formIndex, box: isCovered ? minBox : box };
+  });
+}
+
+function choosePlaces<Label extends WantedLabel>(
+  labels: readonly Label[],
+  geometry: StageGeometry,
+): readonly Choice<Label>[] {
+  const inTurn = labels.toSorted((a, b) => LABEL_KINDS[a.kind].turn - LABEL_KINDS[b.kind].turn);
+  const choices: Choice<Label>[] = [];
+  let searches: Searches = searchesByGeometry.get(geometry) ?? (new Map() as Searches);
+  searchesByGeometry.set(geometry, searches);
+  // Absent labels at the end affect no others.
+  for (const label of inTurn.slice(0, inTurn.findLastIndex(({ isAbsent }) => !isAbsent) + 1)) {
+    const { kind, owner, forms } = label;
+    const key = [
+      kind,
+      owner.at,
+      owner.ids,
+      forms.map(({ width, height }) => `${width}×${height}`),
+    ].join();
+    const search = searches.get(key) ?? {
+      place: cheapestPlace(label, choices, geometry),
+      next: new Map() as Searches,
+    };
+    searches.set(key, search);
+    searches = search.next;
+    if (search.place !== null) choices.push({ label, ...search.place });
+  }
+  return choices;
+}
+
+function cheapestPlace(
+  label: WantedLabel,
+  earlier: readonly Choice[],
+  geometry: StageGeometry,
+): Place | null {
+  const { shorter, shortest } = LABEL_KINDS[label.kind];
+  let [best, lowestCost]: [Place | null, number] = [null, Infinity];
+  for (const [formIndex, form] of label.forms.entries()) {
+    const formCost = formIndex * shorter + (form === label.forms.at(-1) ? shortest : 0);
+    if (formCost >= lowestCost) break;
+    for (const candidate of labelCandidatesFor(label.owner, form, geometry)) {
+      if (formCost + candidate.cost >= lowestCost) break;
+      const cost =
+        formCost +
+        candidate.cost +
+        sum(earlier, (other) => costOfMeeting(label, candidate.box, other, geometry.em));
+      if (cost < lowestCost) [best, lowestCost] = [{ ...candidate, formIndex }, cost];
+    }
+  }
+  return best;
+}
+
+function costOfMeeting(label: WantedLabel, box: Box, other: Choice, em: number): number {
+  if (!boxesCollide(box, other.box, TOUCHING_EM * em)) return 0;
+  const { kind, owner } = other.label;
+  const isSameOwner = owner.ids.some((id) => label.owner.ids.includes(id));
+  // Without a bubble or a card, a note would read as a caption's next line.
+  const touchingCost =
+    kind === 'caption' && (label.kind === 'tally' || label.kind === 'link') && !isSameOwner
+      ? COSTS.touching
+      : 0;
+  if (!boxesCollide(box, other.box, GAP_EM * em)) return touchingCost;
+  // A candidate rarely has clients.
+  if (isSameOwner && label.kind === 'tally' && kind === 'client') return COSTS.sharing;
+  const hidesIt = boxesCollide(box, other.minBox, GAP_EM * em);
+  return touchingCost + (hidesIt ? LABEL_KINDS[kind].covering : COSTS.countdown);
+}

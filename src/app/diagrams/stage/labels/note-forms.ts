@@ -1,0 +1,76 @@
+import { max, sum } from 'd3';
+import type { NodeId } from '../../../../core/raft/node.js';
+import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
+import type { Size } from '../geometry.js';
+import type { WantedLabel } from './label-placement.js';
+
+/** A voter's place in a tally. A place that is still open has no name. */
+export interface TallyBallot {
+  readonly voter: NodeId;
+  readonly state: 'counted' | 'refused' | 'pending';
+}
+
+export interface NoteTextLine {
+  readonly text: string;
+  readonly style: 'plain' | 'strong' | 'verdict';
+}
+
+export type NoteLine = NoteTextLine | { readonly ballots: readonly TallyBallot[] };
+
+/** One way to lay out a note beside the ring of servers. All lengths here are in em. */
+export interface NoteForm extends Size {
+  readonly lines: readonly NoteLine[];
+  /** A card has a background. */
+  readonly isCard?: boolean;
+}
+
+/** A label that consists of lines. */
+export interface NoteLabel extends WantedLabel {
+  readonly forms: readonly NoteForm[];
+  readonly className: string;
+  /** For screen readers, unless the stage's lists say the same. */
+  readonly description?: string;
+  /** The voter whose ballot drops in during the beat. */
+  readonly newestVoter?: NodeId | null;
+}
+
+export const BALLOT_EM = { pitch: 1.85, width: 1.75, rowHeight: 1.65 } as const;
+const LINE_HEIGHT_EM = 1.15;
+const FONTS = { plain: 'sans', strong: 'bold', verdict: 'serif' } as const;
+/** The space between the text of a card and its edge. */
+const CARD_PADDING_EM = { x: 0.4, y: 0.15 } as const;
+
+export const plainLine = (text: string): NoteTextLine => ({ text, style: 'plain' });
+export const strongLine = (text: string): NoteTextLine => ({ text, style: 'strong' });
+export const verdictLine = (text: string): NoteTextLine => ({ text, style: 'verdict' });
+
+export const lineHeightOf = (line: NoteLine): number =>
+  'ballots' in line ? BALLOT_EM.rowHeight : LINE_HEIGHT_EM;
+
+/** A note keeps its size while it counts. */
+const withWidestDigits = (text: string): string => text.replaceAll(/\d/g, '4');
+
+export const lineWidthOf = (line: NoteLine): number =>
+  'ballots' in line
+    ? (line.ballots.length - 1) * BALLOT_EM.pitch + BALLOT_EM.width
+    : textWidth(
+        withWidestDigits(line.text),
+        line.style === 'verdict' ? 1 : SMALL_TEXT_EM,
+        FONTS[line.style],
+      );
+
+/** A form is also wide enough for the lines that it may show later, so that the note keeps its place. */
+export function noteFormOf(lines: readonly NoteLine[], later: readonly NoteLine[] = []): NoteForm {
+  return {
+    lines,
+    width: max([...lines, ...later], lineWidthOf) ?? 0,
+    height: sum(lines, lineHeightOf),
+  };
+}
+
+export const asCard = (form: NoteForm): NoteForm => ({
+  ...form,
+  isCard: true,
+  width: form.width + 2 * CARD_PADDING_EM.x,
+  height: form.height + 2 * CARD_PADDING_EM.y,
+});

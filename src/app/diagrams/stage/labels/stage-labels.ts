@@ -1,0 +1,102 @@
+import type { NodeId } from '../../../../core/raft/node.js';
+import { findServer, rulesOf, type World } from '../../../../core/simulation/world.js';
+import type { Words } from '../../../../i18n/en/words.js';
+import type { Beat, TallyMark } from '../../../../teaching/marks/mark-types.js';
+import { findNewestVoter, findServerEvent } from '../../../../teaching/marks/server-marks.js';
+import { termColorClass } from '../../../ui/formatting.js';
+import { CAPTION_SIZES_EM } from '../caption-layout.js';
+import { CLIENT_SIZES_EM, SMALL_CLIENT_SIZES_EM } from '../clients/client-queues.js';
+import { faultLabels } from './fault-labels.js';
+import { MAX_LABELLED_SERVERS, type StageGeometry } from '../geometry.js';
+import type { WantedLabel } from './label-placement.js';
+import { asCard, type NoteLabel } from './note-forms.js';
+import type { ServerGroup } from '../server-groups.js';
+import { tallyForms } from './tally-forms.js';
+
+/** Everything that the labels are about. */
+export interface StageScene {
+  readonly world: World;
+  readonly beat: Beat | null;
+  readonly groups: readonly ServerGroup[];
+  readonly tallies: readonly TallyMark[];
+  readonly serversWithClients: readonly NodeId[];
+  readonly selected: NodeId | null;
+  /** True if a caption can say more than a countdown, such as the time left in a lease. */
+  readonly hasCaptionNotes: boolean;
+}
+
+export type StageLabel = NoteLabel | (WantedLabel & { readonly kind: 'caption' | 'client' });
+
+/** The labels that a scene wants, for `placeLabels`. */
+export function stageLabelsOf(
+  scene: StageScene,
+  geometry: StageGeometry,
+  words: Words,
+): readonly StageLabel[] {
+  const { world, groups, serversWithClients } = scene;
+  return [
+    ...geometry.spots.flatMap(({ id }): readonly StageLabel[] => [
+      captionLabel(id, scene, geometry),
+      {
+        kind: 'client',
+        owner: { at: 'server', ids: [id] },
+        forms: geometry.captionSize === 'role' ? SMALL_CLIENT_SIZES_EM : CLIENT_SIZES_EM,
+        isAbsent: !serversWithClients.includes(id),
+      },
+    ]),
+    ...groups.map((group) => groupLabel(group, groups)),
+    ...faultLabels(world, words),
+    ...tallyLabels(scene, words),
+  ];
+}
+
+function captionLabel(
+  id: NodeId,
+  { world, beat, selected, hasCaptionNotes }: StageScene,
+  { spots, captionSize }: StageGeometry,
+): StageLabel {
+  const { wide, narrow, flat, role } = CAPTION_SIZES_EM;
+  const forms = {
+    wide: [wide, narrow, role],
+    narrow: [narrow, role],
+    role: hasCaptionNotes ? [narrow, flat, role] : [role],
+  }[captionSize];
+  const label = { kind: 'caption', owner: { at: 'server', ids: [id] }, forms } as const;
+  if (spots.length <= MAX_LABELLED_SERVERS || id === selected) return label;
+  const node = findServer(world, id)?.node;
+  return {
+    ...label,
+    forms: [role],
+    isAbsent: !(node?.leadership ?? node?.candidacy ?? findServerEvent(beat, id)),
+  };
+}
+
+function groupLabel({ ids, tone, forms }: ServerGroup, all: readonly ServerGroup[]): NoteLabel {
+  // Beside a server that is in several groups, a note could be about any of them.
+  const own = ids.filter((id) => all.filter((group) => group.ids.includes(id)).length === 1);
+  return {
+    kind: 'group',
+    owner: { at: 'server', ids: own.length > 0 ? own : ids },
+    forms: [...forms.map(asCard), ...forms.slice(-1)],
+    className: `group-note ${tone}`,
+  };
+}
+
+/** During an election, any server can become a candidate too, so each keeps a place for a tally. */
+function tallyLabels({ world, beat, tallies }: StageScene, words: Words): readonly NoteLabel[] {
+  const hasPreVote = world.capabilities.includes('pre-vote');
+  const forms = tallies.map((tally) =>
+    tallyForms(tally, rulesOf(world, tally.node), hasPreVote, words),
+  );
+  return world.servers.map(({ id, node }) => {
+    const index = tallies.findIndex((tally) => tally.node === id);
+    return {
+      kind: 'tally',
+      owner: { at: 'server', ids: [id] },
+      forms: forms[index] ?? forms[0] ?? [],
+      isAbsent: index < 0,
+      className: `tally ${termColorClass(node.currentTerm)} ${tallies[index]?.isPreVote ? 'pre-vote' : ''}`,
+      newestVoter: findNewestVoter(beat, id),
+    };
+  });
+}

@@ -1,0 +1,93 @@
+import { cross } from 'd3';
+import { tallyVoterSet } from '../../../../core/raft/quorum.js';
+import type { Rules } from '../../../../core/raft/rules.js';
+import type { Words } from '../../../../i18n/en/words.js';
+import type { TallyMark } from '../../../../teaching/marks/mark-types.js';
+import { MAX_LABELLED_SERVERS } from '../geometry.js';
+import {
+  noteFormOf,
+  plainLine,
+  strongLine,
+  verdictLine,
+  type NoteForm,
+  type NoteLine,
+  type TallyBallot,
+} from './note-forms.js';
+
+/** The count in each set of voters, and what follows from them. */
+function describeTally(
+  { voters, granted, isPreVote, result }: TallyMark,
+  rules: Pick<Rules, 'majority'>,
+  { stage: { tally: words } }: Words,
+): { readonly counts: readonly string[]; readonly verdict: string } {
+  const formatCount = isPreVote ? words.preVotes : words.votes;
+  const counts = voters.map((set, i) => {
+    const { count, size } = tallyVoterSet(set, granted);
+    const text = formatCount(count, size);
+    if (voters.length === 1) return text;
+    return i === 0 ? words.ofOld(text) : words.ofNew(text);
+  });
+  const needed = voters.map((set) => rules.majority(set.length));
+  return { counts, verdict: result === 'open' ? words.needs(needed) : words[result] };
+}
+
+/** The same in one line. */
+export function tallyInWords(
+  tally: TallyMark,
+  rules: Pick<Rules, 'majority'>,
+  words: Words,
+): string {
+  const { counts, verdict } = describeTally(tally, rules, words);
+  const { open, decided } = words.stage.tally;
+  return tally.result === 'open' ? open(counts, verdict) : decided(counts, verdict);
+}
+
+/** The forms of a tally, from ballots with one line of words down to the count alone. Each keeps its size until the election ends. */
+export function tallyForms(
+  tally: TallyMark,
+  rules: Pick<Rules, 'majority'>,
+  hasPreVote: boolean,
+  words: Words,
+): readonly NoteForm[] {
+  const { voters } = tally;
+  const inOneLine = (one: TallyMark): readonly NoteLine[] => [
+    { text: tallyInWords(one, rules, words), style: one.result === 'open' ? 'plain' : 'verdict' },
+  ];
+  const stacked = (one: TallyMark): readonly NoteLine[] => {
+    const { counts, verdict } = describeTally(one, rules, words);
+    const lastLine = one.result === 'open' ? strongLine(verdict) : verdictLine(verdict);
+    return [...counts.map(plainLine), lastLine];
+  };
+  const later = cross(
+    ['open', 'elected', 'split'] as const,
+    new Set([false, hasPreVote || tally.isPreVote]),
+    (result, isPreVote) => ({ ...tally, result, isPreVote }),
+  );
+  const formOf = (linesOf: typeof stacked, ballots: readonly NoteLine[]) =>
+    noteFormOf([...linesOf(tally), ...ballots], later.flatMap(linesOf));
+  const layouts = voters.length === 1 ? [inOneLine, stacked] : [stacked];
+  const ballots = voters.map((set) => ({ ballots: ballotsOf(set, tally) }));
+  const hasBallots = voters.every((set) => set.length <= MAX_LABELLED_SERVERS);
+  return [
+    ...(hasBallots ? layouts.map((layout) => formOf(layout, ballots)) : []),
+    ...layouts.map((layout) => formOf(layout, [])),
+    formOf((one) => describeTally(one, rules, words).counts.map(strongLine), []),
+    noteFormOf(
+      voters.map((set) => strongLine(`${tallyVoterSet(set, tally.granted).count}/${set.length}`)),
+    ),
+  ];
+}
+
+/** Votes fill the row from the left and refusals from the right, so no ballot ever moves. */
+function ballotsOf(
+  set: readonly string[],
+  { granted, refused }: TallyMark,
+): readonly TallyBallot[] {
+  const votes = granted.filter((id) => set.includes(id));
+  const refusals = refused.filter((id) => set.includes(id) && !votes.includes(id));
+  return set.map((_, i) => {
+    const [voter, refuser] = [votes[i], refusals[set.length - 1 - i]];
+    if (voter !== undefined) return { voter, state: 'counted' };
+    return { voter: refuser ?? '', state: refuser === undefined ? 'pending' : 'refused' };
+  });
+}

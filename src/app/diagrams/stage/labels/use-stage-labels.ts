@@ -1,0 +1,79 @@
+import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
+import type { NodeId } from '../../../../core/raft/node.js';
+import type { NodePerspective } from '../../../../teaching/explain/node-perspective.js';
+import { findServerEvent, visibleTallies } from '../../../../teaching/marks/server-marks.js';
+import type { AppState } from '../../../store/app-state.js';
+import { followsStops } from '../../../store/playback/scenario-stops.js';
+import { useWords } from '../../../ui/app-context.js';
+import { useDeepEqualSlice, useDeepEqualValue } from '../../../ui/use-deep-equal-slice.js';
+import { layOutCaption } from '../caption-layout.js';
+import type { Box, LabelBoxes, StageGeometry } from '../geometry.js';
+import { placeLabels, type PlacedLabel } from './label-placement.js';
+import type { NoteLabel } from './note-forms.js';
+import { stageLabelsOf, type StageLabel, type StageScene } from './stage-labels.js';
+import { findTimersOutlastingScenario } from '../timer-display.js';
+import { useVisibleClients } from '../clients/use-visible-clients.js';
+
+interface StageLabels {
+  readonly notes: readonly PlacedLabel<NoteLabel>[];
+  readonly clients: readonly TrackedClientRequest[];
+  readonly clientBoxes: LabelBoxes;
+  readonly captions: LabelBoxes;
+  /** The captions that show a countdown. This keeps its identity, since a layer is built from it. */
+  readonly countdownCaptions: LabelBoxes;
+  /** The boxes that messages keep clear of. This keeps its identity too. */
+  readonly texts: readonly Box[];
+}
+
+/** The placed labels, sorted by what draws them. */
+export function useStageLabels(
+  scene: Omit<StageScene, 'tallies' | 'serversWithClients'>,
+  nodeView: NodePerspective | null,
+  geometry: StageGeometry,
+): StageLabels {
+  const words = useWords();
+  const allClients = useVisibleClients();
+  const omitted = useDeepEqualSlice(omittedCountdowns);
+  const { world, beat } = scene;
+  const { tabs, em, captionSize } = geometry;
+  const clients = nodeView === null ? allClients : [];
+  const tallies = visibleTallies(world, beat).filter(
+    ({ node }) => nodeView === null || node === nodeView.knowledge.node,
+  );
+  const visible = {
+    ...scene,
+    world: nodeView?.world ?? world,
+    tallies,
+    serversWithClients: clients.map(({ node }) => node),
+  };
+  const labels = placeLabels(stageLabelsOf(visible, geometry, words), geometry);
+  const boxesOf = (wanted: StageLabel['kind']) =>
+    labels.flatMap(({ kind, owner, box }) =>
+      kind === wanted ? owner.ids.map((id) => [id, box] as const) : [],
+    );
+  const withCountdown = boxesOf('caption').filter(
+    ([id, box]) =>
+      captionSize !== 'role' &&
+      layOutCaption(box, em).hasStatus &&
+      !omitted.includes(id) &&
+      findServerEvent(beat, id) === null,
+  );
+  return {
+    notes: labels.filter((label) => 'className' in label),
+    clients,
+    clientBoxes: Object.fromEntries(boxesOf('client')),
+    captions: Object.fromEntries(boxesOf('caption')),
+    countdownCaptions: useDeepEqualValue(Object.fromEntries(withCountdown)),
+    texts: useDeepEqualValue([
+      ...labels.map(({ box }) => box),
+      ...(tabs?.width ? [{ x: 0, y: 0, ...tabs }] : []),
+    ]),
+  };
+}
+
+function omittedCountdowns(state: AppState): readonly NodeId[] {
+  const end = state.subject?.outline?.stops.at(-1)?.at;
+  return end !== undefined && followsStops(state)
+    ? findTimersOutlastingScenario(state.moment.world, end)
+    : [];
+}

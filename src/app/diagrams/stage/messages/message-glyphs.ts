@@ -1,0 +1,143 @@
+import { sum } from 'd3';
+import type { AppendEntries } from '../../../../core/raft/messages.js';
+import type { Exchange } from '../../../../core/simulation/exchange.js';
+import { shortCommand } from '../../../../i18n/short-command-formats.js';
+import { shortenCommand } from '../../../ui/shorten-command.js';
+import { textWidth } from '../../../ui/text-width.js';
+import { hasPositiveReply } from './message-labels.js';
+import type { MessageShapeSize } from './message-shape-geometry.js';
+
+/** An entry in a message. `x` is its middle. */
+export interface CarriedEntry {
+  readonly text: string;
+  readonly term: number;
+  readonly isCommitted: boolean;
+  readonly x: number;
+  readonly size: MessageShapeSize;
+}
+
+/** The picture of a message. Lengths are in px, for a text size of `GLYPH_EM_PX`. */
+export type MessageGlyph = { readonly size: MessageShapeSize } & (
+  | { readonly kind: 'dot' | 'question' | 'tick' | 'cross' | 'crown' }
+  | { readonly kind: 'command'; readonly text: string }
+  | { readonly kind: 'snapshot'; readonly text: string; readonly term: number }
+  /** The first entries, and `+3` for the others. */
+  | { readonly kind: 'row'; readonly entries: readonly CarriedEntry[]; readonly more: string }
+  /** The last entry and, on top of it, the first one, whose text is the number of entries. */
+  | { readonly kind: 'stack'; readonly entries: readonly CarriedEntry[] }
+);
+
+export const GLYPH_EM_PX = 14;
+const GLYPH_FONT_PX = 12.5;
+export const SNAPSHOT_SPINE_PX = 8;
+/** The offset between the entries of a stack. */
+const STACK_OFFSET_PX = 4;
+const ENTRY_PX = { halfHeight: 10, padding: 4.5, gap: 2 };
+/** Half the size of a square or circle with a sign. */
+const SIGN_PX = { whole: 12, compact: 9 };
+/** With less room than this, in px, signs are compact. */
+const AMPLE_ROOM_PX = 80;
+const MAX_ENTRIES_IN_ROW = 4;
+const MAX_COMMAND_CHARS = 8;
+
+export function isHeartbeat(exchange: Exchange): boolean {
+  return exchange.path === '/append_entries' && exchange.request.entries.length === 0;
+}
+
+/** Votes are drawn as squares. */
+export const isAboutVote = ({ request }: Exchange): boolean => 'candidateId' in request;
+
+/** The glyph for a width of `room` px. A glyph exceeds that width rather than lose its sign or its only entry. */
+export function messageGlyphOf(exchange: Exchange, room: number): MessageGlyph {
+  const half = room < AMPLE_ROOM_PX ? SIGN_PX.compact : SIGN_PX.whole;
+  const signSize = sizeOf(half, half, isAboutVote(exchange) ? 4 : half);
+  if (exchange.phase === 'reply') {
+    if (!hasPositiveReply(exchange)) return { kind: 'cross', size: signSize };
+    return isHeartbeat(exchange) ? dot(5) : { kind: 'tick', size: signSize };
+  }
+  switch (exchange.path) {
+    case '/request_vote':
+    case '/pre_vote':
+      return { kind: 'question', size: signSize };
+    case '/append_entries':
+      return isHeartbeat(exchange) ? dot(6) : entriesGlyph(exchange.request, room);
+    case '/timeout_now':
+      return { kind: 'crown', size: sizeOf(18, 13, 8) };
+    case '/install_snapshot': {
+      const { lastIncludedIndex, lastIncludedTerm: term } = exchange.request;
+      const text = `1–${lastIncludedIndex}`;
+      const size = sizeOf((glyphTextWidth(text) + SNAPSHOT_SPINE_PX) / 2 + 4, 11, 3);
+      return { kind: 'snapshot', text, term, size };
+    }
+    case '/request': {
+      const { command, sequence } = exchange.request;
+      const text = (sequence === undefined ? '' : `#${sequence} `) + commandText(command);
+      return { kind: 'command', text, size: sizeOf(glyphTextWidth(text) / 2 + 15, 12, 8) };
+    }
+  }
+}
+
+const dot = (radius: number): MessageGlyph => ({
+  kind: 'dot',
+  size: sizeOf(radius, radius, radius),
+});
+
+function entriesGlyph(request: AppendEntries, room: number): MessageGlyph {
+  const { length } = request.entries;
+  for (let count = Math.min(length, MAX_ENTRIES_IN_ROW); count > 0; count--) {
+    const row = rowOf(request, count);
+    if (length === 1 || 2 * row.size.halfWidth <= room) return row;
+  }
+  const top = carriedEntry(request, 0, `${length}`);
+  const offset = STACK_OFFSET_PX / 2;
+  return {
+    kind: 'stack',
+    entries: [
+      { ...carriedEntry(request, length - 1, ''), size: top.size, x: offset },
+      { ...top, x: -offset },
+    ],
+    size: sizeOf(top.size.halfWidth + offset, top.size.halfHeight + offset, 3),
+  };
+}
+
+function rowOf(request: AppendEntries, count: number): MessageGlyph {
+  const { gap, halfHeight } = ENTRY_PX;
+  const shown = request.entries
+    .slice(0, count)
+    .map(({ command }, i) => carriedEntry(request, i, commandText(command)));
+  const more = count < request.entries.length ? `+${request.entries.length - count}` : '';
+  const width = sum(shown, ({ size }) => 2 * size.halfWidth + gap) + (glyphTextWidth(more) || -gap);
+  let left = -width / 2;
+  const entries = shown.map((entry) => {
+    const x = left + entry.size.halfWidth;
+    left = x + entry.size.halfWidth + gap;
+    return { ...entry, x };
+  });
+  return { kind: 'row', entries, more, size: sizeOf(width / 2, halfHeight, 3) };
+}
+
+function carriedEntry(
+  { entries, prevLogIndex, leaderCommit }: AppendEntries,
+  i: number,
+  text: string,
+): CarriedEntry {
+  return {
+    text,
+    term: entries[i]?.term ?? 0,
+    isCommitted: prevLogIndex + 1 + i <= leaderCommit,
+    x: 0,
+    size: sizeOf(
+      Math.max(ENTRY_PX.halfHeight, glyphTextWidth(text) / 2 + ENTRY_PX.padding),
+      ENTRY_PX.halfHeight,
+      3,
+    ),
+  };
+}
+
+const commandText = (command: string) => shortenCommand(shortCommand(command), MAX_COMMAND_CHARS);
+
+export const glyphTextWidth = (text: string): number => textWidth(text, GLYPH_FONT_PX, 'mono');
+
+function sizeOf(halfWidth: number, halfHeight: number, cornerRadius: number): MessageShapeSize {
+  return { halfWidth, halfHeight, cornerRadius };
+}

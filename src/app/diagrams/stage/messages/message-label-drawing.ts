@@ -1,0 +1,36 @@
+import { select } from 'd3';
+import { skipUnchanged } from '../../../ui/frame-loop.js';
+import { appendSvgMarker } from './draw-message-shapes.js';
+import type { PlacedTravellingLabel, TravellingLabel } from './message-label-placement.js';
+import { formatSvgPoints } from './message-lanes.js';
+
+export interface DrawnLabel {
+  readonly parent: SVGGElement;
+  readonly move: (placed: PlacedTravellingLabel) => void;
+  readonly remove: () => void;
+}
+
+/**
+ * Draws a label into its message's group, so it has that message's colour and is hidden with it. The text is a marker,
+ * which moves without being laid out again.
+ */
+export function drawLabel(parent: SVGGElement, { message, text }: TravellingLabel): DrawnLabel {
+  const group = select(parent)
+    .append('g')
+    .attr('class', 'message-label')
+    .classed('refusal', message.glyph.kind === 'cross')
+    .attr('aria-hidden', true);
+  const { marker, url } = appendSvgMarker(group);
+  marker.append('text').attr('dy', '0.35em').text(text);
+  const anchor = group.append('polyline').attr('class', 'anchor').attr('marker-end', url);
+  const setPoints = skipUnchanged((points: string) => anchor.attr('points', points));
+  const setOpacity = skipUnchanged((opacity: string) => group.attr('opacity', opacity));
+  return {
+    parent,
+    move({ box, opacity }) {
+      setPoints(opacity === 0 ? '' : formatSvgPoints([box, box]));
+      setOpacity(opacity.toFixed(1));
+    },
+    remove: () => group.remove(),
+  };
+}

@@ -1,0 +1,128 @@
+import { greatest, sum } from 'd3';
+import { textWidth } from '../../../ui/text-width.js';
+import type { Point } from '../geometry.js';
+import { unitVector } from './message-lanes.js';
+import { placeMessages, progressAt, type PlacedStageMessage } from './message-placement.js';
+import {
+  SEPARATION_EM,
+  gapBetween,
+  gapToObstacles,
+  pushApart,
+  pushOffObstacles,
+  type MovableBox,
+  type StageObstacles,
+} from './message-separation.js';
+import type { StageMessage } from './messages-in-flight.js';
+
+/** A text that travels with a message. */
+export interface TravellingLabel {
+  readonly message: StageMessage;
+  readonly text: string;
+  /** The unit vector from the message to its label. It does not depend on the time. */
+  readonly side: Point;
+}
+
+export interface PlacedTravellingLabel {
+  readonly box: MovableBox;
+  /** From 0 to 1. A label fades out as it runs out of room. */
+  readonly opacity: number;
+}
+
+/* All of these are in em. */
+const HALF_HEIGHT_EM = 0.55;
+/** A label fades out between these distances from its message, since it would seem to belong to something else. */
+const DISTANCE_FADE_EM = [1.2, 1.6] as const;
+/** A label that is pushed further than this fades out, before it would jump to the other side of what pushes it. */
+const PUSH_FADE_EM = { byMessages: [0.6, 0.9], byObstacles: [2.8, 3.4] } as const;
+/** The overlap at which a label has vanished. Its box is this much larger than its letters. */
+const OVERLAP_FADE_EM = [0.03, 0.15] as const;
+
+const ROUNDS = 4;
+/** The fractions of a flight at which a side is judged. The clock often stands still at the first. */
+const SAMPLES = [0, 0, 0.25, 0.5, 0.75];
+/** Turns from the direction of travel, in degrees: right, left, and then ahead on each side. */
+const SIDE_TURNS = [90, -90, 45, -45];
+/** The cost of being pushed aside by an em, where being invisible costs 1. */
+const COST_PER_EM = 0.08;
+
+/**
+ * Chooses the first message whose label can be seen in a picture, and the side with the most room during its flight.
+ * That picture is `still` while the run is paused, and otherwise that of the moment when the message was sent.
+ */
+export function chooseLabel(
+  candidates: readonly Omit<TravellingLabel, 'side'>[],
+  messages: readonly StageMessage[],
+  obstacles: StageObstacles,
+  still: readonly PlacedStageMessage[] | null,
+): TravellingLabel | null {
+  const pictureAt = (time: number, some: readonly StageMessage[]) =>
+    placeMessages(some, (message) => progressAt(message, time), obstacles);
+  for (const { message, text } of candidates) {
+    const { sentAt, arrivesAt } = message;
+    const older = messages.filter((other) => other.sentAt <= sentAt);
+    const picture = still ?? pictureAt(sentAt, older);
+    const labels = SIDE_TURNS.map((turn) => ({
+      message,
+      text,
+      side: sideOf(message, turn),
+    })).filter((label) => placeLabel(label, picture, obstacles).opacity === 1);
+    if (labels.length === 0) continue;
+    // Only messages that are there for the whole flight count, so the order of the sides never changes.
+    const company = older.filter((other) => other.arrivesAt >= arrivesAt);
+    const samples = SAMPLES.map((part) => pictureAt(sentAt + part * (arrivesAt - sentAt), company));
+    const roomOf = (label: TravellingLabel) =>
+      sum(samples, (sample) => {
+        const { opacity, pushedEm } = placeLabel(label, sample, obstacles);
+        return opacity * (1 - COST_PER_EM * pushedEm);
+      });
+    return greatest(labels, roomOf) ?? null;
+  }
+  return null;
+}
+
+function sideOf({ lane }: StageMessage, turn: number): Point {
+  const { x, y } = unitVector(lane.from, lane.to);
+  const [cos, sin] = [Math.cos((turn * Math.PI) / 180), Math.sin((turn * Math.PI) / 180)];
+  return { x: x * cos - y * sin, y: x * sin + y * cos };
+}
+
+/** Places a label beside its message. It gives way to everything else; `pushedEm` says how far. */
+export function placeLabel(
+  { message, text, side }: TravellingLabel,
+  placed: readonly PlacedStageMessage[],
+  obstacles: StageObstacles,
+): PlacedTravellingLabel & { readonly pushedEm: number } {
+  const { em, outerRadius } = obstacles.geometry;
+  const own = (placed.find((one) => one.message === message) as PlacedStageMessage).box;
+  const gap = SEPARATION_EM * em;
+  const [halfWidth, halfHeight] = [textWidth(text, em, 'bold') / 2, HALF_HEIGHT_EM * em];
+  // The box starts on its message, and leaves it towards its side.
+  const box = { x: own.x, y: own.y, halfWidth, halfHeight };
+  pushApart(box, own, gap, 1, side);
+  const moveClearOf = (others: readonly MovableBox[]) => {
+    const { x, y } = box;
+    for (let round = 0; round < ROUNDS; round++) {
+      for (const other of others) pushApart(box, other, gap, 1, side);
+      pushOffObstacles(box, obstacles, outerRadius + gap, side);
+    }
+    return Math.hypot(box.x - x, box.y - y) / em;
+  };
+  const boxes = placed.map((other) => other.box);
+  const byObstacles = moveClearOf([own]);
+  const byMessages = moveClearOf(boxes);
+  const clearance = Math.min(
+    gapToObstacles(box, obstacles, outerRadius),
+    ...boxes.map((other) => gapBetween(box, other)),
+  );
+  const opacity = Math.min(
+    fadeOut(gapBetween(box, own) / em, DISTANCE_FADE_EM),
+    fadeOut(byMessages, PUSH_FADE_EM.byMessages),
+    fadeOut(byObstacles, PUSH_FADE_EM.byObstacles),
+    fadeOut(-clearance / em, OVERLAP_FADE_EM),
+  );
+  return { box, opacity, pushedEm: byObstacles + byMessages };
+}
+
+function fadeOut(value: number, [whole, gone]: readonly [number, number]): number {
+  return Math.max(0, Math.min(1, (gone - value) / (gone - whole)));
+}

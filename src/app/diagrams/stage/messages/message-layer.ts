@@ -1,0 +1,238 @@
+import { select } from 'd3';
+import type { Words } from '../../../../i18n/en/words.js';
+import { formatPhrase } from '../../../../i18n/phrases.js';
+import { RPC_NAMES } from '../../../../i18n/rpc-names.js';
+import type { Exchange } from '../../../../core/simulation/exchange.js';
+import type { World } from '../../../../core/simulation/world.js';
+import type { MessageId } from '../../../../teaching/marks/mark-types.js';
+import type { Playhead } from '../../../store/playback/playhead.js';
+import type { FrameCallback } from '../../../ui/frame-loop.js';
+import { stageMessagesOf, withLostMessages, type StageMessage } from './messages-in-flight.js';
+import type { Box, StageGeometry } from '../geometry.js';
+import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
+import { labelCandidates, type LabelReach } from './message-label-choice.js';
+import { drawLabel, type DrawnLabel } from './message-label-drawing.js';
+import {
+  chooseLabel,
+  placeLabel,
+  type PlacedTravellingLabel,
+  type TravellingLabel,
+} from './message-label-placement.js';
+import { messageLabelOf } from './message-labels.js';
+import { mergeAlikeMessages } from './message-merging.js';
+import { createMessageMover, type MessageMover } from './message-mover.js';
+import {
+  placeMessages,
+  progressAt,
+  progressInQueue,
+  type PlacedStageMessage,
+} from './message-placement.js';
+
+interface DrawnMessage {
+  readonly flight: StageMessage;
+  readonly element: SVGGElement;
+  readonly trail: SVGGElement;
+  readonly move: MessageMover;
+}
+
+/** Everything besides the playhead that the picture depends on. */
+export interface MessageView {
+  /** Boxes that messages and their label keep clear of. */
+  readonly texts: readonly Box[];
+  /** Flights shorter than this, in simulated ms, would end before a frame could show them. 0 while paused. */
+  readonly minFlightMs: number;
+  readonly selected: number | null;
+  /** True if messages on the same path are lined up. That is needed while time stands still. */
+  readonly linesUp: boolean;
+  readonly ofBeat: readonly MessageId[];
+  readonly labelReach: LabelReach;
+  /** True if a request's label is the name of its RPC. */
+  readonly namesRpcs: boolean;
+}
+
+export interface MessageLayerOptions {
+  readonly geometry: StageGeometry;
+  readonly words: Words;
+  readonly view: () => MessageView;
+  /** True if the viewing node cannot know of this sender's messages. */
+  readonly isUnknown: (from: string) => boolean;
+  readonly onPress: (exchange: Exchange) => void;
+  readonly onRightClick: (exchange: Exchange) => void;
+  readonly onDrawn: (messages: readonly PlacedStageMessage[], playhead: Playhead) => void;
+}
+
+/** The part of a beat in which the label of the message that it sends fades in. */
+const LABEL_FADE = { from: 0.65, to: 0.9 };
+
+/**
+ * The messages in flight, in a group that only this layer writes to. Elements are added and removed when an event
+ * changes the traffic. Frames only write positions, which depend on the playhead alone.
+ */
+export function createMessageLayer(root: SVGGElement, options: MessageLayerOptions): FrameCallback {
+  const { geometry, words, isUnknown } = options;
+  // Trails lie under all glyphs, so none crosses a sign or an entry.
+  const trails = elementOfD3Selection(select(root).append('g').attr('aria-hidden', true));
+  let last:
+    | { readonly world: World; readonly view: MessageView; readonly time: number }
+    | undefined;
+  let drawn: readonly DrawnMessage[] = [];
+  let placed: readonly PlacedStageMessage[] = [];
+  let placedLabel: PlacedTravellingLabel | null = null;
+  let label: (TravellingLabel & DrawnLabel) | null = null;
+
+  function syncMessages(
+    { exchanges }: World,
+    { minFlightMs, selected, ofBeat }: MessageView,
+  ): void {
+    const previous = new Map(drawn.map((message) => [message.flight.key, message]));
+    const visible = stageMessagesOf(geometry, withLostMessages(exchanges, ofBeat)).filter(
+      ({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs,
+    );
+    drawn = mergeAlikeMessages(visible, selected).map((flight) => {
+      const old = previous.get(flight.key);
+      if (old?.flight.count !== flight.count || !looksSame(old.flight.exchange, flight.exchange))
+        return drawMessage(root, trails, flight, options);
+      previous.delete(flight.key);
+      return { ...old, flight };
+    });
+    for (const { element, trail, flight } of previous.values()) {
+      if (element === document.activeElement) {
+        // The focus stays on a message that is drawn again, or goes on to the node that it has reached.
+        const redrawn = drawn.find((message) => message.flight.key === flight.key)?.element;
+        (redrawn ?? findNodeElement(flight.to.id))?.focus();
+      }
+      element.remove();
+      trail.remove();
+    }
+    // While the run plays, messages are gone before the next key.
+    const tabIndex = minFlightMs === 0 ? '0' : '-1';
+    for (const { element, flight } of drawn) {
+      const isSelected = flight.exchange.id === selected;
+      element.classList.toggle('selected', isSelected);
+      if (isSelected) bringToFront(element);
+      if (element.getAttribute('tabindex') !== tabIndex) element.setAttribute('tabindex', tabIndex);
+    }
+  }
+
+  function syncLabel(world: World, view: MessageView): void {
+    const { texts, ofBeat, labelReach, minFlightMs, namesRpcs } = view;
+    const messages = drawn.map(({ flight }) => flight);
+    const known = messages.filter(({ from }) => !isUnknown(from.id));
+    const candidates = labelCandidates(known, world, ofBeat, labelReach).map(
+      ({ message, phrase }) => {
+        const { phase, path } = message.exchange;
+        const isNamed = namesRpcs && phase === 'request' && path !== '/request';
+        return {
+          message,
+          text: isNamed ? RPC_NAMES[path] : formatPhrase(words.messageLabels, phrase),
+        };
+      },
+    );
+    const still = minFlightMs === 0 ? placed : null;
+    const chosen = chooseLabel(candidates, messages, { geometry, texts }, still);
+    const parent = drawn.find(({ flight }) => flight === chosen?.message)?.element;
+    const isStillDrawn = label?.parent === parent && label?.text === chosen?.text;
+    if (label !== null && isStillDrawn) {
+      label = { ...label, ...chosen };
+      return;
+    }
+    label?.remove();
+    label = chosen && parent ? { ...chosen, ...drawLabel(parent, chosen) } : null;
+  }
+
+  return (playhead) => {
+    const { moment, time, beatProgress = 1 } = playhead;
+    const { world } = moment;
+    const view = options.view();
+    const obstacles = { geometry, texts: view.texts };
+    const hasChanged = world !== last?.world || !isSameView(view, last.view);
+    const isPaused = view.minFlightMs === 0;
+    if (hasChanged) syncMessages(world, view);
+    if (hasChanged || time !== last?.time) {
+      const messages = drawn.map(({ flight }) => flight);
+      const progressOf = (message: StageMessage) =>
+        view.linesUp ? progressInQueue(message, messages) : progressAt(message, time);
+      placed = placeMessages(messages, progressOf, obstacles);
+      for (const [i, one] of placed.entries())
+        drawn[i]?.move(one, placed, isPaused || one.message.exchange.id === view.selected);
+      if (hasChanged || isPaused) syncLabel(world, view);
+      placedLabel = label && placeLabel(label, placed, obstacles);
+    }
+    last = { world, view, time };
+    options.onDrawn(placed, playhead);
+    if (label === null || placedLabel === null) return;
+    const { box, opacity } = placedLabel;
+    const { from, to } = LABEL_FADE;
+    const fade = label.message.sentAt < time ? 1 : (beatProgress - from) / (to - from);
+    label.move({ box, opacity: Math.max(0, Math.min(opacity, fade)) });
+  };
+}
+
+function isSameView(a: MessageView, b: MessageView): boolean {
+  return (Object.keys(a) as (keyof MessageView)[]).every((key) => a[key] === b[key]);
+}
+
+/** Where a crowd has too little room, the selected message stays whole. Moving an element would take its focus. */
+function bringToFront(element: SVGGElement): void {
+  if (element.nextSibling !== null && document.activeElement !== element)
+    element.parentNode?.append(element);
+}
+
+function findNodeElement(node: string): SVGElement | null {
+  return document.querySelector<SVGElement>(`[data-node="${node}"]`);
+}
+
+const isDeepEqual = (x: unknown, y: unknown) => x === y || JSON.stringify(x) === JSON.stringify(y);
+
+/** True if two exchanges look the same. On another branch, a different exchange can have the same number. */
+function looksSame(a: Exchange, b: Exchange): boolean {
+  if (a === b) return true;
+  return (
+    a.from === b.from &&
+    a.to === b.to &&
+    a.path === b.path &&
+    isDeepEqual(a.request, b.request) &&
+    isDeepEqual(a.reply?.body, b.reply?.body) &&
+    a.reply?.failure === b.reply?.failure
+  );
+}
+
+function drawMessage(
+  root: SVGGElement,
+  trails: SVGGElement,
+  flight: StageMessage,
+  options: MessageLayerOptions,
+): DrawnMessage {
+  const { geometry, words, isUnknown, onPress } = options;
+  const { exchange, count } = flight;
+  const { http, meaning } = messageLabelOf(exchange, words);
+  const appendGroup = (parent: SVGGElement) =>
+    select(parent)
+      .append('g')
+      .attr('class', messageClassNames(exchange))
+      .classed('unknown', isUnknown(flight.from.id));
+  const trail = appendGroup(trails);
+  const group = appendGroup(root)
+    .attr('role', 'button')
+    .attr('tabindex', -1)
+    .attr(
+      'aria-label',
+      `${flight.from.id} → ${flight.to.id}: ${http}, ${meaning}${count > 1 ? ` ×${count}` : ''}`,
+    )
+    .on('click', () => onPress(exchange))
+    .on('contextmenu', (event: MouseEvent) => {
+      event.preventDefault();
+      options.onRightClick(exchange);
+    })
+    .on('keydown', (event: KeyboardEvent) => {
+      if (event.key !== 'Enter' && event.key !== ' ') return;
+      event.preventDefault();
+      onPress(exchange);
+    });
+  return {
+    flight,
+    element: elementOfD3Selection(group),
+    trail: elementOfD3Selection(trail),
+    move: createMessageMover(group, trail, flight, geometry.em),
+  };
+}

@@ -1,0 +1,187 @@
+import type { Point } from '../geometry.js';
+import { GLYPH_EM_PX } from './message-glyphs.js';
+import { laneLength, pointOnLane, unitVector, LANE_OFFSET_EM } from './message-lanes.js';
+import {
+  SEPARATION_EM,
+  gapBetween,
+  movableBoxOf,
+  pushApart,
+  pushOffObstacles,
+  type MovableBox,
+  type StageObstacles,
+} from './message-separation.js';
+import { ARROW_PX, COUNT_BADGE_PX, messageBoundingBox } from './message-shape-geometry.js';
+import type { StageMessage } from './messages-in-flight.js';
+
+/** A message at one time. */
+export interface PlacedStageMessage {
+  readonly message: StageMessage;
+  /** The fraction of its lane that it has reached, and the direction there in degrees. */
+  readonly along: number;
+  readonly angle: number;
+  /** The middle of its glyph, and the part of that which comes from moving aside. */
+  readonly position: Point;
+  readonly shift: Point;
+  /** The box around its glyph and its arrowhead. */
+  readonly box: MovableBox;
+  /** True once a lost message has stopped. */
+  readonly isGone: boolean;
+}
+
+/** A lost message stops at this fraction of its course at the latest. */
+const LOST_AT_FRACTION = 0.6;
+/** The distance between a cut-off message and the middle of its lane, where the cut is drawn, in em. */
+const CUT_CLEARANCE_EM = 1.5;
+/** A crowd that is still not apart after this many rounds has too little room. */
+const MAX_ROUNDS = 24;
+/** A smaller overlap than this, in px, needs no further round. */
+const TOLERANCE_PX = 0.05;
+/** A message that is further than this from its link, in em, would seem to be on another. It overlaps instead. */
+const MAX_OFF_LINK_EM = 3.35;
+/** The weight of a message at either end of its flight, where 0.5 is that in the middle. */
+const MIN_WEIGHT = 0.002;
+
+/**
+ * Places each message at a fraction of its flight, and moves those that overlap apart. A message weighs almost nothing
+ * when it is sent and when it arrives, so the others do not jump when it appears or disappears.
+ */
+export function placeMessages(
+  messages: readonly StageMessage[],
+  progressOf: (message: StageMessage) => number,
+  obstacles: StageObstacles,
+): readonly PlacedStageMessage[] {
+  const { em } = obstacles.geometry;
+  const bodies = messages.map((message) => {
+    const progress = progressOf(message);
+    const { along, isGone } = positionOnCourse(message, progress, em);
+    const onLane = pointOnLane(message.lane, along);
+    const scale = em / GLYPH_EM_PX;
+    const badge = message.count > 1 ? COUNT_BADGE_PX.overhang * scale : 0;
+    const start = movableBoxOf(
+      messageBoundingBox(message.size, onLane, ARROW_PX.tip * scale, badge),
+    );
+    const weight = MIN_WEIGHT + Math.min(progress, 1 - progress);
+    const { x, y } = unitVector(message.lane.from, message.lane.to);
+    const right = { x: -y, y: x };
+    return { message, along, isGone, onLane, start, box: { ...start }, weight, right };
+  });
+  separate(bodies, obstacles);
+  return bodies.map(({ message, along, isGone, onLane, start, box }) => {
+    const shift = { x: box.x - start.x, y: box.y - start.y };
+    const position = { x: onLane.x + shift.x, y: onLane.y + shift.y };
+    return { message, along, angle: onLane.angle, position, shift, box, isGone };
+  });
+}
+
+interface MessageBody {
+  readonly message: StageMessage;
+  readonly box: MovableBox;
+  readonly weight: number;
+  /** The side on which it passes a text on its link. */
+  readonly right: Point;
+}
+
+function separate(bodies: readonly MessageBody[], obstacles: StageObstacles): void {
+  const { em, disc } = obstacles.geometry;
+  const gap = SEPARATION_EM * em;
+  let isCrowded = true;
+  for (let round = 0; isCrowded && round < MAX_ROUNDS; round++) {
+    isCrowded = false;
+    // A light message can be stuck between a heavy one and a disc, so the weights even out in later rounds.
+    const extra = (round / MAX_ROUNDS) ** 3;
+    for (let i = 0; i < bodies.length; i++) {
+      for (let j = 0; j < i; j++) {
+        const a = bodies[i] as MessageBody;
+        const b = bodies[j] as MessageBody;
+        if (gapBetween(a.box, b.box) > gap - TOLERANCE_PX) continue;
+        const share = (b.weight + extra) / (a.weight + b.weight + 2 * extra);
+        pushApart(a.box, b.box, gap, share, passingSide(a.message, b.message));
+        isCrowded = true;
+      }
+    }
+    for (const body of bodies) {
+      const { box, right } = body;
+      const { x, y } = box;
+      pushOffObstacles(box, obstacles, disc + gap, right);
+      pullToLink(body, em);
+      isCrowded ||= Math.abs(box.x - x) + Math.abs(box.y - y) > TOLERANCE_PX;
+    }
+  }
+}
+
+/** Keeps a message near its link, along which it may slide. */
+function pullToLink({ box, message: { lane }, right }: MessageBody, em: number): void {
+  const radius = MAX_OFF_LINK_EM * em;
+  const offset = LANE_OFFSET_EM * em;
+  const { from, to } = lane;
+  const x = to.x - from.x;
+  const y = to.y - from.y;
+  const along = ((box.x - from.x) * x + (box.y - from.y) * y) / (x * x + y * y || 1);
+  const onLane = pointOnLane(lane, Math.max(0, Math.min(1, along)));
+  const nearest = { x: onLane.x - offset * right.x, y: onLane.y - offset * right.y };
+  const dx = box.x - nearest.x;
+  const dy = box.y - nearest.y;
+  const distance = Math.sqrt(dx * dx + dy * dy);
+  if (distance <= radius) return;
+  box.x = nearest.x + (dx * radius) / distance;
+  box.y = nearest.y + (dy * radius) / distance;
+}
+
+/** The side on which one message passes another. It is the same throughout their flights. */
+function passingSide(a: StageMessage, b: StageMessage): Point {
+  const time = Math.max(a.sentAt, b.sentAt);
+  const offsetAt = (ms: number) => {
+    const [p, q] = [pointOnChord(a, ms), pointOnChord(b, ms)];
+    return { x: p.x - q.x, y: p.y - q.y };
+  };
+  const offset = offsetAt(time);
+  const drift = unitVector(offset, offsetAt(time + 1));
+  const { x, y } = drift.x === 0 && drift.y === 0 ? unitVector(a.lane.from, a.lane.to) : drift;
+  // On one lane, the offset across is only a rounding error.
+  return y * offset.x - x * offset.y > TOLERANCE_PX ? { x: y, y: -x } : { x: -y, y: x };
+}
+
+/** The place of a message if its lane were straight and endless. */
+function pointOnChord({ lane, course, sentAt, arrivesAt }: StageMessage, time: number): Point {
+  const { from, to } = lane;
+  const [first, last] = course;
+  const along = first + ((last - first) * (time - sentAt)) / (arrivesAt - sentAt || 1);
+  return { x: from.x + along * (to.x - from.x), y: from.y + along * (to.y - from.y) };
+}
+
+function positionOnCourse(
+  { exchange: { lost }, course: [first, last], lane, size }: StageMessage,
+  progress: number,
+  em: number,
+): Pick<PlacedStageMessage, 'along' | 'isGone'> {
+  const along = first + progress * (last - first);
+  if (lost === null) return { along, isGone: false };
+  const end =
+    lost === 'cut'
+      ? Math.max(first, 0.5 - (size.halfWidth + CUT_CLEARANCE_EM * em) / laneLength(lane))
+      : first + LOST_AT_FRACTION * (last - first);
+  // A message dropped by the user stops at once, wherever it is.
+  const isGone = lost === 'dropped' || along >= end;
+  return { along: isGone ? end : along, isGone };
+}
+
+/** The fraction of its flight that a message has covered. A held message has reached the end. */
+export function progressAt({ exchange, sentAt, arrivesAt }: StageMessage, time: number): number {
+  if (exchange.held || arrivesAt <= sentAt) return 1;
+  return Math.min(1, Math.max(0, (time - sentAt) / (arrivesAt - sentAt)));
+}
+
+/**
+ * The position of a message in the row on its path, as a fraction; the first to arrive is in front. 1 for a lost
+ * message.
+ */
+export function progressInQueue(
+  { exchange, from, to, key }: StageMessage,
+  messages: readonly StageMessage[],
+): number {
+  if (exchange.lost) return 1;
+  const queue = messages
+    .filter((other) => other.from === from && other.to === to && !other.exchange.lost)
+    .toSorted((a, b) => b.arrivesAt - a.arrivesAt);
+  return (queue.findIndex((other) => other.key === key) + 1) / (queue.length + 1);
+}

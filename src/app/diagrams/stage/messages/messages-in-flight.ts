@@ -1,0 +1,111 @@
+import { isInFlight, type Exchange } from '../../../../core/simulation/exchange.js';
+import type { MessageId } from '../../../../teaching/marks/mark-types.js';
+import { findNodePlacement, type StageGeometry, type NodePlacement } from '../geometry.js';
+import { GLYPH_EM_PX, messageGlyphOf, type MessageGlyph } from './message-glyphs.js';
+import { laneBetween, laneLength, type MessageLane } from './message-lanes.js';
+import {
+  scaleShapeSize,
+  unobstructedLaneRange,
+  type MessageShapeSize,
+} from './message-shape-geometry.js';
+
+export interface StageMessage {
+  readonly key: string;
+  readonly exchange: Exchange;
+  readonly lane: MessageLane;
+  readonly from: NodePlacement;
+  readonly to: NodePlacement;
+  readonly sentAt: number;
+  readonly arrivesAt: number;
+  readonly glyph: MessageGlyph;
+  /** The glyph's size on the stage. */
+  readonly size: MessageShapeSize;
+  /** The fractions of the lane at which the glyph starts and arrives. */
+  readonly course: readonly [first: number, last: number];
+  /** The number of messages that it stands for, itself included. */
+  readonly count: number;
+}
+
+/** A glyph may be as wide as this part of its lane, and as this many radii of a disc. */
+const GLYPH_ROOM = { ofLane: 0.9, inRadii: 4 };
+
+/** The glyph of a message on a lane. Small discs are a sign of a crowded stage. */
+export function glyphOnLane(
+  exchange: Exchange,
+  lane: MessageLane,
+  { disc, em }: StageGeometry,
+): MessageGlyph {
+  const room = Math.min(GLYPH_ROOM.ofLane * laneLength(lane), GLYPH_ROOM.inRadii * disc);
+  return messageGlyphOf(exchange, (room * GLYPH_EM_PX) / em);
+}
+
+/** A crashed server sends nothing. The caller's connection error only travels like a reply inside the simulation. */
+export function isConnectionError({ phase, reply }: Exchange): boolean {
+  return phase === 'reply' && reply?.failure != null && reply.failure !== 'bad-answer';
+}
+
+/** The exchanges to draw. A lost message stays crossed out on its link for as long as the beat is about it. */
+export function withLostMessages(
+  exchanges: readonly Exchange[],
+  ofBeat: readonly MessageId[],
+): readonly Exchange[] {
+  return exchanges.map((exchange) => {
+    if (exchange.phase !== 'silent' || exchange.lost === null) return exchange;
+    const lostLeg = exchange.reply === null ? 'request' : 'reply';
+    const isOfBeat = ofBeat.some(({ exchange: id, leg }) => id === exchange.id && leg === lostLeg);
+    return isOfBeat ? { ...exchange, phase: lostLeg } : exchange;
+  });
+}
+
+/** Messages between nodes, the oldest first. If several wait at a frozen node, there is one for each sender. */
+export function stageMessagesOf(
+  geometry: StageGeometry,
+  exchanges: readonly Exchange[],
+): readonly StageMessage[] {
+  const heldLinks = new Set<string>();
+  const messages = exchanges.flatMap((exchange) => {
+    const flight = isConnectionError(exchange) ? null : toStageFlight(exchange, geometry);
+    if (flight === null) return [];
+    if (isInFlight(exchange)) return flight;
+    const link = `${flight.from.id}>${flight.to.id}`;
+    if (!exchange.held || heldLinks.has(link)) return [];
+    heldLinks.add(link);
+    return flight;
+  });
+  return messages.toSorted((a, b) => a.sentAt - b.sentAt);
+}
+
+function toStageFlight(exchange: Exchange, geometry: StageGeometry): StageMessage | null {
+  const { id, phase, reply } = exchange;
+  const isReply = phase === 'reply';
+  const ends = [exchange.from, exchange.to].map((end) => findNodePlacement(geometry, end));
+  const [from, to] = isReply ? ends.toReversed() : ends;
+  if (from === undefined || to === undefined) return null;
+  const lane = cachedLane(geometry, from, to);
+  const glyph = glyphOnLane(exchange, lane, geometry);
+  const size = scaleShapeSize(geometry.em / GLYPH_EM_PX, glyph.size);
+  return {
+    key: `${id}${phase}${exchange.lost ? '!' : ''}`,
+    exchange,
+    lane,
+    from,
+    to,
+    sentAt: isReply ? (reply?.sentAt ?? 0) : exchange.sentAt,
+    arrivesAt: isReply ? (reply?.arrivesAt ?? 0) : exchange.arrivesAt,
+    glyph,
+    size,
+    course: unobstructedLaneRange(lane, [from, to], size, geometry),
+    count: 1,
+  };
+}
+
+const lanesByGeometry = new WeakMap<StageGeometry, Map<string, MessageLane>>();
+
+/** Finding a lane's bend is too slow to repeat for every message after every event. */
+function cachedLane(geometry: StageGeometry, from: NodePlacement, to: NodePlacement): MessageLane {
+  const lanes = lanesByGeometry.get(geometry) ?? new Map<string, MessageLane>();
+  const link = `${from.id}>${to.id}`;
+  const lane = lanes.get(link) ?? laneBetween(geometry, from, to);
+  lanesByGeometry.set(geometry, lanes.set(link, lane));
+  return lane;
+}

@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest';
+import type {
+  TrackedClientRequest,
+  TrackedClientResult,
+} from '../../../../../src/core/history/tracked-client-requests.js';
+import { enClientStatus as words } from '../../../../../src/i18n/en/client-status.js';
+import {
+  clientBubbleTexts,
+  clientRemarks,
+  clientLetter,
+  clientDisplayStatus,
+  describeClientStatus,
+} from '../../../../../src/app/diagrams/stage/clients/client-labels.js';
+
+const waitingClient: TrackedClientRequest = {
+  number: 0,
+  call: 1,
+  node: 'S1',
+  command: 'SET x = 5',
+  askedAt: 100,
+  tries: 1,
+  end: null,
+};
+
+const displayAfter = (answer: TrackedClientResult['answer']) => {
+  const client = { ...waitingClient, end: { at: 150, answer } };
+  return [clientDisplayStatus(client), describeClientStatus(client, words)];
+};
+
+const remarksOf = (change: Partial<TrackedClientRequest>) =>
+  clientRemarks({ ...waitingClient, ...change }, words);
+
+describe('A client’s label', () => {
+  it('has a remark only for a retry, a session or a failure', () => {
+    expect(remarksOf({})).toEqual([]);
+    expect(remarksOf({ end: { at: 150, answer: 'done' } })).toEqual([]);
+    expect(remarksOf({ tries: 2 })).toEqual([words.attempt(2)]);
+    expect(remarksOf({ session: { client: 'C1', sequence: 4 } })[0]).toBe('#4');
+    expect(remarksOf({ end: { at: 150, answer: { error: 'no-leader' } } })).toEqual([
+      words['no-leader'],
+    ]);
+  });
+
+  it('says that a write is done, and never shows a part of its value', () => {
+    const end = { at: 150, answer: 'done' } as const;
+    expect(clientBubbleTexts({ ...waitingClient, command: 'SET x = 201', end }, words)).toEqual([
+      words.doneCommand('x=201'),
+      'x=201',
+      'x=…',
+      '…',
+    ]);
+  });
+
+  it('shows the value of a read', () => {
+    const end = { at: 150, answer: 'done', result: '7' } as const;
+    const [text] = clientBubbleTexts({ ...waitingClient, command: 'GET x', end }, words);
+    expect(text).toBe(words.value('x', '7'));
+  });
+
+  it('shows a success, a redirect, an error or a connection failure', () => {
+    expect(displayAfter('done')).toEqual(['done', words.done]);
+    expect(displayAfter({ error: 'not-leader', leader: 'S3' })).toEqual([
+      'refused',
+      words['not-leader']('S3'),
+    ]);
+    expect(displayAfter({ error: 'no-leader' })).toEqual(['refused', words['no-leader']]);
+    expect(displayAfter({ failure: 'connection-refused' })).toEqual([
+      'gone',
+      words['connection-refused'],
+    ]);
+    expect(displayAfter({ failure: 'timed-out' })).toEqual(['gone', words['timed-out']]);
+  });
+
+  it('does not show a stale read as a success', () => {
+    const end = { at: 150, answer: 'done', result: '1', isStale: true } as const;
+    const client = { ...waitingClient, command: 'GET x', end };
+    expect(clientDisplayStatus(client)).toBe('stale');
+    expect(describeClientStatus(client, words)).toBe(words.stale(words.value('x', '1')));
+  });
+
+  it('is a letter in order of arrival, and starts again after Z', () => {
+    expect([0, 1, 26].map((number) => clientLetter({ ...waitingClient, number }))).toEqual([
+      'A',
+      'B',
+      'A',
+    ]);
+  });
+});

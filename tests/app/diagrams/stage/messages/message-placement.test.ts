@@ -1,0 +1,148 @@
+import { cross, max, pairs, range } from 'd3';
+import { describe, expect, it } from 'vitest';
+import { labelCandidates } from '../../../../../src/app/diagrams/stage/messages/message-label-choice.js';
+import {
+  chooseLabel,
+  placeLabel,
+} from '../../../../../src/app/diagrams/stage/messages/message-label-placement.js';
+import { mergeAlikeMessages } from '../../../../../src/app/diagrams/stage/messages/message-merging.js';
+import {
+  placeMessages,
+  progressAt,
+} from '../../../../../src/app/diagrams/stage/messages/message-placement.js';
+import {
+  gapBetween,
+  gapToObstacles,
+} from '../../../../../src/app/diagrams/stage/messages/message-separation.js';
+import { stageMessagesOf } from '../../../../../src/app/diagrams/stage/messages/messages-in-flight.js';
+
+import { layOutStage } from '../../../../../src/app/diagrams/stage/stage-layout.js';
+import type { World } from '../../../../../src/core/simulation/world.js';
+import { enMessageLabels } from '../../../../../src/i18n/en/message-labels.js';
+import { formatPhrase } from '../../../../../src/i18n/phrases.js';
+import { loadScenario } from '../../../../../src/teaching/scenarios/load-scenario.js';
+import { playScenario } from '../../../../../src/teaching/scenarios/play-scenario.js';
+import { SCENARIO_NAMES } from '../../../../../src/teaching/scenarios/scenario-names.js';
+import { placedLabelsOf } from '../../../../support/placed-labels.js';
+
+const STAGES = [
+  { name: 'a laptop', width: 700, height: 345, em: 14 },
+  { name: 'a projector', width: 660, height: 330, em: 22 },
+  { name: 'a phone', width: 390, height: 200, em: 14 },
+];
+/** A storm can put more messages than this on one link, which do not fit on a phone. */
+const MAX_MESSAGES_APART = 8;
+
+type Stage = (typeof STAGES)[number];
+
+const scenarios = SCENARIO_NAMES.flatMap((name) => {
+  const document = loadScenario(name);
+  const stops = document.subject?.stops?.map(({ at }) => at) ?? [];
+  if (stops.length === 0) return [];
+  const worlds: World[] = [];
+  playScenario(document, [], ({ world }) => worlds.push(world), stops.at(-1));
+  return [{ name, stops, worlds }];
+});
+
+function obstaclesOf(world: World, stage: Stage) {
+  const ids = world.servers.map(({ id }) => id);
+  const geometry = layOutStage(ids, stage, stage.em);
+  return { geometry, texts: placedLabelsOf(world, geometry).map(({ box }) => box) };
+}
+
+function pictureAt(world: World, time: number, obstacles: ReturnType<typeof obstaclesOf>) {
+  const messages = mergeAlikeMessages(stageMessagesOf(obstacles.geometry, world.exchanges), null);
+  return placeMessages(messages, (message) => progressAt(message, time), obstacles);
+}
+
+describe.each(STAGES)('At the stops of all scenarios, on $name', (stage) => {
+  const stills = scenarios.flatMap(({ name, stops, worlds }) =>
+    stops.map((at) => {
+      const world = worlds.findLast(({ time }) => time <= at)!;
+      const obstacles = obstaclesOf(world, stage);
+      return {
+        name: `${name} at ${at} ms`,
+        world,
+        obstacles,
+        placed: pictureAt(world, at, obstacles),
+      };
+    }),
+  );
+  const namesWhere = (isFaulty: (still: (typeof stills)[number]) => boolean) =>
+    stills.filter(isFaulty).map(({ name }) => name);
+
+  it('every message that is not a heartbeat or its acceptance has its sign', () => {
+    const faulty = namesWhere(({ world, obstacles }) =>
+      world.exchanges.some((exchange) => {
+        const { from, phase, held, request, reply } = exchange;
+        if (from === 'client' || held || reply?.failure || !/request|reply/.test(phase))
+          return false;
+        const isRefusal = reply?.body != null && 'success' in reply.body && !reply.body.success;
+        if ('entries' in request && request.entries.length === 0 && !isRefusal) return false;
+        const glyph = stageMessagesOf(obstacles.geometry, [exchange])[0]?.glyph;
+        return glyph === undefined || glyph.kind === 'dot';
+      }),
+    );
+    expect(faulty).toEqual([]);
+  });
+
+  it('no message covers another', () => {
+    const faulty = namesWhere(
+      ({ placed }) =>
+        (placed.length <= MAX_MESSAGES_APART || stage.name !== 'a phone') &&
+        cross(placed, placed).some(([a, b]) => a !== b && gapBetween(a.box, b.box) < -1),
+    );
+    expect(faulty).toEqual([]);
+  });
+
+  it('no message covers a disc or a text', () => {
+    const faulty = namesWhere(({ placed, obstacles }) =>
+      placed.some(({ box }) => gapToObstacles(box, obstacles, obstacles.geometry.disc) < -1),
+    );
+    expect(faulty).toEqual([]);
+  });
+
+  it('one message has a label, in most stills that have a message', () => {
+    const withMessages = namesWhere(({ placed }) => placed.length > 0);
+    const labelled = namesWhere(({ world, placed, obstacles }) => {
+      const messages = placed.map(({ message }) => message);
+      const candidates = labelCandidates(messages, world, [], 'all').map(({ message, phrase }) => ({
+        message,
+        text: formatPhrase(enMessageLabels, phrase),
+      }));
+      const label = chooseLabel(candidates, messages, obstacles, placed);
+      return label !== null && placeLabel(label, placed, obstacles).opacity === 1;
+    });
+    expect(labelled.length / withMessages.length).toBeGreaterThan(0.75);
+  });
+});
+
+/** In ms: a frame at the default speed. */
+const FRAME_MS = 1 / 3;
+
+describe.each(['split-vote', 'replication', 'figure-7'])('While %s plays', (name) => {
+  const [laptop] = STAGES as [Stage];
+  const { worlds } = scenarios.find((scenario) => scenario.name === name)!;
+  const obstacles = obstaclesOf(worlds[0]!, laptop);
+  const frames = range(0, worlds.at(-1)!.time, FRAME_MS).map((at) =>
+    pictureAt(
+      worlds.findLast(({ time }) => time <= at)!,
+      at,
+      obstacles,
+    ),
+  );
+
+  it('messages move aside', () => {
+    const shifts = frames.flat().map(({ shift }) => Math.hypot(shift.x, shift.y));
+    expect(max(shifts)).toBeGreaterThan(laptop.em);
+  });
+
+  it('no message jumps aside, even when another appears, passes or arrives', () => {
+    const steps = pairs(frames).flatMap(([before, after]) =>
+      cross(before, after)
+        .filter(([a, b]) => a.message.key === b.message.key)
+        .map(([{ shift: a }, { shift: b }]) => Math.hypot(a.x - b.x, a.y - b.y)),
+    );
+    expect(max(steps)).toBeLessThan(laptop.em);
+  });
+});

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { createWorld } from '../../../../src/core/simulation/world.js';
+import {
+  createTimerArcScale,
+  formatShortTimeLeft,
+  longestTimeoutOf,
+} from '../../../../src/app/diagrams/stage/timer-display.js';
+
+it('A timer’s range is shown in seconds that contain it, and an exact timer in ms', () => {
+  const timer = { deadline: 9000, duration: 9000 };
+  expect(formatShortTimeLeft({ ...timer, unsure: 5000 }, 548)).toBe('3.4–8.5');
+  expect(formatShortTimeLeft({ ...timer, unsure: 5000 }, 8990)).toBe('0.0–0.1');
+  expect(formatShortTimeLeft(timer, 548)).toBe('8,452');
+});
+
+it('All arcs share one scale, on which a full circle is the longest timeout', () => {
+  const world = createWorld({ seed: 1, settings: { electionTimeout: [100, 400] } });
+  const scale = createTimerArcScale(longestTimeoutOf(world));
+  expect([0, 100, 400].map(scale)).toEqual([0, 0.25, 1]);
+  expect(longestTimeoutOf({ ...world, oddities: { ...world.oddities, clocks: { S2: 0.5 } } })).toBe(
+    800,
+  );
+});
