@@ -1,4 +1,4 @@
-import type { ClusterSituation } from '../teaching/explain/situation-types.js';
+import type { ClusterSituation } from '../teaching/explain/situations/situation-types.js';
 import type { LostElection } from '../teaching/episodes/lost-election.js';
 import type { Outcome } from '../teaching/episodes/outcome.js';
 import type { RequestOutcome } from '../teaching/episodes/request-outcome.js';

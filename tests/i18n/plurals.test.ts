@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { classifySituation } from '../../src/teaching/explain/classify-cluster-situation.js';
+import { classifySituation } from '../../src/teaching/explain/situations/classify-cluster-situation.js';
 import { en } from '../../src/i18n/en/words.js';
 import { formatFactHeadline, formatSituationHeadline } from '../../src/i18n/format-headlines.js';
 import { formatPhrase, type PhraseTemplates } from '../../src/i18n/phrases.js';

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { buildEventCausalChain, type CausalLink } from '../../src/teaching/explain/causal-chain.js';
+import {
+  buildEventCausalChain,
+  type CausalLink,
+} from '../../src/teaching/explain/causes/causal-chain.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { phrase, type Phrase } from '../../src/i18n/phrases.js';
 import { CachedRun } from '../support/cached-run.js';

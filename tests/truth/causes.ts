@@ -1,5 +1,5 @@
-import type { CausalStateKind } from '../../src/teaching/explain/cause-searcher.js';
-import type { ChainEndReason } from '../../src/teaching/explain/causal-chain.js';
+import type { CausalStateKind } from '../../src/teaching/explain/causes/cause-searcher.js';
+import type { ChainEndReason } from '../../src/teaching/explain/causes/causal-chain.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
 import type { Claim } from './claims.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { collectViolationEvidence } from '../../src/teaching/explain/violation-evidence.js';
-import { findProofGap } from '../../src/teaching/explain/proof-gap.js';
-import { buildViolationProof } from '../../src/teaching/explain/violation-proof.js';
+import { collectViolationEvidence } from '../../src/teaching/explain/violations/violation-evidence.js';
+import { findProofGap } from '../../src/teaching/explain/violations/proof-gap.js';
+import { buildViolationProof } from '../../src/teaching/explain/violations/violation-proof.js';
 import { violationHeadlinePhrases } from '../../src/i18n/describe/violations.js';
 import {
   safetyArgumentPhrases,

@@ -1,4 +1,4 @@
-import type { CapabilityDecision } from '../../src/teaching/explain/capability-predictions.js';
+import type { CapabilityDecision } from '../../src/teaching/explain/predictions/capability-predictions.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
 import { appliedSince } from './applied-entries.js';
 import type { Claim } from './claims.js';

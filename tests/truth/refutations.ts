@@ -3,8 +3,8 @@ import {
   predictionQuestionFor,
   type DecisionOutcome,
   type PredictionQuestion,
-} from '../../src/teaching/explain/prediction-question.js';
-import { refutePrediction } from '../../src/teaching/explain/prediction-refutation.js';
+} from '../../src/teaching/explain/predictions/prediction-question.js';
+import { refutePrediction } from '../../src/teaching/explain/predictions/prediction-refutation.js';
 import { phrase, type Phrase } from '../../src/i18n/phrases.js';
 import { stepTimeFor } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';

@@ -6,11 +6,11 @@ import { episodePhrases } from '../../src/app/diagrams/headline/episode-phrases.
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.js';
-import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode-procedures.js';
-import { lineExecutionForFacts } from '../../src/teaching/explain/pseudocode-line.js';
-import { findCapabilityDecision } from '../../src/teaching/explain/capability-predictions.js';
+import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode/pseudocode-procedures.js';
+import { lineExecutionForFacts } from '../../src/teaching/explain/pseudocode/pseudocode-line.js';
+import { findCapabilityDecision } from '../../src/teaching/explain/predictions/capability-predictions.js';
 import { expectedReplyOutcome } from '../../src/teaching/explain/reply-outcome.js';
-import { classifySituation } from '../../src/teaching/explain/classify-cluster-situation.js';
+import { classifySituation } from '../../src/teaching/explain/situations/classify-cluster-situation.js';
 import { listRpcRuleChecks } from '../../src/teaching/explain/rpc-rule-checks.js';
 import { explainClickedEntry } from '../../src/teaching/explain/clicked-entry.js';
 import { enPseudocode } from '../../src/i18n/en/pseudocode.js';

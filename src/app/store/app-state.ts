@@ -3,12 +3,12 @@ import type { Moment } from '../../core/history/moment.js';
 import type {
   DecisionOutcome,
   PredictionQuestion,
-} from '../../teaching/explain/prediction-question.js';
+} from '../../teaching/explain/predictions/prediction-question.js';
 import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { Run } from '../../core/history/run.js';
-import type { NodePerspectiveGetter } from '../../teaching/explain/node-perspective.js';
-import type { CausalChain } from '../../teaching/explain/causal-chain.js';
+import type { NodePerspectiveGetter } from '../../teaching/explain/knowledge/node-perspective.js';
+import type { CausalChain } from '../../teaching/explain/causes/causal-chain.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';

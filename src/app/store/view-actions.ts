@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
-import type { CausalChain } from '../../teaching/explain/causal-chain.js';
+import type { CausalChain } from '../../teaching/explain/causes/causal-chain.js';
 import { findMode, withMode } from './modes/mode-stack.js';
 import type { Preferences } from './preferences.js';
 import { controlsDisplayOf } from './modes/story-layout.js';

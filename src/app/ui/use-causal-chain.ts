@@ -1,4 +1,4 @@
-import type { CausalChain } from '../../teaching/explain/causal-chain.js';
+import type { CausalChain } from '../../teaching/explain/causes/causal-chain.js';
 import type { AppState } from '../store/app-state.js';
 import { useAppState } from './app-context.js';
 

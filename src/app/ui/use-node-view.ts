@@ -1,4 +1,4 @@
-import type { NodePerspective } from '../../teaching/explain/node-perspective.js';
+import type { NodePerspective } from '../../teaching/explain/knowledge/node-perspective.js';
 import { findServer } from '../../core/simulation/world.js';
 import { useApp, useAppState } from './app-context.js';
 

@@ -1,4 +1,4 @@
-import type { ClusterSituation } from '../../teaching/explain/situation-types.js';
+import type { ClusterSituation } from '../../teaching/explain/situations/situation-types.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { phrase } from '../phrases.js';
 

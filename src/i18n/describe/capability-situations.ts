@@ -1,5 +1,5 @@
 import type { PendingEntryTally, VoterSetTally } from '../../teaching/explain/voter-tallies.js';
-import type { CapabilitySituation } from '../../teaching/explain/situation-types.js';
+import type { CapabilitySituation } from '../../teaching/explain/situations/situation-types.js';
 import { phrase } from '../phrases.js';
 import { countOfVotersPhrase } from './phrase-parts.js';
 

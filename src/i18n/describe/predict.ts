@@ -1,9 +1,9 @@
-import type { CapabilityDecision } from '../../teaching/explain/capability-predictions.js';
+import type { CapabilityDecision } from '../../teaching/explain/predictions/capability-predictions.js';
 import type {
   MessagePredictionQuestion,
   PredictionQuestion,
-} from '../../teaching/explain/prediction-question.js';
-import type { PredictionRefutation } from '../../teaching/explain/prediction-refutation.js';
+} from '../../teaching/explain/predictions/prediction-question.js';
+import type { PredictionRefutation } from '../../teaching/explain/predictions/prediction-refutation.js';
 import { phrase, type Phrase, type PhrasesReturnedBy } from '../phrases.js';
 
 const logEndPhrase = (index: number, term: number) =>

@@ -1,4 +1,4 @@
-import type { ExpectedReplyOutcome } from '../../teaching/explain/rpc-interpreters.js';
+import type { ExpectedReplyOutcome } from '../../teaching/explain/knowledge/rpc-interpreters.js';
 import type { RpcRuleCheck } from '../../teaching/explain/rpc-rule-checks.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 

@@ -1,5 +1,5 @@
-import type { CausalStateKind } from '../../teaching/explain/cause-searcher.js';
-import type { ChainEndReason } from '../../teaching/explain/causal-chain.js';
+import type { CausalStateKind } from '../../teaching/explain/causes/cause-searcher.js';
+import type { ChainEndReason } from '../../teaching/explain/causes/causal-chain.js';
 import { formatMs } from '../format-ms.js';
 
 /** The panel that traces an event back to its causes. */

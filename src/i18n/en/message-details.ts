@@ -1,5 +1,5 @@
 import type { RpcRuleCheck } from '../../teaching/explain/rpc-rule-checks.js';
-import type { ExpectedReplyOutcome } from '../../teaching/explain/rpc-interpreters.js';
+import type { ExpectedReplyOutcome } from '../../teaching/explain/knowledge/rpc-interpreters.js';
 import {
   rpcCheckPhrase,
   expectedReplyPhrase,

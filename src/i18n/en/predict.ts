@@ -2,8 +2,8 @@ import type {
   DecisionOutcome,
   PerOutcome,
   PredictionQuestion,
-} from '../../teaching/explain/prediction-question.js';
-import type { PredictionRefutation } from '../../teaching/explain/prediction-refutation.js';
+} from '../../teaching/explain/predictions/prediction-question.js';
+import type { PredictionRefutation } from '../../teaching/explain/predictions/prediction-refutation.js';
 import {
   wrongPredictionPhrase,
   predictionQuestionPhrase,

@@ -1,4 +1,4 @@
-import type { ProcedureId } from '../../teaching/explain/pseudocode-line.js';
+import type { ProcedureId } from '../../teaching/explain/pseudocode/pseudocode-line.js';
 
 interface ProcedureWords {
   readonly name: string;

@@ -1,5 +1,5 @@
-import type { ProofGap } from '../../teaching/explain/proof-gap.js';
-import type { EvidenceStep } from '../../teaching/explain/evidence-steps.js';
+import type { ProofGap } from '../../teaching/explain/violations/proof-gap.js';
+import type { EvidenceStep } from '../../teaching/explain/violations/evidence-steps.js';
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import {
   safetyArgumentPhrases,

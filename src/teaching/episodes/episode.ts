@@ -1,8 +1,11 @@
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { findServer, type World } from '../../core/simulation/world.js';
-import { classifySituation } from '../explain/classify-cluster-situation.js';
+import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
-import { isCausedByNonMembers, type ClusterSituation } from '../explain/situation-types.js';
+import {
+  isCausedByNonMembers,
+  type ClusterSituation,
+} from '../explain/situations/situation-types.js';
 import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type LostElection } from './lost-election.js';
 import { canAnyServerLead, findOpening, type Opening } from './opening.js';

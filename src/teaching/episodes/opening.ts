@@ -3,9 +3,12 @@ import { canReconnect, isFaultOrRepair } from '../../core/history/fault-facts.js
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { canLead, followersOf } from '../../core/raft/quorum.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
-import { classifySituation } from '../explain/classify-cluster-situation.js';
+import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
-import { isCausedByNonMembers, type ClusterSituation } from '../explain/situation-types.js';
+import {
+  isCausedByNonMembers,
+  type ClusterSituation,
+} from '../explain/situations/situation-types.js';
 import { isAttemptToLead, isRefusedVote } from './latest-action.js';
 import { hasWholeLog, isClientEntry, isReplicating, keyReadBy } from './leader-log.js';
 import { findLastFact, recentFacts, type WorldWithFacts } from './recent-facts.js';

@@ -2,7 +2,7 @@ import type { RpcPath } from '../../core/raft/messages.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
-import { RPC_INTERPRETERS, type ExpectedReplyOutcome } from './rpc-interpreters.js';
+import { RPC_INTERPRETERS, type ExpectedReplyOutcome } from './knowledge/rpc-interpreters.js';
 import { findRpcDecision } from './rpc-rule-checks.js';
 
 /** The expected reaction of a request's sender, from the reply itself and from the facts of the request's arrival. */

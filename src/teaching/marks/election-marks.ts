@@ -2,7 +2,7 @@ import type { FactOfKind } from '../../core/simulation/facts.js';
 import { isPreCandidate, termAt, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { voterSetsOf } from '../../core/raft/quorum.js';
 import { findServer, type World } from '../../core/simulation/world.js';
-import { classifySituation } from '../explain/classify-cluster-situation.js';
+import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
 import type { CompareMark, LogEnd, Mark, TallyMark, WorldChange } from './mark-types.js';
 
 export type VoteDecision = FactOfKind<

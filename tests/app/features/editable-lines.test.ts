@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { EDITABLE_LINES } from '../../../src/core/edits/editable-lines.js';
-import { PSEUDOCODE_PROCEDURES } from '../../../src/teaching/explain/pseudocode-procedures.js';
+import { PSEUDOCODE_PROCEDURES } from '../../../src/teaching/explain/pseudocode/pseudocode-procedures.js';
 
 it('every editable rule is offered at a line of the pseudocode', () => {
   const offered = PSEUDOCODE_PROCEDURES.flatMap((procedure) =>

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   OUTCOMES_BY_DECISION,
   type DecisionOutcome,
-} from '../../../src/teaching/explain/prediction-question.js';
+} from '../../../src/teaching/explain/predictions/prediction-question.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { findLeader, nextEventAt } from '../../../src/core/simulation/world.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';

@@ -4,7 +4,7 @@ import {
   leaderDecidesVote,
 } from '../../../src/app/features/actions/time-out-all.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { classifySituation } from '../../../src/teaching/explain/classify-cluster-situation.js';
+import { classifySituation } from '../../../src/teaching/explain/situations/classify-cluster-situation.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 /** Presses the button at a time in ms, and says whether the vote then splits, and whether the menu had warned that it would not. */

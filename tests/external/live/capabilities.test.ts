@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildEventCausalChain } from '../../../src/teaching/explain/causal-chain.js';
+import { buildEventCausalChain } from '../../../src/teaching/explain/causes/causal-chain.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { epochNowMs } from '../../../src/node/transport/clock-and-timer.js';
 import { LiveRun } from '../../../src/external/live/live-run.js';

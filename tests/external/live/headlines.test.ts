@@ -4,7 +4,7 @@ import { findLeader } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { formatFactHeadline } from '../../../src/i18n/format-headlines.js';
 import { zh } from '../../../src/i18n/zh/words.js';
-import { classifySituation } from '../../../src/teaching/explain/classify-cluster-situation.js';
+import { classifySituation } from '../../../src/teaching/explain/situations/classify-cluster-situation.js';
 import { tallyPendingEntry } from '../../../src/teaching/explain/voter-tallies.js';
 import { arrivalsWhenAttachedLate } from '../../support/late-attach.js';
 import { liveFactsOfKind, liveMoments, playLiveRun } from '../../support/live-runs.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildEventCausalChain } from '../../../src/teaching/explain/causal-chain.js';
+import { buildEventCausalChain } from '../../../src/teaching/explain/causes/causal-chain.js';
 import { Run } from '../../../src/core/history/run.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';

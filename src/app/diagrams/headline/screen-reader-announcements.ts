@@ -1,4 +1,4 @@
-import { classifySituation } from '../../../teaching/explain/classify-cluster-situation.js';
+import { classifySituation } from '../../../teaching/explain/situations/classify-cluster-situation.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { AnnouncementWords } from '../../../i18n/en/screen-reader-announcements.js';
 import type { Words } from '../../../i18n/en/words.js';

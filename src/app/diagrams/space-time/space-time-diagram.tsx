@@ -6,11 +6,11 @@ import {
   type MessageFlight,
   type SpaceTimeData,
 } from '../../../teaching/explain/space-time-data.js';
-import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import type { TimeWindow } from '../../store/app-state.js';
 import { useApp, useNodeIds, useAppState } from '../../ui/app-context.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
-import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
+import type { NodePerspective } from '../../../teaching/explain/knowledge/node-perspective.js';
 import { useNodeView } from '../../ui/use-node-view.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';

@@ -1,5 +1,5 @@
 import { Suspense, useCallback, useMemo } from 'react';
-import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
+import type { NodePerspective } from '../../../teaching/explain/knowledge/node-perspective.js';
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';

@@ -5,7 +5,7 @@ import {
   roleOrStatusOf,
   type RaftServer,
 } from '../../../core/server/raft-server.js';
-import { findUnseenLeader } from '../../../teaching/explain/unseen-leader.js';
+import { findUnseenLeader } from '../../../teaching/explain/situations/unseen-leader.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useApp, useAppState, useIsRecorded, useSimulatedSince } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';

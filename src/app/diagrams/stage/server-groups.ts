@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Words } from '../../../i18n/en/words.js';
-import type { ViolationProof } from '../../../teaching/explain/violation-proof.js';
+import type { ViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
 import type { NetworkSide } from '../../../teaching/marks/network-sides.js';
 import {
   noteFormOf,

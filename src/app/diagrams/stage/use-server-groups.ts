@@ -1,5 +1,5 @@
 import type { World } from '../../../core/simulation/world.js';
-import { buildViolationProof } from '../../../teaching/explain/violation-proof.js';
+import { buildViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
 import { findNetworkSides, type NetworkSide } from '../../../teaching/marks/network-sides.js';
 import { plannedPartitionGroupsOf } from '../../store/app-state.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';

@@ -2,9 +2,9 @@ import { useMemo } from 'react';
 import {
   collectViolationEvidence,
   type ViolationEvidence,
-} from '../../../teaching/explain/violation-evidence.js';
-import { findProofGap } from '../../../teaching/explain/proof-gap.js';
-import { buildViolationProof } from '../../../teaching/explain/violation-proof.js';
+} from '../../../teaching/explain/violations/violation-evidence.js';
+import { findProofGap } from '../../../teaching/explain/violations/proof-gap.js';
+import { buildViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
 import { activeBugsAt } from '../../../core/history/corrected-rerun.js';
 import {
   diffAgainstCorrectLines,

@@ -1,5 +1,5 @@
 import { Suspense, useEffect } from 'react';
-import { PAPER_SECTION_BY_PROPERTY } from '../../../teaching/explain/violation-proof.js';
+import { PAPER_SECTION_BY_PROPERTY } from '../../../teaching/explain/violations/violation-proof.js';
 import { formatViolationHeadline } from '../../../i18n/format-headlines.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../../core/safety/check-safety.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';

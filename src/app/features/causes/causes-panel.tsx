@@ -4,7 +4,7 @@ import type {
   CausalLink,
   CausalStep,
   CausalChain,
-} from '../../../teaching/explain/causal-chain.js';
+} from '../../../teaching/explain/causes/causal-chain.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { causesWords } from '../../../i18n/catalogs/causes.js';
 import type { CausesWords } from '../../../i18n/en/causes.js';

@@ -1,4 +1,4 @@
-import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import type { NodeId } from '../../../core/raft/node.js';
 
 /** The number of a cause in its chain. The earliest is 1. */

@@ -2,9 +2,9 @@ import {
   buildEventCausalChain,
   buildEntryCausalChain,
   type CausalChain,
-} from '../../../teaching/explain/causal-chain.js';
+} from '../../../teaching/explain/causes/causal-chain.js';
 import { explainClickedEntry, type ClickedEntry } from '../../../teaching/explain/clicked-entry.js';
-import { collectViolationEvidence } from '../../../teaching/explain/violation-evidence.js';
+import { collectViolationEvidence } from '../../../teaching/explain/violations/violation-evidence.js';
 import { Run } from '../../../core/history/run.js';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { findOutcome } from '../../../teaching/episodes/outcome.js';

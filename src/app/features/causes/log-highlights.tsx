@@ -1,4 +1,4 @@
-import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import { factTrait } from '../../../core/history/fact-traits.js';
 import { indexRangeBounds, type LogColumns } from '../../diagrams/log/log-columns.js';
 import './causes.css';

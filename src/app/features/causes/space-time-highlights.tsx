@@ -1,4 +1,4 @@
-import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import { useAppState } from '../../ui/app-context.js';
 import { nodeLaneY, type SpaceTimeLayout } from '../../diagrams/space-time/space-time-layout.js';
 import { CAUSE_BADGE_WIDTH_PX, CauseNumberBadge } from './cause-number-badge.js';

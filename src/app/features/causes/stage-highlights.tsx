@@ -1,6 +1,6 @@
 import { select } from 'd3';
 import { useLayoutEffect, useRef } from 'react';
-import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/space-time-data.js';
 import { useAppState } from '../../ui/app-context.js';
 import {

@@ -1,5 +1,5 @@
-import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { NodeKnowledge } from '../../../teaching/explain/node-knowledge.js';
+import type { PeerKnowledge } from '../../../teaching/explain/knowledge/knowledge-from-messages.js';
+import type { NodeKnowledge } from '../../../teaching/explain/knowledge/node-knowledge.js';
 import type { NodeKnowledgeWords } from '../../../i18n/en/node-knowledge.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { nodeKnowledgeWords } from '../../../i18n/catalogs/node-knowledge.js';

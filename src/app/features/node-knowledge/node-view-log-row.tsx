@@ -1,5 +1,5 @@
-import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
+import type { PeerKnowledge } from '../../../teaching/explain/knowledge/knowledge-from-messages.js';
+import type { NodePerspective } from '../../../teaching/explain/knowledge/node-perspective.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { roleOrStatusOf } from '../../../core/server/raft-server.js';
 import { findServer } from '../../../core/simulation/world.js';

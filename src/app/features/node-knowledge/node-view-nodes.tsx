@@ -1,4 +1,4 @@
-import type { NodePerspective } from '../../../teaching/explain/node-perspective.js';
+import type { NodePerspective } from '../../../teaching/explain/knowledge/node-perspective.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import {
   findNodePlacement,

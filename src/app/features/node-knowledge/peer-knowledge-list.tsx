@@ -1,9 +1,9 @@
 import { useCallback } from 'react';
-import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
+import type { PeerKnowledge } from '../../../teaching/explain/knowledge/knowledge-from-messages.js';
 import {
   membershipInPerspective,
   type NodePerspective,
-} from '../../../teaching/explain/node-perspective.js';
+} from '../../../teaching/explain/knowledge/node-perspective.js';
 import { useWords } from '../../ui/app-context.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
 import { useNodeView } from '../../ui/use-node-view.js';

@@ -1,4 +1,4 @@
-import { createNodePerspectiveCache } from '../../../teaching/explain/node-perspective.js';
+import { createNodePerspectiveCache } from '../../../teaching/explain/knowledge/node-perspective.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Raftarium } from '../../store/store.js';
 

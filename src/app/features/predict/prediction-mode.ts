@@ -3,7 +3,7 @@ import {
   predictionQuestionFor,
   type DecisionOutcome,
   type PredictionQuestion,
-} from '../../../teaching/explain/prediction-question.js';
+} from '../../../teaching/explain/predictions/prediction-question.js';
 import { findQuorumQuiz } from '../../../teaching/explain/members/quorum-quiz.js';
 import {
   predictionStateOf,

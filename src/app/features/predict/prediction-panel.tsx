@@ -4,8 +4,8 @@ import {
   OUTCOMES_BY_DECISION,
   type DecisionOutcome,
   type PredictionQuestion,
-} from '../../../teaching/explain/prediction-question.js';
-import { refutePrediction } from '../../../teaching/explain/prediction-refutation.js';
+} from '../../../teaching/explain/predictions/prediction-question.js';
+import { refutePrediction } from '../../../teaching/explain/predictions/prediction-refutation.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { PredictWords } from '../../../i18n/en/predict.js';

@@ -6,7 +6,7 @@ import {
 import type {
   LineExecution,
   PseudocodeProcedure,
-} from '../../../teaching/explain/pseudocode-line.js';
+} from '../../../teaching/explain/pseudocode/pseudocode-line.js';
 import type { PseudocodeWords } from '../../../i18n/en/pseudocode.js';
 
 /** A procedure with a mark for each line; null for lines that did not run. */

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { proceduresForCapabilities } from '../../../teaching/explain/pseudocode-procedures.js';
-import { lineExecutionForFacts } from '../../../teaching/explain/pseudocode-line.js';
+import { proceduresForCapabilities } from '../../../teaching/explain/pseudocode/pseudocode-procedures.js';
+import { lineExecutionForFacts } from '../../../teaching/explain/pseudocode/pseudocode-line.js';
 import { pseudocodeWords } from '../../../i18n/catalogs/pseudocode.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useCatalogWords, useIsLive } from '../../ui/app-context.js';

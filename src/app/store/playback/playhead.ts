@@ -1,4 +1,4 @@
-import { classifySituation } from '../../../teaching/explain/classify-cluster-situation.js';
+import { classifySituation } from '../../../teaching/explain/situations/classify-cluster-situation.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { World } from '../../../core/simulation/world.js';

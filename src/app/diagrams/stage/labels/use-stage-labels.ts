@@ -1,6 +1,6 @@
 import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
-import type { NodePerspective } from '../../../../teaching/explain/node-perspective.js';
+import type { NodePerspective } from '../../../../teaching/explain/knowledge/node-perspective.js';
 import { findServerEvent, visibleTallies } from '../../../../teaching/marks/server-marks.js';
 import type { AppState } from '../../../store/app-state.js';
 import { followsStops } from '../../../store/playback/scenario-stops.js';

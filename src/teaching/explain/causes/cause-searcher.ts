@@ -1,0 +1,217 @@
+import type { NodeId, RaftNode, Timer } from '../../../core/raft/node.js';
+import { arrivalTimeOf, type Exchange } from '../../../core/simulation/exchange.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import { findServer, type World } from '../../../core/simulation/world.js';
+import { findExchangeOfEvent } from '../find-exchange-of-event.js';
+import { mostImportantFact } from '../../../core/history/fact-priority.js';
+import {
+  hasFactPurpose,
+  type FactPurpose,
+  type ExplainableField,
+} from '../../../core/history/fact-traits.js';
+import type { BranchWorldCache } from '../branch-world-cache.js';
+import { currentFlightOf, type MessageFlight } from '../space-time-data.js';
+import { findRpcDecision } from '../rpc-rule-checks.js';
+
+/** A cause of a fact: an earlier event, and how it led there. */
+export interface EventCause {
+  /** The number of its event, or null if that is too far back. */
+  readonly event: number | null;
+  /** The relevant fact of that event; null for the start of the run. */
+  readonly fact: Fact | null;
+  readonly way: CauseMechanism;
+}
+
+/** A cause leads to its effect through a message, a timer, or a state that it created. */
+export type CauseMechanism =
+  | { readonly by: 'message'; readonly flight: MessageFlight }
+  | { readonly by: 'timer' }
+  | { readonly by: 'state'; readonly stateKind: CausalStateKind };
+
+/** The kind of value that a rule compared, and that an earlier event had set. */
+export type CausalStateKind =
+  | 'act'
+  | 'candidacy'
+  | 'vote'
+  | 'copy'
+  | 'entry'
+  | 'commit'
+  | 'leader'
+  | 'next-index'
+  | 'term-in-the-way'
+  | 'vote-in-the-way'
+  | 'entry-in-the-way'
+  | 'election-over'
+  | 'last-contact'
+  | 'contact'
+  | 'old-contact'
+  | 'read'
+  | 'support'
+  | 'snapshot'
+  | 'session'
+  | 'first-try'
+  | 'configuration'
+  | 'catch-up'
+  | 'transfer'
+  | 'down'
+  | 'paused'
+  | 'loss';
+
+type FactKind = Fact['kind'];
+
+/** Searches for the causes of one event: its message or timer, and the origin of the state that its rules read. */
+export class CauseSearcher {
+  readonly history: BranchWorldCache;
+  readonly event: number;
+  readonly before: World;
+  readonly world: World;
+  /** The message that arrived or the timer that ran out; null for a command from outside. */
+  readonly trigger: EventCause | null;
+
+  constructor(history: BranchWorldCache, event: number) {
+    this.history = history;
+    this.event = event;
+    this.world = history.worldAt(event);
+    this.before = history.worldAt(Math.max(history.firstEvent, event - 1));
+    this.trigger = this.#findTrigger();
+  }
+
+  /** The event in which the message was sent, or this event if there was no message. */
+  get sendEvent(): number {
+    return this.trigger?.event ?? this.event;
+  }
+
+  get userActionCause(): EventCause | null {
+    const fact = this.world.event.facts.find((other) => 'by' in other);
+    return fact === undefined
+      ? null
+      : { event: this.event, fact, way: { by: 'state', stateKind: 'act' } };
+  }
+
+  /** Another fact of this event that caused the given one. */
+  causeInSameEvent(stateKind: CausalStateKind, kind: FactKind, node?: NodeId): EventCause | null {
+    const { facts } = this.world.event;
+    const fact = facts.find(
+      (other) => other.kind === kind && (node === undefined || isFactOfNode(other, node)),
+    );
+    return fact === undefined ? null : { event: this.event, fact, way: { by: 'state', stateKind } };
+  }
+
+  /**
+   * The event that created a node's state at a given event, by default this one. Null if the state existed from the
+   * start, or does not exist. `field` is the part of the node that the state is about.
+   */
+  causeOfNodeState(
+    stateKind: CausalStateKind,
+    node: NodeId,
+    holds: (node: RaftNode) => boolean,
+    field: ExplainableField,
+    at = this.event,
+  ): EventCause | null {
+    return this.causeOfWorldState(
+      stateKind,
+      (world) => {
+        const server = findServer(world, node);
+        return server !== undefined && holds(server.node);
+      },
+      (world) => findFactWithTrait(world, node, `sets ${field}`),
+      at,
+    );
+  }
+
+  /** Like `causeOfNodeState`, for any condition on the world. */
+  causeOfWorldState(
+    stateKind: CausalStateKind,
+    holds: (world: World) => boolean,
+    factOf: (world: World) => Fact | null,
+    at = this.event,
+  ): EventCause | null {
+    if (!holds(this.history.worldAt(at))) return null;
+    const event = this.history.findStartOfCondition(at, holds);
+    if (event === 0) return null;
+    const fact = event === null ? null : factOf(this.history.worldAt(event));
+    return { event, fact, way: { by: 'state', stateKind } };
+  }
+
+  #findTrigger(): EventCause | null {
+    const { event, time } = this.world;
+    if (this.before === this.world) return null;
+    if (event.kind === 'timer')
+      return event.facts[0]?.kind === 'snapshot-taken' ? null : this.#findTimerCause(event.node);
+    const exchange = findExchangeOfEvent(this.before, this.world);
+    if (exchange === null) return null;
+    if (arrivalTimeOf(exchange) <= time) return this.#findMessageCause(exchange, this.event - 1);
+    // Nothing arrived: the caller's timeout ended, which began with the request.
+    const requestCause = this.#findMessageCause({ ...exchange, phase: 'request' }, this.event - 1);
+    return { ...requestCause, way: { by: 'timer' } };
+  }
+
+  /** The step that set the expired election timer. Heartbeat timers need no explanation. */
+  #findTimerCause(id: NodeId): EventCause | null {
+    const timer = electionTimerOf(this.before, id);
+    if (timer === null) return null;
+    const startsElection = this.world.event.facts.some((fact) =>
+      hasFactPurpose(fact, 'sets candidacy'),
+    );
+    // An estimated timer can expire before its deadline.
+    const hasExpiredEarly = startsElection && timer.unsure !== undefined;
+    if (timer.deadline > this.world.time && !hasExpiredEarly) return null;
+    const event = this.history.findStartOfCondition(this.event - 1, (world) => {
+      const other = electionTimerOf(world, id);
+      return other?.deadline === timer.deadline && other.duration === timer.duration;
+    });
+    if (event === null || event === 0) return { event, fact: null, way: { by: 'timer' } };
+    const fact = findFactWithTrait(this.history.worldAt(event), id, 'sets electionTimer');
+    return { event, fact, way: { by: 'timer' } };
+  }
+
+  /**
+   * The step that sent a message that is still in flight after event `at`. For real nodes, it may not have been
+   * recorded.
+   */
+  #findMessageCause(exchange: Exchange, at: number): EventCause {
+    const { id, phase } = exchange;
+    const isReply = phase === 'reply';
+    const isSent = ({ exchanges, nextExchangeId }: World) =>
+      isReply
+        ? exchanges.some((other) => other.id === id && other.phase === 'reply')
+        : nextExchangeId > id;
+    const event = isSent(this.history.worldAt(at))
+      ? this.history.findStartOfCondition(at, isSent)
+      : null;
+    const { event: sending, exchanges } = this.history.worldAt(event ?? 0);
+    if (event !== null && sending.kind === 'command' && sending.command.do === 'duplicate') {
+      const { exchange: originalId } = sending.command;
+      const original = exchanges.find((other) => other.id === originalId);
+      // A copied reply shares the original's request, and with it the caller's timeout.
+      if (original !== undefined) return this.#findMessageCause({ ...original, phase }, event - 1);
+    }
+    const flight = currentFlightOf(exchange);
+    const fact =
+      event === null ? null : findSendingFact(this.history.worldAt(event), exchange, flight.from);
+    return { event, fact, way: { by: 'message', flight } };
+  }
+}
+
+function findSendingFact(world: World, { phase, path }: Exchange, from: NodeId): Fact | null {
+  if (phase !== 'reply') return findFactWithTrait(world, from, `sends ${path}`);
+  return findRpcDecision(world.event.facts) ?? findFactWithTrait(world, from, 'answers');
+}
+
+/** The node's last fact with this trait or, if there is none, the event's most important fact. */
+function findFactWithTrait(
+  { event: { facts } }: World,
+  node: NodeId,
+  trait: FactPurpose,
+): Fact | null {
+  const fact = facts.findLast((other) => hasFactPurpose(other, trait) && isFactOfNode(other, node));
+  return fact ?? mostImportantFact(facts) ?? facts[0] ?? null;
+}
+
+function isFactOfNode(fact: Fact, node: NodeId): boolean {
+  return 'node' in fact && fact.node === node;
+}
+
+function electionTimerOf(world: World, id: NodeId): Timer | null {
+  return findServer(world, id)?.node.electionTimer ?? null;
+}

@@ -1,0 +1,191 @@
+import { type NodeId, type Role } from '../../../core/raft/node.js';
+import { Log } from '../../../core/raft/log.js';
+import type {
+  AppendExchange,
+  Exchange,
+  ExchangeFailure,
+  VoteExchange,
+} from '../../../core/simulation/exchange.js';
+import { termOrNullAt } from '../log-lookup.js';
+
+/** One node's knowledge about another, from the newest message and its implications. Times in ms. */
+export interface PeerKnowledge {
+  readonly id: NodeId;
+  /** When that message arrived and when it was sent; null if there was none. */
+  readonly heard: { readonly at: number; readonly sentAt: number } | null;
+  readonly term: number | null;
+  /** The role in which it was sent; null if the message does not show it. */
+  readonly role: Role | null;
+  /** Its vote in that term. */
+  readonly votedFor: NodeId | null;
+  /** The known part of its log, from the first entry. Logs with a common entry are equal up to that entry (§5.3). */
+  readonly log: Log;
+  /** The known length of its log, or a minimum. */
+  readonly reaches: { readonly index: number; readonly exactly: boolean } | null;
+  readonly commitIndex: number | null;
+  /** The last failed call to it, if that was after the last message. Time in ms. */
+  readonly silent: { readonly at: number; readonly failure: ExchangeFailure } | null;
+}
+
+export function emptyPeerKnowledge(id: NodeId): PeerKnowledge {
+  return {
+    id,
+    heard: null,
+    term: null,
+    role: null,
+    votedFor: null,
+    log: Log.empty,
+    reaches: null,
+    commitIndex: null,
+    silent: null,
+  };
+}
+
+/** The receiver of a message: its log after handling the message, and the time in ms. */
+export interface ReceiverLogAndTime {
+  readonly log: Log;
+  readonly now: number;
+}
+
+/** A candidate has voted for itself, and states the end of its log. */
+export function learnFromRequestVote(
+  peer: PeerKnowledge,
+  { from, request }: VoteExchange,
+  { log }: ReceiverLogAndTime,
+): PeerKnowledge {
+  const { term, lastLogIndex: index, lastLogTerm } = request;
+  return {
+    ...withTermAndRole(peer, term, 'candidate'),
+    votedFor: from,
+    log: findLogPrefix(index, lastLogTerm, log, peer.log) ?? Log.empty,
+    reaches: { index, exactly: true },
+  };
+}
+
+/** A node that asks for pre-votes states the end of its log. It is in the term before the one it asks about. */
+export function learnFromPreVote(
+  peer: PeerKnowledge,
+  { request }: Exchange<'/pre_vote'>,
+  { log }: ReceiverLogAndTime,
+): PeerKnowledge {
+  const { lastLogIndex: index, lastLogTerm } = request;
+  return {
+    ...withTermAndRole(peer, request.term - 1, 'candidate'),
+    log: findLogPrefix(index, lastLogTerm, log, peer.log) ?? Log.empty,
+    reaches: { index, exactly: true },
+  };
+}
+
+/** A reply that states its sender's term and nothing else. */
+export function learnFromReplyTerm(
+  peer: PeerKnowledge,
+  { reply }: Exchange<'/pre_vote' | '/timeout_now'>,
+): PeerKnowledge {
+  const term = reply?.body?.term ?? peer.term;
+  return term === null ? peer : withTermAndRole(peer, term, null);
+}
+
+/** TimeoutNow only shows that its sender leads this term. */
+export function learnFromTimeoutNow(
+  peer: PeerKnowledge,
+  { request, from }: Exchange<'/timeout_now'>,
+): PeerKnowledge {
+  return { ...withTermAndRole(peer, request.term, 'leader'), votedFor: from };
+}
+
+/** A leader states the entry before those that it sends. During its term, its log only grows (§5.3). */
+export function learnFromAppendEntries(
+  peer: PeerKnowledge,
+  { from, request }: AppendExchange,
+  { log }: ReceiverLogAndTime,
+): PeerKnowledge {
+  const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
+  const prefix = findLogPrefix(prevLogIndex, prevLogTerm, log, peer.log);
+  const sentLog =
+    prefix === null ? null : entries.reduce((all, entry) => all.append(entry), prefix);
+  const wasLeader = peer.role === 'leader' && peer.term === term;
+  const knownLog =
+    wasLeader && peer.log.length > (sentLog?.length ?? 0) ? peer.log : (sentLog ?? Log.empty);
+  const minLength = Math.max(
+    prevLogIndex + entries.length,
+    wasLeader ? (peer.reaches?.index ?? 0) : 0,
+  );
+  return {
+    ...withTermAndRole(peer, term, 'leader'),
+    votedFor: from,
+    log: knownLog,
+    reaches: { index: minLength, exactly: false },
+    commitIndex: leaderCommit,
+  };
+}
+
+/** A snapshot is the committed beginning of the leader's log. */
+export function learnFromInstallSnapshot(
+  peer: PeerKnowledge,
+  { from, request }: Exchange<'/install_snapshot'>,
+): PeerKnowledge {
+  const { term, leaderId: _, ...snapshot } = request;
+  const { lastIncludedIndex: index } = snapshot;
+  const earlier = peer.role === 'leader' && peer.term === term ? peer : emptyPeerKnowledge(from);
+  return {
+    ...withTermAndRole(peer, term, 'leader'),
+    votedFor: from,
+    log: earlier.log.withSnapshot(snapshot),
+    reaches: { index: Math.max(index, earlier.reaches?.index ?? 0), exactly: false },
+    commitIndex: Math.max(index, earlier.commitIndex ?? 0),
+  };
+}
+
+/** A follower that replies to a snapshot in the same term has everything that it covers. */
+export function learnFromSnapshotReply(
+  peer: PeerKnowledge,
+  { request, reply }: Exchange<'/install_snapshot'>,
+): PeerKnowledge {
+  const { term: requestTerm, leaderId: _, ...snapshot } = request;
+  const term = reply?.body?.term ?? requestTerm;
+  if (term !== requestTerm) return withTermAndRole(peer, term, null);
+  const updated = withTermAndRole(peer, term, 'follower');
+  const log = Log.of([], snapshot);
+  return log.length < peer.log.length
+    ? updated
+    : { ...updated, log, reaches: { index: log.length, exactly: false } };
+}
+
+/** A granted vote shows the voter's choice. A rejection only shows that it is not this candidate. */
+export function learnFromVoteReply(
+  peer: PeerKnowledge,
+  { from, request, reply }: VoteExchange,
+): PeerKnowledge {
+  const { term, voteGranted } = reply?.body ?? { term: request.term, voteGranted: false };
+  const updated = withTermAndRole(peer, term, voteGranted ? 'follower' : null);
+  return voteGranted ? { ...updated, votedFor: from } : updated;
+}
+
+/** A follower that accepts a request has everything that the request covers. */
+export function learnFromAppendReply(
+  peer: PeerKnowledge,
+  { request, reply }: AppendExchange,
+  { log }: ReceiverLogAndTime,
+): PeerKnowledge {
+  const { term, success } = reply?.body ?? { term: request.term, success: false };
+  const updated = withTermAndRole(peer, term, term === request.term ? 'follower' : null);
+  if (!success) return updated;
+  const { prevLogIndex, prevLogTerm, entries } = request;
+  const index = prevLogIndex + entries.length;
+  const knownLog = findLogPrefix(index, entries.at(-1)?.term ?? prevLogTerm, log, peer.log);
+  if (knownLog === null || knownLog.length < peer.log.length) return updated;
+  return { ...updated, log: knownLog, reaches: { index, exactly: false } };
+}
+
+/** The vote and the role from another term no longer hold. */
+function withTermAndRole(peer: PeerKnowledge, term: number, role: Role | null): PeerKnowledge {
+  const isSameTerm = peer.term === term;
+  return { ...peer, term, role, votedFor: isSameTerm ? peer.votedFor : null };
+}
+
+/** The prefix up to this index of the first log whose entry there has this term; null if there is none. */
+function findLogPrefix(index: number, term: number, ...logs: readonly Log[]): Log | null {
+  if (index === 0) return Log.empty;
+  const log = logs.find((candidate) => termOrNullAt(candidate, index) === term);
+  return log?.truncate(index) ?? null;
+}

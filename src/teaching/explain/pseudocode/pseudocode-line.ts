@@ -1,0 +1,139 @@
+import type { EditableLineName } from '../../../core/edits/editable-lines.js';
+import type { CapabilityName } from '../../../core/raft/capabilities.js';
+import type { RaftFact, RuleId } from '../../../core/raft/facts.js';
+import type { OldVotersTallyField } from '../../../core/raft/quorum.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+
+type RaftFactKind = RaftFact['kind'];
+type RaftFactOfKind<K extends RaftFactKind> = Extract<RaftFact, { kind: K }>;
+
+/** How a node executed a line: whether it did what the line says, and any values, with the names of Figure 2. */
+export interface LineExecution {
+  readonly asWritten: boolean;
+  readonly values: string;
+}
+
+/** A line ran if a fact cites one of its rules and `markFor` returns a mark for that fact. */
+export interface PseudocodeLine {
+  readonly depth: number;
+  readonly text: string;
+  readonly rules: readonly RuleId[];
+  readonly markFor: (fact: RaftFact) => LineExecution | null;
+  /** The line is shown only if the cluster has one of these capabilities. */
+  readonly requires?: readonly CapabilityName[];
+  /** A capability that does something else here by design, and has its own line for that. */
+  readonly replacedBy?: CapabilityName;
+  /** The rules that the user can edit at this line. */
+  readonly editable?: readonly EditableLineName[];
+}
+
+/** A box of Figure 2, or a part of one. */
+export interface PseudocodeProcedure {
+  readonly id: ProcedureId;
+  /** Its name and arguments, or its trigger. */
+  readonly head: string;
+  readonly lines: readonly PseudocodeLine[];
+}
+
+export type ProcedureId =
+  | 'election'
+  | 'request-vote'
+  | 'vote-reply'
+  | 'leader'
+  | 'client'
+  | 'append-entries'
+  | 'append-reply'
+  | 'commit'
+  | 'apply'
+  | 'terms'
+  | 'pre-vote'
+  | 'check-quorum'
+  | 'transfer'
+  | 'reads'
+  | 'snapshots'
+  | 'install-snapshot'
+  | 'sessions'
+  | 'members'
+  | 'learners';
+
+/**
+ * A line that runs with certain kinds of facts. `describe` returns its values, null if the line did not run after all,
+ * or a mark if the node did something else.
+ */
+export function codeLine<K extends RaftFactKind>(
+  depth: number,
+  text: string,
+  rules: RuleId | readonly RuleId[],
+  kinds: K | readonly K[],
+  describe: (fact: RaftFactOfKind<K>) => string | LineExecution | null = () => '',
+): PseudocodeLine {
+  return {
+    depth,
+    text,
+    rules: typeof rules === 'string' ? [rules] : rules,
+    markFor(fact) {
+      const result = [kinds].flat().includes(fact.kind as K)
+        ? describe(fact as RaftFactOfKind<K>)
+        : null;
+      return typeof result === 'string' ? lineExecution(true, result) : result;
+    },
+  };
+}
+
+/** A mark with values. They belong to the line only if the node did what it says. */
+export function lineExecution(asWritten: boolean, values: string): LineExecution {
+  return { asWritten, values };
+}
+
+/** Compares a count with a majority, and in a joint configuration also that of the old voters. */
+export function formatMajorityCheck(
+  count: number,
+  needed: number,
+  { old }: OldVotersTallyField = {},
+): string {
+  const comparison = `${count} ${count >= needed ? '≥' : '<'} ${needed}`;
+  return old === undefined
+    ? comparison
+    : `old ${formatMajorityCheck(old.count, old.needed)}, new ${comparison}`;
+}
+
+/** A line of a capability, which only clusters with that capability run. */
+export function capabilityLine(
+  capability: CapabilityName | readonly CapabilityName[],
+  base: PseudocodeLine,
+): PseudocodeLine {
+  return { ...base, requires: [capability].flat() };
+}
+
+/** A line at which the user can edit these rules. */
+export function editableLine(
+  names: readonly EditableLineName[],
+  base: PseudocodeLine,
+): PseudocodeLine {
+  return { ...base, editable: names };
+}
+
+/** A line without facts. It only structures the lines around it. */
+export function structuralLine(depth: number, text: string): PseudocodeLine {
+  return { depth, text, rules: [], markFor: () => null };
+}
+
+/** The mark of a line for an event; null if it did not run. A node that did something else takes precedence. */
+export function lineExecutionForFacts(
+  { rules, markFor }: PseudocodeLine,
+  facts: readonly Fact[],
+): LineExecution | null {
+  const marks = facts.flatMap((fact) => {
+    if (!('rule' in fact) || !rules.includes(fact.rule)) return [];
+    return markFor(fact) ?? [];
+  });
+  if (marks.length === 0) return null;
+  const asWritten = marks.every((one) => one.asWritten);
+  const withValues = marks.filter((one) => one.asWritten === asWritten && one.values !== '');
+  return lineExecution(asWritten, [...new Set(withValues.map(({ values }) => values))].join('; '));
+}
+
+export const capabilityLines = (
+  capability: Parameters<typeof capabilityLine>[0],
+  lines: readonly PseudocodeLine[],
+): readonly PseudocodeLine[] => lines.map((one) => capabilityLine(capability, one));
