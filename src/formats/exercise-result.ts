@@ -1,9 +1,12 @@
 import {
   LATEST_GENERATOR,
   parseAssignment,
-} from '../teaching/log-questions/exercise-assignment.js';
-import { generateExercise } from '../teaching/log-questions/exercise-generator.js';
-import { isTaskSolved, type ExerciseTask } from '../teaching/log-questions/exercise-task.js';
+} from '../teaching/log-questions/exercises/exercise-assignment.js';
+import { generateExercise } from '../teaching/log-questions/exercises/exercise-generator.js';
+import {
+  isTaskSolved,
+  type ExerciseTask,
+} from '../teaching/log-questions/exercises/exercise-task.js';
 import type { LessonResult } from './lesson-result.js';
 
 /** The result with marks that are worked out from its logs: 1 for a solved task, and 0 otherwise. */

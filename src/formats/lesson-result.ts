@@ -11,7 +11,10 @@ import {
   objectValidator,
   tryValidate,
 } from '../core/history/json-validators.js';
-import { validateTasks, type ExerciseTask } from '../teaching/log-questions/exercise-task.js';
+import {
+  validateTasks,
+  type ExerciseTask,
+} from '../teaching/log-questions/exercises/exercise-task.js';
 import { fromBase64Url, toBase64Url } from './deflate-base64url.js';
 import { decodeRunLink } from './run-link.js';
 

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { formatTaskOption } from '../../src/i18n/catalogs/log-exercise.js';
-import { parseAssignment } from '../../src/teaching/log-questions/exercise-assignment.js';
-import { generateExercise } from '../../src/teaching/log-questions/exercise-generator.js';
-import { correctOptions } from '../../src/teaching/log-questions/exercise-task.js';
+import { parseAssignment } from '../../src/teaching/log-questions/exercises/exercise-assignment.js';
+import { generateExercise } from '../../src/teaching/log-questions/exercises/exercise-generator.js';
+import { correctOptions } from '../../src/teaching/log-questions/exercises/exercise-task.js';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 

@@ -10,9 +10,9 @@ import {
 import {
   LATEST_GENERATOR,
   parseAssignment,
-} from '../../src/teaching/log-questions/exercise-assignment.js';
-import { generateExercise } from '../../src/teaching/log-questions/exercise-generator.js';
-import type { ExerciseTask } from '../../src/teaching/log-questions/exercise-task.js';
+} from '../../src/teaching/log-questions/exercises/exercise-assignment.js';
+import { generateExercise } from '../../src/teaching/log-questions/exercises/exercise-generator.js';
+import type { ExerciseTask } from '../../src/teaching/log-questions/exercises/exercise-task.js';
 
 const CODE = 'elect.safe-5-1-k3f9-v2';
 const OLD_CODE = 'elect.safe-5-1-k3f9';

@@ -1,7 +1,7 @@
 import type { Origin } from '../../src/core/simulation/world.js';
-import { answerLogQuestion } from '../../src/teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answer-log-question.js';
 import type { LogQuestion, PossibleLogs } from '../../src/teaching/log-questions/log-question.js';
-import { freePlayFromRounds } from '../../src/teaching/log-questions/witness-scenario.js';
+import { freePlayFromRounds } from '../../src/teaching/log-questions/witness/witness-scenario.js';
 
 export const logsFromDigits = (text: string): number[][] =>
   text.split('|').map((log) => Array.from(log, Number));

@@ -15,10 +15,10 @@ import {
 } from '../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { isEntryCommitted } from '../../src/teaching/explain/entry-status.js';
-import { answerLogQuestion } from '../../src/teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answer-log-question.js';
 import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';
 import type { LogQuestion, PossibleLogs } from '../../src/teaching/log-questions/log-question.js';
-import { parseLogs } from '../../src/teaching/log-questions/parse-logs.js';
+import { parseLogs } from '../../src/teaching/log-questions/reader/parse-logs.js';
 import { scenarioToJson } from '../../src/teaching/scenarios/scenario-document.js';
 import { continuedOrigin, logsFromDigits } from '../support/continued-logs.js';
 import { returningVisitorPreferences } from '../support/preferences.js';

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
 import * as describeLogs from '../../src/i18n/describe/log-answers.js';
 import { formatPhrase, type Phrase } from '../../src/i18n/phrases.js';
-import { answerLogQuestion } from '../../src/teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answer-log-question.js';
 import { withLogsBefore } from '../../src/teaching/log-questions/term-logs.js';
 import { entryRangesOf } from '../../src/teaching/log-questions/entry-ranges.js';
-import { roundsToElect } from '../../src/teaching/log-questions/future-rounds.js';
+import { roundsToElect } from '../../src/teaching/log-questions/solver/future-rounds.js';
 import type {
   LogAnswer,
   LogQuestion,
@@ -21,8 +21,8 @@ import {
   pictureKey,
   toTerms,
   toText,
-} from '../teaching/log-questions/brute-force.js';
-import { replayRounds } from '../teaching/log-questions/compare-with-brute-force.js';
+} from '../teaching/log-questions/solver/brute-force.js';
+import { replayRounds } from '../teaching/log-questions/solver/compare-with-brute-force.js';
 
 /* Reads the numbers and names out of each English sentence, and checks them against the question. */
 

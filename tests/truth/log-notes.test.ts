@@ -4,7 +4,7 @@ import { enLogAnswers } from '../../src/i18n/en/log-answers.js';
 import { formatPhrases } from '../../src/i18n/phrases.js';
 import { zhLogAnswers } from '../../src/i18n/zh/log-answers.js';
 import { LOG_QUESTION_LIMITS } from '../../src/teaching/log-questions/log-question.js';
-import { parseLogs } from '../../src/teaching/log-questions/parse-logs.js';
+import { parseLogs } from '../../src/teaching/log-questions/reader/parse-logs.js';
 import { formatLogs, questionOf } from '../teaching/log-questions/ask.js';
 
 it.each([

@@ -8,13 +8,13 @@ import { witnessWords } from '../../src/i18n/catalogs/witness.js';
 import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
 import { roundPhrases } from '../../src/i18n/describe/log-answers.js';
 import { formatHeadline } from '../../src/i18n/phrases.js';
-import { answerLogQuestion } from '../../src/teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answer-log-question.js';
 import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';
 import {
   roundsToElect,
   roundsToKeep,
   roundsToLose,
-} from '../../src/teaching/log-questions/future-rounds.js';
+} from '../../src/teaching/log-questions/solver/future-rounds.js';
 import type {
   EntryId,
   LogQuestion,
@@ -35,14 +35,14 @@ import {
   freePlayFromRounds,
   scenarioFromRounds,
   type WitnessGoal,
-} from '../../src/teaching/log-questions/witness-scenario.js';
+} from '../../src/teaching/log-questions/witness/witness-scenario.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
 import {
   parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../../src/teaching/scenarios/scenario-document.js';
-import { grantsVote, toText } from '../teaching/log-questions/brute-force.js';
+import { grantsVote, toText } from '../teaching/log-questions/solver/brute-force.js';
 
 /** The logs must last this long after the last command, in ms. */
 const HOLD = 200;

@@ -1,7 +1,7 @@
 import type {
   WitnessLanguage,
   WitnessWords,
-} from '../../teaching/log-questions/witness-scenario.js';
+} from '../../teaching/log-questions/witness/witness-scenario.js';
 import { roundPhrases } from '../describe/log-answers.js';
 import { enWitness } from '../en/witness.js';
 import type { Language } from '../languages.js';

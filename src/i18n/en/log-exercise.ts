@@ -1,5 +1,5 @@
-import type { RuleOfThumbName } from '../../teaching/log-questions/exercise-rules-of-thumb.js';
-import type { TaskKind } from '../../teaching/log-questions/exercise-task.js';
+import type { RuleOfThumbName } from '../../teaching/log-questions/exercises/exercise-rules-of-thumb.js';
+import type { TaskKind } from '../../teaching/log-questions/exercises/exercise-task.js';
 import { enLogSheet } from './log-sheet.js';
 
 /** Exercises on logs: setting one, answering it and marking it. */

@@ -1,5 +1,5 @@
 import type { EntryId } from '../../teaching/log-questions/log-question.js';
-import type { WitnessWords } from '../../teaching/log-questions/witness-scenario.js';
+import type { WitnessWords } from '../../teaching/log-questions/witness/witness-scenario.js';
 
 const entryName = ({ index, term }: EntryId) => `entry at index ${index} from term ${term}`;
 

@@ -1,5 +1,5 @@
 import type { EntryId } from '../../teaching/log-questions/log-question.js';
-import type { WitnessWords } from '../../teaching/log-questions/witness-scenario.js';
+import type { WitnessWords } from '../../teaching/log-questions/witness/witness-scenario.js';
 
 const entryName = ({ index, term }: EntryId) => `索引 ${index} 处任期 ${term} 的条目`;
 

@@ -15,16 +15,16 @@ import {
 } from '../../i18n/describe/log-answers.js';
 import { enLogAnswers } from '../../i18n/en/log-answers.js';
 import { formatPhrases, type Phrase } from '../../i18n/phrases.js';
-import { answerLogQuestion } from '../../teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../teaching/log-questions/solver/answer-log-question.js';
 import { entryRangesOf } from '../../teaching/log-questions/entry-ranges.js';
 import {
   LOG_QUESTION_LIMITS,
   type LogAnswer,
   type LogQuestion,
 } from '../../teaching/log-questions/log-question.js';
-import { parseLogs } from '../../teaching/log-questions/parse-logs.js';
+import { parseLogs } from '../../teaching/log-questions/reader/parse-logs.js';
 import { serverName, withLogsBefore, writtenName } from '../../teaching/log-questions/term-logs.js';
-import { scenarioFromRounds } from '../../teaching/log-questions/witness-scenario.js';
+import { scenarioFromRounds } from '../../teaching/log-questions/witness/witness-scenario.js';
 import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import type { CliOutput } from './output.js';

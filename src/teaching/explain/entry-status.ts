@@ -15,7 +15,7 @@ import {
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import { findServer, type World } from '../../core/simulation/world.js';
-import { futureLeaders } from '../log-questions/future-rounds.js';
+import { futureLeaders } from '../log-questions/solver/future-rounds.js';
 
 /** A world with what is remembered of its commits. */
 export type CommitState = Pick<Moment, 'world' | 'safety' | 'commits'>;

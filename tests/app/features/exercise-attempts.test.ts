@@ -6,7 +6,7 @@ import {
   finishAttempt,
   saveTicks,
 } from '../../../src/app/features/log-questions/exercise-attempts.js';
-import { parseAssignment } from '../../../src/teaching/log-questions/exercise-assignment.js';
+import { parseAssignment } from '../../../src/teaching/log-questions/exercises/exercise-assignment.js';
 
 const CODE = 'elect-3-1-k3f9';
 const start = (name: string) => startOrResumeAttempt(parseAssignment(CODE)!, name);

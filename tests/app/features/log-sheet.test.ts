@@ -34,7 +34,7 @@ import { visibleLogSheet } from '../../../src/app/store/modes/log-sheet-actions.
 import { LOG_ANSWER_NAMES, type LogSheet } from '../../../src/app/store/modes/log-sheet.js';
 import { currentPageMode } from '../../../src/app/store/modes/page-modes.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { answerLogQuestion } from '../../../src/teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../../src/teaching/log-questions/solver/answer-log-question.js';
 import { EXAMPLE_LOGS } from '../../../src/teaching/log-questions/example-logs.js';
 import type {
   LogQuestion,

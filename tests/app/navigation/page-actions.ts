@@ -31,7 +31,7 @@ import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
 import { tryValidate } from '../../../src/core/history/json-validators.js';
 import { commandValidatorFor } from '../../../src/core/history/run-validators.js';
 import { Run } from '../../../src/core/history/run.js';
-import { answerLogQuestion } from '../../../src/teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../../src/teaching/log-questions/solver/answer-log-question.js';
 import type { PossibleLogs } from '../../../src/teaching/log-questions/log-question.js';
 import { COMMAND_EXAMPLES } from '../../support/command-examples.js';
 

@@ -1,10 +1,10 @@
-import { answerLogQuestion } from '../../../src/teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../../src/teaching/log-questions/solver/answer-log-question.js';
 import type {
   ImpossibleLogs,
   LogQuestion,
   PossibleLogs,
 } from '../../../src/teaching/log-questions/log-question.js';
-import { parseLogs } from '../../../src/teaching/log-questions/parse-logs.js';
+import { parseLogs } from '../../../src/teaching/log-questions/reader/parse-logs.js';
 import { serverName } from '../../../src/teaching/log-questions/term-logs.js';
 
 export function questionOf(text: string): LogQuestion {

@@ -3,7 +3,7 @@ import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/hi
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { nextEventAt } from '../../../src/core/simulation/world.js';
 import { leaderQuorumContact } from '../../../src/teaching/explain/members/leader-quorum-contact.js';
-import { answerLogQuestion } from '../../../src/teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../../src/teaching/log-questions/solver/answer-log-question.js';
 import {
   claimHolds,
   countFactsForClaim,

@@ -6,7 +6,7 @@ import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js
 import earlierQuestions from '../../../teaching/scenarios/earlier-questions.json';
 import type { LessonResult, ReplayedChallengeSolution } from '../../../formats/lesson-result.js';
 import type { LogsOwnership } from '../../../formats/exercise-result.js';
-import { normalizeName } from '../../../teaching/log-questions/exercise-assignment.js';
+import { normalizeName } from '../../../teaching/log-questions/exercises/exercise-assignment.js';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
 import type { SubmittedResultLine } from '../../../formats/find-result-lines.js';
 import { stableLessonName } from './legacy-progress.js';

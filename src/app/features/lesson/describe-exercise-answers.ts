@@ -1,8 +1,11 @@
 import type { LessonResult } from '../../../formats/lesson-result.js';
 import { formatTaskOption } from '../../../i18n/catalogs/log-exercise.js';
 import type { LogExerciseWords } from '../../../i18n/en/log-exercise.js';
-import { rulesBehindWrongAnswer } from '../../../teaching/log-questions/exercise-rules-of-thumb.js';
-import { correctOptions, questionOfTask } from '../../../teaching/log-questions/exercise-task.js';
+import { rulesBehindWrongAnswer } from '../../../teaching/log-questions/exercises/exercise-rules-of-thumb.js';
+import {
+  correctOptions,
+  questionOfTask,
+} from '../../../teaching/log-questions/exercises/exercise-task.js';
 import type { DescribedAnswer } from './analyze-student-results.js';
 
 /** The answers of a marked exercise. The logs are part of each answer, because they differ from student to student. */

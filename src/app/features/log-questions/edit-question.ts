@@ -4,7 +4,7 @@ import type {
   ParsedLogs,
   TermLog,
 } from '../../../teaching/log-questions/log-question.js';
-import { parseLogs } from '../../../teaching/log-questions/parse-logs.js';
+import { parseLogs } from '../../../teaching/log-questions/reader/parse-logs.js';
 import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
 
 /** Clicks reach at least this term before they start again at 1. */

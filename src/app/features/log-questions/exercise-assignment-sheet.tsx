@@ -4,8 +4,11 @@ import {
   formatAssignment,
   SERVER_COUNTS,
   TASKS_PER_KIND,
-} from '../../../teaching/log-questions/exercise-assignment.js';
-import { TASK_KINDS, type TaskKind } from '../../../teaching/log-questions/exercise-task.js';
+} from '../../../teaching/log-questions/exercises/exercise-assignment.js';
+import {
+  TASK_KINDS,
+  type TaskKind,
+} from '../../../teaching/log-questions/exercises/exercise-task.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
 import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';

@@ -14,9 +14,9 @@ import {
   LATEST_GENERATOR,
   normalizeName,
   type Assignment,
-} from '../../../teaching/log-questions/exercise-assignment.js';
-import { generateExercise } from '../../../teaching/log-questions/exercise-generator.js';
-import { TASK_KINDS } from '../../../teaching/log-questions/exercise-task.js';
+} from '../../../teaching/log-questions/exercises/exercise-assignment.js';
+import { generateExercise } from '../../../teaching/log-questions/exercises/exercise-generator.js';
+import { TASK_KINDS } from '../../../teaching/log-questions/exercises/exercise-task.js';
 import { readStored, writeStored } from '../../store/browser-storage.js';
 
 const STORAGE_KEY = 'raftarium.exercises';

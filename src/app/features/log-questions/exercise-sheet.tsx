@@ -6,7 +6,7 @@ import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
 import {
   normalizeName,
   parseAssignment,
-} from '../../../teaching/log-questions/exercise-assignment.js';
+} from '../../../teaching/log-questions/exercises/exercise-assignment.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { Form } from '../../ui/form.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';

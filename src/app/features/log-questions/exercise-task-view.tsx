@@ -1,15 +1,15 @@
 import { Check, X } from 'lucide-react';
 import { useId } from 'react';
 import { formatTaskOption, logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
-import { answerLogQuestion } from '../../../teaching/log-questions/answer-log-question.js';
-import { rulesBehindWrongAnswer } from '../../../teaching/log-questions/exercise-rules-of-thumb.js';
+import { answerLogQuestion } from '../../../teaching/log-questions/solver/answer-log-question.js';
+import { rulesBehindWrongAnswer } from '../../../teaching/log-questions/exercises/exercise-rules-of-thumb.js';
 import {
   correctOptions,
   isTaskSolved,
   questionOfTask,
   taskOptions,
   type ExerciseTask,
-} from '../../../teaching/log-questions/exercise-task.js';
+} from '../../../teaching/log-questions/exercises/exercise-task.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { ElectAnswer } from './elect-answer.js';
 import { LogRows } from './log-rows.js';

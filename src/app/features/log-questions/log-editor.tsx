@@ -7,7 +7,7 @@ import {
   runNamePhrases,
 } from '../../../i18n/describe/log-answers.js';
 import { EXAMPLE_LOGS } from '../../../teaching/log-questions/example-logs.js';
-import { withNewServer } from '../../../teaching/log-questions/log-limits.js';
+import { withNewServer } from '../../../teaching/log-questions/reader/log-limits.js';
 import {
   LOG_QUESTION_LIMITS,
   type LogQuestion,

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
 import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
-import { findLogProblem } from '../../../teaching/log-questions/log-limits.js';
+import { findLogProblem } from '../../../teaching/log-questions/reader/log-limits.js';
 import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
 import { withLog, withRaisedTerm } from './edit-question.js';
 import { TermCells, type CellMarker } from './log-rows.js';

@@ -4,7 +4,7 @@ import type {
   LogQuestion,
   ParsedLogs,
 } from '../../../teaching/log-questions/log-question.js';
-import { findLogProblem } from '../../../teaching/log-questions/log-limits.js';
+import { findLogProblem } from '../../../teaching/log-questions/reader/log-limits.js';
 import { isOneRow, withLog, withoutServer, withPastedText } from './edit-question.js';
 
 /** The last accepted question, and the user's input that is not part of it. */

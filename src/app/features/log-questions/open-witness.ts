@@ -3,13 +3,13 @@ import {
   roundsToElect,
   roundsToKeep,
   roundsToLose,
-} from '../../../teaching/log-questions/future-rounds.js';
+} from '../../../teaching/log-questions/solver/future-rounds.js';
 import type { LogQuestion, PossibleLogs } from '../../../teaching/log-questions/log-question.js';
 import {
   freePlayFromRounds,
   scenarioFromRounds,
   type WitnessGoal,
-} from '../../../teaching/log-questions/witness-scenario.js';
+} from '../../../teaching/log-questions/witness/witness-scenario.js';
 import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { ownWorldOf } from './continued-setup.js';

@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react';
 import type { LogQuestion, PossibleLogs } from '../../../teaching/log-questions/log-question.js';
-import type { WitnessGoal } from '../../../teaching/log-questions/witness-scenario.js';
+import type { WitnessGoal } from '../../../teaching/log-questions/witness/witness-scenario.js';
 import { useApp } from '../../ui/app-context.js';
 import { openWitness } from './open-witness.js';
 import { useLogSheetWords } from './words.js';

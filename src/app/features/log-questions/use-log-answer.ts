@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { answerLogQuestion } from '../../../teaching/log-questions/answer-log-question.js';
+import { answerLogQuestion } from '../../../teaching/log-questions/solver/answer-log-question.js';
 import type { LogAnswer, LogQuestion } from '../../../teaching/log-questions/log-question.js';
 
 export interface AnsweredQuestion {

@@ -10,7 +10,7 @@ import {
 } from '../../../core/simulation/exchange.js';
 import { WorldDraft } from '../../../core/simulation/world-draft.js';
 import { findServer } from '../../../core/simulation/world.js';
-import { ScriptRecorder } from '../../../teaching/log-questions/script-recorder.js';
+import { ScriptRecorder } from '../../../teaching/log-questions/witness/script-recorder.js';
 import { TESTED_SERVER } from '../node-under-test.js';
 import { Disturbed, Undecided } from './case-errors.js';
 

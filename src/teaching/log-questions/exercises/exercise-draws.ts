@@ -1,0 +1,70 @@
+import { RandomPurpose, seededRandom } from '../../../core/simulation/random.js';
+import {
+  canWin,
+  logOf,
+  logsAfterRound,
+  planRound,
+  serversOf,
+  type TermLogs,
+} from '../term-logs.js';
+
+/* Random logs for exercises. Any change to the rolls gives students other logs, and needs a new generator. */
+
+/** Longer logs are tedious to solve by hand, and do not fit on a phone. */
+const MAX_ENTRIES = 6;
+
+/** The rarest kind of logs takes a few thousand draws on average, so in practice this limit is never reached. */
+const MAX_DRAWS = 500_000;
+
+/** Returns a whole number from 0 to `below` − 1. */
+export type Dice = (below: number) => number;
+
+/** One election that breaks the rules, named after the reason that the solver gives for its logs. */
+export type Flaw = 'no-majority' | 'two-starts';
+
+export function drawUntil(
+  roll: Dice,
+  servers: number,
+  flaw: Flaw | null,
+  accept: (logs: TermLogs) => boolean,
+): TermLogs {
+  for (let draw = 0; draw < MAX_DRAWS; draw++) {
+    const logs = playRandomRounds(roll, servers, flaw);
+    const isVaried = new Set(logs.map(String)).size >= Math.min(4, servers);
+    if (isVaried && logs.every((log) => log.length <= MAX_ENTRIES) && accept(logs)) return logs;
+  }
+  throw new Error(`No suitable logs in ${MAX_DRAWS} draws`);
+}
+
+/**
+ * Plays three to five elections after the first. A follower gets at least the log with which the leader was elected,
+ * so no partial send is needed. The last leader appends, so no currentTerm is above the terms in the logs.
+ */
+function playRandomRounds(roll: Dice, servers: number, flaw: Flaw | null): TermLogs {
+  const start = roll(2) === 0 ? [1] : [1, 1];
+  let logs: TermLogs = Array.from({ length: servers }, () => start);
+  const rounds = 3 + roll(3);
+  const flawedRound = rounds - roll(2);
+  for (let round = 1, term = 1; round <= rounds; round++) {
+    const before = logs;
+    const flawNow = round === flawedRound ? flaw : null;
+    const needsMajority = flawNow !== 'no-majority';
+    const candidates = serversOf(before).filter((one) => canWin(before, one) === needsMajority);
+    const leader = candidates[roll(candidates.length)] ?? 0;
+    if (flawNow !== 'two-starts') term++;
+    const appended = round === rounds || roll(4) > 0 ? 1 + Number(roll(3) === 0) : 0;
+    const sendUpTo = () => (roll(4) === 0 ? logOf(before, leader).length + roll(appended + 1) : 0);
+    logs = logsAfterRound(before, planRound(before, { term, leader, appended, sendUpTo }));
+  }
+  return logs;
+}
+
+const random = (seed: number, value: number): number =>
+  seededRandom(seed, RandomPurpose.exercise, value, 0, 0);
+
+export function createDice(text: string): Dice {
+  let seed = 0;
+  for (const character of text) seed = random(seed, character.codePointAt(0) ?? 0) * 2 ** 32;
+  let rolls = 0;
+  return (below) => Math.floor(random(seed, rolls++) * below);
+}

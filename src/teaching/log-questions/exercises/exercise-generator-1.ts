@@ -1,0 +1,63 @@
+/* The first generator. Links that were set with it must keep giving each student the same logs. */
+import { answerLogQuestion } from '../solver/answer-log-question.js';
+import { formatAssignment, type Assignment } from './exercise-assignment.js';
+import { createDice, drawUntil, type Dice } from './exercise-draws.js';
+import {
+  breaksMajorityBinding,
+  countCopies,
+  electableLogs,
+  entriesOfAllElectable,
+  entriesOnMajority,
+} from './exercise-rules-of-thumb.js';
+import type { TaskKind } from './exercise-task.js';
+import { hasEntry, highestTermOf, lastTermOf, type TermLogs } from '../term-logs.js';
+
+/** Each is true of logs on which one rule of thumb gives the wrong answer. */
+const TRAPS: Record<TaskKind, readonly ((logs: TermLogs) => boolean)[]> = {
+  occur: [breaksMajorityBinding],
+  elect: [
+    (logs) => electableLogs(logs).every((own) => logs.some((other) => other.length > own.length)),
+    (logs) => electableLogs(logs).some((log) => lastTermOf(log) < highestTermOf(logs)),
+  ],
+  safe: [
+    (logs) =>
+      entriesOnMajority(logs).some((entry) =>
+        electableLogs(logs).some((log) => !hasEntry(log, entry)),
+      ),
+    (logs) => entriesOfAllElectable(logs).some((entry) => countCopies(logs, entry) < logs.length),
+  ],
+};
+
+/** `position` counts the questions of this kind. */
+export function drawWithGenerator1(
+  roll: Dice,
+  assignment: Assignment,
+  kind: TaskKind,
+  position: number,
+): TermLogs {
+  // The whole class meets the same traps.
+  const firstTrap = createDice(formatAssignment(assignment))(2);
+  return kind === 'occur' && roll(2) === 0
+    ? drawImpossibleLogs(roll, assignment.servers)
+    : drawMisleadingLogs(roll, assignment.servers, kind, firstTrap + position);
+}
+
+function drawMisleadingLogs(roll: Dice, servers: number, kind: TaskKind, turn: number): TermLogs {
+  const isTrap = TRAPS[kind][turn % TRAPS[kind].length];
+  return drawUntil(roll, servers, null, (logs) => {
+    if (isTrap?.(logs) !== true) return false;
+    const answer = answerLogQuestion({ logs, currentTerms: highestTermOf(logs) });
+    if (!answer.possible) return false;
+    // Some entries must be safe and others not, and partial sends must make no difference.
+    const safe = answer.entries.filter(({ safety }) => safety === 'safe').length;
+    return safe > 0 && safe < answer.entries.length && safe === entriesOfAllElectable(logs).length;
+  });
+}
+
+function drawImpossibleLogs(roll: Dice, servers: number): TermLogs {
+  const flaw = roll(2) === 0 ? 'no-majority' : 'two-starts';
+  return drawUntil(roll, servers, flaw, (logs) => {
+    const answer = answerLogQuestion({ logs, currentTerms: highestTermOf(logs) });
+    return !answer.possible && answer.isCertain && answer.reason.kind === flaw;
+  });
+}

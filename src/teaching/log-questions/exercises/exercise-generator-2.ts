@@ -1,0 +1,100 @@
+/* Draws logs whose answer does not show in their looks, so that a rule of thumb does no better than a guess. */
+import { answerLogQuestion } from '../solver/answer-log-question.js';
+import type { Assignment } from './exercise-assignment.js';
+import { drawUntil, type Dice } from './exercise-draws.js';
+import {
+  breaksMajorityBinding,
+  countCopies,
+  entriesOfAllElectable,
+  entriesOnMajority,
+  ticksByRules,
+  type RuleOfThumbName,
+} from './exercise-rules-of-thumb.js';
+import { isSameTicks, type TaskKind } from './exercise-task.js';
+import { findShapeFlaw } from '../solver/log-shape.js';
+import { explainImpossibleElections } from '../solver/past-rounds.js';
+import {
+  compareLogs,
+  electableServers,
+  hasEntry,
+  highestTermOf,
+  isExtended,
+  majorityOf,
+  serverName,
+  type TermLogs,
+} from '../term-logs.js';
+
+const DRAWS = { occur: drawLookAlike, elect: drawElection, safe: drawSafety };
+
+export const drawWithGenerator2 = (roll: Dice, { servers }: Assignment, kind: TaskKind): TermLogs =>
+  DRAWS[kind](roll, servers);
+
+/** Draws logs that can occur and have a twin that cannot, and tosses a coin between the two. */
+function drawLookAlike(roll: Dice, servers: number): TermLogs {
+  // Logs with fewer branches hardly ever have such a twin.
+  const hasTwin = (logs: TermLogs) =>
+    countBranches(logs) > majorityOf(logs) && impossibleTwinsOf(logs).length > 0;
+  const possible = drawUntil(roll, servers, null, hasTwin);
+  const twins = impossibleTwinsOf(possible);
+  const logs = roll(2) === 0 ? possible : (twins[roll(twins.length)] as TermLogs);
+  // Skipped terms after the first change no answer, and hide which terms are early.
+  const skipped = roll(4);
+  return logs.map((log) => log.map((term) => (term === 1 ? term : term + skipped)));
+}
+
+/** The same logs with two terms swapped, so that some leader cannot have had enough votes. */
+function impossibleTwinsOf(logs: TermLogs): TermLogs[] {
+  const terms = [...new Set(logs.flat())].filter((term) => term < highestTermOf(logs));
+  const swap = (a: number, b: number) =>
+    logs.map((log) => log.map((term) => (term === a || term === b ? a + b - term : term)));
+  return terms
+    .flatMap((a, i) => terms.slice(i + 1).map((b) => swap(a, b)))
+    .filter(
+      (twin) =>
+        findShapeFlaw({ logs: twin }) === null &&
+        breaksMajorityBinding(twin) === breaksMajorityBinding(logs) &&
+        explainImpossibleElections(twin).kind === 'no-majority',
+    );
+}
+
+const countBranches = (logs: TermLogs): number =>
+  new Set(logs.filter((log) => !isExtended(logs, log)).map(String)).size;
+
+/** Three logs are too few to defeat every rule at once, so the dice choose whether terms or lengths mislead. */
+function drawElection(roll: Dice, servers: number): TermLogs {
+  const spared: readonly RuleOfThumbName[] =
+    roll(2) === 0
+      ? ['votes-by-term', 'votes-by-entries', 'majority-entries-win']
+      : ['votes-by-length', 'votes-by-entries', 'only-prefix-loses'];
+  return drawUntil(roll, servers, null, (logs) => {
+    const winners = electableServers(logs).map(serverName);
+    return ticksByRules('elect', logs)
+      .filter(({ name }) => servers > 3 || !spared.includes(name))
+      .every(({ ticks }) => !isSameTicks(ticks, winners));
+  });
+}
+
+/**
+ * The safe entries are always those with at least some number of copies, from a majority to all servers. So the logs
+ * have entries with each of these numbers, and the dice choose the one that is enough.
+ */
+function drawSafety(roll: Dice, servers: number): TermLogs {
+  const choices = Math.ceil(servers / 2);
+  const enough = servers - roll(choices);
+  return drawUntil(roll, servers, null, (logs) => {
+    const counts = new Set(entriesOnMajority(logs).map((entry) => countCopies(logs, entry)));
+    if (counts.size < choices) return false;
+    const safe = entriesOfAllElectable(logs);
+    if (Math.min(...safe.map((entry) => countCopies(logs, entry))) !== enough) return false;
+    // As in Figure 8 (c), the newest log must not give away which entries on a majority are unsafe.
+    const [newest = []] = logs.toSorted((a, b) => compareLogs(b, a));
+    const unsafe = entriesOnMajority(logs).slice(safe.length);
+    if (unsafe.length > 0 && !unsafe.some((entry) => hasEntry(newest, entry))) return false;
+    // Partial sends must make no difference.
+    const answer = answerLogQuestion({ logs, currentTerms: highestTermOf(logs) });
+    return (
+      answer.possible &&
+      answer.entries.filter(({ safety }) => safety === 'safe').length === safe.length
+    );
+  });
+}

@@ -1,0 +1,130 @@
+import {
+  entryOption,
+  isSameTicks,
+  isTaskSolved,
+  type ExerciseTask,
+  type TaskKind,
+} from './exercise-task.js';
+import type { EntryId, TermLog } from '../log-question.js';
+import {
+  distinctEntries,
+  electableServers,
+  hasEntry,
+  isExtended,
+  isPrefixOf,
+  lastTermOf,
+  logOf,
+  majorityOf,
+  serverName,
+  type TermLogs,
+} from '../term-logs.js';
+
+export const electableLogs = (logs: TermLogs): TermLogs =>
+  electableServers(logs).map((server) => logOf(logs, server));
+
+export const countCopies = (logs: TermLogs, entry: EntryId): number =>
+  logs.filter((log) => hasEntry(log, entry)).length;
+
+export const entriesOnMajority = (logs: TermLogs): EntryId[] =>
+  distinctEntries(logs).filter((entry) => countCopies(logs, entry) >= majorityOf(logs));
+
+/** The safe entries if leaders always send their whole log. Partial sends can endanger some of them. */
+export function entriesOfAllElectable(logs: TermLogs): EntryId[] {
+  const electable = electableLogs(logs);
+  return distinctEntries(logs).filter((entry) => electable.every((log) => hasEntry(log, entry)));
+}
+
+/** True if an entry on a majority is missing from a log that ends in a later term. */
+export const breaksMajorityBinding = (logs: TermLogs): boolean =>
+  entriesOnMajority(logs).some((entry) =>
+    logs.some((log) => lastTermOf(log) > entry.term && !hasEntry(log, entry)),
+  );
+
+const obeysLogMatching = (logs: TermLogs): boolean =>
+  logs.every((a) =>
+    logs.every((b) => a.every((term, i) => term !== b[i] || isPrefixOf(a.slice(0, i), b))),
+  );
+
+const serversWith = (logs: TermLogs, isChosen: (log: TermLog) => boolean): string[] =>
+  logs.flatMap((log, server) => (isChosen(log) ? [serverName(server)] : []));
+
+const serversWithHighest = (logs: TermLogs, measure: (log: TermLog) => number): string[] =>
+  serversWith(logs, (log) => logs.every((other) => measure(other) <= measure(log)));
+
+const winnersIf = (logs: TermLogs, grants: (voter: TermLog, candidate: TermLog) => boolean) =>
+  serversWith(logs, (log) => logs.filter((voter) => grants(voter, log)).length >= majorityOf(logs));
+
+/** A belief that is tempting but wrong. */
+interface RuleOfThumb {
+  readonly kind: TaskKind;
+  /** The ticks of a student who believes it; none if it says nothing about these logs. */
+  readonly ticks: (logs: TermLogs) => readonly string[];
+}
+
+const RULES_OF_THUMB = {
+  'log-matching-suffices': {
+    kind: 'occur',
+    ticks: (logs) => (obeysLogMatching(logs) ? ['yes'] : []),
+  },
+  'majority-binds-leaders': {
+    kind: 'occur',
+    ticks: (logs) => (breaksMajorityBinding(logs) ? ['no'] : []),
+  },
+  'longest-wins': { kind: 'elect', ticks: (logs) => serversWithHighest(logs, (log) => log.length) },
+  'only-latest-term-wins': { kind: 'elect', ticks: (logs) => serversWithHighest(logs, lastTermOf) },
+  'longest-or-latest-wins': {
+    kind: 'elect',
+    ticks: (logs) => [
+      ...new Set([
+        ...serversWithHighest(logs, (log) => log.length),
+        ...serversWithHighest(logs, lastTermOf),
+      ]),
+    ],
+  },
+  'votes-by-length': {
+    kind: 'elect',
+    ticks: (logs) => winnersIf(logs, (voter, candidate) => candidate.length >= voter.length),
+  },
+  'votes-by-term': {
+    kind: 'elect',
+    ticks: (logs) =>
+      winnersIf(logs, (voter, candidate) => lastTermOf(candidate) >= lastTermOf(voter)),
+  },
+  'votes-by-entries': { kind: 'elect', ticks: (logs) => winnersIf(logs, isPrefixOf) },
+  'majority-entries-win': {
+    kind: 'elect',
+    ticks: (logs) =>
+      serversWith(logs, (log) => entriesOnMajority(logs).every((entry) => hasEntry(log, entry))),
+  },
+  'only-prefix-loses': {
+    kind: 'elect',
+    ticks: (logs) => serversWith(logs, (log) => !isExtended(logs, log)),
+  },
+  'majority-is-safe': { kind: 'safe', ticks: (logs) => entriesOnMajority(logs).map(entryOption) },
+  'safe-needs-all': {
+    kind: 'safe',
+    ticks: (logs) =>
+      distinctEntries(logs)
+        .filter((entry) => countCopies(logs, entry) === logs.length)
+        .map(entryOption),
+  },
+} satisfies Record<string, RuleOfThumb>;
+
+export type RuleOfThumbName = keyof typeof RULES_OF_THUMB;
+
+/** Generator 2 avoids logs on which a rule about elections is right, so a new such rule needs a new generator. */
+export const ticksByRules = (
+  kind: TaskKind,
+  logs: TermLogs,
+): { readonly name: RuleOfThumbName; readonly ticks: readonly string[] }[] =>
+  (Object.keys(RULES_OF_THUMB) as RuleOfThumbName[])
+    .filter((name) => RULES_OF_THUMB[name].kind === kind)
+    .map((name) => ({ name, ticks: RULES_OF_THUMB[name].ticks(logs) }));
+
+/** The rules that give exactly the student's ticks, if those are wrong. */
+export function rulesBehindWrongAnswer(task: ExerciseTask): RuleOfThumbName[] {
+  if (task.ticked.length === 0 || isTaskSolved(task)) return [];
+  return ticksByRules(task.kind, task.logs)
+    .filter(({ ticks }) => isSameTicks(ticks, task.ticked))
+    .map(({ name }) => name);
+}

@@ -1,0 +1,146 @@
+/* Reads the entries of the rows that are logs. */
+import { CRASHED_WORD, LEADER_WORD, TERM_WORD } from './log-labels.js';
+import { LOG_QUESTION_LIMITS, type LogNote, type TermLog } from '../log-question.js';
+import { SEVERAL_TERMS, UnreadableLogs, type Row } from './log-rows.js';
+
+export const isBlank = (cell: string): boolean => /^(?:[-–—−_.·∅]*|empty|none|空)$/i.test(cell);
+/** `2`, `t2`, or a spreadsheet's `2.0`. Anything else is NaN. */
+export const termIn = (cell: string): number => Number(/^t?(\d+)(?:\.0+)?$/i.exec(cell)?.[1]);
+const isTerm = (cell: string) => termIn(cell) >= 1 && termIn(cell) <= LOG_QUESTION_LIMITS.maxTerm;
+
+/** `x←3`, `x=3` */
+export const ASSIGNMENT = String.raw`(?<!\p{L})\p{L}\w* *(?:←|<-|:?=) *-?\w+`;
+/** The `add` in `1(add)`, `1:add` and `(1, add)` */
+const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\(\d+, ?)(?!t\d)\p{L}[^(),:\t]*?(?=[),\t]| +t?\d+ ?:|$)`;
+/** `term=2` and `1 (leader)` say more than a command. */
+export const RAFT_WORD = String.raw`\w*(?:term|index|commit|vote|leader|follower|crashed|down)`;
+const COMMAND = new RegExp(`(?!${RAFT_WORD})(?:${ASSIGNMENT}|${WORDS_AFTER_TERM})`, 'giu');
+/** Stands in for a command. No row contains a line break. */
+const MARK = '\n';
+const MARK_BESIDE_TERM = /(?<=\d)[ ,:]*\(?\n\)?|\n[ :]*(?=t?\d)/g;
+
+const BRACKET = /[()[\]{}<>⟨⟩【】]/g;
+const GROUP = /[([{<⟨【][^()[\]{}<>⟨⟩【】]*[)\]}>⟩】]/g;
+/** `3.1`, `3:1` or `3(1)` */
+const JOINED_NUMBERS = /(?:^|[\s,(])\d+(?:[:/@^-]\d|\.0*[1-9]| ?\(\d+\))/;
+/** `[(1,2)]` */
+const PAIR_IN_LIST = /[([{] *[([{<⟨] *\d+[, ]+\d+[, ]*[)\]}>⟩][, ]*[)\]}]/;
+
+/** `1(t1)`, `1[1]`, `1:t1`, `1(term 1)` or `1 [1] 2 [1]` */
+const INDEX_WITH_TERM =
+  /\d[([{<⟨【:/@](?:t|term|任期)?[ =]?\d+(?![\d ,]*[ ,]\d)|(?:\d+ [([{<⟨【](?:t|term|任期)?[ =]?\d+[)\]}>⟩】][\s,]*){2}/i;
+/** `1 t1, 2 t1` or `t1 (1) t1 (2)` */
+const ALTERNATING = /^\W*(?:(?:\d+\W+t\d+\b\W*)+|(?:t\d+\W+\d+\b\W*)+)$/i;
+const PAIRS = [PAIR_IN_LIST, JOINED_NUMBERS, INDEX_WITH_TERM, ALTERNATING];
+/** `B=[` or `1: [` among the entries */
+const NAMED_LIST = /\w *[:=] *[[{]/;
+/** `->` or `→` between two terms */
+const ARROW = /(?<=\d[\s\])]*)(?:[-=]+>|→)(?=[\s[(]*t?\d)/i;
+const STATE_AFTER_TERMS = new RegExp(
+  String.raw`(?<=\d\W+)(?:${LEADER_WORD}|candidate|follower|${CRASHED_WORD}|${TERM_WORD}[ :=]*\d+)(?=\W*$)`,
+  'i',
+);
+
+/** Refuses numbers that are grouped in any way, since they are not simply terms. */
+function checkNoGroups(row: Row, terms: string): void {
+  const groups = terms.match(GROUP) ?? [];
+  const hasLists = groups.length > 1 && groups.some((group) => SEVERAL_TERMS.test(group));
+  const arePairs = groups.every((group) => group.match(/\d+|[a-z]+(?=[,\]])/gi)?.length === 2);
+  if (NAMED_LIST.test(terms) || (!arePairs && (hasLists || /\], *\[/.test(terms))))
+    throw new UnreadableLogs('several-lists', row);
+  if (hasLists || PAIRS.some((form) => form.test(terms))) throw new UnreadableLogs('pairs', row);
+}
+
+/** A table has one term in each column, or the whole log in one. */
+function hasOtherColumns(terms: string): boolean {
+  const columns = terms.split('\t').filter((column) => /\d/.test(column));
+  return columns.length > 1 && columns.some((column) => SEVERAL_TERMS.test(column));
+}
+
+/** A row's cells without their commands: terms, blanks or invalid text. */
+export function cellsOf(row: Row): readonly string[] {
+  const terms = row.body.replaceAll(COMMAND, MARK).replaceAll(MARK_BESIDE_TERM, ' ');
+  const arrow = ARROW.exec(terms)?.[0];
+  if (arrow) throw new UnreadableLogs('not-a-term', row, arrow);
+  checkNoGroups(row, terms);
+  if (terms.includes(MARK)) throw new UnreadableLogs('unclear-commands', row);
+  if (hasOtherColumns(terms)) throw new UnreadableLogs('other-columns', row);
+  const cells = terms
+    .replaceAll(BRACKET, ' ')
+    .split(/,\t|[\t,]/)
+    .flatMap((cell) => cell.trim().split(/\s+/));
+  return cells.slice(0, cells.findLastIndex((cell) => !isBlank(cell)) + 1);
+}
+
+export const lengthOf = (row: Row): number => cellsOf(row).filter((cell) => !isBlank(cell)).length;
+
+const LONE_NUMBER = /^[ –—-]*(\d[\d_]+) *$/;
+
+/** The first `margin` cells of each row are layout. */
+export function readLogs(
+  rows: readonly Row[],
+  margin: number,
+): { logs: TermLog[]; notes: LogNote[] } {
+  const table = rows.map((row) => cellsOf(row).slice(margin));
+  const loneNumbers = rows.map(({ body }) => LONE_NUMBER.exec(body)?.[1]);
+  const firstTerms = table.flatMap(([first = ''], i) => (loneNumbers[i] ? [] : termIn(first)));
+  const readings = loneNumbers.map((text, i) =>
+    text !== undefined && table[i]?.length === 1 ? readLoneNumber(text, firstTerms) : null,
+  );
+  const logs = rows.map((row, i) => termsOf(row, readings[i]?.cells ?? table[i] ?? []));
+  checkCommands(rows, logs);
+  const notes = readings.flatMap((reading) => reading?.note ?? []);
+  const isFirstOfKind = (note: LogNote) => note === notes.find(({ kind }) => kind === note.kind);
+  return { logs, notes: notes.filter(isFirstOfKind) };
+}
+
+/** A lone `112` is three entries, unless it has a 0 or another log begins with that term. */
+function readLoneNumber(text: string, firstTerms: readonly number[]) {
+  const isOneTerm = text.includes('0') || firstTerms.includes(Number(text));
+  const note: LogNote = { kind: isOneTerm ? 'read-as-one-term' : 'read-as-digits', text };
+  return { cells: isOneTerm ? [text] : text.split(''), note };
+}
+
+/** Returns the refusal of a row that ends with a role or a current term, or else null. */
+function findStateAfterTerms(row: Row): UnreadableLogs | null {
+  const state = /^\W*t?\d/i.test(row.body) && STATE_AFTER_TERMS.exec(row.body)?.[0];
+  return state ? new UnreadableLogs('after-terms', row, state) : null;
+}
+
+function termsOf(row: Row, cells: readonly string[]): TermLog {
+  const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
+  if (invalid !== undefined)
+    throw findStateAfterTerms(row) ?? new UnreadableLogs('not-a-term', row, invalid);
+  if (cells.some(isBlank)) throw new UnreadableLogs('hole', row);
+  return cells.map(termIn);
+}
+
+/** Every entry has a command, or none has. */
+function checkCommands(rows: readonly Row[], logs: readonly TermLog[]): void {
+  const table = rows.map((row, server) => ({
+    row,
+    commands: row.body.match(COMMAND) ?? [],
+    terms: logs[server] ?? [],
+  }));
+  if (table.every(({ commands }) => commands.length === 0)) return;
+  const unclear = table.find(({ commands, terms }) => commands.length !== terms.length);
+  if (unclear)
+    throw findStateAfterTerms(unclear.row) ?? new UnreadableLogs('unclear-commands', unclear.row);
+  checkSameCommands(table);
+}
+
+/** One index and term mean one command. */
+export function checkSameCommands(
+  table: readonly { row: Row; commands: readonly string[]; terms: TermLog }[],
+): void {
+  const commandsByEntry = new Map<string, string>();
+  for (const { row, commands, terms } of table) {
+    for (const [i, written] of commands.entries()) {
+      const command = written.replaceAll(' ', '').replace(/<-|:?=/, '←');
+      const entry = `${i} ${terms[i]}`;
+      if ((commandsByEntry.get(entry) ?? command) !== command)
+        throw new UnreadableLogs('different-commands', row, command);
+      commandsByEntry.set(entry, command);
+    }
+  }
+}

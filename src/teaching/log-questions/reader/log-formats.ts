@@ -1,0 +1,162 @@
+/* Chooses one format for the whole text. The format says where each row ends. */
+import type { LogNote } from '../log-question.js';
+import {
+  countsUp,
+  hasNoEntries,
+  isComment,
+  rowOf,
+  SEVERAL_TERMS,
+  UnreadableLogs,
+  wordsOf,
+  type Line,
+  type Row,
+} from './log-rows.js';
+
+export interface Reading {
+  readonly rows: readonly Row[];
+  readonly notes: readonly LogNote[];
+}
+type Format = (line: Line) => Reading;
+
+export function splitIntoRows(allLines: readonly Line[]): Reading {
+  const lines = withListsJoined(allLines);
+  const read = chooseFormat(lines.filter((line) => !isComment(line)));
+  return combine(lines.map((line) => (isComment(line) ? readOneRow(line) : read(line))));
+}
+
+function chooseFormat(lines: readonly Line[]): Format {
+  if (isTable(lines)) return readTableRow;
+  // An address or a list of lists holds all the logs. Only titles, indexes and settings stand beside it.
+  const [logs = '', ...otherLogs] = lines
+    .flatMap(partsOf)
+    .filter((part) => STARTS_WITH_LOG.test(part));
+  if (otherLogs.length === 0 && isAddress(logs)) return (line) => readParts(line, readAddress);
+  const startsWithIndexes =
+    areIndexes(logs) && otherLogs[0]?.startsWith('[[') && lines.some(({ text }) => text === logs);
+  const [lists = '', ...others] = startsWithIndexes ? otherLogs : [logs, ...otherLogs];
+  if (others.length === 0 && isListOfLists(lists)) return (line) => readParts(line, readLists);
+  return (line) => readParts(line, readOneRow);
+}
+
+const combine = (readings: readonly Reading[]): Reading => ({
+  rows: readings.flatMap(({ rows }) => rows),
+  notes: readings.flatMap(({ notes }) => notes),
+});
+const readOneRow: Format = (line) => ({ rows: [rowOf(line)], notes: [] });
+const dashIfEmpty = (log: string) => (log.trim() === '' ? '-' : log);
+
+/* Plain text: `1 1 2 | 1 1 | 1 3`, or a log on each line */
+
+const STARTS_WITH_LOG = /^(?:\W*logs *:)?\P{L}*[\d[]/iu;
+/** A bar, a slash between spaces, or the gap before the next name. */
+const SEPARATOR = /[|;]| \/ |(?<=[\d\]-])(?:, *(?=\p{L}+\d* *:(?!=))| +(?=S\d *:))/iu;
+const partsOf = ({ text }: Line) => text.split(SEPARATOR);
+
+function readParts(line: Line, readPart: Format): Reading {
+  const parts = partsOf(line);
+  if (parts.length === 1) return readPart(line);
+  const outerBars = [parts[0], parts.at(-1)].filter((part) => part?.trim() === '').length;
+  const mayBeBorder = outerBars > 0 && parts.length > 3;
+  // `| 1 | 1 | 2 |` may be five logs, three, or one row of a table.
+  if (mayBeBorder && line.text.startsWith('| ') && line.text.endsWith(' |'))
+    throw new UnreadableLogs('unclear-empty-log', line);
+  const { rows, notes } = combine(
+    parts.map((part) => readPart({ ...line, text: dashIfEmpty(part) })),
+  );
+  return { rows, notes: mayBeBorder ? [...notes, { kind: 'outer-empty-log' }] : notes };
+}
+
+/* A table: `| S1 | 1 | 1 | 2 |` on several lines */
+
+const BAR = /[|;]/;
+const tableCellsOf = ({ text }: Line) => text.replace(/^\s*\|/, '').split(BAR);
+const rowsBetweenBars = (line: Line) => tableCellsOf(line).map((text) => rowOf({ ...line, text }));
+
+function readTableRow(line: Line): Reading {
+  const parts = rowsBetweenBars(line);
+  return {
+    rows: areWholeRows(parts) ? parts : [rowOf(line, tableCellsOf(line).join('\t'))],
+    notes: [],
+  };
+}
+
+/** `S1: 1 | S2: 1` and `1 1 | term: 4`, but not the heading `Server | Index 1` */
+function areWholeRows([first, ...others]: readonly Row[]): boolean {
+  const startsWithName = first?.label === first?.text || /^\p{L}+$/u.test(first?.text ?? '');
+  return (
+    !startsWithName &&
+    others.some((cell) => cell.label !== '' && !hasNoEntries(cell) && !/\w=/.test(cell.text))
+  );
+}
+
+const isNamedRow = ([first, ...cells]: readonly Row[]) =>
+  first !== undefined &&
+  first.name !== '' &&
+  first.label === first.text &&
+  cells.every(({ label }) => label === '');
+
+/** Bars on several lines separate cells, unless whole logs or settings stand between them. */
+function isTable(lines: readonly Line[]): boolean {
+  const table = lines
+    .filter(({ text }) => BAR.test(text))
+    .map(rowsBetweenBars)
+    .filter((cells) => !areWholeRows(cells));
+  const columnsWithLogs = table.flatMap((cells) =>
+    cells.flatMap(({ body }, column) => (SEVERAL_TERMS.test(body) ? column : [])),
+  );
+  const hasWords = table.flat().some(({ text }) => /\p{L}/u.test(text));
+  if (table.length < 2) return table.some(isNamedRow);
+  return hasWords || new Set(columnsWithLogs).size < 2;
+}
+
+/* An address: `1,1,2/1,1/1,3` */
+
+const SLASHED_PAIRS = /^\d+\/\d+(?:,\d+\/\d+)*$/;
+const isAddress = (text: string) =>
+  /^[\d,/-]+$/.test(text.trim()) && !SLASHED_PAIRS.test(text.trim());
+
+function readAddress(part: Line): Reading {
+  const logs = isAddress(part.text) ? part.text.split('/').map(dashIfEmpty) : [part.text];
+  return { rows: logs.map((text) => rowOf({ ...part, text })), notes: [] };
+}
+
+/* A list of lists: `[[1, 1, 2], [1, 1], [1, 3]]` */
+
+const LIST = /[([{][\d,. -]*[)\]}]/g;
+const LIST_OF_LISTS = new RegExp(
+  String.raw`^(?:\{?logs *:)?[([{ ]*(?:${LIST.source}[, ]*){2,}[)\]}]*$|^\[\[[\d, ]*\]\]$`,
+  'i',
+);
+const LONE_BRACKET = /^\s*(?:[[{]|[\]}][,;]?)\s*$/;
+const isListOfLists = (text: string) => LIST_OF_LISTS.test(text.trim());
+const areIndexes = (text: string): boolean =>
+  SEVERAL_TERMS.test(text) && countsUp(text.trim().split(/[\s,]+/));
+
+/** Line breaks mean nothing in a JSON array. */
+function withListsJoined(lines: readonly Line[]): readonly Line[] {
+  const start = lines.findIndex(({ text }) => /^\s*\[/.test(text));
+  const end = lines.findLastIndex(({ text }) => /\]\s*$/.test(text)) + 1;
+  const text = lines
+    .slice(start, end)
+    .map((line) => line.text.trim())
+    .join(' ')
+    .replaceAll('[ ', '[');
+  if (/^ *\[ *\[/.test(text) && isListOfLists(text))
+    return lines.toSpliced(start, end - start, { line: lines[start]?.line ?? 1, text });
+  return lines.filter((line) => !LONE_BRACKET.test(line.text));
+}
+
+function readLists(part: Line): Reading {
+  if (areIndexes(part.text)) return { rows: [rowOf(part, `index: ${part.text}`)], notes: [] };
+  if (!isListOfLists(part.text)) return readOneRow(part);
+  const rows = (part.text.match(LIST) ?? []).map((text) => rowOf({ ...part, text }));
+  const lists = rows.map(wordsOf);
+  if (lists.some((list) => list.length !== 2)) return { rows, notes: [] };
+  // In `[[1,1],[2,1]]`, the first numbers are indexes, because a log's terms never fall.
+  const hasIndexes =
+    countsUp(lists.map(([first = '']) => first)) &&
+    lists.some(([first, second]) => Number(first) > Number(second));
+  const hasTuples = rows.some(({ text }) => !text.startsWith('['));
+  if (hasIndexes || hasTuples) throw new UnreadableLogs('pairs', part);
+  return { rows, notes: [{ kind: 'pairs-as-logs' }] };
+}

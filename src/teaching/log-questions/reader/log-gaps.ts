@@ -1,0 +1,98 @@
+/* Tells layout from missing entries. Closing a gap would move entries to other indexes. */
+import { cellsOf, lengthOf } from './log-entries.js';
+import type { LogNote } from '../log-question.js';
+import { UnreadableLogs, wordsOf, type Row } from './log-rows.js';
+
+const TAB_WIDTH = 8;
+
+/** The margin is the number of cells before every log that are only layout. */
+export function readMargin(
+  rows: readonly Row[],
+  heading?: Row,
+): { margin: number; notes: readonly LogNote[] } {
+  const logs = rows.filter((row) => lengthOf(row) > 0);
+  const [top] = logs;
+  if (!top) return { margin: 0, notes: [] };
+  const margin = Math.min(...logs.map(marginOf));
+  if (heading) {
+    const withGap = startUnderLaterCell(logs, heading) ? top : findSpacedGap(logs, heading);
+    if (withGap) throw new UnreadableLogs('hole', withGap);
+  }
+  const mayBeGap = heading
+    ? margin > emptyCellsOf(heading)
+    : top.label !== '' && emptyCellsOf(top) > 0;
+  return { margin, notes: mayBeGap ? [{ kind: 'margin-skipped' }] : [] };
+}
+
+const emptyCellsOf = ({ body }: Row) =>
+  body.split(/,\t|[\t,]/).findIndex((cell) => cell.trim() !== '');
+
+/** One dash is a bullet in `- 1 2`, and ends the name in `S1 - 1 2`. In `S1: - 2`, it is a missing entry. */
+function marginOf(log: Row): number {
+  const cells = cellsOf(log);
+  const empty = cells.findIndex((cell) => cell !== '');
+  const hasDash =
+    /^[-–—]$/.test(cells[empty] ?? '') && /^(?: *|:)[-–—]\s/.test(log.text.slice(log.label.length));
+  return hasDash ? empty + 1 : empty;
+}
+
+const firstCellOf = (row: Row) => emptyCellsOf(row) + (row.label === '' ? 0 : 1);
+
+function startUnderLaterCell(logs: readonly Row[], heading: Row): boolean {
+  // Beside a long label, people add tabs to align the other rows.
+  const mayBeAligned = heading.label.length >= TAB_WIDTH && heading.body.includes('\t');
+  const start = firstCellOf(heading) + (mayBeAligned ? 1 : 0);
+  const end = start + wordsOf(heading).length;
+  return logs.every(
+    (log) =>
+      emptyCellsOf(log) > 0 && firstCellOf(log) > start && firstCellOf(log) + lengthOf(log) <= end,
+  );
+}
+
+interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The columns of a row's numbers, if spaces separate them. */
+function spansOf({ text, body, indent }: Row): readonly Span[] {
+  if (!/^[\dt [\]-]+$/i.test(body) || text.includes('\t')) return [];
+  const offset = indent + text.lastIndexOf(body.trim());
+  return [...body.trim().matchAll(/t?\d+/gi)].map(({ 0: number, index }) => ({
+    start: offset + index,
+    end: offset + index + number.length,
+  }));
+}
+
+const startOf = (row: Row) => spansOf(row)[0]?.start ?? NaN;
+const areApart = (a: Span, b: Span) => a.end < b.start || b.end < a.start;
+const overlap = (a: Span, b: Span) => a.start < b.end && b.start < a.end;
+
+/** In a table that is aligned with spaces, each term must stand under its own index. */
+function findSpacedGap(logs: readonly Row[], heading: Row): Row | undefined {
+  const indexes = spansOf(heading);
+  const labelsFit = logs.every(
+    ({ indent, label }) => label === '' || indent + label.length + 1 < startOf(heading),
+  );
+  const skipsIndex = (log: Row) => {
+    const terms = spansOf(log);
+    const places = terms.map((term) => indexes.findIndex((index) => overlap(term, index)));
+    const isAligned = !places.includes(-1) && (labelsFit || places[0] === 0);
+    return (
+      isAligned &&
+      indexes
+        .slice(0, places.at(-1) ?? 0)
+        .some((index) => terms.every((term) => areApart(term, index)))
+    );
+  };
+  // A pasted heading often loses its indent, so the logs are compared with each other too.
+  const starts = logs.map((log) => ({
+    log,
+    width: log.label.length,
+    column: startOf(log) - log.indent,
+  }));
+  const late = starts.find(({ width, column }) =>
+    starts.some((other) => other.width === width && column > other.column + 1),
+  );
+  return logs.find(skipsIndex) ?? late?.log;
+}

@@ -1,0 +1,92 @@
+/* The heading of a table lists its indexes, or names the column of the logs. */
+import { lengthOf } from './log-entries.js';
+import { isFreeName } from './log-labels.js';
+import { isRoleName, withLabelsJoined } from './log-names.js';
+import { LOG_QUESTION_LIMITS, type LogNote } from '../log-question.js';
+import { isIndexLabel, type RowsByKind } from './log-row-kinds.js';
+import { countsUp, rowOf, UnreadableLogs, wordsOf, type Row } from './log-rows.js';
+
+interface Table {
+  readonly heading?: Row;
+  readonly logs: readonly Row[];
+  readonly notes: readonly LogNote[];
+}
+
+const LOG_COLUMN = /^(?:logs?|(?:log )?(?:terms|entries)|日志)$/i;
+/** The word in `Entry 1` and `e1` */
+const WORD_BEFORE_INDEX = /\b(?:index|idx|entry|term|log|[eit])[ _]?(?=\d)/gi;
+const SECOND_NAME = /^\D*2\W?$|^\W?b\W?$/i;
+const firstColumnCountsUp = (rows: readonly Row[]) =>
+  rows.length > 1 && countsUp(rows.map((row) => wordsOf(row)[0] ?? ''));
+const areNamed = (logs: readonly Row[]) => logs.every(({ label }) => label !== '');
+
+export function splitOffHeading(rows: RowsByKind): Table {
+  const [labelled, second] = rows.heading;
+  if (second) throw new UnreadableLogs('given-twice', second, second.label);
+  const all = withLabelsJoined([...rows.heading, ...rows.log]);
+  const [first] = all;
+  const others = withLabelsJoined(all.slice(1));
+  if (!first) return { logs: [], notes: [] };
+  const kind = labelled ? 'heading' : kindOfFirstRow(first, others);
+  if (kind === 'heading') return readHeading(first, others);
+  if (kind === 'probably-log')
+    return { logs: all, notes: [{ kind: 'header-kept', text: first.text }] };
+  const isUnnamedTable =
+    all.every(({ label }) => label === '') && all.some(({ body }) => body.includes('\t'));
+  return {
+    logs: all,
+    notes: isUnnamedTable && firstColumnCountsUp(all) ? [{ kind: 'first-column-as-terms' }] : [],
+  };
+}
+
+function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | 'probably-log' {
+  const [top] = logs;
+  const numbers = wordsOf(first);
+  if (!top || top.line === first.line || !countsUp(numbers)) return 'log';
+  const startsAtOne = Number(numbers[0]) === 1;
+  const spansLogs = logs.every((log) => lengthOf(log) <= numbers.length);
+  if (areNamed(logs)) {
+    const hasOtherWord =
+      isFreeName(first.name) &&
+      !isRoleName(first.name) &&
+      numbers.length > 1 &&
+      logs.every(({ name }) => !isFreeName(name) || isRoleName(name));
+    // Above S2, the row may be S1's log.
+    const mayBeS1 = SECOND_NAME.test(top.name) && !logs.some(({ name }) => name.endsWith('1'));
+    const standsOut = (first.label === '' || hasOtherWord) && !mayBeS1;
+    return standsOut && (spansLogs || startsAtOne) ? 'heading' : 'log';
+  }
+  const minIndexes = first.body.includes('\t') ? 2 : 3;
+  if (!spansLogs || numbers.length < minIndexes) return 'log';
+  if (isFreeName(first.name)) throw new UnreadableLogs('no-name', top);
+  if (first.label !== '') return 'log';
+  // Few logs start 1 2 3 4, and the other rows are a cluster without it.
+  const isLikelyHeading =
+    startsAtOne && numbers.length > 3 && logs.length >= LOG_QUESTION_LIMITS.minServers;
+  return isLikelyHeading && !first.text.startsWith('[') ? 'heading' : 'probably-log';
+}
+
+function readHeading(heading: Row, rows: readonly Row[]): Table {
+  const columns = wordsOf({
+    ...heading,
+    body: heading.body.replace(/^- /, '').replaceAll(WORD_BEFORE_INDEX, ''),
+  });
+  if (LOG_COLUMN.test(columns.join(' ')) && areNamed(rows)) return { logs: rows, notes: [] };
+  if (!countsUp(columns)) throw new UnreadableLogs('other-columns', heading);
+  const first = Number(columns[0]);
+  const note: LogNote =
+    first === 1 ? { kind: 'header-skipped' } : { kind: 'indexes-shifted', first };
+  if (heading.label === '' || areNamed(rows)) return { heading, logs: rows, notes: [note] };
+
+  const hasRowNumbers = firstColumnCountsUp(rows);
+  const mayNameRows = heading.label === '#' ? hasRowNumbers : !isIndexLabel(heading.label);
+  if (mayNameRows) {
+    if (!hasRowNumbers) throw new UnreadableLogs('no-name', rows[0] ?? heading);
+    const logs = rows.map((row) => rowOf(row, `S${row.body.trimStart()}`));
+    return { heading, logs, notes: [note, { kind: 'first-column-as-names' }] };
+  }
+  if (!hasRowNumbers) return { heading, logs: rows, notes: [note] };
+  const tooLong = rows.find((row) => lengthOf(row) > columns.length);
+  if (tooLong) throw new UnreadableLogs('no-name', tooLong);
+  return { heading, logs: rows, notes: [note, { kind: 'first-column-as-terms' }] };
+}

@@ -1,0 +1,52 @@
+import { LOG_QUESTION_LIMITS, type LogProblem, type LogQuestion } from '../log-question.js';
+import { serverName, serversOf } from '../term-logs.js';
+
+const { minServers, maxServers, maxEntries, maxTerm, maxNameLength } = LOG_QUESTION_LIMITS;
+
+const isInRange = (value: number, min: number, max: number) =>
+  Number.isInteger(value) && value >= min && value <= max;
+
+/** Commas separate the names in an address. */
+const isName = (name: string) => name.length <= maxNameLength && /^[^\p{C},]+$/u.test(name);
+
+/** Checks a question against `LOG_QUESTION_LIMITS`. */
+export function findLogProblem(question: LogQuestion): LogProblem | null {
+  const {
+    logs,
+    currentTerms = 0,
+    leader = 0,
+    crashed = [],
+    names = serversOf(logs).map(serverName),
+  } = question;
+  if (logs.length < minServers) return { kind: 'no-logs' };
+  if (logs.length > maxServers) return { kind: 'too-many-servers', count: logs.length };
+  const badName = names.find((name, i) => !isName(name) || names.indexOf(name) !== i);
+  if (badName !== undefined || names.length !== logs.length)
+    return { kind: 'bad-name', text: badName ?? '' };
+  for (const [server, log] of logs.entries()) {
+    const name = names[server] ?? '';
+    if (log.length > maxEntries) return { kind: 'too-many-entries', name, count: log.length };
+    const term = log.find((one) => !isInRange(one, 1, maxTerm));
+    if (term !== undefined) return { kind: 'not-a-term', name, text: `${term}` };
+  }
+  const terms = typeof currentTerms === 'number' ? logs.map(() => currentTerms) : currentTerms;
+  if (terms.length !== logs.length || !terms.every((term) => isInRange(term, 0, maxTerm)))
+    return { kind: 'bad-current-terms' };
+  const unknown = [leader, ...crashed].find((server) => !serversOf(logs).includes(server));
+  return unknown === undefined ? null : { kind: 'unknown-server', text: serverName(unknown) };
+}
+
+/** Adds an empty log, under a name that no other server has. */
+export function withNewServer(question: LogQuestion): LogQuestion {
+  const { logs, currentTerms, names } = question;
+  let number = logs.length;
+  while (names?.includes(serverName(number))) number++;
+  return {
+    ...question,
+    logs: [...logs, []],
+    ...(typeof currentTerms === 'object' && {
+      currentTerms: [...currentTerms, Math.max(...currentTerms)],
+    }),
+    ...(names && { names: [...names, serverName(number)] }),
+  };
+}

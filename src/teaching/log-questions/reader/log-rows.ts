@@ -1,0 +1,46 @@
+/* A row is a line, or one of several logs on a line. */
+import { INDEX_WORD, splitOffLabel, type LabelledText } from './log-labels.js';
+import type { LogProblem } from '../log-question.js';
+
+export interface Line {
+  readonly line: number;
+  readonly text: string;
+}
+export interface Row extends Line, LabelledText {
+  /** The number of spaces before `text`. */
+  readonly indent: number;
+  /** The `(leader)` of `S1: 1 1 2 (leader)`, which is not part of `body`. */
+  readonly rolesAfter?: string;
+}
+
+/** Ends the reading. `parseLogs` catches it. */
+export class UnreadableLogs extends Error {
+  readonly problem: LogProblem;
+  constructor(kind: LogProblem['kind'], { line, text }: Line, part = text) {
+    super(kind);
+    this.problem = { kind, line, text: part };
+  }
+}
+
+export const wordsOf = ({ body }: Row): readonly string[] => body.match(/[^\s,()[\]{}]+/g) ?? [];
+export const hasNoEntries = ({ body }: Row): boolean => /^[\s,]*$/.test(body);
+export const isComment = ({ text }: Line): boolean => /^\s*(?:#+|\/\/) *\p{L}{2}/u.test(text);
+
+export const SEVERAL_TERMS = /\d[ ,]+t?\d/i;
+export const countsUp = (cells: readonly string[]): boolean =>
+  cells.length > 0 &&
+  cells.every((cell, i) => /^\d/.test(cell) && Number(cell) === Number(cells[0]) + i);
+
+const POSITION_WORD = '(?:log )?(?:position|slot|entry number)s?|(?:日志)?位置';
+/** `1 2 3 log index`, as in Figure 7, or `7 8 9 <- log position` */
+const LABEL_AFTER_INDEXES = new RegExp(
+  String.raw`^(\s*\d[\d\s,]*)(?:(?:<-+|←|--|//|#) *)?\(?(?:${INDEX_WORD}|${POSITION_WORD})\)?\s*$`,
+  'i',
+);
+
+/** `cells` is the line's text as its format rewrites it. */
+export function rowOf({ line, text }: Line, cells = text): Row {
+  const labelFirst = cells.replace(LABEL_AFTER_INDEXES, 'index: $1').replace(/^ +/, '');
+  const indent = text.length - text.trimStart().length;
+  return { line, text: text.trim(), indent, ...splitOffLabel(labelFirst) };
+}

@@ -1,0 +1,86 @@
+/* The leader, the crashed servers and the current terms, from rows of their own or from the labels of logs. */
+import { termIn } from './log-entries.js';
+import { CRASHED_WORD, hasWord, LEADER_WORD, keyOf, TERM_WORD } from './log-labels.js';
+import { LOG_QUESTION_LIMITS, type LogNote, type LogQuestion } from '../log-question.js';
+import { UnreadableLogs, wordsOf, type Row } from './log-rows.js';
+
+interface Table {
+  readonly logs: readonly Row[];
+  readonly names: readonly string[];
+  readonly settings: readonly Row[];
+}
+
+export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
+  const [leader, secondLeader] = serversWithRole(LEADER_WORD, table);
+  const lastLeader = [...table.logs, ...table.settings].findLast((row) =>
+    hasInLabel(LEADER_WORD, row),
+  );
+  if (lastLeader && secondLeader !== undefined) throw new UnreadableLogs('two-leaders', lastLeader);
+  const crashed = serversWithRole(CRASHED_WORD, table);
+  const terms = currentTermsOf(table, leader);
+  return {
+    ...(terms[0] !== undefined && { currentTerms: terms.length === 1 ? terms[0] : terms }),
+    ...(leader !== undefined && { leader }),
+    ...(crashed.length > 0 && { crashed }),
+  };
+}
+
+const wholeLabelOf = ({ label, rolesAfter = '' }: Row): string => label + rolesAfter;
+const hasInLabel = (word: string, row: Row) => hasWord(word, wholeLabelOf(row));
+
+function serversWithRole(role: string, { logs, names, settings }: Table): readonly number[] {
+  // In `old leader: 1 2`, the role is part of a name, and may or may not hold.
+  const unclear = logs.find(({ name }) => hasWord(role, name));
+  if (unclear) throw new UnreadableLogs('not-a-log', unclear);
+  const listed = settings
+    .filter((row) => hasInLabel(role, row))
+    .flatMap((row) => namesIn(row, names).map((name) => findServer(name, row, names)));
+  const labelled = logs.flatMap((row, server) => (hasInLabel(role, row) ? server : []));
+  return [...new Set([...listed, ...labelled])];
+}
+
+const LIST_SEPARATOR = /[,\t]| and /;
+/** `S2` or `Server 2` */
+const ONE_NAME = /(?:\p{L}{2,} (?=\d))?\S+/gu;
+
+const indexOfName = (name: string, names: readonly string[]) =>
+  names.map(keyOf).indexOf(keyOf(name));
+const namesIn = (setting: Row, names: readonly string[]): readonly string[] =>
+  setting.body
+    .split(LIST_SEPARATOR)
+    .flatMap((part) => (indexOfName(part, names) >= 0 ? part : (part.match(ONE_NAME) ?? [])));
+
+/** If no log is named S2, then S2 is the second log, unless that one has another number. */
+function findServer(name: string, setting: Row, names: readonly string[]): number {
+  const named = indexOfName(name, names);
+  if (named >= 0) return named;
+  const server = Number(/^s([1-9])$/i.exec(name)?.[1]) - 1;
+  const exists = server < Math.max(names.length, LOG_QUESTION_LIMITS.minServers);
+  if (exists && !/^\d\d?$/.test(keyOf(names[server] ?? ''))) return server;
+  throw new UnreadableLogs('unknown-server', setting, name);
+}
+
+export function settingNotes({ settings, names }: Table): readonly LogNote[] {
+  const listed = settings
+    .filter((row) => !hasInLabel(TERM_WORD, row))
+    .flatMap((row) => namesIn(row, names));
+  return listed.some((name) => indexOfName(name, names) < 0) ? [{ kind: 'named-by-order' }] : [];
+}
+
+const TERM_IN_LABEL = new RegExp(String.raw`${TERM_WORD}\D*(\d+)`, 'i');
+
+/** No term, one for all servers, or one for each. A missing one is NaN, which the limits refuse. */
+function currentTermsOf({ logs, settings }: Table, leader = -1): readonly number[] {
+  const byServer = logs.map((row) => Number(TERM_IN_LABEL.exec(wholeLabelOf(row))?.[1]));
+  const [setting, second] = settings.filter((row) => hasInLabel(TERM_WORD, row));
+  if (second) throw new UnreadableLogs('given-twice', second, second.label);
+  if (setting) {
+    const terms = wordsOf(setting).map(termIn);
+    const labelsDisagree = byServer.some((term, i) => term >= 0 && term !== (terms[i] ?? terms[0]));
+    if (labelsDisagree) throw new UnreadableLogs('given-twice', setting, setting.label);
+    return terms;
+  }
+  // The leader's term alone stands for all servers.
+  const followersHaveTerms = byServer.some((term, server) => term >= 0 && server !== leader);
+  return followersHaveTerms ? byServer : byServer.filter((term) => term >= 0);
+}

@@ -1,0 +1,111 @@
+/* Reads logs in three steps: choose a format and cut the text into rows, give each row a kind, and read the logs as one table. */
+import { readLogs } from './log-entries.js';
+import { splitIntoRows } from './log-formats.js';
+import { readMargin } from './log-gaps.js';
+import { splitOffHeading } from './log-heading.js';
+import { findLogProblem, withNewServer } from './log-limits.js';
+import { linesOf } from './log-lines.js';
+import { readLeadingNumbers, readNames, readSplitNames } from './log-names.js';
+import {
+  LOG_QUESTION_LIMITS,
+  type LogNote,
+  type LogQuestion,
+  type ParsedLogs,
+} from '../log-question.js';
+import { remarkNotes } from './log-remarks.js';
+import { classifyRows } from './log-row-kinds.js';
+import { UnreadableLogs, type Row } from './log-rows.js';
+import { readSettings, settingNotes } from './log-settings.js';
+import { serverName } from '../term-logs.js';
+
+const { minServers } = LOG_QUESTION_LIMITS;
+const MAX_TEXT_LENGTH = 4000;
+
+/** The `x=` of `x=1 1 2` */
+const VARIABLE_AS_NAME = /(?<=(?:^|[|;]) *)([xyz])=/gm;
+
+/** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
+export function parseLogs(text: string): ParsedLogs {
+  if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
+  const parsed = readText(text);
+  if (!('problem' in parsed)) return parsed;
+  // `x=1` is a command wherever it can be one. Otherwise, x may be a server.
+  const withColons = text.replaceAll(VARIABLE_AS_NAME, '$1:');
+  const named = withColons === text ? parsed : readText(withColons);
+  if ('problem' in named) return parsed;
+  const { names = [] } = named.question;
+  // Under servers such as S1 or A, it is a stray command.
+  if (!/^[u-z]$/.test(names[0] ?? '')) return parsed;
+  return { ...named, notes: [...named.notes, { kind: 'read-as-servers', names }] };
+}
+
+function readText(text: string): ParsedLogs {
+  try {
+    const read = readQuestion(text);
+    let { question } = read;
+    const given = question.logs.length;
+    if (given === 0) return { problem: { kind: 'no-logs' } };
+    // An empty log votes for every candidate. So logs that can occur beside any others can occur beside empty ones.
+    while (question.logs.length < minServers) question = withNewServer(question);
+    const completed: LogNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
+    const problem = findLogProblem(question);
+    return problem ? { problem } : { question, notes: [...read.notes, ...completed] };
+  } catch (error) {
+    if (error instanceof UnreadableLogs) return { problem: error.problem };
+    throw error;
+  }
+}
+
+function readQuestion(text: string) {
+  const split = splitIntoRows(linesOf(text));
+  const joined = readSplitNames(split.rows);
+  const labelled = readLeadingNumbers(joined.rows);
+  const rows = classifyRows(labelled.rows);
+  const { heading, logs: logRows, notes: headingNotes } = splitOffHeading(rows);
+  const { margin, notes: marginNotes } = readMargin(logRows, heading);
+  const { logs, notes: logNotes } = readLogs(logRows, margin);
+  const { names, notes: nameNotes } = readNames(logRows);
+  const table = { logs: logRows, names, settings: rows.setting };
+  const notes: LogNote[] = [
+    ...split.notes,
+    ...joined.notes,
+    ...labelled.notes,
+    ...rows.title.map((title) => ({ kind: 'line-skipped', text: title.text }) as const),
+    ...logRows.flatMap(remarkNotes),
+    ...headingNotes,
+    ...marginNotes,
+    ...(mayHideEmptyLog(logRows, rows.empty) ? [{ kind: 'empty-row-skipped' } as const] : []),
+    ...logNotes,
+    ...nameNotes,
+    ...settingNotes(table),
+  ];
+  const distinctNotes = new Map(notes.map((note) => [JSON.stringify(note), note])).values();
+  return {
+    question: inUsualOrder({ logs, ...readSettings(table) }, names),
+    notes: [...distinctNotes],
+  };
+}
+
+/** Between logs without names, an empty row may have been meant as a log. */
+function mayHideEmptyLog(logs: readonly Row[], emptyRows: readonly Row[]): boolean {
+  const lines = logs.filter(({ label }) => label === '').map(({ line }) => line);
+  return emptyRows.some(({ line }) => line > Math.min(...lines) && line < Math.max(...lines));
+}
+
+/** Rows named S3, S1 and S2 are sorted, so that a run gives each server the same name. */
+function inUsualOrder(question: LogQuestion, names: readonly string[]): LogQuestion {
+  const { logs, currentTerms, leader, crashed } = question;
+  const order = names.map((_, server) => names.indexOf(serverName(server)));
+  if (order.includes(-1)) return { ...question, names };
+  // A setting may name an empty log that is added later.
+  const placeOf = (server: number) => (server < order.length ? order.indexOf(server) : server);
+  const sorted = <Item>(items: readonly Item[]) =>
+    items.map((item, i) => items[order[i] ?? i] ?? item);
+  return {
+    ...question,
+    logs: sorted(logs),
+    ...(typeof currentTerms === 'object' && { currentTerms: sorted(currentTerms) }),
+    ...(leader !== undefined && { leader: placeOf(leader) }),
+    ...(crashed && { crashed: crashed.map(placeOf) }),
+  };
+}

@@ -1,0 +1,146 @@
+import { withEarlyCopies } from './early-copies.js';
+import { futureLeaders } from './future-rounds.js';
+import { findHistory } from './log-history.js';
+import type {
+  EntryId,
+  EntryVerdict,
+  ImpossibleLogs,
+  ImpossibleReason,
+  LogAnswer,
+  LogElection,
+  LogPair,
+  LogQuestion,
+  Round,
+  VoteReason,
+} from '../log-question.js';
+import { currentTermOf, findShapeFlaw } from './log-shape.js';
+import {
+  canWin,
+  distinctEntries,
+  hasEntry,
+  holdersOf,
+  lastTermOf,
+  logOf,
+  majorityOf,
+  serversOf,
+  votersFor,
+} from '../term-logs.js';
+import { MIN_SERVERS_FOR_VANISHED_ENTRY } from './vanished-entry.js';
+
+/** The question must be within the limits: see `findLogProblem`. */
+export function answerLogQuestion(question: LogQuestion): LogAnswer {
+  const history = findHistory(question);
+  if ('kind' in history) return impossibleLogs(question, history);
+  const leaders = futureLeaders(question.logs);
+  return {
+    possible: true,
+    rounds: withEarlyCopies(question, history),
+    nextTerm: Math.max(history.at(-1)?.term ?? 0, ...givenTerms(question)) + 1,
+    elections: serversOf(question.logs).map((candidate) => electionOf(question, candidate)),
+    futureLeaders: leaders,
+    entries: entryVerdicts(question, history, leaders),
+  };
+}
+
+const givenTerms = ({ currentTerms = [] }: LogQuestion) => [currentTerms].flat();
+
+function impossibleLogs(question: LogQuestion, reason: ImpossibleReason): ImpossibleLogs {
+  const mayHaveMissedAWay =
+    reason.kind === 'low-term' &&
+    question.logs.length >= MIN_SERVERS_FOR_VANISHED_ENTRY &&
+    new Set(givenTerms(question)).size > 1;
+  return { possible: false, reason, isCertain: !mayHaveMissedAWay, pairs: pairsOf(question) };
+}
+
+/** Two logs of the right shape can always occur, because the unknown servers may be empty and vote for both. */
+function pairsOf(question: LogQuestion): readonly LogPair[] {
+  const { logs, leader = 0 } = question;
+  const pairs = serversOf(logs)
+    .filter((server) => server !== leader && logOf(logs, server).length > 0)
+    .map((server): LogPair => {
+      const servers = [leader, server] as const;
+      return { servers, reason: findShapeFlaw(question, servers) };
+    });
+  const hasImpossiblePair = pairs.some(({ reason }) => reason !== null);
+  const isLeaderLogValid = findShapeFlaw(question, [leader]) === null;
+  return pairs.length > 1 && hasImpossiblePair && isLeaderLogValid ? pairs : [];
+}
+
+function voteReason(question: LogQuestion, candidate: number, voter: number): VoteReason {
+  const { logs, crashed = [] } = question;
+  if (crashed.includes(candidate)) return 'candidate-crashed';
+  if (crashed.includes(voter)) return 'voter-crashed';
+  if (voter === candidate) return 'own-vote';
+  const [offered, own] = [logOf(logs, candidate), logOf(logs, voter)];
+  if (lastTermOf(offered) !== lastTermOf(own))
+    return lastTermOf(offered) > lastTermOf(own) ? 'later-term' : 'earlier-term';
+  if (offered.length === own.length) return 'same-log';
+  return offered.length > own.length ? 'longer-log' : 'shorter-log';
+}
+
+/** currentTerm does not change the votes, because a candidate can time out until its term is the highest. */
+function electionOf(question: LogQuestion, candidate: number): LogElection {
+  const { logs, crashed = [] } = question;
+  const voters = crashed.includes(candidate) ? [] : votersFor(logs, candidate, crashed);
+  const votes = serversOf(logs).map((voter) => ({
+    candidate,
+    voter,
+    isGranted: voters.includes(voter),
+    reason: voteReason(question, candidate, voter),
+  }));
+  const wins = canWin(logs, candidate, crashed);
+  const termToReach = wins ? findTermToReach(question, candidate, voters) : null;
+  return { candidate, votes, granted: voters.length, wins, termToReach };
+}
+
+/** §5.1: a server rejects a request from a term below its own. */
+function findTermToReach(
+  question: LogQuestion,
+  candidate: number,
+  voters: readonly number[],
+): number | null {
+  const terms = voters.map((voter) => currentTermOf(question, voter)).toSorted((a, b) => a - b);
+  const term = terms[majorityOf(question.logs) - 1] ?? 0;
+  return term > currentTermOf(question, candidate) + 1 ? term : null;
+}
+
+function entryVerdicts(
+  question: LogQuestion,
+  rounds: readonly Round[],
+  leaders: readonly number[],
+): readonly EntryVerdict[] {
+  const { logs, leader } = question;
+  const entries = distinctEntries(logs).toSorted((a, b) => a.term - b.term);
+
+  // §5.4.2: a leader counts copies only of entries from its own term. All later leaders then have the entry.
+  const leaderTerm = rounds.findLast((round) => round.leader === leader)?.term ?? 0;
+  const knownTerm = (server: number) =>
+    server === leader ? leaderTerm : lastTermOf(logOf(logs, server));
+  const termWonWithout = (entry: EntryId) =>
+    logs
+      .flatMap((log, server) => (hasEntry(log, entry) ? [] : knownTerm(server)))
+      .find((term) => term > entry.term) ?? null;
+  const mayBeCounted = (entry: EntryId) =>
+    holdersOf(logs, entry).length >= majorityOf(logs) && termWonWithout(entry) === null;
+  const counted = entries.filter(mayBeCounted);
+
+  return entries.map((entry) => {
+    const holders = holdersOf(logs, entry);
+    const rivals = leaders.filter((server) => !holders.includes(server));
+    const ifUnsafe = rivals.length < leaders.length ? 'may-be-lost' : 'will-be-lost';
+    const mayBeCommitted = counted.some(
+      (later) =>
+        later.index >= entry.index &&
+        holdersOf(logs, later).some((server) => holders.includes(server)),
+    );
+    const safety = rivals.length === 0 ? 'safe' : ifUnsafe;
+    return {
+      ...entry,
+      holders,
+      rivals,
+      safety,
+      mayBeCommitted,
+      termWonWithout: termWonWithout(entry),
+    };
+  });
+}

@@ -1,0 +1,52 @@
+import type { LogQuestion, Round } from '../log-question.js';
+import { currentTermOf } from './log-shape.js';
+import {
+  canWin,
+  commonPrefixLength,
+  isPrefixOf,
+  logOf,
+  logsAfterRound,
+  planRound,
+  serversOf,
+  type TermLogs,
+} from '../term-logs.js';
+
+/**
+ * The search copies entries as late as possible, which looks artificial. In these rounds, a follower gets its entries
+ * from the first leader that has them, unless that would change a later election.
+ */
+export function withEarlyCopies(question: LogQuestion, found: readonly Round[]): readonly Round[] {
+  let rounds = found;
+  let logs: TermLogs = question.logs.map(() => []);
+  for (const [i, { leader }] of found.entries()) {
+    for (const [follower, goal] of question.logs.entries()) {
+      const round = rounds[i] as Round;
+      const after = logsAfterRound(logs, round);
+      const upTo = commonPrefixLength(goal, logOf(after, leader));
+      if (upTo <= commonPrefixLength(goal, logOf(after, follower))) continue;
+      const earlier = { ...round, sentUpTo: round.sentUpTo.with(follower, upTo) };
+      rounds = replan(question, rounds.with(i, earlier)) ?? rounds;
+    }
+    logs = logsAfterRound(logs, rounds[i] as Round);
+  }
+  return rounds;
+}
+
+/** The rounds with their new voters, and without copies that change nothing. Null unless they lead to the logs. */
+function replan(question: LogQuestion, rounds: readonly Round[]): readonly Round[] | null {
+  let logs: TermLogs = question.logs.map(() => []);
+  const planned: Round[] = [];
+  for (const { term, leader, appended, sentUpTo } of rounds) {
+    const absent = serversOf(logs).filter((server) => currentTermOf(question, server) < term);
+    if (!canWin(logs, leader, absent)) return null;
+    const sendUpTo = (server: number) => (absent.includes(server) ? 0 : (sentUpTo[server] ?? 0));
+    const round = planRound(logs, { term, leader, appended, sendUpTo, absent });
+    planned.push(round);
+    logs = logsAfterRound(logs, round);
+  }
+  const isReached = question.logs.every(
+    (goal, server) =>
+      goal.length === logOf(logs, server).length && isPrefixOf(goal, logOf(logs, server)),
+  );
+  return isReached ? planned : null;
+}

@@ -1,0 +1,134 @@
+/* What can still happen, if no message is in flight, no deposed leader still acts, and crashed servers return. */
+import type { EntryId, LogQuestion, PossibleLogs, Round, TermLog } from '../log-question.js';
+import {
+  canWin,
+  commonPrefixLength,
+  compareLogs,
+  electableServers,
+  hasEntry,
+  isPrefixOf,
+  logOf,
+  logsAfterRound,
+  newestFirst,
+  planRound,
+  serversOf,
+  type RoundPlan,
+  type TermLogs,
+} from '../term-logs.js';
+
+/** The oldest log to which these leaders can push each other back: one entry past the point where they part. */
+function floorOf(logs: TermLogs, leaders: readonly number[]): TermLog {
+  const [first = [], ...others] = leaders.map((leader) => logOf(logs, leader));
+  const common = Math.min(first.length, ...others.map((log) => commonPrefixLength(first, log)));
+  const cutLogs = [first, ...others].map((log) => log.slice(0, common + 1));
+  return cutLogs.toSorted(compareLogs)[0] ?? [];
+}
+
+function serversFromFloor(logs: TermLogs, leaders: readonly number[]): number[] {
+  const floor = floorOf(logs, leaders);
+  return serversOf(logs).filter((server) => compareLogs(logOf(logs, server), floor) >= 0);
+}
+
+/** The servers that can become leader with the log that they have now, in the next election or a later one. */
+export function futureLeaders(logs: TermLogs): number[] {
+  let leaders = electableServers(logs);
+  for (;;) {
+    const more = serversFromFloor(logs, leaders);
+    if (more.length === leaders.length) return leaders;
+    leaders = more;
+  }
+}
+
+type Move = Omit<RoundPlan, 'term' | 'absent'>;
+
+/** Makes one more server electable: the target if possible, or else the server that lowers the floor most. */
+function movesTowards(logs: TermLogs, target: number): readonly Move[] {
+  const electable = electableServers(logs);
+  const floorWith = (server: number) => floorOf(logs, [...electable.slice(0, 1), server]);
+  const reachable = serversFromFloor(logs, electable)
+    .filter((server) => !electable.includes(server))
+    .toSorted((a, b) => compareLogs(floorWith(a), floorWith(b)));
+  const next = reachable.includes(target) ? target : (reachable[0] ?? target);
+
+  const isNewer = (log: TermLog) => compareLogs(log, logOf(logs, next)) > 0;
+  const oldPart = (server: number) =>
+    logOf(logs, server).filter((_, i, log) => !isNewer(log.slice(0, i + 1)));
+  // The leader sends only its old entries, which replace newer ones that conflict with them.
+  const pushBack = (leader: number): Move => ({
+    leader,
+    sendUpTo: (server) => (isNewer(logOf(logs, server)) ? oldPart(leader).length : 0),
+  });
+
+  for (const move of electable.map(pushBack))
+    if (canWin(logsAfterRound(logs, planRound(logs, { ...move, term: 0 })), next)) return [move];
+
+  // Too many logs contain the leader's old entries, so a rival has to overwrite them first.
+  for (const leader of electable) {
+    const rival = electable.find((server) => !isPrefixOf(oldPart(leader), logOf(logs, server)));
+    if (rival === undefined) continue;
+    const isBehind = compareLogs(logOf(logs, leader), logOf(logs, rival)) < 0;
+    const overwrite: Move = {
+      leader: rival,
+      sendUpTo: (server) => (server !== leader && isNewer(logOf(logs, server)) ? Infinity : 0),
+    };
+    return [...(isBehind ? [{ leader, appended: 1 }] : []), overwrite, pushBack(leader)];
+  }
+  throw new RangeError('The target is not a future leader.');
+}
+
+/** The rounds that make `last.leader` electable, and then `last`. Crashed servers vote only if they are needed. */
+function roundsEndingWith(question: LogQuestion, firstTerm: number, last: Move): readonly Round[] {
+  const { crashed = [] } = question;
+  const rounds: Round[] = [];
+  let { logs } = question;
+  for (;;) {
+    const isLast = canWin(logs, last.leader);
+    for (const move of isLast ? [last] : movesTowards(logs, last.leader)) {
+      const absent = canWin(logs, move.leader, crashed) ? crashed : [];
+      const round = planRound(logs, { ...move, absent, term: firstTerm + rounds.length });
+      rounds.push(round);
+      logs = logsAfterRound(logs, round);
+    }
+    if (isLast) return rounds;
+  }
+}
+
+/** Further rounds, the last of which this server wins with the log that it has now. Null if there are none. */
+export function roundsToElect(
+  question: LogQuestion,
+  answer: PossibleLogs,
+  server: number,
+): readonly Round[] | null {
+  if (!answer.futureLeaders.includes(server)) return null;
+  return roundsEndingWith(question, answer.nextTerm, { leader: server });
+}
+
+/** Elects a server with a suitable log, which appends an entry and replicates its log to all servers. */
+function roundsToSpread(
+  question: LogQuestion,
+  answer: PossibleLogs,
+  isSuitable: (log: TermLog) => boolean,
+): readonly Round[] | null {
+  const { logs } = question;
+  const suitable = newestFirst(logs, answer.futureLeaders).filter((server) =>
+    isSuitable(logOf(logs, server)),
+  );
+  const leader = suitable.find((server) => answer.elections[server]?.wins) ?? suitable[0];
+  if (leader === undefined) return null;
+  const spread: Move = { leader, appended: 1, sendUpTo: () => Infinity };
+  return roundsEndingWith(question, answer.nextTerm, spread);
+}
+
+/** Further rounds after which no log has the entry. Null if it is safe. */
+export const roundsToLose = (
+  question: LogQuestion,
+  answer: PossibleLogs,
+  entry: EntryId,
+): readonly Round[] | null => roundsToSpread(question, answer, (log) => !hasEntry(log, entry));
+
+/** Further rounds after which every log has the entry, and it is committed. Null if it will be lost. */
+export const roundsToKeep = (
+  question: LogQuestion,
+  answer: PossibleLogs,
+  entry: EntryId,
+): readonly Round[] | null => roundsToSpread(question, answer, (log) => hasEntry(log, entry));

@@ -1,0 +1,93 @@
+import type { ImpossibleReason, LogQuestion, Round } from '../log-question.js';
+import { currentTermOf, findShapeFlaw } from './log-shape.js';
+import { createRewinder, explainImpossibleElections } from './past-rounds.js';
+import {
+  canWin,
+  highestTermOf,
+  logOf,
+  majorityOf,
+  serversOf,
+  votersFor,
+  type TermLogs,
+} from '../term-logs.js';
+import { roundsWithVanishedEntry } from './vanished-entry.js';
+
+/** The rounds that lead to the question's logs and end in the lowest term that works, or why there are none. */
+export function findHistory(question: LogQuestion): readonly Round[] | ImpossibleReason {
+  const flaw = findShapeFlaw(question);
+  if (flaw) return flaw;
+
+  const { logs, leader, currentTerms } = question;
+  const rounds = roundsWithLowestTerm(logs);
+  if (!rounds) return explainImpossibleElections(logs);
+
+  const lowestTerm = rounds.at(-1)?.term ?? 0;
+  const terms = serversOf(logs).map((server) => currentTermOf(question, server));
+  const haveReached = terms.filter((term) => term >= lowestTerm).length;
+  if (haveReached < majorityOf(logs)) return laterTermNeeded(logs, lowestTerm);
+
+  const lowTerm: ImpossibleReason = { kind: 'low-term', servers: [], cells: [] };
+  if (leader === undefined)
+    return haveReached === logs.length ? rounds : (roundsWithinTerms(logs, terms) ?? lowTerm);
+
+  // The voters of the newest leader can only have received its own entries since.
+  if (terms[leader] === Math.max(...terms) && !canWin(logs, leader))
+    return leaderBehind(logs, leader);
+  if (currentTerms !== undefined) return roundsWithLeader(question, leader) ?? lowTerm;
+  return (
+    roundsWithLeader({ logs, leader, currentTerms: lowestTerm }, leader) ??
+    roundsWithLeader({ logs, leader, currentTerms: lowestTerm + 1 }, leader) ??
+    lowTerm
+  );
+}
+
+function roundsWithLowestTerm(logs: TermLogs): readonly Round[] | null {
+  const rewind = createRewinder();
+  const search = (term: number) =>
+    rewind(logs, term) ?? roundsWithVanishedEntry(logs, term, rewind);
+  // No way needs more terms above the highest than there are servers.
+  if (!search(highestTermOf(logs) + logs.length)) return null;
+  for (let term = highestTermOf(logs); ; term++) {
+    const rounds = search(term);
+    if (rounds) return rounds;
+  }
+}
+
+/** Tries a vanished entry only in terms that all servers have reached, so it can miss a way if their terms differ. */
+function roundsWithinTerms(logs: TermLogs, terms: readonly number[]): readonly Round[] | null {
+  const commonTerm = Math.min(...terms);
+  return (
+    createRewinder(terms)(logs, Math.max(...terms)) ??
+    (commonTerm < highestTermOf(logs)
+      ? null
+      : roundsWithVanishedEntry(logs, commonTerm, createRewinder()))
+  );
+}
+
+/** Only the leader can have an entry from its term that no other server has. So add one, search, and remove it. */
+function roundsWithLeader(question: LogQuestion, leader: number): readonly Round[] | null {
+  const { logs } = question;
+  const term = currentTermOf(question, leader);
+  if (term === 0 || findShapeFlaw(question)) return null;
+  const rounds = roundsWithinTerms(
+    logs.with(leader, [...logOf(logs, leader), term]),
+    serversOf(logs).map((server) => currentTermOf(question, server)),
+  );
+  const withoutAddedEntry = (round: Round) =>
+    round.term === term ? { ...round, appended: round.appended - 1 } : round;
+  return rounds?.map(withoutAddedEntry) ?? null;
+}
+
+function laterTermNeeded(logs: TermLogs, term: number): ImpossibleReason {
+  const failure = term > highestTermOf(logs) ? explainImpossibleElections(logs, term - 1) : null;
+  if (failure?.kind !== 'no-majority')
+    return { kind: 'later-term', term, election: null, servers: [], cells: [] };
+  const { servers, cells } = failure;
+  return { kind: 'later-term', term, election: failure, servers, cells };
+}
+
+function leaderBehind(logs: TermLogs, leader: number): ImpossibleReason {
+  const servers = serversOf(logs).filter((server) => !votersFor(logs, leader).includes(server));
+  const cells = servers.map((server) => ({ server, index: logOf(logs, server).length }));
+  return { kind: 'leader-behind', leader, servers, cells };
+}

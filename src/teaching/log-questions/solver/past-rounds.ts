@@ -1,0 +1,115 @@
+/*
+ * Finds a way to some logs by undoing their terms, from the highest down.
+ *
+ * A server's term never falls, so every run can be sorted into rounds. An empty log votes for any candidate, so
+ * copying entries as late as possible never costs a vote. That leaves one choice: whether a term that is in no log had
+ * a leader that only copied old entries.
+ */
+import type { ImpossibleReason, Round } from '../log-question.js';
+import {
+  canWin,
+  compareLogs,
+  electableServers,
+  entriesUpToTerm,
+  highestTermOf,
+  isPrefixOf,
+  lastTermOf,
+  logOf,
+  newestFirst,
+  planRound,
+  serversOf,
+  type TermLogs,
+} from '../term-logs.js';
+
+/** More terms do not help: each leader that only copies has to fill an empty log with a prefix of its own. */
+function lastUsefulTerm(logs: TermLogs): number {
+  const copies = logs.filter(
+    (log, server) =>
+      log.length > 0 && logs.some((other, i) => i !== server && isPrefixOf(log, other)),
+  );
+  return highestTermOf(logs) + copies.length;
+}
+
+/** The logs before a round. A follower with a prefix of the leader's log may have received all of it in this round. */
+function undoRound(
+  logs: TermLogs,
+  term: number,
+  leader: number,
+  absent: readonly number[] = [],
+): TermLogs {
+  return logs.map((log, server) => {
+    if (server === leader) return entriesUpToTerm(log, term - 1);
+    return isPrefixOf(log, logOf(logs, leader)) && !absent.includes(server) ? [] : log;
+  });
+}
+
+/** Returns rounds up to `term` that lead from empty logs to these and overwrite nothing, or null. */
+export type Rewinder = (logs: TermLogs, term: number) => readonly Round[] | null;
+
+/** A server takes no part in rounds above its currentTerm. The rewinder remembers its failures between calls. */
+export function createRewinder(currentTerms: readonly number[] = []): Rewinder {
+  const failures = new Set<string>();
+
+  const rewind: Rewinder = (logs, lastTerm) => {
+    const term = Math.min(lastTerm, lastUsefulTerm(logs));
+    if (term === 0) return [];
+    const absent = serversOf(logs).filter((server) => (currentTerms[server] ?? term) < term);
+    // Sorted, because the names of the servers make no difference.
+    const states = logs.map((log, server) => `${log.join()}@${currentTerms[server] ?? ''}`);
+    const key = `${term}:${states.toSorted().join('|')}`;
+    if (failures.has(key)) return null;
+
+    const hasEntries = highestTermOf(logs) === term;
+    const withoutLeader = hasEntries ? null : rewind(logs, term - 1);
+    if (withoutLeader) return withoutLeader;
+
+    const leaders = hasEntries ? newestFirst(logs).slice(0, 1) : electableServers(logs, absent);
+    for (const leader of leaders) {
+      const before = undoRound(logs, term, leader, absent);
+      const growth = (server: number) => logOf(logs, server).length - logOf(before, server).length;
+      const isUseful = serversOf(logs).some((server) => growth(server) > 0);
+      const earlier = isUseful && canWin(before, leader, absent) ? rewind(before, term - 1) : null;
+      if (!earlier) continue;
+      const plan = { term, leader, absent, appended: growth(leader), sendUpTo: growth };
+      return [...earlier, planRound(before, plan)];
+    }
+    failures.add(key);
+    return null;
+  };
+  return rewind;
+}
+
+/** Rewinds as if an unused term could have many leaders. An election that fails even then is the reason. */
+export function explainImpossibleElections(
+  finalLogs: TermLogs,
+  lastTerm = highestTermOf(finalLogs) + finalLogs.length,
+): ImpossibleReason {
+  let logs = finalLogs;
+  for (let term = lastTerm; term > 0; term--) {
+    const [leader = 0] = newestFirst(logs);
+    if (lastTermOf(logOf(logs, leader)) < term) {
+      for (const server of newestFirst(logs))
+        if (canWin(logs, server)) logs = undoRound(logs, term, server);
+      continue;
+    }
+    logs = undoRound(logs, term, leader);
+    if (!canWin(logs, leader)) return lostElection(logs, term, leader);
+  }
+  return { kind: 'too-few-terms', servers: [], cells: [] };
+}
+
+function lostElection(logs: TermLogs, term: number, leader: number): ImpossibleReason {
+  const log = logOf(logs, leader);
+  const newer = serversOf(logs).filter((server) => compareLogs(logOf(logs, server), log) > 0);
+  return {
+    kind: 'no-majority',
+    term,
+    log,
+    newerLogs: newer.map((server) => logOf(logs, server)),
+    servers: [leader, ...newer],
+    cells: [
+      { server: leader, index: log.length + 1 },
+      ...newer.map((server) => ({ server, index: logOf(logs, server).length })),
+    ],
+  };
+}

@@ -1,0 +1,103 @@
+/*
+ * Some logs can only occur through an entry that is in none of them, such as 1 | 1 | 2 | 4 4 | 4 5 | 4 5.
+ * A carrier holds the oldest branch, and appends one entry in an unused term. That entry keeps it electable, so that it
+ * can later copy the branch to two servers. Then its own log is overwritten.
+ *
+ * Five servers are too few for this, and seven have room for only one carrier. That argument is informal; the soak
+ * test compares it with a brute force.
+ */
+import type { Round, TermLog } from '../log-question.js';
+import type { Rewinder } from './past-rounds.js';
+import {
+  compareLogs,
+  electableServers,
+  entriesUpToTerm,
+  highestTermOf,
+  isExtended,
+  isPrefixOf,
+  lastTermOf,
+  logOf,
+  planRound,
+  serversOf,
+  withAppended,
+  type TermLogs,
+} from '../term-logs.js';
+
+export const MIN_SERVERS_FOR_VANISHED_ENTRY = 6;
+
+const oldestBranchOf = (logs: TermLogs): TermLog =>
+  logs.filter((log) => !isExtended(logs, log)).toSorted(compareLogs)[0] ?? [];
+
+/** The servers that leave exactly two others with the oldest branch. Of those with equal logs, one is enough. */
+function possibleCarriers(logs: TermLogs, branch: TermLog): number[] {
+  const texts = logs.map((log) => log.join());
+  return serversOf(logs).filter((carrier) => {
+    const receivers = logs.toSpliced(carrier, 1).filter((log) => compareLogs(log, branch) <= 0);
+    return (
+      texts.indexOf(logOf(logs, carrier).join()) === carrier &&
+      receivers.length === 2 &&
+      receivers.every((log) => log.length > 0 && isPrefixOf(log, branch))
+    );
+  });
+}
+
+export function roundsWithVanishedEntry(
+  logs: TermLogs,
+  lastTerm: number,
+  rewind: Rewinder,
+): readonly Round[] | null {
+  if (logs.length < MIN_SERVERS_FOR_VANISHED_ENTRY) return null;
+  const branch = oldestBranchOf(logs);
+  const unusedTerms = Array.from({ length: lastTerm }, (_, term) => term).filter(
+    (term) => term > lastTermOf(branch) && !logs.some((log) => log.includes(term)),
+  );
+  for (const carrier of possibleCarriers(logs, branch)) {
+    const finish = createFinisher(logs, lastTerm, carrier);
+    for (const entryTerm of unusedTerms.filter((term) => term < highestTermOf(logs))) {
+      for (const copyTerm of unusedTerms.filter((term) => term > entryTerm)) {
+        const carried = [...branch, entryTerm];
+        const later = finish(carried, copyTerm + 1);
+        if (!later) continue;
+        const afterCopy = logs.map((log) => entriesUpToTerm(log, copyTerm)).with(carrier, carried);
+        const earlier = rewind(afterCopy, copyTerm);
+        if (earlier) return [...earlier, ...later];
+      }
+    }
+  }
+  return null;
+}
+
+/** Plays forwards from `term` to the goal. Only the carrier still receives entries, so its log is the whole state. */
+function createFinisher(goal: TermLogs, lastTerm: number, carrier: number) {
+  const failures = Array.from({ length: lastTerm + 1 }, () => new Set<number>());
+  // By Log Matching, the last index and term identify a log.
+  const keyOf = (log: TermLog) => log.length * (lastTerm + 1) + lastTermOf(log);
+
+  return function finish(carried: TermLog, term: number): readonly Round[] | null {
+    if (term > lastTerm) return compareLogs(carried, logOf(goal, carrier)) === 0 ? [] : null;
+    if (failures[term]?.has(keyOf(carried))) return null;
+
+    const counts = goal.map((log) => log.filter((own) => own === term).length);
+    const appended = Math.max(...counts);
+    const withoutLeader = appended === 0 ? finish(carried, term + 1) : null;
+    if (withoutLeader) return withoutLeader;
+
+    const logs = goal.map((log) => entriesUpToTerm(log, term - 1)).with(carrier, carried);
+    // Another server can have entries from this term only by leading it.
+    const fitsGoal = (leader: number) =>
+      counts[leader] === appended &&
+      counts.every((count, server) => count === 0 || server === leader || server === carrier);
+    for (const leader of electableServers(logs).filter(fitsGoal)) {
+      const leaderLog = withAppended(logOf(logs, leader), term, appended);
+      if (appended > 0 && !isPrefixOf(leaderLog, logOf(goal, leader))) continue;
+      for (let length = 0; length <= leaderLog.length; length++) {
+        const sent = leader === carrier ? leaderLog : leaderLog.slice(0, length);
+        const later = finish(isPrefixOf(sent, carried) ? carried : sent, term + 1);
+        const sendUpTo = (server: number) => (server === carrier ? length : 0);
+        if (later) return [planRound(logs, { term, leader, appended, sendUpTo }), ...later];
+      }
+    }
+    failures[term]?.add(keyOf(carried));
+    return null;
+  };
+}

@@ -1,0 +1,247 @@
+import { commandOfBareTerm } from '../../../core/history/bare-term.js';
+import type { RaftNode } from '../../../core/raft/node.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
+import { findLeader, linkName } from '../../../core/simulation/world.js';
+import type { LogQuestion, Round, TermLog } from '../log-question.js';
+import { currentTermOf } from '../solver/log-shape.js';
+import { ScriptRecorder } from './script-recorder.js';
+import {
+  commonPrefixLength,
+  isPrefixOf,
+  serverName,
+  serversOf,
+  type TermLogs,
+} from '../term-logs.js';
+
+/* Times in ms. */
+const LATENCY = 15;
+const ROUND_TRIP = 2 * LATENCY;
+/** Between two steps of the story. Messages in flight arrive within it, and so do their replies. */
+const PAUSE = ROUND_TRIP + 10;
+/** The longest that the settings allow, so that only the script starts elections. */
+const ELECTION_TIMEOUT = 60_000;
+
+/** The last millisecond before some followers delete entries that conflict with the leader's. */
+export interface Overwrite {
+  readonly at: number;
+  readonly followers: readonly number[];
+}
+
+/** A round as the engine played it. Its voters are all servers that voted for its leader. */
+export interface PlayedRound extends Round {
+  /** The times in ms at which its votes have arrived, and at which it is complete. */
+  readonly wonAt: number;
+  readonly at: number;
+  readonly overwrites: readonly Overwrite[];
+  readonly logsBefore: TermLogs;
+  /** The servers that its leader cannot reach at the end. */
+  readonly cutOff: readonly number[];
+}
+
+/** Plays rounds in the engine, from empty disks, with timeouts, partitions, crashes and short requests. */
+export class WitnessPlayer {
+  readonly script: ScriptRecorder;
+  readonly #question: LogQuestion;
+  readonly #servers: readonly number[];
+
+  constructor(question: LogQuestion) {
+    this.#question = question;
+    this.#servers = serversOf(question.logs);
+    this.script = new ScriptRecorder({
+      seed: 1,
+      nodes: this.#servers.length,
+      settings: {
+        latency: [LATENCY, LATENCY],
+        electionTimeout: [ELECTION_TIMEOUT, ELECTION_TIMEOUT],
+      },
+    });
+    this.script.wait(PAUSE);
+  }
+
+  /** Leads to the question's logs, current terms and crashed servers. */
+  playPast(rounds: readonly Round[]): PlayedRound[] {
+    const played = rounds.map((round) =>
+      this.#playRound(
+        round,
+        this.#servers.filter((server) => currentTermOf(this.#question, server) >= round.term),
+      ),
+    );
+    this.#reachGivenTerms();
+    this.#endWithHeartbeat();
+    for (const server of this.#question.crashed ?? [])
+      this.script.do({ do: 'kill', node: serverName(server) });
+    return played;
+  }
+
+  /** A crashed server returns when a round needs it. */
+  playFuture(rounds: readonly Round[]): PlayedRound[] {
+    return rounds.map((round) => {
+      const needed = this.#servers.filter(
+        (server) => round.voters.includes(server) || round.sentUpTo[server] !== 0,
+      );
+      for (const server of needed.filter((one) => this.#server(one).status === 'down'))
+        this.script.do({ do: 'restart', node: serverName(server) });
+      return this.#playRound(round, this.#servers);
+    });
+  }
+
+  /** Returns a time in ms at which nothing changes, for a stop. */
+  pause(): number {
+    this.script.wait(PAUSE);
+    const at = this.script.now;
+    this.script.wait(PAUSE);
+    return at;
+  }
+
+  node(server: number): RaftNode {
+    return this.#server(server).node;
+  }
+
+  get logs(): TermLogs {
+    return this.#servers.map((server) => this.#termsOf(server));
+  }
+
+  #termsOf(server: number): TermLog {
+    const { log } = this.node(server);
+    return log.slice(1).map(({ term }) => term);
+  }
+
+  #server(server: number): RaftServer {
+    return this.script.world.servers[server] as RaftServer;
+  }
+
+  /** Only the `listeners` hear of the election. */
+  #playRound(round: Round, listeners: readonly number[]): PlayedRound {
+    const { term, leader } = round;
+    const logsBefore = this.logs;
+    const previous = findLeader(this.script.world);
+    if (previous !== null) this.#crashAndRestart(previous.id);
+    if (this.node(leader).currentTerm < term - 1) {
+      this.#connect([leader]);
+      this.#timeOutUntil(leader, term - 1);
+    }
+    this.#connect(listeners);
+    this.script.do({ do: 'time-out', node: serverName(leader) });
+    // The votes have arrived, and the first heartbeats have not.
+    this.script.wait(ROUND_TRIP + 1);
+    const wonAt = this.script.now - 1;
+    const voters = this.#servers.filter((server) => {
+      const { currentTerm, votedFor } = this.node(server);
+      return currentTerm === term && votedFor === serverName(leader);
+    });
+    const overwrites = this.#replicate(round);
+    const cutOff = this.#servers.filter((server) =>
+      this.script.world.cuts.includes(linkName(serverName(leader), serverName(server))),
+    );
+    return { ...round, voters, logsBefore, wonAt, overwrites, cutOff, at: this.pause() };
+  }
+
+  /** The leader appends its entries one by one, and loses each follower that has all that it should get. */
+  #replicate(round: Round): Overwrite[] {
+    const overwrites: Overwrite[] = [];
+    const { term, leader, appended, sentUpTo } = round;
+    const start = this.node(leader).log.length;
+    for (let length = start; length <= start + appended; length++) {
+      if (length > start) {
+        this.#connect([leader, ...this.#servers.filter((one) => (sentUpTo[one] ?? 0) >= length)]);
+        const command = commandOfBareTerm(length, term);
+        this.script.do({ do: 'request', to: serverName(leader), command });
+      }
+      overwrites.push(...this.#catchUp(round, length));
+      this.script.wait(length > start ? LATENCY + 10 : LATENCY);
+    }
+    return overwrites;
+  }
+
+  /** Waits until each follower has its share of the leader's first `length` entries. */
+  #catchUp({ leader, sentUpTo }: Round, length: number): Overwrite[] {
+    const overwrites: Overwrite[] = [];
+    const log = this.#termsOf(leader);
+    const upTo = (server: number) => Math.min(sentUpTo[server] ?? 0, length);
+    const matching = (server: number) => commonPrefixLength(this.#termsOf(server), log);
+    const isBehind = (server: number) => matching(server) < upTo(server);
+    const getsAll = (server: number) => upTo(server) === length && sentUpTo[server] !== 0;
+    for (;;) {
+      // A follower with a shorter share is cut off before its reply makes the leader send the rest.
+      this.#connect([leader, ...this.#servers.filter((one) => getsAll(one) || isBehind(one))]);
+      const behind = this.#servers.filter(isBehind);
+      if (behind.length === 0) return overwrites;
+      for (const server of behind)
+        this.#limitRequest(leader, server, matching(server), upTo(server));
+      const [at, before] = [this.script.now - 1, this.logs];
+      this.script.wait(1);
+      const followers = behind.filter((one) => !isPrefixOf(before[one] ?? [], this.#termsOf(one)));
+      if (followers.length > 0) overwrites.push({ at, followers });
+      if (this.script.now > ELECTION_TIMEOUT) throw new Error('These rounds cannot be played.');
+    }
+  }
+
+  /** If a request that the follower would accept goes beyond `upTo`, it is lost, and the leader sends a shorter one. */
+  #limitRequest(leader: number, follower: number, matching: number, upTo: number): void {
+    const [from, to] = [serverName(leader), serverName(follower)];
+    const tooLong = this.script.world.exchanges.find(
+      (exchange) =>
+        exchange.path === '/append_entries' &&
+        exchange.to === to &&
+        exchange.phase === 'request' &&
+        exchange.lost === null &&
+        exchange.request.prevLogIndex <= matching &&
+        exchange.request.prevLogIndex + exchange.request.entries.length > upTo,
+    );
+    if (tooLong === undefined) return;
+    this.script.do({ do: 'drop', exchange: tooLong.id });
+    this.script.do({ do: 'send', from, to, upTo });
+  }
+
+  /** A server gets above the last term that it heard of through elections that nobody else hears of. */
+  #reachGivenTerms(): void {
+    if (this.#question.currentTerms === undefined) return;
+    const givenTerm = (server: number) => currentTermOf(this.#question, server);
+    const late = this.#servers.filter((one) => this.node(one).currentTerm < givenTerm(one));
+    if (late.length === 0) return;
+    this.script.do({ do: 'partition', groups: this.#servers.map((one) => [serverName(one)]) });
+    for (const server of late) {
+      if (this.node(server).leadership !== null) this.#crashAndRestart(serverName(server));
+      this.#timeOutUntil(server, givenTerm(server));
+      // As a candidate, it would keep asking for votes.
+      this.#crashAndRestart(serverName(server));
+    }
+  }
+
+  /** Gives the script a command after the last entry has arrived, so that the logs are complete at its last command. */
+  #endWithHeartbeat(): void {
+    const leader = findLeader(this.script.world);
+    if (leader === null) return;
+    this.script.do({ do: 'beat', node: leader.id });
+    this.script.wait(PAUSE);
+  }
+
+  #timeOutUntil(server: number, term: number): void {
+    for (let next = this.node(server).currentTerm; next < term; next++) {
+      this.script.do({ do: 'time-out', node: serverName(server) });
+      this.script.wait(PAUSE);
+    }
+  }
+
+  #crashAndRestart(node: string): void {
+    this.script.do({ do: 'kill', node });
+    this.script.wait(PAUSE);
+    this.script.do({ do: 'restart', node });
+    this.script.wait(PAUSE);
+  }
+
+  /** Separates a group from the other servers, unless the network is like that already. */
+  #connect(group: readonly number[]): void {
+    const inside = this.#servers.filter((server) => group.includes(server)).map(serverName);
+    const { cuts } = this.script.world;
+    const isSeparated = (from: string, to: string) => inside.includes(from) !== inside.includes(to);
+    const names = this.#servers.map(serverName);
+    const isDone = names.every((from) =>
+      names.every((to) => cuts.includes(linkName(from, to)) === isSeparated(from, to)),
+    );
+    if (isDone) return;
+    this.script.do(
+      inside.length === names.length ? { do: 'heal-all' } : { do: 'partition', groups: [inside] },
+    );
+  }
+}

@@ -1,0 +1,274 @@
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
+import type { InitialDisk, Origin } from '../../../core/simulation/world.js';
+import type { RunClaim } from '../../scenarios/claim.js';
+import type { ScenarioDocument } from '../../scenarios/scenario-document.js';
+import { MAX_STOPS, type ScenarioStop } from '../../scenarios/scenario-stops.js';
+import type { MarkSubject } from '../../scenarios/mark-subject.js';
+import type { EntryId, LogQuestion, Round, TermLog } from '../log-question.js';
+import {
+  commonPrefixLength,
+  hasEntry,
+  holdersOf,
+  logOf,
+  logsAfterRound,
+  serverName,
+  serversOf,
+  type TermLogs,
+} from '../term-logs.js';
+import { WitnessPlayer, type PlayedRound } from './witness-player.js';
+
+/** The point of a story that goes on from the question's logs. */
+export type WitnessGoal =
+  | { readonly kind: 'elect'; readonly server: number }
+  | { readonly kind: 'lose' | 'keep'; readonly entry: EntryId };
+
+export interface WitnessFuture {
+  readonly goal: WitnessGoal;
+  readonly rounds: readonly Round[];
+}
+
+interface StopText {
+  readonly name: string;
+  readonly title: string;
+  readonly why: string;
+}
+
+/** The text of a story in one language. */
+export interface WitnessWords {
+  readonly titles: {
+    readonly occur: string;
+    readonly elect: (server: string) => string;
+    readonly lose: (entry: EntryId) => string;
+    readonly keep: (entry: EntryId) => string;
+  };
+  readonly watch: string;
+  readonly timers: string;
+  readonly overwritten: (entry: EntryId, servers: readonly string[]) => string;
+  readonly cutOff: (leader: string, servers: readonly string[]) => string;
+  /** Puts one sentence after another. */
+  readonly join: (first: string, second: string) => string;
+  readonly roundName: (leader: string, term: number) => string;
+  readonly winName: (leader: string, term: number) => string;
+  /** Why the votes went to a server with this log. */
+  readonly winningLog: (log: TermLog) => string;
+  readonly winsWithout: (entry: EntryId) => string;
+  readonly leads: (leader: string, term: number) => string;
+  /** `conflict` is the leader's entry at the first index at which the logs differ. */
+  readonly beforeOverwrite: (
+    entry: EntryId,
+    followers: readonly string[],
+    leader: string,
+    conflict: EntryId,
+  ) => StopText;
+  /** The moment at which the servers hold the question's logs. */
+  readonly logs: (elections: number) => StopText;
+  readonly elected: (server: string, term: number) => Omit<StopText, 'name'>;
+  /** No log has the entry at the end. */
+  readonly lost: (entry: EntryId) => Omit<StopText, 'name'>;
+  /** Every log has it. */
+  readonly kept: (entry: EntryId) => Omit<StopText, 'name'>;
+}
+
+export interface WitnessLanguage extends WitnessWords {
+  readonly round: (round: PlayedRound) => Omit<StopText, 'name'>;
+}
+
+/**
+ * A scenario that plays `rounds` from empty disks, with a stop after each. With a `future`, it opens where those end,
+ * and stops at each further win, before an overwrite of the entry that it loses, and when a leader has sent its entries.
+ * `languages` has the words by language code.
+ */
+export function scenarioFromRounds(
+  languages: Readonly<Record<string, WitnessLanguage>>,
+  question: LogQuestion,
+  rounds: readonly Round[],
+  future?: WitnessFuture,
+): ScenarioDocument {
+  const write = (text: (words: WitnessLanguage) => string) =>
+    Object.fromEntries(Object.entries(languages).map(([code, words]) => [code, text(words)]));
+  const endOf = (at: number, text: (words: WitnessLanguage) => Omit<StopText, 'name'>) => ({
+    at,
+    title: write((words) => text(words).title),
+    why: write((words) => text(words).why),
+  });
+  const stopOf = (at: number, text: (words: WitnessLanguage) => StopText): ScenarioStop => ({
+    name: write((words) => text(words).name),
+    ...endOf(at, text),
+  });
+  const stopAfter = (round: PlayedRound) =>
+    stopOf(round.at, (words) => ({
+      name: words.roundName(serverName(round.leader), round.term),
+      title: words.round(round).title,
+      why: withCut(words, round, words.round(round).why),
+    }));
+  const lostEntry = future?.goal.kind === 'lose' ? future.goal.entry : null;
+  const futureStopsOf = (round: PlayedRound): ScenarioStop[] =>
+    momentsOfRound(round, lostEntry).map(({ at, text, logs }) => ({
+      ...stopOf(at, text),
+      ...markOf(lostEntry, logs),
+    }));
+
+  const player = new WitnessPlayer(question);
+  const past = player.playPast(rounds);
+  const reachedAt = player.pause();
+  const describeLogs = (words: WitnessLanguage) => words.logs(rounds.length);
+  const describeOpening = (words: WitnessLanguage) => {
+    const text = describeLogs(words);
+    return { ...text, why: words.join(text.why, words.timers) };
+  };
+  const stops = future
+    ? [
+        { ...stopOf(reachedAt, describeOpening), ...markOf(lostEntry, question.logs) },
+        ...player.playFuture(future.rounds).flatMap(futureStopsOf),
+      ]
+    : past.map(stopAfter);
+  const logs = future ? player.logs : question.logs;
+  const end = future
+    ? endOf(player.pause(), (words) => describeOutcome(words, future))
+    : endOf(reachedAt, describeLogs);
+  return {
+    ...documentOf(player.script.origin),
+    ...(future && { from: reachedAt }),
+    subject: {
+      name: null,
+      title: write((words) => titleOf(words, future?.goal)),
+      watch: write((words) => words.join(words.watch, words.timers)),
+      expect: null,
+      stops: stops.slice(-MAX_STOPS),
+      end: { ...end, expect: claimsOfLogs(logs) },
+    },
+  };
+}
+
+/** The picture at the end of a round shows the partition that kept the leader's entries from spreading. */
+function withCut(words: WitnessWords, { leader, cutOff }: PlayedRound, text: string): string {
+  if (cutOff.length === 0) return text;
+  return words.join(text, words.cutOff(serverName(leader), cutOff.map(serverName))).trim();
+}
+
+function titleOf({ titles }: WitnessWords, goal: WitnessGoal | undefined): string {
+  if (goal === undefined) return titles.occur;
+  return goal.kind === 'elect'
+    ? titles.elect(serverName(goal.server))
+    : titles[goal.kind](goal.entry);
+}
+
+/** Marks all copies of the entry, while there are any. */
+function markOf(entry: EntryId | null, logs: TermLogs): { readonly about?: MarkSubject } {
+  const [holder] = entry === null ? [] : holdersOf(logs, entry);
+  if (entry === null || holder === undefined) return {};
+  return { about: { entry: entry.index, on: serverName(holder) } };
+}
+
+interface RoundMoment {
+  readonly at: number;
+  readonly logs: TermLogs;
+  readonly text: (words: WitnessLanguage) => StopText;
+}
+
+/** The moments of a future round that deserve a stop. `lostEntry` is the entry that the story loses. */
+function momentsOfRound(round: PlayedRound, lostEntry: EntryId | null): readonly RoundMoment[] {
+  const changesLogs = round.appended > 0 || round.sentUpTo.some((index) => index > 0);
+  return [
+    winOf(round, lostEntry),
+    ...(lostEntry === null ? [] : firstOverwriteOf(round, lostEntry)),
+    ...(changesLogs ? [replicationOf(round, lostEntry)] : []),
+  ];
+}
+
+function winOf(round: PlayedRound, lostEntry: EntryId | null): RoundMoment {
+  const log = logOf(round.logsBefore, round.leader);
+  const lacksEntry = lostEntry !== null && !hasEntry(log, lostEntry);
+  return {
+    at: round.wonAt,
+    logs: round.logsBefore,
+    text: (words) => ({
+      name: words.winName(serverName(round.leader), round.term),
+      title: words.round(round).title,
+      why: lacksEntry
+        ? words.join(words.winningLog(log), words.winsWithout(lostEntry))
+        : words.winningLog(log),
+    }),
+  };
+}
+
+/** The servers that have the entry before the round, and not after it. */
+function losersOf(round: PlayedRound, entry: EntryId): number[] {
+  const remaining = holdersOf(logsAfterRound(round.logsBefore, round), entry);
+  return holdersOf(round.logsBefore, entry).filter((server) => !remaining.includes(server));
+}
+
+function firstOverwriteOf(round: PlayedRound, entry: EntryId): readonly RoundMoment[] {
+  const { logsBefore: logs, leader, overwrites } = round;
+  const losers = losersOf(round, entry);
+  const overwrite = overwrites.find(({ followers }) =>
+    followers.some((one) => losers.includes(one)),
+  );
+  if (overwrite === undefined) return [];
+  const followers = overwrite.followers.filter((one) => losers.includes(one)).map(serverName);
+  const leaderLog = logOf(logsAfterRound(logs, round), leader);
+  const common = commonPrefixLength(leaderLog, logOf(logs, losers[0] ?? 0));
+  const conflict = { index: common + 1, term: leaderLog[common] ?? 0 };
+  const text = (words: WitnessLanguage) =>
+    words.beforeOverwrite(entry, followers, serverName(leader), conflict);
+  return [{ at: overwrite.at, logs, text }];
+}
+
+function replicationOf(round: PlayedRound, lostEntry: EntryId | null): RoundMoment {
+  const leader = serverName(round.leader);
+  const losers = lostEntry === null ? [] : losersOf(round, lostEntry).map(serverName);
+  const isOverwritten = lostEntry !== null && losers.length > 0;
+  return {
+    at: round.at,
+    logs: logsAfterRound(round.logsBefore, round),
+    text(words) {
+      const { why } = words.round(round);
+      return {
+        name: words.roundName(leader, round.term),
+        title: words.leads(leader, round.term),
+        why: withCut(
+          words,
+          round,
+          isOverwritten ? words.join(why, words.overwritten(lostEntry, losers)) : why,
+        ),
+      };
+    },
+  };
+}
+
+function describeOutcome(words: WitnessWords, { goal, rounds }: WitnessFuture) {
+  if (goal.kind === 'elect')
+    return words.elected(serverName(goal.server), rounds.at(-1)?.term ?? 0);
+  return goal.kind === 'lose' ? words.lost(goal.entry) : words.kept(goal.entry);
+}
+
+const claimsOfLogs = (logs: TermLogs): RunClaim[] =>
+  logs.map((log, server) => ({ log, on: [serverName(server)] }));
+
+/**
+ * Free play from the disks that `rounds` leave. These include the terms and the votes, without which a term could get a
+ * second leader. The question's leader still leads.
+ */
+export function freePlayFromRounds(
+  question: LogQuestion,
+  rounds: readonly Round[],
+  setup: Pick<Origin, 'settings' | 'capabilities'> = {},
+): ScenarioDocument {
+  const player = new WitnessPlayer(question);
+  player.playPast(rounds);
+  const disks = serversOf(question.logs).map((server): InitialDisk => {
+    const { currentTerm, votedFor, log } = player.node(server);
+    return { currentTerm, votedFor, log: log.slice(1) };
+  });
+  const agenda = (question.crashed ?? []).map((server) => ({
+    at: 0,
+    command: { do: 'kill', node: serverName(server) } as const,
+  }));
+  const leader = question.leader === undefined ? {} : { leader: serverName(question.leader) };
+  return documentOf({ ...setup, seed: 1, nodes: disks.length, disks, ...leader, agenda });
+}
+
+const documentOf = (origin: Origin): ScenarioDocument => ({
+  run: { origin, branches: [RUN_FILE_DEFAULTS.branch] },
+  view: RUN_FILE_DEFAULTS.view,
+});

@@ -1,0 +1,129 @@
+import * as fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { TermLog } from '../../../../src/teaching/log-questions/log-question.js';
+import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
+
+/* Writes logs in the styles of docs/log-questions.md, and reads them back. */
+
+const letter = (server: number) => 'abcdefg'.charAt(server);
+const NAMES: readonly ((server: number) => string)[] = [
+  (server) => `S${server + 1}`,
+  (server) => `S${server}`,
+  (server) => `(${letter(server)})`,
+  (server) => letter(server).toUpperCase(),
+  (server) => `Server ${server + 1}`,
+  (server) => `Follower ${server + 1}`,
+  (server) => `log${7 - server}0`,
+  (server) => `节点${server + 1}`,
+  (server) => ['Ann', 'Bob', 'Cy', 'Di', 'Ed', 'Flo', 'Gus'][server]!,
+];
+const ENTRIES: readonly ((term: number, index: number) => string)[] = [
+  (term) => `${term}`,
+  (term) => `t${term}`,
+  (term, index) => `${term} x←${index}`,
+  (term, index) => `y=${index} ${term}`,
+  (term) => `${term}(add)`,
+];
+const list = (cells: readonly string[], gap: string) => cells.join(gap) || '-';
+const ROWS: readonly ((name: string, cells: readonly string[]) => string)[] = [
+  (name, cells) => `${name}: ${list(cells, ' ')}`,
+  (name, cells) => `- ${name}: ${list(cells, ', ')}`,
+  (name, cells) => `* **${name}**：${list(cells, '，')}。`,
+  (name, cells) => `${name} = [${list(cells, ', ')}]`,
+  (name, cells) => `${name}: {${list(cells, ' ')}}`,
+  (name, cells) => `${name}:\n${list(cells, ' ')}`,
+  (name, cells) => `${name}\t${list(cells, '\t')}\t`,
+  (name, cells) => `"${name}",${list(cells, ',')},`,
+  (name, cells) => `${name};${list(cells, ';')}`,
+  (name, cells) => `| ${name} | ${list(cells, ' | ')} |`,
+  (name, cells) => `${name} & ${list(cells, ' & ')} \\\\ \\hline`,
+];
+const NOISE = [
+  '',
+  '---',
+  'Question 3',
+  'Figure 7: five servers',
+  '# my notes',
+  'commitIndex: 1',
+  'total 3 2 1',
+  '1 1 2',
+  '1 2 3',
+  '7',
+  'see page 12',
+  'votedFor: S2',
+  'Note 1: 2',
+  '(1,1) (2,1)',
+  '2026-01-05',
+  'Answer:',
+  'x',
+  '???',
+  'Name\tTerm\tLog',
+];
+
+const term = fc.oneof(fc.integer({ min: 1, max: 4 }), fc.constantFrom(10, 90));
+const pastes = fc.record({
+  logs: fc.array(fc.array(term, { maxLength: 4 }), { minLength: 3, maxLength: 7 }),
+  nameOf: fc.constantFrom(...NAMES),
+  entryOf: fc.constantFrom(...ENTRIES),
+  rowOf: fc.constantFrom(...ROWS),
+  firstIndex: fc.constantFrom(null, 0, 1, 10),
+  title: fc.constantFrom([], ['Quiz 2']),
+  leader: fc.nat(2),
+  lineBreak: fc.constantFrom('\n', '\r\n', '\r', '\u2028'),
+});
+type Paste = typeof pastes extends fc.Arbitrary<infer Value> ? Value : never;
+
+function linesOf({ logs, nameOf, entryOf, rowOf, firstIndex, title, leader }: Paste): string[] {
+  const heading =
+    firstIndex === null
+      ? []
+      : [
+          rowOf(
+            'index',
+            [0, 1, 2, 3].map((i) => `${firstIndex + i}`),
+          ),
+        ];
+  const rows = logs.map((log: TermLog, server) => rowOf(nameOf(server), log.map(entryOf)));
+  return [...title, ...heading, ...rows, `leader: ${nameOf(leader)}`];
+}
+
+function meaningOf({ logs, leader, nameOf, firstIndex }: Paste) {
+  const names = logs.map((_, server) => nameOf(server));
+  const isShifted = firstIndex !== null && firstIndex !== 1;
+  const notes: unknown = expect.arrayContaining(
+    isShifted ? [{ kind: 'indexes-shifted', first: firstIndex }] : [],
+  );
+  return { question: { logs, leader, ...(names[0] !== 'S1' && { names }) }, notes };
+}
+
+const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: 1000 };
+
+it('reads logs in every style as they were meant', () => {
+  fc.assert(
+    fc.property(pastes, (paste) => {
+      expect(parseLogs(linesOf(paste).join(paste.lineBreak))).toEqual(meaningOf(paste));
+    }),
+    settings,
+  );
+});
+
+it('reads logs with stray lines and characters as they were meant, or refuses them', () => {
+  const strayLines = fc.array(fc.tuple(fc.nat(10), fc.constantFrom(...NOISE)), { maxLength: 2 });
+  const strayEnds = fc.array(
+    fc.tuple(
+      fc.nat(10),
+      fc.constantFrom(' ', '\u00A0', '\u200B', ' ?', ' …', ' // 2', ' commit=4', ' (ok)'),
+    ),
+    { maxLength: 1 },
+  );
+  fc.assert(
+    fc.property(pastes, strayLines, strayEnds, (paste, strays, ends) => {
+      const lines = linesOf(paste);
+      for (const [at, end] of ends) lines[at % lines.length] += end;
+      for (const [at, line] of strays) lines.splice(at, 0, line);
+      const parsed = parseLogs(lines.join(paste.lineBreak));
+      expect(parsed).toEqual('problem' in parsed ? parsed : meaningOf(paste));
+    }),
+    settings,
+  );
+});
