@@ -64,7 +64,10 @@ function HomeButton() {
       title={home}
       onClick={() => raftarium.exitAll()}
     >
-      <BrandLogo /> <span translate="no">Raftarium</span>
+      <BrandLogo />{' '}
+      <span className="brand-name" translate="no">
+        Raftarium
+      </span>
     </button>
   );
 }

@@ -18,15 +18,16 @@ interface Props {
 
 /** The menu More. It starts with the fixed actions for which the bar has no room. */
 export function MoreActions({ draft, close, children }: Props) {
+  const isLive = useIsLive();
   return (
-    <div className="more-actions">
+    <div className={isLive ? 'more-actions' : 'more-actions with-groups'}>
       <div>
         {children}
         <ClientRequestForm draft={draft} onSent={close} />
         <PartitionOrHealButton className="menu-item" onDone={close} />
         <AddServerButton className="menu-item" onDone={close} />
       </div>
-      {!useIsLive() && (
+      {!isLive && (
         <>
           <hr className="add-server" />
           <div>
