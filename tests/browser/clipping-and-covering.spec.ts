@@ -82,7 +82,7 @@ for (const [width, height] of [
 test.describe('On a phone on its side', () => {
   test.use({ viewport: { width: 667, height: 320 }, hasTouch: true });
 
-  test('the cluster has about half of the height, whatever the panel shows', async ({
+  test('the cluster has about half of the height in every state of the panel', async ({
     app,
     page,
   }) => {

@@ -42,8 +42,9 @@ export function placeMenuBeside(
     width,
     height,
   }));
-  const wishes = [isNear, ...boxes.map((box) => (place: Box) => overlap(place, box) === 0)];
-  for (const wish of wishes) if (places.some(wish)) places = places.filter(wish);
+  const constraints = [isNear, ...boxes.map((box) => (place: Box) => overlap(place, box) === 0)];
+  for (const constraint of constraints)
+    if (places.some(constraint)) places = places.filter(constraint);
   // Hiding the element itself is worst, and hiding a neighbour is worse than leaving the region.
   const cost = (place: Box): number =>
     500 * overlap(place, anchor) +

@@ -42,7 +42,7 @@ function rowsWithNumbers(rows: readonly Row[]): readonly Row[] {
 
 const LIST_NUMBER = /^[|\s]*[([]?(\d)[.)\]](?!\d)/;
 
-/** In a numbered list, `(2)` is a name, whatever follows it. If all numbers have brackets, they are terms. */
+/** In a numbered list, `(2)` is always a name. If all numbers have brackets, they are terms. */
 function withListNumbersAsNames(rows: readonly Row[]): readonly Row[] {
   const items = rows.filter(({ text }) => LIST_NUMBER.test(text));
   const hasBareNumber = items.some(({ text }) => /(?<![([])\b\d/.test(text));
