@@ -204,6 +204,8 @@ export const en = {
     lost: 'lost on the way',
     refused: 'connection refused',
     reset: 'connection reset',
+    noReply: 'no reply',
+    withSender: (sender: string, label: string) => `${sender}: ${label}`,
     vote: (term: number, index: number, lastTerm: number) =>
       index === 0
         ? `term ${term} · empty log`

@@ -192,6 +192,8 @@ export const zh: Words = {
     lost: '途中丢失',
     refused: '连接被拒绝',
     reset: '连接被重置',
+    noReply: '没有应答',
+    withSender: (sender, label) => `${sender}：${label}`,
     vote: (term, index, lastTerm) =>
       index === 0
         ? `任期 ${term} · 日志为空`

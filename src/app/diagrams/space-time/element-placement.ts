@@ -15,7 +15,8 @@ import {
 } from '../stage/messages/message-glyphs.js';
 import { textWidth } from '../../ui/text-width.js';
 import { hasPositiveReply } from '../stage/messages/message-labels.js';
-import { isConnectionError } from '../stage/messages/messages-in-flight.js';
+import { isConnectionError, type PartInStep } from '../stage/messages/messages-in-flight.js';
+import { placeCauseLabel } from './cause-label-placement.js';
 import { lineFractionAtPartition, partitionBarrierBoxes } from './partition-barriers.js';
 import { shortMessageLabel } from './short-message-labels.js';
 import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';
@@ -33,6 +34,7 @@ export interface PlacedMessage {
   /** The path that the message covers. A lost message stops on the way. */
   readonly line: LineSegment;
   readonly arrives: boolean;
+  readonly part: PartInStep | null;
   /** The place of its glyph, or null if it has none or there is no room. */
   readonly glyph: Point | null;
   readonly label: PlacedLabel | null;
@@ -54,6 +56,14 @@ export interface SpaceTimePlacement {
   readonly bands: readonly Box[];
   readonly bandLabel: PlacedLabel | null;
 }
+
+/** What the diagram shows of the current step. */
+export interface StepEmphasis {
+  readonly partOf: (message: Exchange) => PartInStep | null;
+  readonly causeLabel: string;
+}
+
+const NO_STEP: StepEmphasis = { partOf: () => null, causeLabel: '' };
 
 /** Maximum number of messages that can be told apart. */
 const MAX_MESSAGES = 150;
@@ -90,8 +100,16 @@ export function placeSpaceTimeElements(
   words: SpaceTimeDiagramWords,
   labelsLeft = 0,
   bandsRight = layout.width,
+  { partOf, causeLabel }: StepEmphasis = NO_STEP,
 ): SpaceTimePlacement {
-  const shown = hasTooManyMessages(traffic) ? [] : traffic.flights;
+  const flightsWith = (...parts: readonly (PartInStep | null)[]): readonly MessageFlight[] =>
+    traffic.flights.filter(({ exchange }) => parts.includes(partOf(exchange)));
+  // The messages of a step have the first choice of places.
+  const shown = [
+    ...flightsWith('cause'),
+    ...flightsWith('effect'),
+    ...(hasTooManyMessages(traffic) ? [] : flightsWith('unrelated', null)),
+  ];
   const { width } = layout;
   const collisions = new CollisionMap({
     x: labelsLeft,
@@ -112,14 +130,23 @@ export function placeSpaceTimeElements(
   const lines = shown.flatMap((flight) => {
     const drawn = lineOf(flight, bands, layout, x);
     if (drawn === null) return [];
-    collisions.addLine(drawn.line);
-    return [{ flight, ...drawn }];
+    const part = partOf(flight.exchange);
+    // Unrelated lines are pale, so a label can be read on top of them.
+    if (part !== 'unrelated') collisions.addLine(drawn.line);
+    return [{ flight, part, ...drawn }];
   });
   const marks = placeEventMarks(traffic.events, layout, x);
   for (const { box } of marks) collisions.addBox(box);
-  const glyphs = lines.map(({ flight, line, endsAtBand }) =>
-    endsAtBand ? null : placeGlyph(flight, line, layout, collisions),
-  );
+  const glyphs: (Point | null)[] = [];
+  let placedCauseLabel: PlacedLabel | null = null;
+  for (const { flight, part, line, endsAtBand } of lines) {
+    const glyph = endsAtBand ? null : placeGlyph(flight, line, layout, collisions);
+    glyphs.push(glyph);
+    if (part !== 'cause') continue;
+    const keepClear = marks.map(({ box }) => box);
+    if (glyph !== null) keepClear.push(glyphBoxAt(glyph, flight.exchange, layout));
+    placedCauseLabel = placeCauseLabel(causeLabel, line, layout, collisions, keepClear, labelsLeft);
+  }
   const events = marks.map(({ event, point }, i) => ({
     ...point,
     key: `${event.event} ${event.node} ${event.kind} ${i}`,
@@ -127,25 +154,32 @@ export function placeSpaceTimeElements(
     label: placeEventLabel(marks, i, laneEventLabel(event, words), layout, collisions),
   }));
   const flights: PlacedMessage[] = [];
-  for (const [i, { flight, line, endsAtBand }] of lines.entries()) {
+  for (const [i, { flight, part, line, endsAtBand }] of lines.entries()) {
     const glyph = glyphs[i] ?? null;
     // One label is enough for all lost messages, and a band has its own.
     const repeatsLoss = flight.lost && flights.some((one) => one.flight.lost && one.label !== null);
-    const text = endsAtBand || repeatsLoss ? '' : shortMessageLabel(flight, words.spaceTime);
+    const text =
+      endsAtBand || repeatsLoss || part === 'unrelated'
+        ? ''
+        : shortMessageLabel(flight, words.spaceTime);
     const otherGlyphs = glyphs.filter((other) => other !== null).filter((other) => other !== glyph);
-    const label = collisions.claimFirstFree(
-      messageLabelPlaces(text, flight, line, glyph, layout).filter((place) =>
-        otherGlyphs.every(
-          (other) => distanceToBox(place, other) > OTHER_GLYPH_DISTANCE_EM * layout.em,
-        ),
-      ),
-    );
+    const label =
+      part === 'cause'
+        ? placedCauseLabel
+        : collisions.claimFirstFree(
+            messageLabelPlaces(text, flight, line, glyph, layout).filter((place) =>
+              otherGlyphs.every(
+                (other) => distanceToBox(place, other) > OTHER_GLYPH_DISTANCE_EM * layout.em,
+              ),
+            ),
+          );
     const key = messageKeyOf(flight.exchange);
-    flights.push({ key, flight, line, arrives: arrives(flight), glyph, label });
+    flights.push({ key, flight, line, arrives: arrives(flight), part, glyph, label });
   }
   const timers = traffic.timers.flatMap((timer) =>
     placeTimerLabel(timer, layout, x, words, collisions),
   );
+  flights.sort((a, b) => a.flight.sentAt - b.flight.sentAt);
   return { flights, events, timers, bands, bandLabel };
 }
 
@@ -246,6 +280,10 @@ function glyphHalfWidth(exchange: Exchange, { em }: SpaceTimeLayout): number {
   return (spaceTimeGlyphOf(exchange).size.halfWidth * em) / GLYPH_EM_PX;
 }
 
+function glyphBoxAt(middle: Point, exchange: Exchange, layout: SpaceTimeLayout): Box {
+  return boxCenteredAt(middle, 2 * glyphHalfWidth(exchange, layout) + 4, 30 * layout.scale);
+}
+
 /**
  * A glyph is placed between two lanes, preferably near the receiver's lane, where messages from the same sender are
  * furthest apart.
@@ -262,11 +300,9 @@ function placeGlyph(
   const gaps = Math.round(Math.abs(to - from) / layout.pitch);
   const fractions = Array.from({ length: gaps }, (_, i) => (i + 0.5) / gaps);
   if (exchange.phase !== 'reply') fractions.reverse();
-  const width = 2 * glyphHalfWidth(exchange, layout) + 4;
-  const height = 30 * layout.scale;
   for (const fraction of flight.lost ? [0.45 / gaps] : fractions) {
     const point = pointAlongLine(line, fraction);
-    const box = boxCenteredAt(point, width, height);
+    const box = glyphBoxAt(point, exchange, layout);
     if (!collisions.isFree(box)) continue;
     collisions.addBox(box);
     return point;

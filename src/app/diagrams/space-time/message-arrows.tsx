@@ -4,9 +4,16 @@ import type { MessageFlight } from '../../../teaching/explain/space-time-data.js
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { drawMessageShape, messageTerm } from '../stage/messages/draw-message-shapes.js';
 import { GLYPH_EM_PX, isHeartbeat } from '../stage/messages/message-glyphs.js';
+import { middleOf } from '../stage/geometry.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { LineSegment } from './collision-map.js';
-import { isDrawnAsPlainLine, spaceTimeGlyphOf, type PlacedMessage } from './element-placement.js';
+import {
+  isDrawnAsPlainLine,
+  spaceTimeGlyphOf,
+  type PlacedLabel,
+  type PlacedMessage,
+} from './element-placement.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { describeMessageFlight, type SpaceTimeDiagramWords } from './diagram-words.js';
 
@@ -29,13 +36,15 @@ export const MessageArrows = memo(function MessageArrows({
 }: Props & { readonly highlighted: ReadonlySet<string> }) {
   return (
     <g aria-hidden="true">
-      {flights.map(({ key, flight, line, arrives }) => (
+      {flights.map(({ key, flight, line, arrives, part }) => (
         <g
           key={key}
           className={`way ${highlighted.has(key) ? 'lit' : ''} ${unknown.has(key) ? 'unknown' : ''} ${flightClassNames(flight, arrives, flight.exchange.id === selected)}`}
+          data-part={part}
           onClick={() => onSelect(flight)}
         >
           <path className="reach" d={pathOf(line)} />
+          {part === 'cause' && <path className="cause-band" d={pathOf(line)} />}
           <path className="trail" d={pathOf(line)} />
           {arrives ? (
             <path className="arrow" d={ARROWHEAD_PATH} transform={transformAtEnd(line)} />
@@ -57,10 +66,11 @@ export const MessageShapes = memo(function MessageShapes({
   words,
   onSelect,
 }: Props & { readonly em: number; readonly words: SpaceTimeDiagramWords }) {
-  return flights.map(({ key, flight, line, arrives, glyph, label }) => (
+  return flights.map(({ key, flight, line, arrives, part, glyph, label }) => (
     <g
       key={key}
       className={`${unknown.has(key) ? 'unknown' : ''} ${flightClassNames(flight, arrives, flight.exchange.id === selected)}`}
+      data-part={part}
       role="button"
       tabIndex={0}
       aria-label={describeMessageFlight(flight, words)}
@@ -75,7 +85,8 @@ export const MessageShapes = memo(function MessageShapes({
           <Glyph exchange={flight.exchange} />
         </g>
       )}
-      {label !== null && (
+      {label !== null && part === 'cause' && <FramedLabel label={label} />}
+      {label !== null && part !== 'cause' && (
         <text className="word" x={label.x} y={label.y} dy="0.95em">
           {label.text}
         </text>
@@ -83,6 +94,17 @@ export const MessageShapes = memo(function MessageShapes({
     </g>
   ));
 });
+
+function FramedLabel({ label: { text, ...box } }: { readonly label: PlacedLabel }): Markup {
+  return (
+    <>
+      <rect className="label-frame" {...box} rx={box.height / 4} />
+      <text {...middleOf(box)} dy="0.35em">
+        {text}
+      </text>
+    </>
+  );
+}
 
 const ARROWHEAD_PATH = 'M0,0L-10,-4.5V4.5Z';
 

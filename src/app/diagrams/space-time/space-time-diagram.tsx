@@ -25,6 +25,7 @@ import { NodeLanes } from './node-lanes.js';
 import { layOutSpaceTime, type SpaceTimeLayout } from './space-time-layout.js';
 import { MessageShapes, MessageArrows } from './message-arrows.js';
 import { PAST_CLIP_WIDTH_FACTOR, usePlayheadAnimation } from './use-playhead-animation.js';
+import { useStepEmphasis } from './use-step-emphasis.js';
 import { LaneNames } from './lane-names.js';
 import {
   placeSpaceTimeElements,
@@ -151,9 +152,10 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
   const labelsLeft =
     renderTime === null ? 0 : x(earliestTimeKeptInView(renderTime, playing, layout));
   const reachedX = x(Math.max(branch.tip.world.time, renderTime ?? 0));
+  const step = useStepEmphasis();
   const placement = useMemo(
-    () => placeSpaceTimeElements(traffic, layout, x, words, labelsLeft, reachedX),
-    [labelsLeft, reachedX, layout, traffic, words, x],
+    () => placeSpaceTimeElements(traffic, layout, x, words, labelsLeft, reachedX, step),
+    [labelsLeft, reachedX, layout, step, traffic, words, x],
   );
   const { bandLabel } = placement;
   const unknown = useMemo(() => messageKeysUnknownTo(nodeView, traffic), [nodeView, traffic]);

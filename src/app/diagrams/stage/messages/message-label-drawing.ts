@@ -3,6 +3,7 @@ import { skipUnchanged } from '../../../ui/frame-loop.js';
 import { appendSvgMarker } from './draw-message-shapes.js';
 import type { PlacedTravellingLabel, TravellingLabel } from './message-label-placement.js';
 import { formatSvgPoints } from './message-lanes.js';
+import type { MovableBox } from './message-separation.js';
 
 export interface DrawnLabel {
   readonly parent: SVGGElement;
@@ -14,13 +15,28 @@ export interface DrawnLabel {
  * Draws a label into its message's group, so it has that message's colour and is hidden with it. The text is a marker,
  * which moves without being laid out again.
  */
-export function drawLabel(parent: SVGGElement, { message, text }: TravellingLabel): DrawnLabel {
+export function drawLabel(
+  parent: SVGGElement,
+  { message, text }: Pick<TravellingLabel, 'message' | 'text'>,
+  frame: MovableBox | null = null,
+): DrawnLabel {
   const group = select(parent)
     .append('g')
     .attr('class', 'message-label')
     .classed('refusal', message.glyph.kind === 'cross')
     .attr('aria-hidden', true);
   const { marker, url } = appendSvgMarker(group);
+  if (frame !== null) {
+    const { halfWidth, halfHeight } = frame;
+    marker
+      .append('rect')
+      .attr('class', 'label-frame')
+      .attr('x', -halfWidth)
+      .attr('y', -halfHeight)
+      .attr('width', 2 * halfWidth)
+      .attr('height', 2 * halfHeight)
+      .attr('rx', halfHeight / 2);
+  }
   marker.append('text').attr('dy', '0.35em').text(text);
   const anchor = group.append('polyline').attr('class', 'anchor').attr('marker-end', url);
   const setPoints = skipUnchanged((points: string) => anchor.attr('points', points));

@@ -126,12 +126,19 @@ export function lanePolylinePoints(
 ): string {
   const segments = isStraight(lane) ? 1 : SEGMENT_COUNT;
   return formatSvgPoints(
-    range(segments + 1).map((i) => {
-      const part = i / segments;
-      const { x, y } = pointOnLane(lane, t * part);
-      return { x: x + part * shift.x, y: y + part * shift.y };
-    }),
+    range(segments + 1).map((i) => pointOnTrail(lane, t, shift, i / segments)),
   );
+}
+
+/** Returns the point at a fraction of the trail that `lanePolylinePoints` draws, and the lane's direction there. */
+export function pointOnTrail(
+  lane: MessageLane,
+  t: number,
+  shift: Point,
+  fraction: number,
+): Point & { readonly angle: number } {
+  const { x, y, angle } = pointOnLane(lane, t * fraction);
+  return { x: x + fraction * shift.x, y: y + fraction * shift.y, angle };
 }
 
 /** Formats points for the SVG attribute. */

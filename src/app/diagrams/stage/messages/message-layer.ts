@@ -1,13 +1,11 @@
 import { select } from 'd3';
 import type { Words } from '../../../../i18n/en/words.js';
-import { formatPhrase } from '../../../../i18n/phrases.js';
-import { RPC_NAMES } from '../../../../i18n/rpc-names.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
 import type { World } from '../../../../core/simulation/world.js';
-import type { MessageId } from '../../../../teaching/marks/mark-types.js';
 import type { Playhead } from '../../../store/playback/playhead.js';
 import type { FrameCallback } from '../../../ui/frame-loop.js';
-import { stageMessagesOf, withLostMessages, type StageMessage } from './messages-in-flight.js';
+import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
+import type { StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
 import { labelCandidates, type LabelReach } from './message-label-choice.js';
@@ -19,7 +17,6 @@ import {
   type TravellingLabel,
 } from './message-label-placement.js';
 import { messageLabelOf } from './message-labels.js';
-import { mergeAlikeMessages } from './message-merging.js';
 import { createMessageMover, type MessageMover } from './message-mover.js';
 import {
   placeMessages,
@@ -27,6 +24,9 @@ import {
   progressInQueue,
   type PlacedStageMessage,
 } from './message-placement.js';
+import { drawCauseHighlight, drawStepLabel } from './step-drawing.js';
+import { placeStepLabels, type MessageText } from './step-label-placement.js';
+import { formatCauseLabel, formatMessageLabel } from './step-messages.js';
 
 interface DrawnMessage {
   readonly flight: StageMessage;
@@ -36,15 +36,11 @@ interface DrawnMessage {
 }
 
 /** Everything besides the playhead that the picture depends on. */
-export interface MessageView {
+export interface MessageView extends MessageFilter {
   /** Boxes that messages and their label keep clear of. */
   readonly texts: readonly Box[];
-  /** Flights shorter than this, in simulated ms, would end before a frame could show them. 0 while paused. */
-  readonly minFlightMs: number;
-  readonly selected: number | null;
   /** True if messages on the same path are lined up. That is needed while time stands still. */
   readonly linesUp: boolean;
-  readonly ofBeat: readonly MessageId[];
   readonly labelReach: LabelReach;
   /** True if a request's label is the name of its RPC. */
   readonly namesRpcs: boolean;
@@ -53,7 +49,7 @@ export interface MessageView {
 export interface MessageLayerOptions {
   readonly geometry: StageGeometry;
   readonly words: Words;
-  readonly view: () => MessageView;
+  readonly view: (playhead: Playhead) => MessageView;
   /** True if the viewing node cannot know of this sender's messages. */
   readonly isUnknown: (from: string) => boolean;
   readonly onPress: (exchange: Exchange) => void;
@@ -79,16 +75,12 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   let placed: readonly PlacedStageMessage[] = [];
   let placedLabel: PlacedTravellingLabel | null = null;
   let label: (TravellingLabel & DrawnLabel) | null = null;
+  let stepErasers: readonly (() => void)[] = [];
 
-  function syncMessages(
-    { exchanges }: World,
-    { minFlightMs, selected, ofBeat }: MessageView,
-  ): void {
+  function syncMessages(world: World, view: MessageView): void {
+    const { minFlightMs, selected } = view;
     const previous = new Map(drawn.map((message) => [message.flight.key, message]));
-    const visible = stageMessagesOf(geometry, withLostMessages(exchanges, ofBeat)).filter(
-      ({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs,
-    );
-    drawn = mergeAlikeMessages(visible, selected).map((flight) => {
+    drawn = listDrawnMessages(geometry, world, view).map((flight) => {
       const old = previous.get(flight.key);
       if (old?.flight.count !== flight.count || !looksSame(old.flight.exchange, flight.exchange))
         return drawMessage(root, trails, flight, options);
@@ -106,7 +98,8 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     }
     // While the run plays, messages are gone before the next key.
     const tabIndex = minFlightMs === 0 ? '0' : '-1';
-    for (const { element, flight } of drawn) {
+    for (const { element, trail, flight } of drawn) {
+      for (const group of [element, trail]) select(group).attr('data-part', flight.part);
       const isSelected = flight.exchange.id === selected;
       element.classList.toggle('selected', isSelected);
       if (isSelected) bringToFront(element);
@@ -114,20 +107,49 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     }
   }
 
-  function syncLabel(world: World, view: MessageView): void {
-    const { texts, ofBeat, labelReach, minFlightMs, namesRpcs } = view;
-    const messages = drawn.map(({ flight }) => flight);
-    const known = messages.filter(({ from }) => !isUnknown(from.id));
-    const candidates = labelCandidates(known, world, ofBeat, labelReach).map(
-      ({ message, phrase }) => {
-        const { phase, path } = message.exchange;
-        const isNamed = namesRpcs && phase === 'request' && path !== '/request';
-        return {
-          message,
-          text: isNamed ? RPC_NAMES[path] : formatPhrase(words.messageLabels, phrase),
-        };
-      },
+  /** Lists the labels that some messages could get, the best first. */
+  function labelTextsOf(
+    messages: readonly StageMessage[],
+    world: World,
+    { ofBeat, labelReach, namesRpcs }: MessageView,
+  ): readonly MessageText[] {
+    return labelCandidates(messages, world, ofBeat, labelReach).map(({ message }) => ({
+      message,
+      text: formatMessageLabel(message.exchange, world, words, namesRpcs),
+    }));
+  }
+
+  /** Highlights the cause of the current step, and labels it and a message that the step has sent. */
+  function syncStep(world: World, view: MessageView): void {
+    for (const erase of stepErasers) erase();
+    stepErasers = [];
+    const { step, texts, namesRpcs } = view;
+    if (step === null) return;
+    const groupsOf = (message: StageMessage) =>
+      drawn.find(({ flight }) => flight === message) as DrawnMessage;
+    const cause = placed.find(({ message }) => message.part === 'cause');
+    const effects = drawn.map(({ flight }) => flight).filter(({ part }) => part === 'effect');
+    const labels = placeStepLabels(
+      cause ? { message: cause.message, text: formatCauseLabel(step, words, namesRpcs) } : null,
+      labelTextsOf(effects, world, view),
+      placed,
+      { geometry, texts },
     );
+    stepErasers = [
+      ...(cause ? [drawCauseHighlight(groupsOf(cause.message).trail, cause, geometry.em)] : []),
+      ...labels.map((one) => {
+        const { element, trail } = groupsOf(one.message);
+        return drawStepLabel(element, trail, one);
+      }),
+    ];
+  }
+
+  /** Chooses the label that travels with a message. A step has its own labels instead. */
+  function syncLabel(world: World, view: MessageView): void {
+    const { texts, minFlightMs } = view;
+    const messages = drawn.map(({ flight }) => flight);
+    const eligible = messages.filter(({ from, part }) => part === null && !isUnknown(from.id));
+    const candidates = labelTextsOf(eligible, world, view);
     const still = minFlightMs === 0 ? placed : null;
     const chosen = chooseLabel(candidates, messages, { geometry, texts }, still);
     const parent = drawn.find(({ flight }) => flight === chosen?.message)?.element;
@@ -143,7 +165,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   return (playhead) => {
     const { moment, time, beatProgress = 1 } = playhead;
     const { world } = moment;
-    const view = options.view();
+    const view = options.view(playhead);
     const obstacles = { geometry, texts: view.texts };
     const hasChanged = world !== last?.world || !isSameView(view, last.view);
     const isPaused = view.minFlightMs === 0;
@@ -155,6 +177,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       placed = placeMessages(messages, progressOf, obstacles);
       for (const [i, one] of placed.entries())
         drawn[i]?.move(one, placed, isPaused || one.message.exchange.id === view.selected);
+      if (hasChanged) syncStep(world, view);
       if (hasChanged || isPaused) syncLabel(world, view);
       placedLabel = label && placeLabel(label, placed, obstacles);
     }

@@ -31,6 +31,6 @@ export function mergeAlikeMessages(
 }
 
 /** A held message already stands for an uncounted queue, so it is not like one in flight. */
-function lookOf({ exchange, glyph }: StageMessage): string {
-  return JSON.stringify([messageClassNames(exchange), exchange.path, exchange.held, glyph]);
+function lookOf({ exchange, glyph, part }: StageMessage): string {
+  return JSON.stringify([messageClassNames(exchange), exchange.path, exchange.held, glyph, part]);
 }

@@ -40,6 +40,8 @@ const TOLERANCE_PX = 0.05;
 const MAX_OFF_LINK_EM = 3.35;
 /** The weight of a message at either end of its flight, where 0.5 is that in the middle. */
 const MIN_WEIGHT = 0.002;
+/** The weight of a step's cause while the other messages try to get out of its way. */
+const CAUSE_WEIGHT = 1000;
 
 /**
  * Places each message at a fraction of its flight, and moves those that overlap apart. A message weighs almost nothing
@@ -65,6 +67,18 @@ export function placeMessages(
     const right = { x: -y, y: x };
     return { message, along, isGone, onLane, start, box: { ...start }, weight, right };
   });
+  const cause = bodies.find(({ message }) => message.part === 'cause');
+  if (cause !== undefined) {
+    // The cause of a step stays where its flight ended, so the messages that the step sends make room for it.
+    separate(
+      bodies.filter(({ message }) => message.part !== 'effect'),
+      obstacles,
+    );
+    separate(
+      bodies.map((body) => (body === cause ? { ...body, weight: CAUSE_WEIGHT } : body)),
+      obstacles,
+    );
+  }
   separate(bodies, obstacles);
   return bodies.map(({ message, along, isGone, onLane, start, box }) => {
     const shift = { x: box.x - start.x, y: box.y - start.y };

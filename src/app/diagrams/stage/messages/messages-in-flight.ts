@@ -9,6 +9,9 @@ import {
   type MessageShapeSize,
 } from './message-shape-geometry.js';
 
+/** Whether a message caused the current step, was sent in it, or has nothing to do with it. */
+export type PartInStep = 'cause' | 'effect' | 'unrelated';
+
 export interface StageMessage {
   readonly key: string;
   readonly exchange: Exchange;
@@ -24,6 +27,7 @@ export interface StageMessage {
   readonly course: readonly [first: number, last: number];
   /** The number of messages that it stands for, itself included. */
   readonly count: number;
+  readonly part: PartInStep | null;
 }
 
 /** A glyph may be as wide as this part of its lane, and as this many radii of a disc. */
@@ -96,6 +100,7 @@ function toStageFlight(exchange: Exchange, geometry: StageGeometry): StageMessag
     size,
     course: unobstructedLaneRange(lane, [from, to], size, geometry),
     count: 1,
+    part: null,
   };
 }
 

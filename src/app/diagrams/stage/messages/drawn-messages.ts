@@ -1,0 +1,39 @@
+import type { World } from '../../../../core/simulation/world.js';
+import type { MessageId } from '../../../../teaching/marks/mark-types.js';
+import type { StageGeometry } from '../geometry.js';
+import { mergeAlikeMessages } from './message-merging.js';
+import { stageMessagesOf, withLostMessages, type StageMessage } from './messages-in-flight.js';
+import {
+  createPartLookup,
+  findStepCause,
+  isSameMessage,
+  type SteppedEvent,
+} from './step-messages.js';
+
+/** The parts of the page's state that decide which messages are drawn. */
+export interface MessageFilter {
+  readonly step: SteppedEvent | null;
+  readonly ofBeat: readonly MessageId[];
+  readonly selected: number | null;
+  /** Flights shorter than this, in simulated ms, would end before a frame could show them. 0 while paused. */
+  readonly minFlightMs: number;
+}
+
+/** Lists the messages that the stage draws: those in flight, and the one that caused the current step. */
+export function listDrawnMessages(
+  geometry: StageGeometry,
+  world: World,
+  { step, ofBeat, selected, minFlightMs }: MessageFilter,
+): readonly StageMessage[] {
+  const cause = step && findStepCause(step);
+  const current = withLostMessages(world.exchanges, ofBeat);
+  const exchanges =
+    cause === null
+      ? current
+      : [cause.exchange, ...current.filter((other) => !isSameMessage(other, cause.exchange))];
+  const partOf = createPartLookup(step);
+  const messages = stageMessagesOf(geometry, exchanges)
+    .filter(({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs)
+    .map((message) => ({ ...message, part: partOf(message.exchange) }));
+  return mergeAlikeMessages(messages, selected);
+}

@@ -1,0 +1,104 @@
+import {
+  arrivalTimeOf,
+  CLIENT_SENDER_ID,
+  isInFlight,
+  type Exchange,
+} from '../../../../core/simulation/exchange.js';
+import type { World } from '../../../../core/simulation/world.js';
+import { messageLabelPhrase } from '../../../../i18n/describe/message-labels.js';
+import type { Words } from '../../../../i18n/en/words.js';
+import { formatPhrase } from '../../../../i18n/phrases.js';
+import { RPC_NAMES } from '../../../../i18n/rpc-names.js';
+import { findExchangeOfEvent } from '../../../../teaching/explain/find-exchange-of-event.js';
+import { isNamedSubject, type WorldChange } from '../../../../teaching/marks/mark-types.js';
+import type { AppState } from '../../../store/app-state.js';
+import { visibleBeat } from '../../../store/playback/beats.js';
+import type { Playhead } from '../../../store/playback/playhead.js';
+import { senderAndReceiver } from './message-labels.js';
+import { isConnectionError, type PartInStep } from './messages-in-flight.js';
+
+/** The worlds on both sides of the event at which a step has stopped. */
+export type SteppedEvent = Pick<WorldChange, 'before' | 'after'>;
+
+/**
+ * Finds the marked event on which a paused playhead stands. There is none while the user delivers messages by hand,
+ * because every message on the stage is then one that can still be delivered.
+ */
+export function findSteppedEvent(state: AppState, { moment, time }: Playhead): SteppedEvent | null {
+  const event = visibleBeat(state)?.latest;
+  if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
+  const isAtEvent = event.after.events === moment.world.events && event.after.time === time;
+  return isAtEvent && !isNamedSubject(event.fact) ? event : null;
+}
+
+/** The message between two servers that caused a step. */
+export interface StepCause {
+  readonly exchange: Exchange;
+  /** Set if a call has failed. No message arrives then, so `exchange` is the request that got no reply. */
+  readonly failure: 'refused' | 'reset' | 'noReply' | null;
+}
+
+/** Finds the message that caused a step. Returns null if a timer, a client or a fault caused it. */
+export function findStepCause({ before, after }: SteppedEvent): StepCause | null {
+  const exchange = findExchangeOfEvent(before, after);
+  if (exchange === null || exchange.from === CLIENT_SENDER_ID) return null;
+  const failure = failureOf(exchange, after.time);
+  if (failure === null) return { exchange, failure };
+  const lost = exchange.reply === null ? exchange.lost : null;
+  return { exchange: { ...exchange, phase: 'request', lost }, failure };
+}
+
+function failureOf(exchange: Exchange, time: number): StepCause['failure'] {
+  if (arrivalTimeOf(exchange) > time) return 'noReply';
+  if (!isConnectionError(exchange)) return null;
+  if (exchange.lost !== null) return 'noReply';
+  return exchange.reply?.failure === 'connection-refused' ? 'refused' : 'reset';
+}
+
+export const isSameMessage = (a: Exchange, b: Exchange): boolean =>
+  a.id === b.id && a.phase === b.phase;
+
+/** Returns a function that tells each message's part in a step. If the step involves no message, none has a part. */
+export function createPartLookup(
+  step: SteppedEvent | null,
+): (message: Exchange) => PartInStep | null {
+  if (step === null) return () => null;
+  const cause = findStepCause(step);
+  const sent = step.after.exchanges.filter(
+    (exchange) =>
+      isInFlight(exchange) &&
+      exchange.from !== CLIENT_SENDER_ID &&
+      !isConnectionError(exchange) &&
+      !step.before.exchanges.some((old) => isSameMessage(old, exchange)),
+  );
+  if (cause === null && sent.length === 0) return () => null;
+  return (message) => {
+    if (cause !== null && isSameMessage(cause.exchange, message)) return 'cause';
+    return sent.some((exchange) => isSameMessage(exchange, message)) ? 'effect' : 'unrelated';
+  };
+}
+
+/** Returns the label of a message. If `namesRpcs` is true, a request is labelled with the name of its RPC. */
+export function formatMessageLabel(
+  exchange: Exchange,
+  world: World,
+  words: Words,
+  namesRpcs: boolean,
+): string {
+  const { phase, path } = exchange;
+  return namesRpcs && phase === 'request' && path !== '/request'
+    ? RPC_NAMES[path]
+    : formatPhrase(words.messageLabels, messageLabelPhrase(exchange, world));
+}
+
+/** Returns the label of the message that caused a step, or an empty string if there is no such message. */
+export function formatCauseLabel(step: SteppedEvent, words: Words, namesRpcs: boolean): string {
+  const cause = findStepCause(step);
+  if (cause === null) return '';
+  const { exchange, failure } = cause;
+  if (failure !== null) return words.messages[failure];
+  // A heartbeat is named after its news, which the receiver already knows after the step.
+  const label = formatMessageLabel(exchange, step.before, words, namesRpcs);
+  if (exchange.lost !== null) return label;
+  return words.messages.withSender(senderAndReceiver(exchange)[0], label);
+}
