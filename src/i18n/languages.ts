@@ -5,6 +5,8 @@ export const LANGUAGE_NAMES = { en: 'English', zh: '中文' } as const;
 
 export type Language = keyof typeof LANGUAGE_NAMES;
 
+export const LANGUAGES = Object.keys(LANGUAGE_NAMES) as readonly Language[];
+
 const loaders: Readonly<Record<Language, () => Promise<Words>>> = {
   en: async () => (await import('./en/words.js')).en,
   zh: async () => (await import('./zh/words.js')).zh,
@@ -15,6 +17,11 @@ const loaded = new Map<Language, Words>();
 /** Loads the text of one language, once. */
 export async function loadLanguage(language: Language): Promise<void> {
   if (!loaded.has(language)) loaded.set(language, await loaders[language]());
+}
+
+/** Loads every language. A search needs them all, because a query can be in any of them. */
+export async function loadAllLanguages(): Promise<void> {
+  await Promise.all(LANGUAGES.map(loadLanguage));
 }
 
 /** Throws unless `loadLanguage` has finished. */

@@ -38,6 +38,9 @@ export interface BugLabWords {
   readonly breaks: (property: string) => string;
   /** For bugs that break no property of Figure 3. */
   readonly symptoms: Readonly<Record<Extract<BugSymptom, 'panic' | keyof RunMetrics>, string>>;
+  /** Other words with which implementers describe a symptom or a bug. Only the search reads them. */
+  readonly symptomKeywords: Readonly<Record<BugSymptom, string>>;
+  readonly bugKeywords: Readonly<Partial<Record<BugName, string>>>;
   readonly wrong: string;
   readonly right: string;
   readonly reportedIn: string;
@@ -102,7 +105,7 @@ export const enBugLab: BugLabWords = {
     'one-timer':
       'The election timeout and the heartbeat share one timer, so the leader also waits a random 150 to 300 ms between heartbeats. Now and then a follower times out before the next heartbeat.',
     'log-from-zero':
-      'In their replies, followers count entries from 0, but the leader counts from 1. To the leader, each reply confirms one entry too few, so it never marks the last entry as committed.',
+      'The code for matchIndex counts entries from 0, but the log counts from 1. Followers confirm one entry too few, and the leader records one too few, so it never marks the last entry as committed.',
     'reply-term-ignored':
       'The code checks the term in requests, but not in replies. So the leader of term 1 keeps leading after a reply from term 2.',
     'reply-success-ignored':
@@ -238,6 +241,32 @@ export const enBugLab: BugLabWords = {
     successors: 'No. A healthy leader is deposed.',
     repeated: 'Yes, but entries are sent twice.',
     votes: 'No. A server votes twice in one term.',
+  },
+  symptomKeywords: {
+    'election-safety': 'split brain',
+    'log-matching': 'logs diverge',
+    'leader-completeness': 'committed entry lost, data loss',
+    'state-machine-safety': 'servers apply different commands',
+    'fresh-reads': 'stale read, not linearizable',
+    'exactly-once': 'request executed twice',
+    panic: 'panic, exception, crash',
+    elections: 'endless elections, term keeps increasing',
+    leaderless: 'no leader elected, stuck, livelock',
+    stale: 'stale leader never steps down',
+    committed: 'never commits, no progress, stuck',
+    successors: 'leader deposed, leader keeps changing',
+    repeated: 'entries sent twice',
+    votes: 'votes twice',
+  },
+  bugKeywords: {
+    'log-from-zero': 'off by one, zero based',
+    'no-bounds-check': 'index out of range, out of bounds',
+    'votes-counted-twice': 'counts votes twice',
+    'votes-for-anyone': 'votes twice',
+    'vote-forgotten': 'votedFor not persisted, forgets its vote, votes twice',
+    'term-forgotten': 'currentTerm not persisted, forgets its term',
+    'log-forgotten': 'forgets its log entries',
+    'half-is-majority': 'off by one',
   },
   wrong: 'wrong',
   right: 'right',

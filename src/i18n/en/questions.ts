@@ -16,12 +16,19 @@ const questions: Readonly<Record<QuestionName, QuestionText>> = {
     keywords:
       'how does Raft work, purpose, which problem it solves, introduction, replicated state machine, why a log, deterministic, same result on every server',
   },
+  roles: {
+    question: 'What do followers, candidates and leaders do?',
+    answer:
+      'A follower only responds to other servers: it stores the leader’s entries and votes in elections. If its election timer runs out, it becomes a candidate and asks for votes, and a majority makes it the leader, which takes client requests and replicates them.',
+    keywords:
+      'three roles, server states, role of followers, role of candidates, role of the leader, what does a follower do, what is a follower, what does a candidate do, what is a candidate, what does a leader do, what is a leader',
+  },
   'who-leads': {
     question: 'How is a leader elected?',
     answer:
       'A server that hears from no leader until its timer runs out starts a new term, votes for itself and asks the others. Each server has one vote per term, and a majority of the votes wins.',
     keywords:
-      'first election at startup, become a candidate, roles and states, candidate votes for itself, bootstrap',
+      'first election at startup, become a candidate, candidate votes for itself, bootstrap',
   },
   'leader-crashes': {
     question: 'What happens when the leader crashes?',

@@ -20,6 +20,7 @@ export const PLACE_BY_QUESTION = {
   'previous-term': { scenario: 'figure-8', stop: 7 },
   paxos: null,
 
+  roles: { scenario: 'first-election', stop: 3 },
   terms: { scenario: 'frozen-leader', stop: 4 },
   heartbeats: { scenario: 'first-election', stop: 4 },
   'random-timeouts': { scenario: 'split-vote', stop: 4 },

@@ -1,8 +1,11 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { findBugs, findRules } from '../../../src/app/features/break-it/find-bugs-and-rules.js';
 import { lineEditsOfDraft, findKnownBug } from '../../../src/app/features/break-it/rule-draft.js';
 import { RULE_GROUPS } from '../../../src/app/features/break-it/rule-topics.js';
 import { BUG_EDITS } from '../../../src/core/edits/bugs.js';
 import { EDITABLE_LINES } from '../../../src/core/edits/editable-lines.js';
+import { LANGUAGES, loadAllLanguages, loadedWords } from '../../../src/i18n/languages.js';
+import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 
 describe('Break it', () => {
   it('has exactly one box for each editable line', () => {
@@ -23,5 +26,50 @@ describe('Break it', () => {
   it('has no verdict for a line with an error, and no name for an unknown change', () => {
     expect(lineEditsOfDraft({ vote: 'votedfor = null' })).toBeNull();
     expect(findKnownBug({ vote: 'true', stale: 'false' })).toBeNull();
+  });
+});
+
+describe('The search in Break it', () => {
+  beforeAll(loadAllLanguages);
+
+  it.each([
+    ['duplicate votes', 'votes-counted-twice'],
+    ['votes twice', 'votes-counted-twice'],
+    ['votedFor not persisted', 'vote-forgotten'],
+    ['forget vote', 'vote-forgotten'],
+    ['off by one', 'log-from-zero'],
+    ['索引越界', 'no-bounds-check'],
+  ])('finds “%s” among the first three bugs', (query, bug) => {
+    expect(findBugs(query).slice(0, 3)).toContain(bug);
+  });
+
+  it.each(['split brain', 'two leaders', '脑裂'])(
+    'finds every bug that breaks Election Safety by “%s”',
+    (query) => {
+      const bugs = Object.entries(BUG_REPROS).filter(
+        ([, { breaks }]) => breaks === 'election-safety',
+      );
+      expect(findBugs(query)).toEqual(expect.arrayContaining(bugs.map(([bug]) => bug)));
+    },
+  );
+
+  it.each(LANGUAGES)(
+    'finds each bug by its name, and by the property that it breaks (%s)',
+    (language) => {
+      const { bugNames, safety } = loadedWords(language);
+      for (const [bug, name] of Object.entries(bugNames)) expect(findBugs(name)[0]).toBe(bug);
+      for (const [property, name] of Object.entries(safety.properties)) {
+        const bugs = Object.entries(BUG_REPROS).filter(([, { breaks }]) => breaks === property);
+        expect(findBugs(name)).toEqual(expect.arrayContaining(bugs.map(([bug]) => bug)));
+      }
+    },
+  );
+
+  it.each(['votedFor', 'voting', '投票'])('finds the rule for votes by “%s”', (query) => {
+    expect(findRules(query)).toContain('vote');
+  });
+
+  it('finds nothing for an unknown word', () => {
+    expect([...findBugs('zzzqqq'), ...findRules('zzzqqq')]).toEqual([]);
   });
 });

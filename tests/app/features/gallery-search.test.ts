@@ -47,6 +47,8 @@ const COMMON = [
   ['How does the client find the leader?', 'redirect', 'find-leader'],
   ['How does a crashed follower catch up?', 'follower catch up', 'catch-up'],
   ['How do I add or remove a node?', 'add node', 'add-server'],
+  ['what does a follower do', 'role of followers', 'roles'],
+  ['What is a candidate?', '跟随者的作用', 'roles'],
   ['Does the log grow forever?', 'log compaction', 'log-grows'],
 ] as const;
 

@@ -1,11 +1,11 @@
 import { ArrowRight, Pencil } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
+import type { BugName } from '../../../core/edits/bugs.js';
 import { BUG_GROUPS, type BugGroupName } from '../../../teaching/bug-lab/repros.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { useBugLabWords } from '../bug-lab/words.js';
-import { matchesQuery } from './matches-query.js';
+import { findBugs } from './find-bugs-and-rules.js';
 
 const GROUPS = Object.entries(BUG_GROUPS) as readonly [BugGroupName, readonly BugName[]][];
 
@@ -28,12 +28,16 @@ export function KnownBugList({ query, bug: current, onQuery, onPick, onEdit }: P
   useEffect(() => {
     list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' });
   }, []);
+  const isSearching = query.trim() !== '';
+  const listed = isSearching ? findBugs(query) : GROUPS.flatMap(([, bugs]) => bugs);
+  // The group with the best match comes first.
   const groups = GROUPS.map(([group, bugs]) => ({
     group,
-    bugs: bugs.filter((bug) => matchesQuery(query, [bugNames[bug], words.descriptions[bug]])),
-  })).filter(({ bugs }) => bugs.length > 0);
-  const isSearching = query.trim() !== '';
-  const count = isSearching ? groups.flatMap(({ bugs }) => bugs) : Object.keys(BUG_EDITS);
+    bugs: listed.filter((bug) => bugs.includes(bug)),
+    rank: listed.findIndex((bug) => bugs.includes(bug)),
+  }))
+    .filter(({ bugs }) => bugs.length > 0)
+    .toSorted((a, b) => a.rank - b.rank);
   return (
     <div className="gallery-index bug-index">
       <input
@@ -48,7 +52,7 @@ export function KnownBugList({ query, bug: current, onQuery, onPick, onEdit }: P
           <Pencil size="1em" aria-hidden="true" /> {words.editFreely}
         </button>
         <p className="bug-count subheading" role="status">
-          {words.count(count.length)}
+          {words.count(listed.length)}
         </p>
         {groups.map(({ group, bugs }) => (
           <details

@@ -5,7 +5,7 @@ import { useCatalogWords } from '../../ui/app-context.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { TabList } from '../../ui/tab-list.js';
 import { useBugLabWords } from '../bug-lab/words.js';
-import { matchesQuery } from './matches-query.js';
+import { findRules } from './find-bugs-and-rules.js';
 import { RuleExpressionField } from './rule-expression-field.js';
 import type { RuleDraft } from './rule-draft.js';
 import {
@@ -46,12 +46,9 @@ export function RuleEditor({
     'situation' in group
       ? words.situations[group.situation]
       : capitalizeName(capabilityNames[group.capability]);
-  const isFound = (group: RuleGroup, line: EditableLineName) =>
-    query.trim() !== '' &&
-    matchesQuery(query, [titleOf(group), EDITABLE_LINES[line].label, EDITABLE_LINES[line].text]);
-  const hasFound = RULE_GROUPS.some((group) => group.lines.some((line) => isFound(group, line)));
+  const found = findRules(query);
   const isShown = (group: RuleGroup, line: EditableLineName) =>
-    hasFound ? line in draft || isFound(group, line) : group.topic === topic;
+    found.length > 0 ? line in draft || found.includes(line) : group.topic === topic;
   const editedTopics = new Set(Object.keys(draft).map((line) => ruleTopicOfLines([line])));
 
   function setLine(line: EditableLineName, text: string): void {

@@ -1,9 +1,8 @@
-import { LANGUAGE_NAMES, loadLanguage, type Language } from '../../../i18n/languages.js';
-import { createTextSearch, type SearchableTexts } from '../../../i18n/search/text-search.js';
+import { loadAllLanguages } from '../../../i18n/languages.js';
+import { searchableTextsOf } from '../../../i18n/search/entry-texts.js';
+import { createTextSearch } from '../../../i18n/search/text-search.js';
 import { loadLesson } from '../lesson/lazy.js';
 import { searchEntriesOf, type SearchEntry } from './search-entries.js';
-
-const LANGUAGES = Object.keys(LANGUAGE_NAMES) as readonly Language[];
 
 /** A question has a direct answer, while a stop or a bug only has the same words. */
 const WEIGHT_BY_KIND: Readonly<Record<SearchEntry['kind'], number>> = {
@@ -38,9 +37,11 @@ export function loadGallerySearch(): Promise<GallerySearch> {
 async function createGallerySearch(): Promise<GallerySearch> {
   const [lessons] = await Promise.all([
     loadLesson().then(async ({ loadCourseLessons }) => loadCourseLessons()),
-    ...LANGUAGES.map(loadLanguage),
+    loadAllLanguages(),
   ]);
-  const search = createTextSearch(searchEntriesOf(lessons), searchableTextsOf);
+  const search = createTextSearch(searchEntriesOf(lessons), ({ kind, textsIn }) =>
+    searchableTextsOf(textsIn, WEIGHT_BY_KIND[kind]),
+  );
   return (query) => {
     const matches = search(query).filter(
       (match, _, all) => match === all.find(({ item }) => item.subject === match.item.subject),
@@ -48,15 +49,5 @@ async function createGallerySearch(): Promise<GallerySearch> {
     const isAnswered = matches.slice(0, FIRST_RESULTS).some(({ isGood }) => isGood);
     const shown = matches.slice(0, isAnswered ? MAX_RESULTS : FIRST_RESULTS);
     return { entries: shown.map(({ item }) => item), isAnswered };
-  };
-}
-
-function searchableTextsOf({ kind, textsIn }: SearchEntry): SearchableTexts {
-  const texts = LANGUAGES.map(textsIn);
-  return {
-    titles: texts.map(({ title }) => title),
-    keywords: texts.flatMap(({ keywords = '' }) => keywords.split(', ')),
-    body: texts.flatMap(({ text, details }) => [text, details]).join(' '),
-    weight: WEIGHT_BY_KIND[kind],
   };
 }

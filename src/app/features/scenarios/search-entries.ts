@@ -1,6 +1,5 @@
 import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
 import { CAPABILITY_NAMES } from '../../../core/raft/capabilities.js';
-import { bugLabWords } from '../../../i18n/catalogs/bug-lab.js';
 import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
 import { glossaryWords } from '../../../i18n/catalogs/glossary.js';
 import { questionWords } from '../../../i18n/catalogs/questions.js';
@@ -8,6 +7,7 @@ import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import type { GlossaryId } from '../../../i18n/glossary-paper-references.js';
 import { loadedWords, type Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
+import type { EntryTexts } from '../../../i18n/search/entry-texts.js';
 import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
 import {
   PLACE_BY_QUESTION,
@@ -19,6 +19,7 @@ import { loadScenario } from '../../../teaching/scenarios/load-scenario.js';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/scenario-names.js';
 import { capitalizeName } from '../../ui/formatting.js';
+import { bugSearchTexts } from './bug-search-texts.js';
 import type { NonChallengeScenarioName } from './gallery-sections.js';
 import type { Place } from './open-place.js';
 
@@ -30,16 +31,6 @@ export interface SearchEntry {
   /** Null if its text says all. */
   readonly place: Place | null;
   readonly textsIn: (language: Language) => EntryTexts;
-}
-
-export interface EntryTexts {
-  readonly title: string;
-  readonly text: string;
-  /** The title of the scenario that a stop belongs to. */
-  readonly within?: string;
-  /** These two are searched, but not shown. */
-  readonly keywords?: string;
-  readonly details?: string;
 }
 
 /** `lessons` are in the order of their names. All languages must be loaded. */
@@ -153,10 +144,7 @@ function bugEntries(): readonly SearchEntry[] {
     kind: 'bug',
     subject: `bug/${bug}`,
     place: { bug },
-    textsIn: (language) => ({
-      title: capitalizeName(loadedWords(language).bugNames[bug]),
-      text: bugLabWords[language].descriptions[bug],
-    }),
+    textsIn: (language) => bugSearchTexts(bug, language),
   }));
 }
 

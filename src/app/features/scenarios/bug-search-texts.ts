@@ -1,0 +1,20 @@
+import type { BugName } from '../../../core/edits/bugs.js';
+import { bugLabWords } from '../../../i18n/catalogs/bug-lab.js';
+import { loadedWords, type Language } from '../../../i18n/languages.js';
+import type { EntryTexts } from '../../../i18n/search/entry-texts.js';
+import type { BugSymptom } from '../../../teaching/bug-lab/repro-builders.js';
+import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
+import { capitalizeName } from '../../ui/formatting.js';
+
+/** Returns the texts by which Scenarios and Break it find a bug, including its symptom. */
+export function bugSearchTexts(bug: BugName, language: Language): EntryTexts {
+  const { descriptions, bugKeywords, symptomKeywords } = bugLabWords[language];
+  const { bugNames, safety } = loadedWords(language);
+  const properties: Readonly<Partial<Record<BugSymptom, string>>> = safety.properties;
+  const { breaks } = BUG_REPROS[bug];
+  return {
+    title: capitalizeName(bugNames[bug]),
+    text: descriptions[bug],
+    keywords: [properties[breaks], symptomKeywords[breaks], bugKeywords[bug]].join(', '),
+  };
+}

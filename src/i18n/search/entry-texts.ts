@@ -1,0 +1,27 @@
+import { LANGUAGES, type Language } from '../languages.js';
+import type { SearchableTexts } from './text-search.js';
+
+/** The texts of something that a search can find, in one language. */
+export interface EntryTexts {
+  readonly title: string;
+  readonly text: string;
+  /** The title of the scenario that a stop belongs to. */
+  readonly within?: string;
+  /** These two are searched, but not shown. */
+  readonly keywords?: string;
+  readonly details?: string;
+}
+
+/** Collects an entry's texts in all languages for the index. */
+export function searchableTextsOf(
+  textsIn: (language: Language) => EntryTexts,
+  weight = 1,
+): SearchableTexts {
+  const texts = LANGUAGES.map(textsIn);
+  return {
+    titles: texts.map(({ title }) => title),
+    keywords: texts.flatMap(({ keywords = '' }) => keywords.split(', ')),
+    body: texts.flatMap(({ text, details }) => [text, details]).join(' '),
+    weight,
+  };
+}
