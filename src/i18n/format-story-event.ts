@@ -36,15 +36,25 @@ function entriesLine(item: StoryEvent, { lines }: StoryWords): StoryLine | null 
   const { kind, fact, count, nodes, entries } = item;
   if (entries === undefined) return null;
   const { from, to, commands } = entries;
-  const requests = commands?.map(commandInSentence).slice(0, to - from + 1) ?? [];
+  const entryCount = to - from + 1;
+  const requests = commands?.map(commandInSentence).slice(0, entryCount) ?? [];
   const named = lines.entries(from, to, requests);
   if (kind === 'catch-up') return { text: lines.catchesUp(nodes[0] ?? '', named) };
   if (fact.kind !== 'committed') return { text: lines.stored(nodes.toSorted(), named) };
-  const text = lines.committed(named, to - from + 1);
+  const text = lines.committed(named, entryCount);
   if (count > 1) return { text, detail: lines.by(nodes) };
   // In a joint change, one count would leave out the other set.
   return fact.old === undefined && fact.copies > 0
-    ? { text, detail: lines.copies(fact.node, fact.copies, fact.clusterSize, isAmongVoters(fact)) }
+    ? {
+        text,
+        detail: lines.copies(
+          fact.node,
+          fact.copies,
+          fact.clusterSize,
+          isAmongVoters(fact),
+          entryCount,
+        ),
+      }
     : { text };
 }
 

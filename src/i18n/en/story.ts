@@ -21,8 +21,8 @@ export const enStory = {
     committed: (entries: string, count: number) =>
       `${entries.charAt(0).toUpperCase()}${entries.slice(1)} ${count === 1 ? 'is' : 'are'} committed`,
     /** The leader's count, which a bug can make wrong. */
-    copies: (id: string, count: number, size: number, amongVoters: boolean) =>
-      `by ${id}’s count, ${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} ${count === 1 ? 'has' : 'have'} it`,
+    copies: (id: string, count: number, size: number, amongVoters: boolean, entries: number) =>
+      `by ${id}’s count, ${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} ${count === 1 ? 'has' : 'have'} ${entries === 1 ? 'it' : 'them'}`,
     request: (request: string, id: string) => `A client sends ${request} to ${id}`,
     requests: (count: number) => `Clients send ${count} ${count === 1 ? 'request' : 'requests'}`,
     sentTo: (ids: readonly string[]) => `to ${ids.join(', ')}`,

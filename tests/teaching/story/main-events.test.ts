@@ -47,6 +47,15 @@ describe('The main events', () => {
     ]);
   });
 
+  it.each([
+    [1, 'have it'],
+    [2, 'have them'],
+  ])('say who has the %i entries of one commit', (count, ending) => {
+    const commit = mainEventsOf(afterWrites(elected, 1).feed).items.at(-1)!;
+    const item = { ...commit, entries: { ...commit.entries!, to: count } };
+    expect(formatStoryEvent(item, enStory, en.facts).detail).toContain(`2 of 3 servers ${ending}`);
+  });
+
   it('merge a run of commits, with its requests, into one line', () => {
     expect(sentences(afterWrites(elected, 30)).slice(2)).toEqual([committed(1, 30)]);
   });
