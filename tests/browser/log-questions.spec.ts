@@ -110,3 +110,52 @@ test('Hidden answers stay hidden through a reload and Show how, and in the share
   await expect(hiddenAnswers).toHaveCount(2);
   await expect((await app.openShare()).getByRole('textbox')).toHaveValue(address);
 });
+
+test('A clicker shows each question before its answer, and every line of Figure 7’s answers', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await app.open(
+    `/?present=yes${formatLogSheetHash({ question: EXAMPLE_LOGS['figure-7'], hidden: [] })}`,
+  );
+  const sheet = app.sheet();
+  await expect(sheet.locator('.log-votes .result > button > b')).toHaveCount(7);
+  await sheet.getByText(logSheet.hideAnswers).click();
+  const parts = sheet.locator('[data-answer="hidden"] h2, .log-answer :is(p, li, tr, button)');
+  for (let press = 0; press < 16; press++) {
+    await parts.evaluateAll((all) => {
+      const top = document.querySelector('.sheet')!.getBoundingClientRect().top;
+      const bottom = document.querySelector('.log-sheet > footer')!.getBoundingClientRect().top;
+      for (const part of all) {
+        const box = part.getBoundingClientRect();
+        if (box.top >= top - 1 && box.bottom <= bottom + 1) part.setAttribute('data-seen', '');
+      }
+    });
+    await page.keyboard.press('PageDown');
+  }
+  await expect(sheet.getByRole('button', { name: logSheet.showAnswer })).toHaveCount(0);
+  await expect(sheet.locator('h2[data-seen]')).toHaveCount(3);
+  await expect(parts.and(sheet.locator(':not([data-seen]):visible'))).toHaveText([]);
+
+  for (let press = 0; press < 16; press++) await page.keyboard.press('PageUp');
+  await expect(sheet.getByRole('button', { name: logSheet.showAnswer })).toHaveCount(3);
+  await expect(sheet.locator('h1')).toBeInViewport();
+});
+
+test('Enter in the last log adds a server, and the error for a long log names the limit', async ({
+  app,
+  page,
+}) => {
+  await app.open('/#logs=1/1/1/1/1');
+  await app.sheet().getByRole('button', { name: logSheet.clear }).click();
+  await page.keyboard.type('1\n1\n1\n1\n11\n12\n13\n4');
+  await expect(app.sheet().getByRole('status')).toBeEmpty();
+  await expect(page).toHaveURL(/#logs=1\/1\/1\/1\/1,1\/1,2\/1,3$/);
+  await app
+    .sheet()
+    .getByRole('textbox', { name: logSheet.logOf('S7') })
+    .focus();
+  await page.keyboard.type('3'.repeat(23));
+  await expect(app.sheet().getByRole('status')).toContainText('the limit is 20');
+});

@@ -3,6 +3,7 @@ import { isRunPausedBySheet } from '../store/modes/page-modes.js';
 import { currentStop } from '../store/playback/scenario-stops.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLinkCut } from '../features/actions/toggle-link.js';
+import { pageThroughAnswers } from '../features/log-questions/answer-paging.js';
 import { playbackActionForKey, type PlaybackTarget } from '../features/playback/playback-keys.js';
 import { startRunWithNewSeed } from '../features/settings/start-run-with-new-seed.js';
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
@@ -123,11 +124,13 @@ export function shortcutActionFor(
   }
 }
 
-/** A clicker reveals the answers about logs one by one. Its keys scroll if there is no class and nothing to reveal. */
+/** A clicker reveals the answers about logs one by one, and pages through long ones. Its keys scroll if there is no class and nothing to reveal. */
 function logAnswerActionFor(raftarium: Raftarium, key: string): (() => void) | null {
   const { presenting, logSheet } = raftarium.store.getState();
   if (!presenting && logSheet?.hidden.length === 0) return null;
-  const step = (direction: 1 | -1) => raftarium.stepLogAnswers(direction);
+  const step = (direction: 1 | -1) => {
+    if (!pageThroughAnswers(direction)) raftarium.stepLogAnswers(direction);
+  };
   const player = { step, toggle: () => step(1), toStart() {}, toEnd() {} };
   return playbackActionForKey(player, key, presenting);
 }

@@ -122,6 +122,8 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     'It is not clear which server “{written}” belongs to. Start every log with a name and a colon, as in “S1: 1 1 2”.',
   'bad-name':
     'Give each server its own name of at most {maxNameLength} characters, such as “S1”, in place of “{written}”.',
+  'entries-as-objects':
+    'Entries written as objects, such as “{written}”, cannot be read. Write only their terms, as in “S1: 1 1 2”.',
   'given-twice':
     '“{written}” is given twice. Give each name and setting once, as in “S1: 1 2 | S2: 1 | currentTerm: 4”.',
   'unclear-empty-log':

@@ -110,6 +110,8 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'no-name': '无法确定“{written}”属于哪台服务器。请在每份日志前写上名称和冒号，例如“S1: 1 1 2”。',
   'bad-name':
     '请给每台服务器起不同的名称，最多 {maxNameLength} 个字符，例如用“S1”代替“{written}”。',
+  'entries-as-objects':
+    '无法读取“{written}”这样写成对象的条目。请只写各条目的任期，例如“S1: 1 1 2”。',
   'given-twice':
     '“{written}”出现了两次。每个名称和设置只写一次，例如“S1: 1 2 | S2: 1 | currentTerm: 4”。',
   'unclear-empty-log':

@@ -178,6 +178,7 @@ export interface LogProblem {
     | 'no-name'
     | 'bad-name'
     | 'given-twice'
+    | 'entries-as-objects'
     | 'unclear-empty-log'
     | 'unclear-commands'
     | 'different-commands'

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   withoutServer,
   withPastedText,
@@ -250,6 +250,8 @@ describe('The sheet', () => {
   it('reveals one answer for each step of a clicker, and stays open in front of a class', () => {
     const raftarium = openPage({ question: FIGURE_8, hidden: LOG_ANSWER_NAMES });
     raftarium.setPresenting(true);
+    vi.stubGlobal('document', { querySelector: () => null });
+    onTestFinished(() => void vi.unstubAllGlobals());
     const hiddenAfter = ['PageDown', 'ArrowRight', 'ArrowDown', 'PageDown', 'PageUp'].map((key) => {
       shortcutActionFor(raftarium, { key, shiftKey: false })?.();
       return sheetOf(raftarium)?.hidden;

@@ -1,6 +1,7 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react';
 import type { LogAnswerName } from '../../store/modes/log-sheet.js';
 import { useApp } from '../../ui/app-context.js';
+import { scrollToAnswer } from './answer-paging.js';
 import { useLogSheetWords } from './words.js';
 import './log-answers.css';
 
@@ -25,12 +26,13 @@ export function AnswerSection({
   const words = useLogSheetWords();
   const { announcer } = useApp();
   const id = useId();
+  const section = useRef<HTMLElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
   const wasHidden = useRef(isHidden);
   useEffect(() => {
     if (wasHidden.current && !isHidden) {
       announcer.announceNow(summary);
-      heading.current?.parentElement?.parentElement?.scrollIntoView({ block: 'nearest' });
+      if (section.current !== null) scrollToAnswer(section.current);
     }
     wasHidden.current = isHidden;
   }, [announcer, isHidden, summary]);
@@ -40,7 +42,11 @@ export function AnswerSection({
     onReveal();
   }
   return (
-    <section className={`column answer-${name}`}>
+    <section
+      className={`column answer-${name}`}
+      data-answer={isHidden ? 'hidden' : 'shown'}
+      ref={section}
+    >
       <header className="row">
         <h2 className="section-title" id={id} ref={heading} tabIndex={-1}>
           {words.questions[name]}

@@ -1,5 +1,8 @@
 import { useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
-import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
+import {
+  LOG_QUESTION_LIMITS,
+  type LogQuestion,
+} from '../../../teaching/log-questions/log-question.js';
 import { findLogProblem } from '../../../teaching/log-questions/reader/log-limits.js';
 import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
 import { withLog, withRaisedTerm } from './edit-question.js';
@@ -42,7 +45,7 @@ export function LogField({
   /** Takes a text that a phone's keyboard inserts at once. */
   readonly onText: (text: string) => void;
   readonly onFinish: () => void;
-  /** Moves the focus to the next or previous log. A bar also asks for a new log after the last one. */
+  /** Moves the focus to the next or previous log. Enter or a bar also asks for a new log after the last one. */
   readonly onLeave: (direction: 1 | -1, addsLog?: boolean) => void;
 }) {
   const words = useLogSheetWords();
@@ -88,9 +91,12 @@ export function LogField({
       setSelection({ from: Math.max(0, start), to: Math.min(log.length, end), mode: 'digits' });
     const left = Math.max(0, from - 1);
     const right = Math.min(log.length, to + 1);
-    const endsLog = ['|', ';'].includes(event.key);
-    if (event.key === 'ArrowUp') onLeave(-1);
-    else if (endsLog || ['ArrowDown', 'Enter'].includes(event.key)) onLeave(1, endsLog);
+    const endsLog = ['Enter', '|', ';'].includes(event.key);
+    // No log can follow, so Enter ends the input. Further digits must not join this log.
+    if (event.key === 'Enter' && server === LOG_QUESTION_LIMITS.maxServers - 1)
+      event.currentTarget.closest<HTMLElement>('.sheet')?.focus({ preventScroll: true });
+    else if (event.key === 'ArrowUp') onLeave(-1);
+    else if (endsLog || event.key === 'ArrowDown') onLeave(1, endsLog);
     else if (draft !== undefined) return;
     else if (event.key === 'ArrowLeft') select(left, event.shiftKey ? to : left);
     else if (event.key === 'ArrowRight') select(event.shiftKey ? from : right, right);

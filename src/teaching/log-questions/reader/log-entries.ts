@@ -108,6 +108,9 @@ function findStateAfterTerms(row: Row): UnreadableLogs | null {
 }
 
 function termsOf(row: Row, cells: readonly string[]): TermLog {
+  // Digits that are typed beyond the limit run together. The limits then refuse the log for its length, which is the cause.
+  if (cells.length > LOG_QUESTION_LIMITS.maxEntries && cells.every((cell) => termIn(cell) >= 1))
+    return cells.map(termIn);
   const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
   if (invalid !== undefined)
     throw findStateAfterTerms(row) ?? new UnreadableLogs('not-a-term', row, invalid);

@@ -24,10 +24,19 @@ const MAX_TEXT_LENGTH = 4000;
 /** The `x=` of `x=1 1 2` */
 const VARIABLE_AS_NAME = /(?<=(?:^|[|;]) *)([xyz])=/gm;
 
+/** The first entry of `[{"term": 1, "index": 1}]`, `[{Term:1}]` or `[Entry(term=1)]` */
+const OBJECT_IN_LIST = /\[\s*(?<entry>(?:\w+ ?)?[{(][^{}()[\]]*\bterm["']?\s*[:=][^{}()[\]]*[})])/i;
+
 /** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
 export function parseLogs(text: string): ParsedLogs {
   if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
   const parsed = readText(text);
+  const hasEntries = 'question' in parsed && parsed.question.logs.some((log) => log.length > 0);
+  const entry = OBJECT_IN_LIST.exec(text)?.groups?.['entry'];
+  if (entry !== undefined && !hasEntries) {
+    const line = text.slice(0, text.indexOf(entry)).split('\n').length;
+    return { problem: { kind: 'entries-as-objects', line, text: entry } };
+  }
   if (!('problem' in parsed)) return parsed;
   // `x=1` is a command wherever it can be one. Otherwise, x may be a server.
   const withColons = text.replaceAll(VARIABLE_AS_NAME, '$1:');

@@ -355,6 +355,16 @@ describe('parseLogs', () => {
     ['Servers: 3\nS1: 1\nS2: 1', 'not-a-log', 1],
     ['S1: 1 1\n1 3\nS2: 1', 'no-name', 2],
     ['S1: 1\nS2: 1\nS2: 1', 'given-twice', 3],
+    [
+      ['S1', 'S2', 'S3']
+        .map((id) => `${id}: [{"term":1,"index":1},{"term":2,"index":2}]`)
+        .join('\n'),
+      'entries-as-objects',
+      1,
+    ],
+    ['S1: []\nS2: [{Index:1 Term:1} {Index:2 Term:1}]', 'entries-as-objects', 2],
+    ['S1: [Entry(term=1, index=1)]', 'entries-as-objects', 1],
+    [JSON.stringify({ S1: [{ index: 1, term: 1 }] }, null, 2), 'entries-as-objects', 3],
     ['S0: 1\nS1: 1\nS2: 1\nleader: S3', 'unknown-server', 4],
     ['1 1 2 | 4\n1 1 | 4', 'other-columns', 1],
     ['1 2 3 <- leader\n1 2', 'after-terms', 1],
