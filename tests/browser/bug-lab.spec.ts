@@ -329,3 +329,17 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
     });
   });
 }
+
+test('The first lesson shows no badge for the bug with which it imitates two simple servers', async ({
+  app,
+  page,
+}) => {
+  await app.open('/lesson/one-two/');
+  await expect(async () => {
+    if (await page.getByText('What must happen').first().isVisible())
+      await page.keyboard.press('1');
+    await page.keyboard.press('PageDown');
+    expect(await app.nodes().count()).toBe(2);
+  }).toPass({ intervals: [300] });
+  await expect(bugBadge(page)).toHaveCount(0);
+});
