@@ -64,3 +64,11 @@ test('Inspect shows a step’s request and changes, and spots what is pointed at
   await app.panel.getByText('prevLogIndex').hover();
   await expect(app.log.locator('.pointed')).toHaveText([/x=5/, /x=5/]);
 });
+
+test('A variable that loses its value has no dash beside its arrow', async ({ app, page }) => {
+  await app.openPaused();
+  await app.seek(700);
+  await page.getByRole('tab', { name: 'Inspect' }).click();
+  await page.getByRole('button', { name: 'Crash leader' }).click();
+  await expect(app.panel.locator('.variables mark').first()).toHaveText('1→∅');
+});

@@ -101,6 +101,7 @@ function paperChecks(message: ReceivedMessage, before: World): Record<string, bo
     const { reply } = message;
     return {
       term: reply.term === currentTerm || (isPreVote && reply.term < currentTerm),
+      'request.term': message.request.term === currentTerm,
       success: 'success' in reply && reply.success,
       voteGranted: 'voteGranted' in reply && reply.voteGranted,
     };
@@ -142,6 +143,7 @@ it('Each tick and cross agrees with the paper’s comparison of that field', () 
     }
   }
   expect(wrong).toEqual([]);
+  expect(seen).toContain('request.term false');
   for (const field of [
     'term',
     'candidateId',

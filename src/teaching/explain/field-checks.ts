@@ -6,7 +6,10 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { findRpcDecision, listRpcRuleChecks, type RpcRuleCheck } from './rpc-rule-checks.js';
 
-/** For each field of a message that its receiver checked, whether it passed. */
+/**
+ * For each field of a message that its receiver checked, whether it passed. In the checks of a reply, `request.term` is
+ * the term of the request that it answers.
+ */
 export type FieldChecks = Readonly<Record<string, boolean>>;
 
 /** The checks of the request or reply that arrived in an event with these facts. */
@@ -76,6 +79,9 @@ function replyChecks(exchange: Exchange, facts: readonly Fact[], before: World):
   const { body } = exchange.reply;
   const ownTerm = findServer(before, exchange.from)?.node.currentTerm ?? 0;
   const term = exchange.path === '/pre_vote' ? body.term <= ownTerm : body.term === ownTerm;
+  // The request's term decides that a reply is late, so the reply's own term earns no tick.
+  if (facts.some((fact) => fact.kind === 'reply-ignored' && fact.reason === 'older-term'))
+    return { 'request.term': exchange.request.term === ownTerm, ...(!term && { term }) };
   if (!facts.some((fact) => hasFactPurpose(fact, 'uses reply')))
     return facts.some(({ kind }) => kind === 'term-adopted' || kind === 'reply-ignored')
       ? { term }

@@ -13,7 +13,7 @@ import { useMessageInspectorWords } from './use-exchange-status.js';
 interface Props {
   readonly progress: ExchangeStatus;
   readonly isReply: boolean;
-  /** True for running text without ticks and crosses. */
+  /** True for running text. It marks only the fields of a request that were checked when its reply arrived. */
   readonly isBrief?: boolean;
 }
 
@@ -26,7 +26,10 @@ export function MessageFields({
   const body: Readonly<Record<string, unknown>> = {
     ...(isReply ? exchange.reply?.body : exchange.request),
   };
-  const checks = (isReply ? heard : received)?.checks;
+  const checkOf = (name: string): boolean | undefined => {
+    if (!isBrief) return (isReply ? heard : received)?.checks[name];
+    return isReply ? undefined : heard?.checks[`request.${name}`];
+  };
   // The heartbeats of some other systems name no previous entry.
   const lacksPrevious = received?.facts.some((fact) => 'uncompared' in fact) === true;
   const fields = Object.entries(body).filter(
@@ -39,7 +42,7 @@ export function MessageFields({
           key={name}
           name={name}
           value={value}
-          holds={isBrief ? undefined : checks?.[name]}
+          holds={checkOf(name)}
           target={targetOf(name, body, exchange, isReply)}
         />
       ))}

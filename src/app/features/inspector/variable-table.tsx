@@ -138,6 +138,9 @@ function RowGroup({
   );
 }
 
+/** Replaces the dash for no value, which would look like a part of the arrow. */
+const besideArrow = (value: VariableValue): VariableValue => (value === NO_VALUE ? '∅' : value);
+
 function ValueCell({
   cell: { old, value },
   target,
@@ -160,9 +163,9 @@ function ValueCell({
           value
         ) : (
           <mark>
-            <span>{old === NO_VALUE ? `${old} →` : `${old}→`}</span>
+            <span>{`${besideArrow(old)}→`}</span>
             <wbr />
-            <b>{value}</b>
+            <b>{besideArrow(value)}</b>
           </mark>
         )}
       </div>
