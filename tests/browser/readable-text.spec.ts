@@ -45,8 +45,7 @@ test('Every waiting client is drawn or counted, at every window size', async ({ 
     await expect
       .poll(async () => {
         const drawn = await client.locator('.person').count();
-        // The bubble is the first client's, even if there is no room for a figure.
-        return Math.max(1, drawn) + Number(await client.locator('.others').textContent());
+        return drawn + Number(await client.getByText(/^\+\d+$/).textContent());
       }, `${width} × ${height}`)
       .toBe(6);
   }
@@ -108,5 +107,27 @@ test('No log cell shows a part of a value, and no row of the Story is shortened'
       page.locator('.log .cell code', { hasText: /^x=(201|…)$/ }).first(),
     ).toBeAttached();
     await expect.poll(findCutTexts, `${width} × ${height}`).toEqual([]);
+  }
+});
+
+test('A client that gives up has a figure beside its bubble, at every window size', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await page.evaluate(`raftarium.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2' })`);
+  await app.advance(700);
+  await page.evaluate(
+    `raftarium.dispatch({ do: 'partition', groups: [['S1', 'S2'], ['S3', 'S4'], ['S5']] })`,
+  );
+  await page.evaluate(`raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = 13' })`);
+  await app.advance(1010);
+  for (const [width, height] of [
+    [1366, 800],
+    [820, 1100],
+    [390, 664],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(page.locator('.stage .client.gone .person')).toHaveCount(1);
   }
 });

@@ -31,12 +31,15 @@ const [COMMAND_EM, BUBBLE_PADDING_EM, SIGN_SIZE_EM] = [0.95, 0.9, 0.95];
 const [BUBBLE_HEIGHT_EM, HEIGHT_WITH_REMARK_EM] = [1.65, 2.8];
 const MAX_QUEUE_SLOTS = 4;
 /** A narrower place has only a figure. */
-const MIN_BUBBLE_WIDTH_EM = 3.5;
+const MIN_BUBBLE_WIDTH_EM = 5;
+/** In a narrower place, a second figure would leave no room for the command. */
+const MIN_QUEUE_WIDTH_EM = 8;
 
-/** Room for "x=1 done", for "x=1" with and without a figure, and for a figure alone. */
-export const SMALL_CLIENT_SIZES_EM: readonly Size[] = [6.9, 5.6, 4.2, FIGURE_PITCH_EM].map(
-  (width) => ({ width, height: BUBBLE_HEIGHT_EM }),
-);
+/** Room for a figure with "x=100", with "x=1", and alone. */
+export const SMALL_CLIENT_SIZES_EM: readonly Size[] = [6.9, 5.6, FIGURE_PITCH_EM].map((width) => ({
+  width,
+  height: BUBBLE_HEIGHT_EM,
+}));
 /** The larger sizes have room for a remark, or for both "x=1 done" and a figure. */
 export const CLIENT_SIZES_EM: readonly Size[] = [
   ...[9.1, 7.4].map((width) => ({ width, height: HEIGHT_WITH_REMARK_EM })),
@@ -60,7 +63,7 @@ const bubbleWidthEm = (text: string, hasSign: boolean) =>
 
 /**
  * The clients beside a node. The first one has a bubble, and the others queue behind it as far as there is room. If
- * not all waiting clients fit, the last place counts the others.
+ * not all waiting clients fit, the last place counts the others. If there is only one place, its figure has the count.
  */
 export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   const words = useCatalogWords(clientStatusWords);
@@ -88,7 +91,9 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
 
   const waiting = clients.filter(({ end }) => end === null).length;
   const roomEm = room.width / em - BUBBLE_GAP_EM;
-  const maxBubbleEm = roomEm - (waiting > 1 ? FIGURE_PITCH_EM : 0);
+  // Without a figure, the bubble would seem to be the server's.
+  const minSlots = waiting > 1 && room.width >= MIN_QUEUE_WIDTH_EM * em ? 2 : 1;
+  const maxBubbleEm = roomEm - minSlots * FIGURE_PITCH_EM;
   const textOf = (client: TrackedClientRequest) =>
     clientBubbleTexts(client, words).find(
       (text) => bubbleWidthEm(text, client.end !== null) <= maxBubbleEm,
@@ -99,11 +104,10 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   const bubbleEm =
     max([asked, answered], (client) => bubbleWidthEm(textOf(client), client.end !== null)) ?? 0;
   const slots = Math.min(MAX_QUEUE_SLOTS, Math.floor((roomEm - bubbleEm) / FIGURE_PITCH_EM));
-  const queue = clients.slice(0, Math.max(0, waiting > slots ? slots - 1 : slots));
-  // The bubble stands for the first client, even if there is no place for its figure.
-  const others = waiting - Math.max(1, queue.length);
+  const queue = clients.slice(0, Math.max(1, waiting > slots ? slots - 1 : slots));
+  const others = waiting - queue.length;
+  const isCountOnFigure = others > 0 && slots <= 1;
   const away = middleOf(room).x > spot.x ? 1 : -1;
-  const tail = queue.length > 0 ? away : 0;
   // The bubble takes the corner that is nearest to the server.
   const [width, height] = [bubbleEm * em, BUBBLE_HEIGHT_EM * em];
   const bubble = {
@@ -124,11 +128,11 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
       {status !== 'gone' && <ClientConnection box={bubble} spot={spot} geometry={geometry} />}
       {isJustAnswered && (
         <g className="before-reply phase">
-          <Bubble client={asked} text={textOf(asked)} box={bubble} tail={tail} em={em} />
+          <Bubble client={asked} text={textOf(asked)} box={bubble} tail={away} em={em} />
         </g>
       )}
       <g className={isJustAnswered ? 'after-reply phase' : undefined}>
-        <Bubble client={first} text={textOf(first)} box={bubble} tail={tail} em={em} />
+        <Bubble client={first} text={textOf(first)} box={bubble} tail={away} em={em} />
         {remark && (
           <text
             className="remark"
@@ -144,14 +148,14 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
         <ClientFigure
           key={client.call}
           look={client === first ? status : queuedLookOf(client)}
-          letter={clientLetter(client)}
-          hasEye={client.skipsLog === true}
+          letter={isCountOnFigure ? `+${others}` : clientLetter(client)}
+          hasEye={client.skipsLog === true && !isCountOnFigure}
           x={slotX(slot)}
           y={middle + 0.07 * em}
           size={em}
         />
       ))}
-      {others > 0 && (
+      {others > 0 && !isCountOnFigure && (
         <text className="others" x={slotX(queue.length)} y={middle + 0.33 * em}>
           +{others}
         </text>
@@ -160,7 +164,7 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   );
 }
 
-/** A second outline behind the bubble stands for earlier attempts. Its tail points at the figure, if there is one. */
+/** A second outline behind the bubble stands for earlier attempts. Its tail points at the figure. */
 function Bubble({
   client,
   text,
@@ -171,7 +175,7 @@ function Bubble({
   readonly client: TrackedClientRequest;
   readonly text: string;
   readonly box: Box;
-  readonly tail: 1 | 0 | -1;
+  readonly tail: 1 | -1;
   readonly em: number;
 }) {
   const status = clientDisplayStatus(client);
@@ -241,9 +245,8 @@ function ClientFigure({
   );
 }
 
-/** The outline of a speech bubble, with its tail on the right (1), on the left (-1), or without one. */
-function bubblePath(x: number, y: number, width: number, height: number, side: 1 | 0 | -1): string {
-  const to = side || 1;
+/** The outline of a speech bubble, with its tail on the right (1) or on the left (-1). */
+function bubblePath(x: number, y: number, width: number, height: number, to: 1 | -1): string {
   const r = 0.28 * height;
   const [near, far] = to === 1 ? [x, x + width] : [x + width, x];
   const [tail, middle] = [0.2 * height, y + 0.55 * height];
@@ -251,7 +254,7 @@ function bubblePath(x: number, y: number, width: number, height: number, side: 1
   const corner = (dx: number, dy: number) => `a${r},${r} 0 0 ${sweep} ${dx * r},${dy * r}`;
   return [
     `M${near + to * r},${y}H${far - to * r}${corner(to, 1)}`,
-    `V${middle - tail}L${far + side * 1.3 * tail},${middle}L${far},${middle + tail}`,
+    `V${middle - tail}L${far + to * 1.3 * tail},${middle}L${far},${middle + tail}`,
     `V${y + height - r}${corner(-to, 1)}H${near + to * r}${corner(-to, -1)}V${y + r}${corner(to, -1)}Z`,
   ].join('');
 }
