@@ -81,6 +81,8 @@ export function showsConduct(scene: Scene, id: string, said: Conduct): boolean {
       return is.leadership?.nextIndex[said.peer] === said.index;
     case 'keep-position':
       return is.leadership!.nextIndex[said.peer]! >= was.leadership!.nextIndex[said.peer]!;
+    case 'report-match':
+      return scene.input?.to === id && reply['matchIndex'] === said.index;
     case 'hint':
       return reply['conflictIndex'] === said.index || reply['lastLogIndex'] === said.index - 1;
     case 'give-no-hint':
@@ -95,6 +97,16 @@ export function showsConduct(scene: Scene, id: string, said: Conduct): boolean {
       return is.commitIndex === said.index;
     case 'commit-nothing':
       return is.commitIndex < said.index;
+    case 'await-majority':
+      return (
+        is.commitIndex < said.index &&
+        configurationIn(is).voters.some(
+          (set) => String(set.toSorted()) === String(said.voters.toSorted()),
+        ) &&
+        said.voters.filter((voter) => voter === id || scene.matchOf(id, voter) >= said.index)
+          .length <=
+          said.voters.length / 2
+      );
     case 'await-own-term':
     case 'delay-read':
       return termIn(is.log, is.commitIndex) !== is.currentTerm;

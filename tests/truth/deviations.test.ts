@@ -89,6 +89,20 @@ describe('A deviation', () => {
     ).toBe(false);
   });
 
+  it.each([
+    [
+      'log-from-zero',
+      'S2 replies with matchIndex 0. In correct Raft, it would reply with matchIndex 1.',
+    ],
+    ['one-majority', 'wait for a majority of S1, S2 and S3 to confirm entry 2'],
+    ['removed-leader-counts-itself', 'wait for a majority of S2, S3 and S4 to confirm entry 2'],
+    ['match-is-last-index', 'S1 counts'],
+  ] as const)('names the server and the cause at the first faulty step of %s', (bug, text) => {
+    const page = open(runSetupOfRepro(bug, BUG_REPROS[bug]));
+    stepTo(page, 'In correct Raft');
+    expect(textOf(page)).toContain(text);
+  });
+
   it('includes the second vote of a server that forgot its first', () => {
     const bug = 'vote-freed-on-yielding';
     const page = open(runSetupOfRepro(bug, BUG_REPROS[bug]));

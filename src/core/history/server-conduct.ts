@@ -1,5 +1,7 @@
 import { isSameEntry } from '../raft/log.js';
+import type { AppendEntriesReply } from '../raft/messages.js';
 import { configurationOf, type Log, type NodeId, type RaftNode } from '../raft/node.js';
+import { hasQuorum, nodesWithEntry, voterSetsOf } from '../raft/quorum.js';
 import type { RaftServer } from '../server/raft-server.js';
 import { stateInSnapshot } from '../server/state-machine-state.js';
 import type { Conduct, DeviationFact } from '../simulation/deviation-fact.js';
@@ -129,8 +131,15 @@ const commitIndex: Aspect = ({ was, is, after }, other) => {
   const isWithheld = after.event.facts.some(({ kind }) => kind === 'commit-withheld');
   return isWithheld
     ? { does: 'await-own-term' }
-    : { does: 'commit-nothing', index: other.is.node.commitIndex };
+    : waitingToCommit(is.node, other.is.node.commitIndex);
 };
+
+/** Describes a server that does not commit an entry. For a leader, it names the voters whose majority is missing. */
+function waitingToCommit(node: RaftNode, index: number): Conduct {
+  const sets = node.leadership && node.log.has(index) ? voterSetsOf(node) : [];
+  const voters = sets.find((set) => !hasQuorum([set], nodesWithEntry(node, index)));
+  return voters ? { does: 'await-majority', voters, index } : { does: 'commit-nothing', index };
+}
 
 const members: Aspect = ({ was, is }) => {
   if (is.node.log.configured === was.node.log.configured) return { does: 'keep-voters' };
@@ -178,9 +187,22 @@ const snapshot: Aspect = ({ is }, other) => {
   return value === undefined ? { does: 'omit-value', key } : { does: 'save-value', key, value };
 };
 
-const hint: Aspect = ({ after: { event, exchanges } }) => {
+/** Returns the reply to the AppendEntries of the last event, if there is one. */
+function findAppendReply({ event, exchanges }: World): AppendEntriesReply | null {
   const exchange = exchanges.find(({ id }) => event.kind === 'message' && id === event.exchange.id);
-  const body = exchange?.path === '/append_entries' ? exchange.reply?.body : null;
+  return exchange?.path === '/append_entries' ? (exchange.reply?.body ?? null) : null;
+}
+
+const reportedMatch: Aspect = ({ after }) => {
+  const body = findAppendReply(after);
+  // A negative index confirms no entry, just as 0 does.
+  return body?.success && body.matchIndex >= 0
+    ? { does: 'report-match', index: body.matchIndex }
+    : null;
+};
+
+const hint: Aspect = ({ after }) => {
+  const body = findAppendReply(after);
   if (body?.success !== false) return null;
   const index =
     body.conflictIndex ?? (body.lastLogIndex === undefined ? null : body.lastLogIndex + 1);
@@ -238,6 +260,7 @@ const ASPECTS: readonly Aspect[] = [
   snapshot,
   sessions,
   nextIndex,
+  reportedMatch,
   hint,
   sending,
   timer,

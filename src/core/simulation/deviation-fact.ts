@@ -32,6 +32,8 @@ export type Conduct =
       readonly peer: NodeId;
     }
   | { readonly does: 'commit' | 'set-commit' | 'commit-nothing' | 'hint'; readonly index: number }
+  | { readonly does: 'report-match'; readonly index: number }
+  | { readonly does: 'await-majority'; readonly voters: readonly NodeId[]; readonly index: number }
   | { readonly does: 'delete' | 'lose'; readonly from: number; readonly to: number }
   | { readonly does: 'store'; readonly index: number; readonly term: number }
   | { readonly does: 'count-votes' | 'send-entries' | 'save-sessions'; readonly count: number }

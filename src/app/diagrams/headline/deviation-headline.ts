@@ -19,6 +19,7 @@ const SIDE_EFFECTS: ReadonlySet<Conduct['does']> = new Set([
   'forget-vote',
   'delete',
   'remember-copies',
+  'report-match',
   'hint',
   'give-no-hint',
   'send-entries',
