@@ -15,6 +15,7 @@ import type { BriefFormOf } from './describe/brief-forms.js';
 import { clientPhrases } from './describe/clients.js';
 import { runSettingPhrases } from './describe/run-settings.js';
 import { electionPhrases } from './describe/elections.js';
+import type { changeClauses } from './describe/event-changes.js';
 import { eventPhrases } from './describe/event-phrases.js';
 import { networkPhrases } from './describe/network.js';
 import { nodeProcessPhrases } from './describe/node-processes.js';
@@ -62,7 +63,9 @@ const bySituationKind = {
 
 const byOutcomeKind = { ...outcomePhrases, ...requestOutcomePhrases };
 
-type FullFactPhrase = PhrasesReturnedBy<typeof byFactKind & typeof eventPhrases>;
+type FullFactPhrase = PhrasesReturnedBy<
+  typeof byFactKind & typeof eventPhrases & { clauses: typeof changeClauses }
+>;
 
 export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
@@ -96,13 +99,14 @@ export function factHeadlinePhrases(fact: Fact): readonly Phrase[] {
 /** The same for the main fact of an event, with what the event's other facts add to it. */
 export function eventHeadlinePhrases(event: EventSummary): readonly Phrase[] {
   const own = factHeadlinePhrases(event.mainFact);
-  const title = eventPhrases.title(event);
-  return [
-    ...(title === null ? own.slice(0, 1) : [title]),
-    ...eventPhrases.firstReasons(event),
-    ...own.slice(1),
-    ...eventPhrases.lastReasons(event),
-  ];
+  return (
+    eventPhrases.replacement(event) ?? [
+      ...own.slice(0, 1),
+      ...eventPhrases.firstReasons(event),
+      ...own.slice(1),
+      ...eventPhrases.lastReasons(event),
+    ]
+  );
 }
 
 /** The title, then its reasons. */

@@ -17,7 +17,7 @@ test('An invalid command is not sent, and the error beside the field says what t
 }) => {
   await app.openEmptyRun();
   await app.stepUntilLeader();
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await app.filterStory();
   const lines = app.feed.getByRole('listitem');
   await expect(lines.first()).toBeVisible();

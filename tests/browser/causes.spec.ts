@@ -17,7 +17,7 @@ async function openAtCommit(app: RaftariumPage): Promise<{ leader: string; follo
 
 /** Steps from an election to the commit of a request. */
 async function commitFirstEntry(app: RaftariumPage): Promise<void> {
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await app.sendCommand('SET x = 5');
   await app.stepUntil('headline', factPattern('commits-entry', { to: 1 }));
 }
@@ -154,7 +154,7 @@ test.describe('Causes', () => {
     await app.openEmptyRun();
     const { leader } = await app.stepUntilLeader();
     await commitFirstEntry(app);
-    await app.stepUntilQuiet();
+    await app.advanceUntilQuiet();
     await app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed')).click();
     await expect(causeSteps(app).first()).toContainText(
       factPattern('commits', { node: leader, to: 1 }),
@@ -177,7 +177,7 @@ test.describe('Causes', () => {
     page,
   }) => {
     const { leader } = await openAtCommit(app);
-    await app.stepUntilQuiet();
+    await app.advanceUntilQuiet();
     await app.sendCommand('SET y = 6');
     const before = await app.time();
     // The log takes the arrow keys only after the user has pressed Tab.

@@ -29,7 +29,7 @@ test('A leader in the minority of a partition commits nothing, and steps down af
 }) => {
   await app.openEmptyRun();
   const { leader, followers } = await app.stepUntilLeader();
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await app.action('partition').click();
   const split = app.headlineRegion.getByRole('button', { name: partition.start });
   await expect(split).toBeDisabled();
@@ -162,7 +162,7 @@ test('Exit leaves a planned partition without a trace', async ({ app, page }) =>
 test('Make leader works without leadership transfer', async ({ app }) => {
   await app.openEmptyRun();
   const [next = ''] = (await app.stepUntilLeader()).followers;
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await app.actOnServer(next, 'makeLeader');
   await app.advance(300);
   await expect(app.node(next)).toHaveAccessibleName(nodeName(next, 'leader', 2));
@@ -172,7 +172,7 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await app.openEmptyRun();
   const { leader, followers } = await app.stepUntilLeader();
   const [frozen = ''] = followers;
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await app.selectNode(frozen);
   await page.keyboard.press('f');
   await expect(app.headline).toHaveText(factPattern('you-froze', { node: frozen }));

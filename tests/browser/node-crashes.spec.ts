@@ -14,7 +14,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
 }) => {
   await app.openEmptyRun();
   const { leader: oldLeader } = await app.stepUntilLeader();
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await app.sendCommand('SET x = 5');
   await app.stepUntil('sentence', factPattern('replies-value'));
 
@@ -51,7 +51,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await expect(app.cluster.locator('.event')).toHaveText(words.page.stage.events.restarted);
   await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'follower', 1));
   await expect(app.entries(oldLeader)).toHaveCount(1);
-  await app.stepUntil('headline', factPattern('catches-up', { node: oldLeader }));
+  await app.stepUntil('headline', new RegExp(`${oldLeader} .*stores entr`));
   await app.filterStory();
   await expect(app.feed).toContainText(
     storyPattern('stores', { node: oldLeader, range: singleIndexPhrase(2) }),

@@ -118,7 +118,7 @@ test.describe('Playback', () => {
   }) => {
     await app.openEmptyRun();
     await app.stepUntilLeader();
-    await app.stepUntilQuiet();
+    await app.advanceUntilQuiet();
     await app.speedButton.click();
     const { skipQuiet, everyEvent } = words.page.playback;
     await expect(page.getByRole('switch', { name: skipQuiet })).toBeChecked();

@@ -8,7 +8,7 @@ test('The leader stores a request, replicates it and commits it, and the followe
 }) => {
   await app.openEmptyRun();
   const { leader, followers } = await app.stepUntilLeader();
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await expect(app.log).toContainText(words.page.log.empty);
 
   await app.sendCommand('SET x = 5');
@@ -60,7 +60,7 @@ test('A follower forwards a request to the leader, and the client still gets its
 }) => {
   await app.openEmptyRun();
   const { leader, followers } = await app.stepUntilLeader();
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   const [follower = ''] = followers;
 
   await app.sendCommandTo(follower, 'SET x 5');

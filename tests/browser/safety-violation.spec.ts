@@ -11,7 +11,7 @@ test('A memory-only voter that forgets its vote elects a second leader, and the 
   await chooseMemoryOnly(app);
   const { leader, term, followers } = await app.stepUntilLeader();
   expect(term).toBe(1);
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await expect(app.log).toContainText(words.page.safety.hold);
 
   // The leader crashes. The two others restart, and forget the term and their votes.

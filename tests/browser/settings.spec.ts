@@ -40,7 +40,7 @@ test('A memory-only node loses its log when it is killed', async ({ app, page })
   await app.sendCommand('SET x = 5');
   await app.commandField.blur();
   await app.stepUntil('sentence', factPattern('replies-value'));
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   const [follower = ''] = followers;
   await expect(app.entries(follower)).toHaveCount(1);
   await app.selectNode(follower);

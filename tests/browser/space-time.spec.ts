@@ -10,9 +10,9 @@ import { expect, test } from './support/fixtures.js';
 async function openDiagram(app: RaftariumPage): Promise<Locator> {
   await app.openEmptyRun();
   await app.stepUntilLeader();
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await app.sendCommand('SET x = 5');
-  await app.stepUntilQuiet();
+  await app.advanceUntilQuiet();
   await app.page.keyboard.press('v');
   const diagram = app.page.getByRole('region', { name: words.spaceTime.label });
   await expect(

@@ -31,7 +31,7 @@ test.describe('Time travel', () => {
   test('Keys jump to elections, commits and the user’s actions', async ({ app, page }) => {
     await app.openEmptyRun();
     await app.stepUntilLeader();
-    await app.stepUntilQuiet();
+    await app.advanceUntilQuiet();
     await app.sendCommand('SET x = 5');
     await app.stepUntil('sentence', factPattern('replies-value'));
     await page.keyboard.press('Shift+E');
@@ -213,7 +213,7 @@ test.describe('Sharing and saving', () => {
   }) => {
     await app.openEmptyRun();
     await app.stepUntilLeader();
-    await app.stepUntilQuiet();
+    await app.advanceUntilQuiet();
     await app.sendCommand('SET x = 5');
     await app.stepUntil('sentence', factPattern('replies-value'));
     const sentence = await app.headline.innerText();

@@ -1,5 +1,7 @@
 /* The parts of the page that sum up a run: the timeline's band, the Story, and the choice of an event's headline. */
-import { mostImportantFact } from '../../src/core/history/fact-priority.js';
+import { mainFactOf } from '../../src/teaching/explain/main-fact.js';
+import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
+import { en } from '../../src/i18n/en/words.js';
 import type { TermPeriod } from '../../src/core/history/timeline.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import { eventHeadlinePhrases } from '../../src/i18n/format-headlines.js';
@@ -24,7 +26,7 @@ type Story = { readonly items: readonly StoryEvent[]; readonly requests: readonl
 
 type Overview =
   | Phrase<'band', TermPeriod>
-  | Phrase<'headline-tells-of-storing', { readonly keys: readonly string[] }>
+  | Phrase<'headline-tells-of-storing', { readonly text: string }>
   | Phrase<'story-tells-of-storing', Story>
   | Phrase<'story-keeps-requests', Story>
   | Phrase<'story-is-in-order', Story>
@@ -36,7 +38,7 @@ const claim = createPhraseClaimer<Overview>();
 
 /** The phrases of the event's headline; none if the event is routine. */
 export function headlinePhrasesOf({ after, moment }: Scene): readonly Phrase[] {
-  const mainFact = mostImportantFact(after.event.facts);
+  const mainFact = mainFactOf(after.event.facts);
   return mainFact && moment
     ? eventHeadlinePhrases(summarizeEvent(mainFact, after.event.facts, moment))
     : [];
@@ -70,8 +72,10 @@ export function overviewsOf(scene: Scene): readonly (readonly Overview[])[] {
   const story = { items: known.items, requests };
   const overviews: Overview[] = [{ text: 'band', values: band }];
   if (lastStoredIndex(scene) !== null) {
-    const keys = headlinePhrasesOf(scene).map(({ text }) => text);
-    overviews.push({ text: 'headline-tells-of-storing', values: { keys } });
+    const { title, why = '' } = headlineForMoment(moment, en);
+    const isAboutBug = moment.deviations.current !== null || moment.safety.violations.length > 0;
+    if (!isAboutBug)
+      overviews.push({ text: 'headline-tells-of-storing', values: { text: title + why } });
     overviews.push({ text: 'story-tells-of-storing', values: story });
   }
   if (known.items !== earlier?.known.items) {
@@ -97,8 +101,6 @@ function hasHadEntries({ is, history }: Scene, id: NodeId, { entries }: StoryEve
   );
 }
 
-const STORING_KEYS = new Set(['stores', 'stores-and-learns', 'catches-up', 'also-stores']);
-
 export const overviewClaims: readonly Claim[] = [
   claim('band', ({ after, history }, { term, leader }) => {
     const leaders = after.servers.filter(({ node }) => node.leadership !== null);
@@ -108,7 +110,7 @@ export const overviewClaims: readonly Claim[] = [
     const isCurrent = term >= lastWon || after.event.facts[0]?.kind === 'cluster-begun';
     return isCurrent && (leader === null ? inTerm.length === 0 : inTerm.includes(leader));
   }),
-  claim('headline-tells-of-storing', (_, { keys }) => keys.some((key) => STORING_KEYS.has(key))),
+  claim('headline-tells-of-storing', (_, { text }) => text.includes('stores entr')),
   claim('story-tells-of-storing', (scene, { items }) => {
     const index = lastStoredIndex(scene) ?? 0;
     return items.some(({ kind, event, count, nodes, entries = { from: 0, to: 0 } }) => {

@@ -41,6 +41,8 @@ import { networkClaims } from './events/network.js';
 import { processClaims } from './events/processes.js';
 import { replicationClaims } from './events/replication.js';
 import { snapshotClaims } from './events/snapshots.js';
+import { wholeEventClaims } from './events/whole-events.js';
+import { changeClauses } from '../../src/i18n/describe/event-changes.js';
 import { rpcCheckClaims, expectedReplyClaims } from './message-details.js';
 import { inspectorTexts, inspectorClaims } from './inspector.js';
 import { verdictClaims, verdictsIn } from './verdicts.js';
@@ -102,10 +104,12 @@ export const TEXT_SOURCES: readonly TextSource[] = [
       ...leadershipClaims,
       ...snapshotClaims,
       ...membershipClaims,
+      ...wholeEventClaims,
     ],
     texts: enHeadlines,
     textsOf: (scene) => [
       ...scene.after.event.facts.map(factHeadlinePhrases),
+      ...scene.after.event.facts.map(changeClauses),
       headlinePhrasesOf(scene),
     ],
   },

@@ -80,6 +80,13 @@ export function installKeyboardShortcuts(
 
   const listeners = new AbortController();
   const { signal } = listeners;
+  // Every input acts on the result of the last step. Screen readers send a click without a pointer or key event.
+  for (const type of ['keydown', 'pointerdown', 'click', 'wheel'])
+    page.defaultView?.addEventListener(type, () => raftarium.finishStepAnimation(), {
+      capture: true,
+      passive: true,
+      signal,
+    });
   page.defaultView?.addEventListener('keydown', leaveKeyToInputMethod, { capture: true, signal });
   page.addEventListener('keydown', onKeyDownCapture, { capture: true, signal });
   page.addEventListener('keydown', onKeyDown, { signal });

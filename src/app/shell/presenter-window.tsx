@@ -140,7 +140,8 @@ function NowAndNext() {
     if (coming?.title !== undefined) return localizeText(coming.title, language);
     if (coming !== null) return <StoryItemText item={coming} />;
     if (isInLecture && hasEnded) return <NextPlaylistItemTitle />;
-    return headlineForMoment(raftarium.peekNextStep(), pageWords).title;
+    const next = raftarium.peekNextStep();
+    return headlineForMoment(next, pageWords, next.world.event.facts).title;
   }
   return (
     <header className="now-and-next">

@@ -23,6 +23,7 @@ import type { Exchange, ExchangeFailure } from '../../core/simulation/exchange.j
 import type { LogSheet } from './modes/log-sheet.js';
 import type { UserActionName } from '../../i18n/command-labels.js';
 import type { Preferences } from './preferences.js';
+import type { StepAnimation } from './playback/step-animation.js';
 import type { Playhead } from './playback/playhead.js';
 import type { LiveClusterSource } from './live-cluster-source.js';
 import type { SavedBranches } from '../../core/history/mutable-branch.js';
@@ -274,6 +275,8 @@ export interface AppState extends RunState {
   readonly beat: Beat | null;
   /** True while the clock stands still for the beat. */
   readonly isInBeat: boolean;
+  /** The step that is being animated; null if there is none. */
+  readonly stepAnimation: StepAnimation | null;
   /** True if the playing scenario passes over the beat without showing it. */
   readonly isBeatSkipped: boolean;
   /** True while the playing scenario hurries through routine events. */

@@ -11,6 +11,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     moment: branch.tip,
     beat: null,
     isInBeat: false,
+    stepAnimation: null,
     isBeatSkipped: false,
     isFastForwarding: false,
     strikes: [],

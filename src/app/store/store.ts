@@ -15,6 +15,7 @@ import { createPlaybackActions } from './playback/playback-actions.js';
 import type { Preferences } from './preferences.js';
 import type { AppState } from './app-state.js';
 import { createSeekActions } from './playback/seek-actions.js';
+import { createStepActions } from './playback/step-actions.js';
 import { createStopActions } from './playback/stop-actions.js';
 import { leaveInspectWhenDeselected } from './auto-leave-inspect-tab.js';
 import { createOpenRunActions } from './runs/open-run-actions.js';
@@ -47,7 +48,8 @@ export function createRaftarium(
     ...viewActions,
     ...branchActions,
     ...playbackActions,
-    ...createSeekActions(controller, viewActions, branchActions),
+    ...createSeekActions(controller),
+    ...createStepActions(controller, viewActions, branchActions),
     ...createCommandActions(controller, recorder, playbackActions.play),
     ...createOpenRunActions(controller, recorder),
   };

@@ -24,8 +24,8 @@ export const TEXT_UPDATE_INTERVAL_MS = REDRAW_INTERVAL_MS;
 const REDUCED_MOTION_FRAME_MS = 250;
 
 /**
- * The page's only frame loop. While the run plays, it advances the run and draws. While the run is paused or the
- * page is hidden, it requests no frames, and draws once after each change of the state.
+ * The page's only frame loop. While the run plays or a step is animated, it draws on every frame. Otherwise, it only
+ * draws once after each change of the state.
  */
 export function startFrameLoop(raftarium: Raftarium): FrameLoop {
   const { store } = raftarium;
@@ -34,6 +34,7 @@ export function startFrameLoop(raftarium: Raftarium): FrameLoop {
   let drawnMoment = store.getState().moment;
 
   function onFrame(elapsedMs: number, now: number): void {
+    raftarium.advanceStepAnimation(elapsedMs);
     raftarium.tick(elapsedMs, now);
     const { playing, moment } = store.getState();
     const playhead = raftarium.visiblePlayhead();
@@ -51,9 +52,12 @@ export function startFrameLoop(raftarium: Raftarium): FrameLoop {
     }
   }
 
-  const { request: requestFrame } = createAnimationLoop(() => store.getState().playing, onFrame);
+  const isMoving = () => store.getState().playing || store.getState().stepAnimation !== null;
+  const { request: requestFrame } = createAnimationLoop(isMoving, onFrame);
+  raftarium.animateStepsWhile(() => !reducedMotion.matches && !document.hidden);
   store.subscribe(requestFrame);
   document.addEventListener('visibilitychange', () => {
+    raftarium.finishStepAnimation();
     if (document.hidden) raftarium.pauseWhileHidden();
     else requestFrame();
   });

@@ -4,18 +4,17 @@ import { phrase, type Phrase } from '../phrases.js';
 
 /**
  * A fact's full sentences give the compared values and the paper's field names, for Why?, Inspect and Story. The
- * headline has a verdict beside it, so it uses these replacements: who did what, then Raft's rule.
+ * headline uses these replacements instead: who did what, the reason in this case, and then Raft's rule.
  */
 const BRIEF_FORMS = {
   // Elections
-  'vote-was-free': ['vote-rule'],
+  'vote-was-free': ['vote-was-free', 'vote-rule'],
   'vote-term-over': ['denies-vote'],
-  'voted-for-itself': ['denies-vote'],
-  'voted-for-another': ['denies-vote'],
+  'voted-for-itself': ['denies-vote', 'own-vote-taken'],
+  'voted-for-another': ['denies-vote', 'vote-taken'],
   'log-behind': ['denies-vote'],
-  'is-in-term': ['old-term-rule'],
-  'says-its-term': ['old-term-rule'],
-  'logs-ended': [],
+  'is-in-term': ['is-in-term', 'old-term-rule'],
+  'says-its-term': ['message-of-old-term', 'old-term-rule'],
   'later-log': ['last-term-rule'],
   'longer-log': ['log-length-rule'],
   'counts-vote': ['counts-vote', 'count-rule'],
@@ -29,31 +28,28 @@ const BRIEF_FORMS = {
   'would-not-vote-log': ['denies-pre-vote'],
   'ignores-as-leader': ['ignores-candidate'],
   'ignores-for-leader': ['ignores-candidate'],
-  'steps-down': ['leader-steps-down'],
+  'is-majority': [],
   'steps-down-alone': ['leader-steps-down'],
   'steps-down-removed': ['leader-steps-down'],
-  'was-in-term': [],
   'higher-term-wins': ['new-term-rule'],
   'led-until-committed': ['removed-leader-rule'],
 
   // Logs
   'sends-heartbeats': ['sends-heartbeats', 'heartbeat-rule'],
-  'accepts-heartbeat': ['accepts-heartbeat', 'heartbeat-rule'],
   'append-term-over': ['rejects-message'],
-  'no-entry-there': ['rejects-message'],
-  'other-term-there': ['rejects-message'],
+  'no-entry-there': ['rejects-message', 'lacks-previous'],
+  'other-term-there': ['rejects-message', 'previous-differs'],
   'snapshot-term-over': ['rejects-message'],
   'log-empty-so-earlier': ['mismatch-rule'],
   'last-index-so-earlier': ['mismatch-rule'],
   'so-earlier': ['mismatch-rule'],
-  'entry-before-matches': ['match-rule'],
-  'snapshot-matches': ['match-rule'],
+  'entry-before-matches': ['logs-agree'],
+  'snapshot-matches': ['logs-agree'],
   'nothing-to-compare': ['first-entry-rule'],
   'has-already': ['keeps-log'],
-  conflict: [],
   'leader-log-wins': ['overwrite-rule'],
   'next-index-lowered': ['goes-back'],
-  'refused-from': ['retry-rule'],
+  'refused-from': ['follower-rejected', 'retry-rule'],
   'gets-from': [],
   'hears-from': ['hears-nothing-new'],
   'match-is-set': ['confirmation-rule'],
@@ -110,10 +106,13 @@ export function briefPhrases(fact: Fact, phrases: readonly Phrase[]): readonly P
   // The verdict on a bug has no reason, and the server did not follow the rule.
   if ('despite' in fact && fact.despite !== undefined) return phrases;
   const forms: Partial<Record<string, readonly string[]>> = BRIEF_FORMS;
-  return phrases.flatMap(({ text, values }) =>
+  const brief = phrases.flatMap(({ text, values }) =>
     (forms[text] ?? [text]).map((key) => phrase(key, values)),
   );
+  return [...brief.filter((item) => !isGeneralRule(item)), ...brief.filter(isGeneralRule)];
 }
+
+const isGeneralRule = ({ text }: Phrase): boolean => text.endsWith('-rule');
 
 /** One sentence for all of an event's replies to clients. */
 export function clientReplyPhrases(facts: readonly Fact[]): readonly Phrase[] {

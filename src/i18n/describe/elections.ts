@@ -118,7 +118,7 @@ export const electionPhrases = {
     phrase('higher-term-wins', fact),
   ],
   'leader-recognised': (fact: FactOfKind<'leader-recognised'>) => [
-    phrase('follows', fact),
+    phrase(fact.rule === 'candidates-3' ? 'concedes-to' : 'follows', fact),
     phrase(fact.bySnapshot ? 'sent-snapshot' : 'is-leader', fact),
   ],
   'reply-ignored': (fact: FactOfKind<'reply-ignored'>) => {

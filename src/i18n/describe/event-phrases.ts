@@ -1,38 +1,127 @@
-import type { EventSummary, StoredEntries } from '../../teaching/explain/event-summary.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { AppendExchange } from '../../core/simulation/exchange.js';
+import type { FactOfKind } from '../../core/simulation/facts.js';
+import type { World } from '../../core/simulation/world.js';
+import {
+  appendRequestsSentBy,
+  countAcknowledgedCopies,
+  findSurplusEntries,
+  hasJustResetTimer,
+  requestsWithNewCommit,
+} from '../../teaching/explain/event-details.js';
+import type { EventSummary } from '../../teaching/explain/event-summary.js';
 import { phrase } from '../phrases.js';
-import { entryRangePhrase } from './phrase-parts.js';
+import { countOfVotersPhrase, entryRangePhrase } from './phrase-parts.js';
 
-const storedValues = ({ node, from, to }: StoredEntries) => ({
-  node,
-  range: entryRangePhrase(from, to),
-});
+const followersIn = (requests: readonly AppendExchange[]) => requests.map(({ to }) => to);
 
-const learnedValues = ({ from, to }: NonNullable<StoredEntries['learned']>) => ({
-  committed: entryRangePhrase(from + 1, to),
-  count: to - from,
-});
+/** Says what a round of heartbeats carries. Returns null if it has no news for any follower. */
+function heartbeatNewsPhrases({ node }: FactOfKind<'heartbeat-sent'>, world: World) {
+  const requests = appendRequestsSentBy(node, world);
+  const timer = phrase('heartbeat-due', { node, at: world.time });
+  const withCommit = requestsWithNewCommit(requests, world);
+  const [first] = withCommit;
+  if (first !== undefined && withCommit.every(({ request }) => request.entries.length === 0)) {
+    const values = { node, index: first.request.leaderCommit, followers: followersIn(withCommit) };
+    return [phrase('heartbeats-with-commit', values), timer];
+  }
+  const title = sentEntriesPhrase(
+    node,
+    requests.filter(({ request }) => request.entries.length > 0),
+  );
+  return title && [title, timer, phrase('resends-until-confirmed', { node })];
+}
 
-/** Phrases that an event adds to those of its main fact. */
+/** Names the receivers of some requests, and their entries if all get the same. Returns null without requests. */
+function sentEntriesPhrase(node: NodeId, requests: readonly AppendExchange[]) {
+  const [range, ...others] = requests.map(({ request: { prevLogIndex, entries } }) =>
+    entryRangePhrase(prevLogIndex + 1, prevLogIndex + entries.length),
+  );
+  if (range === undefined) return null;
+  const { first, last } = range.values;
+  const followers = followersIn(requests);
+  return others.every(({ values }) => values.first === first && values.last === last)
+    ? phrase('heartbeats-with-range', { node, followers, range })
+    : phrase('heartbeats-with-entries', { node, followers });
+}
+
+function acknowledgementPhrases(fact: FactOfKind<'append-acknowledged'>, world: World) {
+  const copies = countAcknowledgedCopies(fact, world);
+  if (copies === null) return null;
+  const values = { ...fact, ...copies };
+  return copies.isCommitted
+    ? [phrase('counts-extra-copy', values), phrase('copy-after-commit', values)]
+    : [phrase('counts-copy', values), phrase('waits-for-majority', values)];
+}
+
+/** Explains why a leader or a candidate became a follower before it handled a request. */
+function laterTermPhrases({ mainFact, facts }: EventSummary) {
+  const adoption = facts.find((fact) => fact.kind === 'term-adopted');
+  const isOtherFact = adoption !== undefined && adoption !== mainFact;
+  return isOtherFact && adoption.role !== 'follower' ? [phrase('own-term-ended', adoption)] : [];
+}
+
+/** The circumstances that led to the main fact. */
+function causePhrases({
+  mainFact,
+  facts,
+  world,
+  isWithheldCommitted,
+  withoutLeader,
+}: EventSummary) {
+  switch (mainFact.kind) {
+    case 'commit-withheld':
+      return isWithheldCommitted ? [phrase('committed-already', mainFact)] : [];
+    case 'client-answered':
+      return withoutLeader === null ? [] : [phrase('cannot-forward', { node: withoutLeader })];
+    case 'heartbeat-sent':
+      return world === null ? [] : [phrase('heartbeat-due', { ...mainFact, at: world.time })];
+    case 'votes-requested-again':
+      return world === null ? [] : [phrase('retry-due', { ...mainFact, at: world.time })];
+    case 'became-leader': {
+      const vote = facts.find((fact) => fact.kind === 'vote-counted');
+      return vote?.granted && !mainFact.despite ? [phrase('deciding-vote', vote)] : [];
+    }
+    case 'committed': {
+      const reply = facts.find((fact) => fact.kind === 'append-acknowledged');
+      const share = countOfVotersPhrase(mainFact.copies, mainFact.clusterSize, mainFact);
+      return reply
+        ? [phrase('deciding-copy', { ...mainFact, follower: reply.follower, share })]
+        : [];
+    }
+    default:
+      return [];
+  }
+}
+
+/** Phrases that need more of an event than its main fact. */
 export const eventPhrases = {
-  /** Replaces the fact's title, unless it is null. One message often brings both entries and a newer commitIndex. */
-  title({ mainFact, stored }: EventSummary) {
-    if (mainFact.kind !== 'append-accepted' || stored?.learned == null) return null;
-    return stored.isCatchUp
-      ? phrase('catches-up', storedValues(stored))
-      : phrase('stores-and-learns', { ...storedValues(stored), ...learnedValues(stored.learned) });
+  /** Returns a title and reasons that replace those of the main fact, or null to keep them. */
+  replacement({ mainFact, world }: EventSummary) {
+    if (world === null) return null;
+    if (mainFact.kind === 'heartbeat-sent') return heartbeatNewsPhrases(mainFact, world);
+    return mainFact.kind === 'append-acknowledged' ? acknowledgementPhrases(mainFact, world) : null;
   },
-  firstReasons({ mainFact, stored, isWithheldCommitted, withoutLeader }: EventSummary) {
-    if (mainFact.kind === 'commit-withheld' && isWithheldCommitted)
-      return [phrase('committed-already', mainFact)];
-    if (mainFact.kind === 'client-answered' && withoutLeader !== null)
-      return [phrase('cannot-forward', { node: withoutLeader })];
-    return mainFact.kind === 'append-accepted' && stored?.isCatchUp && stored.learned
-      ? [phrase('also-learns', { node: stored.node, ...learnedValues(stored.learned) })]
-      : [];
+  firstReasons: (event: EventSummary) => [...laterTermPhrases(event), ...causePhrases(event)],
+  lastReasons({ mainFact, facts, world }: EventSummary) {
+    if (world === null) return [];
+    if (mainFact.kind === 'became-leader' && appendRequestsSentBy(mainFact.node, world).length > 0)
+      return [phrase('announces-itself', mainFact)];
+    if (mainFact.kind !== 'append-accepted') return [];
+    const newLeader = facts.find((fact) => fact.kind === 'leader-recognised');
+    const surplus = findSurplusEntries(mainFact, world);
+    const resetsTimer = mainFact.entries === 0 && hasJustResetTimer(mainFact.node, world);
+    return [
+      ...(resetsTimer ? [phrase('timer-reset', mainFact)] : []),
+      ...(newLeader ? [phrase('knows-leader-now', newLeader)] : []),
+      ...(surplus
+        ? [
+            phrase('keeps-surplus', {
+              ...mainFact,
+              range: entryRangePhrase(surplus.first, surplus.last),
+            }),
+          ]
+        : []),
+    ];
   },
-  /** A deletion or a leader's stepping down is the title, but the entries are stored in the same event. */
-  lastReasons: ({ mainFact, stored }: EventSummary) =>
-    stored === null || mainFact.kind === 'append-accepted'
-      ? []
-      : [phrase('also-stores', storedValues(stored))],
 };

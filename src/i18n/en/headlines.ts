@@ -7,6 +7,7 @@ import { enDeviationHeadlines } from './headlines/deviations.js';
 import { enSnapshotHeadlines } from './headlines/snapshots.js';
 import { enViolationHeadlines } from './headlines/violations.js';
 import { enBriefHeadlines } from './headlines/brief.js';
+import { enEventHeadlines } from './headlines/events.js';
 import { enFactHeadlines } from './headlines/facts.js';
 import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
@@ -19,6 +20,7 @@ import { enSituationHeadlines } from './headlines/situations.js';
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
 export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enFactHeadlines,
+  ...enEventHeadlines,
   ...enBriefHeadlines,
   ...enSituationHeadlines,
   ...enActionHeadlines,

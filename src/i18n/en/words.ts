@@ -190,6 +190,9 @@ export const en = {
     /** `title` is the sentence for the first of several nodes. */
     several: (title: string, others: readonly string[]) =>
       `${title} The same goes for ${[others.slice(0, -1).join(', '), others.at(-1)].filter(Boolean).join(' and ')}.`,
+    /** Lists what a server does in one event. */
+    changes: (node: string, clauses: readonly string[]) =>
+      `${node} ${new Intl.ListFormat('en').format(clauses)}.`,
     /** A verdict and its compared values, after the headline. */
     verdict: (parts: readonly string[]) => `(${parts.join('; ')})`,
     ask: 'Why?',

@@ -7,6 +7,7 @@ import { zhDeviationHeadlines } from './headlines/deviations.js';
 import { zhSnapshotHeadlines } from './headlines/snapshots.js';
 import { zhViolationHeadlines } from './headlines/violations.js';
 import { zhBriefHeadlines } from './headlines/brief.js';
+import { zhEventHeadlines } from './headlines/events.js';
 import { zhFactHeadlines } from './headlines/facts.js';
 import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
@@ -19,6 +20,7 @@ import { zhSituationHeadlines } from './headlines/situations.js';
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
 export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhFactHeadlines,
+  ...zhEventHeadlines,
   ...zhBriefHeadlines,
   ...zhSituationHeadlines,
   ...zhActionHeadlines,

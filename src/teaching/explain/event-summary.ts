@@ -1,13 +1,15 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { findServer } from '../../core/simulation/world.js';
+import { findServer, type World } from '../../core/simulation/world.js';
 import { isEntryCommitted } from './entry-status.js';
 
 /** An event's main fact, and what the rest of the event and the run add to it. */
 export interface EventSummary {
   readonly mainFact: Fact;
-  readonly stored: StoredEntries | null;
+  readonly facts: readonly Fact[];
+  /** The world right after the event; null if the playhead has moved on to a later event. */
+  readonly world: World | null;
   /** The entry that the leader does not mark as committed is committed already. */
   readonly isWithheldCommitted: boolean;
   /** A server that cannot forward a request, because it knows of no leader. */
@@ -20,11 +22,13 @@ export function summarizeEvent(
   facts: readonly Fact[],
   moment: Moment,
 ): EventSummary {
+  const isLatest = moment.world.event.facts.includes(mainFact);
   const refusal = facts.find((fact) => fact.kind === 'not-leader');
   const knowsNoLeader = refusal?.leader === null && refusal.successor === undefined;
   return {
     mainFact,
-    stored: findStoredEntries(facts),
+    facts,
+    world: isLatest ? moment.world : null,
     isWithheldCommitted: isWithheldCommitted(mainFact, moment),
     withoutLeader: knowsNoLeader ? refusal.node : null,
   };

@@ -27,3 +27,12 @@ export function findReceivedExchange(before: World, world: World): Exchange | nu
   );
   return isUndelivered ? null : exchange;
 }
+
+/** The exchanges whose request or reply was sent in an event. */
+export function findSentExchanges(before: World, after: World): readonly Exchange[] {
+  return after.exchanges.filter(
+    ({ id, phase }) =>
+      (phase === 'request' || phase === 'reply') &&
+      !before.exchanges.some((old) => old.id === id && old.phase === phase),
+  );
+}

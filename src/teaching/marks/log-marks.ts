@@ -39,6 +39,18 @@ export function countedCopiesMarks(
   return [{ kind: 'count', node: fact.node, column, counted, isEnough }];
 }
 
+/** Marks the copies that a leader knows of, after a reply that confirms another one. */
+export function acknowledgedCopiesMarks(
+  { node, matchIndex: column, before }: FactOfKind<'append-acknowledged'>,
+  { after }: WorldChange,
+): readonly Mark[] {
+  const leader = findServer(after, node)?.node;
+  if (column <= before || leader?.leadership == null || !leader.log.has(column)) return [];
+  const voters = voterSetsOf(leader).flat();
+  const counted = nodesWithEntry(leader, column).filter((id) => voters.includes(id));
+  return [{ kind: 'count', node, column, counted, isEnough: column <= leader.commitIndex }];
+}
+
 export function strikeMarks(
   { node, from: index, leaderTerm }: FactOfKind<'entries-deleted'>,
   { before, after, exchange }: WorldChange,

@@ -176,6 +176,8 @@ export interface MarkedEvent extends WorldChange {
   readonly isBug: boolean;
   /** The run's deviations up to this event. Left out for a subject that an author names. */
   readonly deviations?: Deviations;
+  /** True for an event that is only highlighted when the user steps to it, such as the reply to a heartbeat. */
+  readonly isBackground?: boolean;
   /** True if its deviation is the one that leads to the harm. */
   readonly isDecisive?: boolean;
   /** The time for which the clock stands still at the default speed, in real ms. 0 for a minor event. */

@@ -7,7 +7,7 @@ import { zh } from '../../../src/i18n/zh/words.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
-import { isNotableEvent } from '../../../src/app/store/playback/step-targets.js';
+import { isSignificantEvent } from '../../../src/app/store/playback/step-targets.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { applyUserCommand, firstLeaderMoment, playFor, playUntil } from '../../support/moments.js';
 import { factPattern, situationPattern } from '../../support/words.js';
@@ -15,7 +15,8 @@ import { factPattern, situationPattern } from '../../support/words.js';
 /** The headline for users who step through every event. */
 const everyEventAt = (moment: Moment) => headlineForMoment(moment, en, moment.world.event.facts);
 
-const step = (from: Moment) => playUntil(nextMoment(from), isNotableEvent);
+const step = (from: Moment) =>
+  playUntil(nextMoment(from), (moment) => isSignificantEvent(moment.world, moment));
 
 describe('The headline', () => {
   it('has a reason at every event of an election and its heartbeats', () => {

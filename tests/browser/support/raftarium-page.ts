@@ -203,6 +203,12 @@ export class RaftariumPage {
 
   async step(): Promise<void> {
     await this.page.keyboard.press('ArrowRight');
+    await this.finishStep();
+  }
+
+  /** Skips the rest of a step's animation, as any input does. */
+  async finishStep(): Promise<void> {
+    await this.page.keyboard.press('Shift');
   }
 
   /** A scenario's stop on the timeline, by its letter. */
@@ -323,6 +329,7 @@ export class RaftariumPage {
         document.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }));
       }
     }, steps);
+    await this.finishStep();
   }
 
   /**
@@ -335,6 +342,7 @@ export class RaftariumPage {
         const expected = new RegExp(pattern);
         for (let steps = 0; steps < most; steps++) {
           button.click();
+          document.dispatchEvent(new KeyboardEvent('keydown', { key: 'Shift' }));
           // The page has been rendered by then.
           await new Promise((done) => {
             setTimeout(done);
@@ -367,9 +375,13 @@ export class RaftariumPage {
     return { leader, term, followers: ids.filter((id) => id !== leader) };
   }
 
-  /** Steps until no message is in flight. */
-  async stepUntilQuiet(): Promise<void> {
-    await this.stepUntil('cluster', words.page.stage.noMessages);
+  /** Advances the run until no message is in flight. */
+  async advanceUntilQuiet(): Promise<void> {
+    await this.page.evaluate(`(async () => {
+      const isInFlight = ({ phase, held }) => !held && (phase === 'request' || phase === 'reply');
+      do await raftarium.advance(1);
+      while (raftarium.world().exchanges.some(isInFlight));
+    })()`);
   }
 
   async sendCommand(command: string): Promise<void> {

@@ -61,6 +61,8 @@ export const briefClaims: readonly Claim[] = [
       !isCandidateBehind(scene) &&
       scene.is(node).votedFor === candidate,
   ),
+  claim('own-vote-taken', ({ is }, { node }) => is(node).votedFor === node),
+  claim('vote-taken', ({ was }, { node, votedFor }) => was(node).votedFor === votedFor),
   claim('count-rule', (scene) => scene.received('/request_vote', 'reply') !== null),
   claim('support-rule', (scene) => scene.received('/pre_vote', 'reply') !== null),
   claim(
@@ -104,7 +106,30 @@ export const briefClaims: readonly Claim[] = [
   ),
   claim('commits-entry', (scene, { node, from, to }) => scene.hasCommitted(node, from, to)),
   claim('commits-up-to', (scene, { node, from, to }) => scene.hasCommitted(node, from, to)),
-  claim('match-rule', hasPreviousEntry),
+  claim(
+    'message-of-old-term',
+    ({ was }, { node, term, currentTerm }) =>
+      term < currentTerm && currentTerm === was(node).currentTerm,
+  ),
+  claim(
+    'lacks-previous',
+    (scene, { node, prevLogIndex }) =>
+      append(scene).prevLogIndex === prevLogIndex && scene.was(node).log.length < prevLogIndex,
+  ),
+  claim(
+    'previous-differs',
+    (scene, { node, prevLogIndex, prevLogTerm, ownTerm }) =>
+      append(scene).prevLogTerm === prevLogTerm &&
+      termIn(scene.was(node).log, prevLogIndex) === ownTerm &&
+      ownTerm !== prevLogTerm,
+  ),
+  claim(
+    'follower-rejected',
+    (scene, { follower }) =>
+      scene.input?.to === follower &&
+      scene.received('/append_entries', 'reply')?.reply.success === false,
+  ),
+  claim('logs-agree', hasPreviousEntry),
   claim('first-entry-rule', (scene) => append(scene).prevLogIndex === 0),
   claim('mismatch-rule', (scene) => !hasPreviousEntry(scene)),
   claim(

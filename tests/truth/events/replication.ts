@@ -256,18 +256,6 @@ export const replicationClaims: readonly Claim[] = [
     );
   }),
   claim('stores', (scene, { node, range }) => hasStored(scene, node, range)),
-  claim('also-stores', (scene, { node, range }) => hasStored(scene, node, range)),
-  claim(
-    'stores-and-learns',
-    (scene, { node, range, committed }) =>
-      hasStored(scene, node, range) && hasLearned(scene, node, committed),
-  ),
-  claim('catches-up', (scene, { node, range }) => {
-    const { leaderCommit } = requestOf(scene);
-    const { first, last } = range.values;
-    return hasStored(scene, node, range) && first <= leaderCommit && leaderCommit <= last;
-  }),
-  claim('also-learns', (scene, { node, committed }) => hasLearned(scene, node, committed)),
   claim('stored-already-wrong', (scene) => {
     const { prevLogIndex, entries } = requestOf(scene);
     return scene.is(scene.subject).log.length > prevLogIndex + entries.length;

@@ -197,8 +197,7 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'committed-before': isCommitted,
   'committed-already': isCommitted,
   'learns-commit': isCommitted,
-  'stores-and-learns': isCommitted,
-  'also-learns': isCommitted,
+  'clause-learns-commit': isCommitted,
   'earlier-entries-rule': withIntactDisks(winnersHaveCommitted),
   'change-committed': withIntactDisks((sentence) => {
     const entry = sentence.entries.findLast(

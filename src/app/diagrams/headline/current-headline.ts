@@ -52,27 +52,15 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
 }
 
 /**
- * The world after the event that a paused headline is about. That is the beat's event, unless a later one has a
- * sentence. A routine heartbeat only counts for users who step through every event.
+ * Returns the world after the event that a paused headline describes. That is the highlighted event, unless a notable
+ * one has happened since. Returns null if there is no such event.
  */
-export function headlineEventOf({
-  moment,
-  preferences,
-  beat,
-  tab,
-  causalChain,
-}: AppState): World | null {
-  if (preferences.everyEvent || moment.deviations.current || notableFactsOf(moment).length > 0)
-    return moment.world;
-  const isOwnEvent = causalChain === null || causalChain.effect === moment.world.events;
-  // Steps stop here while Inspect is open, and the headline must be about the same reply.
-  if (tab === 'inspect' && isOwnEvent && moment.world.event.facts.some(raisesMatchIndex))
-    return moment.world;
-  return beat === null || isNamedSubject(beat.latest.fact) ? null : beat.latest.after;
+export function headlineEventOf({ moment, beat }: AppState): World | null {
+  if (moment.deviations.current || notableFactsOf(moment).length > 0) return moment.world;
+  if (beat === null || isNamedSubject(beat.latest.fact)) return null;
+  // After a jump, the beat has a replayed copy of the playhead's world.
+  return beat.latest.after.events === moment.world.events ? moment.world : beat.latest.after;
 }
-
-const raisesMatchIndex = (fact: Fact): boolean =>
-  fact.kind === 'append-acknowledged' && fact.matchIndex > fact.before;
 
 const HEADLINE_FIELDS = [
   'speed',

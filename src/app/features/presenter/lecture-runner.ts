@@ -3,7 +3,7 @@ import { LESSON_LOADERS } from '../../../teaching/scenarios/lesson-loaders.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import type { AppState } from '../../store/app-state.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
-import { isNotableEvent } from '../../store/playback/step-targets.js';
+import { isSignificantEvent } from '../../store/playback/step-targets.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps } from '../lesson/step-lookup.js';
 import { loadLessonFile } from '../lesson/syllabus.js';
@@ -146,8 +146,9 @@ function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean 
   let { moment } = raftarium.playhead();
   if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
   while (run.nextAt(id, moment) <= end) {
+    const before = moment.world;
     moment = run.peek(id, moment);
-    if (isNotableEvent(moment)) return false;
+    if (isSignificantEvent(before, moment)) return false;
   }
   return true;
 }

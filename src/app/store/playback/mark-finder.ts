@@ -8,9 +8,9 @@ import {
   beatDurationMs,
   beatOf,
   beatOfEventAt,
+  beatOfSingleEvent,
   majorBeatAt,
   STAYS_MS,
-  steppedBeatAt,
   strikesAt,
   type RecentEvents,
 } from '../../../teaching/marks/beat.js';
@@ -21,20 +21,14 @@ import { beatOfServers } from '../../../teaching/marks/mark-servers.js';
 import type { Beat, MarkedEvent } from '../../../teaching/marks/mark-types.js';
 import type { MarkSubject } from '../../../teaching/scenarios/mark-subject.js';
 import type { AppState } from '../app-state.js';
-import type { Playhead } from './playhead.js';
+import type { BranchPast, Playhead } from './playhead.js';
+import { canBeStep } from './step-targets.js';
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 
 /** Real time to read that a crashed server's entries are still on their way, and to drop them. */
 const DROP_OFFER_MS = 6000;
 
-/** The past of the current branch. */
-export interface BranchPast {
-  /** The oldest moment that is still available. */
-  readonly first: () => Moment;
-  readonly atTime: (time: number) => Moment;
-  readonly peek: (moment: Moment) => Moment;
-}
-
+type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'>;
 type Marks = Pick<AppState, 'beat' | 'strikes'>;
 
 /** The clock waits at least this long for a verdict with new words, in real ms. It then stays until the next beat. */
@@ -50,6 +44,21 @@ function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
   if (latest?.after.events !== world.events || latest.durationMs === 0) return false;
   const shown = verdictTextsOf(beatAt(recent.slice(0, -1), latest.before, world.time));
   return verdictTextsOf(beatOf(latest, recent, world)).some((text) => !shown.includes(text));
+}
+
+/** Chooses what to highlight. After a step, that is exactly the step's event. */
+function chooseBeat(
+  recent: RecentEvents,
+  { moment, time }: Playhead,
+  { playing, isAtStop, preferences }: PlaybackState,
+): Beat | null {
+  const { world } = moment;
+  if (isAtStop) return beatAt(recent, world, time);
+  const last = recent.at(-1);
+  const isPausedAtEvent = !playing && time === world.time && last?.after.events === world.events;
+  return isPausedAtEvent && (preferences.everyEvent || canBeStep(last.before, moment))
+    ? beatOfSingleEvent(last, recent)
+    : majorBeatAt(recent, world, time);
 }
 
 /** Finds the marks at a playhead. The result never depends on the way there; the cache only saves replaying. */
@@ -94,16 +103,10 @@ export class MarkFinder {
   }
 
   /** `about` is the subject of the stop or the lesson's step at the playhead. Marks that equal those `shown` keep their identity. */
-  marksAt(
-    { moment, time }: Playhead,
-    about: MarkSubject | undefined,
-    shown: Marks & Pick<AppState, 'playing' | 'isAtStop'>,
-  ): Marks {
+  marksAt(playhead: Playhead, about: MarkSubject | undefined, shown: Marks & PlaybackState): Marks {
+    const { moment, time } = playhead;
     const recent = this.#recentEvents(moment);
-    // A frame can fall exactly on a minor event, whose marks would only flash.
-    const findBeatBetweenStops = shown.playing ? majorBeatAt : steppedBeatAt;
-    const findBeat = shown.isAtStop ? beatAt : findBeatBetweenStops;
-    const beat = about ? this.#beatAbout(about, moment) : findBeat(recent, moment.world, time);
+    const beat = about ? this.#beatAbout(about, moment) : chooseBeat(recent, playhead, shown);
     const strikes = about && 'servers' in about ? [] : strikesAt(recent, time);
     return {
       beat: shallow(beat?.events, shown.beat?.events) ? shown.beat : beat,

@@ -9,9 +9,10 @@ import {
   type FastForward,
   type TimedBeat,
 } from './fast-forward.js';
-import type { BranchPast, MarkFinder } from './mark-finder.js';
+import type { MarkFinder } from './mark-finder.js';
 import { beatScaleAt, DEFAULT_PLAYBACK_SPEED, quietPeriodSpeed } from './playback-speeds.js';
 import {
+  type BranchPast,
   isQuietPeriod,
   type MomentSource,
   type PlaybackSpeeds,

@@ -4,9 +4,9 @@ import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
 import { updateSelectionAfterEvent, messageSelectionAt } from '../update-selection.js';
 import { hasBeats } from './beats.js';
-import { MarkFinder, type BranchPast } from './mark-finder.js';
+import { MarkFinder } from './mark-finder.js';
 import { PlaybackPacer } from './playback-pacer.js';
-import { pausedPlayhead, type MomentSource, type Playhead } from './playhead.js';
+import { pausedPlayhead, type BranchPast, type MomentSource, type Playhead } from './playhead.js';
 import { createRunState } from '../run-state.js';
 import { stopPositionAt } from './scenario-stops.js';
 import { StopPolicy, type StopOptions } from './stop-policy.js';
@@ -28,14 +28,14 @@ export class PlayheadController {
     nextAt: (moment) => this.source.nextAt(this.branch.id, moment),
     next: (moment) => this.source.next(this.branch.id, moment),
   };
-  readonly #past: BranchPast = {
+  readonly past: BranchPast = {
     atTime: (time) => this.source.atTime(this.branch.id, time),
     first: () => this.source.at(this.branch.id, 0),
     peek: (moment) => this.peek(moment),
   };
-  readonly #marks = new MarkFinder(this.#past);
+  readonly #marks = new MarkFinder(this.past);
   readonly pacer = new PlaybackPacer(
-    { ...this.#past, nextAt: this.moments.nextAt },
+    { ...this.past, nextAt: this.moments.nextAt },
     this.#marks,
     (state) => this.stopPolicy.comingStop(state),
   );
@@ -56,7 +56,7 @@ export class PlayheadController {
 
   /**
    * The playhead for drawing a frame. Its moment looks like the one that the panels show, so it waits for them while
-   * they are redrawn less often than the run changes.
+   * they are redrawn less often than the run changes. While a step is animated, it moves towards the playhead.
    */
   get visiblePlayhead(): Playhead {
     return this.#heldPlayhead ?? this.playhead;
@@ -91,7 +91,7 @@ export class PlayheadController {
     return moment.safety.violations.length <= before.safety.violations.length;
   }
 
-  /** Shows the moment of the playhead in the panels. */
+  /** Shows the moment of the playhead in the panels. This ends a step's animation. */
   publish(): void {
     this.#heldPlayhead = null;
     const { selection, clientRequest, causalChain, moment, branch } = this.store.getState();
@@ -142,6 +142,7 @@ export class PlayheadController {
     return {
       ...position,
       ...marks,
+      stepAnimation: null,
       isBeatSkipped: this.pacer.isBeatSkipped(state),
       isFastForwarding: this.pacer.isFastForwarding(state, this.playhead),
     };

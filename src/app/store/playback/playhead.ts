@@ -27,6 +27,14 @@ export interface MomentSource {
   readonly next: (moment: Moment) => Moment;
 }
 
+/** The past of the current branch. */
+export interface BranchPast {
+  /** The oldest moment that is still available. */
+  readonly first: () => Moment;
+  readonly atTime: (time: number) => Moment;
+  readonly peek: (moment: Moment) => Moment;
+}
+
 /** The speed of a run in simulated ms per real ms, in general and while no message is in flight. */
 export interface PlaybackSpeeds {
   readonly speed: number;

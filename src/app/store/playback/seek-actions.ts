@@ -1,122 +1,13 @@
-import type { Moment } from '../../../core/history/moment.js';
-import type { BranchActions } from '../branch-actions.js';
-import { isOnDetour, stepBackEndsDetour } from '../modes/detour.js';
 import type { PlayheadController } from './playhead-controller.js';
-import { delegateToTool } from '../modes/active-tool.js';
 import { findLandmarkEvent, type LandmarkEventKind } from './landmark-events.js';
-import type { ViewActions } from '../view-actions.js';
-import { advancePlayheadTo, type Playhead } from './playhead.js';
+import { advancePlayheadTo } from './playhead.js';
 import { startTimeSlice } from '../time-slicing.js';
-import { findLastStep, findNextStep, type SteppedBranch } from './step-targets.js';
-import { lessonProgressOf, type Tool } from '../app-state.js';
 
-/** Actions that move the playhead, step by step or to any moment. They all pause the run. */
-export function createSeekActions(
-  controller: PlayheadController,
-  viewActions: ViewActions,
-  branchActions: BranchActions,
-) {
-  const { getState: get, setState: set } = controller.store;
-  /** Where each step began. That can be any time at which the user paused, and a step back returns there. */
-  const stepOrigins = new WeakMap<Playhead, Playhead>();
-
-  const steppedBranch = (): SteppedBranch => ({
-    first: () => controller.source.at(controller.branch.id, 0),
-    atTime: (time) => controller.source.atTime(controller.branch.id, time),
-    peek: (moment) => controller.peek(moment),
-    markedTimes: Object.values(get().subject?.marks ?? {}),
-    showsVariables: get().tab === 'inspect',
-  });
-
-  /** The moment to which the next step leads. */
-  function peekNextStep(): Moment {
-    const { moment } = controller.playhead;
-    return get().preferences.everyEvent
-      ? controller.peek(moment)
-      : findNextStep(moment, steppedBranch());
-  }
-
-  function peekPreviousStep(): Playhead {
-    const { source, branch, playhead } = controller;
-    const previous = source.at(branch.id, Math.max(0, playhead.moment.world.events - 1));
-    const moment = get().preferences.everyEvent
-      ? previous
-      : findLastStep(previous, steppedBranch());
-    return { moment, time: moment.world.time };
-  }
-
-  function stepForward(): void {
-    // Pausing finishes the beat, so that a step back does not return into it.
-    if (get().playing) controller.pause();
-    const origin = controller.playhead;
-    let eventCount = peekNextStep().world.events - origin.moment.world.events;
-    if (eventCount === 0) return;
-    // Inspect would show a finished exchange above changes that it did not cause.
-    const { selection, tab } = get();
-    if (selection?.kind === 'message' && selection.hasEnded && tab === 'inspect')
-      set({ selection: null, baseTab: tab });
-    while (advanceOneEvent() && eventCount > 1) eventCount--;
-    controller.pause();
-    stepOrigins.set(controller.playhead, origin);
-  }
-
-  function stepBack(): void {
-    const target = stepOrigins.get(controller.playhead) ?? peekPreviousStep();
-    if (stepBackEndsDetour({ ...get(), branch: controller.branch }, target.moment.world.events))
-      branchActions.endDetour();
-    else controller.moveTo(target);
-  }
-
-  /**
-   * Advances to the next event, or only to its time if there is a question about it. Returns false if the run should
-   * stop there.
-   */
-  function advanceOneEvent(): boolean {
-    const { moment: before, time } = controller.playhead;
-    // A step can pass hundreds of events, and every `set` runs all selectors.
-    if (get().showsGreeting) set({ showsGreeting: false });
-    const stop = get().tool?.stopAt?.(before) ?? null;
-    if (stop === 'before') {
-      controller.playhead = {
-        moment: before,
-        time: Math.max(time, controller.moments.nextAt(before)),
-      };
-      return false;
-    }
-    const moment = controller.moments.next(before);
-    const isSafe = controller.recordMoment(moment, before);
-    controller.playhead = { moment, time: Math.max(time, moment.world.time) };
-    return isSafe && stop === null;
-  }
+/** Actions that move the playhead to any time or event. They all pause the run. */
+export function createSeekActions(controller: PlayheadController) {
+  const { setState: set } = controller.store;
 
   return {
-    /** Advances to the next event, or only to its time if there is a question about it. */
-    stepEvent(): void {
-      advanceOneEvent();
-      controller.pause();
-    },
-
-    peekNextStep,
-
-    stepBackEvent(): void {
-      controller.goToEvent(Math.max(0, controller.playhead.moment.world.events - 1));
-    },
-
-    /** Steps in either direction, past heartbeats and lost messages, unless the user wants to see every event. */
-    stepOver(direction: 1 | -1): void {
-      const stepIn = (tool: Tool) =>
-        direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.();
-      if (delegateToTool(controller, stepIn)) return;
-      const { tool, presenting, lecture } = get();
-      // A lesson opens the lecture's next item itself, after its last step.
-      const isInLessonOrDetour =
-        lessonProgressOf(tool) !== undefined || isOnDetour({ ...get(), branch: controller.branch });
-      if (presenting && !isInLessonOrDetour && lecture?.stepToItem(direction) === true) return;
-      viewActions.restoreTabIfPresenting();
-      if (direction === 1) stepForward();
-      else stepBack();
-    },
-
     /** Moves the playhead by this many simulated ms, but never before the start. */
     seekBy(ms: number): void {
       const { playhead, source, branch } = controller;

@@ -1,86 +1,177 @@
 /*
- * Steps stop at the same events in both directions: at each notable one, and at each one after which nothing notable
- * happens for a long time.
+ * Defines where Step forward and Step back stop. A step is one of these:
+ *
+ * 1. A significant event, which makes a decision or changes a variable.
+ * 2. An event that sends a message which leads to a significant event.
+ * 3. A round of heartbeats, if the cluster is idle.
+ * 4. A scenario's stop.
+ *
+ * Whether an event is a step depends only on the run, so both directions and all tabs find the same steps. `MarkFinder`
+ * then highlights the step's event, and the headline describes the highlighted event.
  */
 import { factPriority } from '../../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import { isAtDuplicatedMessage, type Moment } from '../../../core/history/moment.js';
+import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
+import type { World } from '../../../core/simulation/world.js';
+import { findSentExchanges } from '../../../teaching/explain/find-exchange-of-event.js';
 import { hasChangedCell, variableRowsOf } from '../../../teaching/explain/variable-table.js';
 import { fillsTally } from '../../../teaching/marks/mark-event.js';
 import { areWorldsEqualIgnoringTimers } from '../equal-ignoring-timers.js';
-import type { BranchPast } from './mark-finder.js';
+import type { BranchPast, Playhead } from './playhead.js';
 
 export interface SteppedBranch extends BranchPast {
-  /** The times in ms that the run's file marks. */
-  readonly markedTimes: readonly number[];
-  /** True while the servers' variables are shown, so that each change of one needs a step. */
-  readonly showsVariables: boolean;
+  /** The times of the scenario's stops in ms, in ascending order. */
+  readonly stopTimes: readonly number[];
+  /** True if the user has chosen to make every event a step. */
+  readonly stopsAtEveryEvent: boolean;
 }
 
-/** A step skips at most this many ms, plus an election timeout. */
-const MAX_SKIPPED_MS = 2000;
+/** A cluster is idle if nothing significant happens within this many ms, plus an election timeout. */
+const IDLE_MS = 2000;
 
-const maxSkippedMs = ({ world }: Moment) => MAX_SKIPPED_MS + world.settings.electionTimeout[1];
+/** Limits the search in a run that has neither heartbeats nor significant events. */
+const MAX_EVENTS_PER_STEP = 20_000;
+
+/** Step back first searches this many ms of the past, and doubles that until it finds a step. */
+const FIRST_LOOKBACK_MS = 128;
 
 const isLateVote = (fact: Fact): boolean =>
   fact.kind === 'reply-ignored' && fact.reason === 'election-over';
 
-/** Other late messages and lost ones have a headline too, but are too frequent. */
-const isNotableFact = (fact: Fact): boolean =>
+const isDecision = (fact: Fact): boolean =>
   fillsTally(fact) ||
   isLateVote(fact) ||
   (factPriority(fact) > 0 && !hasFactPurpose(fact, 'passes'));
 
-/** A duplicated message counts, to show that nothing happens twice. */
-export const isNotableEvent = (moment: Moment): boolean =>
-  moment.world.event.facts.some(isNotableFact) ||
+/** Compares the variables that Inspect shows. The first check is a shortcut for events that only reset a timer. */
+const changesVariable = (before: World, after: World): boolean =>
+  !areWorldsEqualIgnoringTimers(before, after) &&
+  variableRowsOf(before, after).some(hasChangedCell);
+
+/** True if an event makes a decision or changes a variable. A duplicated message counts, to show that it has no effect. */
+export const isSignificantEvent = (before: World, moment: Moment): boolean =>
+  moment.world.event.facts.some(isDecision) ||
   moment.deviations.current !== null ||
   isAtDuplicatedMessage(moment) ||
-  moment.safety.violations.at(-1)?.event === moment.world.events;
+  moment.safety.violations.at(-1)?.event === moment.world.events ||
+  changesVariable(before, moment.world);
 
-/** Most events only reset a timer, which is much quicker to see. */
-const changesVariable = ({ world: before }: Moment, { world }: Moment): boolean =>
-  !areWorldsEqualIgnoringTimers(before, world) &&
-  variableRowsOf(before, world).some(hasChangedCell);
+const isHeartbeatRound = ({ event }: World): boolean =>
+  event.facts.some(({ kind }) => kind === 'heartbeat-sent');
 
-function isNotableOrMarked(before: Moment, moment: Moment, branch: SteppedBranch): boolean {
-  const { time } = moment.world;
-  return (
-    isNotableEvent(moment) ||
-    (time > before.world.time && branch.markedTimes.includes(time)) ||
-    (branch.showsVariables && changesVariable(before, moment))
-  );
+/** The IDs of the exchanges in which an event sends a message. A connection error is not a message. */
+const sentExchangeIds = (before: World, after: World): readonly number[] =>
+  findSentExchanges(before, after)
+    .filter(({ reply }) => reply?.failure == null)
+    .map(({ id }) => id);
+
+/** True for every event that is a step, or would be one if the run continued differently. This needs no lookahead. */
+export const canBeStep = (before: World, moment: Moment): boolean =>
+  isHeartbeatRound(moment.world) ||
+  sentExchangeIds(before, moment.world).length > 0 ||
+  isSignificantEvent(before, moment);
+
+/** An event in a linked list that grows on demand, so that one search simulates each event only once. */
+interface LinkedEvent {
+  readonly before: World;
+  readonly moment: Moment;
+  readonly isSignificant: boolean;
+  readonly next: () => LinkedEvent | null;
 }
 
-/** The moment to which a step forward leads; the same one at the end of a run. */
-export function findNextStep(from: Moment, branch: SteppedBranch): Moment {
-  const next = branch.peek(from);
-  return findNotableEvent(from, next.world.time + maxSkippedMs(next), branch) ?? next;
+function eventAfter(previous: Moment, branch: SteppedBranch): LinkedEvent | null {
+  const moment = branch.peek(previous);
+  if (moment === previous) return null;
+  let next: LinkedEvent | null = null;
+  return {
+    before: previous.world,
+    moment,
+    isSignificant: isSignificantEvent(previous.world, moment),
+    next: () => (next ??= eventAfter(moment, branch)),
+  };
 }
 
-/** The first one after a moment, up to a time in ms. */
-function findNotableEvent(from: Moment, until: number, branch: SteppedBranch): Moment | null {
-  for (let before = from; ;) {
-    const moment = branch.peek(before);
-    if (moment === before || moment.world.time > until) return null;
-    if (isNotableOrMarked(before, moment, branch)) return moment;
-    before = moment;
+/** True if a message that the event sends, or the reply to that message, causes a significant event. */
+function sendsSignificantMessage(event: LinkedEvent): boolean {
+  const ids = sentExchangeIds(event.before, event.moment.world);
+  const isOnItsWay = ({ exchanges }: World) =>
+    exchanges.some((exchange) => ids.includes(exchange.id) && isInFlight(exchange));
+  for (let later = event.next(); later && isOnItsWay(later.before); later = later.next()) {
+    const cause = later.moment.world.event;
+    if (later.isSignificant && cause.kind === 'message' && ids.includes(cause.exchange.id))
+      return true;
+  }
+  return false;
+}
+
+function isIdleAfter(event: LinkedEvent, { stopTimes }: SteppedBranch): boolean {
+  const { time, settings } = event.moment.world;
+  const until = time + IDLE_MS + settings.electionTimeout[1];
+  if (stopTimes.some((at) => time <= at && at <= until)) return false;
+  for (let later = event.next(); later && later.moment.world.time <= until; later = later.next())
+    if (later.isSignificant) return false;
+  return true;
+}
+
+const isStep = (event: LinkedEvent, branch: SteppedBranch): boolean =>
+  branch.stopsAtEveryEvent ||
+  event.isSignificant ||
+  sendsSignificantMessage(event) ||
+  (isHeartbeatRound(event.moment.world) && isIdleAfter(event, branch));
+
+const playheadAt = (moment: Moment): Playhead => ({ moment, time: moment.world.time });
+
+export const isEarlier = (a: Playhead, b: Playhead): boolean =>
+  a.time < b.time || (a.time === b.time && a.moment.world.events < b.moment.world.events);
+
+/** The stops between a moment and the next event. A stop comes after all events of its millisecond. */
+const stopsBetween = (
+  moment: Moment,
+  next: LinkedEvent | null,
+  { stopTimes }: SteppedBranch,
+): readonly Playhead[] =>
+  stopTimes
+    .filter((time) => moment.world.time <= time && time < (next?.moment.world.time ?? Infinity))
+    .map((time) => ({ moment, time }));
+
+/** Returns the first step after a playhead. If the run has none left, it returns the end of the run. */
+export function findNextStep(from: Playhead, branch: SteppedBranch): Playhead {
+  let { moment } = from;
+  let event = eventAfter(moment, branch);
+  for (let count = 0; count < MAX_EVENTS_PER_STEP; count++) {
+    const stop = stopsBetween(moment, event, branch).find((one) => isEarlier(from, one));
+    if (stop !== undefined) return stop;
+    if (event === null) break;
+    ({ moment } = event);
+    if (isStep(event, branch)) break;
+    event = event.next();
+  }
+  return { moment, time: Math.max(from.time, moment.world.time) };
+}
+
+/** Returns the last step before a playhead. If there is none, it returns the start of the run. */
+export function findPreviousStep(from: Playhead, branch: SteppedBranch): Playhead {
+  const first = branch.first();
+  for (let lookbackMs = FIRST_LOOKBACK_MS; ; lookbackMs *= 2) {
+    const since = from.time - lookbackMs;
+    const start = since < first.world.time ? first : branch.atTime(since);
+    const step = findLastStepBetween(start, from, branch);
+    if (step !== undefined || start === first) return step ?? playheadAt(first);
   }
 }
 
-/** The last moment up to this one at which steps stop, or else the start. */
-export function findLastStep(latest: Moment, branch: SteppedBranch): Moment {
-  const reach = maxSkippedMs(latest);
-  const notable = findNotableEvent(latest, latest.world.time + reach, branch);
-  if (notable === null) return latest;
-  // No step leads from before this time straight to the notable event.
-  const earliest = notable.world.time - reach - 1;
-  let step = earliest < 0 ? branch.first() : branch.atTime(earliest);
-  for (let before = step; before.world.events < latest.world.events;) {
-    const moment = branch.peek(before);
-    if (isNotableOrMarked(before, moment, branch)) step = moment;
-    before = moment;
+function findLastStepBetween(
+  start: Moment,
+  end: Playhead,
+  branch: SteppedBranch,
+): Playhead | undefined {
+  let event = eventAfter(start, branch);
+  const steps = [...stopsBetween(start, event, branch)];
+  for (; event && isEarlier(playheadAt(event.moment), end); event = event.next()) {
+    if (isStep(event, branch)) steps.push(playheadAt(event.moment));
+    steps.push(...stopsBetween(event.moment, event.next(), branch));
   }
-  return step;
+  return steps.findLast((step) => isEarlier(step, end));
 }

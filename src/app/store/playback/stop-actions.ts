@@ -3,13 +3,13 @@ import type { createPlaybackActions } from './playback-actions.js';
 import type { PlayheadController } from './playhead-controller.js';
 import { advancePlayheadTo } from './playhead.js';
 import { activeStops, followsStops, nextStop } from './scenario-stops.js';
-import type { createSeekActions } from './seek-actions.js';
+import type { createStepActions } from './step-actions.js';
 import { controlsDisplayOf } from '../modes/story-layout.js';
 import type { ViewActions } from '../view-actions.js';
 
 type Actions = ViewActions &
   ReturnType<typeof createPlaybackActions> &
-  ReturnType<typeof createSeekActions>;
+  ReturnType<typeof createStepActions>;
 
 /** A jump to a stop ends after this many new events, so that a far one cannot block the page. */
 const MAX_EVENTS_IN_JUMP = 20_000;

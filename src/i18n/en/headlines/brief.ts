@@ -1,49 +1,51 @@
-/** Titles without their reason, and Raft's rules. A rule says what a server must do, so no bug makes it false. */
+/** The paused headline's short titles, the reasons for each case, and Raft's rules. */
 export const enBriefHeadlines = {
   // Elections
-  'denies-vote': '{node} denies {candidate} its vote in term {term}.',
+  'denies-vote': '{node} refuses to vote for {candidate} in term {term}.',
   'denies-pre-vote': '{node} would not vote for {candidate}.',
   'ignores-candidate': '{node} ignores {candidate}’s request for a vote.',
   'leader-steps-down': '{node} steps down.',
-  'vote-rule':
-    'A server has one vote per term, and only for a log at least as up to date as its own.',
+  'own-vote-taken': 'It has already voted for itself in this term.',
+  'vote-taken': 'It has already voted for {votedFor} in this term.',
+  'vote-rule': 'A server has only one vote per term.',
   'count-rule': 'To win, a candidate must get votes from a majority.',
   'support-rule': 'A server may start the election only once a majority has said yes.',
   'pre-vote-rule':
     'A server may say yes only if it hears from no leader, and the candidate’s log is up to date.',
   'pre-vote-term-rule': 'A pre-vote must be for a term that the voter has not reached yet.',
-  'last-term-rule':
-    'A candidate’s log must be at least as up to date as the voter’s, and the last entry’s term counts first.',
-  'log-length-rule':
-    'If both logs end in the same term, the candidate’s must be at least as long as the voter’s.',
+  'last-term-rule': 'The log that ends in the later term is more up to date.',
+  'log-length-rule': 'If the last terms are equal, the longer log is more up to date.',
   'old-term-rule': 'A server rejects every request from a term before its own.',
-  'new-term-rule': 'A server that learns of a later term must become a follower in that term.',
+  'new-term-rule': 'A server that sees a later term must become a follower in that term.',
   'removed-leader-rule':
     'A leader that is being removed stays until it knows that the change is committed.',
 
   // Logs
   'rejects-message': '{node} rejects {leader}’s message.',
+  'message-of-old-term':
+    'The message is from term {term}, but {node} is already in term {currentTerm}.',
+  'lacks-previous': 'The message continues after entry {prevLogIndex}, which {node} does not have.',
+  'previous-differs':
+    'Its entry {prevLogIndex} is from term {ownTerm}, but {leader}’s is from term {prevLogTerm}.',
+  'follower-rejected': '{follower} replied that its log does not match.',
   'keeps-log': '{node} stores nothing new.',
-  'goes-back': '{node} goes further back in its log for {follower}.',
+  'goes-back': '{node} tries again with {follower}, starting at entry {nextIndex}.',
   'hears-nothing-new': '{node} learns nothing new from {follower}’s reply.',
   'commits-entry': '{node} commits entry {to}.',
   'commits-up-to': '{node} commits up to entry {to}.',
   'heartbeat-rule': 'Heartbeats tell the followers that their leader is still alive.',
-  'match-rule':
-    'A follower accepts a message only if it has the entry that the message follows on from.',
+  'logs-agree': 'Both logs agree at entry {prevLogIndex}, so {node} accepts the message.',
   'first-entry-rule': 'At the start of the log, there is no earlier entry that must match.',
-  'mismatch-rule':
-    'A follower must have the entry that a message follows on from, so {leader} must start further back.',
+  'mismatch-rule': 'The logs must agree at that entry, so {leader} has to try an earlier one.',
   'retry-rule': 'After each rejection, a leader tries an earlier entry, until the logs match.',
-  'overwrite-rule':
-    'Where two logs differ, the leader’s wins from there on. Only uncommitted entries may be lost this way.',
+  'overwrite-rule': 'A follower deletes a conflicting entry, and all entries after it.',
   'confirmation-rule': 'A reply confirms the log only as far as its request reached.',
   'commit-rule':
     'A leader commits an entry from its current term as soon as a majority confirms it.',
   'earlier-entries-rule': 'Earlier entries are committed with it.',
   'joint-rule': 'During a joint change, the old and the new voters must each agree by a majority.',
   'own-term-rule':
-    'A leader can mark an earlier term’s entry only along with one from its own term.',
+    'Entry {index} is from an older term, so {node} must first commit an entry from its own term.',
   'apply-rule': 'The leader’s message says so, and {node} now applies its log up to entry {to}.',
 
   // Snapshots

@@ -5,6 +5,10 @@ import { createRaftarium, type Raftarium } from '../../../../src/app/store/store
 import type { Origin } from '../../../../src/core/simulation/world.js';
 import { en } from '../../../../src/i18n/en/words.js';
 import { hasChangedCell, variableRowsOf } from '../../../../src/teaching/explain/variable-table.js';
+import { activeStops } from '../../../../src/app/store/playback/scenario-stops.js';
+import { STEP_ANIMATION_MS } from '../../../../src/app/store/playback/step-animation.js';
+import { findLeader } from '../../../../src/core/simulation/world.js';
+import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { arbitraryFaultyOrigin } from '../../../support/random-runs.js';
 import { factPattern } from '../../../support/words.js';
@@ -94,10 +98,9 @@ it('A step stops at a vote that arrives after the win', () => {
   expect(facts.flat()).toContainEqual(expect.objectContaining({ reason: 'election-over' }));
 });
 
-it('While Inspect is open, a step passes over no change of a variable', () => {
+it('A step passes over no change of a variable', () => {
   const property = fc.property(arbitraryStart, (start) => {
     const page = open(start);
-    page.selectTab('inspect');
     page.dispatch({ do: 'request', to: 'leader', command: 'SET x = 1' });
     const worldAt = (event: number) => page.run().at(page.branch().id, event).world;
     let from = positionOf(page).event;
@@ -107,4 +110,97 @@ it('While Inspect is open, a step passes over no change of a variable', () => {
     }
   });
   fc.assert(property, { numRuns: 40 });
+});
+
+it('In an idle cluster, each step goes to the next round of heartbeats', () => {
+  const page = createRaftarium({ seed: 1 }, preferences);
+  page.seekBy(1000);
+  const times = stepForward(page).map(({ time }) => time);
+  expect(times.slice(2)).toEqual(times.slice(1, -1).map((time) => time + 100));
+  expect(page.playhead().moment.world.event.facts).toMatchObject([{ kind: 'heartbeat-sent' }]);
+});
+
+it('After the leader of three servers crashes, an uncontested election takes at most four steps', () => {
+  const counts = Array.from({ length: 30 }, (_, seed) => {
+    const page = createRaftarium({ seed }, preferences);
+    const world = () => page.playhead().moment.world;
+    page.seekBy(1000 + seed);
+    page.dispatch({ do: 'kill', node: findLeader(world())!.id });
+    let [steps, elections] = [0, 0];
+    for (; findLeader(world()) == null; steps++) {
+      page.stepOver(1);
+      if (world().event.facts.some(({ kind }) => kind === 'election-started')) elections++;
+    }
+    return elections === 1 ? [steps] : [];
+  }).flat();
+  expect(counts.length).toBeGreaterThan(15);
+  expect(Math.max(...counts)).toBeLessThanOrEqual(4);
+});
+
+it.each(['split-vote', 'leader-crash', 'figure-8'] as const)(
+  'Steps through %s visit every stop, in both directions',
+  (name) => {
+    const page = scenarioAt(name);
+    const stops = activeStops(page.store.getState());
+    const shown = () => ({ ...positionOf(page), isAtStop: page.store.getState().isAtStop });
+    const steps = [shown()];
+    while (page.store.getState().lastStop?.place !== 'end') {
+      page.stepOver(1);
+      steps.push(shown());
+    }
+    const visited = steps.filter(({ isAtStop }) => isAtStop).map(({ time }) => time);
+    expect(visited).toEqual(expect.arrayContaining(stops.slice(1).map(({ at }) => at)));
+    page.goToStop(stops.at(-1)!);
+    for (const step of steps.slice(1).toReversed()) {
+      expect(shown()).toEqual(step);
+      page.stepOver(-1);
+    }
+  },
+);
+
+describe('An animated step', () => {
+  it('draws the times in between, and shows its result at the end', () => {
+    const page = createRaftarium({ seed: 1 }, preferences);
+    page.animateStepsWhile(() => true);
+    page.stepOver(1);
+    const { time, moment } = page.playhead();
+    expect(page.visiblePlayhead().time).toBeGreaterThan(0);
+    page.advanceStepAnimation(STEP_ANIMATION_MS / 2);
+    expect(page.visiblePlayhead().time / time).toBeCloseTo(0.5, 1);
+    expect(page.store.getState().moment.world.events).toBe(0);
+    page.advanceStepAnimation(STEP_ANIMATION_MS / 2);
+    expect(page.store.getState().moment).toBe(moment);
+    expect(page.visiblePlayhead()).toBe(page.playhead());
+  });
+
+  it('ends like an immediate one, whichever call interrupts it', () => {
+    const calls = fc.constantFrom<(page: Raftarium) => unknown>(
+      (page) => page.stepOver(1),
+      (page) => page.stepOver(1),
+      (page) => page.stepOver(-1),
+      (page) => page.advanceStepAnimation(200),
+      (page) => page.seekBy(30),
+      (page) => page.pause(),
+      (page) => page.undo(),
+      (page) => page.dispatch({ do: 'time-out', node: 'S1' }),
+      (page) => page.sendClientRequest('SET x = 1'),
+    );
+    const property = fc.property(fc.array(calls, { minLength: 20 }), (sequence) => {
+      const [animated, immediate] = [true, false].map((isAnimated) => {
+        const page = createRaftarium({ seed: 1 }, preferences);
+        page.animateStepsWhile(() => isAnimated);
+        for (const call of sequence) call(page);
+        page.advanceStepAnimation(STEP_ANIMATION_MS);
+        const state = page.store.getState();
+        return [
+          positionOf(page),
+          page.visiblePlayhead().time,
+          state.clientRequest,
+          currentHeadline(state, en),
+        ];
+      });
+      expect(animated).toEqual(immediate);
+    });
+    fc.assert(property, { numRuns: 60 });
+  });
 });

@@ -1,0 +1,43 @@
+/** Texts about a whole event, as opposed to one of its facts. */
+export const enEventHeadlines = {
+  // Clauses, which follow the name of a server
+  'clause-sees-term': 'sees term {to}',
+  'clause-steps-down': 'steps down',
+  'clause-concedes': 'gives up its candidacy',
+  'clause-starts-election': 'starts an election in term {term}',
+  'clause-becomes-leader': 'becomes the leader of term {term}',
+  'clause-votes': 'votes for {candidate}',
+  'clause-refuses-vote': 'refuses to vote for {candidate}',
+  'clause-rejects': 'rejects {leader}’s message',
+  'clause-appends': 'appends entry {index}',
+  'clause-appends-no-op': 'appends a no-op as entry {index}',
+  'clause-deletes': 'deletes its {range}',
+  'clause-stores': 'stores {range} from {leader}',
+  'clause-commits': 'commits {range}',
+  'clause-learns-commit': 'learns that {range} {count|is|are} committed',
+  'clause-takes-snapshot': 'takes a snapshot up to entry {lastIncludedIndex}',
+  'clause-installs-snapshot': 'installs a snapshot up to entry {lastIncludedIndex}',
+
+  // Elections
+  'own-term-ended': 'Its own term {from} is over, so it becomes a follower.',
+  'retry-due': 'Its timer for repeating requests ran out at {at} ms.',
+  'deciding-vote': '{voter}’s vote completes a majority.',
+  'announces-itself': '{node} sends heartbeats at once, to announce that it is the leader.',
+  'knows-leader-now': 'It now knows that {leader} is the leader of term {term}.',
+
+  // Replication
+  'heartbeat-due': 'Its heartbeat timer ran out at {at} ms.',
+  'heartbeats-with-range': '{node} sends heartbeats, with {range} for {followers}.',
+  'heartbeats-with-entries': '{node} sends heartbeats, with entries for {followers}.',
+  'heartbeats-with-commit':
+    '{node} sends heartbeats to tell {followers} that it has committed entry {index}.',
+  'resends-until-confirmed': 'A leader keeps sending an entry until the follower confirms it.',
+  'keeps-surplus': 'It keeps its extra {range}, because the message contains no conflicting entry.',
+  'counts-copy':
+    '{node} counts {follower}’s copy of entry {matchIndex}: that makes {count} of the {needed} it needs.',
+  'waits-for-majority': 'A leader waits for a majority before it commits an entry.',
+  'counts-extra-copy':
+    '{node} counts {follower}’s copy of entry {matchIndex}: that makes {count} {count|copy|copies}.',
+  'copy-after-commit': '{node} had already marked this entry as committed.',
+  'deciding-copy': 'After {follower}’s reply, it counts {share} that have entry {to}.',
+} as const;

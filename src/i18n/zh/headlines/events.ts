@@ -1,0 +1,41 @@
+/** Texts about a whole event, as opposed to one of its facts. */
+export const zhEventHeadlines = {
+  // Clauses, which follow the name of a server
+  'clause-sees-term': '得知已有任期 {to}',
+  'clause-steps-down': '退位',
+  'clause-concedes': '放弃竞选',
+  'clause-starts-election': '在任期 {term} 发起选举',
+  'clause-becomes-leader': '当选任期 {term} 的领导者',
+  'clause-votes': '投票给 {candidate}',
+  'clause-refuses-vote': '拒绝投票给 {candidate}',
+  'clause-rejects': '拒绝 {leader} 的消息',
+  'clause-appends': '追加条目 {index}',
+  'clause-appends-no-op': '追加空操作条目 {index}',
+  'clause-deletes': '删除自己的{range}',
+  'clause-stores': '存储 {leader} 发来的{range}',
+  'clause-commits': '提交{range}',
+  'clause-learns-commit': '得知{range} 已提交',
+  'clause-takes-snapshot': '生成到条目 {lastIncludedIndex} 为止的快照',
+  'clause-installs-snapshot': '安装到条目 {lastIncludedIndex} 为止的快照',
+
+  // Elections
+  'own-term-ended': '它原来的任期 {from} 已经结束，所以它转为跟随者。',
+  'retry-due': '它的重发计时器在 {at} 毫秒时到期。',
+  'deciding-vote': '加上 {voter} 的一票，得票已过半数。',
+  'announces-itself': '{node} 立即发送心跳，宣布自己是领导者。',
+  'knows-leader-now': '{node} 由此得知 {leader} 是任期 {term} 的领导者。',
+
+  // Replication
+  'heartbeat-due': '它的心跳计时器在 {at} 毫秒时到期。',
+  'heartbeats-with-range': '{node} 发送心跳，并把{range} 发给 {followers}',
+  'heartbeats-with-entries': '{node} 发送心跳，并把条目发给 {followers}',
+  'heartbeats-with-commit': '{node} 发送心跳，向 {followers} 通告自己已提交条目 {index}',
+  'resends-until-confirmed': '跟随者确认之前，领导者会一直重发条目。',
+  'keeps-surplus': '消息中没有冲突的条目，所以 {node} 保留多出的{range}。',
+  'counts-copy':
+    '{node} 确认 {follower} 存有条目 {matchIndex}：已有 {count} 份副本，提交需要 {needed} 份',
+  'waits-for-majority': '领导者要等多数派确认之后才提交条目。',
+  'counts-extra-copy': '{node} 确认 {follower} 存有条目 {matchIndex}：已有 {count} 份副本',
+  'copy-after-commit': '{node} 此前已把这个条目标记为已提交。',
+  'deciding-copy': '收到 {follower} 的应答后，按 {node} 的统计，{share}存有条目 {to}。',
+} as const;

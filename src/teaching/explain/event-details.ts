@@ -1,0 +1,77 @@
+/* Details of an event that its facts do not record. Each function reads them from the world right after the event. */
+import type { NodeId } from '../../core/raft/node.js';
+import { nodesWithEntry, tallyQuorum, voterSetsOf } from '../../core/raft/quorum.js';
+import { isServerRunning } from '../../core/server/raft-server.js';
+import type { AppendExchange } from '../../core/simulation/exchange.js';
+import type { FactOfKind } from '../../core/simulation/facts.js';
+import { findServer, type World } from '../../core/simulation/world.js';
+
+/** Returns the newest AppendEntries request that a leader has just sent to each follower. */
+export function appendRequestsSentBy(leader: NodeId, world: World): readonly AppendExchange[] {
+  const sent = world.exchanges
+    .filter((exchange) => exchange.path === '/append_entries')
+    .filter(({ from, sentAt }) => from === leader && sentAt === world.time);
+  return world.servers.flatMap(({ id }) =>
+    sent
+      .filter(({ to }) => to === id)
+      .toSorted((a, b) => a.id - b.id)
+      .slice(-1),
+  );
+}
+
+/** Returns the requests whose commitIndex is news to a running follower. */
+export const requestsWithNewCommit = (
+  requests: readonly AppendExchange[],
+  world: World,
+): readonly AppendExchange[] =>
+  requests.filter(({ to, request }) => {
+    const server = findServer(world, to);
+    return (
+      server !== undefined &&
+      isServerRunning(server) &&
+      server.node.commitIndex < request.leaderCommit
+    );
+  });
+
+export interface CountedCopies {
+  readonly count: number;
+  readonly needed: number;
+  /** True if the leader had committed the entry before this reply. */
+  readonly isCommitted: boolean;
+}
+
+/**
+ * Counts the copies of the last entry that a reply confirms. Returns null if one number cannot show the progress: for a
+ * learner, during a joint change, or for an uncommitted entry from an older term.
+ */
+export function countAcknowledgedCopies(
+  { node, follower, matchIndex, before, despite }: FactOfKind<'append-acknowledged'>,
+  world: World,
+): CountedCopies | null {
+  const leader = findServer(world, node)?.node;
+  const isNewCopy = matchIndex > before && despite === undefined;
+  if (!isNewCopy || leader?.leadership == null || !leader.log.has(matchIndex)) return null;
+  const [voters = [], newVoters] = voterSetsOf(leader);
+  if (newVoters !== undefined || !voters.includes(follower)) return null;
+  const isCommitted = matchIndex <= leader.commitIndex;
+  if (!isCommitted && leader.log.at(matchIndex).term !== leader.currentTerm) return null;
+  return { ...tallyQuorum(leader, nodesWithEntry(leader, matchIndex)), isCommitted };
+}
+
+/** Returns the entries that a follower keeps beyond the end of its leader's log, or null if it has none. */
+export function findSurplusEntries(
+  fact: FactOfKind<'append-accepted'>,
+  world: World,
+): { readonly first: number; readonly last: number } | null {
+  const lengthOf = (id: NodeId) => findServer(world, id)?.node.log.length ?? 0;
+  const [end, last] = [fact.prevLogIndex + fact.entries, lengthOf(fact.node)];
+  const isChecked = fact.despite === undefined && fact.uncompared !== true;
+  const hasSurplus = fact.stored === 0 && end === lengthOf(fact.leader) && end < last;
+  return isChecked && hasSurplus ? { first: end + 1, last } : null;
+}
+
+/** True if a server's election timer was reset at the time of the world's event. */
+export function hasJustResetTimer(id: NodeId, world: World): boolean {
+  const timer = findServer(world, id)?.node.electionTimer;
+  return timer != null && timer.deadline - timer.duration === world.time;
+}
