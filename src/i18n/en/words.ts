@@ -208,7 +208,7 @@ export const en = {
     refused: 'connection refused',
     reset: 'connection reset',
     noReply: 'no reply',
-    withSender: (sender: string, label: string) => `${sender}: ${label}`,
+    withRoute: (from: string, to: string, label: string) => `${from}→${to}: ${label}`,
     vote: (term: number, index: number, lastTerm: number) =>
       index === 0
         ? `term ${term} · empty log`

@@ -194,7 +194,7 @@ export const zh: Words = {
     refused: '连接被拒绝',
     reset: '连接被重置',
     noReply: '没有应答',
-    withSender: (sender, label) => `${sender}：${label}`,
+    withRoute: (from, to, label) => `${from}→${to}：${label}`,
     vote: (term, index, lastTerm) =>
       index === 0
         ? `任期 ${term} · 日志为空`

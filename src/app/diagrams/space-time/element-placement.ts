@@ -138,11 +138,13 @@ export function placeSpaceTimeElements(
   const marks = placeEventMarks(traffic.events, layout, x);
   for (const { box } of marks) collisions.addBox(box);
   const glyphs: (Point | null)[] = [];
+  // A message that waited at a frozen server has two lines, and needs only one label.
+  const cause = lines.find(({ part }) => part === 'cause')?.flight;
   let placedCauseLabel: PlacedLabel | null = null;
-  for (const { flight, part, line, endsAtBand } of lines) {
+  for (const { flight, line, endsAtBand } of lines) {
     const glyph = endsAtBand ? null : placeGlyph(flight, line, layout, collisions);
     glyphs.push(glyph);
-    if (part !== 'cause') continue;
+    if (flight !== cause) continue;
     const keepClear = marks.map(({ box }) => box);
     if (glyph !== null) keepClear.push(glyphBoxAt(glyph, flight.exchange, layout));
     placedCauseLabel = placeCauseLabel(causeLabel, line, layout, collisions, keepClear, labelsLeft);
@@ -159,12 +161,12 @@ export function placeSpaceTimeElements(
     // One label is enough for all lost messages, and a band has its own.
     const repeatsLoss = flight.lost && flights.some((one) => one.flight.lost && one.label !== null);
     const text =
-      endsAtBand || repeatsLoss || part === 'unrelated'
+      endsAtBand || repeatsLoss || part === 'unrelated' || part === 'cause'
         ? ''
         : shortMessageLabel(flight, words.spaceTime);
     const otherGlyphs = glyphs.filter((other) => other !== null).filter((other) => other !== glyph);
     const label =
-      part === 'cause'
+      flight === cause
         ? placedCauseLabel
         : collisions.claimFirstFree(
             messageLabelPlaces(text, flight, line, glyph, layout).filter((place) =>

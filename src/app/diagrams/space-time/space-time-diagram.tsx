@@ -158,6 +158,7 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
     [labelsLeft, reachedX, layout, step, traffic, words, x],
   );
   const { bandLabel } = placement;
+  const hasEffects = placement.flights.some(({ part }) => part === 'effect');
   const unknown = useMemo(() => messageKeysUnknownTo(nodeView, traffic), [nodeView, traffic]);
 
   const select = useCallback(
@@ -251,7 +252,11 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
             </Suspense>
           </svg>
         </div>
-        <div className="veil" ref={veil} style={{ height: layout.axisTop }} />
+        <div
+          className={`veil ${hasEffects ? 'thin' : ''}`}
+          ref={veil}
+          style={{ height: layout.axisTop }}
+        />
       </div>
       <div
         className="now"

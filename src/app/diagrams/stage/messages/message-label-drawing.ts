@@ -1,9 +1,10 @@
 import { select } from 'd3';
 import { skipUnchanged } from '../../../ui/frame-loop.js';
 import { appendSvgMarker } from './draw-message-shapes.js';
-import type { PlacedTravellingLabel, TravellingLabel } from './message-label-placement.js';
+import { LABEL_LINE_HEIGHT_EM, type PlacedTravellingLabel } from './message-label-placement.js';
 import { formatSvgPoints } from './message-lanes.js';
 import type { MovableBox } from './message-separation.js';
+import type { StageMessage } from './messages-in-flight.js';
 
 export interface DrawnLabel {
   readonly parent: SVGGElement;
@@ -17,7 +18,8 @@ export interface DrawnLabel {
  */
 export function drawLabel(
   parent: SVGGElement,
-  { message, text }: Pick<TravellingLabel, 'message' | 'text'>,
+  message: StageMessage,
+  lines: readonly string[],
   frame: MovableBox | null = null,
 ): DrawnLabel {
   const group = select(parent)
@@ -35,9 +37,15 @@ export function drawLabel(
       .attr('y', -halfHeight)
       .attr('width', 2 * halfWidth)
       .attr('height', 2 * halfHeight)
-      .attr('rx', halfHeight / 2);
+      .attr('rx', halfHeight / (1 + lines.length));
   }
-  marker.append('text').attr('dy', '0.35em').text(text);
+  for (const [i, line] of lines.entries()) {
+    const offset = (i - (lines.length - 1) / 2) * LABEL_LINE_HEIGHT_EM;
+    marker
+      .append('text')
+      .attr('dy', `${0.35 + offset}em`)
+      .text(line);
+  }
   const anchor = group.append('polyline').attr('class', 'anchor').attr('marker-end', url);
   const setPoints = skipUnchanged((points: string) => anchor.attr('points', points));
   const setOpacity = skipUnchanged((opacity: string) => group.attr('opacity', opacity));

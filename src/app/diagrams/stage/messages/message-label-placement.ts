@@ -29,6 +29,7 @@ export interface PlacedTravellingLabel {
 }
 
 /* All of these are in em. */
+export const LABEL_LINE_HEIGHT_EM = 1.15;
 const HALF_HEIGHT_EM = 0.55;
 /** A label fades out between these distances from its message, since it would seem to belong to something else. */
 const DISTANCE_FADE_EM = [1.2, 1.6] as const;

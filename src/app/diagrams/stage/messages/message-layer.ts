@@ -102,7 +102,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       for (const group of [element, trail]) select(group).attr('data-part', flight.part);
       const isSelected = flight.exchange.id === selected;
       element.classList.toggle('selected', isSelected);
-      if (isSelected) bringToFront(element);
+      if (isSelected || flight.part === 'cause') bringToFront(element);
       if (element.getAttribute('tabindex') !== tabIndex) element.setAttribute('tabindex', tabIndex);
     }
   }
@@ -159,7 +159,8 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       return;
     }
     label?.remove();
-    label = chosen && parent ? { ...chosen, ...drawLabel(parent, chosen) } : null;
+    label =
+      chosen && parent ? { ...chosen, ...drawLabel(parent, chosen.message, [chosen.text]) } : null;
   }
 
   return (playhead) => {
@@ -195,7 +196,7 @@ function isSameView(a: MessageView, b: MessageView): boolean {
   return (Object.keys(a) as (keyof MessageView)[]).every((key) => a[key] === b[key]);
 }
 
-/** Where a crowd has too little room, the selected message stays whole. Moving an element would take its focus. */
+/** Where a crowd has too little room, the message in front stays whole. Moving an element would take its focus. */
 function bringToFront(element: SVGGElement): void {
   if (element.nextSibling !== null && document.activeElement !== element)
     element.parentNode?.append(element);

@@ -1,9 +1,12 @@
+import { sum } from 'd3';
 import type { Point } from '../geometry.js';
+import { findCheapestPlace } from './cheapest-place.js';
 import { GLYPH_EM_PX } from './message-glyphs.js';
 import { laneLength, pointOnLane, unitVector, LANE_OFFSET_EM } from './message-lanes.js';
 import {
   SEPARATION_EM,
   gapBetween,
+  gapToObstacles,
   movableBoxOf,
   pushApart,
   pushOffObstacles,
@@ -40,8 +43,10 @@ const TOLERANCE_PX = 0.05;
 const MAX_OFF_LINK_EM = 3.35;
 /** The weight of a message at either end of its flight, where 0.5 is that in the middle. */
 const MIN_WEIGHT = 0.002;
-/** The weight of a step's cause while the other messages try to get out of its way. */
-const CAUSE_WEIGHT = 1000;
+/** A message that a step sends looks this far for a free place, in em. */
+const FREE_PLACE_REACH_EM = 4;
+/** The cost of covering a px of something, where moving a px aside costs 1. */
+const OVERLAP_COST = { solid: 40, pale: 4 };
 
 /**
  * Places each message at a fraction of its flight, and moves those that overlap apart. A message weighs almost nothing
@@ -67,19 +72,8 @@ export function placeMessages(
     const right = { x: -y, y: x };
     return { message, along, isGone, onLane, start, box: { ...start }, weight, right };
   });
-  const cause = bodies.find(({ message }) => message.part === 'cause');
-  if (cause !== undefined) {
-    // The cause of a step stays where its flight ended, so the messages that the step sends make room for it.
-    separate(
-      bodies.filter(({ message }) => message.part !== 'effect'),
-      obstacles,
-    );
-    separate(
-      bodies.map((body) => (body === cause ? { ...body, weight: CAUSE_WEIGHT } : body)),
-      obstacles,
-    );
-  }
-  separate(bodies, obstacles);
+  if (messages.some(({ part }) => part === 'cause')) separateAroundCause(bodies, obstacles);
+  else separate(bodies, obstacles);
   return bodies.map(({ message, along, isGone, onLane, start, box }) => {
     const shift = { x: box.x - start.x, y: box.y - start.y };
     const position = { x: onLane.x + shift.x, y: onLane.y + shift.y };
@@ -93,6 +87,48 @@ interface MessageBody {
   readonly weight: number;
   /** The side on which it passes a text on its link. */
   readonly right: Point;
+}
+
+/**
+ * Leaves the cause of a step where its flight ended, and gives each message that the step sends the nearest free place.
+ * Pushing them would wedge them between the cause and their sender.
+ */
+function separateAroundCause(bodies: readonly MessageBody[], obstacles: StageObstacles): void {
+  const settled = bodies.filter(({ message }) => message.part !== 'effect');
+  separate(settled, obstacles);
+  for (const body of bodies.filter(({ message }) => message.part === 'effect')) {
+    Object.assign(body.box, nearestFreePlace(body, settled, obstacles));
+    settled.push(body);
+  }
+}
+
+function nearestFreePlace(
+  { box, right }: MessageBody,
+  others: readonly MessageBody[],
+  obstacles: StageObstacles,
+): MovableBox {
+  const { em, disc } = obstacles.geometry;
+  const overlapOf = (gap: number): number => Math.max(0, SEPARATION_EM * em - gap);
+  const ofDistance = (place: MovableBox): number => {
+    const [dx, dy] = [place.x - box.x, place.y - box.y];
+    // The oncoming lane is on the left.
+    const leftwards = Math.max(0, -dx * right.x - dy * right.y);
+    return Math.hypot(dx, dy) + leftwards;
+  };
+  const ofFaults = (place: MovableBox): number => {
+    const onMessages = sum(
+      others,
+      (other) =>
+        overlapOf(gapBetween(place, other.box)) *
+        (other.message.part === 'unrelated' ? OVERLAP_COST.pale : OVERLAP_COST.solid),
+    );
+    const onObstacles = OVERLAP_COST.solid * overlapOf(gapToObstacles(place, obstacles, disc));
+    return onMessages + onObstacles;
+  };
+  return findCheapestPlace(box, FREE_PLACE_REACH_EM * em, obstacles.geometry, {
+    ofDistance,
+    ofFaults,
+  }).box;
 }
 
 function separate(bodies: readonly MessageBody[], obstacles: StageObstacles): void {

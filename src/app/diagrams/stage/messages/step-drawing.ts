@@ -52,26 +52,18 @@ export function drawCauseHighlight(
 export function drawStepLabel(
   glyphGroup: SVGGElement,
   trailGroup: SVGGElement,
-  label: StepLabel,
+  { message, lines, box, connector }: StepLabel,
 ): () => void {
-  const { message, box, pointsAt } = label;
-  const { x, y, halfWidth, halfHeight } = box;
-  const decoration = select(trailGroup).append('g');
-  if (pointsAt !== null) {
-    const reach = halfWidth - halfHeight / 2;
-    const edge = {
-      x: Math.max(x - reach, Math.min(x + reach, pointsAt.x)),
-      y: Math.max(y - halfHeight, Math.min(y + halfHeight, pointsAt.y)),
-    };
-    decoration
+  const line =
+    connector &&
+    select(trailGroup)
       .append('polyline')
       .attr('class', 'label-line')
-      .attr('points', formatSvgPoints([edge, pointsAt]));
-  }
-  const text = drawLabel(glyphGroup, label, message.part === 'cause' ? box : null);
+      .attr('points', formatSvgPoints(connector));
+  const text = drawLabel(glyphGroup, message, lines, message.part === 'cause' ? box : null);
   text.move({ box, opacity: 1 });
   return () => {
-    decoration.remove();
+    line?.remove();
     text.remove();
   };
 }

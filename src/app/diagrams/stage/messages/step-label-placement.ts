@@ -1,6 +1,8 @@
-import { cross, least, range, sum } from 'd3';
+import { least, range, sum } from 'd3';
 import { textWidth } from '../../../ui/text-width.js';
 import type { Point } from '../geometry.js';
+import { findCheapestPlace } from './cheapest-place.js';
+import { LABEL_LINE_HEIGHT_EM } from './message-label-placement.js';
 import { laneLength, pointOnTrail } from './message-lanes.js';
 import type { PlacedStageMessage } from './message-placement.js';
 import {
@@ -20,22 +22,25 @@ export interface MessageText {
 /** The label of a message that caused a step, or that the step has sent. */
 export interface StepLabel extends MessageText {
   readonly box: MovableBox;
-  /** The middle of the message's glyph, if the label needs a line to it. */
-  readonly pointsAt: Point | null;
+  /** The text, on one line or two. */
+  readonly lines: readonly string[];
+  /** The ends of a line from the label to its message, or null if it has none. */
+  readonly connector: readonly [Point, Point] | null;
 }
 
 /* All of these are in em. The label of a cause is larger, because it has a frame. */
 const CAUSE_SIZE = { padding: 0.45, halfHeight: 0.78 };
 const EFFECT_SIZE = { padding: 0.1, halfHeight: 0.58 };
-const SEARCH = { reach: 7, step: 0.35 };
-/** A label that is further than this from its message is joined to it by a line. */
+const SEARCH_REACH = 9;
+/** A label that is further than this from its message is joined to it by a line, if nothing is in between. */
 const MAX_UNJOINED_GAP = 0.7;
 /** The label of a sent message is left out if it would be further away than this. */
 const MAX_EFFECT_GAP = 3;
 const TRAIL_HALF_WIDTH = 0.45;
 
 /** The costs of a place for each em of a fault. An em of distance from the message costs 1. */
-const COST = { covering: 200, coveringUnrelated: 30, onTrail: 2, nearerToOther: 2, offCentre: 0.2 };
+const COST = { covering: 200, coveringUnrelated: 30, onTrail: 3, nearerToOther: 2, offCentre: 0.2 };
+const SECOND_LINE_COST = 1;
 
 /**
  * Places the label of a step's cause, and then that of the first of the `effects` that has room. Nothing moves in this
@@ -75,45 +80,89 @@ function findBestPlace(
     others.reduce((gap, other) => Math.min(gap, gapBetween(box, other) / em), Infinity);
   const clearanceOf = (box: MovableBox): number =>
     Math.min(gapToObstacles(box, obstacles, outerRadius) / em, gapTo(ofStep, box));
-  const costOf = (box: MovableBox): number => {
-    const distance = gapTo([own.box], box);
-    return (
-      distance +
-      COST.covering * Math.max(0, SEPARATION_EM - clearanceOf(box)) +
-      COST.coveringUnrelated * Math.max(0, SEPARATION_EM - gapTo(unrelated, box)) +
-      COST.onTrail * sum(trail, (piece) => Number(gapBetween(box, piece) < 0)) +
-      COST.nearerToOther * Math.max(0, distance + SEPARATION_EM - gapTo(rivals, box)) +
-      (COST.offCentre * (Math.abs(box.x - own.box.x) / 2 + Math.abs(box.y - own.position.y))) / em
-    );
-  };
+  const ofDistance = (box: MovableBox): number =>
+    gapTo([own.box], box) +
+    (COST.offCentre * (Math.abs(box.x - own.box.x) / 2 + Math.abs(box.y - own.position.y))) / em;
+  const ofFaults = (box: MovableBox): number =>
+    COST.covering * Math.max(0, SEPARATION_EM - clearanceOf(box)) +
+    COST.coveringUnrelated * Math.max(0, SEPARATION_EM - gapTo(unrelated, box)) +
+    COST.onTrail * sum(trail, (piece) => Number(gapBetween(box, piece) < 0)) +
+    COST.nearerToOther * Math.max(0, gapTo([own.box], box) + SEPARATION_EM - gapTo(rivals, box));
 
-  const box = least(placesAround(own, text, obstacles), costOf) as MovableBox;
+  const forms = lineBreaksOf(text).map((lines) => {
+    const start = labelBoxOn(own, lines, em);
+    const reach = SEARCH_REACH * em + start.halfWidth;
+    const { box, cost } = findCheapestPlace(start, reach, obstacles.geometry, {
+      ofDistance,
+      ofFaults,
+    });
+    return { lines, box, cost: cost + SECOND_LINE_COST * (lines.length - 1) };
+  });
+  const { lines, box } = forms.reduce((best, form) => (form.cost < best.cost ? form : best));
   const gap = gapTo([own.box], box);
+  const isAdjacent = gap <= MAX_UNJOINED_GAP;
+  const connector = isAdjacent
+    ? null
+    : findConnector(box, own.position, [...rivals, ...taken], obstacles);
+  const isAttached = isAdjacent || (connector !== null && gap <= MAX_EFFECT_GAP);
   return {
-    label: { message, text, box, pointsAt: gap > MAX_UNJOINED_GAP ? own.position : null },
-    fits: gap <= MAX_EFFECT_GAP && Math.min(clearanceOf(box), gapTo(unrelated, box)) >= 0,
+    label: { message, text, lines, box, connector },
+    fits: isAttached && Math.min(clearanceOf(box), gapTo(unrelated, box)) >= 0,
   };
 }
 
-/** Lists the boxes that a label could take: a grid around its message, within the stage. */
-function placesAround(
-  { message, position }: PlacedStageMessage,
-  text: string,
-  { geometry: { em, width, height } }: StageObstacles,
-): readonly MovableBox[] {
-  const size = message.part === 'cause' ? CAUSE_SIZE : EFFECT_SIZE;
-  const halfWidth = textWidth(text, em, 'bold') / 2 + size.padding * em;
-  const halfHeight = size.halfHeight * em;
-  const coordinates = (middle: number, half: number, length: number): ReadonlySet<number> => {
-    const count = Math.ceil((SEARCH.reach + half / em) / SEARCH.step);
-    const all = range(-count, count + 1).map((i) => middle + i * SEARCH.step * em);
-    return new Set(all.map((at) => Math.max(half + 1, Math.min(length - half - 1, at))));
-  };
-  return cross(
-    coordinates(position.x, halfWidth, width),
-    coordinates(position.y, halfHeight, height),
-    (x, y) => ({ x, y, halfWidth, halfHeight }),
+/** Lists the ways to write a label: on one line, after a break at its colon, and on two lines of similar length. */
+function lineBreaksOf(text: string): readonly (readonly string[])[] {
+  // A number stays with the word before it.
+  const breaks = Array.from(
+    text.matchAll(/[：，]| (?!\d)/g),
+    ({ index }) => [text.slice(0, index + 1).trimEnd(), text.slice(index + 1)] as const,
   );
+  const atColon = breaks.find(([first]) => /[:：]$/.test(first));
+  const even = least(breaks, (lines) => widthOfLines(lines, 1));
+  return [[text], ...new Set([atColon, even].filter((lines) => lines !== undefined))];
+}
+
+const widthOfLines = (lines: readonly string[], em: number): number =>
+  Math.max(...lines.map((line) => textWidth(line, em, 'bold')));
+
+function labelBoxOn(
+  { message, position }: PlacedStageMessage,
+  lines: readonly string[],
+  em: number,
+): MovableBox {
+  const { padding, halfHeight } = message.part === 'cause' ? CAUSE_SIZE : EFFECT_SIZE;
+  return {
+    ...position,
+    halfWidth: widthOfLines(lines, em) / 2 + padding * em,
+    halfHeight: (halfHeight + ((lines.length - 1) * LABEL_LINE_HEIGHT_EM) / 2) * em,
+  };
+}
+
+/** Finds the line from a label's edge to a point. Returns null if it would cross a disc, a text or one of `others`. */
+function findConnector(
+  { x, y, halfWidth, halfHeight }: MovableBox,
+  to: Point,
+  others: readonly MovableBox[],
+  obstacles: StageObstacles,
+): StepLabel['connector'] {
+  const from = {
+    x: Math.max(x - halfWidth, Math.min(x + halfWidth, to.x)),
+    y: Math.max(y - halfHeight, Math.min(y + halfHeight, to.y)),
+  };
+  const isClear = range(0, 1, 0.1).every((t) => {
+    const point = {
+      x: from.x + t * (to.x - from.x),
+      y: from.y + t * (to.y - from.y),
+      halfWidth: 0,
+      halfHeight: 0,
+    };
+    return (
+      gapToObstacles(point, obstacles, obstacles.geometry.disc) > 0 &&
+      others.every((other) => gapBetween(point, other) > 0)
+    );
+  });
+  return isClear ? [from, to] : null;
 }
 
 /** Covers a message's trail with a box for each em of its length. */

@@ -96,9 +96,10 @@ export function formatCauseLabel(step: SteppedEvent, words: Words, namesRpcs: bo
   const cause = findStepCause(step);
   if (cause === null) return '';
   const { exchange, failure } = cause;
-  if (failure !== null) return words.messages[failure];
   // A heartbeat is named after its news, which the receiver already knows after the step.
-  const label = formatMessageLabel(exchange, step.before, words, namesRpcs);
-  if (exchange.lost !== null) return label;
-  return words.messages.withSender(senderAndReceiver(exchange)[0], label);
+  const label =
+    failure === null
+      ? formatMessageLabel(exchange, step.before, words, namesRpcs)
+      : words.messages[failure];
+  return words.messages.withRoute(...senderAndReceiver(exchange), label);
 }

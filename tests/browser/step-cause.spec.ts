@@ -1,0 +1,25 @@
+import { expect, test } from './support/fixtures.js';
+
+test('The request that caused a vote stays labelled in both diagrams, and a click inspects it', async ({
+  app,
+  page,
+}) => {
+  await app.open('/?play=no');
+  await app.seek(700);
+  await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: 'S2' })`);
+  await page.keyboard.press('ArrowRight');
+  const cause = page.locator('.message.request[role="button"][data-part="cause"]');
+  await expect(cause).toContainText(/S2→S\d:/);
+  await expect(page.locator('.message.reply[data-part="effect"] .message-label')).toHaveCount(1);
+  await expect(page.locator('[role="button"][data-part="unrelated"]').first()).not.toHaveCSS(
+    'opacity',
+    '1',
+  );
+
+  await page.keyboard.press('v');
+  await expect(page.locator('.space-time').locator(cause)).toContainText(/S2→S\d:/);
+
+  await page.keyboard.press('v');
+  await page.locator('.stage').locator(cause).locator('.halo').click();
+  await expect(page.getByRole('heading', { name: 'POST /request_vote' })).toBeVisible();
+});
