@@ -21,5 +21,5 @@ test('The request that caused a vote stays labelled in both diagrams, and a clic
 
   await page.keyboard.press('v');
   await page.locator('.stage').locator(cause).locator('.halo').click();
-  await expect(page.getByRole('heading', { name: 'POST /request_vote' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'S2 → S3 /request_vote' })).toBeVisible();
 });
