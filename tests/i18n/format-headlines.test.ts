@@ -7,6 +7,7 @@ import { enSnapshotHeadlines } from '../../src/i18n/en/headlines/snapshots.js';
 import { enViolationHeadlines } from '../../src/i18n/en/headlines/violations.js';
 import { enCapabilityNames } from '../../src/i18n/en/capability-names.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
+import { enEventHeadlines } from '../../src/i18n/en/headlines/events.js';
 import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
 import { enDeviationHeadlines } from '../../src/i18n/en/headlines/deviations.js';
 import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
@@ -24,6 +25,7 @@ describe('The headline texts', () => {
     const keys = [
       enFactHeadlines,
       enBriefHeadlines,
+      enEventHeadlines,
       enSituationHeadlines,
       enLeadershipHeadlines,
       enMembershipHeadlines,

@@ -36,21 +36,21 @@ describe('The headline', () => {
       moment = run.next(0, moment);
     expect(everyEventAt(moment)).toMatchObject({
       title: 'S3 commits entry 1.',
-      why: `${en.facts.texts['commit-rule']} S3 replies to the client with the value 1.`,
+      why: `After S1’s reply, it counts 2 of 3 servers that have entry 1. ${en.facts.texts['commit-rule']} S3 replies to the client with the value 1.`,
     });
   });
 
   it.each([
-    ['pre-vote', 'pre-vote-started', 'timed-out-by-hand'],
-    ['no-op', 'became-leader', 'entry-stored'],
+    ['pre-vote', 'pre-vote-started', 'timer-expired'],
+    ['no-op', 'became-leader', 'clause-appends-no-op'],
   ] as const)('with %s, explains %s by mentioning %s', (capability, kind, other) => {
     const agenda = [{ at: 10, command: { do: 'time-out', node: 'S1' } as const }];
     const run = new Run({ seed: 1, nodes: 3, capabilities: [capability], agenda });
     let moment = run.at(0, 0);
     while (!moment.world.event.facts.some((item) => item.kind === kind))
       moment = run.next(0, moment);
-    const fact = moment.world.event.facts.find((item) => item.kind === other) as Fact;
-    expect(headlineForMoment(moment, en).why).toContain(formatFactHeadline(en.facts, fact).title);
+    const { title, why } = headlineForMoment(moment, en);
+    expect(`${title} ${why}`).toMatch(factPattern(other));
   });
 
   it('explains a delayed message and a refused request without turning to another subject', () => {
@@ -89,7 +89,7 @@ describe('The headline', () => {
       headline = headlineForMoment(moment, en);
       if (moment.world.time > 250) break;
     }
-    const decidingTitles = [factPattern('votes-for'), factPattern('denies-vote')];
+    const decidingTitles = [factPattern('clause-votes'), factPattern('denies-vote')];
     expect(decidingTitles.some((title) => title.test(headline.title))).toBe(true);
   });
 

@@ -46,7 +46,7 @@ describe('An event’s marks', () => {
     [
       'a failed check',
       'conflicting-tail',
-      114,
+      115,
       { kind: 'compare', node: 'S1', column: 2, passes: false },
     ],
     ['landing entries', 'catch-up', 1249, { kind: 'land', node: 'S2', from: 3, to: 6 }],

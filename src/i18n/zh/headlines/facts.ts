@@ -17,7 +17,7 @@ export const zhFactHeadlines = {
   // Votes
   'votes-for': '{node} 在任期 {term} 投票给 {candidate}',
   'confirms-vote': '{node} 再次确认：任期 {term} 的票投给了 {candidate}',
-  'vote-was-free': '它在这个任期没有投票记录，而且 {candidate} 的日志至少和它的一样新。',
+  'vote-was-free': '它在任期 {term} 没有别的投票记录，而且 {candidate} 的日志至少和它的一样新。',
   'had-asked': '{candidate} 之前已经请求过投票。',
   'timer-reset': '它重置选举计时器。',
   'vote-term-over': '{node} 拒绝 {candidate}：任期 {term} 已过时',

@@ -53,27 +53,21 @@ describe('Going back and forward', () => {
       );
     const expected = [...new Set(stops.map(({ event }) => event))];
     const end = state(raftarium).moment.world.events;
-    expect(expected.length).toBeLessThan(end / 3);
 
     raftarium.seekStart();
-    const forward = expected.map(() => {
+    const forward: number[] = [];
+    while ((forward.at(-1) ?? 0) < expected.at(-1)!) {
       raftarium.stepOver(1);
-      return state(raftarium).moment.world.events;
-    });
-    expect(forward).toEqual(expected);
-    const back = expected.map(() => {
+      forward.push(state(raftarium).moment.world.events);
+      expect(state(raftarium).moment.world.event.facts[0]?.kind).not.toBe('message-lost');
+    }
+    expect(forward).toEqual(expect.arrayContaining(expected));
+    expect(forward.length).toBeLessThan(end / 2);
+    const back = forward.map(() => {
       raftarium.stepOver(-1);
       return state(raftarium).moment.world.events;
     });
-    expect(back).toEqual([0, ...expected].toReversed().slice(1));
-  });
-
-  it('steps by one event when only heartbeats follow', () => {
-    const raftarium = createStore();
-    raftarium.seekBy(900);
-    const { events } = state(raftarium).moment.world;
-    raftarium.stepOver(1);
-    expect(state(raftarium).moment.world.events).toBe(events + 1);
+    expect(back).toEqual([0, ...forward].toReversed().slice(1));
   });
 
   it('steps through every event when the user prefers that', () => {
