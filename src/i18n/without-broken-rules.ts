@@ -12,7 +12,15 @@ const LOG_CHECK: Lines = ['checked', 'log-matches'];
 const READS: Lines = ['confirms-read', 'leader-contact'];
 
 /** The lines on which it depends whether the copies that a leader counts justify a commit. */
-export const COMMIT_LINES: Lines = [...MAJORITY, ...REPLIES, ...LOG_CHECK, 'append', 'commit'];
+const COMMIT_LINES: Lines = [...MAJORITY, ...REPLIES, ...LOG_CHECK, 'append', 'commit'];
+
+/** Returns true if editing these lines can make a leader commit without the copies that Raft requires. */
+export const mayMiscountCopies = (lines: Lines): boolean =>
+  lines.some((line) => COMMIT_LINES.includes(line));
+
+/** Returns true if editing these lines can make a candidate win without the votes that Raft requires. */
+export const mayMiscountVotes = (lines: Lines): boolean =>
+  lines.some((line) => VOTE_COUNT.includes(line));
 
 /** The reasons that state a rule, with the lines that can break it. A guarantee depends on `all` of them. */
 const LINES_BY_RULE = {

@@ -41,14 +41,27 @@ const hasEntry = (log: Log, index: number, term: number) =>
 const isOutdated = ({ to, request }: Exchange, scene: Scene) =>
   'term' in request && scene.is(to).currentTerm > request.term;
 
+const carries = (exchange: Exchange, first: number, last: number) =>
+  appendOf(exchange)?.prevLogIndex === first - 1 &&
+  appendOf(exchange)?.entries.length === last - first + 1;
+
+function isStored(exchange: Exchange, scene: Scene): boolean {
+  const { entries = [], prevLogIndex = 0 } = appendOf(exchange) ?? {};
+  const { log } = scene.is(exchange.to);
+  const areStoredAfter = (index: number) =>
+    entries.every(({ term }, i) => hasEntry(log, index + 1 + i, term));
+  // This bug stores them at the end of the log.
+  const appendsBlindly = scene.after.oddities.mistakes[exchange.to] === 'appends-blindly';
+  return (
+    areStoredAfter(prevLogIndex) || (appendsBlindly && areStoredAfter(log.length - entries.length))
+  );
+}
+
 /** Each label is checked in the event that sends its message. */
 const CLAIMS: { readonly [K in Key]: Holds<K> } = {
-  'asks-vote': (exchange, scene, { candidate }) =>
-    is(exchange, '/request_vote', 'request') && scene.is(candidate).votedFor === exchange.from,
-  vote: (exchange, _, { candidate }) =>
-    is(exchange, '/request_vote', 'reply') &&
-    says(exchange, 'voteGranted', true) &&
-    exchange.from === candidate,
+  'asks-vote': (exchange, scene) =>
+    is(exchange, '/request_vote', 'request') && scene.is(exchange.from).votedFor === exchange.from,
+  vote: (exchange) => is(exchange, '/request_vote', 'reply') && says(exchange, 'voteGranted', true),
   'no-vote': (exchange) =>
     is(exchange, '/request_vote', 'reply') && says(exchange, 'voteGranted', false),
   'asks-pre-vote': (exchange) => is(exchange, '/pre_vote', 'request'),
@@ -56,20 +69,14 @@ const CLAIMS: { readonly [K in Key]: Holds<K> } = {
     is(exchange, '/pre_vote', 'reply') && says(exchange, 'voteGranted', true),
   'no-pre-vote': (exchange) =>
     is(exchange, '/pre_vote', 'reply') && says(exchange, 'voteGranted', false),
-  store: (exchange, _, { count }) =>
-    exchange.phase === 'request' && count > 0 && appendOf(exchange)?.entries.length === count,
-  stored(exchange, scene, { count }) {
-    const { entries = [], prevLogIndex = 0 } = appendOf(exchange) ?? {};
-    const { log } = scene.is(exchange.to);
-    const areStoredAfter = (index: number) =>
-      entries.every(({ term }, i) => hasEntry(log, index + 1 + i, term));
-    // This bug stores them at the end of the log.
-    const appendsBlindly = scene.after.oddities.mistakes[exchange.to] === 'appends-blindly';
-    return (
-      entries.length === count &&
-      (areStoredAfter(prevLogIndex) || (appendsBlindly && areStoredAfter(log.length - count)))
-    );
-  },
+  store: (exchange, _, { last }) => exchange.phase === 'request' && carries(exchange, last, last),
+  'store-several': (exchange, _, { first, last }) =>
+    exchange.phase === 'request' && carries(exchange, first, last),
+  stored: (exchange, scene, { last }) => carries(exchange, last, last) && isStored(exchange, scene),
+  'stored-several': (exchange, scene, { first, last }) =>
+    carries(exchange, first, last) && isStored(exchange, scene),
+  matches: (exchange, _, { index }) =>
+    says(exchange, 'success', true) && appendOf(exchange)?.prevLogIndex === index,
   'no-match'(exchange, scene) {
     const request = appendOf(exchange);
     const { log } = scene.is(exchange.to);
@@ -89,7 +96,10 @@ const CLAIMS: { readonly [K in Key]: Holds<K> } = {
     index > 0 && heartbeatOf(exchange) !== null && scene.is(exchange.from).commitIndex >= index,
   heartbeat: (exchange, scene) =>
     heartbeatOf(exchange) !== null && scene.is(exchange.to).leaderId === exchange.from,
-  received: (exchange) => exchange.phase === 'reply' && !says(exchange, 'success', false),
+  received: (exchange) =>
+    appendOf(exchange)?.entries.length === 0 && says(exchange, 'success', true),
+  'snapshot-received': (exchange) => is(exchange, '/install_snapshot', 'reply'),
+  'take-over-received': (exchange) => is(exchange, '/timeout_now', 'reply'),
   snapshot: (exchange) => is(exchange, '/install_snapshot', 'request'),
   'take-over': (exchange) => is(exchange, '/timeout_now', 'request'),
   forwarded: (exchange) => is(exchange, '/request', 'request') && exchange.onBehalfOf !== null,

@@ -31,7 +31,7 @@ function endsAbandonedRead({ before, input, was, is }: Scene, id: NodeId): boole
   return [...(held ?? []), ...arriving].some((call) => !left?.includes(call) && !isAwaited(call));
 }
 
-const VOTES_WITH_REASON = new Set(['vote', 'no-vote', 'would-vote']);
+const VOTES_WITH_REASON = new Set(['vote', 'no-vote', 'would-vote', 'would-not-vote']);
 
 /** The verdicts on violations are checked in `contradictions.test.ts`. */
 const withoutContradiction = (event: MarkedEvent): MarkedEvent => ({
@@ -89,20 +89,18 @@ function logEnds(scene: Scene) {
 const holds = (sign: string, [a = NaN, b = NaN]: readonly (number | undefined)[]): boolean =>
   ({ '<': a < b, '=': a === b, '>': a > b, '≠': a !== b })[sign] === true;
 
-/** Checks `2 < 3` against the two real values. */
-const compares = (
-  { left, sign, right }: { left: number; sign: string; right: number },
-  real: readonly unknown[],
-) => left === real[0] && right === real[1] && holds(sign, [left, right]);
+/** Checks the value that a request's sender gave, and the receiver's own. */
+const compares = ({ sent, own }: { sent: number; own: number }, real: readonly unknown[]) =>
+  sent === real[0] && own === real[1];
+const isFrom = ({ input }: Scene, id: NodeId) => input?.from === id;
 
-/** The lengths only decide between equal last terms, or against an empty log. */
-const candidateLogIs =
-  (what: 'terms' | 'lengths', sign: string) =>
-  (scene: Scene, { candidate }: { candidate: NodeId }) => {
-    const ends = logEnds(scene);
-    const decides = what === 'terms' || holds('=', ends.terms) || ends.lengths.includes(0);
-    return scene.input?.from === candidate && decides && holds(sign, ends[what]);
-  };
+function isCandidateBehind(scene: Scene): boolean {
+  const { terms, lengths } = logEnds(scene);
+  return holds('<', terms) || (holds('=', terms) && holds('<', lengths));
+}
+
+const hadVotedFor = ({ was, is }: Scene, node: NodeId, term: number, candidate: NodeId) =>
+  was(node).votedFor === candidate && is(node).currentTerm === term;
 
 const requestTerm = ({ input }: Scene): number =>
   input !== null && 'term' in input.request ? input.request.term : NaN;
@@ -114,8 +112,25 @@ function previousTerms(scene: Scene) {
   return [termIn(scene.was(scene.actor).log, prevLogIndex) ?? undefined, prevLogTerm];
 }
 
-const stores = (scene: Scene) =>
-  replies(scene, 'success', true) && scene.was(scene.actor).log !== scene.is(scene.actor).log;
+function stores(scene: Scene, from: number, to: number): boolean {
+  const [was, is] = [scene.was(scene.actor).log, scene.is(scene.actor).log];
+  const sent = appendRequest(scene)?.entries.slice(from - to - 1) ?? [];
+  return (
+    replies(scene, 'success', true) &&
+    was !== is &&
+    sent.length === to - from + 1 &&
+    sent.every((entry, i) => from + i <= is.start || isSameEntry(entry, entryIn(is, from + i)))
+  );
+}
+
+const learnsCommit = ({ was, is, actor }: Scene, first: number, last: number) =>
+  was(actor).commitIndex === first - 1 && is(actor).commitIndex === last;
+const raisesMatch = (
+  { was, is }: Scene,
+  { node, follower, index }: { node: NodeId; follower: NodeId; index: number },
+) =>
+  (was(node).leadership?.matchIndex[follower] ?? 0) < index &&
+  is(node).leadership?.matchIndex[follower] === index;
 const rejectsAt = (scene: Scene, index: number) =>
   replies(scene, 'success', false) && appendRequest(scene)?.prevLogIndex === index;
 
@@ -206,13 +221,25 @@ const electionClaims = [
   claim('would-vote', grants('/pre_vote')),
   claim('votes-no', refusesVote),
   claim('no-vote', refusesVote),
-  claim('log-newer', candidateLogIs('terms', '>')),
-  claim('log-older', candidateLogIs('terms', '<')),
-  claim('log-longer', candidateLogIs('lengths', '>')),
-  claim('log-shorter', candidateLogIs('lengths', '<')),
-  claim('same-log', (scene) => Object.values(logEnds(scene)).every((pair) => holds('=', pair))),
-  claim('last-terms', (scene, values) => compares(values, logEnds(scene).terms)),
-  claim('lengths', (scene, values) => compares(values, logEnds(scene).lengths)),
+  claim('would-not-vote', (scene) => scene.input?.path === '/pre_vote' && refusesVote(scene)),
+  claim(
+    'not-behind',
+    (scene, { candidate }) => isFrom(scene, candidate) && !isCandidateBehind(scene),
+  ),
+  claim(
+    'log-behind',
+    (scene, { candidate }) => isFrom(scene, candidate) && isCandidateBehind(scene),
+  ),
+  claim('log-empty', (scene) => logEnds(scene).lengths[0] === 0 && isCandidateBehind(scene)),
+  claim('both-empty', (scene) => logEnds(scene).lengths.every((length) => length === 0)),
+  claim(
+    'last-terms',
+    (scene, values) => compares(values, logEnds(scene).terms) && values.sent !== values.own,
+  ),
+  claim('lengths', (scene, values) => {
+    const { terms, lengths } = logEnds(scene);
+    return compares(values, lengths) && (holds('=', terms) || lengths.includes(0));
+  }),
   claim('same-end', (scene, { index, term }) => {
     const { terms, lengths } = logEnds(scene);
     return terms.every((one) => one === term) && lengths.every((one) => one === index);
@@ -222,26 +249,32 @@ const electionClaims = [
       ? requestTerm(scene) <= ownTerm(scene)
       : requestTerm(scene) < ownTerm(scene),
   ),
-  claim('message-term', (scene, values) => {
-    const { currentTerm } = scene.is(scene.actor);
-    const heard = values.sign === '>' ? currentTerm : requestTerm(scene);
-    return compares(values, [heard, ownTerm(scene)]);
-  }),
-  claim('already-voted', ({ was, actor }) => was(actor).votedFor !== null),
   claim(
-    'voted-for',
-    ({ was, is }, { node, term, votedFor }) =>
-      was(node).votedFor === votedFor && is(node).currentTerm === term,
+    'message-term',
+    (scene, values) =>
+      isFrom(scene, values.sender) && compares(values, [requestTerm(scene), ownTerm(scene)]),
   ),
+  claim(
+    'asked-earlier',
+    (scene, values) =>
+      values.requestTerm === requestTerm(scene) && values.currentTerm === ownTerm(scene),
+  ),
+  claim(
+    'election-over',
+    (scene, { node }) => scene.was(node).candidacy?.term !== requestTerm(scene),
+  ),
+  claim('already-voted', ({ was, actor }) => was(actor).votedFor !== null),
+  claim('voted-for', (scene, { node, term, votedFor }) => hadVotedFor(scene, node, term, votedFor)),
+  claim('voted-for-itself', (scene, { node, term }) => hadVotedFor(scene, node, term, node)),
   claim(
     'has-leader',
     ({ was, actor }) => was(actor).leadership !== null || was(actor).leaderHeardAt !== null,
   ),
-  claim('sees-higher-term', (scene) => scene.is(scene.actor).currentTerm > ownTerm(scene)),
   claim(
-    'term-change',
-    (scene, { from, to }) => from === ownTerm(scene) && to === scene.is(scene.actor).currentTerm,
+    'sees-higher-term',
+    (scene, { to }) => to === scene.is(scene.actor).currentTerm && to > ownTerm(scene),
   ),
+  claim('term-change', (scene, { from }) => from === ownTerm(scene)),
   claim('no-majority-heard', (scene, { node }) => {
     const { heardAt = {} } = scene.was(node).leadership?.beyond ?? {};
     const [shortest] = scene.after.settings.electionTimeout;
@@ -263,15 +296,40 @@ const electionClaims = [
 ];
 
 const logClaims = [
-  claim('stored', stores),
+  claim('stored', (scene, { to }) => stores(scene, to, to)),
+  claim('stored-several', (scene, { from, to }) => from < to && stores(scene, from, to)),
+  claim(
+    'accepts-heartbeat',
+    (scene, { leader }) =>
+      isFrom(scene, leader) &&
+      appendRequest(scene)?.entries.length === 0 &&
+      replies(scene, 'success', true),
+  ),
+  claim('resets-timer', ({ is, now }, { node }) => {
+    const { deadline = NaN, duration = NaN } = is(node).electionTimer ?? {};
+    return Math.abs(deadline - duration - now) < 1;
+  }),
+  claim('notes-copy', (scene, values) => {
+    const { prevLogIndex = NaN, entries = [] } =
+      scene.received('/append_entries', 'reply')?.request ?? {};
+    return raisesMatch(scene, values) && prevLogIndex + entries.length === values.index;
+  }),
+  claim('assumes-copy', raisesMatch),
+  claim('counted-copies', (scene, { node, index, count }) => {
+    const voters = configurationIn(scene.is(node)).voters.flat();
+    return scene.holders(node, index).filter((id) => voters.includes(id)).length === count;
+  }),
   claim(
     'entry-matches',
-    (scene, { prevLogIndex }) =>
-      stores(scene) &&
+    (scene, { prevLogIndex, term }) =>
       appendRequest(scene)?.prevLogIndex === prevLogIndex &&
-      holds('=', previousTerms(scene)),
+      previousTerms(scene).every((one) => one === term),
   ),
-  claim('entry-terms', (scene, values) => compares(values, previousTerms(scene))),
+  claim(
+    'entry-terms',
+    (scene, values) =>
+      isFrom(scene, values.leader) && compares(values, previousTerms(scene).toReversed()),
+  ),
   claim(
     'rejects-old-term',
     (scene) => replies(scene, 'success', false) && requestTerm(scene) < ownTerm(scene),
@@ -297,11 +355,14 @@ const logClaims = [
       is(node).leadership?.nextIndex[follower] === nextIndex,
   ),
   claim('deleted', (scene) => deletedIndexes(scene).length > 0 && !overwrites(scene)),
-  claim('overwritten', overwrites),
+  claim(
+    'overwritten',
+    (scene, { from }) => overwrites(scene) && firstDeleted(scene).index === from,
+  ),
   claim('committed-overwritten', (scene) => overwrites(scene) && firstDeleted(scene).wasCommitted),
-  claim('copies-left', (scene, { had, left, size }) => {
+  claim('copies-left', (scene, { had, left }) => {
     const deleted = firstDeleted(scene);
-    return deleted.had === had && deleted.left === left && size === scene.after.servers.length;
+    return deleted.had === had && deleted.left === left;
   }),
   claim(
     'committed',
@@ -318,8 +379,16 @@ const logClaims = [
   ),
   claim('confirmed', countsConfirmed),
   claim('confirmed-in-both', countsConfirmed),
-  claim('current-term', ({ is, actor }, values) =>
-    compares(values, [termIn(is(actor).log, values.index), is(actor).currentTerm]),
+  claim(
+    'current-term',
+    ({ is, actor }, { index }) => termIn(is(actor).log, index) === is(actor).currentTerm,
+  ),
+  claim(
+    'other-term',
+    ({ is, actor }, { index, term, currentTerm }) =>
+      termIn(is(actor).log, index) === term &&
+      is(actor).currentTerm === currentTerm &&
+      term !== currentTerm,
   ),
   claim(
     'may-not-commit',
@@ -329,7 +398,8 @@ const logClaims = [
   claim('entry-copies', countsNamed),
   claim('is-committed', (scene, values) => countsNamed(scene, values) && isNamedCommitted(scene)),
   claim('not-committed', (scene, values) => countsNamed(scene, values) && !isNamedCommitted(scene)),
-  claim('learns-commit', ({ was, is }, { node }) => is(node).commitIndex > was(node).commitIndex),
+  claim('learns-commit', (scene, { to }) => learnsCommit(scene, to, to)),
+  claim('learns-commits', (scene, { first, to }) => learnsCommit(scene, first, to)),
   claim('committed-unnoticed', (scene) => {
     const { node, index } = title(scene);
     return (
@@ -412,7 +482,7 @@ export const verdictClaims: readonly Claim[] = [
   claim('follows-edit', ({ before }) => Object.keys(before.edits).length > 0),
   claim(
     'marks-it-committed',
-    ({ was, is }, { node }) => is(node).commitIndex > was(node).commitIndex,
+    ({ was, is }, { node, to }) => was(node).commitIndex < to && to <= is(node).commitIndex,
   ),
   claim('forbidden', hasBug),
   claim('forbidden-vote', (scene) => hasBug(scene) && grants('/request_vote')(scene)),

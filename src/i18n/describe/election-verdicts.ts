@@ -1,64 +1,70 @@
+import type { NodeId } from '../../core/raft/node.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { VoteDecision } from '../../teaching/marks/election-marks.js';
-import type { MarkedEvent } from '../../teaching/marks/mark-types.js';
+import type { LogEnd, MarkedEvent } from '../../teaching/marks/mark-types.js';
 import { phrase } from '../phrases.js';
 
 const VOTE_KEYS = {
   'vote-granted': { alone: 'votes-yes', withReason: 'vote' },
   'vote-refused': { alone: 'votes-no', withReason: 'no-vote' },
   'pre-vote-granted': { alone: 'would-vote-yes', withReason: 'would-vote' },
-  'pre-vote-refused': { alone: 'votes-no', withReason: 'no-vote' },
+  'pre-vote-refused': { alone: 'votes-no', withReason: 'would-not-vote' },
 } as const;
 
-/** `2 < 3`, as the values of a phrase. */
-export function comparison(left: number, right: number) {
-  if (left === right) return { left, sign: '=', right };
-  return { left, sign: left < right ? '<' : '>', right };
+/** Compares a request's term with the receiver's. Returns nothing if a recording does not show the receiver's term. */
+export const comparedTerms = (
+  sender: NodeId,
+  { node, term, currentTerm }: { node: NodeId; term: number; currentTerm: number },
+) =>
+  currentTerm > 0 ? [phrase('message-term', { sender, node, sent: term, own: currentTerm })] : [];
+
+const earlierVote = ({ node, term }: VoteDecision, votedFor: NodeId) =>
+  phrase(votedFor === node ? 'voted-for-itself' : 'voted-for', { node, term, votedFor });
+
+/** Names the values that decide which log is more up to date: the last terms, and then the lengths (§5.4.1). */
+function comparedLogEnds(fact: VoteDecision, own: LogEnd, sent: LogEnd) {
+  if (own.index > 0 && sent.index > 0 && own.term !== sent.term)
+    return phrase('last-terms', { ...fact, sent: sent.term, own: own.term });
+  if (own.index !== sent.index)
+    return phrase('lengths', { ...fact, sent: sent.index, own: own.index });
+  return own.index === 0 ? phrase('both-empty') : phrase('same-end', own);
 }
 
-/** A message's term against the server's own. Empty if a recording does not show the latter, which then counts as 0. */
-export const comparedTerms = (term: number, ownTerm: number) =>
-  ownTerm > 0 ? [phrase('message-term', comparison(term, ownTerm))] : [];
-
-/** §5.4.1: the last terms decide, and then the lengths. The candidate's value comes first. */
-function comparedLogs(fact: VoteDecision, { marks }: MarkedEvent) {
-  const ends = marks.find((mark) => mark.kind === 'compare')?.logEnds;
-  if (ends === undefined) return [];
-  const { own, candidate } = ends;
-  if (own.index > 0 && candidate.index > 0 && own.term !== candidate.term)
-    return [
-      phrase(candidate.term > own.term ? 'log-newer' : 'log-older', fact),
-      phrase('last-terms', comparison(candidate.term, own.term)),
-    ];
-  if (own.index !== candidate.index)
-    return [
-      phrase(candidate.index > own.index ? 'log-longer' : 'log-shorter', fact),
-      phrase('lengths', comparison(candidate.index, own.index)),
-    ];
-  return own.index === 0 ? [] : [phrase('same-log'), phrase('same-end', own)];
-}
-
-function voteReason(fact: VoteDecision, event: MarkedEvent) {
-  const refusal = 'reason' in fact ? fact : { reason: null };
-  switch (refusal.reason) {
-    case 'stale-term':
-      return [phrase('term-too-low'), ...comparedTerms(refusal.term, refusal.currentTerm)];
-    case 'already-voted':
-      return [phrase('already-voted'), phrase('voted-for', refusal)];
-    case 'has-leader':
-      return [phrase('has-leader')];
-    default:
-      return comparedLogs(fact, event);
-  }
+function verdictOnLogs(fact: VoteDecision, { marks }: MarkedEvent) {
+  const { alone, withReason } = VOTE_KEYS[fact.kind];
+  const mark = marks.find((one) => one.kind === 'compare');
+  if (mark?.logEnds === undefined) return [phrase(alone)];
+  const { own, candidate } = mark.logEnds;
+  const compared = comparedLogEnds(fact, own, candidate);
+  const isBehind = (candidate.term - own.term || candidate.index - own.index) < 0;
+  // A server with a bug can decide against the comparison, which is then not its reason.
+  if (compared.text === 'both-empty' || isBehind === mark.passes) return [phrase(alone), compared];
+  const behind = candidate.index === 0 ? 'log-empty' : 'log-behind';
+  return [phrase(withReason, { reason: phrase(isBehind ? behind : 'not-behind', fact) }), compared];
 }
 
 function voteVerdict(fact: VoteDecision, event: MarkedEvent) {
   const { alone, withReason } = VOTE_KEYS[fact.kind];
-  const [reason, ...compared] = voteReason(fact, event);
   // Equal logs do not show what is wrong with a second vote.
   if (fact.kind === 'vote-granted' && fact.despite === 'already-voted' && fact.votedFor !== null)
-    return [phrase(alone), phrase('voted-for', { ...fact, votedFor: fact.votedFor })];
-  return reason === undefined ? [phrase(alone)] : [phrase(withReason, { reason }), ...compared];
+    return [phrase(alone), earlierVote(fact, fact.votedFor)];
+  const refusal = 'reason' in fact ? fact : { reason: null };
+  switch (refusal.reason) {
+    case 'stale-term':
+      return [
+        phrase(withReason, { reason: phrase('term-too-low', fact) }),
+        ...comparedTerms(fact.candidate, refusal),
+      ];
+    case 'already-voted':
+      return [
+        phrase(withReason, { reason: phrase('already-voted') }),
+        earlierVote(fact, refusal.votedFor),
+      ];
+    case 'has-leader':
+      return [phrase(withReason, { reason: phrase('has-leader') })];
+    default:
+      return verdictOnLogs(fact, event);
+  }
 }
 
 /** For each kind of fact, its verdict and then the compared values. The cluster itself shows timeouts and tallies. */
@@ -68,8 +74,8 @@ export const electionVerdicts = {
   'pre-vote-granted': voteVerdict,
   'pre-vote-refused': voteVerdict,
   'term-adopted': ({ from, to }: FactOfKind<'term-adopted'>) => [
-    phrase('sees-higher-term'),
-    ...(from > 0 ? [phrase('term-change', { from, to })] : []),
+    phrase('sees-higher-term', { to }),
+    ...(from > 0 ? [phrase('term-change', { from })] : []),
   ],
   'leader-recognised': (fact: FactOfKind<'leader-recognised'>) => [phrase('follows', fact)],
   'stepped-down': (fact: FactOfKind<'stepped-down'>) => [
@@ -77,7 +83,10 @@ export const electionVerdicts = {
   ],
   'reply-ignored': (fact: FactOfKind<'reply-ignored'>) => [
     phrase('reply-too-late', fact),
-    ...comparedTerms(fact.requestTerm, fact.currentTerm),
+    ...(fact.reason === 'older-term' && fact.currentTerm > 0
+      ? [phrase('asked-earlier', fact)]
+      : []),
+    ...(fact.reason === 'election-over' ? [phrase('election-over', fact)] : []),
   ],
   'transfer-started': (fact: FactOfKind<'transfer-started'>) => [phrase('hands-over', fact)],
 };

@@ -1,29 +1,57 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { Beat, MarkedEvent, NamedEntry } from '../../teaching/marks/mark-types.js';
 import { phrase } from '../phrases.js';
-import { comparedTerms, comparison } from './election-verdicts.js';
+import { mayMiscountCopies } from '../without-broken-rules.js';
+import { comparedTerms } from './election-verdicts.js';
 import { nodeIn } from './phrase-parts.js';
 
-function acceptedVerdict(fact: FactOfKind<'append-accepted'>, { marks, exchange }: MarkedEvent) {
-  if (fact.stored === 0) return fact.entries > 0 ? [phrase('has-them-already', fact)] : [];
+function heartbeatVerdict(fact: FactOfKind<'append-accepted'>, { before, after }: MarkedEvent) {
+  const [was, is] = [before, after].map((world) => nodeIn(world, fact.node)?.electionTimer);
+  const verdict = phrase('accepts-heartbeat', fact);
+  return is && is.deadline !== was?.deadline ? [verdict, phrase('resets-timer', fact)] : [verdict];
+}
+
+function acceptedVerdict(fact: FactOfKind<'append-accepted'>, event: MarkedEvent, beat: Beat) {
+  // An earlier heartbeat would distract from the decision that the beat is about.
+  if (fact.entries === 0) return event === beat.latest ? heartbeatVerdict(fact, event) : [];
+  if (fact.stored === 0) return [phrase('has-them-already', fact)];
+  const { marks, exchange } = event;
+  const { from, stored, prevLogIndex } = fact;
+  const verdict = phrase(stored === 1 ? 'stored' : 'stored-several', {
+    from,
+    to: from + stored - 1,
+  });
   const isChecked = marks.some(({ kind }) => kind === 'compare') && fact.despite !== 'no-match';
-  if (!isChecked || exchange?.path !== '/append_entries') return [phrase('stored')];
-  const { prevLogTerm } = exchange.request;
-  return [
-    phrase('entry-matches', fact),
-    phrase('entry-terms', comparison(prevLogTerm, prevLogTerm)),
-  ];
+  if (!isChecked || exchange?.path !== '/append_entries') return [verdict];
+  return [verdict, phrase('entry-matches', { prevLogIndex, term: exchange.request.prevLogTerm })];
+}
+
+const isCountDoubtful = ({ deviations }: MarkedEvent): boolean =>
+  mayMiscountCopies(deviations?.lines ?? []);
+
+function acknowledgedVerdict(fact: FactOfKind<'append-acknowledged'>, event: MarkedEvent) {
+  const { node, follower, matchIndex: index } = fact;
+  if (index <= fact.before) return [];
+  const verdict = phrase(isCountDoubtful(event) ? 'assumes-copy' : 'notes-copy', {
+    node,
+    follower,
+    index,
+  });
+  const count = event.marks.find((mark) => mark.kind === 'count')?.counted.length;
+  return count === undefined
+    ? [verdict]
+    : [verdict, phrase('counted-copies', { node, index, count })];
 }
 
 function refusedVerdict(fact: FactOfKind<'append-refused'>) {
   if (fact.reason === 'stale-term')
-    return [phrase('rejects-old-term'), ...comparedTerms(fact.term, fact.currentTerm)];
+    return [phrase('rejects-old-term', fact), ...comparedTerms(fact.leader, fact)];
   const { ownTerm, prevLogTerm } = fact;
   if (ownTerm === null) return [phrase('entry-missing', fact)];
   const verdict = phrase('entry-differs', fact);
   // In a recording, a negative number stands for an unknown one.
   if (prevLogTerm < 0) return [verdict];
-  return [verdict, phrase('entry-terms', { left: ownTerm, sign: '≠', right: prevLogTerm })];
+  return [verdict, phrase('entry-terms', { leader: fact.leader, own: ownTerm, sent: prevLogTerm })];
 }
 
 /** The count covers all of the entry's struck copies that are in view. */
@@ -31,7 +59,7 @@ function overwriteVerdict(fact: FactOfKind<'entries-deleted'>, event: MarkedEven
   const strike = event.marks.find((mark) => mark.kind === 'strike');
   const isConflict = fact.leaderTerm !== null && fact.leaderTerm !== fact.ownTerm;
   const verdict = isConflict
-    ? phrase(strike?.wasCommitted ? 'committed-overwritten' : 'overwritten')
+    ? phrase(strike?.wasCommitted ? 'committed-overwritten' : 'overwritten', fact)
     : phrase('deleted');
   if (strike === undefined) return [verdict];
   const counts = [strike, ...beat.strikes]
@@ -39,11 +67,12 @@ function overwriteVerdict(fact: FactOfKind<'entries-deleted'>, event: MarkedEven
     .map(({ copies }) => copies);
   const had = Math.max(...counts.map(({ before }) => before));
   const left = Math.min(...counts.map(({ after }) => after));
-  return [verdict, phrase('copies-left', { had, left, size: event.after.servers.length })];
+  return [verdict, phrase('copies-left', { had, left })];
 }
 
-function committedVerdict(fact: FactOfKind<'committed'>, { after }: MarkedEvent) {
+function committedVerdict(fact: FactOfKind<'committed'>, event: MarkedEvent) {
   const { node, to: index, old, despite } = fact;
+  if (despite === undefined && isCountDoubtful(event)) return [phrase('marks-it-committed', fact)];
   const counts = { node, index, count: fact.copies, size: fact.clusterSize };
   const verdict = phrase(old === undefined ? 'committed' : 'committed-by-both', counts);
   if (old !== undefined && despite !== 'earlier-term')
@@ -52,10 +81,22 @@ function committedVerdict(fact: FactOfKind<'committed'>, { after }: MarkedEvent)
       phrase('confirmed-in-both', { ...counts, oldCount: old.count, oldSize: old.size }),
     ];
   if (despite === 'too-few') return [verdict, phrase('confirmed', counts)];
-  const leader = nodeIn(after, node);
+  const leader = nodeIn(event.after, node);
   const term = leader?.log.has(index) ? leader.log.at(index).term : 0;
   if (!leader || term <= 0) return [verdict];
-  return [verdict, phrase('current-term', { index, ...comparison(term, leader.currentTerm) })];
+  const { currentTerm } = leader;
+  return [
+    verdict,
+    phrase(term === currentTerm ? 'current-term' : 'other-term', { index, term, currentTerm }),
+  ];
+}
+
+function learnedVerdict(fact: FactOfKind<'commit-learned'>, event: MarkedEvent) {
+  const { node, from, to, leaderCommit } = fact;
+  if (to <= from || to > leaderCommit) return [];
+  if (isCountDoubtful(event)) return [phrase('marks-it-committed', fact)];
+  const first = from + 1;
+  return [phrase(first === to ? 'learns-commit' : 'learns-commits', { node, first, to })];
 }
 
 function namedEntryVerdict(named: NamedEntry) {
@@ -77,16 +118,16 @@ function namedEntryVerdict(named: NamedEntry) {
 /** For each kind of fact, its verdict and then the compared values. */
 export const logVerdicts = {
   'append-accepted': acceptedVerdict,
+  'append-acknowledged': acknowledgedVerdict,
   'append-refused': refusedVerdict,
   'entries-deleted': overwriteVerdict,
   'next-index-lowered': (fact: FactOfKind<'next-index-lowered'>) => [phrase('retries', fact)],
   committed: committedVerdict,
   'commit-withheld': (fact: FactOfKind<'commit-withheld'>) => [
     phrase('may-not-commit', fact),
-    phrase('current-term', { index: fact.index, ...comparison(fact.term, fact.currentTerm) }),
+    phrase('other-term', fact),
   ],
-  'commit-learned': (fact: FactOfKind<'commit-learned'>) =>
-    fact.from < fact.to && fact.to <= fact.leaderCommit ? [phrase('learns-commit', fact)] : [],
+  'commit-learned': learnedVerdict,
   'entry-named': namedEntryVerdict,
   'snapshot-taken': (fact: FactOfKind<'snapshot-taken'>) => [
     phrase('takes-snapshot', fact),

@@ -3,11 +3,11 @@ import type { World } from '../../core/simulation/world.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 import { nodeIn } from './phrase-parts.js';
 
-/** The message in flight in two or three words, as its sender would say it. */
+/** The message in flight in a few words, as its sender would say it. */
 export function messageLabelPhrase(exchange: Exchange, world: World) {
   if (exchange.lost !== null) return phrase('lost');
   if (exchange.reply?.failure != null) return phrase('unreadable');
-  return exchange.phase === 'reply' ? replyPhrase(exchange) : requestPhrase(exchange, world);
+  return exchange.phase === 'reply' ? replyPhrase(exchange, world) : requestPhrase(exchange, world);
 }
 
 export type MessageLabelPhrase = PhrasesReturnedBy<{ label: typeof messageLabelPhrase }>;
@@ -15,12 +15,13 @@ export type MessageLabelPhrase = PhrasesReturnedBy<{ label: typeof messageLabelP
 function requestPhrase(exchange: Exchange, world: World) {
   switch (exchange.path) {
     case '/request_vote':
-      return phrase('asks-vote', { candidate: exchange.from });
+      return phrase('asks-vote');
     case '/pre_vote':
       return phrase('asks-pre-vote');
     case '/append_entries': {
       const count = exchange.request.entries.length;
-      return count > 0 ? phrase('store', { count }) : heartbeatPhrase(exchange, world);
+      if (count === 0) return heartbeatPhrase(exchange, world);
+      return phrase(count === 1 ? 'store' : 'store-several', entryRangeOf(exchange));
     }
     case '/install_snapshot':
       return phrase('snapshot');
@@ -31,36 +32,50 @@ function requestPhrase(exchange: Exchange, world: World) {
   }
 }
 
+const entryRangeOf = ({ request: { prevLogIndex, entries } }: AppendExchange) => ({
+  first: prevLogIndex + 1,
+  last: prevLogIndex + entries.length,
+});
+
+/** Returns true if the leader does not know yet whether the follower has the entry at prevLogIndex. */
+const isProbe = ({ from, to, request }: AppendExchange, world: World): boolean =>
+  (nodeIn(world, from)?.leadership?.matchIndex[to] ?? Infinity) < request.prevLogIndex;
+
 /** A heartbeat is named after the first thing in it that is news. */
-function heartbeatPhrase({ from, to, request }: AppendExchange, world: World) {
+function heartbeatPhrase(exchange: AppendExchange, world: World) {
+  const { from, to, request } = exchange;
   const { term, prevLogIndex, leaderCommit } = request;
   const receiver = nodeIn(world, to);
   if (receiver?.currentTerm !== term || receiver.leaderId !== from)
     return phrase('leads', { term });
-  const matchIndex = nodeIn(world, from)?.leadership?.matchIndex[to] ?? prevLogIndex;
-  if (matchIndex < prevLogIndex) return phrase('checks', { index: prevLogIndex });
+  if (isProbe(exchange, world)) return phrase('checks', { index: prevLogIndex });
   const index = Math.min(leaderCommit, prevLogIndex);
   return index > receiver.commitIndex ? phrase('committed', { index }) : phrase('heartbeat');
 }
 
-function replyPhrase(exchange: Exchange) {
+function successPhrase(exchange: AppendExchange, world: World) {
+  const { entries, prevLogIndex: index } = exchange.request;
+  if (entries.length > 0)
+    return phrase(entries.length === 1 ? 'stored' : 'stored-several', entryRangeOf(exchange));
+  return isProbe(exchange, world) ? phrase('matches', { index }) : phrase('received');
+}
+
+function replyPhrase(exchange: Exchange, world: World) {
   if (exchange.path === '/request')
     return phrase(exchange.reply?.status === 200 ? 'done' : 'failed');
   const isStale = (exchange.reply?.body?.term ?? 0) > exchange.request.term;
   switch (exchange.path) {
     case '/request_vote':
-      return exchange.reply?.body?.voteGranted
-        ? phrase('vote', { candidate: exchange.from })
-        : phrase('no-vote');
+      return phrase(exchange.reply?.body?.voteGranted ? 'vote' : 'no-vote');
     case '/pre_vote':
       return phrase(exchange.reply?.body?.voteGranted ? 'pre-vote' : 'no-pre-vote');
-    case '/append_entries': {
-      if (!exchange.reply?.body?.success) return phrase(isStale ? 'old-term' : 'no-match');
-      const count = exchange.request.entries.length;
-      return count > 0 ? phrase('stored', { count }) : phrase('received');
-    }
+    case '/append_entries':
+      return exchange.reply?.body?.success
+        ? successPhrase(exchange, world)
+        : phrase(isStale ? 'old-term' : 'no-match');
     case '/install_snapshot':
+      return phrase(isStale ? 'old-term' : 'snapshot-received');
     case '/timeout_now':
-      return phrase(isStale ? 'old-term' : 'received');
+      return phrase(isStale ? 'old-term' : 'take-over-received');
   }
 }

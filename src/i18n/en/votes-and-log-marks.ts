@@ -28,7 +28,7 @@ export const enVotesAndLogMarks = {
     states: {
       granted: 'cast a vote (not counted yet) for',
       counted: 'voted for',
-      refused: 'denied its vote to',
+      refused: 'refused to vote for',
     },
     notVoted: (voter: string) => `${voter} did not vote`,
     inSet: (candidate: string, set: readonly string[], count: number, needed: number) =>

@@ -117,7 +117,7 @@ export const en = {
     nobody: 'none',
     /** These replace a server's countdown during a beat. */
     events: {
-      ring: 'timed out',
+      ring: 'timer ran out',
       crown: 'steps down',
       killed: 'crashed',
       restarted: 'restarted',

@@ -114,7 +114,7 @@ export const zh: Words = {
     neverSeen: '从未连上',
     nobody: '无',
     events: {
-      ring: '选举超时',
+      ring: '计时器到期',
       crown: '退位',
       killed: '刚刚宕机',
       restarted: '已重启',

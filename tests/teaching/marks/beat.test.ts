@@ -103,7 +103,7 @@ describe('A beat', () => {
     expect(beat?.subjects).toEqual(['S2', 'S3']);
     expect(beat && verdictsOf(beat)[0]?.compared).toEqual({
       text: 'copies-left',
-      values: { had: 3, left: 1, size: 5 },
+      values: { had: 3, left: 1 },
     });
   });
 

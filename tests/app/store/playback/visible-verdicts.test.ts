@@ -69,6 +69,5 @@ it('An overwrite also counts the copies that earlier beats have struck', async (
   expect(visibleVerdicts(raftarium.store.getState()).at(-1)?.compared?.values).toEqual({
     had: 3,
     left: 1,
-    size: 5,
   });
 });
