@@ -1,9 +1,11 @@
+import type { EditableLineName } from '../core/edits/editable-lines.js';
 import type { StoryEvent } from '../teaching/story/story-items.js';
 import { isAmongVoters } from './describe/phrase-parts.js';
 import type { StoryWords } from './en/story.js';
 import { formatFactHeadline } from './format-headlines.js';
 import type { PhraseTemplates } from './phrases.js';
 import { commandInSentence } from './short-command-formats.js';
+import { mayMiscountCopies, mayMiscountVotes } from './without-broken-rules.js';
 
 /** A short sentence without its full stop, and a detail that is shown in grey. */
 export interface StoryLine {
@@ -11,19 +13,25 @@ export interface StoryLine {
   readonly detail?: string;
 }
 
-/** Most events reuse their headline. Frequent ones have a shorter sentence. */
+/**
+ * Formats a row of the Story. Most events reuse their headline, and frequent ones have a shorter sentence. If the run's
+ * `editedLines` can make a server miscount, its count is described as its belief.
+ */
 export function formatStoryEvent(
   item: StoryEvent,
   words: StoryWords,
   facts: PhraseTemplates,
+  editedLines: readonly EditableLineName[] = [],
 ): StoryLine {
   if (item.fact.kind === 'deviated') {
     const { title, why = '' } = formatFactHeadline(facts, item.fact);
     return { text: withoutFullStop(title), detail: withoutFullStop(why) };
   }
   return (
-    entriesLine(item, words) ??
-    (item.count > 1 ? runLine(item, words) : shortLine(item, words)) ?? {
+    entriesLine(item, words, mayMiscountCopies(editedLines)) ??
+    (item.count > 1
+      ? runLine(item, words)
+      : shortLine(item, words, mayMiscountVotes(editedLines))) ?? {
       text: withoutFullStop(formatFactHeadline(facts, item.fact).title),
     }
   );
@@ -32,7 +40,11 @@ export function formatStoryEvent(
 export const withoutFullStop = (sentence: string): string => sentence.replace(/[.。]$/, '');
 
 /** Both the indexes and the requests are named, because “x = 9” is seldom entry 9. */
-function entriesLine(item: StoryEvent, { lines }: StoryWords): StoryLine | null {
+function entriesLine(
+  item: StoryEvent,
+  { lines }: StoryWords,
+  isCountDoubtful: boolean,
+): StoryLine | null {
   const { kind, fact, count, nodes, entries } = item;
   if (entries === undefined) return null;
   const { from, to, commands } = entries;
@@ -41,8 +53,9 @@ function entriesLine(item: StoryEvent, { lines }: StoryWords): StoryLine | null 
   const named = lines.entries(from, to, requests);
   if (kind === 'catch-up') return { text: lines.catchesUp(nodes[0] ?? '', named) };
   if (fact.kind !== 'committed') return { text: lines.stored(nodes.toSorted(), named) };
-  const text = lines.committed(named, entryCount);
-  if (count > 1) return { text, detail: lines.by(nodes) };
+  const isBelief = isCountDoubtful || fact.despite !== undefined;
+  const text = isBelief ? lines.markedCommitted(nodes, named) : lines.committed(named, entryCount);
+  if (count > 1) return isBelief ? { text } : { text, detail: lines.by(nodes) };
   // In a joint change, one count would leave out the other set.
   return fact.old === undefined && fact.copies > 0
     ? {
@@ -68,13 +81,19 @@ function runLine({ fact, count, nodes }: StoryEvent, { lines }: StoryWords): Sto
   return null;
 }
 
-function shortLine({ fact }: StoryEvent, { lines }: StoryWords): StoryLine | null {
+function shortLine(
+  { fact }: StoryEvent,
+  { lines }: StoryWords,
+  isCountDoubtful: boolean,
+): StoryLine | null {
   switch (fact.kind) {
     case 'became-leader': {
       const text = lines.elected(fact.node, fact.term);
+      if (fact.despite !== undefined) return { text, detail: lines.withoutMajority };
+      const formatVotes = isCountDoubtful ? lines.countedVotes : lines.withVotes;
       return fact.votes === 0 || fact.old !== undefined
         ? { text }
-        : { text, detail: lines.withVotes(fact.votes, fact.clusterSize) };
+        : { text, detail: formatVotes(fact.votes, fact.clusterSize) };
     }
     case 'client-asked':
       return { text: lines.request(commandInSentence(fact.command), fact.node) };

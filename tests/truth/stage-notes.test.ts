@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { groupsOfSides } from '../../src/app/diagrams/stage/server-groups.js';
 import { tallyInWords } from '../../src/app/diagrams/stage/labels/tally-forms.js';
+import { BUG_EDITS } from '../../src/core/edits/bugs.js';
 import {
   firstMomentOfWorld,
   momentFromNextWorld,
@@ -105,8 +106,14 @@ function checkTallies(world: World, beat: Beat | null): readonly CheckedText[] {
     const win = node.leadership === null ? undefined : winOf(server.id, beat);
     const candidate = win === undefined ? node : serverIn(win.before, server.id).node;
     const sets = countPerVoterSet(configurationIn(candidate), votesReceived(server, beat));
+    const bug = world.oddities.mistakes[server.id];
+    const edits = { ...world.edits, ...(bug && BUG_EDITS[bug]) };
+    const isBelief = ['count-vote', 'vote-reply', 'append-reply', 'pre-vote-answer'].some(
+      (line) => line in edits,
+    );
+    const formatVotes = isBelief ? tallyWords.counted : tallyWords.votes;
     const counts = sets.map(([count, size], i) => {
-      const counted = (isPreVote ? tallyWords.preVotes : tallyWords.votes)(count, size);
+      const counted = (isPreVote ? tallyWords.preVotes : formatVotes)(count, size);
       return sets.length === 1 ? counted : (i === 0 ? tallyWords.ofOld : tallyWords.ofNew)(counted);
     });
     // A rival's votes stay with it, even after its own disk is wiped.

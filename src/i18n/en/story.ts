@@ -8,6 +8,9 @@ export const enStory = {
     elected: (id: string, term: number) => `${id} is elected leader of term ${term}`,
     withVotes: (votes: number, size: number) =>
       `with ${votes} of ${size} ${size === 1 ? 'vote' : 'votes'}`,
+    countedVotes: (votes: number, size: number) =>
+      `by its own count, with ${votes} of ${size} votes`,
+    withoutMajority: 'although it lacks the votes of a majority',
     /** `requests` are those in the first and the last entry, if they are known. */
     entries(first: number, last: number, requests: readonly string[]) {
       const range = first === last ? `entry ${last}` : `entries ${first} to ${last}`;
@@ -20,6 +23,8 @@ export const enStory = {
     catchesUp: (id: string, entries: string) => `${id} catches up: it stores ${entries}`,
     committed: (entries: string, count: number) =>
       `${entries.charAt(0).toUpperCase()}${entries.slice(1)} ${count === 1 ? 'is' : 'are'} committed`,
+    markedCommitted: (ids: readonly string[], entries: string) =>
+      `${formatList(ids)} ${ids.length === 1 ? 'marks' : 'mark'} ${entries} as committed`,
     /** The leader's count, which a bug can make wrong. */
     copies: (id: string, count: number, size: number, amongVoters: boolean, entries: number) =>
       `by ${id}’s count, ${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} ${count === 1 ? 'has' : 'have'} ${entries === 1 ? 'it' : 'them'}`,

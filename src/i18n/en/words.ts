@@ -128,6 +128,7 @@ export const en = {
     },
     tally: {
       votes: (count: number, of: number) => `${count} of ${of} ${of === 1 ? 'vote' : 'votes'}`,
+      counted: (count: number, of: number) => `${count} of ${of} counted`,
       preVotes: (count: number, of: number) =>
         `${count} of ${of} ${of === 1 ? 'pre-vote' : 'pre-votes'}`,
       ofOld: (count: string) => `old: ${count}`,
@@ -149,6 +150,8 @@ export const en = {
         `Side with ${ids.join(', ')}. ${count} ${verdict}`,
     },
     majorityOf: (leader: string) => `${leader}’s majority`,
+    countedBy: (leader: string) => `Counted by ${leader}`,
+    asVotes: (votes: number) => `as ${votes} votes`,
     clockAt: (rate: string) => `Clock ${rate}`,
     linkQuality: (range: string, percent: number) =>
       percent === 0 ? range : `${range}, ${percent}% loss`,

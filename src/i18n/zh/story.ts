@@ -6,6 +6,8 @@ export const zhStory: StoryWords = {
   lines: {
     elected: (id, term) => `${id} 当选任期 ${term} 的领导者`,
     withVotes: (votes, size) => `获得 ${size} 票中的 ${votes} 票`,
+    countedVotes: (votes, size) => `按它自己的统计，获得 ${size} 票中的 ${votes} 票`,
+    withoutMajority: '但它并未收到多数派的选票',
     entries(first, last, requests) {
       const range = first === last ? `条目 ${last}` : `条目 ${first} 到 ${last}`;
       return requests.length === 0
@@ -15,6 +17,8 @@ export const zhStory: StoryWords = {
     stored: (ids, entries) => `${ids.join('、')} 存储${entries}`,
     catchesUp: (id, entries) => `${id} 追上进度：存储${entries}`,
     committed: (entries) => `${entries}${entries.endsWith('）') ? '' : ' '}已提交`,
+    markedCommitted: (ids, entries) =>
+      `${ids.join('、')} 把${entries}${entries.endsWith('）') ? '' : ' '}标为已提交`,
     copies: (id, count, size, amongVoters) =>
       amongVoters
         ? `按 ${id} 的统计，${size} 个投票成员中有 ${count} 个已存储`

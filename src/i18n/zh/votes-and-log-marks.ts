@@ -14,6 +14,7 @@ export const zhVotesAndLogMarks: VotesAndLogMarksWords = {
     none: '还没有选举。',
     won: (id) => `${id} 当选`,
     count: (votes, of) => `${votes} / ${of}`,
+    countedVoters: (voters, of) => `计入了 ${voters} / ${of} 台的票`,
     wonWith: (votes, of, late) =>
       `得票 ${votes} / ${of}${late > 0 ? `，另有 ${late} 票随后到达` : ''}`,
     rivals: '2 个领导者',

@@ -125,6 +125,7 @@ export const zh: Words = {
     },
     tally: {
       votes: (count, of) => `${count}/${of} 票`,
+      counted: (count, of) => `自计 ${count}/${of} 票`,
       preVotes: (count, of) => `预投票 ${count}/${of} 票`,
       ofOld: (count) => `旧成员 ${count}`,
       ofNew: (count) => `新成员 ${count}`,
@@ -144,6 +145,8 @@ export const zh: Words = {
       inWords: (ids, count, verdict) => `${ids.join('、')} 所在的一侧。${count}${verdict}`,
     },
     majorityOf: (leader) => `${leader} 的多数派`,
+    countedBy: (leader) => `${leader} 计入的票`,
+    asVotes: (votes) => `算成了 ${votes} 票`,
     clockAt: (rate) => `时钟 ${rate}`,
     linkQuality: (range, percent) => (percent === 0 ? range : `${range}，丢包 ${percent}%`),
     countedTwice: '被计了两次',

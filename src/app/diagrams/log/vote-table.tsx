@@ -2,6 +2,7 @@ import { Fragment, useEffect, useRef } from 'react';
 import { countBallotsByCandidate, isSplitVote } from '../../../core/history/split-vote.js';
 import type { Ballot, TermVotes } from '../../../core/history/vote-history.js';
 import type { StoryEvent } from '../../../teaching/story/story-items.js';
+import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { votesAndLogMarksWords } from '../../../i18n/catalogs/votes-and-log-marks.js';
 import { useNodeIds, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
@@ -180,6 +181,7 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
       ({ property, term }) => property === 'election-safety' && term === votes.term,
     ),
   );
+  const isCountDoubtful = useAppState(({ moment }) => mayMiscountVotes(moment.deviations.lines));
   if (hasTwoLeaders) {
     return (
       <>
@@ -195,8 +197,8 @@ function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: Outcome
         <b>{words.votes.won(leader)}</b>
         <span>
           {votes.voters?.[leader] === undefined &&
-            (winningVotes === 0
-              ? words.votes.count(total, nodes)
+            (winningVotes === 0 || isCountDoubtful
+              ? (isCountDoubtful ? words.votes.countedVoters : words.votes.count)(total, nodes)
               : words.votes.wonWith(winningVotes, nodes, total - winningVotes))}
         </span>
       </>

@@ -46,20 +46,39 @@ export function groupsOfSides(
   });
 }
 
-/** The voters of two leaders in one term, and the servers that both have counted. */
+/**
+ * Groups the voters of two leaders in one term, and the servers that both have counted. If the leaders may have miscounted,
+ * their voters are not called a majority.
+ */
 export function groupsOfTwoLeaders(
   { majorities, shared }: Extract<ViolationProof, { kind: 'majorities' }>,
+  isCountDoubtful: boolean,
   { stage }: Words,
 ): readonly ServerGroup[] {
-  const groupOf = (ids: readonly NodeId[], tone: ServerGroup['tone'], title: string) => {
-    const names = plainLine(ids.join(' '));
-    const forms = [verdictLine(title), strongLine(title)].map((line) => noteFormOf([line, names]));
-    return { ids, tone, forms, description: stage.groupInWords(title, ids) };
+  const groupOf = (
+    ids: readonly NodeId[],
+    tone: ServerGroup['tone'],
+    title: string,
+    remarks: readonly string[] = [],
+  ) => {
+    const lines = [plainLine(ids.join(' ')), ...remarks.map(strongLine)];
+    const forms = [verdictLine(title), strongLine(title)].map((line) =>
+      noteFormOf([line, ...lines]),
+    );
+    return { ids, tone, forms, description: stage.groupInWords(title, [...ids, ...remarks]) };
   };
   return [
-    ...majorities.map(({ leader, voters }, i) =>
-      groupOf(voters, i === 0 ? 'cool' : 'warm', stage.majorityOf(leader)),
-    ),
+    ...majorities.map(({ leader, voters, claimedVotes }, i) => {
+      const tone = i === 0 ? 'cool' : 'warm';
+      if (claimedVotes === undefined)
+        return groupOf(
+          voters,
+          tone,
+          (isCountDoubtful ? stage.countedBy : stage.majorityOf)(leader),
+        );
+      const miscount = claimedVotes > voters.length ? [stage.asVotes(claimedVotes)] : [];
+      return groupOf(voters, tone, stage.countedBy(leader), [...miscount, stage.side.noMajority]);
+    }),
     ...(shared.length === 0 ? [] : [groupOf(shared, 'broken', stage.countedTwice)]),
   ];
 }

@@ -1,4 +1,5 @@
 import type { World } from '../../../core/simulation/world.js';
+import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { buildViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
 import { findNetworkSides, type NetworkSide } from '../../../teaching/marks/network-sides.js';
 import { plannedPartitionGroupsOf } from '../../store/app-state.js';
@@ -19,6 +20,7 @@ export function useServerGroups(
   const isNodeView = useAppState(({ viewpoint }) => viewpoint !== null);
   const isAsking = useAppState(hasOpenLessonQuestion);
   const planned = useAppState(({ tool }) => plannedPartitionGroupsOf(tool));
+  const isCountDoubtful = useAppState(({ moment }) => mayMiscountVotes(moment.deviations.lines));
   const proof = useDeepEqualSlice(({ moment }) => {
     const violation = moment.safety.violations.find(
       ({ at, property }) => at === moment.world.time && property === 'election-safety',
@@ -36,7 +38,8 @@ export function useServerGroups(
     return { groups, sides: [] };
   }
   if (voterSets.length > 0) return { groups: voterSets, sides: [] };
-  if (proof?.kind === 'majorities') return { groups: groupsOfTwoLeaders(proof, words), sides: [] };
+  if (proof?.kind === 'majorities')
+    return { groups: groupsOfTwoLeaders(proof, isCountDoubtful, words), sides: [] };
   const sides = findNetworkSides(world);
   const groups = groupsOfSides(sides, words);
   // Which side is a majority is often the question.

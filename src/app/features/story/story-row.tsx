@@ -10,6 +10,7 @@ import { useApp, useAppState, useCatalogWords, useWords } from '../../ui/app-con
 import { formatMs } from '../../ui/formatting.js';
 import { StopSymbol } from '../../ui/stop-symbol.js';
 import { stopMarkLabel } from '../playback/timeline-mark-labels.js';
+import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { goToStoryItem } from '../../ui/use-story-items.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 
@@ -43,11 +44,12 @@ export function StoryItemText({ item }: { readonly item: StoryItem }) {
   const words = useCatalogWords(storyWords);
   const { facts, playback } = useWords();
   const language = useAppState((state) => state.preferences.language);
+  const editedLines = useDeepEqualSlice((state) => state.branch.tip.deviations.lines);
   if (item.kind === 'stop') {
     if (item.event !== undefined) return <StoryItemText item={item.event} />;
     return <>{withNonBreakingPhrases(stopMarkLabel(item, playback.marks, language))}</>;
   }
-  const { text, detail } = formatStoryEvent(item, words, facts);
+  const { text, detail } = formatStoryEvent(item, words, facts, editedLines);
   return (
     <>
       {withNonBreakingPhrases(text)}{' '}

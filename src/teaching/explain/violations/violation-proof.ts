@@ -24,6 +24,8 @@ export const PAPER_SECTION_BY_PROPERTY: Readonly<Record<SafetyProperty, string>>
 export interface ElectingMajority {
   readonly leader: NodeId;
   readonly voters: readonly NodeId[];
+  /** The number of votes that the leader counted. It is set only if these voters are not really a majority. */
+  readonly claimedVotes?: number;
 }
 
 /** The proof of a violation: two majorities in one term, or two entries where only one is possible. */
@@ -85,11 +87,13 @@ function findElectingMajority(
   { term, at }: SafetyViolation,
 ): ElectingMajority {
   let electedAt = at;
+  let claimedVotes: number | undefined;
   for (let i = feed.length; i > 0; i--) {
     const timedFact = feed.at(i);
     const { fact } = timedFact;
     if (fact.kind === 'became-leader' && fact.node === leader && fact.term === term) {
       electedAt = timedFact.at;
+      if (fact.despite === 'too-few') claimedVotes = fact.votes;
       break;
     }
   }
@@ -98,7 +102,11 @@ function findElectingMajority(
     (ballot) => ballot.candidate === leader && ballot.state === 'counted' && ballot.at <= electedAt,
   );
   const others = counted.map(({ voter }) => voter).filter((voter) => voter !== leader);
-  return { leader, voters: [leader, ...others] };
+  return {
+    leader,
+    voters: [leader, ...others],
+    ...(claimedVotes !== undefined && { claimedVotes }),
+  };
 }
 
 /** The first index at which two logs differ, or `last` if they are equal up to there. */

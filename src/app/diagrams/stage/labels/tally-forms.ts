@@ -1,6 +1,6 @@
 import { cross } from 'd3';
 import { tallyVoterSet } from '../../../../core/raft/quorum.js';
-import type { Rules } from '../../../../core/raft/rules.js';
+import { FIGURE_2_RULES, type Rules } from '../../../../core/raft/rules.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { TallyMark } from '../../../../teaching/marks/mark-types.js';
 import { MAX_LABELLED_SERVERS } from '../geometry.js';
@@ -14,13 +14,18 @@ import {
   type TallyBallot,
 } from './note-forms.js';
 
+/** If one of these rules is edited, a candidate may count something that is not a vote in its election. */
+const COUNTING_RULES = ['isCurrentReply', 'countVote', 'isExpectedVoteReply'] as const;
+
 /** The count in each set of voters, and what follows from them. */
 function describeTally(
   { voters, granted, isPreVote, result }: TallyMark,
-  rules: Pick<Rules, 'majority'>,
+  rules: Rules,
   { stage: { tally: words } }: Words,
 ): { readonly counts: readonly string[]; readonly verdict: string } {
-  const formatCount = isPreVote ? words.preVotes : words.votes;
+  const isReliable = COUNTING_RULES.every((name) => rules[name] === FIGURE_2_RULES[name]);
+  const formatVotes = isReliable ? words.votes : words.counted;
+  const formatCount = isPreVote ? words.preVotes : formatVotes;
   const counts = voters.map((set, i) => {
     const { count, size } = tallyVoterSet(set, granted);
     const text = formatCount(count, size);
@@ -32,11 +37,7 @@ function describeTally(
 }
 
 /** The same in one line. */
-export function tallyInWords(
-  tally: TallyMark,
-  rules: Pick<Rules, 'majority'>,
-  words: Words,
-): string {
+export function tallyInWords(tally: TallyMark, rules: Rules, words: Words): string {
   const { counts, verdict } = describeTally(tally, rules, words);
   const { open, decided } = words.stage.tally;
   return tally.result === 'open' ? open(counts, verdict) : decided(counts, verdict);
@@ -45,7 +46,7 @@ export function tallyInWords(
 /** The forms of a tally, from ballots with one line of words down to the count alone. Each keeps its size until the election ends. */
 export function tallyForms(
   tally: TallyMark,
-  rules: Pick<Rules, 'majority'>,
+  rules: Rules,
   hasPreVote: boolean,
   words: Words,
 ): readonly NoteForm[] {
