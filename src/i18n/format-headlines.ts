@@ -20,10 +20,11 @@ import { eventPhrases } from './describe/event-phrases.js';
 import { networkPhrases } from './describe/network.js';
 import { nodeProcessPhrases } from './describe/node-processes.js';
 import type { actionPhrase } from './describe/actions.js';
-import type { entryByIndexPhrase } from './describe/phrase-parts.js';
+import type { commandAtIndexPhrase, entryByIndexPhrase } from './describe/phrase-parts.js';
 import type { sideEffectPhrases } from './describe/side-effects.js';
 import type { shortStatePhrases, untakenRequestPhrase } from './describe/state-after-action.js';
-import type { openingPhrases } from './describe/openings.js';
+import type * as episodeNotes from './describe/episode-notes.js';
+import type { openingPhrases, openingReasons } from './describe/openings.js';
 import { requestOutcomePhrases } from './describe/request-outcomes.js';
 import { outcomePhrases } from './describe/outcomes.js';
 import { replicationPhrases } from './describe/replication.js';
@@ -70,13 +71,17 @@ type FullFactPhrase = PhrasesReturnedBy<
 export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
 export type OutcomePhrase = PhrasesReturnedBy<typeof byOutcomeKind>;
-export type OpeningPhrase = PhrasesReturnedBy<{ opening: typeof openingPhrases }>;
+export type OpeningPhrase = PhrasesReturnedBy<{
+  opening: typeof openingPhrases;
+  reasons: typeof openingReasons;
+}>;
 export type ActionPhrase = PhrasesReturnedBy<{
   action: typeof actionPhrase;
   state: typeof shortStatePhrases;
   request: typeof untakenRequestPhrase;
 }>;
 export type SideEffectPhrase = PhrasesReturnedBy<{ effect: typeof sideEffectPhrases }>;
+export type EpisodeNotePhrase = PhrasesReturnedBy<typeof episodeNotes>;
 export type ViolationPhrase = PhrasesReturnedBy<{ violation: typeof violationHeadlinePhrases }>;
 
 /** Every phrase that a language's headline texts must define. */
@@ -87,6 +92,8 @@ export type HeadlinePhrase =
   | ActionPhrase
   | SideEffectPhrase
   | ReturnType<typeof entryByIndexPhrase>
+  | ReturnType<typeof commandAtIndexPhrase>
+  | EpisodeNotePhrase
   | OutcomePhrase
   | ViolationPhrase;
 

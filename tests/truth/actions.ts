@@ -116,6 +116,14 @@ export const actionClaims: readonly Claim[] = [
     ),
   ),
   claim('is-stuck', (scene, { leader }) => leads(scene, leader) && !canCommit(scene, leader)),
+  claim(
+    'stored-without-majority',
+    (scene, { leader }) =>
+      !canCommit(scene, leader) &&
+      [...scene.history.logsOf(leader), scene.is(leader).log].some(
+        (log) => log.last()?.command === lastRequest(scene),
+      ),
+  ),
   claim('cannot-win-now', (scene, { candidate }) => !reachesMajority(scene, candidate)),
   claim('no-leader-took', (scene, { count }) =>
     lastCommands(scene, count).every(({ before }) => !leaderIn(before)),

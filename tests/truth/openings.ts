@@ -54,6 +54,15 @@ export const openingClaims: readonly Claim[] = [
     'can-take-over',
     (scene, { to, leader }) => to !== leader && !leads(scene, to, scene.is(leader).currentTerm),
   ),
+  claim(
+    'can-stay-leader',
+    (scene, { leader, node }) => leads(scene, leader) && isConnected(scene, leader, node),
+  ),
+  claim(
+    'has-higher-term',
+    ({ is }, { leader, node, term }) =>
+      is(node).currentTerm === term && term > is(leader).currentTerm,
+  ),
   claim('elections-failed', ({ history }) => history.changes.attemptsSinceWin > 3),
   claim('faults-are-on', ({ after }) => after.weather !== null),
   claim('do-entries-survive', ({ after }) => after.weather !== null),

@@ -134,7 +134,7 @@ export const outcomeClaims: readonly Claim[] = [
     'next-commits-it',
     (scene, write) => canCommit(scene, write.leader) && isPending(scene, write),
   ),
-  ...(['next-marks-it', 'next-marks-this'] as const).map((text) =>
+  ...(['next-marks-it', 'next-marks-this', 'waits-for-new-write'] as const).map((text) =>
     claim(
       text,
       (scene, write) => canCommit(scene, write.leader) && unmarkedEntries(scene, write).length > 0,
@@ -203,6 +203,10 @@ export const outcomeClaims: readonly Claim[] = [
     (scene, { leader, behind }) =>
       leads(scene, leader) &&
       behind.every((id) => isConnected(scene, leader, id) && !hasWholeLog(scene, id, leader)),
+  ),
+  claim(
+    'leads-differing-logs',
+    (scene, { leader, term }) => leads(scene, leader, term) && !haveSameLogs(scene, { leader }),
   ),
   claim('still-leads', (scene, { leader }) => canCommit(scene, leader)),
   claim(

@@ -194,7 +194,41 @@ const played = (cluster: Partial<Origin>, ...commands: readonly ReproCommand[]):
 });
 
 /** Rare situations, each in a run of its own. */
+/** S1 crashes before it can confirm a command, and the client sends it again to S2. */
+const retried = (command: string): Origin =>
+  ledByS1(
+    {},
+    { at: 100, do: 'request', to: 'S1', command },
+    { at: 112, do: 'kill', node: 'S1' },
+    { at: 130, do: 'time-out', node: 'S2' },
+    { at: 200, do: 'request', to: 'S2', command },
+  );
+
+/** Nothing is done to the cluster until a late command, which only makes the run long enough. */
+const leftAlone = (settings: NonNullable<Origin['settings']>): Origin => ({
+  seed: 1,
+  settings,
+  agenda: [{ at: 1200, command: { do: 'heal-all' } }],
+});
+
 export const RARE_RUNS: Readonly<Record<string, Origin>> = {
+  'timeout after a heal': {
+    seed: 1,
+    settings: { heartbeatInterval: 140, electionTimeout: [150, 200], latency: [10, 10] },
+    agenda: [
+      { at: 1, command: { do: 'time-out', node: 'S1' } },
+      { at: 40, command: { do: 'partition', groups: [['S2']] } },
+      { at: 175, command: { do: 'heal-all' } },
+    ],
+  },
+  'retried ADD': retried('ADD x 1'),
+  'retried SET': retried('SET x = 1'),
+  'equal timeouts': leftAlone({ electionTimeout: [150, 150] }),
+  'close timeouts': leftAlone({ electionTimeout: [150, 152] }),
+  'slow heartbeats': leftAlone({ heartbeatInterval: 400 }),
+  'tight heartbeats': leftAlone({ heartbeatInterval: 290 }),
+  'slow votes': leftAlone({ latency: [300, 400] }),
+  'lossy network': leftAlone({ loss: 0.9 }),
   'initial leader of Figure 7': continuedOrigin(EXAMPLE_LOGS['figure-7']),
   'initial leader with capabilities': {
     ...continuedOrigin(EXAMPLE_LOGS['figure-7']),

@@ -12,6 +12,8 @@ export class ServerChanges {
   readonly commands: { readonly before: World; readonly after: World }[] = [];
   /** The last read that was served without the log. Its fact has claims of its own. */
   lastRead: FactOfKind<'read-confirmed' | 'read-by-lease' | 'read-locally'> | null = null;
+  /** The ends of clients' calls, the oldest first. These facts have claims of their own. */
+  readonly answers: FactOfKind<'client-answered'>[] = [];
   readonly #changes = new Map<NodeId, Set<Change>>();
 
   has(change: Change, id: NodeId): boolean {
@@ -20,6 +22,7 @@ export class ServerChanges {
 
   record(before: World, after: World): void {
     if (after.event.kind === 'command') this.commands.push({ before, after });
+    this.answers.push(...after.event.facts.filter((fact) => fact.kind === 'client-answered'));
     for (const fact of after.event.facts)
       if (
         fact.kind === 'read-confirmed' ||

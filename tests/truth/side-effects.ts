@@ -86,6 +86,13 @@ export const sideEffectClaims: readonly Claim[] = [
       scene.history.changes.has('was rejected', node) &&
       idsIn(scene).some((id) => canCatchUp(scene, id)),
   ),
+  claim('has-given-up', ({ history }, { command }) =>
+    history.changes.answers.some(
+      (end) =>
+        isShortFormOf(end.command, command) &&
+        isDeepStrictEqual(end.answer, { failure: 'timed-out' }),
+    ),
+  ),
   claim('has-caught-up', (scene, { node }) =>
     idsIn(scene).some((id) => leads(scene, id) && hasWholeLog(scene, node, id)),
   ),

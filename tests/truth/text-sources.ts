@@ -4,6 +4,7 @@ import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { findRequestOutcome } from '../../src/teaching/episodes/request-outcome.js';
 import { episodePhrases } from '../../src/app/diagrams/headline/episode-phrases.js';
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
+import { enEpisodeNoteHeadlines } from '../../src/i18n/en/headlines/episode-notes.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.js';
 import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode/pseudocode-procedures.js';
@@ -48,6 +49,7 @@ import { inspectorTexts, inspectorClaims } from './inspector.js';
 import { verdictClaims, verdictsIn } from './verdicts.js';
 import { actionClaims } from './actions.js';
 import { sideEffectClaims } from './side-effects.js';
+import { episodeNoteClaims } from './episode-notes.js';
 import { openingClaims } from './openings.js';
 import { requestOutcomeClaims } from './request-outcomes.js';
 import { outcomeClaims } from './outcomes.js';
@@ -88,7 +90,12 @@ const linesOf = Object.fromEntries(
 );
 
 /** The other sentences of a playing headline are those of facts, outcomes and situations. */
-const PLAYING_TEXTS = { ...enActionHeadlines, ...enOpeningHeadlines, ...enSideEffectHeadlines };
+const PLAYING_TEXTS = {
+  ...enActionHeadlines,
+  ...enOpeningHeadlines,
+  ...enSideEffectHeadlines,
+  ...enEpisodeNoteHeadlines,
+};
 
 export const TEXT_SOURCES: readonly TextSource[] = [
   { name: 'verdicts', claims: verdictClaims, texts: enVerdicts, textsOf: verdictsIn },
@@ -147,7 +154,7 @@ export const TEXT_SOURCES: readonly TextSource[] = [
   },
   {
     name: 'actions, their questions and their side effects',
-    claims: [...actionClaims, ...openingClaims, ...sideEffectClaims],
+    claims: [...actionClaims, ...openingClaims, ...sideEffectClaims, ...episodeNoteClaims],
     texts: enHeadlines,
     textsOf({ moment }) {
       if (moment === null) return [];

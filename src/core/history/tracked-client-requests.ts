@@ -49,7 +49,7 @@ type ErrorReply = Exclude<ClientReply, { index: number }>;
 /** In simulated time, which is shown slowed down. */
 const VISIBLE_AFTER_REPLY_MS = 150;
 /** Time in ms within which the same request after a failure counts as the same client. */
-const RETRY_WINDOW_MS = 1500;
+export const RETRY_WINDOW_MS = 1500;
 /** A request without an answer can be of any age, so this many older facts are read too. */
 const OLDER_FACTS = 40;
 

@@ -13,6 +13,8 @@ export function openingPhrases(opening: Opening, action: LatestAction | null) {
         return [phrase('can-survive', { count })];
       if (action === null) return [phrase('who-is-elected')];
       return [phrase(action.leader === null ? 'who-leads' : 'who-takes-over')];
+    case 'outdated-leader':
+      return [phrase('can-stay-leader', opening)];
     case 'handover':
       return [phrase('can-take-over', opening)];
     case 'failing-elections':
@@ -41,3 +43,7 @@ export function openingPhrases(opening: Opening, action: LatestAction | null) {
     }
   }
 }
+
+/** Says why a question is asked, if the question does not show that itself. */
+export const openingReasons = (opening: Opening) =>
+  opening.kind === 'outdated-leader' ? [phrase('has-higher-term', opening)] : [];

@@ -26,7 +26,8 @@ function pendingPhrases({ kind, leader, pending, isCorrect }: Outcome) {
   if (pending === null || !isCorrect) return [];
   const values = { leader, ...withShortCommand(pending) };
   const isJustNamed = kind === 'took-over';
-  const short = pending.isCommitted === false ? 'next-commits-it' : 'next-marks-this';
+  const ifKnown = pending.isCommitted ? 'next-marks-this' : 'next-commits-it';
+  const short = pending.isCommitted === null ? 'waits-for-new-write' : ifKnown;
   return [phrase(isJustNamed ? short : 'next-marks-it', values), phrase('entry-inherited', values)];
 }
 
@@ -81,6 +82,10 @@ export const outcomePhrases = {
       ? phrase(isPreVote ? 'pre-vote-failed' : 'not-elected', { candidate, term })
       : phrase('another-leads', { candidate, term, leader }),
     phrase(`lost-${reason}`, { candidate, term, voters }),
+  ],
+  repairing: (outcome: OutcomeOf<'repairing'>) => [
+    phrase('leads-differing-logs', outcome),
+    phrase('brings-up-to-date', outcome),
   ],
   committing: (outcome: OutcomeOf<'committing'>) => [
     phrase('keeps-committing', outcome),

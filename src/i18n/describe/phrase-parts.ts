@@ -73,3 +73,7 @@ export const logComparisonPhrase = (logs: {
 /** `entry 4`, or `entry 4 from term 2`. */
 export const entryByIndexPhrase = (index: number, term?: number) =>
   term === undefined ? entryRangePhrase(index, index) : phrase('index-from-term', { index, term });
+
+/** `x = 2 (entry 4)`. */
+export const commandAtIndexPhrase = (command: string, index: number) =>
+  phrase('command-at-index', { command, index });

@@ -43,6 +43,8 @@ export function sideEffectPhrases(effect: SideEffect) {
         ...olderWritePhrases('committed', effect.committed),
         ...olderWritePhrases('lost', effect.lost),
       ];
+    case 'client-gave-up':
+      return [phrase('has-given-up', withShortCommand(effect))];
     case 'searching':
       return [phrase('searches-backwards', effect)];
     case 'caught-up':

@@ -3,7 +3,8 @@ import type { LatestAction } from '../../teaching/episodes/latest-action.js';
 import { phrase } from '../phrases.js';
 
 /** The state in a few words, to follow an action in the title, and then any reason of its own. None if it needs a whole line. */
-export function shortStatePhrases(episode: ClosedEpisode, { fact, repeats }: LatestAction) {
+export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) {
+  const { fact, repeats } = action;
   const subject = episode.phase === 'decided' ? episode.outcome : episode.situation;
   switch (subject.kind) {
     case 'no-majority':
@@ -27,12 +28,18 @@ export function shortStatePhrases(episode: ClosedEpisode, { fact, repeats }: Lat
     case 'replicating':
     case 'withheld':
       return episode.phase === 'waiting' && !episode.canAnyLead
-        ? [phrase('majority-not-connected'), phrase('waits-for-links')]
+        ? [phrase('majority-not-connected'), blockedWritePhrase(action)]
         : [];
     default:
       return [];
   }
 }
+
+/** Says what a missing majority means for the write that was just sent, or else for any new write. */
+const blockedWritePhrase = ({ request, repeats }: LatestAction) =>
+  request?.key === null && request.takenBy !== null
+    ? phrase('stored-without-majority', { leader: request.takenBy, count: repeats.length })
+    : phrase('waits-for-links');
 
 /** Says where a client's request is, if no leader has taken it; null for any other action. */
 export function untakenRequestPhrase(action: LatestAction) {

@@ -13,6 +13,7 @@ import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
 import { enActionHeadlines } from './headlines/actions.js';
 import { enSideEffectHeadlines } from './headlines/side-effects.js';
+import { enEpisodeNoteHeadlines } from './headlines/episode-notes.js';
 import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
 import { enSituationHeadlines } from './headlines/situations.js';
@@ -25,6 +26,7 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enSituationHeadlines,
   ...enActionHeadlines,
   ...enSideEffectHeadlines,
+  ...enEpisodeNoteHeadlines,
   ...enOpeningHeadlines,
   ...enOutcomeHeadlines,
   ...enLeadershipHeadlines,

@@ -13,6 +13,7 @@ import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
 import { zhActionHeadlines } from './headlines/actions.js';
 import { zhSideEffectHeadlines } from './headlines/side-effects.js';
+import { zhEpisodeNoteHeadlines } from './headlines/episode-notes.js';
 import { zhOpeningHeadlines } from './headlines/openings.js';
 import { zhOutcomeHeadlines } from './headlines/outcomes.js';
 import { zhSituationHeadlines } from './headlines/situations.js';
@@ -25,6 +26,7 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhSituationHeadlines,
   ...zhActionHeadlines,
   ...zhSideEffectHeadlines,
+  ...zhEpisodeNoteHeadlines,
   ...zhOpeningHeadlines,
   ...zhOutcomeHeadlines,
   ...zhLeadershipHeadlines,

@@ -1,16 +1,25 @@
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { Moment } from '../../core/history/moment.js';
+import type { NodeId } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
-import { isEntryCommitted } from '../explain/entry-status.js';
+import { areCommitsSafe, isEntryCommitted } from '../explain/entry-status.js';
 import {
   isCausedByNonMembers,
   type ClusterSituation,
 } from '../explain/situations/situation-types.js';
+import { findClientDisagreement, type ClientDisagreement } from './client-disagreement.js';
+import {
+  findElectionCause,
+  findSettingsCause,
+  type ElectionCause,
+  type SettingsCause,
+} from './election-cause.js';
 import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type LostElection } from './lost-election.js';
 import { canAnyServerLead, findOpening, type Opening } from './opening.js';
 import { findOutcome, type Outcome } from './outcome.js';
-import { findRequestOutcome, type RequestOutcome } from './request-outcome.js';
+import { findLastFact, isAction, recentFacts } from './recent-facts.js';
+import { findNoOpCommitter, findRequestOutcome, type RequestOutcome } from './request-outcome.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
 
 /** The state of the latest episode, such as a write or an election. */
@@ -31,6 +40,11 @@ export interface EpisodeReport {
   readonly action: LatestAction | null;
   /** The latest one that the episode does not state itself, after the commit that caused it, if any. */
   readonly sideEffects: readonly SideEffect[];
+  /** The leader whose no-op has ended the episode. */
+  readonly noOpCommitter: NodeId | null;
+  readonly settingsCause: SettingsCause | null;
+  readonly electionCause: ElectionCause | null;
+  readonly disagreement: ClientDisagreement | null;
 }
 
 /**
@@ -46,27 +60,52 @@ export function reportEpisode(moment: Moment, beforeBeat: World | null = null): 
   const action = findLatestAction(earlier === null ? moment : before);
   // Random faults follow each other too quickly for each to start with an empty second line.
   const since = action === null || action.isAutomatic ? null : (action.repeats[0] ?? action);
+  const effects = findSideEffects(before, since);
   // The only effect in the present tense must not outlast its leader.
-  const sideEffects = findUnstatedEffects(before, episode, since).filter(
+  const sideEffects = findUnstatedEffects(moment, effects, episode).filter(
     ({ kind, node }) => kind !== 'searching' || findServer(moment.world, node)?.node.leadership,
   );
-  return { episode, action, sideEffects };
+  const isWorking =
+    episode.phase === 'decided' ||
+    (episode.phase === 'waiting' && !isCausedByNonMembers(episode.situation));
+  return {
+    episode,
+    action,
+    sideEffects,
+    noOpCommitter: isWorking ? findNoOpCommitter(moment) : null,
+    settingsCause: findSettingsCause(before),
+    electionCause:
+      opening?.kind === 'election' && action ? findElectionCause(before, action) : null,
+    disagreement: findLatestDisagreement(before),
+  };
 }
 
-/** A repair goes on for a while, and would hide these earlier effects before they have been read. */
+/** Finds a disagreement about an entry that was committed since the last action or election. */
+export function findLatestDisagreement(moment: Moment): ClientDisagreement | null {
+  const start = findLastFact(
+    moment,
+    (fact, timed) => isAction(timed) || fact.kind === 'became-leader',
+  );
+  const facts = Array.from(recentFacts(moment, (start?.event ?? 1) - 1), ({ fact }) => fact);
+  return findClientDisagreement(moment, facts);
+}
+
+/** A repair or a client's timeout would hide these earlier effects before they have been read. */
 const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][]>> = {
   searching: ['deleted', 'caught-up', 'older-writes'],
+  'client-gave-up': ['older-writes'],
   'caught-up': ['deleted', 'older-writes'],
 };
 
 /** A win or commit in the title ends the search, because earlier effects are no longer news. */
 function findUnstatedEffects(
   moment: Moment,
+  effects: Iterable<SideEffect>,
   episode: Episode,
-  since: TimedFact | null,
 ): readonly SideEffect[] {
   let found: SideEffect | null = null;
-  for (const effect of findSideEffects(moment, since)) {
+  for (const effect of effects) {
+    if (effect.kind === 'older-writes' && !areCommitsSafe(moment)) continue;
     const isStated = statesEffect(episode, effect);
     if (isStated && effect.kind === 'caught-up') continue;
     if (isStated) break;
@@ -87,6 +126,8 @@ function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
       ? subject.caughtUp.includes(node)
       : subject.caughtUp.length > 0 && (kind === 'won' || kind === 'committed');
   if (subject.kind === 'lost-election' && kind === 'stepped-down') return subject.leader !== null;
+  // Without a majority, the title names no leader.
+  if (episode.phase === 'waiting' && !episode.canAnyLead) return false;
   if (kind === 'won') return 'leader' in subject && subject.leader === node;
   return kind === 'committed' && ['committed', 'read', 'reconfigured'].includes(subject.kind);
 }

@@ -27,7 +27,7 @@ export interface LostElection {
   readonly isPreVote: boolean;
 }
 
-/** It lasts until the next action, commit, election or repair, so there is time to read why the server lost. */
+/** It lasts until the next action, election or repair, so there is time to read why. A commit ends it too, unless it was a pre-vote. */
 export function findLostElection(moment: Moment): LostElection | null {
   const { world } = moment;
   const timeout = findSingleTimeout(moment);
@@ -48,7 +48,7 @@ export function findLostElection(moment: Moment): LostElection | null {
   // Another server's election matters more than a failed pre-vote.
   if (isPreVote && (elections.length + wins.length > 0 || node.currentTerm >= term)) return null;
   const last = facts.find((fact) => fact.kind === 'committed' || isRefusedVote(fact));
-  if (last?.kind === 'committed' && world.stream === null) return null;
+  if (last?.kind === 'committed' && world.stream === null && !isPreVote) return null;
   const latest = findLeader(world)?.node;
   const leader = latest !== undefined && canKeepLeading(world, latest) ? latest.id : null;
   const lost = { kind: 'lost-election', candidate, term, leader, isPreVote, voters: [] } as const;

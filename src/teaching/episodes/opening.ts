@@ -16,6 +16,13 @@ import { findLastFact, recentFacts, type WorldWithFacts } from './recent-facts.j
 /** The question of an episode that is not decided yet. */
 export type Opening =
   | { readonly kind: 'election' | 'failing-elections' | 'random-faults' }
+  /** Nobody is a candidate, but `node` has a higher term than the leader. */
+  | {
+      readonly kind: 'outdated-leader';
+      readonly leader: NodeId;
+      readonly node: NodeId;
+      readonly term: number;
+    }
   | { readonly kind: 'handover'; readonly leader: NodeId; readonly to: NodeId }
   | {
       readonly kind: 'write';
@@ -39,6 +46,7 @@ const FORCED_BY_NON_MEMBERS: ReadonlySet<Opening['kind']> = new Set([
   'election',
   'failing-elections',
   'no-op',
+  'outdated-leader',
 ]);
 
 /** After this many attempts by one server, the page stops asking who wins. */
@@ -80,7 +88,19 @@ function undecidedElection(run: WorldWithFacts, situation: ClusterSituation): Op
   if (Math.max(...attempts.values()) > MAX_ATTEMPTS) return { kind: 'failing-elections' };
   // A split can be certain before the picture has shown a single refusal.
   const isSplit = situation.kind === 'split' && hasRefusedVote(run, situation.term);
-  return isSplit ? null : { kind: 'election' };
+  return isSplit ? null : (outdatedLeaderOpening(run.world) ?? { kind: 'election' });
+}
+
+function outdatedLeaderOpening(world: World): Opening | null {
+  const leader = findLeader(world)?.node;
+  if (leader === undefined || world.servers.some(({ node }) => node.candidacy !== null))
+    return null;
+  const ahead = connectedFollowers(world, leader).find(
+    ({ currentTerm }) => currentTerm > leader.currentTerm,
+  );
+  return ahead === undefined
+    ? null
+    : { kind: 'outdated-leader', leader: leader.id, node: ahead.id, term: ahead.currentTerm };
 }
 
 const hasRefusedVote = (run: WorldWithFacts, term: number): boolean =>

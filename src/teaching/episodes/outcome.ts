@@ -24,6 +24,7 @@ import {
 import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
 import { findLackedWrites, type IndexedEntry } from './lacked-writes.js';
 import { hasWholeLog, isClientEntry, isReplicating } from './leader-log.js';
+import { canKeepLeading } from './opening.js';
 import { findLastFact, isAction, recentFacts } from './recent-facts.js';
 
 /** The uncommitted writes from earlier terms that this leader does not have. */
@@ -79,6 +80,8 @@ export type Outcome = WorkingCluster &
         readonly isGuaranteed: boolean;
         readonly disruption: Disruption | null;
       }
+    /** The run began with this leader, and these servers lack some of its entries. */
+    | { readonly kind: 'repairing'; readonly behind: readonly NodeId[] }
     /** Automatic requests are on. */
     | { readonly kind: 'committing' }
     /** After an action. The lists name only servers that are present. */
@@ -102,7 +105,7 @@ export type Outcome = WorkingCluster &
 /** Keeps the cost of a headline independent of the length of the logs. */
 const MAX_ENTRIES_SEARCHED = 50;
 
-/** Null if the cluster is still waiting for something, if nothing has happened to it, if a safety property is broken, or in a recording. */
+/** Null if the cluster is still waiting for something, if there is nothing to report, if a safety property is broken, or in a recording. */
 export function findOutcome(moment: Moment): Outcome | null {
   const { world, safety } = moment;
   const node = findLeader(world)?.node;
@@ -114,7 +117,7 @@ export function findOutcome(moment: Moment): Outcome | null {
   if (transfer != null || catchUp !== undefined) return null;
   if (isReplicating(node) && world.stream === null) return null;
   const cause = findCause(moment, node);
-  if (cause === null) return null;
+  if (cause === null) return initialRepair(moment, node);
   const cluster = describeCluster(moment, node, cause.event);
   // The leader may still reach a real server that the page cannot, so nothing is said about who is absent.
   const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
@@ -125,6 +128,16 @@ export function findOutcome(moment: Moment): Outcome | null {
       ? null
       : takeover(moment, node, seen);
   return seesAll && isAction(cause) ? continuedLeadership(moment, node, cluster, cause.fact) : null;
+}
+
+/** Describes a leader that has logs to repair, although nothing has happened to the cluster. */
+function initialRepair(moment: Moment, leader: RaftNode): Outcome | null {
+  if (!canKeepLeading(moment.world, leader)) return null;
+  const cluster = describeCluster(moment, leader, moment.feed.last()?.event ?? 0);
+  const behind = moment.world.servers
+    .filter(({ id, node }) => cluster.present.includes(id) && !hasWholeLog(node.log, leader))
+    .map(({ id }) => id);
+  return behind.length === 0 ? null : { ...cluster, kind: 'repairing', behind };
 }
 
 /** False after lost disks, and for a leader whose successor has committed more, and has crashed since. */

@@ -4,7 +4,7 @@ import { newestVoterSet } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
-import { findServer } from '../../core/simulation/world.js';
+import { findLeader, findServer } from '../../core/simulation/world.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
 import { isConnectedToMajority } from '../explain/reachable-nodes.js';
 import { doRequestsOverlap, isReplicating, keyReadBy } from './leader-log.js';
@@ -90,6 +90,31 @@ const readOutcome = (fact: ReadFact): RequestOutcome => ({
   by: 'despite' in fact ? null : fact.kind,
 });
 
+/** Returns a leader's last entry, if it is from the leader's term. */
+function lastOwnEntry(
+  moment: Moment,
+  { id, log, currentTerm }: RaftNode,
+): { index: number; command: string; isConfiguration: boolean } | null {
+  // The entry may be in a snapshot by now. If the run began with it, only the log has it.
+  const fact = findLastFact(moment, (one) => one.kind === 'entry-stored' && one.node === id)?.fact;
+  if (fact?.kind === 'entry-stored')
+    return fact.term === currentTerm ? { ...fact, isConfiguration: fact.rule === 'members' } : null;
+  const entry = log.last();
+  return entry?.term === currentTerm
+    ? { ...entry, index: log.length, isConfiguration: entry.configuration !== undefined }
+    : null;
+}
+
+/** Returns the leader, if the last thing that happened to the cluster was the commit of its no-op. */
+export function findNoOpCommitter(moment: Moment): NodeId | null {
+  const fact = findLastFact(moment, (one) => factTrait(one, 'episode') !== null)?.fact;
+  const leader = findLeader(moment.world)?.node;
+  if (fact?.kind !== 'committed' || fact.node !== leader?.id || moment.world.stream !== null)
+    return null;
+  const entry = lastOwnEntry(moment, leader);
+  return entry?.index === fact.to && entry.command === '' ? leader.id : null;
+}
+
 function commitOutcome(
   moment: Moment,
   node: RaftNode,
@@ -97,16 +122,10 @@ function commitOutcome(
 ): RequestOutcome | null {
   const { id: leader, log, leadership } = node;
   if (isReplicating(node) || leadership?.beyond?.catchUp !== undefined) return null;
-  // The entry itself may be in a snapshot by now.
-  const stored = findLastFact(
-    moment,
-    (fact) => fact.kind === 'entry-stored' && fact.node === leader,
-  )?.fact;
-  if (stored?.kind !== 'entry-stored' || stored.index !== to || stored.term !== node.currentTerm)
-    return null;
-  if (stored.command === '') return null;
+  const stored = lastOwnEntry(moment, node);
+  if (stored?.index !== to || stored.command === '') return null;
   const configuredAt = log.configured?.index ?? 0;
-  if (stored.rule === 'members' || (configuredAt > from && log.has(configuredAt))) {
+  if (stored.isConfiguration || (configuredAt > from && log.has(configuredAt))) {
     const configuration = configurationOf(node);
     // A leader that is handing over leaves a joint configuration to its successor.
     if (configuration.voters.length > 1) return null;

@@ -5,8 +5,9 @@ import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer } from '../../core/simulation/world.js';
-import { areCommitsSafe, isEntryCommitted } from '../explain/entry-status.js';
+import { isEntryCommitted } from '../explain/entry-status.js';
 import { nodesConnectedTo } from '../explain/reachable-nodes.js';
+import { isClientTimeout } from './client-disagreement.js';
 import { findLackedWrites, type IndexedEntry } from './lacked-writes.js';
 import { hasWholeLog, isClientEntry } from './leader-log.js';
 import { isAction, recentFacts } from './recent-facts.js';
@@ -33,6 +34,7 @@ export type SideEffect = { readonly node: NodeId } & (
       readonly committed: readonly IndexedEntry[];
       readonly lost: readonly IndexedEntry[];
     }
+  | { readonly kind: 'client-gave-up'; readonly command: string }
   | { readonly kind: 'searching' }
   | { readonly kind: 'caught-up' }
 );
@@ -51,8 +53,11 @@ export function* findSideEffects(moment: Moment, action: TimedFact | null): Gene
     crashedSince.add(crashedNodeOf(timed.fact));
     if (server?.status === 'up' && !crashedSince.has(server.id))
       yield* sideEffectsOf(moment, timed, server.node);
+    const { fact } = timed;
+    if (fact.kind === 'client-answered' && isClientTimeout(fact) && moment.world.stream === null)
+      yield { kind: 'client-gave-up', node: fact.node, command: fact.command };
     // A commit holds even if its leader is gone.
-    if (timed.fact.kind === 'committed') yield* commitOf(moment, timed.fact, timed.event);
+    if (fact.kind === 'committed') yield* commitOf(moment, fact, timed.event);
   }
 }
 
@@ -117,7 +122,7 @@ function olderWritesOf(
   const termAt = (index: number): number => (index > 0 ? marked.at(index).entry.term : 0);
   const { currentTerm } = leader;
   if (to > marked.length || from >= to || termAt(from) === currentTerm) return [];
-  if (termAt(to) !== currentTerm || !areCommitsSafe(moment)) return [];
+  if (termAt(to) !== currentTerm) return [];
   let known = to;
   while (known > 0 && marked.at(known).term === currentTerm) known--;
   const committed = marked

@@ -2,6 +2,7 @@ import { factTrait } from '../../core/history/fact-traits.js';
 import type { TimedFact } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { PersistentList } from '../../core/util/persistent-list.js';
+import { isClientTimeout } from '../episodes/client-disagreement.js';
 import { findStoredEntries } from '../explain/event-summary.js';
 import { addStoryEvent, runStartOf, noteAppendedRequest } from './merge-events.js';
 import { storyEventOf, type StoryEntries, type StoryEvent } from './story-items.js';
@@ -50,12 +51,23 @@ export function mainEventsOf(feed: Feed, earlier: MainEvents = NO_MAIN_EVENTS): 
     if (isDue && feed.at(position - 1).event < event)
       checkpoint = checkpointOf(feed.truncate(position - 1), items ?? known.items, checkpoint);
     const isAppended = fact.kind === 'entry-stored' && fact.rule === 'leaders-2';
-    if (!isAppended && factTrait(fact, 'story') === null) continue;
+    if (!isAppended && factTrait(fact, 'story') === null && !isGivenUp(feed, position)) continue;
     items ??= [...known.items];
     if (isAppended) noteAppendedRequest(items, fact);
     else addStoryEvent(items, eventAt(feed, position, items));
   }
   return { feed, items: items ?? known.items, checkpoint };
+}
+
+/** Returns true if a client gives up at this position. Automatic requests are too frequent to list. */
+function isGivenUp(feed: Feed, position: number): boolean {
+  const { fact: end } = feed.at(position);
+  if (end.kind !== 'client-answered' || !isClientTimeout(end)) return false;
+  for (let i = position - 1; i > 0; i--) {
+    const { fact, isAutomatic } = feed.at(i);
+    if (fact.kind === 'client-asked' && fact.call === end.call) return !isAutomatic;
+  }
+  return false;
 }
 
 function checkpointOf(feed: Feed, items: readonly StoryEvent[], previous: Checkpoint): Checkpoint {

@@ -28,7 +28,11 @@ const TITLES: Record<keyof typeof EPISODE_RUNS, readonly RegExp[]> = {
   'write to five servers': [action('client-wrote'), outcome('write-committed')],
   'several writes': [action('requests-came'), outcome('writes-committed')],
   election: [action('user-killed-leader'), kept],
-  'election with a no-op': [action('user-killed-leader'), opening('can-commit-no-op'), kept],
+  'election with a no-op': [
+    action('user-killed-leader'),
+    opening('can-commit-no-op'),
+    /committed its no-op/,
+  ],
   'frozen leader': [action('user-frozen-leader'), kept],
   timeout: [action('servers-timed-out'), kept],
   handover: [opening('can-take-over'), kept],
@@ -75,11 +79,13 @@ describe('The headline of a playing run', () => {
     expect(reader.titles).toHaveLength(2);
   });
 
-  it('names an entry by its index where the cells show no commands', () => {
+  it('names an entry by its index too where the cells show no commands', () => {
     const { raftarium, reader } = startEpisode(EPISODE_RUNS.write, en);
     raftarium.store.setState({ cellsShowCommands: false });
     reader.watch(10_000);
-    expect(reader.titles.at(-1)).toMatch(outcome('write-committed', { command: 'entry 3' }));
+    expect(reader.titles.at(-1)).toMatch(
+      outcome('write-committed', { command: 'x = 5 (entry 3)' }),
+    );
   });
 
   it('leaves out the question at a high speed', () => {

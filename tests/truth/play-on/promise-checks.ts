@@ -192,6 +192,13 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'write-committed': isCommitted,
   'writes-committed': isCommitted,
   'has-committed': isCommitted,
+  'no-op-committed': withIntactDisks((sentence) => {
+    const { currentTerm } = subjectOf(sentence);
+    const entry = sentence.entries.find(
+      ({ term, command }) => term === currentTerm && command === '',
+    );
+    return entry !== undefined && cannotBeLost(sentence, entry);
+  }),
   'older-write-committed': isCommitted,
   'older-writes-committed': withIntactDisks(winnersHaveCommitted),
   'committed-before': isCommitted,

@@ -1,16 +1,18 @@
 import { commandOfBareTerm } from '../../../core/history/bare-term.js';
-import { entryByIndexPhrase } from '../../../i18n/describe/phrase-parts.js';
+import { commandAtIndexPhrase, entryByIndexPhrase } from '../../../i18n/describe/phrase-parts.js';
 import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/phrases.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 
 /**
  * Returns the phrase with its entry named as its cell shows it: by its index where the cell has no command. A phrase
- * is about an entry if it has a `command` and an `index`.
+ * is about an entry if it has a `command` and an `index`. `keepsCommand` gives both names, for an answer to a
+ * question that named a client's command.
  */
 export function withEntryAsShown(
   table: PhraseTemplates,
   item: Phrase,
   showsCommands: boolean,
+  keepsCommand = false,
 ): Phrase {
   const values = item.values as { command?: unknown; index?: number; fromTerm?: number };
   const { command, index, fromTerm } = values;
@@ -18,7 +20,10 @@ export function withEntryAsShown(
   if (typeof command !== 'string' || index === undefined || template.includes('{index}'))
     return item;
   const bareTerm = commandOfBareTerm(index, Number(command.split(' ').at(-1)));
-  if (showsCommands && command !== commandInSentence(bareTerm)) return item;
+  const isFromClient = command !== commandInSentence(bareTerm);
+  if (isFromClient && showsCommands) return item;
+  if (isFromClient && keepsCommand)
+    return { ...item, values: { ...values, command: commandAtIndexPhrase(command, index) } };
   const name = formatPhrase(table, entryByIndexPhrase(index, fromTerm));
   const capitalized = name.charAt(0).toUpperCase() + name.slice(1);
   return {

@@ -1,13 +1,28 @@
 import { factTrait } from '../../../core/history/fact-traits.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import { findClientDisagreement } from '../../../teaching/episodes/client-disagreement.js';
+import { findSettingsCause } from '../../../teaching/episodes/election-cause.js';
 import {
+  findLatestDisagreement,
   subjectOf,
   type ClosedEpisode,
   type Episode,
   type EpisodeReport,
 } from '../../../teaching/episodes/episode.js';
-import { isRefusedVote, type LatestAction } from '../../../teaching/episodes/latest-action.js';
+import {
+  isAttemptToLead,
+  isRefusedVote,
+  type LatestAction,
+} from '../../../teaching/episodes/latest-action.js';
+import type { SideEffect } from '../../../teaching/episodes/side-effects.js';
 import { actionPhrase } from '../../../i18n/describe/actions.js';
-import { openingPhrases } from '../../../i18n/describe/openings.js';
+import {
+  disagreementPhrases,
+  electionCausePhrase,
+  noOpAnswerPhrase,
+} from '../../../i18n/describe/episode-notes.js';
+import { openingPhrases, openingReasons } from '../../../i18n/describe/openings.js';
 import { sideEffectPhrases } from '../../../i18n/describe/side-effects.js';
 import {
   shortStatePhrases,
@@ -17,6 +32,7 @@ import {
   factHeadlinePhrases,
   outcomeHeadlinePhrases,
   situationHeadlinePhrases,
+  type HeadlinePhrase,
 } from '../../../i18n/format-headlines.js';
 import type { Phrase } from '../../../i18n/phrases.js';
 
@@ -36,12 +52,11 @@ export function closedEpisodePhrases(episode: ClosedEpisode): HeadlinePhrases {
 
 /**
  * The headline of a playing run. The title names the latest action, and the state supplies the rest. The second line
- * gives the latest side effect, or else one reason. At a high speed there is no time for questions or random faults.
+ * gives any lasting cause and the latest side effect, or else one reason. At a high speed
+ * there is no time for questions or random faults.
  */
-export function episodePhrases(
-  { episode, action, sideEffects }: EpisodeReport,
-  isFast: boolean,
-): HeadlinePhrases {
+export function episodePhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
+  const { episode, action, noOpCommitter } = report;
   const isRandom = hasRandomFaults(episode);
   if (isRandom && (isFast || action === null || action.fact.kind === 'weather-set'))
     return statePhrases(episode);
@@ -49,17 +64,49 @@ export function episodePhrases(
     action !== null && (isRandom || !isAnswered(action, episode))
       ? phrasesAfterAction(action, episode, isFast)
       : statePhrases(episode);
-  const reason = why.slice(0, 1);
-  if (sideEffects.length === 0) return { title, why: reason };
+  if (noOpCommitter === null) return { title, why: secondLinePhrases(report, why.slice(0, 1)) };
+  const reason = why.slice(0, 1).filter(isLastingReason);
+  return {
+    title: [noOpAnswerPhrase(noOpCommitter)],
+    why: secondLinePhrases(report, reason.length > 0 ? reason : title),
+  };
+}
+
+/** These reasons explain a surprising title, so a side effect follows them instead of replacing them. */
+const LASTING_REASONS: ReadonlySet<string> = new Set<HeadlinePhrase['text']>([
+  'forced-election',
+  'waits-for-new-write',
+  'next-commits-it',
+  'next-marks-this',
+  'entry-from-earlier-term',
+  'waits-for-links',
+  'stored-without-majority',
+]);
+
+const isLastingReason = ({ text }: Phrase): boolean => LASTING_REASONS.has(text);
+
+function secondLinePhrases(
+  { episode, sideEffects, settingsCause, electionCause, disagreement }: EpisodeReport,
+  reason: readonly Phrase[],
+): readonly Phrase[] {
+  const phrasesOf = (...kinds: readonly SideEffect['kind'][]): readonly Phrase[] =>
+    sideEffects.filter(({ kind }) => kinds.includes(kind)).flatMap<Phrase>(sideEffectPhrases);
+  if (disagreement?.kind === 'repeated') return disagreementPhrases(disagreement);
+  if (disagreement !== null)
+    return [...phrasesOf('older-writes', 'deleted'), ...disagreementPhrases(disagreement)];
+  if (settingsCause !== null)
+    return [
+      electionCausePhrase(settingsCause),
+      ...phrasesOf('older-writes', 'deleted', 'client-gave-up'),
+    ];
+  const news = sideEffects.flatMap<Phrase>(sideEffectPhrases);
+  if (electionCause !== null) return [electionCausePhrase(electionCause), ...news];
+  const kind = sideEffects[0]?.kind;
   // Most lost elections also depose the leader, which must not hide why the server lost.
   const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
-  return {
-    title,
-    why: [
-      ...(isLost && sideEffects[0]?.kind === 'stepped-down' ? reason : []),
-      ...sideEffects.flatMap<Phrase>(sideEffectPhrases),
-    ],
-  };
+  const keepsReason =
+    kind === undefined || kind === 'client-gave-up' || (isLost && kind === 'stepped-down');
+  return [...(keepsReason ? reason : reason.filter(isLastingReason)), ...news];
 }
 
 const hasRandomFaults = (episode: Episode): boolean =>
@@ -67,7 +114,7 @@ const hasRandomFaults = (episode: Episode): boolean =>
 
 const statePhrases = (episode: Episode): HeadlinePhrases =>
   episode.phase === 'open'
-    ? { title: openingPhrases(episode.opening, null), why: [] }
+    ? { title: openingPhrases(episode.opening, null), why: openingReasons(episode.opening) }
     : closedEpisodePhrases(episode);
 
 /** True once the state is the result of an action, and takes its place in the title. */
@@ -81,6 +128,8 @@ function isAnswered(action: LatestAction, episode: Episode): boolean {
   if (subject.kind === 'still-leads') return subject.caughtUp.length > 0;
   if (subject.kind === 'lost-election' && action.fact.kind === 'timed-out-by-hand')
     return subject.reason !== 'no-majority';
+  // A failed election is never the result of a client's request.
+  if (action.request !== null) return false;
   const isFailedElection = subject.kind === 'split' || subject.kind === 'lost-election';
   return isFailedElection && action.since.some(({ fact }) => isRefusedVote(fact));
 }
@@ -106,11 +155,28 @@ function phrasesAfterAction(
   if (episode.phase === 'open') {
     return {
       title: isFast ? named : [...named, ...openingPhrases(episode.opening, action)],
-      why: [],
+      why: state.why,
     };
   }
   const [status, ...reasons] = shortStatePhrases(episode, action);
   return status === undefined
     ? { title: named, why: state.title }
     : { title: [...named, status], why: [...reasons, ...state.why] };
+}
+
+/** Says what an event's own facts do not show: the setting behind a timeout, or what a commit means to its client. */
+export const eventNotePhrases = (moment: Moment, facts: readonly Fact[]): readonly Phrase[] => [
+  ...disagreementPhrases(findClientDisagreement(moment, facts)),
+  ...(facts.some((fact) => isAttemptToLead(moment.world, fact)) ? settingsPhrases(moment) : []),
+];
+
+/** Says the same about a run that is paused between events. */
+export const presentNotePhrases = (moment: Moment): readonly Phrase[] => [
+  ...disagreementPhrases(findLatestDisagreement(moment)),
+  ...settingsPhrases(moment),
+];
+
+function settingsPhrases(moment: Moment): readonly Phrase[] {
+  const cause = findSettingsCause(moment);
+  return cause === null ? [] : [electionCausePhrase(cause)];
 }

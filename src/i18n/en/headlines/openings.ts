@@ -3,6 +3,8 @@ export const enOpeningHeadlines = {
   'who-is-elected': 'Who will be elected leader?',
   'who-takes-over': 'Who takes over?',
   'who-leads': 'Who will lead?',
+  'can-stay-leader': 'Can {leader} stay leader?',
+  'has-higher-term': '{node} is already in term {term}, which is higher than {leader}’s.',
   'can-take-over': 'Can {to} take over?',
   'elections-failed': 'Several elections in a row have had no winner.',
   'faults-are-on': 'Random faults are on.',

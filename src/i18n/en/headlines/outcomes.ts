@@ -16,6 +16,7 @@ export const enOutcomeHeadlines = {
   'can-still-commit': '{count|It|They} can still be committed if {contender} wins an election.',
   'entry-inherited': '{command} was never confirmed to the client.',
   'next-commits-it': 'If {leader} commits a new write, that commits this one too.',
+  'waits-for-new-write': 'The entry is from an older term, so it must wait for a new write.',
   'next-marks-this': '{leader} will mark it as committed if it commits a new write.',
   'next-marks-it': '{leader} will mark {command} as committed if it commits a new write.',
   'commit-unknown': '{leader} will mark the older entries as committed once it commits a new one.',
@@ -53,6 +54,7 @@ export const enOutcomeHeadlines = {
     '{learners} {count|is a learner: it gets|are learners: they get} entries, but {count|is|are} not counted.',
   'keeps-committing': '{leader} leads, and clients keep sending requests.',
 
+  'leads-differing-logs': '{leader} leads term {term}, but the logs differ.',
   'brings-up-to-date': '{leader} is bringing {behind} up to date.',
   'still-leads': '{leader} still leads.',
   'applied-more': '{ahead} {count|has|have} already applied more entries than {leader}.',

@@ -16,5 +16,7 @@ export const enSideEffectHeadlines = {
   'older-writes-lost': '{count} older entries are lost: they were never committed.',
   'searches-backwards': '{node} is searching backwards for a log match.',
   'has-caught-up': '{node} has caught up.',
+  'has-given-up': 'The client gave up on {command}.',
+  'command-at-index': '{command} (entry {index})',
   'index-from-term': 'entry {index} from term {term}',
 } as const;

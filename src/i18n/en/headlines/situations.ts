@@ -11,7 +11,7 @@ export const enSituationHeadlines = {
   'up-and-removable':
     '{up} up, {needed} needed: writes must wait until another server runs, or until the leader removes one that does not.',
   'no-connected-majority': 'No leader can be elected: no server can reach {needed} of the {nodes}.',
-  'waits-for-links': 'New writes must wait until a majority is connected again.',
+  'waits-for-links': 'New writes cannot succeed until a majority is connected again.',
 
   'split-without': 'Split vote in term {term}: without {without}, no candidate can get a majority.',
   split: 'Split vote in term {term}: no candidate can get {needed} of {nodes} votes.',

@@ -3,6 +3,8 @@ export const zhOpeningHeadlines = {
   'who-is-elected': '谁会当选领导者？',
   'who-takes-over': '谁来接任？',
   'who-leads': '谁会当选？',
+  'can-stay-leader': '{leader} 还能继续当领导者吗？',
+  'has-higher-term': '{node} 已进入任期 {term}，高于 {leader} 的任期。',
   'can-take-over': '{to} 能接任吗？',
   'elections-failed': '接连几次选举都没有选出领导者。',
   'faults-are-on': '随机故障已开启。',

@@ -15,6 +15,7 @@ export const zhOutcomeHeadlines = {
   'can-still-commit': '如果 {contender} 当选，仍有可能提交。',
   'entry-inherited': '{command} 从未向客户端确认过。',
   'next-commits-it': '如果 {leader} 提交新的写入，它会一并提交。',
+  'waits-for-new-write': '这个条目属于旧任期，所以要等一次新的写入。',
   'next-marks-this': '{leader} 提交新的写入后，才会把它标记为已提交。',
   'next-marks-it': '{leader} 提交新的写入后，才会把 {command} 标记为已提交。',
   'commit-unknown': '{leader} 提交一个新条目后，才会把之前的条目标记为已提交。',
@@ -49,6 +50,7 @@ export const zhOutcomeHeadlines = {
   'learners-only-copy': '{learners} 是学习者，只复制日志，不计入多数派。',
   'keeps-committing': '{leader} 是领导者，客户端在不断发送请求',
 
+  'leads-differing-logs': '{leader} 是任期 {term} 的领导者，但各日志不一致',
   'brings-up-to-date': '{leader} 正在让 {behind} 跟上进度。',
   'still-leads': '{leader} 仍是领导者',
   'applied-more': '{ahead} 已应用的条目比 {leader} 多。',

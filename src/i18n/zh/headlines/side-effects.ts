@@ -16,5 +16,7 @@ export const zhSideEffectHeadlines = {
   'older-writes-lost': '{count} 个旧条目丢失了：它们从未提交。',
   'searches-backwards': '{node} 正在回退查找匹配。',
   'has-caught-up': '{node} 已跟上。',
+  'has-given-up': '客户端已放弃等待 {command}。',
+  'command-at-index': '{command}（条目 {index}）',
   'index-from-term': '任期 {term} 的条目 {index}',
 } as const;

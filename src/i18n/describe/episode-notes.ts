@@ -1,0 +1,44 @@
+import { isIntegerText } from '../../core/kv/command.js';
+import type { ClientDisagreement } from '../../teaching/episodes/client-disagreement.js';
+import type { ElectionCause, SettingsCause } from '../../teaching/episodes/election-cause.js';
+import { phrase } from '../phrases.js';
+import { withShortCommand } from './phrase-parts.js';
+
+/** Says why an election is under way, or why elections keep coming. */
+export function electionCausePhrase(cause: ElectionCause | SettingsCause) {
+  switch (cause.kind) {
+    case 'equal-timeouts':
+    case 'close-timeouts':
+      return phrase(cause.kind, { min: cause.min, spread: cause.max - cause.min });
+    case 'slow-heartbeats':
+      return phrase(cause.interval > cause.max ? 'slow-heartbeats' : 'tight-heartbeats', cause);
+    case 'slow-votes':
+      return phrase(cause.kind, cause);
+    case 'lossy-network':
+      return phrase(cause.kind, cause);
+    case 'timed-out-first':
+      return phrase(cause.kind, cause);
+    case 'refused-for-log':
+      return phrase(cause.kind, cause);
+    case 'term-not-won':
+      return phrase(cause.kind, cause);
+  }
+}
+
+/** Says how a write differs from what its client believes. */
+export function disagreementPhrases(disagreement: ClientDisagreement | null) {
+  if (disagreement === null) return [];
+  if (disagreement.kind === 'unconfirmed')
+    return [phrase('client-unaware', withShortCommand(disagreement))];
+  const { command, index, earlier, result } = disagreement;
+  const [verb, key = '', amount = ''] = command.split(' ');
+  const hasSum = verb === 'ADD' && earlier === 1 && result !== null && isIntegerText(result);
+  return [
+    hasSum
+      ? phrase('added-twice', { index, key, result, once: `${BigInt(result) - BigInt(amount)}` })
+      : phrase('executed-again', withShortCommand(disagreement)),
+    phrase('sessions-prevent-repeat', { index }),
+  ];
+}
+
+export const noOpAnswerPhrase = (leader: string) => phrase('no-op-committed', { leader });

@@ -1,0 +1,20 @@
+/** Texts about the causes of elections, and about clients that disagree with the cluster. */
+export const enEpisodeNoteHeadlines = {
+  'equal-timeouts': 'Every election timeout is {min} ms, so servers tend to time out together.',
+  'close-timeouts': 'Timeouts differ by at most {spread} ms, so servers tend to time out together.',
+  'slow-heartbeats': 'Heartbeats come every {interval} ms, but followers wait at most {max} ms.',
+  'tight-heartbeats': 'Heartbeats come every {interval} ms, but a follower may wait only {min} ms.',
+  'slow-votes':
+    'Getting a vote takes up to {roundTrip} ms, but a candidate may wait only {min} ms.',
+  'lossy-network': 'The network drops about {percent} % of the messages.',
+  'timed-out-first': '{node} timed out before it heard from {leader}.',
+  'refused-for-log': '{node} was refused, because its log is behind.',
+  'term-not-won': 'Nobody has won term {term}.',
+
+  'no-op-committed': '{leader} has committed its no-op.',
+
+  'client-unaware': 'The client stopped waiting, and does not know that {command} succeeded.',
+  'added-twice': 'One request was executed twice: {key} became {result}, not {once}.',
+  'executed-again': 'The client retried, so {command} was executed {earlier|twice|several times}.',
+  'sessions-prevent-repeat': 'Client sessions prevent this.',
+} as const;

@@ -1,0 +1,133 @@
+import { factTrait } from '../../core/history/fact-traits.js';
+import { canReconnect } from '../../core/history/fault-facts.js';
+import type { Moment } from '../../core/history/moment.js';
+import { isSplitVote } from '../../core/history/split-vote.js';
+import type { NodeId, RaftNode } from '../../core/raft/node.js';
+import { otherVotersOf } from '../../core/raft/quorum.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import {
+  findLeader,
+  findServer,
+  linkName,
+  rulesOf,
+  type World,
+} from '../../core/simulation/world.js';
+import { followsCorrectRules } from '../explain/entry-status.js';
+import { isConnectedToMajority, nodesConnectedTo } from '../explain/reachable-nodes.js';
+import { isAttemptToLead, type LatestAction } from './latest-action.js';
+import { findLastFact, isAction, recentFacts } from './recent-facts.js';
+
+/** A setting that causes one election after another. `min` and `max` are the election timeouts, and times are in ms. */
+export type SettingsCause = { readonly min: number; readonly max: number } & (
+  | { readonly kind: 'equal-timeouts' }
+  | { readonly kind: 'close-timeouts' }
+  | { readonly kind: 'slow-heartbeats'; readonly interval: number }
+  | { readonly kind: 'slow-votes'; readonly roundTrip: number }
+  | { readonly kind: 'lossy-network'; readonly percent: number }
+);
+
+/** The reason why one election has begun, or is still undecided. */
+export type ElectionCause =
+  | { readonly kind: 'timed-out-first'; readonly node: NodeId; readonly leader: NodeId }
+  | { readonly kind: 'refused-for-log'; readonly node: NodeId }
+  | { readonly kind: 'term-not-won'; readonly term: number };
+
+/** Below this fraction of lost messages, repeated failures are more likely to be bad luck. */
+const MIN_HARMFUL_LOSS = 0.2;
+
+/** Real and recorded clusters have this seed. Their settings are partly estimated, so they are not quoted. */
+const OBSERVED_SEED = 0;
+
+/** Finds a setting that explains the elections since the last action. A single failed election needs no such cause. */
+export function findSettingsCause(moment: Moment): SettingsCause | null {
+  const { seed, settings } = moment.world;
+  if (seed === OBSERVED_SEED) return null;
+  const { heartbeatInterval: interval, latency, loss } = settings;
+  const [min, max] = settings.electionTimeout;
+  const { hasRetried, hasChallengedLeader } = summarizeAttempts(moment);
+  if (hasRetried) {
+    const roundTrip = slowestRoundTripMs(moment.world);
+    if (roundTrip > min) return { kind: 'slow-votes', min, max, roundTrip };
+    if (min === max) return { kind: 'equal-timeouts', min, max };
+    if (max - min <= latency[1]) return { kind: 'close-timeouts', min, max };
+  }
+  if (hasChallengedLeader && interval >= min)
+    return { kind: 'slow-heartbeats', min, max, interval };
+  return (hasRetried || hasChallengedLeader) && loss >= MIN_HARMFUL_LOSS
+    ? { kind: 'lossy-network', min, max, percent: Math.round(loss * 100) }
+    : null;
+}
+
+/** Returns the longest time that a request and its reply can take between two connected servers. */
+function slowestRoundTripMs(world: World): number {
+  const oneWayMs = (from: NodeId, to: NodeId): number =>
+    from === to
+      ? 0
+      : (world.oddities.links[linkName(from, to)]?.latency ?? world.settings.latency)[1];
+  return Math.max(
+    ...world.servers.flatMap(({ id }) =>
+      nodesConnectedTo(world, id).map((other) => oneWayMs(id, other) + oneWayMs(other, id)),
+    ),
+  );
+}
+
+/** Tells whether a server has timed out twice since the last win, and whether any timed out under a working leader. */
+function summarizeAttempts(moment: Moment): { hasRetried: boolean; hasChallengedLeader: boolean } {
+  const { world } = moment;
+  const action = findLastFact(moment, (_, timed) => isAction(timed));
+  const candidates: NodeId[] = [];
+  let leader = findLeader(world)?.id;
+  let [hasWinner, hasChallengedLeader] = [false, false];
+  for (const { fact } of recentFacts(moment, action?.event)) {
+    if (fact.kind === 'became-leader') [leader, hasWinner] = [undefined, true];
+    else if (factTrait(fact, 'story') === 'step-down' && 'rule' in fact) leader = fact.node;
+    else if (isAttemptToLead(world, fact)) {
+      if (!hasWinner) candidates.push(fact.node);
+      hasChallengedLeader ||= leader !== undefined && isConnectedToMajority(world, leader);
+    }
+    if (hasWinner && hasChallengedLeader) break;
+  }
+  return { hasRetried: new Set(candidates).size < candidates.length, hasChallengedLeader };
+}
+
+/** Explains the latest election since an action, for as long as its candidate is still trying. */
+export function findElectionCause(moment: Moment, action: LatestAction): ElectionCause | null {
+  const { world } = moment;
+  const facts = Array.from(recentFacts(moment, action.event - 1), ({ fact }) => fact);
+  const start = facts.find((fact) => isAttemptToLead(world, fact));
+  const candidate = start && findServer(world, start.node)?.node;
+  if (start?.kind !== 'election-started' || candidate?.candidacy?.term !== start.term) return null;
+  const { node, before: term } = start;
+  if (followsCorrectRules(moment) && isRefusedForLog(candidate, facts))
+    return { kind: 'refused-for-log', node };
+  const leader = connectedLeaderOf(world, node);
+  if (leader !== null)
+    return canReconnect(action.fact, node) ? { kind: 'timed-out-first', node, leader } : null;
+  const hasFailed = action.fact.kind === 'election-started' && hasFailedUnnoticed(moment, term);
+  return hasFailed ? { kind: 'term-not-won', term } : null;
+}
+
+/** Returns true if a term has no winner, but no split vote either, which would have had its own headline. */
+function hasFailedUnnoticed({ votes, world, safety }: Moment, term: number): boolean {
+  const previous = votes.length > 1 ? votes.at(votes.length - 1) : null;
+  const { length: nodes } = world.servers;
+  return (
+    previous?.term === term &&
+    term > (safety.leaders.last()?.term ?? 0) &&
+    !isSplitVote(previous, nodes, rulesOf(world).majority(nodes))
+  );
+}
+
+function connectedLeaderOf(world: World, node: NodeId): NodeId | null {
+  const leader = findLeader(world)?.id;
+  return leader !== undefined && nodesConnectedTo(world, leader).includes(node) ? leader : null;
+}
+
+/** Returns true if most of the other voters have refused a candidate because of its log. */
+function isRefusedForLog(candidate: RaftNode, facts: readonly Fact[]): boolean {
+  const voters = facts
+    .filter((fact) => fact.kind === 'vote-refused')
+    .filter((fact) => fact.candidate === candidate.id && fact.term === candidate.currentTerm)
+    .flatMap((fact) => (fact.reason === 'log-behind' ? [fact.node] : []));
+  return 2 * new Set(voters).size > otherVotersOf(candidate).length;
+}
