@@ -132,13 +132,13 @@ describe('A run that starts from given logs', () => {
   });
 });
 
-describe('A client that gives up', () => {
-  function stuckWrite(): Raftarium {
-    return start({
-      actions: [{ do: 'kill', node: 'S1' }, { do: 'kill', node: 'S2' }, send('SET x = 13')],
-    });
-  }
+function stuckWrite(): Raftarium {
+  return start({
+    actions: [{ do: 'kill', node: 'S1' }, { do: 'kill', node: 'S2' }, send('SET x = 13')],
+  });
+}
 
+describe('A client that gives up', () => {
   it('is named in the playing headline and in the Story', () => {
     const page = stuckWrite();
     expect(textAfter(page, 1010)).toContain('The client gave up on x = 13.');
@@ -155,25 +155,25 @@ describe('A client that gives up', () => {
     page.seekBy(ms);
     page.dispatch({ do: 'restart', node: 'S1' });
     for (const text of [stepTo(page, 'committed'), textAfter(page, 300)])
-      expect(text.includes('does not know that x = 13 succeeded'), text).toBe(isUnaware);
+      expect(text.includes('does not know that x = 13 succeeded')).toBe(isUnaware);
   });
 });
 
-describe('A write that is sent again', () => {
-  /** Crashes the leader once a follower has stored the write, and returns the headlines about its second commit. */
-  function retry(command: string, origin: Partial<Origin> = {}, isConfirmed = false): string[] {
-    const request = { ...send(command), ...(origin.capabilities && { client: 'C1', sequence: 1 }) };
-    const page = start({ origin, actions: [request] });
-    const world = () => page.playhead().moment.world;
-    while (world().servers.filter(({ node }) => node.log.last()?.command === command).length < 2)
-      page.seekBy(1);
-    if (isConfirmed) page.seekBy(100);
-    page.dispatch({ do: 'kill', node: findLeader(world())!.id });
-    page.seekBy(1000);
-    page.dispatch(request);
-    return [stepTo(page, 'committed'), textAfter(page, 300)];
-  }
+/** Crashes the leader once a follower has stored the write, and returns the headlines about its second commit. */
+function retry(command: string, origin: Partial<Origin> = {}, isConfirmed = false): string[] {
+  const request = { ...send(command), ...(origin.capabilities && { client: 'C1', sequence: 1 }) };
+  const page = start({ origin, actions: [request] });
+  const world = () => page.playhead().moment.world;
+  while (world().servers.filter(({ node }) => node.log.last()?.command === command).length < 2)
+    page.seekBy(1);
+  if (isConfirmed) page.seekBy(100);
+  page.dispatch({ do: 'kill', node: findLeader(world())!.id });
+  page.seekBy(1000);
+  page.dispatch(request);
+  return [stepTo(page, 'committed'), textAfter(page, 300)];
+}
 
+describe('A write that is sent again', () => {
   it.each([
     ['ADD n 1', 'executed twice: n became 2, not 1. Client sessions'],
     ['SET n = 1', 'n = 1 was executed twice'],
