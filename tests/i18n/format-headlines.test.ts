@@ -14,6 +14,7 @@ import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
 import { enBugNames } from '../../src/i18n/en/bug-names.js';
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
 import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.js';
+import { enEpisodeNoteHeadlines } from '../../src/i18n/en/headlines/episode-notes.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
@@ -35,6 +36,7 @@ describe('The headline texts', () => {
       enCapabilityNames,
       enActionHeadlines,
       enSideEffectHeadlines,
+      enEpisodeNoteHeadlines,
       enOpeningHeadlines,
       enOutcomeHeadlines,
       enBugNames,
