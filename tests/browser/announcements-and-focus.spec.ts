@@ -43,7 +43,8 @@ test('The focus moves from a delivered message to its server, into the server’
   await app.stepUntil('headline', factPattern('starts-election'));
   await page.keyboard.press('Tab');
   await app.messages().first().focus();
-  await app.stepUntil('headline', factPattern('votes-for'));
+  // A delivered message stays at its receiver until the next step.
+  await app.stepUntil('headline', factPattern('wins'));
   await expect(page.locator('[data-node]:focus')).toHaveCount(1);
   await app.node('S2').press('Enter');
   await expect(app.selectionAction('crash')).toBeFocused();

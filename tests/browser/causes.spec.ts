@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
-import { factPattern, words } from '../support/words.js';
+import { factPattern, votePattern, words } from '../support/words.js';
 import { firstUnlessSoak } from './support/soak.js';
 import { logCellName } from './support/accessible-names.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
@@ -139,7 +139,7 @@ test.describe('Causes', () => {
     await page.keyboard.press('w');
     await expect(app.panel).toContainText(words.causes.place(4, 4));
     await page.keyboard.press('w');
-    await expect(app.headline).toHaveText(factPattern('votes-for'));
+    await expect(app.headline).toHaveText(votePattern());
     await page.keyboard.press('w');
     await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
     await page.keyboard.press('w');

@@ -1,5 +1,5 @@
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
-import { factPattern, situationPattern, words } from '../support/words.js';
+import { factPattern, votePattern, situationPattern, words } from '../support/words.js';
 import { nodeName } from './support/accessible-names.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -69,7 +69,7 @@ test('An election shows the candidate’s requests, each vote, and the new leade
 
   // The first request arrives. The vote is given, but not counted yet.
   await app.stepButton.click();
-  await expect(app.headline).toHaveText(factPattern('votes-for', { candidate, term: 1 }));
+  await expect(app.headline).toHaveText(votePattern({ candidate, term: 1 }));
   const first = (await app.headline.innerText()).slice(0, 2);
   await expect(
     ballots.getByRole('img', {
@@ -101,7 +101,7 @@ test('An election shows the candidate’s requests, each vote, and the new leade
     app.inFlight().filter({ hasText: words.messageDescriptions.append.heartbeat }),
   ).toHaveCount(2);
   for (const voter of voters) {
-    await app.stepUntil('headline', factPattern('follows', { leader: candidate, term: 1 }));
+    await app.stepUntil('headline', factPattern('accepts-heartbeat', { leader: candidate }));
     await expect(app.node(voter)).toHaveAccessibleName(nodeName(voter, 'follower', 1));
   }
 });

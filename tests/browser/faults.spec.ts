@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
-import { factPattern, words } from '../support/words.js';
+import { factPattern, votePattern, words } from '../support/words.js';
 import { clientReplyText, logCellName, nodeName } from './support/accessible-names.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
@@ -233,9 +233,7 @@ test('Delivering messages by hand elects a leader and commits an entry while tim
   await expect(app.headline).toHaveText(factPattern('starts-election', { node: 'S2', term: 1 }));
   await pressFirst(dropThis('S2 → S1, '));
   await pressFirst(deliverThis('S2 → S3, '));
-  await expect(app.headline).toHaveText(
-    factPattern('votes-for', { node: 'S3', candidate: 'S2', term: 1 }),
-  );
+  await expect(app.headline).toHaveText(votePattern({ node: 'S3', candidate: 'S2', term: 1 }));
   // The same on the stage.
   await page.locator('.message.reply .halo').click();
   await expect(app.headline).toHaveText(
@@ -286,7 +284,7 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
   await page.keyboard.press('Enter');
   await expect(app.selectionAction('deliver')).toBeVisible();
   await page.keyboard.press('n');
-  await expect(app.headline).toHaveText(factPattern('votes-for', { term: 1 }));
+  await expect(app.headline).toHaveText(votePattern({ term: 1 }));
   await app.filterStory();
   await expect(app.feed).toContainText(storyPattern('you-delivered'));
   expect(await app.time()).toBe(time);
@@ -402,9 +400,7 @@ test.describe('On a phone', () => {
       })
       .tap();
     await hand.getByRole('button', { name: words.faults.hand.deliverThis('S1 → S3') }).tap();
-    await expect(app.headline).toHaveText(
-      factPattern('votes-for', { node: 'S3', candidate: 'S1', term: 1 }),
-    );
+    await expect(app.headline).toHaveText(votePattern({ node: 'S3', candidate: 'S1', term: 1 }));
     await app.exitButton.tap();
     await expect(hand).toHaveCount(0);
   });

@@ -1,4 +1,4 @@
-import { factPattern, words } from '../support/words.js';
+import { factPattern, votePattern, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -44,7 +44,7 @@ test('Inspect shows a step’s request and changes, and spots what is pointed at
 }) => {
   await app.openEmptyRun();
   await app.openTab('inspect');
-  const [voter = ''] = await app.stepUntil('headline', factPattern('votes-for'));
+  const [voter = ''] = await app.stepUntil('headline', votePattern());
   await expect(app.panel.getByRole('heading', { level: 2 })).toContainText(
     `→ ${voter} /request_vote`,
   );

@@ -1,7 +1,7 @@
 import { EDITABLE_LINES } from '../../src/core/edits/editable-lines.js';
 import { zhPseudocode } from '../../src/i18n/zh/pseudocode.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
-import { factPattern, words } from '../support/words.js';
+import { factPattern, votePattern, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
@@ -43,10 +43,7 @@ test.describe('The message inspector', () => {
     await expect(app.panel).toContainText(words.messageDetails.underWay(to));
     await expect(app.panel).not.toContainText(words.messageDetails.receiver('RequestVote'));
 
-    await app.stepUntil(
-      'headline',
-      factPattern('votes-for', { node: to, candidate: from, term: 1 }),
-    );
+    await app.stepUntil('headline', votePattern({ node: to, candidate: from, term: 1 }));
     await expect(app.panel).toContainText(
       factPattern('votes-for', { node: to, candidate: from, term: 1 }),
     );
@@ -81,7 +78,7 @@ test.describe('The message inspector', () => {
     await app.openEmptyRun();
     await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
     await selectMessage(app, /POST \/request_vote/);
-    await app.stepUntil('headline', factPattern('votes-for'));
+    await app.stepUntil('headline', votePattern());
     await app.advance(6);
     await app.page.keyboard.press('d');
     await expect(app.panel).toContainText(

@@ -183,10 +183,10 @@ test('A screen reader gets one sentence for each step, forward or back, and hear
     await app.step();
     await expect(liveRegion).toContainText(await app.headline.innerText());
     const sentence = await liveRegion.innerText();
-    // The first step can come soon enough to be announced together with the scenario's name.
-    expect(sentence).toMatch(step === 0 ? /\d+ ms: / : /^\d+ ms: /);
     announcements.add(sentence);
   }
+  // The other three steps are the scenario's start and stops, which are announced without a time.
+  expect([...announcements].filter((sentence) => /^\d+ ms: /.test(sentence))).toHaveLength(13);
   expect([...announcements].join(' ')).toMatch(
     situationPattern('split', { term: 1, needed: 3, nodes: 4 }),
   );

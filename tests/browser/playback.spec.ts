@@ -135,14 +135,15 @@ test.describe('Playback', () => {
     await countFrames(page);
     await app.open('/');
     await expect.poll(() => framesRequested(page)).toBeGreaterThan(10);
-    await page.keyboard.press('ArrowRight');
+    await app.step();
     await expect(app.playButton).toBeVisible();
     await waitForFrames(page, 5);
     const before = await framesRequested(page);
     await waitForFrames(page, 30);
     expect(await framesRequested(page)).toBe(before);
 
-    // One step needs one frame, not a loop.
+    // Without its animation, a step needs one frame.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.keyboard.press('ArrowRight');
     await waitForFrames(page, 30);
     expect((await framesRequested(page)) - before).toBeGreaterThan(0);

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
-import { factPattern, words } from '../support/words.js';
+import { factPattern, votePattern, words } from '../support/words.js';
 import { boundingBoxOf } from './support/bounding-box.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
@@ -104,7 +104,7 @@ test.describe('Prediction mode', () => {
     await expect(questionPanel).toContainText('§5.2, §5.4');
     await expect(questionPanel).toContainText(words.predict.score(0, 1));
     expect(await app.time()).toBe(time);
-    await expect(app.headline).toHaveText(factPattern('votes-for', { term: 1 }));
+    await expect(app.headline).toHaveText(votePattern({ term: 1 }));
 
     await questionPanel.getByRole('button', { name: words.predict.goOn }).click();
     await expect(page.locator('.by-question h1:visible')).toContainText('?');

@@ -16,6 +16,7 @@ test('A clicker’s keys step forward, step back and blank the screen, whichever
   const directionOfKey = async (key: string) => {
     const before = await app.time();
     await page.keyboard.press(key);
+    await app.finishStep();
     return Math.sign((await app.time()) - before);
   };
   const places = {
@@ -52,6 +53,7 @@ test('The presenter’s window has the controls, and the projector shows only th
   ]);
   const forward = { name: words.page.playback.step };
   await presenterWindow.getByRole('button', forward).click();
+  await app.finishStep();
   await expect(presenterWindow.getByRole('heading', { level: 1 })).toHaveText(
     await app.headline.innerText(),
   );

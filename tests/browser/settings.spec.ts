@@ -153,7 +153,7 @@ test('A single node elects itself at once and commits alone', async ({ app }) =>
   await app.openEmptyRun(7);
   await app.changeSetting(words.settings.servers, '1');
   await expect(app.nodes()).toHaveCount(1);
-  await app.stepUntil('headline', factPattern('wins', { node: 'S1', votes: 1, clusterSize: 1 }));
+  await app.stepUntil('headline', factPattern('clause-becomes-leader', { term: 1 }));
   await app.sendCommand('SET x = 5');
   await expect(app.headlineRegion).toContainText(clientReplyText('5'));
   await expect(app.entry('S1', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();

@@ -125,6 +125,24 @@ function patternOf(
 export const factPattern = (key: (FactPhrase | ViolationPhrase)['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
+/** The headline of a vote for which the voter also moves to a new term. */
+export function votePattern({
+  node = String.raw`S\d`,
+  candidate = ANY_VALUE as string,
+  term = ANY_VALUE as number,
+} = {}): RegExp {
+  const clauses = [
+    factPattern('clause-sees-term', { to: term }),
+    factPattern('clause-votes', { candidate }),
+  ];
+  return new RegExp(
+    en.headline.changes(
+      node,
+      clauses.map(({ source }) => source),
+    ),
+  );
+}
+
 /** The text of a situation. */
 export const situationPattern = (key: SituationPhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);

@@ -140,6 +140,8 @@ const IS_TRUE_OF: Record<ServerEventName, (was: RaftServer, is: RaftServer) => b
   ring: (was, is) =>
     was.node.leadership === null && (is.node.candidacy ?? is.node.leadership) !== null,
   crown: (was, is) => was.node.leadership !== null && is.node.leadership === null,
+  'heartbeat-sent': (was, is) =>
+    is.node.leadership!.heartbeatTimer !== was.node.leadership!.heartbeatTimer,
   killed: (_, is) => is.status === 'down',
   restarted: (_, is) => is.status === 'up' && is.node.leadership === null,
   frozen: (_, is) => is.status === 'paused',

@@ -9,7 +9,7 @@ export const enStory = {
     withVotes: (votes: number, size: number) =>
       `with ${votes} of ${size} ${size === 1 ? 'vote' : 'votes'}`,
     countedVotes: (votes: number, size: number) =>
-      `by its own count, with ${votes} of ${size} votes`,
+      `by its own count, with ${votes} of ${size} ${size === 1 ? 'vote' : 'votes'}`,
     withoutMajority: 'although it lacks the votes of a majority',
     /** `requests` are those in the first and the last entry, if they are known. */
     entries(first: number, last: number, requests: readonly string[]) {

@@ -15,7 +15,8 @@ export const enVotesAndLogMarks = {
     none: 'No election yet.',
     won: (id: string) => `${id} won`,
     count: (votes: number, of: number) => `${votes} of ${of}`,
-    countedVoters: (voters: number, of: number) => `counted ${voters} of ${of} servers`,
+    countedVoters: (voters: number, of: number) =>
+      `counted ${voters} of ${of} ${of === 1 ? 'server' : 'servers'}`,
     wonWith: (votes: number, of: number, late: number) =>
       `with ${votes} of ${of}${late > 0 ? `; ${late} more came later` : ''}`,
     rivals: '2 leaders',

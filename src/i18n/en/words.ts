@@ -117,6 +117,7 @@ export const en = {
     nobody: 'none',
     /** These replace a server's countdown during a beat. */
     events: {
+      'heartbeat-sent': 'heartbeat due',
       ring: 'timer ran out',
       crown: 'steps down',
       killed: 'crashed',
@@ -151,7 +152,7 @@ export const en = {
     },
     majorityOf: (leader: string) => `${leader}’s majority`,
     countedBy: (leader: string) => `Counted by ${leader}`,
-    asVotes: (votes: number) => `as ${votes} votes`,
+    asVotes: (votes: number) => `as ${votes} ${votes === 1 ? 'vote' : 'votes'}`,
     clockAt: (rate: string) => `Clock ${rate}`,
     linkQuality: (range: string, percent: number) =>
       percent === 0 ? range : `${range}, ${percent}% loss`,

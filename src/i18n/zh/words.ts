@@ -114,6 +114,7 @@ export const zh: Words = {
     neverSeen: '从未连上',
     nobody: '无',
     events: {
+      'heartbeat-sent': '该发心跳了',
       ring: '计时器到期',
       crown: '退位',
       killed: '刚刚宕机',

@@ -5,15 +5,21 @@ import { tallyOf } from './election-marks.js';
 import { isNamedSubject, type Beat, type MarkedEvent, type TallyMark } from './mark-types.js';
 
 /** Something that has happened to a server, and that a word beside it can name. */
-export type ServerEventName = FactKindWithPurpose<'sets status'> | 'ring' | 'crown';
+export type ServerEventName =
+  | FactKindWithPurpose<'sets status'>
+  | 'heartbeat-sent'
+  | 'ring'
+  | 'crown';
 
 export interface ServerEvent {
   readonly name: ServerEventName;
   readonly event: MarkedEvent;
 }
 
-const processEventOf = (fact: MarkedEvent['fact']): ServerEventName | undefined =>
-  !isNamedSubject(fact) && hasFactPurpose(fact, 'sets status') ? fact.kind : undefined;
+const eventNameOf = (fact: MarkedEvent['fact']): ServerEventName | undefined =>
+  !isNamedSubject(fact) && (fact.kind === 'heartbeat-sent' || hasFactPurpose(fact, 'sets status'))
+    ? fact.kind
+    : undefined;
 
 /** The latest thing that has happened to a server in a beat; null if there is no word for it. */
 export function findServerEvent(beat: Beat | null, id: NodeId): ServerEvent | null {
@@ -21,7 +27,7 @@ export function findServerEvent(beat: Beat | null, id: NodeId): ServerEvent | nu
     const marked = (['crown', 'ring'] as const).find((name) =>
       event.marks.some((mark) => mark.kind === name && mark.node === id),
     );
-    const name = (event.subjects.includes(id) ? processEventOf(event.fact) : undefined) ?? marked;
+    const name = (event.subjects.includes(id) ? eventNameOf(event.fact) : undefined) ?? marked;
     if (name !== undefined) return { name, event };
   }
   return null;

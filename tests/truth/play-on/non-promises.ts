@@ -11,7 +11,6 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
   ],
   'states a general rule, and names no entry': [
     'removed-leader-rule',
-    'overwrite-rule',
     'old-snapshot-rule',
     'first-read-rule',
     'no-op-commits',

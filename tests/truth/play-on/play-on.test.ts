@@ -11,7 +11,7 @@ const PROMISING_WORD = /(?<!\{)\b(?:safe|committed|lost|needs|will)\b/i;
 
 const templates: Readonly<Record<string, string>> = en.facts.texts;
 
-/** Matches a template's sentence, with a named group for each placeholder. */
+/** Matches a template's sentence or last clause, with a named group for each placeholder. */
 function patternOf(template: string): RegExp {
   const source = template
     .replaceAll(/[.?()]/g, String.raw`\$&`)
@@ -23,7 +23,7 @@ function patternOf(template: string): RegExp {
         return text.indexOf(whole) < at ? value : `(?<${name}>${value})`;
       },
     );
-  return new RegExp(`(?<=^|[.?] )${source}`);
+  return new RegExp(`(?<=^|[.?] | and )${source}`);
 }
 
 const promises = Object.entries(PROMISE_CHECKS).map(([key, check]) => ({

@@ -203,6 +203,8 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'older-writes-committed': withIntactDisks(winnersHaveCommitted),
   'committed-before': isCommitted,
   'committed-already': isCommitted,
+  'copy-after-commit': isCommitted,
+  'heartbeats-with-commit': isCommitted,
   'learns-commit': isCommitted,
   'clause-learns-commit': isCommitted,
   'earlier-entries-rule': withIntactDisks(winnersHaveCommitted),
@@ -246,6 +248,7 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   }),
 
   replicating: needsCopies,
+  'counts-copy': needsCopies,
   needs: (sentence) =>
     needsVotesOf(
       sentence,

@@ -63,7 +63,7 @@ function* play(origin: Origin, canWipe: boolean): Generator<ShownHeadline, World
     const texts = new Set(
       [
         currentHeadline({ ...state, playing: true }, en),
-        headlineForMoment(state.moment, en),
+        headlineForMoment(state.moment, en, world.event.facts),
         headlineForMoment(state.moment, en, []),
       ].map(({ title, why = '' }) => `${title} ${why}`),
     );
