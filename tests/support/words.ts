@@ -128,9 +128,9 @@ export const factPattern = (key: (FactPhrase | ViolationPhrase)['text'], values 
 /** The headline of a vote for which the voter also moves to a new term. */
 export function votePattern({
   node = String.raw`S\d`,
-  candidate = ANY_VALUE as string,
-  term = ANY_VALUE as number,
-} = {}): RegExp {
+  candidate = ANY_VALUE,
+  term = ANY_VALUE,
+}: { node?: string; candidate?: string; term?: number } = {}): RegExp {
   const clauses = [
     factPattern('clause-sees-term', { to: term }),
     factPattern('clause-votes', { candidate }),

@@ -354,6 +354,12 @@ const logClaims = [
     ({ is }, { node, follower, nextIndex }) =>
       is(node).leadership?.nextIndex[follower] === nextIndex,
   ),
+  claim(
+    'to-follower',
+    (scene, { follower }) =>
+      scene.input?.to === follower &&
+      scene.received('/append_entries', 'reply')?.reply.success === false,
+  ),
   claim('deleted', (scene) => deletedIndexes(scene).length > 0 && !overwrites(scene)),
   claim(
     'overwritten',

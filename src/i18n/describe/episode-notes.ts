@@ -1,4 +1,3 @@
-import { isIntegerText } from '../../core/kv/command.js';
 import type { ClientDisagreement } from '../../teaching/episodes/client-disagreement.js';
 import type { ElectionCause, SettingsCause } from '../../teaching/episodes/election-cause.js';
 import { phrase } from '../phrases.js';
@@ -32,7 +31,7 @@ export function disagreementPhrases(disagreement: ClientDisagreement | null) {
     return [phrase('client-unaware', withShortCommand(disagreement))];
   const { command, index, earlier, result } = disagreement;
   const [verb, key = '', amount = ''] = command.split(' ');
-  const hasSum = verb === 'ADD' && earlier === 1 && result !== null && isIntegerText(result);
+  const hasSum = verb === 'ADD' && earlier === 1 && result !== null;
   return [
     hasSum
       ? phrase('added-twice', { index, key, result, once: `${BigInt(result) - BigInt(amount)}` })

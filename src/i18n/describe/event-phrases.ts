@@ -1,14 +1,6 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { AppendExchange } from '../../core/simulation/exchange.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
-import type { World } from '../../core/simulation/world.js';
-import {
-  appendRequestsSentBy,
-  countAcknowledgedCopies,
-  findSurplusEntries,
-  hasJustResetTimer,
-  requestsWithNewCommit,
-} from '../../teaching/explain/event-details.js';
 import type { EventSummary } from '../../teaching/explain/event-summary.js';
 import { phrase } from '../phrases.js';
 import { countOfVotersPhrase, entryRangePhrase } from './phrase-parts.js';
@@ -16,10 +8,10 @@ import { countOfVotersPhrase, entryRangePhrase } from './phrase-parts.js';
 const followersIn = (requests: readonly AppendExchange[]) => requests.map(({ to }) => to);
 
 /** Says what a round of heartbeats carries. Returns null if it has no news for any follower. */
-function heartbeatNewsPhrases({ node }: FactOfKind<'heartbeat-sent'>, world: World) {
-  const requests = appendRequestsSentBy(node, world);
-  const timer = phrase('heartbeat-due', { node, at: world.time });
-  const withCommit = requestsWithNewCommit(requests, world);
+function heartbeatNewsPhrases(node: NodeId, event: EventSummary) {
+  const { timerAt: at, sentRequests: requests = [], sentWithNewCommit: withCommit = [] } = event;
+  if (at === undefined) return null;
+  const timer = phrase('heartbeat-due', { node, at });
   const [first] = withCommit;
   if (first !== undefined && withCommit.every(({ request }) => request.entries.length === 0)) {
     const values = { node, index: first.request.leaderCommit, followers: followersIn(withCommit) };
@@ -45,9 +37,8 @@ function sentEntriesPhrase(node: NodeId, requests: readonly AppendExchange[]) {
     : phrase('heartbeats-with-entries', { node, followers });
 }
 
-function acknowledgementPhrases(fact: FactOfKind<'append-acknowledged'>, world: World) {
-  const copies = countAcknowledgedCopies(fact, world);
-  if (copies === null) return null;
+function acknowledgementPhrases(fact: FactOfKind<'append-acknowledged'>, { copies }: EventSummary) {
+  if (!copies) return null;
   const values = { ...fact, ...copies };
   return copies.isCommitted
     ? [phrase('counts-extra-copy', values), phrase('copy-after-commit', values)]
@@ -65,7 +56,7 @@ function laterTermPhrases({ mainFact, facts }: EventSummary) {
 function causePhrases({
   mainFact,
   facts,
-  world,
+  timerAt: at,
   isWithheldCommitted,
   withoutLeader,
 }: EventSummary) {
@@ -75,9 +66,9 @@ function causePhrases({
     case 'client-answered':
       return withoutLeader === null ? [] : [phrase('cannot-forward', { node: withoutLeader })];
     case 'heartbeat-sent':
-      return world === null ? [] : [phrase('heartbeat-due', { ...mainFact, at: world.time })];
+      return at === undefined ? [] : [phrase('heartbeat-due', { ...mainFact, at })];
     case 'votes-requested-again':
-      return world === null ? [] : [phrase('retry-due', { ...mainFact, at: world.time })];
+      return at === undefined ? [] : [phrase('retry-due', { ...mainFact, at })];
     case 'became-leader': {
       const vote = facts.find((fact) => fact.kind === 'vote-counted');
       return vote?.granted && !mainFact.despite ? [phrase('deciding-vote', vote)] : [];
@@ -97,20 +88,17 @@ function causePhrases({
 /** Phrases that need more of an event than its main fact. */
 export const eventPhrases = {
   /** Returns a title and reasons that replace those of the main fact, or null to keep them. */
-  replacement({ mainFact, world }: EventSummary) {
-    if (world === null) return null;
-    if (mainFact.kind === 'heartbeat-sent') return heartbeatNewsPhrases(mainFact, world);
-    return mainFact.kind === 'append-acknowledged' ? acknowledgementPhrases(mainFact, world) : null;
+  replacement(event: EventSummary) {
+    const { mainFact } = event;
+    if (mainFact.kind === 'heartbeat-sent') return heartbeatNewsPhrases(mainFact.node, event);
+    return mainFact.kind === 'append-acknowledged' ? acknowledgementPhrases(mainFact, event) : null;
   },
   firstReasons: (event: EventSummary) => [...laterTermPhrases(event), ...causePhrases(event)],
-  lastReasons({ mainFact, facts, world }: EventSummary) {
-    if (world === null) return [];
-    if (mainFact.kind === 'became-leader' && appendRequestsSentBy(mainFact.node, world).length > 0)
+  lastReasons({ mainFact, facts, sentRequests = [], surplus, resetsTimer }: EventSummary) {
+    if (mainFact.kind === 'became-leader' && sentRequests.length > 0)
       return [phrase('announces-itself', mainFact)];
     if (mainFact.kind !== 'append-accepted') return [];
     const newLeader = facts.find((fact) => fact.kind === 'leader-recognised');
-    const surplus = findSurplusEntries(mainFact, world);
-    const resetsTimer = mainFact.entries === 0 && hasJustResetTimer(mainFact.node, world);
     return [
       ...(resetsTimer ? [phrase('timer-reset', mainFact)] : []),
       ...(newLeader ? [phrase('knows-leader-now', newLeader)] : []),

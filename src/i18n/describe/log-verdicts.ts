@@ -121,7 +121,10 @@ export const logVerdicts = {
   'append-acknowledged': acknowledgedVerdict,
   'append-refused': refusedVerdict,
   'entries-deleted': overwriteVerdict,
-  'next-index-lowered': (fact: FactOfKind<'next-index-lowered'>) => [phrase('retries', fact)],
+  'next-index-lowered': (fact: FactOfKind<'next-index-lowered'>) => [
+    phrase('retries', fact),
+    phrase('to-follower', fact),
+  ],
   committed: committedVerdict,
   'commit-withheld': (fact: FactOfKind<'commit-withheld'>) => [
     phrase('may-not-commit', fact),

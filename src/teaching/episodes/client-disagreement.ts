@@ -2,6 +2,7 @@ import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { RETRY_WINDOW_MS } from '../../core/history/tracked-client-requests.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import { isIntegerText } from '../../core/kv/command.js';
 import { keyReadBy } from './leader-log.js';
 import { recentFacts } from './recent-facts.js';
 
@@ -12,7 +13,7 @@ export type ClientDisagreement = { readonly command: string; readonly index: num
       readonly kind: 'repeated';
       /** The number of earlier attempts that were executed too. */
       readonly earlier: number;
-      /** The value that the client received, if any. */
+      /** The value that the client received, if it is an integer. */
       readonly result: string | null;
     }
 );
@@ -53,7 +54,8 @@ export function findClientDisagreement(
       return [];
     const write = { command: request.command, index };
     const earlier = entry.session === undefined ? countCommitted(attempt.retryOf) : 0;
-    const result = end && 'index' in end.answer ? end.answer.result : null;
+    const value = end && 'index' in end.answer ? end.answer.result : null;
+    const result = value !== null && isIntegerText(value) ? value : null;
     if (earlier > 0) return [{ ...write, kind: 'repeated', earlier, result }];
     const isLastAttempt =
       attempts.findLast((other) => other.request.command === request.command) === attempt;

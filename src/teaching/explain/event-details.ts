@@ -3,11 +3,48 @@ import type { NodeId } from '../../core/raft/node.js';
 import { nodesWithEntry, tallyQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { isServerRunning } from '../../core/server/raft-server.js';
 import type { AppendExchange } from '../../core/simulation/exchange.js';
-import type { FactOfKind } from '../../core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 
+/** Each kind of main fact has only some of these details. */
+export interface EventDetails {
+  /** The time of a timer's event, in ms. */
+  readonly timerAt?: number;
+  readonly sentRequests?: readonly AppendExchange[];
+  readonly sentWithNewCommit?: readonly AppendExchange[];
+  readonly copies?: CountedCopies | null;
+  readonly surplus?: { readonly first: number; readonly last: number } | null;
+  readonly resetsTimer?: boolean;
+}
+
+export function findEventDetails(fact: Fact, world: World): EventDetails {
+  switch (fact.kind) {
+    case 'heartbeat-sent': {
+      const sentRequests = appendRequestsSentBy(fact.node, world);
+      return {
+        timerAt: world.time,
+        sentRequests,
+        sentWithNewCommit: requestsWithNewCommit(sentRequests, world),
+      };
+    }
+    case 'votes-requested-again':
+      return { timerAt: world.time };
+    case 'became-leader':
+      return { sentRequests: appendRequestsSentBy(fact.node, world) };
+    case 'append-acknowledged':
+      return { copies: countAcknowledgedCopies(fact, world) };
+    case 'append-accepted':
+      return {
+        surplus: findSurplusEntries(fact, world),
+        resetsTimer: fact.entries === 0 && hasJustResetTimer(fact.node, world),
+      };
+    default:
+      return {};
+  }
+}
+
 /** Returns the newest AppendEntries request that a leader has just sent to each follower. */
-export function appendRequestsSentBy(leader: NodeId, world: World): readonly AppendExchange[] {
+function appendRequestsSentBy(leader: NodeId, world: World): readonly AppendExchange[] {
   const sent = world.exchanges
     .filter((exchange) => exchange.path === '/append_entries')
     .filter(({ from, sentAt }) => from === leader && sentAt === world.time);
@@ -20,7 +57,7 @@ export function appendRequestsSentBy(leader: NodeId, world: World): readonly App
 }
 
 /** Returns the requests whose commitIndex is news to a running follower. */
-export const requestsWithNewCommit = (
+const requestsWithNewCommit = (
   requests: readonly AppendExchange[],
   world: World,
 ): readonly AppendExchange[] =>
@@ -33,7 +70,7 @@ export const requestsWithNewCommit = (
     );
   });
 
-export interface CountedCopies {
+interface CountedCopies {
   readonly count: number;
   readonly needed: number;
   /** True if the leader had committed the entry before this reply. */
@@ -44,7 +81,7 @@ export interface CountedCopies {
  * Counts the copies of the last entry that a reply confirms. Returns null if one number cannot show the progress: for a
  * learner, during a joint change, or for an uncommitted entry from an older term.
  */
-export function countAcknowledgedCopies(
+function countAcknowledgedCopies(
   { node, follower, matchIndex, before, despite }: FactOfKind<'append-acknowledged'>,
   world: World,
 ): CountedCopies | null {
@@ -59,7 +96,7 @@ export function countAcknowledgedCopies(
 }
 
 /** Returns the entries that a follower keeps beyond the end of its leader's log, or null if it has none. */
-export function findSurplusEntries(
+function findSurplusEntries(
   fact: FactOfKind<'append-accepted'>,
   world: World,
 ): { readonly first: number; readonly last: number } | null {
@@ -71,7 +108,7 @@ export function findSurplusEntries(
 }
 
 /** True if a server's election timer was reset at the time of the world's event. */
-export function hasJustResetTimer(id: NodeId, world: World): boolean {
+function hasJustResetTimer(id: NodeId, world: World): boolean {
   const timer = findServer(world, id)?.node.electionTimer;
   return timer != null && timer.deadline - timer.duration === world.time;
 }

@@ -1,22 +1,21 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { findServer, type World } from '../../core/simulation/world.js';
+import { findServer } from '../../core/simulation/world.js';
 import { isEntryCommitted } from './entry-status.js';
+import { findEventDetails, type EventDetails } from './event-details.js';
 
 /** An event's main fact, and what the rest of the event and the run add to it. */
-export interface EventSummary {
+export interface EventSummary extends EventDetails {
   readonly mainFact: Fact;
   readonly facts: readonly Fact[];
-  /** The world right after the event; null if the playhead has moved on to a later event. */
-  readonly world: World | null;
   /** The entry that the leader does not mark as committed is committed already. */
   readonly isWithheldCommitted: boolean;
   /** A server that cannot forward a request, because it knows of no leader. */
   readonly withoutLeader: NodeId | null;
 }
 
-/** The moment can be later than the event, while the headline stays. */
+/** Summarizes an event. If the moment is later than the event, the details that need the event's world are left out. */
 export function summarizeEvent(
   mainFact: Fact,
   facts: readonly Fact[],
@@ -28,7 +27,7 @@ export function summarizeEvent(
   return {
     mainFact,
     facts,
-    world: isLatest ? moment.world : null,
+    ...(isLatest && findEventDetails(mainFact, moment.world)),
     isWithheldCommitted: isWithheldCommitted(mainFact, moment),
     withoutLeader: knowsNoLeader ? refusal.node : null,
   };

@@ -41,7 +41,7 @@ it('The caption for a recorded etcd heartbeat does not claim that logs were comp
  * node in each step and joins a request with its reply.
  */
 const UNCHECKABLE =
-  /^\d+ of \d+ [^,]*(timer|nextIndex|no.longer.ask|keep term|accepts-heartbeat|append-entries: return)/;
+  /^\d+ of \d+ [^,]*(timer|nextIndex|no.longer.ask|reply-too-late|keep term|accepts-heartbeat|append-entries: return)/;
 
 it('Every sentence about the recorded etcd that can be checked is true of it', async () => {
   const context = { heartbeats: new WeakSet(), stalls: [] };

@@ -9,7 +9,10 @@ import { messageLabelPhrase } from '../../../../i18n/describe/message-labels.js'
 import type { Words } from '../../../../i18n/en/words.js';
 import { formatPhrase } from '../../../../i18n/phrases.js';
 import { RPC_NAMES } from '../../../../i18n/rpc-names.js';
-import { findExchangeOfEvent } from '../../../../teaching/explain/find-exchange-of-event.js';
+import {
+  findExchangeOfEvent,
+  findSentExchanges,
+} from '../../../../teaching/explain/find-exchange-of-event.js';
 import { isNamedSubject, type WorldChange } from '../../../../teaching/marks/mark-types.js';
 import type { AppState } from '../../../store/app-state.js';
 import { visibleBeat } from '../../../store/playback/beats.js';
@@ -64,12 +67,9 @@ export function createPartLookup(
 ): (message: Exchange) => PartInStep | null {
   if (step === null) return () => null;
   const cause = findStepCause(step);
-  const sent = step.after.exchanges.filter(
+  const sent = findSentExchanges(step.before, step.after).filter(
     (exchange) =>
-      isInFlight(exchange) &&
-      exchange.from !== CLIENT_SENDER_ID &&
-      !isConnectionError(exchange) &&
-      !step.before.exchanges.some((old) => isSameMessage(old, exchange)),
+      isInFlight(exchange) && exchange.from !== CLIENT_SENDER_ID && !isConnectionError(exchange),
   );
   if (cause === null && sent.length === 0) return () => null;
   return (message) => {
