@@ -3,6 +3,11 @@ export const enShare = {
   tabs: { link: 'Link', picture: 'Picture', clip: 'Clip', embed: 'Embed', file: 'File' },
   link: 'Link to this run',
   copy: 'Copy link',
+  localLink: {
+    warning: 'This link opens only on this computer.',
+    advice:
+      'To share it, put Raftarium on a website and create the link there. See “Publish the page” in CONTRIBUTING.md.',
+  },
   byHand: 'This page cannot use the clipboard. The text is selected, so you can copy it yourself.',
   copied: 'Copied. The link opens this run at this point.',
   note: 'The link contains the whole run, and opens it at this moment.',

@@ -4,6 +4,11 @@ export const zhShare: ShareWords = {
   tabs: { link: '链接', picture: '图片', clip: '动画', embed: '嵌入', file: '文件' },
   link: '这次运行的链接',
   copy: '复制链接',
+  localLink: {
+    warning: '这个链接只能在这台电脑上打开。',
+    advice:
+      '如需分享，请先把 Raftarium 发布到网站，再在那里生成链接。步骤见 CONTRIBUTING.md 的“Publish the page”一节。',
+  },
   byHand: '页面无法使用剪贴板。文字已选中，请手动复制。',
   copied: '已复制。打开链接就会看到这次运行的这一刻。',
   note: '链接包含整次运行，打开时停在当前这一刻。',

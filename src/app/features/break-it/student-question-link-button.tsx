@@ -6,6 +6,7 @@ import { counterexampleSearchWords } from '../../../i18n/catalogs/counterexample
 import type { ModelCheckQuery } from '../../../teaching/model-check/find-counterexample.js';
 import { useApp, useCatalogWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
+import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { MenuButton } from '../../ui/menu.js';
 import { createRunLink } from '../../urls/create-run-link.js';
 
@@ -49,6 +50,7 @@ function QuestionLink({ question: { edits, capabilities } }: Props) {
       >
         {words.copy}
       </CopyableTextField>
+      <LocalLinkNote link={link} />
       <p role="status">{copied !== '' && copied === link && words.copied}</p>
     </div>
   );

@@ -11,6 +11,7 @@ import {
 } from '../../../teaching/log-questions/exercises/exercise-task.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
+import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';
 import { choiceValidator, type DraftKey } from '../../store/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
@@ -89,6 +90,7 @@ export function AssignmentSheet() {
           {words.copy}
         </CopyableTextField>
       )}
+      {kinds.length > 0 && <LocalLinkNote link={link} />}
       <p className="note" role="status">
         {kinds.length === 0 ? words.noKind : copyNote}
       </p>

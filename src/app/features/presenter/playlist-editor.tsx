@@ -11,6 +11,7 @@ import { useApp, useAppState, useCatalogWords, useWords } from '../../ui/app-con
 import { useScenarioWords } from '../scenarios/words.js';
 import { pageBaseUrl } from '../../urls/page-urls.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
+import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { choiceDraftKey, type DraftKey } from '../../store/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { boundedStringValidator, listValidator } from '../../../core/history/json-validators.js';
@@ -130,6 +131,7 @@ function Editor() {
           >
             {copied ? plan.copied : plan.copy}
           </CopyableTextField>
+          <LocalLinkNote link={link} />
           <button
             type="button"
             className="primary"

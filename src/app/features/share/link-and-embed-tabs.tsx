@@ -15,6 +15,7 @@ import {
   useWords,
 } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
+import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { checkboxDraftKey } from '../../store/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import '../../ui/check.css';
@@ -80,6 +81,7 @@ export function ShareLinkTab({
       >
         {words.copy}
       </CopyableTextField>
+      <LocalLinkNote link={link} />
       {'share' in navigator && (
         <button type="button" onClick={() => void send()}>
           <Send size={16} /> {words.send}
@@ -127,6 +129,7 @@ export function EmbedTab({ note }: { readonly note: string }) {
       >
         {words.copyFrame}
       </CopyableTextField>
+      <LocalLinkNote link={link} />
     </>
   );
 }
