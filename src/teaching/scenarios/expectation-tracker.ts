@@ -82,13 +82,19 @@ export class ExpectationTracker {
   }
 
   #startBranch(id: number): TrackedBranch {
-    const { parent, fork } = this.#run.branch(id);
+    const { parent, fork, actions } = this.#run.branch(id);
     const last = this.#run.at(id, fork);
     const statuses =
       parent === null
         ? initialExpectationStatuses(this.#expectations, last)
         : this.at(parent, fork);
-    const tracked = { parent, fork, last, actions: [], changes: [{ events: fork, statuses }] };
+    const tracked = {
+      parent,
+      fork,
+      last,
+      actions: [...actions],
+      changes: [{ events: fork, statuses }],
+    };
     this.#branches.set(id, tracked);
     return tracked;
   }

@@ -188,3 +188,25 @@ describe('Start over', () => {
     expect(page.store.getState()).toMatchObject({ playing, speed: 1 });
   });
 });
+
+it('Expectations are the same as fresh ones at any playhead, whenever their tracking began', () => {
+  const expectations = loadScenario('lost-write').subject!.expect!;
+  const property = fc.property(fc.nat(300), fc.nat(300), (beforeFork, beforeTracking) => {
+    const page = openFreePlay();
+    page.sendClientRequest('SET x = 2');
+    page.seekBy(600);
+    page.seekBy(-beforeFork);
+    page.dispatch({ do: 'kill', node: 'S1' });
+    page.dispatch({ do: 'restart', node: 'S1' });
+    page.seekBy(-beforeTracking);
+    const statusesOf = (tracker: ExpectationTracker) =>
+      tracker.at(page.branch().id, page.playhead().moment.world.events);
+    const tracker = new ExpectationTracker(page.run(), expectations);
+    statusesOf(tracker);
+    page.undo();
+    expect(statusesOf(tracker)).toEqual(
+      statusesOf(new ExpectationTracker(page.run(), expectations)),
+    );
+  });
+  fc.assert(property, { numRuns: 20 });
+});
