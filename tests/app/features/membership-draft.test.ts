@@ -152,3 +152,19 @@ it('A new cluster does not repeat a request that was skipped as a duplicate', ()
   expect(commandsOnS1(raftarium).slice(-2)).toEqual(['ADD x 1', 'ADD x 1']);
   expect(writesToRepeat(worldOf(raftarium))).toEqual(['SET x = 2']);
 });
+
+it('Add server keeps a write that is sent while it replays the run', async () => {
+  const page = createRaftarium(
+    { seed: 1, capabilities: ['no-op', 'joint-consensus'] },
+    returningVisitorPreferences,
+  );
+  page.seekBy(1000);
+  startAddServerDraft(page);
+  const adding = startDraftedMembershipChange(page, draftOf(page));
+  page.sendClientRequest('SET y = 2');
+  await adding;
+  expect(page.branch().actions.map(({ timed }) => timed.command.do)).toEqual([
+    'request',
+    'reconfigure',
+  ]);
+});

@@ -83,8 +83,12 @@ export async function startDraftedMembershipChange(
   const isNewCluster = needsNewCluster(before, draft);
   const needsServers = !isNewCluster && size > before.servers.length;
   const { time } = raftarium.playhead();
+  const { undoHistory } = raftarium.store.getState();
   const grown = needsServers ? await replayWithMoreServers(raftarium, draft, size) : null;
   if (needsServers && grown === null) return;
+  // The replay lacks any action that the user took while it ran, so it is repeated.
+  if (raftarium.store.getState().undoHistory !== undoHistory)
+    return startDraftedMembershipChange(raftarium, draft);
   raftarium.asOneAction('change-members', () => {
     if (isNewCluster) startNewCluster(raftarium, draft);
     if (grown !== null)
@@ -143,7 +147,7 @@ async function replayWithMoreServers(
   size: number,
 ): Promise<RunWithSpareServer | null> {
   let { moment } = raftarium.playhead();
-  let [run, branch] = [raftarium.run(), raftarium.branch()];
+  let [run, branch] = [raftarium.run().copy(), raftarium.branch()];
   while (moment.world.servers.length < size) {
     const grown = await loadWithProgress(raftarium, replayWithSpareServer(run, branch, moment));
     if (grown === null || memberSelectionOf(raftarium) !== draft) return null;
