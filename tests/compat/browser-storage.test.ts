@@ -83,7 +83,7 @@ function openPage(): Raftarium {
 /** Leaves the page, and returns what it saved for a reload. */
 function leavePage(): readonly unknown[] {
   window.dispatchEvent(new Event('pagehide'));
-  expect([...session.keys()]).toEqual(['raftarium.run']);
+  expect([...session.keys()]).toContain('raftarium.run');
   return session.parse('raftarium.run') as readonly unknown[];
 }
 
@@ -153,6 +153,7 @@ describe('sessionStorage', () => {
       null,
       expect.any(Object),
       { covered: runFile, replaced: null, undone: null },
+      null,
     ]);
     expect(String(new FieldNames().add('detour', saved[4]))).toBe(
       'detour.lesson[].said: 0\ndetour.lesson[]: path said step\ndetour: branch events lesson tab time\n',

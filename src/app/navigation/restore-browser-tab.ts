@@ -61,7 +61,7 @@ export async function restoreSavedBrowserTab(
   tab: SavedBrowserTab,
   hasOwnRun = false,
 ): Promise<boolean> {
-  const { playing, run, detour } = tab;
+  const { playing, run, detour, leaderAttempt } = tab;
   if (typeof run !== 'string') return restoreTraceFiles(raftarium, run, detour);
   const isOpen =
     openOwnRunOf(tab) === null ? await reopen(raftarium, parseStoredFile(run), false) : hasOwnRun;
@@ -70,6 +70,7 @@ export async function restoreSavedBrowserTab(
   if (subject?.lesson !== undefined) (await loadLesson()).resumeLesson(raftarium, subject);
   else {
     if (detour !== null) await restoreStoredDetour(raftarium, detour);
+    if (leaderAttempt) raftarium.restoreLeaderAttempt(leaderAttempt);
     if (playing) raftarium.play();
   }
   return true;

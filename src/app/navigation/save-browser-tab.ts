@@ -2,6 +2,7 @@ import { formatRunFile } from '../../formats/run-file.js';
 import type { CoveredRun } from '../store/app-state.js';
 import { ownRunOf } from '../store/modes/covered-run.js';
 import { isFreePlay } from '../store/modes/mode-stack.js';
+import { saveRunForNextVisit } from '../store/runs/last-visit-run.js';
 import { coveredRunDocument, toRunDocument } from '../store/runs/run-document.js';
 import {
   writeSavedBrowserTab,
@@ -12,24 +13,29 @@ import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { detourToStore } from './stored-detour.js';
 
-/** Saves the tab's runs for a reload. Returns the open run as it was saved, or null if there is no room for it. */
+/** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
 export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
-  const { playing, previousRun } = raftarium.store.getState();
+  const { playing, previousRun, leaderAttempt, branch } = raftarium.store.getState();
   // A recorded run can only be restored from its files.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
-  const ownRuns = ownRunsToStore(raftarium.runToCover());
+  const open = raftarium.runToCover();
+  const ownRuns = ownRunsToStore(open);
   const tab = {
     playing,
     run,
     url: window.location.href,
     previousRun: null,
     detour: detourToStore(raftarium),
+    leaderAttempt: leaderAttempt?.branch === branch.id ? leaderAttempt : null,
   };
   // With too little room, the runs that matter least are left out.
   const isSaved =
     writeSavedBrowserTab({ ...tab, ownRuns, previousRun: fileOf(previousRun) }) ||
     writeSavedBrowserTab({ ...tab, ownRuns: { ...ownRuns, replaced: null, undone: null } }) ||
     writeSavedBrowserTab(tab);
+  const ownFile = isFreePlay(open.state) ? run : ownRuns.covered;
+  const hasActed = ownRunOf(open).position.run.branches.some(({ actions }) => actions.length > 0);
+  if (hasActed && typeof ownFile === 'string') saveRunForNextVisit(ownFile);
   return isSaved ? run : null;
 }
 

@@ -4,7 +4,12 @@ import { hasBeats } from './playback/beats.js';
 import { isOnDetour, isScriptedRun, detourStartAt, withDetourStart } from './modes/detour.js';
 import type { PlayheadController } from './playback/playhead-controller.js';
 import { setActiveTool } from './modes/active-tool.js';
-import { lessonToolOf, type ClientRequestStatus, type Tool } from './app-state.js';
+import {
+  lessonToolOf,
+  type ClientRequestStatus,
+  type LeaderAttempt,
+  type Tool,
+} from './app-state.js';
 import type { UndoRecorder } from './undo/undo-recorder.js';
 import { EMPTY_UNDO_HISTORY } from './undo/undo-history.js';
 import {
@@ -129,6 +134,11 @@ export function createCommandActions(
       const playsToResult = !get().playing && unfinishedAttempt(controller) !== null;
       if (playsToResult) play();
       stopPolicy.pausesAtElectionResult = playsToResult;
+    },
+
+    /** Continues Make leader on the open branch after a reload, which gives the branches new IDs. */
+    restoreLeaderAttempt(attempt: LeaderAttempt): void {
+      set({ leaderAttempt: { ...attempt, branch: controller.branch.id } });
     },
 
     dispatch: (command: SimulationCommand): void => dispatchAll([command]),

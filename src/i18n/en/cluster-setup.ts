@@ -40,6 +40,7 @@ export const enClusterSetup = {
   start: 'Start a new cluster',
   apply: 'Apply to this run',
   previous: 'Back to what you tried',
+  lastVisit: 'Back to your last visit',
   servers: 'Servers',
   members: 'Initial members',
   timing: 'Timing and network',

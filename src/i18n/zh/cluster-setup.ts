@@ -24,6 +24,7 @@ export const zhClusterSetup: ClusterSetupWords = {
   start: '启动新集群',
   apply: '应用到本次运行',
   previous: '回到上次的尝试',
+  lastVisit: '回到上次访问时的运行',
   servers: '服务器',
   members: '初始成员',
   timing: '计时与网络',

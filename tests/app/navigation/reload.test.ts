@@ -2,6 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
 import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { formatRunFile } from '../../../src/formats/run-file.js';
+import { openLastVisitRun, readLastVisitRun } from '../../../src/app/store/runs/last-visit-run.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
+import { MemoryStorage } from '../../support/memory-storage.js';
 import { BrowserTab } from '../../support/browser-tab.js';
 
 const crash = ({ page }: BrowserTab, node: string): void => page.dispatch({ do: 'kill', node });
@@ -9,8 +12,8 @@ const crash = ({ page }: BrowserTab, node: string): void => page.dispatch({ do: 
 const fileOf = ({ page }: BrowserTab): string => formatRunFile(toRunDocument(page));
 
 /** A tab in which the user has acted, and the file of that run. */
-function openUsedTab(): readonly [BrowserTab, string] {
-  const tab = new BrowserTab();
+function openUsedTab(local?: MemoryStorage): readonly [BrowserTab, string] {
+  const tab = new BrowserTab(local);
   tab.page.seekBy(500);
   crash(tab, 'S1');
   return [tab, fileOf(tab)];
@@ -83,4 +86,43 @@ describe('After a reload', () => {
       expect(fileOf(tab)).toBe(previous);
     },
   );
+});
+
+it('Make leader continues when the user reloads and then writes', async () => {
+  const tab = new BrowserTab();
+  tab.page.seekBy(1000);
+  crash(tab, 'S1');
+  tab.page.sendClientRequest('SET x = 1');
+  tab.page.seekBy(300);
+  tab.page.dispatch({ do: 'restart', node: 'S1' });
+  tab.page.makeLeader('S1');
+  await tab.reload();
+  tab.page.sendClientRequest('SET y = 2');
+  tab.page.seekBy(2000);
+  expect(findLeader(tab.page.playhead().moment.world)?.id).toBe('S1');
+  expect(tab.page.run().branches).toHaveLength(1);
+});
+
+describe('The run of the last visit', () => {
+  it('is not offered in the tab that made it', async () => {
+    const [tab] = openUsedTab();
+    await tab.reload();
+    expect(readLastVisitRun()).toBeNull();
+  });
+
+  it('outlasts an open scenario, a visit without actions, and actions in the new tab', async () => {
+    const local = new MemoryStorage();
+    const [first, file] = openUsedTab(local);
+    openScenario(first.page, 'figure-8');
+    await first.reload();
+    await new BrowserTab(local).reload();
+    const tab = new BrowserTab(local);
+    crash(tab, 'S2');
+    await tab.reload();
+    const newer = fileOf(tab);
+    await openLastVisitRun(tab.page, readLastVisitRun()!);
+    expect(fileOf(tab)).toBe(file);
+    tab.page.undo();
+    expect(fileOf(tab)).toBe(newer);
+  });
 });

@@ -20,6 +20,7 @@ import {
 } from './setup-draft.js';
 import { TimingFields } from './timing-fields.js';
 import { isFreePlay } from '../../store/modes/mode-stack.js';
+import { openLastVisitRun, readLastVisitRun } from '../../store/runs/last-visit-run.js';
 import { withInitialLogs } from '../../store/runs/setup-of.js';
 import './cluster-setup.css';
 
@@ -29,6 +30,8 @@ export function ClusterSetupForm() {
   const capabilityTexts = useCatalogWords(capabilityWords);
   const { raftarium } = useApp();
   const hasPreviousRun = useAppState(({ previousRun }) => previousRun !== null);
+  const isEmbedded = useAppState(({ embedding }) => embedding !== 'none');
+  const [lastVisitRun] = useState(() => (isEmbedded ? null : readLastVisitRun()));
   const isOwnRun = useAppState(isFreePlay);
   const [before] = useState(() => setupDraftOf(raftarium.playhead().moment.world));
   const [draft = before, setDraft] = useDraft(SETUP_DRAFT);
@@ -62,6 +65,14 @@ export function ClusterSetupForm() {
           {hasPreviousRun && settings === null && (
             <button type="button" onClick={closeAnd(() => raftarium.returnToPreviousRun())}>
               <Undo2 size="1.1em" aria-hidden="true" /> {words.previous}
+            </button>
+          )}
+          {lastVisitRun !== null && settings === null && (
+            <button
+              type="button"
+              onClick={closeAnd(() => void openLastVisitRun(raftarium, lastVisitRun))}
+            >
+              <Undo2 size="1.1em" aria-hidden="true" /> {words.lastVisit}
             </button>
           )}
           {settings !== null && (

@@ -1,4 +1,4 @@
-import type { LessonProgress } from '../app-state.js';
+import type { LeaderAttempt, LessonProgress } from '../app-state.js';
 import { readStored, writeStored } from '../browser-storage.js';
 import type { StoredTraceFiles } from './stored-trace-files.js';
 
@@ -39,6 +39,8 @@ export interface SavedBrowserTab {
   readonly detour: StoredDetour | null;
   /** Earlier releases lack this, and store the user's own run as `previousRun`. */
   readonly ownRuns?: StoredOwnRuns | null;
+  /** The last use of Make leader, if it belongs to the open branch. */
+  readonly leaderAttempt?: LeaderAttempt | null;
 }
 
 /** The form in storage, where a tab of an earlier release may have left it. */
@@ -49,12 +51,13 @@ type StoredTab = readonly [
   previousRun?: string | null,
   detour?: StoredDetour | null,
   ownRuns?: StoredOwnRuns | null,
+  leaderAttempt?: LeaderAttempt | null,
 ];
 
 /** Returns false if the browser has no room for the run, or forbids storage. */
 export function writeSavedBrowserTab(tab: SavedBrowserTab): boolean {
-  const { playing, run, url, previousRun, detour, ownRuns = null } = tab;
-  const stored: StoredTab = [playing, run, url, previousRun, detour, ownRuns];
+  const { playing, run, url, previousRun, detour, ownRuns = null, leaderAttempt = null } = tab;
+  const stored: StoredTab = [playing, run, url, previousRun, detour, ownRuns, leaderAttempt];
   return writeStored('session', LAST_RUN_STORAGE_KEY, stored);
 }
 
@@ -66,6 +69,14 @@ export function takeSavedBrowserTab(): SavedBrowserTab | null {
   const stored = readStored('session', LAST_RUN_STORAGE_KEY);
   writeStored('session', LAST_RUN_STORAGE_KEY, undefined);
   if (!isStoredTab(stored)) return null;
-  const [playing, run, url, previousRun = null, detour = null, ownRuns = null] = stored;
-  return { playing, run, url, previousRun, detour, ownRuns };
+  const [
+    playing,
+    run,
+    url,
+    previousRun = null,
+    detour = null,
+    ownRuns = null,
+    leaderAttempt = null,
+  ] = stored;
+  return { playing, run, url, previousRun, detour, ownRuns, leaderAttempt };
 }
