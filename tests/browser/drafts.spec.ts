@@ -177,11 +177,7 @@ test('A half-written lesson outlasts Try it, a reload and a scenario', async ({ 
   await expect(question).toHaveValue('What now?');
 });
 
-test('A student’s sentence, ticks, name and code word outlast a reload', async ({
-  app,
-  page,
-  baseURL,
-}) => {
+test('A student’s sentence, ticks and name outlast a reload', async ({ app, page, baseURL }) => {
   const steps = [{ ask: 'Why?', points: ['Votes'], until: { at: 0 } }];
   await page.route(
     ({ pathname }) => pathname === '/own.json',
@@ -195,14 +191,12 @@ test('A student’s sentence, ticks, name and code word outlast a reload', async
     ['textarea', 0, 'Because'],
     ['[type=checkbox]', 0, true],
     ['.submit-form input', 0, 'Ann'],
-    ['.submit-form input', 1, 'owl'],
   ];
   await compare.press('Enter');
   await card.getByText(words.lesson.submit.title).click();
   for (const field of fields) await enter(card, field);
   const entered = await Promise.all(fields.map((field) => read(card, field)));
   await reload(app);
-  await compare.press('Enter');
   expect(await Promise.all(fields.map((field) => read(card, field)))).toEqual(entered);
   expect(await page.evaluate('JSON.stringify(localStorage)')).not.toContain('Ann');
 });

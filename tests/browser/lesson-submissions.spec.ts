@@ -106,3 +106,40 @@ test('A challenge can be submitted while its run plays on, even without a clipbo
   await app.open(`/?lesson=${baseURL}/own.json`);
   await expect(page.getByText(words.lesson.tooEasy)).toBeVisible();
 });
+
+test.describe('On a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('the Copy button and its instruction stay in view after a reload and with the keyboard open', async ({
+    app,
+    page,
+    baseURL,
+  }) => {
+    const json = { ...LESSON, steps: [LESSON.steps[0], LESSON.steps[0]] };
+    await page.route(
+      ({ pathname }) => pathname === '/own.json',
+      (route) => route.fulfill({ json }),
+    );
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    const { submit } = words.lesson;
+    async function expectInView(instruction: string): Promise<void> {
+      await expect(page.getByText(instruction)).toBeInViewport({ ratio: 0.95 });
+      await expect(page.getByRole('button', { name: submit.copy })).toBeInViewport({ ratio: 0.95 });
+    }
+    await app.open(`/?lesson=${baseURL}/own.json`);
+    await page.getByRole('button', { name: 'At most one' }).press('Enter');
+    await page.locator('.lesson-controls .primary').press('Enter');
+    await page.getByRole('button', { name: 'Two' }).press('Enter');
+    await expectInView(submit.note);
+    await page.reload();
+    await expectInView(submit.note);
+    await page.getByLabel(submit.who).tap();
+    await page.setViewportSize({ width: 390, height: 330 });
+    await page.keyboard.type('Ann');
+    await expectInView(submit.note);
+    await page.keyboard.press('Enter');
+    await expectInView(submit.copied);
+    await page.setViewportSize({ width: 390, height: 664 });
+    await expectInView(submit.copied);
+  });
+});

@@ -88,16 +88,14 @@ export const enLessonUi = {
   },
   submit: {
     restarted: (count: number) =>
-      `You have started over ${times(count)}. If you submit this result, your teacher will see that.`,
-    title: 'Submit your result',
+      `You have started over ${times(count)}. If you hand in this result, your teacher will see that.`,
+    title: 'Copy your result for your teacher',
     who: 'Your name',
-    word: 'Code word from your teacher, if you have one',
-    first: 'Enter your name to get a line of text to send to your teacher.',
     line: 'The line for your teacher',
-    copy: 'Copy',
-    copied: 'Copied. Now send it to your teacher.',
-    note: 'Send this line to your teacher. The page itself sends nothing.',
-    tooLong: 'This run is too long to submit this way.',
+    copy: 'Copy result',
+    copied: 'Copied, but not handed in yet. Paste it into a message to your teacher.',
+    note: 'This page sends nothing. To hand in your result, copy it and send it to your teacher.',
+    tooLong: 'This run is too long to hand in this way.',
   },
   check: {
     intro:

@@ -31,7 +31,9 @@ import {
   resetLessonProgress,
   loadLessonProgress,
   saveCurrentStep,
+  saveResultSeen,
 } from '../../../src/app/features/lesson/progress-storage.js';
+import { resumeLesson } from '../../../src/app/features/lesson/open-lesson.js';
 import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-questions.js';
 import reasons from '../../../src/teaching/scenarios/reasons.json';
 import {
@@ -199,6 +201,35 @@ describe('A lesson', () => {
     expect(activeStep(raftarium).phase).toBe('awaiting-answer');
   });
 });
+
+function reopen(subject: RunSubject): Raftarium {
+  const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+  resumeLesson(raftarium, subject);
+  return raftarium;
+}
+
+it.each([...LESSON_NAMES, '../tests/test-a'])(
+  'A reopened lesson asks only unanswered questions, and shows its result once it is finished: %s',
+  (name) => {
+    const subject = readLesson(name);
+    resetLessonProgress(subject);
+    const steps = subject.lesson!.parts.flatMap((part) => part.steps);
+    for (const [i, { answers, points }] of steps.entries()) {
+      saveCurrentStep(subject, i);
+      if ((answers ?? points) === undefined) continue;
+      const raftarium = reopen(subject);
+      expect(activeStep(raftarium).phase).toBe('awaiting-answer');
+      answerLessonQuestion(raftarium, 1);
+      if (subject.lesson!.test) continue;
+      expect(activeStep(reopen(subject)).progress.said).toEqual({ [i]: answers ? 1 : null });
+    }
+    saveResultSeen(subject);
+    const finished = reopen(subject);
+    expect(activeStep(finished).phase).toBe('complete');
+    expect(finished.store.getState().playing).toBe(false);
+    resetLessonProgress(subject);
+  },
+);
 
 const finish = (subject: RunSubject) =>
   saveCurrentStep(subject, countLessonSteps(subject.lesson!) - 1);

@@ -49,7 +49,7 @@ export function activeLessonStep(state: AppState): ActiveLessonStep | null {
 }
 
 /** Like `activeLessonStep`, but from the playhead, because the published state can be a few events behind. */
-function activeStepAtPlayhead(
+export function activeStepAtPlayhead(
   raftarium: Raftarium,
   moment = raftarium.playhead().moment,
 ): ActiveLessonStep | null {
@@ -180,7 +180,7 @@ async function openStepOrAdjacentLesson(
 }
 
 /** Goes to an event of a branch, and extends the run if necessary. */
-function seekOnBranch(raftarium: Raftarium, branch: number, events: number): void {
+export function seekOnBranch(raftarium: Raftarium, branch: number, events: number): void {
   const run = raftarium.run();
   let { tip } = run.branch(branch);
   while (tip.world.events < events) tip = run.next(branch, tip);

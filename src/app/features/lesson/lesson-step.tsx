@@ -9,7 +9,7 @@ import { QuestionLogsFigure } from './question-logs-figure.js';
 import { SubmitResultForm, buildLessonResult, UnsavedProgressWarning } from './submit-result.js';
 import { WrongAnswersReview } from './wrong-answers-review.js';
 import { countLessonSteps } from './step-lookup.js';
-import { resetLessonProgress } from './progress-storage.js';
+import { resetLessonProgress, saveResultSeen } from './progress-storage.js';
 import { LessonQuestion } from './lesson-question.js';
 import { openLessonStep, type ActiveLessonStep } from './lesson-runner.js';
 import { useLessonWords, useLocalizer } from './words.js';
@@ -84,6 +84,7 @@ function LessonSummary({ subject }: { readonly subject: RunSubject }) {
   const isSingleQuestion = subject.lesson?.test === false && countLessonSteps(subject.lesson) === 1;
   const hasAnswered = result.first.some((answer) => answer !== null);
   const score = useAnnouncedRef<HTMLParagraphElement>();
+  useEffect(() => saveResultSeen(subject), [subject]);
   return (
     <div className="lesson-summary">
       {/* The feedback on a single question is its score. */}

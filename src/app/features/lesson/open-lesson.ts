@@ -11,33 +11,56 @@ import {
 } from '../../../teaching/scenarios/lesson-loaders.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps, cachedStepRanges } from './step-lookup.js';
-import { loadLessonProgress } from './progress-storage.js';
+import { loadLessonProgress, savedAnswerIndex } from './progress-storage.js';
 import { loadLessonFile } from './syllabus.js';
-import { openLessonStep } from './lesson-runner.js';
+import {
+  activeStepAtPlayhead,
+  answerLessonQuestion,
+  openLessonStep,
+  seekOnBranch,
+} from './lesson-runner.js';
 
 /** Continues a lesson where the learner stopped. A finished one starts over. */
 export function continueOrRestartLesson(raftarium: Raftarium, subject: RunSubject): void {
   const { step } = loadLessonProgress(subject);
   const isFinished = subject.lesson !== undefined && step >= countLessonSteps(subject.lesson) - 1;
-  openLessonStep(raftarium, subject, isFinished ? 0 : step);
+  if (isFinished) openLessonStep(raftarium, subject, 0);
+  else resumeLesson(raftarium, subject);
 }
 
 /** All problems with a lesson that was opened from a file. */
 export const findCustomLessonProblems = ({ lesson }: RunSubject): readonly LessonStepProblem[] =>
   lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
 
-/** Returns to the step at which the learner left a lesson, even if it was the last one. */
+/** Returns to the step at which the learner left a lesson, with its answer. A finished lesson opens at its result. */
 export function resumeLesson(raftarium: Raftarium, subject: RunSubject): void {
-  openLessonStep(raftarium, subject, loadLessonProgress(subject).step);
+  const { step, sawResult = false } = loadLessonProgress(subject);
+  openLessonStep(raftarium, subject, step);
+  const current = activeStepAtPlayhead(raftarium);
+  // A class must not see the answers from the lecturer's rehearsal.
+  if (current === null || raftarium.store.getState().presenting) return;
+  const { lesson, progress, range, phase } = current;
+  const isLastStep = step === countLessonSteps(lesson) - 1;
+  // Until a test ends, its questions stay open and mark the saved choice.
+  if (lesson.test && !isLastStep) return;
+  const hasQuestion = phase === 'awaiting-answer';
+  if (hasQuestion) {
+    const answer = savedAnswerIndex(subject, step);
+    if (answer === undefined) return;
+    answerLessonQuestion(raftarium, answer);
+  }
+  if ((hasQuestion && range.acts === null) || (isLastStep && sawResult))
+    seekOnBranch(raftarium, progress.path, range.ends);
 }
 
-/** For an unknown name, shows an error and returns false. */
+/** Resumes a built-in lesson; in front of a class, a finished one starts over. For an unknown name, shows an error and returns false. */
 export async function openLessonByName(raftarium: Raftarium, name: string): Promise<boolean> {
   const loaders = { ...LESSON_LOADERS, ...COURSE_EXAM_LOADERS, ...QUESTION_SET_LOADERS };
   const entry = Object.entries(loaders).find(([one]) => one === name);
   const nearest = findSimilarName(name, Object.keys(loaders));
+  const open = raftarium.store.getState().presenting ? continueOrRestartLesson : resumeLesson;
   if (entry === undefined)
     raftarium.showProblems([{ kind: 'unknown', path: formatUntrustedName(name), nearest }]);
-  else continueOrRestartLesson(raftarium, await loadLessonFile(entry[1]));
+  else open(raftarium, await loadLessonFile(entry[1]));
   return entry !== undefined;
 }

@@ -24,6 +24,10 @@ interface StoredProgress {
   readonly reached?: number;
   /** The sentences that the learner wrote, by the number of their step. */
   readonly wrote?: Readonly<Record<number, string>>;
+  /** The steps at which the learner has compared a written answer with the expected points. */
+  readonly compared?: Readonly<Record<number, true>>;
+  /** True if the learner has completed the last step, and so has seen the result. */
+  readonly sawResult?: boolean;
   /** The number of times that the learner cleared their answers; missing if never. */
   readonly restarts?: number;
 }
@@ -135,8 +139,11 @@ export function saveLessonAnswer(
 ): void {
   const questions = questionsOf(subject);
   const question = questions.find((one) => one.step === step);
-  if (question === undefined) return;
   const progress = loadLessonProgress(subject);
+  if (question === undefined) {
+    saveProgress(subject, { ...progress, compared: { ...progress.compared, [step]: true } });
+    return;
+  }
   const isLastAnswered = (questions.at(-1)?.id ?? -1) in progress.answers;
   const canStillChange = subject.lesson?.test === true && !isLastAnswered;
   if (question.id in progress.answers && !canStillChange) return;
@@ -152,6 +159,20 @@ export interface AnsweredQuestion extends MultipleChoiceQuestion {
 export function questionsWithSavedAnswers(subject: RunSubject): readonly AnsweredQuestion[] {
   const { answers } = loadLessonProgress(subject);
   return questionsOf(subject).map((question) => ({ ...question, answerId: answers[question.id] }));
+}
+
+/** Returns the position of a step's counted answer: null if none was chosen, and undefined if the question is still open. */
+export function savedAnswerIndex(subject: RunSubject, step: number): number | null | undefined {
+  const question = questionsWithSavedAnswers(subject).find((one) => one.step === step);
+  if (question === undefined)
+    return loadLessonProgress(subject).compared?.[step] ? null : undefined;
+  if (question.answerId === null) return null;
+  const index = question.answers.findIndex(({ id }) => id === question.answerId);
+  return index === -1 ? undefined : index;
+}
+
+export function saveResultSeen(subject: RunSubject): void {
+  saveProgress(subject, { ...loadLessonProgress(subject), sawResult: true });
 }
 
 /** Restarts are counted, because the learner now knows the correct answers. */

@@ -6,14 +6,12 @@ import { encodeRunLink } from '../../../formats/run-link.js';
 import { toRunDocument } from '../../store/runs/run-document.js';
 import {
   resultChecksum,
-  formatResultLine,
   type LessonResult,
   type QuestionAndAnswer,
 } from '../../../formats/lesson-result.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import { CopyableTextField } from '../../ui/copy-field.js';
-import { textDraftKey } from '../../store/drafts.js';
-import { useDraft } from '../../ui/use-draft.js';
+import { mayTakeFocus } from '../../ui/is-embedded.js';
+import { CopyResultForm } from './copy-result-form.js';
 import {
   questionsOf,
   questionsWithSavedAnswers,
@@ -75,7 +73,19 @@ export function buildLessonResult(
 const versionOf = (subject: RunSubject): string =>
   subject.version ?? resultChecksum(JSON.stringify(questionsOf(subject))).slice(0, 4);
 
-/** Turns a result, the student's name and the teacher's code into a line for the teacher. */
+/** Scrolls the open form into view whenever its panel changes size, as it does when a phone's keyboard opens. */
+function keepInView(section: HTMLDetailsElement): () => void {
+  const observer = new ResizeObserver(() => {
+    const isWritingAnswer = document.activeElement instanceof HTMLTextAreaElement;
+    if (!section.open || isWritingAnswer || !mayTakeFocus()) return;
+    for (const part of [section, section.querySelector('button')])
+      part?.scrollIntoView({ block: 'nearest' });
+  });
+  observer.observe(section.closest('.panel') ?? section);
+  return () => observer.disconnect();
+}
+
+/** The section in which a student copies a result for the teacher. */
 export function SubmitResultForm({
   result,
   student,
@@ -88,53 +98,17 @@ export function SubmitResultForm({
   readonly isFolded?: boolean;
 }) {
   const words = useLessonWords().submit;
-  const [typedName = '', setStudentName] = useDraft(textDraftKey('submit.name'));
-  const studentName = student ?? typedName;
-  const [codeWord = '', setCodeWord] = useDraft(textDraftKey(`submit.word.${result.about}`));
-  const [copied, setCopied] = useState('');
-  const [at] = useState(() => Math.floor(Date.now() / 1000));
-  const line =
-    studentName.trim() === ''
-      ? ''
-      : formatResultLine({ ...result, at, who: studentName.trim(), word: codeWord.trim() });
-  const copyNote = line === copied ? words.copied : words.note;
   return (
     <>
       {result.restarts !== undefined && <p>{words.restarted(result.restarts)}</p>}
       {/* The results of a teacher's own lesson or challenge are meant to be submitted. */}
       <details
-        className="submit-form stack"
+        className="submit-form"
+        ref={keepInView}
         open={!isFolded && result.version !== undefined && !isBuiltInLesson(result.about)}
       >
         <summary>{words.title}</summary>
-        {student === undefined && (
-          <label className="stack">
-            {words.who}{' '}
-            <input
-              autoComplete="name"
-              value={studentName}
-              maxLength={60}
-              onChange={(e) => setStudentName(e.target.value)}
-            />
-          </label>
-        )}
-        <label className="stack">
-          {words.word}{' '}
-          <input value={codeWord} maxLength={60} onChange={(e) => setCodeWord(e.target.value)} />
-        </label>
-        {line !== '' && (
-          <CopyableTextField
-            label={words.line}
-            value={line}
-            getLatest={() => Promise.resolve(line)}
-            onCopied={setCopied}
-          >
-            {words.copy}
-          </CopyableTextField>
-        )}
-        <p className="note" role="status">
-          {line === '' ? words.first : copyNote}
-        </p>
+        <CopyResultForm result={result} student={student} />
       </details>
     </>
   );
