@@ -12,10 +12,12 @@ export interface ValidationContext {
 /** Turns the value at a path into a `T`, or throws a `ValidationError`. */
 export type Validator<T> = (value: unknown, path: string, ctx: ValidationContext) => T;
 
-/** A field with an unknown name, which was ignored; `nearest` is the one that was probably meant. */
+/** A field that the releases of the file's version ignore; `nearest` is the one that was probably meant. */
 export interface IgnoredField {
   readonly path: string;
   readonly nearest: string | null;
+  /** Set if a later file version has the field. `isUsed` says whether this release has used it anyway. */
+  readonly newer?: { readonly version: number; readonly isUsed: boolean };
 }
 
 /** The value, with any ignored fields; or all problems, at least one. */

@@ -7,10 +7,11 @@ import type { Origin } from '../simulation/world.js';
 import {
   commandsAndViewValidatorFor,
   checkEventLimit,
-  originValidator,
+  originValidatorFor,
   RUN_FILE_DEFAULTS,
   type SavedPlaybackPosition,
 } from './run-validators.js';
+import { LEADER_FIELD_VERSION } from './leader-field-validator.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import {
   tryValidate,
@@ -81,7 +82,7 @@ export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object
 
 /** The oldest version whose releases play this run as we do. */
 export function fileVersionOfRun(run: RunData): number {
-  if (run.origin.leader !== undefined) return 5;
+  if (run.origin.leader !== undefined) return LEADER_FIELD_VERSION;
   if (needsVersion3(run)) return 3;
   return needsVersion2(run) ? 2 : FIRST_RUN_FILE_VERSION;
 }
@@ -184,7 +185,10 @@ export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, c
   checkRunFileVersion(value);
   const validate = mergeValidators(
     versionValidator,
-    mergeValidators(originValidator, commandsAndViewValidatorFor(maxClusterSizeIn(value))),
+    mergeValidators(
+      originValidatorFor(value.raftarium),
+      commandsAndViewValidatorFor(maxClusterSizeIn(value)),
+    ),
   );
   const { seed, edits, cluster, agenda, branches, view } = validate(value, path, ctx);
   checkBranches(branches);
@@ -193,7 +197,9 @@ export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, c
 };
 
 /** Rejects anything that is not a run, or has a newer version. */
-export function checkRunFileVersion(value: unknown): asserts value is object {
+export function checkRunFileVersion(
+  value: unknown,
+): asserts value is { readonly raftarium: number } {
   const version = isJsonObject(value) ? ownField(value, 'raftarium') : null;
   if (!Number.isSafeInteger(version) || (version as number) < 1)
     throwValidationProblems({ kind: 'not-a-run' });

@@ -33,12 +33,7 @@ import {
   type RulePresetName,
   type SimulationSettings,
 } from '../simulation/settings.js';
-import {
-  areValidMembers,
-  createWorld,
-  type InitialDisk,
-  type Origin,
-} from '../simulation/world.js';
+import { areValidMembers, type InitialDisk } from '../simulation/world.js';
 import {
   numberValidator,
   booleanValidator,
@@ -66,7 +61,7 @@ import type { UserCommandAtEvent } from './run-source.js';
 import { formatUntrustedName, suggestNameForError, findSimilarName } from './did-you-mean.js';
 import type { BranchData } from './run.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
-import { canStartAsLeader } from '../simulation/initial-leader.js';
+import { withOptionalLeaderField } from './leader-field-validator.js';
 
 /** The position in a run that its user was looking at. */
 export interface SavedPlaybackPosition {
@@ -157,19 +152,6 @@ export const withOptionalMembersField =
     return areValidMembers(parsed.members, parsed.nodes)
       ? parsed
       : throwUnexpectedValue(childJsonPath(path, 'members'), 'members');
-  };
-
-/** Adds the optional `leader` to a cluster. */
-const withOptionalLeaderField =
-  <T extends Omit<Origin, 'seed'>>(cluster: Validator<T>): Validator<T & { leader?: NodeId }> =>
-  (value, path, ctx) => {
-    const field = optionalFieldsValidator({ leader: boundedStringValidator(2, 'node') });
-    const parsed = mergeValidators(cluster, field)(value, path, ctx);
-    const { leader, ...rest }: Omit<Origin, 'seed'> = parsed;
-    return leader === undefined ||
-      canStartAsLeader(createWorld({ ...rest, seed: 0 }).servers, leader)
-      ? parsed
-      : throwUnexpectedValue(childJsonPath(path, 'leader'), 'elected');
   };
 
 /** A client's name and number: both or neither. */
@@ -263,27 +245,29 @@ const editsValidator: Validator<LineEdits> = (value, path, ctx) => {
 };
 
 /** The starting point of a run. */
-export const originValidator = objectValidator({
-  seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-  edits: validatorWithDefault({}, editsValidator),
-  cluster: validatorWithDefault(
-    RUN_FILE_DEFAULTS.cluster,
-    withOptionalLeaderField(
-      withOptionalMembersField(
-        objectValidator({
-          nodes: validatorWithDefault(
-            RUN_FILE_DEFAULTS.cluster.nodes,
-            integerRangeValidator(...SETTING_LIMITS.nodes),
-          ),
-          preset: validatorWithDefault(RUN_FILE_DEFAULTS.cluster.preset, presetValidator),
-          capabilities: validatorWithDefault([], capabilitiesValidator),
-          settings: validatorWithDefault({}, settingsValidator),
-          disks: validatorWithDefault([], disksValidator),
-        }),
+export const originValidatorFor = (fileVersion: number) =>
+  objectValidator({
+    seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+    edits: validatorWithDefault({}, editsValidator),
+    cluster: validatorWithDefault(
+      RUN_FILE_DEFAULTS.cluster,
+      withOptionalLeaderField(
+        fileVersion,
+        withOptionalMembersField(
+          objectValidator({
+            nodes: validatorWithDefault(
+              RUN_FILE_DEFAULTS.cluster.nodes,
+              integerRangeValidator(...SETTING_LIMITS.nodes),
+            ),
+            preset: validatorWithDefault(RUN_FILE_DEFAULTS.cluster.preset, presetValidator),
+            capabilities: validatorWithDefault([], capabilitiesValidator),
+            settings: validatorWithDefault({}, settingsValidator),
+            disks: validatorWithDefault([], disksValidator),
+          }),
+        ),
       ),
     ),
-  ),
-});
+  });
 
 /** A validator for the fields of each command. */
 type CommandValidators = {

@@ -1,4 +1,5 @@
 import type { ExpressionError } from '../edits/expression-error.js';
+import type { InitialLeaderProblem } from '../simulation/initial-leader.js';
 import type { SimulationSettings } from '../simulation/settings.js';
 
 /** Kinds of values that a path can require. */
@@ -23,7 +24,6 @@ export type ExpectedValueKind =
   | 'flag'
   | 'mistake'
   | 'agreement'
-  | 'elected'
   | 'node-or-leader'
   // For expectations and lessons
   | 'scenario'
@@ -93,6 +93,7 @@ export type ValidationProblem =
       readonly error: ExpressionError;
       readonly nearest: string | null;
     }
+  | { readonly kind: 'initial-leader'; readonly path: string; readonly cause: InitialLeaderProblem }
   /** An unknown name; `nearest` is the one that was probably meant. */
   | { readonly kind: 'unknown'; readonly path: string; readonly nearest: string | null }
   | {

@@ -37,21 +37,45 @@ export const isUpToDateFor = (candidate: RaftNode, voter: RaftNode): boolean =>
     { index: voter.log.length, term: lastLogTerm(voter.log) },
   );
 
-/** True if the disks fit a server's election by others. A server in a later term no longer shows its vote. */
-export function canStartAsLeader(servers: readonly RaftServer[], id: NodeId): boolean {
+/** The reason why a server cannot be the leader at the start of a run. */
+export type InitialLeaderProblem =
+  | 'unknown-server'
+  | 'not-a-voter'
+  | 'only-voter'
+  | 'term-zero'
+  | 'no-own-vote'
+  | 'lacks-own-entry'
+  | 'too-few-votes'
+  | 'behind-voters';
+
+/**
+ * Returns the reason why the disks do not fit a server's election by others, or null if they fit. A server in a later
+ * term no longer shows its vote, so it counts as a voter.
+ */
+export function findInitialLeaderProblem(
+  servers: readonly RaftServer[],
+  id: NodeId,
+): InitialLeaderProblem | null {
   const nodes = servers.map(({ node }) => node);
   const leader = nodes.find((node) => node.id === id);
-  if (leader?.votedFor !== id || !canLead(leader)) return false;
+  if (leader === undefined) return 'unknown-server';
+  if (!canLead(leader)) return 'not-a-voter';
+  if (otherVotersOf(leader).length === 0) return 'only-voter';
   const term = leader.currentTerm;
+  if (term === 0) return 'term-zero';
+  if (leader.votedFor !== id) return 'no-own-vote';
   const lacksOwnEntry = nodes.some(
     (node) => lastLogTerm(node.log) === term && !isUpToDateFor(leader, node),
   );
-  if (term === 0 || lacksOwnEntry || otherVotersOf(leader).length === 0) return false;
-  const voters = nodes.filter(
-    (node) => node.currentTerm > term || (hasVotedFor(node, leader) && isUpToDateFor(leader, node)),
-  );
-  return hasQuorum(
-    voterSetsOf(leader),
-    voters.map((node) => node.id),
-  );
+  if (lacksOwnEntry) return 'lacks-own-entry';
+  const isMajority = (voters: readonly RaftNode[]): boolean =>
+    hasQuorum(
+      voterSetsOf(leader),
+      voters.map((node) => node.id),
+    );
+  const inLaterTerm = nodes.filter((node) => node.currentTerm > term);
+  const voted = nodes.filter((node) => hasVotedFor(node, leader));
+  if (!isMajority([...inLaterTerm, ...voted])) return 'too-few-votes';
+  const allowedToVote = voted.filter((node) => isUpToDateFor(leader, node));
+  return isMajority([...inLaterTerm, ...allowedToVote]) ? null : 'behind-voters';
 }

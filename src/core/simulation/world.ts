@@ -121,7 +121,7 @@ export interface Origin {
   readonly settings?: Partial<SimulationSettings>;
   /** Initial disks, S1's first. Other nodes start with empty ones. */
   readonly disks?: readonly InitialDisk[];
-  /** Leads the term on its disk from the start. The disks must pass `canStartAsLeader`. */
+  /** Leads the term on its disk from the start. The disks must pass `findInitialLeaderProblem`. */
   readonly leader?: NodeId;
   readonly agenda?: readonly TimedCommand[];
 }

@@ -36,6 +36,8 @@ export function formatFileProblem(problem: ValidationProblem, words: FileProblem
         words.wrong(problem.path, words.expected[problem.expected]),
         problem.nearest,
       );
+    case 'initial-leader':
+      return words.cannotLead(problem.path, words.leaderProblems[problem.cause]);
     case 'unknown':
       return words.unknown(problem.path, problem.nearest);
     case 'line': {
@@ -90,9 +92,15 @@ export function formatFileWarnings(
   words: FileProblemWords,
 ): readonly string[] {
   const { ignored, difference, garbled = null, faults = [], disks = [] } = notes;
+  const unknown = ignored.filter(({ newer }) => newer === undefined);
   return [
     ...(garbled === null ? [] : [words.garbled(garbled.line, garbled.column)]),
-    ...(ignored.length === 0 ? [] : [formatIgnoredFields(ignored, words)]),
+    ...(unknown.length === 0 ? [] : [formatIgnoredFields(unknown, words)]),
+    ...ignored.flatMap(({ path, newer }) =>
+      newer === undefined
+        ? []
+        : words.newerField[newer.isUsed ? 'used' : 'ignored'](path, newer.version),
+    ),
     ...(difference === null ? [] : [formatReplayDifference(difference, words)]),
     ...(disks.length === 0 ? [] : [words.disks.impossible]),
     ...disks.slice(0, MAX_DISK_PROBLEMS).map((problem) => formatDiskProblem(problem, words)),

@@ -90,6 +90,25 @@ export const enFileProblems = {
     `Raftarium does not recognise these fields and ignores them: ${names.join(', ')}.`,
   ignoredName: (path: string, nearest: string | null) =>
     nearest === null ? path : `${path} (did you mean "${nearest}"?)`,
+  newerField: {
+    used: (path: string, version: number) =>
+      `${path} belongs to file version ${version}. It is used here, but older releases ignore it and play a different run. Set "raftarium": ${version}.`,
+    ignored: (path: string, version: number) =>
+      `${path} is ignored, because it belongs to file version ${version} and its value cannot be used. Set "raftarium": ${version} to see why.`,
+  },
+  cannotLead: (path: string, cause: string) =>
+    `${path}: this server cannot start as the leader. ${cause}`,
+  leaderProblems: {
+    'unknown-server': 'The cluster has no server with this name. Write a name such as "S1".',
+    'not-a-voter': 'It is not one of the "members".',
+    'only-voter': 'It is the only voter. Remove "leader", and it will elect itself.',
+    'term-zero': 'It is in term 0, which has no leader. Set its "currentTerm" in "disks".',
+    'no-own-vote': 'It has not voted for itself. Set its "votedFor" in "disks".',
+    'lacks-own-entry': 'Its log lacks an entry from its own term that another server has.',
+    'too-few-votes':
+      'No majority has voted for it in its term. Set the voters’ "currentTerm" and "votedFor" in "disks".',
+    'behind-voters': 'It needs the vote of a server whose log is more up to date than its own.',
+  },
   andMore: (count: string) => `and ${count} more`,
   differs: (time: string, events: string, saved: string) =>
     `This run no longer plays exactly as it did when saved. The number of events up to ${time} ms was ${saved}, and is now ${events}.`,
@@ -144,8 +163,6 @@ export const enFileProblems = {
     node: 'a server of this cluster, such as "S1",',
     flag: 'true or false,',
     mistake: 'the name of a bug, such as "one-timer",',
-    elected:
-      'a server that the others have elected, according to the terms, votes and logs on the disks',
     agreement: 'a number of entries that agrees with the other disks',
     'node-or-leader': '"leader" or a server of this cluster, such as "S1",',
     scenario: 'the name of a scenario, such as "figure-8",',

@@ -75,6 +75,24 @@ export const zhFileProblems: FileProblemWords = {
     `${run === null ? '' : `第 ${run} 段运行，`}第 ${step} 步：${fault}`,
   ignored: (names) => `Raftarium 不认识以下字段，已忽略：${names.join('、')}。`,
   ignoredName: (path, nearest) => (nearest === null ? path : `${path}（是否应为 "${nearest}"？）`),
+  newerField: {
+    used: (path, version) =>
+      `${path} 是文件版本 ${version} 的字段。这里已采用它，但旧版 Raftarium 会忽略它，运行过程也会不同。请设置 "raftarium": ${version}。`,
+    ignored: (path, version) =>
+      `${path} 是文件版本 ${version} 的字段，而且它的值无法使用，已忽略。设置 "raftarium": ${version} 可查看原因。`,
+  },
+  cannotLead: (path, cause) => `${path}：这台服务器不能作为初始领导者。${cause}`,
+  leaderProblems: {
+    'unknown-server': '集群中没有这个名称的服务器。请填写 "S1" 这样的名称。',
+    'not-a-voter': '它不在 "members" 中。',
+    'only-voter': '只有它有投票权。删除 "leader" 后，它会自行当选。',
+    'term-zero': '它处于任期 0，而任期 0 没有领导者。请在 "disks" 中设置它的 "currentTerm"。',
+    'no-own-vote': '它没有投票给自己。请在 "disks" 中设置它的 "votedFor"。',
+    'lacks-own-entry': '另一台服务器存有它当前任期的条目，而它的日志中没有该条目。',
+    'too-few-votes':
+      '它在当前任期的得票没有过半数。请在 "disks" 中设置投票者的 "currentTerm" 和 "votedFor"。',
+    'behind-voters': '它需要某台服务器的选票，但那台服务器的日志比它的新。',
+  },
   andMore: (count) => `另有 ${count} 项`,
   differs: (time, events, saved) =>
     `这次运行的过程与保存的记录不完全相同（到 ${time} 毫秒为止的事件数：现在 ${events}，保存时 ${saved}）。`,
@@ -122,7 +140,6 @@ export const zhFileProblems: FileProblemWords = {
     node: '本集群的一台服务器，例如 "S1"',
     flag: ' true 或 false',
     mistake: '已知 bug 的名称，例如 "one-timer"',
-    elected: '按磁盘上的任期、投票和日志，已由其他服务器选出的服务器',
     agreement: '已提交的条目数；这些条目须与其他服务器磁盘上的一致',
     'node-or-leader': ' "leader" 或本集群的一台服务器，例如 "S1"',
     scenario: '一个场景的名称，例如 "figure-8"',

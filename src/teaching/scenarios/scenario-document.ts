@@ -1,7 +1,6 @@
 import {
   checkRunFileVersion,
   fileVersionOfRun,
-  RUN_FILE_VERSION,
   maxClusterSizeIn,
   runDocumentValidator,
   toRunFileJson,
@@ -114,7 +113,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     const nodes = maxClusterSizeIn(value);
     const validate = mergeValidators(
       mergeValidators(runDocumentValidator, runFieldsValidator(nodes)),
-      mergeValidators(descriptionValidator, writtenStopsValidator(nodes)),
+      mergeValidators(descriptionValidator(value.raftarium), writtenStopsValidator(nodes)),
     );
     const fields = validate(value, '', ctx);
     const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = fields;
@@ -187,12 +186,17 @@ type PartFields = Omit<LessonPart, 'expect'> & { readonly expect: readonly Expec
 const toPart = ({ expect, ...rest }: PartFields): LessonPart => ({ ...rest, expect: expect ?? [] });
 
 /** A later run of a lesson: a scenario without its own name. The first run has the version already. */
-const laterPartValidator: Validator<LessonPart> = (value, path, ctx) => {
-  if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
-  const run = { raftarium: RUN_FILE_VERSION, ...value };
-  const validate = mergeValidators(runDocumentValidator, runFieldsValidator(maxClusterSizeIn(run)));
-  return toPart(validate(run, path, ctx));
-};
+const laterPartValidator =
+  (fileVersion: number): Validator<LessonPart> =>
+  (value, path, ctx) => {
+    if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
+    const run = { raftarium: fileVersion, ...value };
+    const validate = mergeValidators(
+      runDocumentValidator,
+      runFieldsValidator(maxClusterSizeIn(run)),
+    );
+    return toPart(validate(run, path, ctx));
+  };
 
 const challengeValidator = objectValidator<Omit<CustomChallenge, 'from'>>({
   goal: localizedTextValidator(SCENARIO_LIMITS.watch),
@@ -201,18 +205,19 @@ const challengeValidator = objectValidator<Omit<CustomChallenge, 'from'>>({
 });
 
 /** The descriptive fields of a scenario. */
-const descriptionValidator = objectValidator({
-  scenario: orNull(enumValidator(SCENARIO_NAMES, 'scenario')),
-  lesson: orNull(boundedStringValidator(SCENARIO_LIMITS.title)),
-  title: orNull(localizedTextValidator(SCENARIO_LIMITS.title)),
-  watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
-  says: orNull(boundedStringValidator(SCENARIO_LIMITS.says)),
-  version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
-  challenge: orNull(challengeValidator),
-  test: validatorWithDefault(false, booleanValidator),
-  next: validatorWithDefault([], listValidator(MAX_LATER_PARTS, laterPartValidator)),
-  part: validatorWithDefault(0, time),
-});
+const descriptionValidator = (fileVersion: number) =>
+  objectValidator({
+    scenario: orNull(enumValidator(SCENARIO_NAMES, 'scenario')),
+    lesson: orNull(boundedStringValidator(SCENARIO_LIMITS.title)),
+    title: orNull(localizedTextValidator(SCENARIO_LIMITS.title)),
+    watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
+    says: orNull(boundedStringValidator(SCENARIO_LIMITS.says)),
+    version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
+    challenge: orNull(challengeValidator),
+    test: validatorWithDefault(false, booleanValidator),
+    next: validatorWithDefault([], listValidator(MAX_LATER_PARTS, laterPartValidator(fileVersion))),
+    part: validatorWithDefault(0, time),
+  });
 
 /** The inverse of `parseScenario`: JSON that people can read and write. */
 export function scenarioToJson({ run, view, subject, says }: ScenarioDocument): unknown {

@@ -1,0 +1,42 @@
+import type { NodeId } from '../raft/node.js';
+import { findInitialLeaderProblem } from '../simulation/initial-leader.js';
+import { createWorld, type Origin } from '../simulation/world.js';
+import {
+  childJsonPath,
+  mergeValidators,
+  optionalFieldsValidator,
+  throwValidationProblems,
+  type Validator,
+} from './json-validators.js';
+
+/** The first file version that has `cluster.leader`. */
+export const LEADER_FIELD_VERSION = 5;
+
+/** A value that is not text becomes a name that no server has. */
+const leaderFieldValidator = optionalFieldsValidator<{ leader: NodeId }>({
+  leader: (value) => (typeof value === 'string' ? value : ''),
+});
+
+/**
+ * Adds the optional `leader` to a cluster, and rejects a server that cannot lead. A file of an earlier version is never
+ * rejected for this field: it gets a note, and its leader is used only if possible.
+ */
+export const withOptionalLeaderField =
+  <T extends Omit<Origin, 'seed'>>(
+    fileVersion: number,
+    cluster: Validator<T>,
+  ): Validator<Omit<Origin, 'seed'>> =>
+  (value, clusterPath, ctx) => {
+    const { leader, ...rest }: Omit<Origin, 'seed'> = mergeValidators(
+      cluster,
+      leaderFieldValidator,
+    )(value, clusterPath, ctx);
+    if (leader === undefined) return rest;
+    const path = childJsonPath(clusterPath, 'leader');
+    const cause = findInitialLeaderProblem(createWorld({ ...rest, seed: 0 }).servers, leader);
+    const isUsed = cause === null;
+    if (fileVersion < LEADER_FIELD_VERSION)
+      ctx.ignored.push({ path, nearest: null, newer: { version: LEADER_FIELD_VERSION, isUsed } });
+    else if (!isUsed) throwValidationProblems({ kind: 'initial-leader', path, cause });
+    return isUsed ? { ...rest, leader } : rest;
+  };
