@@ -39,6 +39,9 @@ const LINE_BREAK = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/;
 /** `---` and `|:-|:-|`, but not the empty logs `- | - | -` */
 const TABLE_RULE = /^(?=.*(?:---|==|:-|-:|--.*[|+])|\s*\|.*-.*\|\s*$)[\s|:+=-]*$/;
 
+/** Excel's `sep=,` names the separator of a CSV file. */
+const SEPARATOR_HINT = /^sep=[,;|\t]+ *$/i;
+
 const cellCountOf = ({ text }: Line): number => text.split('|').length;
 
 /** In a table without names, `| - |` is an empty log, except where Markdown has its rule. */
@@ -56,9 +59,12 @@ function isEmptyLogInTable(row: Line, lines: readonly Line[]): boolean {
 export function linesOf(whole: string): readonly Line[] {
   // In a numbered list, the dot of a lone `3.` is not a full stop.
   const isNumbered = /^ *\d\. +[\d[-]/m.test(whole);
-  const lines = whole.split(LINE_BREAK).map((text, i) => ({
-    text: isNumbered && /^ *\d\. *$/.test(text) ? text : withoutMarkup(text),
-    line: i + 1,
-  }));
+  const lines = whole
+    .split(LINE_BREAK)
+    .map((text, i) => ({
+      text: isNumbered && /^ *\d\. *$/.test(text) ? text : withoutMarkup(text),
+      line: i + 1,
+    }))
+    .filter(({ text }) => !SEPARATOR_HINT.test(text));
   return lines.filter((line) => !TABLE_RULE.test(line.text) || isEmptyLogInTable(line, lines));
 }

@@ -80,7 +80,7 @@ function areTermRowsLogs(rows: readonly Row[]): boolean {
   return termRows.length > 1 && rows.every((row) => termRows.includes(row) || !mayBeLog(row));
 }
 
-const isEmpty = (row: Row): boolean => row.label === '' && hasNoEntries(row);
+export const isEmpty = (row: Row): boolean => row.label === '' && hasNoEntries(row);
 
 function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): RowKind {
   if (isEmpty(row)) return 'empty';
@@ -113,7 +113,7 @@ function isSetting(row: Row, rows: readonly Row[]): boolean {
 }
 
 export const isIndexLabel = (label: string): boolean => isWord(`(?:${INDEX_WORD}|i)`, label);
-const isHeading = ({ label }: Row) =>
+export const isHeading = ({ label }: Row) =>
   isIndexLabel(label) || isWord(`(?:${SERVER_WORD}|id|name|#)`, label);
 
 /** A log starts with a label or with its first entry. */

@@ -16,6 +16,7 @@ import { remarkNotes } from './log-remarks.js';
 import { classifyRows } from './log-row-kinds.js';
 import { UnreadableLogs, type Row } from './log-rows.js';
 import { readSettings, settingNotes } from './log-settings.js';
+import { splitOffSheetTitles } from './log-sheet-titles.js';
 import { serverName } from '../term-logs.js';
 
 const { minServers } = LOG_QUESTION_LIMITS;
@@ -67,7 +68,8 @@ function readText(text: string): ParsedLogs {
 
 function readQuestion(text: string) {
   const split = splitIntoRows(linesOf(text));
-  const joined = readSplitNames(split.rows);
+  const sheet = splitOffSheetTitles(split.rows);
+  const joined = readSplitNames(sheet.rows);
   const labelled = readLeadingNumbers(joined.rows);
   const rows = classifyRows(labelled.rows);
   const { heading, logs: logRows, notes: headingNotes } = splitOffHeading(rows);
@@ -79,7 +81,9 @@ function readQuestion(text: string) {
     ...split.notes,
     ...joined.notes,
     ...labelled.notes,
-    ...rows.title.map((title) => ({ kind: 'line-skipped', text: title.text }) as const),
+    ...[...sheet.titles, ...rows.title].map(
+      (title) => ({ kind: 'line-skipped', text: title.text }) as const,
+    ),
     ...logRows.flatMap(remarkNotes),
     ...headingNotes,
     ...marginNotes,
