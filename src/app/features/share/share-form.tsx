@@ -1,6 +1,5 @@
 import { Suspense, useId, useState } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
 import { visibleQuestion, visibleSenderNote } from '../../store/view-actions.js';
 import {
   useApp,
@@ -11,11 +10,11 @@ import {
   useWords,
 } from '../../ui/app-context.js';
 import { TabList } from '../../ui/tab-list.js';
-import { textDraftKey } from '../../store/drafts.js';
 import { useDraft } from '../../ui/use-draft.js';
 import { DiscardDraftButton } from '../../ui/discard-draft-button.js';
 import { PictureExportForm } from '../export/lazy.js';
 import { WarnIfLessonHasProblems } from '../lesson/lazy.js';
+import { noteDraftKey } from './note-draft-key.js';
 import { ShareFileTab } from './share-file-tab.js';
 import { EmbedTab, ShareLinkTab } from './link-and-embed-tabs.js';
 import './share-form.css';
@@ -37,7 +36,11 @@ export function ShareForm() {
   const isAskingAboutLogs = useAppState(({ sheet }) => sheet === 'logs');
   const [chosenTab, setTab] = useState<ShareTab>('link');
   const [senderNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
-  const [typed = senderNote, setDraft] = useDraft(textDraftKey('share.note', SCENARIO_LIMITS.says));
+  const subject = useAppState((state) => state.subject);
+  const actions = useAppState(({ branch }) => branch.actions);
+  const [typed = senderNote, setDraft] = useDraft(
+    noteDraftKey(raftarium.run().origin, subject, actions),
+  );
   const isRecorded = useIsRecorded();
   const acceptsNote = !isLive && !isRecorded && !hasOnlyLink && !isAskingAboutLogs;
   const note = acceptsNote ? typed : '';

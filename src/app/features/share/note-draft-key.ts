@@ -1,0 +1,33 @@
+import { isJsonObject } from '../../../core/history/json-validators.js';
+import { toRunFileJson } from '../../../core/history/run-file-json.js';
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
+import type { Origin } from '../../../core/simulation/world.js';
+import { resultChecksum } from '../../../formats/lesson-result.js';
+import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
+import type { AppState } from '../../store/app-state.js';
+import { textDraftKey, type DraftKey } from '../../store/drafts.js';
+
+/**
+ * Returns the key of the note that the user is writing about a run. The key depends on the run's content, so the note
+ * survives a reload, and is not sent with another run. Two students' runs of one scenario differ only in their actions.
+ */
+export function noteDraftKey(
+  origin: Origin,
+  subject: AppState['subject'],
+  actions: AppState['branch']['actions'],
+): DraftKey<string> {
+  const content = [
+    toRunFileJson({ origin, branches: [] }, RUN_FILE_DEFAULTS.view),
+    subject?.name ?? subject?.title,
+    actions.map(({ timed }) => timed),
+  ];
+  const checksum = resultChecksum(JSON.stringify(content, withSortedFields));
+  return textDraftKey(`share.note.${checksum}`, SCENARIO_LIMITS.says);
+}
+
+/** Sorts an object's fields, whose order can change when a run is saved and opened again. */
+function withSortedFields(_: string, value: unknown): unknown {
+  return isJsonObject(value)
+    ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => a.localeCompare(b)))
+    : value;
+}
