@@ -32,7 +32,8 @@ export const offlinePlugin: Plugin = {
       const manifest = JSON.stringify(MANIFEST);
       this.emitFile({ type: 'asset', fileName: 'manifest.webmanifest', source: manifest });
       const built = Object.keys(bundle).filter((name) => name.startsWith('assets/'));
-      const files = ['./', ...built, 'manifest.webmanifest', 'icon.svg', 'icon.png'];
+      const files = ['index.html', ...built, 'manifest.webmanifest', 'icon.svg', 'icon.png'];
+      const pages = Object.keys(bundle).filter((name) => name.endsWith('index.html'));
       // Built files have a hash in their name; the page itself always has the same name.
       const version = createHash('sha256')
         .update(`${files.join()} ${String(page.source)}`)
@@ -40,6 +41,7 @@ export const offlinePlugin: Plugin = {
         .slice(0, 12);
       const worker = readFileSync(join(import.meta.dirname, 'service-worker.js'), 'utf8')
         .replace('VERSION`', `${version}\``)
+        .replace('= PAGES', `= ${JSON.stringify([...pages, 'raftarium.html'])}`)
         .replace('= FILES', `= ${JSON.stringify(files)}`);
       this.emitFile({ type: 'asset', fileName: 'service-worker.js', source: worker });
     },

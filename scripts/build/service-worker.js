@@ -1,11 +1,12 @@
 // @ts-nocheck: a worker has globals of its own, other than a page.
 /*
- * Opens the page offline after the first visit. offline.ts fills in VERSION and FILES. An open page keeps its version:
+ * Opens the page offline after the first visit. offline.ts fills in VERSION, FILES and PAGES. An open page keeps its version:
  * an old one is deleted when its last tab has been closed.
  */
 const scope = new URL('./', location.href).href;
 const cacheName = `${scope} VERSION`;
 const files = FILES;
+const pages = PAGES;
 
 addEventListener('install', (event) => {
   event.waitUntil(storeFiles());
@@ -18,16 +19,16 @@ addEventListener('install', (event) => {
 async function storeFiles() {
   const cache = await caches.open(cacheName);
   await cache.addAll(files.map((file) => new Request(file, { cache: 'reload' })));
-  const page = await cache.match(scope, { ignoreVary: true });
+  const page = await cache.match('index.html', { ignoreVary: true });
   const named = (await page.clone().text()).match(/assets\/[\w.-]+/g) ?? [];
   if (!named.every((file) => files.includes(file))) {
     await caches.delete(cacheName);
     throw new Error('the page is of another release');
   }
   // An older worker answers until its last tab is closed. It takes the page from its own cache, and scripts from any.
-  for (const name of await otherCacheNames()) {
-    const other = await caches.open(name);
-    await other.put(scope, page.clone());
+  for (const name of [cacheName, ...(await otherCacheNames())]) {
+    const target = await caches.open(name);
+    await target.put(scope, page.clone());
   }
 }
 
@@ -46,11 +47,18 @@ addEventListener('activate', (event) => {
 addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
-  event.respondWith(request.mode === 'navigate' ? fetchPage(request) : fetchAsset(request));
+  if (request.mode !== 'navigate') event.respondWith(fetchAsset(request));
+  else if (isOwnPage(request.url)) event.respondWith(fetchPage(request));
 });
 
+/** Returns true for the address of one of Raftarium's pages. The folder may contain other pages too. */
+function isOwnPage(url) {
+  const path = url.slice(scope.length).replace(/[?#].*/, '');
+  return [path, `${path}index.html`, `${path}/index.html`].some((file) => pages.includes(file));
+}
+
 /**
- * The site's page, or the stored one if there is no reply in time. The stored page opens any address. The browser's HTTP
+ * The site's page, or the stored one if there is no reply in time. The browser's HTTP
  * cache must not answer for the site, because it may have a release's page without its scripts.
  */
 async function fetchPage(request) {

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { BrowserContext, Page } from '@playwright/test';
 import { words } from '../support/words.js';
@@ -26,16 +27,63 @@ test('After one visit, scenario addresses, Break it and the other language work 
   await page.context().setOffline(false);
 });
 
-test('The single-file build works from a file: address', async ({ app, page }, testInfo) => {
+test('The single-file build takes over when index.html is opened from disk', async ({
+  app,
+  page,
+}, testInfo) => {
+  cpSync('dist', testInfo.outputDir, { recursive: true });
   const build = ['build', '--mode', 'file', '--outDir', testInfo.outputDir];
   execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', ...build], { stdio: 'pipe' });
-  await page.goto(pathToFileURL(testInfo.outputPath('raftarium.html')).href);
+  // The browser logs errors for the scripts that it refuses, so the redirect gets a tab of its own.
+  const tab = await page.context().newPage();
+  const fileUrl = (path: string) => pathToFileURL(testInfo.outputPath(path)).href;
+  for (const [folder, hash] of [
+    ['', ''],
+    ['scenario/figure-8/', '#scenario=figure-8'],
+  ]) {
+    await tab.goto(fileUrl(`${folder}index.html`), { waitUntil: 'commit' });
+    await expect(tab).toHaveURL(`${fileUrl('raftarium.html')}${hash}`);
+  }
+  await tab.close();
+  await page.goto(fileUrl('raftarium.html'));
   await app.openScenario(words.scenarios.descriptions['figure-7'].title);
   await expect(app.nodes()).toHaveCount(7);
   await page.reload();
   await expect(app.nodes()).toHaveCount(7);
   // Such a page cannot start the plot's worker.
   await expect((await app.openSetup()).locator('.trial-plot .dot')).toHaveCount(100);
+});
+
+test('On a host without folder indexes, the page can be reloaded online and offline', async ({
+  app,
+  page,
+}) => {
+  const site = await ReleaseServer.open({ hasFolderIndex: false });
+  await page.goto(`${site.address}index.html`);
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await expect(page).toHaveURL(`${site.address}index.html`);
+  await app.openScenario(words.scenarios.descriptions['figure-7'].title);
+  await expect(page).toHaveURL(`${site.address}scenario/figure-7/index.html`);
+  await page.reload();
+  await expect(app.nodes()).toHaveCount(7);
+  await site.close();
+  await page.reload();
+  await expect(app.nodes()).toHaveCount(7);
+});
+
+test('The service worker does not answer for other pages in its folder', async ({
+  page,
+  context,
+}) => {
+  const site = await ReleaseServer.open();
+  const { address } = site;
+  await page.goto(address);
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await site.close();
+  for (const path of ['week3.html', 'lesson/week3/']) {
+    const tab = await context.newPage();
+    await expect(tab.goto(`${address}${path}`)).rejects.toThrow('ERR_CONNECTION_REFUSED');
+  }
 });
 
 const entryScript = (tab: Page, build: string) => tab.locator(`script[src*="index-${build}"]`);

@@ -23,6 +23,16 @@ export const PLAYLIST_HASH_PREFIX = '#class=';
 
 /** The page's URL without a scenario, a lesson, a query or a hash. */
 export function pageBaseUrl(): string {
+  return `${documentBaseUrl()}${indexFileName()}`;
+}
+
+/** Returns `index.html` if the site was opened with it, because some hosts serve nothing at a folder's address. */
+function indexFileName(): string {
+  return isSite() && window.location.pathname.endsWith('/index.html') ? 'index.html' : '';
+}
+
+/** Returns the URL of the site's folder, or of the single file. */
+function documentBaseUrl(): string {
   const { origin, pathname, protocol } = new URL(document.baseURI);
   return `${protocol === 'file:' ? 'file://' : origin}${pathname}`;
 }
@@ -35,7 +45,7 @@ function isSite(): boolean {
 /** A scenario's folder on a site, or a hash for a single file. */
 export function scenarioUrl(name: ScenarioName | BuiltInTraceName): string {
   return isSite()
-    ? `${pageBaseUrl()}scenario/${name}/`
+    ? `${documentBaseUrl()}scenario/${name}/${indexFileName()}`
     : `${pageBaseUrl()}${SCENARIO_HASH_PREFIX}${name}`;
 }
 
@@ -62,7 +72,7 @@ function nameInUrl(
   hashPrefix: string,
 ): string | null {
   if (hash.startsWith(hashPrefix)) return hash.slice(hashPrefix.length);
-  const folder = `${pageBaseUrl()}${folderName}`;
+  const folder = `${documentBaseUrl()}${folderName}`;
   if (!isSite() || !href.startsWith(folder)) return null;
   return /^[^/?#]+/.exec(href.slice(folder.length))?.[0] ?? null;
 }

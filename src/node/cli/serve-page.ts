@@ -28,19 +28,25 @@ export async function serveBuiltPage(folder: string, port: number) {
   }
 }
 
+const pathsOfFolder = (folder: string): string[] => [folder, `${folder}index.html`];
+
 /** Serves the same addresses as the site, where each scenario and lesson is a separate file. */
 function createPageRoutes(folder: string): Hono {
   const readPageFile = (name: string) => readFileSync(join(folder, name), 'utf8');
   const page = readPageFile('index.html');
   const app = new Hono();
   for (const name of SCENARIO_NAMES) {
-    app.get(`/scenario/${name}/`, (c) => c.html(renderScenarioPage(page, name)));
+    app.on('GET', pathsOfFolder(`/scenario/${name}/`), (c) =>
+      c.html(renderScenarioPage(page, name)),
+    );
   }
   for (const [name, texts] of Object.entries(enScenarios.recorded.descriptions)) {
-    app.get(`/scenario/${name}/`, (c) => c.html(renderNestedPage(page, texts)));
+    app.on('GET', pathsOfFolder(`/scenario/${name}/`), (c) =>
+      c.html(renderNestedPage(page, texts)),
+    );
   }
   for (const [name, fetchLesson] of Object.entries(LESSON_LOADERS)) {
-    app.get(`/lesson/${name}/`, async (c) =>
+    app.on('GET', pathsOfFolder(`/lesson/${name}/`), async (c) =>
       c.html(renderLessonPage(page, (await fetchLesson()).default)),
     );
   }

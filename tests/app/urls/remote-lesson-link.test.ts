@@ -14,7 +14,7 @@ it('An embedded page links to a remote lesson’s URL only while that lesson is 
   const file = readFileSync('src/teaching/scenarios/lessons/majority.json', 'utf8');
   vi.stubGlobal('fetch', () => Promise.resolve(new Response(file)));
   vi.stubGlobal('window', { parent: {} });
-  vi.stubGlobal('document', { baseURI: 'https://raftarium.example/' });
+  vi.stubGlobal('document', { baseURI: 'https://raftarium.example/', querySelector: () => null });
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   await openRemoteLesson(raftarium, 'https://course.example/a+b.json');
   openLessonStep(raftarium, raftarium.store.getState().subject!, 1);

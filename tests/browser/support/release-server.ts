@@ -19,9 +19,9 @@ export class ReleaseServer {
   readonly #server: Server;
   #files = filesOfBuild('first');
 
-  private constructor() {
+  private constructor(folderIndex: string) {
     this.#server = createServer((request, response) => {
-      const path = new URL(request.url ?? '', 'http://site').pathname.slice(1) || 'index.html';
+      const path = new URL(request.url ?? '', 'http://site').pathname.slice(1) || folderIndex;
       const file = this.#files.get(path);
       response.writeHead(file === undefined ? 404 : 200, {
         'content-type': CONTENT_TYPES[extname(path)] ?? 'application/octet-stream',
@@ -31,8 +31,8 @@ export class ReleaseServer {
     });
   }
 
-  static async open(): Promise<ReleaseServer> {
-    const site = new ReleaseServer();
+  static async open({ hasFolderIndex = true } = {}): Promise<ReleaseServer> {
+    const site = new ReleaseServer(hasFolderIndex ? 'index.html' : '');
     await new Promise<void>((resolve) => {
       site.#server.listen(0, 'localhost', resolve);
     });
