@@ -2,14 +2,17 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
+import { enScenarios } from '../src/i18n/en/scenarios.js';
 import { expectationDeadline } from '../src/teaching/scenarios/expectation.js';
+import { LESSON_NAMES } from '../src/teaching/scenarios/lesson-loaders.js';
 import { expectationsFromMetadata, loadScenario } from '../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../src/teaching/scenarios/scenario-names.js';
 import { findChromium, launchOptions } from './browser.mjs';
+import { parseSiteUrl } from './build/site-url.js';
 
 /*
  * Run after `npm run build`: takes the preview pictures for shared links, which show the built page at a moment of that
- * run. Without a browser, links have only a title and a description.
+ * run. Without `SITE` or a browser, links have only a title and a description.
  */
 
 /** The published address, such as `https://example.org/raftarium/`. Preview pictures need absolute links. */
@@ -22,7 +25,7 @@ const viewport = { width: 1200, height: 630 };
 const OPENING = 440;
 
 try {
-  await takePictures();
+  if (site !== '') await takePictures(parseSiteUrl(site));
 } catch (error) {
   // The page itself is built and complete.
   console.log(
@@ -30,7 +33,7 @@ try {
   );
 }
 
-async function takePictures(): Promise<void> {
+async function takePictures(siteUrl: string): Promise<void> {
   const executablePath = findChromium();
   if (executablePath === null) throw new Error('no browser was found.');
   const browser = await chromium.launch({ ...launchOptions, executablePath });
@@ -44,8 +47,17 @@ async function takePictures(): Promise<void> {
     });
     const url = server.resolvedUrls?.local[0] ?? '';
     await takePicture(page, url, '', OPENING);
+    // Lessons and recordings share the home page's picture, which gives away no answer.
+    const folders = [
+      '',
+      ...LESSON_NAMES.map((name) => `lesson/${name}/`),
+      ...Object.keys(enScenarios.recorded.descriptions).map((name) => `scenario/${name}/`),
+    ];
+    for (const folder of folders) addPictureTags(folder, `${siteUrl}picture.png`);
     for (const name of SCENARIO_NAMES) {
-      await takePicture(page, url, `scenario/${name}/`, telling(name));
+      const folder = `scenario/${name}/`;
+      await takePicture(page, url, folder, telling(name));
+      addPictureTags(folder, `${siteUrl}${folder}picture.png`);
     }
   } finally {
     await browser.close();
@@ -67,8 +79,12 @@ async function takePicture(page: Page, url: string, folder: string, time: number
     });
   });
   await page.screenshot({ path: `dist/${folder}picture.png` });
+}
+
+/** Names the preview picture in the built page of a folder. */
+function addPictureTags(folder: string, pictureUrl: string): void {
   const file = `dist/${folder}index.html`;
-  const picture = `<meta property="og:image" content="${site}${folder}picture.png" />`;
+  const picture = `<meta property="og:image" content="${pictureUrl}" />`;
   const card = '<meta name="twitter:card" content="summary_large_image" />';
   const html = readFileSync(file, 'utf8');
   writeFileSync(file, html.replace('</title>', `</title>\n    ${picture}\n    ${card}`));

@@ -1,7 +1,7 @@
 /** The files that `npm test` leaves to `npm run test:slow`. */
 export const SLOW_TESTS = [
   // Real processes, servers and builds
-  'tests/{bench,npm-start}.test.ts',
+  'tests/{bench,build-pictures,npm-start}.test.ts',
   'tests/compat/{command-json,http-node}.test.ts',
   'tests/external/judge/{cli,go-recorder,recorders}.test.ts',
   'tests/node/cli/{build-program,check-command,node-commands}.test.ts',

@@ -31,7 +31,7 @@ jobs:
         uses: actions/configure-pages@v6
       - run: npm run build
         env:
-          SITE: ${{ steps.pages.outputs.base_url }}/
+          SITE: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
