@@ -23,7 +23,7 @@ export interface LessonResult {
   /** The stable name of the lesson or challenge. Old lines contain the English title of the lesson instead. */
   readonly about: string;
   readonly who: string;
-  /** The code that the teacher gave to the class. */
+  /** A code word from the teacher. It is empty except in results from earlier releases. */
   readonly word: string;
   /** The id of the first answer to each question, indexed by question id; null if there was none. */
   readonly first: readonly (number | null)[];

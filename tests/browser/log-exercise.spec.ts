@@ -36,7 +36,12 @@ test('A teacher shares an exercise, a student answers it once, and the teacherâ€
       await taskViews.nth(i).getByLabel(label, { exact: true }).press('Space');
     }
   }
+  const viewport = page.viewportSize()!;
+  await page.setViewportSize({ width: 390, height: 330 });
   await button(exercise.finish).press('Enter');
+  for (const part of [page.getByText(lesson.submit.note), button(lesson.submit.copy)])
+    await expect(part).toBeInViewport({ ratio: 0.95 });
+  await page.setViewportSize(viewport);
   await expect(page.getByText(exercise.score(2, 3))).toBeVisible();
 
   await taskViews.last().getByRole('button').first().click();

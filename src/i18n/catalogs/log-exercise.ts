@@ -1,3 +1,4 @@
+import type { Assignment } from '../../teaching/log-questions/exercises/exercise-assignment.js';
 import { enLogExercise, type LogExerciseWords } from '../en/log-exercise.js';
 import type { Language } from '../languages.js';
 import { zhLogExercise } from '../zh/log-exercise.js';
@@ -13,4 +14,12 @@ export function formatTaskOption(words: LogExerciseWords, option: string): strin
   if (option === 'yes' || option === 'no') return words[option];
   const [, index, term] = /^(\d+):(\d+)$/.exec(option) ?? [];
   return index === undefined ? option : words.entry(Number(index), Number(term));
+}
+
+/** Returns the title that the teacher sees when setting and marking an exercise, and students when they open it. */
+export function formatExerciseTitle(
+  words: LogExerciseWords,
+  { id, kinds, tasksPerKind, servers }: Assignment,
+): string {
+  return words.assignmentTitle(id, kinds.length * tasksPerKind, servers);
 }

@@ -101,11 +101,18 @@ export const enLessonUi = {
     intro:
       'At the end of a lesson, test, challenge or exercise, each student gets a line of text to send you. Paste those lines here, or the whole e-mails. Nothing leaves this page.',
     lines: 'Paste all submitted lines here.',
+    marking: 'Marking the results…',
     none: 'There are no results in this text. Each result begins with “R1.”',
     /** `start` is the beginning of the submitted line. */
     damaged: (at: number, who: string | null, start: string) =>
       `Line ${at}${who === null ? '' : `, from ${who},`} is damaged or incomplete (${start}…). Ask the student to resend it.`,
-    columns: ['Name', 'Code word', 'Lesson', 'Date', 'Result', 'Minutes'],
+    damagedCopy: (at: number, who: string, intactAt: number) =>
+      `Line ${at} is damaged, but matches ${who}’s intact result in line ${intactAt}, which was read instead.`,
+    withFirstQuestion: (title: string, question: string) => `${title} (“${question}”)`,
+    handedIn: (count: number) => `${count} handed in`,
+    average: (right: string, of: number) => `average score ${right} of ${of}`,
+    versionName: (version: string) => `version ${version}`,
+    columns: ['Name', 'Code word', 'Result', 'Date', 'Minutes'],
     /** The columns of the file. Those for the questions follow. */
     saved: [
       'Name',
@@ -137,6 +144,7 @@ export const enLessonUi = {
     steps: (count: number) => (count === 1 ? 'done in 1 step' : `done in ${count} steps`),
     copied: (who: string) => `same run as ${who}`,
     save: 'Save as CSV',
+    saveAll: 'Save all assignments as CSV',
     wrongAnswers: 'Common wrong answers',
   },
 };

@@ -5,6 +5,8 @@ import { enLogSheet } from './log-sheet.js';
 /** Exercises on logs: setting one, answering it and marking it. */
 export const enLogExercise = {
   title: 'Exercise on logs',
+  assignmentTitle: (id: string, count: number, servers: number) =>
+    `Exercise ${id}: ${count} ${count === 1 ? 'question' : 'questions'} on ${servers} ${servers === 1 ? 'log' : 'logs'}`,
   continueExercise: 'Continue the exercise',
   newExercise: 'New exercise',
   questions: enLogSheet.questions,
@@ -66,7 +68,6 @@ export const enLogExercise = {
   },
   check: {
     answer: (ticked: string, logs: string) => `${ticked} (logs: ${logs})`,
-    otherAnswer: 'A wrong answer that no known rule of thumb gives.',
     openLogs: 'Open these logs',
     foreign: 'these are not the logs for this name',
     unchecked: 'made with a newer version of the page, so the logs can’t be matched to the name',

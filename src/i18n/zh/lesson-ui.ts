@@ -88,10 +88,17 @@ export const zhLessonUi: LessonWords = {
     intro:
       '做完课程、测验、挑战或练习后，每位学生会得到一行文字发给你。把这些文字或整封邮件粘贴到这里即可，内容不会离开这个页面。',
     lines: '把学生交来的结果都粘贴到这里，每人一行。',
+    marking: '正在批改…',
     none: '这段文字里没有结果。每份结果都以“R1.”开头。',
     damaged: (at, who, start) =>
       `第 ${at} 行${who === null ? '' : `（${who}）`}已损坏或不完整（${start}…），请让学生重新发送。`,
-    columns: ['姓名', '口令', '课程', '日期', '结果', '分钟'],
+    damagedCopy: (at, who, intactAt) =>
+      `第 ${at} 行已损坏，但与第 ${intactAt} 行（${who}）的完整结果相符，已改用后者。`,
+    withFirstQuestion: (title, question) => `${title}（“${question}”）`,
+    handedIn: (count) => `${count} 人已上交`,
+    average: (right, of) => `共 ${of} 题，平均答对 ${right} 题`,
+    versionName: (version) => `版本 ${version}`,
+    columns: ['姓名', '口令', '结果', '日期', '分钟'],
     saved: [
       '姓名',
       '口令',
@@ -122,6 +129,7 @@ export const zhLessonUi: LessonWords = {
     steps: (count) => `${count} 步完成`,
     copied: (who) => `与 ${who} 的运行相同`,
     save: '存为 CSV',
+    saveAll: '把全部作业存为 CSV',
     wrongAnswers: '常见的错误答案',
   },
 };

@@ -3,6 +3,7 @@ import { zhLogSheet } from './log-sheet.js';
 
 export const zhLogExercise: LogExerciseWords = {
   title: '日志练习',
+  assignmentTitle: (id, count, servers) => `练习 ${id}：${count} 道题，每题 ${servers} 份日志`,
   continueExercise: '继续练习',
   newExercise: '新练习',
   questions: zhLogSheet.questions,
@@ -61,7 +62,6 @@ export const zhLogExercise: LogExerciseWords = {
   },
   check: {
     answer: (ticked, logs) => `${ticked}（日志：${logs}）`,
-    otherAnswer: '答错了，但不符合任何已知的经验法则。',
     openLogs: '打开这些日志',
     foreign: '这些日志与姓名不符',
     unchecked: '来自较新版本的页面，无法核对日志与姓名是否相符',

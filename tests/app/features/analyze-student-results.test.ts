@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
 import { encodeRunLink } from '../../../src/formats/run-link.js';
-import { replayChallengeSolution, type LessonResult } from '../../../src/formats/lesson-result.js';
+import {
+  formatResultLine,
+  replayChallengeSolution,
+  type LessonResult,
+} from '../../../src/formats/lesson-result.js';
 import { toRunDocument, openRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import {
@@ -11,6 +15,13 @@ import {
   type CheckedSubmission,
 } from '../../../src/app/features/lesson/analyze-student-results.js';
 import { answerColumns } from '../../../src/app/features/lesson/answer-columns.js';
+import {
+  countWrongAnswers,
+  findIntactCopy,
+  groupByAssignment,
+  withCorrectAnswerTexts,
+} from '../../../src/app/features/lesson/class-summary.js';
+import { findResultLines } from '../../../src/formats/find-result-lines.js';
 import { enLessonUi } from '../../../src/i18n/en/lesson-ui.js';
 import { customChallenge } from '../../support/custom-challenge.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
@@ -142,5 +153,54 @@ it('Students with the same actions are flagged wherever they paused, unless they
     null,
     'Flo',
     'Ed',
+  ]);
+});
+
+it('Results are grouped by assignment and version, and sorted by name', () => {
+  const changes = [
+    { who: 'Zoe' },
+    { about: 'Other' },
+    { who: 'Émile' },
+    { who: 'Zu', version: '2' },
+    { who: 'bo' },
+  ];
+  const rows = changes.map((one) => ({
+    ...submissionWith(one),
+    heading: one.about ?? result.about,
+  }));
+  const names = groupByAssignment(rows, 'en').map((one) => one.rows.map((row) => row.result.who));
+  expect(names).toEqual([['Ann Lee'], ['bo', 'Émile', 'Zoe'], ['Zu']]);
+});
+
+it('A wrong answer is counted once if it fits several rules of thumb, and not at all if it fits none', () => {
+  const wrong = { key: '', question: 'Who?', answer: 'S1', correctAnswer: 'S2', isRight: false };
+  const answers = [['c'], ['a', 'b'], ['b'], []].map((topics) => ({ ...wrong, topics }));
+  expect(countWrongAnswers(answers)).toEqual([
+    ['b', 2],
+    ['c', 1],
+  ]);
+});
+
+it('A damaged line is matched with its intact copy, but never with another student or lesson', () => {
+  const line = formatResultLine(result);
+  const intact = [{ ...submissionWith({}), line }];
+  const hasCopy = (text: string) =>
+    findResultLines(text).some((one) => findIntactCopy(one, intact) !== undefined);
+  for (const text of [line.slice(0, -15), line.slice(10), line.slice(0, 50) + line.slice(53)])
+    expect(hasCopy(text)).toBe(true);
+  for (const change of [{ who: 'Ann Leeds' }, { about: 'Other' }]) {
+    const other = formatResultLine({ ...result, ...change });
+    for (let cut = 1; cut < other.length; cut++)
+      expect([other.slice(0, cut), other.slice(cut)].filter(hasCopy)).toEqual([]);
+  }
+});
+
+it('The correct answer to a custom question gets its text from a student who chose it', () => {
+  const rows = ['S1', 'S2'].map((text, id) => {
+    const one = submissionWith({ first: [id], right: [1], answerTexts: [['Who?', text]] });
+    return { ...one, answers: describeAnswers(one.result, undefined, String, enLessonUi.check) };
+  });
+  expect(withCorrectAnswerTexts(rows)[0]?.answers).toMatchObject([
+    { answer: 'S1', correctAnswer: 'S2' },
   ]);
 });

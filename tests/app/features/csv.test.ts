@@ -27,12 +27,18 @@ describe('CSV export', () => {
     expect(formatOneCell(name)).toBe(`"'${name.replaceAll('"', '""')}"`);
   });
 
-  it.each(['Ann Lee', 'Zoë “Z” d’Arc', "O'Neill", '王小明', 'Ann-Marie, B.', 'Jean Luc 2', ''])(
-    'does not prefix %j',
-    (name) => {
-      expect(formatOneCell(name)).toBe(`"${name}"`);
-    },
-  );
+  it.each([
+    'Ann Lee',
+    'Zoë “Z” d’Arc',
+    "O'Neill",
+    '王小明',
+    'Ann-Marie, B.',
+    'Jean Luc 2',
+    'S3',
+    '',
+  ])('does not prefix %j', (name) => {
+    expect(formatOneCell(name)).toBe(`"${name}"`);
+  });
 
   it('writes a date as local time in ISO order', () => {
     expect(formatCsv([[new Date(2026, 4, 3, 9, 5)]])).toBe('\uFEFF2026-05-03 09:05\r\n');

@@ -36,12 +36,20 @@ export interface LatestSubmission extends CheckedSubmission {
   readonly earliest: LessonResult;
 }
 
+/** Identifies one version of a lesson, challenge or exercise. */
+export const assignmentKeyOf = ({ about, version = '' }: LessonResult): string =>
+  JSON.stringify([stableLessonName(about), version].map(normalizeName));
+
 /** Lines without a date count as the oldest. Ties keep their order. */
 export function latestSubmissions(
   submissions: readonly CheckedSubmission[],
 ): readonly LatestSubmission[] {
-  const byStudent = group(submissions, ({ result: { who, word, about, version = '' } }) =>
-    JSON.stringify([who, word, stableLessonName(about), version].map(normalizeName)),
+  const byStudent = group(submissions, ({ result }) =>
+    JSON.stringify([
+      normalizeName(result.who),
+      normalizeName(result.word),
+      assignmentKeyOf(result),
+    ]),
   );
   return [...byStudent.values()].map((attempts) => {
     const inOrder = attempts.toSorted((a, b) => (a.result.at ?? 0) - (b.result.at ?? 0));
@@ -82,7 +90,7 @@ export interface DescribedAnswer {
   /** Both are null for an answer in the student's own words. */
   readonly correctAnswer: string | null;
   readonly isRight: boolean | null;
-  /** If each student has a different question, a wrong answer is counted under these texts. */
+  /** If each student has a different question, a wrong answer is counted under one of these texts. */
   readonly topics?: readonly string[];
   readonly logs?: LogQuestion;
 }

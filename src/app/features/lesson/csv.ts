@@ -8,6 +8,9 @@ const LOOKS_LIKE_FORMULA = /^\s*[=+\-@＝＋－＠]/;
 const LOOKS_LIKE_VALUE =
   /^(?=.*\d)(?:[^\p{L}]|[年月日时])*[\p{L}\p{M}]*(?:[^\p{L}]|[年月日时])*$|^\s*(?:true|false)\s*$/iu;
 
+/** Server names such as `S3` match that pattern, but they are common answers and no spreadsheet value. */
+const SERVER_NAME = /^S\d+$/;
+
 /**
  * Formats rows as a CSV file that Excel, LibreOffice and Google Sheets read in the same way. They guess the type of
  * a cell even if it has quotes, but not if it starts with an apostrophe. Since the apostrophe can be visible, only
@@ -21,7 +24,8 @@ export function formatCsv(rows: readonly (readonly CsvCell[])[]): string {
 function formatCell(cell: CsvCell): string {
   if (cell instanceof Date) return formatLocalTime(cell);
   if (typeof cell !== 'string') return cell === null ? '' : `${cell}`;
-  const text = LOOKS_LIKE_FORMULA.test(cell) || LOOKS_LIKE_VALUE.test(cell) ? `'${cell}` : cell;
+  const looksLikeValue = LOOKS_LIKE_VALUE.test(cell) && !SERVER_NAME.test(cell);
+  const text = LOOKS_LIKE_FORMULA.test(cell) || looksLikeValue ? `'${cell}` : cell;
   return `"${text.replaceAll('"', '""')}"`;
 }
 

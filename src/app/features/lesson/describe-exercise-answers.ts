@@ -18,8 +18,7 @@ export function describeExerciseAnswers(
   return (exercise?.tasks ?? []).map((task, i) => {
     const logs = task.logs.map((log) => log.join(' ') || '-').join(' | ');
     const question = words.questions[task.kind];
-    const rules = rulesBehindWrongAnswer(task).map((rule) => words.tempting(words.rules[rule]));
-    const topics = rules.length > 0 ? rules : [words.check.otherAnswer];
+    const topics = rulesBehindWrongAnswer(task).map((rule) => words.tempting(words.rules[rule]));
     return {
       key: JSON.stringify([about, version, i]),
       question: words.numbered(i + 1, question),

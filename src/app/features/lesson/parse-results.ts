@@ -10,6 +10,7 @@ import type { CheckedSubmission, OriginalChallenge } from './analyze-student-res
 
 /** The result lines found in the teacher's pasted text. */
 export interface ParsedResults {
+  readonly text: string;
   readonly submissions: readonly CheckedSubmission[];
   readonly damaged: readonly SubmittedResultLine[];
   readonly original: OriginalChallenge | null;
@@ -42,6 +43,7 @@ export async function parseResults(
   );
   const damaged = lines.filter(({ result }) => result === null);
   return {
+    text,
     submissions,
     damaged,
     original: submissions.length === 0 ? null : await readOpenChallenge(raftarium),

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
+import { formatExerciseTitle, logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
 import {
   formatAssignment,
   SERVER_COUNTS,
@@ -38,7 +38,8 @@ const ASSIGNMENT_DRAFT: DraftKey<
 
 /** For teachers: the kinds and size of an exercise, and the link for the class. */
 export function AssignmentSheet() {
-  const { assign: words, questions } = useCatalogWords(logExerciseWords);
+  const exerciseWords = useCatalogWords(logExerciseWords);
+  const { assign: words, questions } = exerciseWords;
   // Only the choices are kept. Next week's exercise needs other tasks, and so another link.
   const [fresh] = useState(() => newAssignment(2));
   const [choices, setChoices] = useDraft(ASSIGNMENT_DRAFT);
@@ -80,6 +81,7 @@ export function AssignmentSheet() {
         {countPicker('servers', SERVER_COUNTS)}
         {countPicker('tasksPerKind', TASKS_PER_KIND)}
       </div>
+      {kinds.length > 0 && <b>{formatExerciseTitle(exerciseWords, assignment)}</b>}
       {kinds.length > 0 && (
         <CopyableTextField
           label={words.link}

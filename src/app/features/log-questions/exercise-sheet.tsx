@@ -2,7 +2,7 @@ import { RotateCcw } from 'lucide-react';
 import { Suspense, useMemo, useState } from 'react';
 import { withExerciseMarks } from '../../../formats/exercise-result.js';
 import { EXERCISE_RESULT_NAME, scoreLessonResult } from '../../../formats/lesson-result.js';
-import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
+import { formatExerciseTitle, logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
 import {
   normalizeName,
   parseAssignment,
@@ -110,7 +110,7 @@ function NameForm({
         setName(undefined);
       }}
     >
-      <h2 className="section-title">{words.title}</h2>
+      <h2 className="section-title">{formatExerciseTitle(words, assignment)}</h2>
       <p>{words.nameIntro}</p>
       <div className="row">
         <label>

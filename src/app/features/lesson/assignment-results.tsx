@@ -1,0 +1,168 @@
+import { mean } from 'd3';
+import { Check, X } from 'lucide-react';
+import { scoreLessonResult } from '../../../formats/lesson-result.js';
+import { logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { formatLogSheetHash } from '../../urls/log-sheet-hash.js';
+import { pageBaseUrl } from '../../urls/page-urls.js';
+import type { DescribedAnswer } from './analyze-student-results.js';
+import { countWrongAnswers } from './class-summary.js';
+import { SaveCsvButton } from './save-csv-button.js';
+import type { ResultRow } from './use-result-rows.js';
+import { useLessonWords } from './words.js';
+
+const MAX_WRONG_ANSWERS = 5;
+
+/** One assignment: how many students handed it in, their common wrong answers, and a row for each student. */
+export function AssignmentResults({
+  heading,
+  rows,
+}: {
+  readonly heading: string;
+  readonly rows: readonly ResultRow[];
+}): Markup {
+  const words = useLessonWords().check;
+  const scores = rows.map(({ result }) => scoreLessonResult(result));
+  const questions = Math.max(...scores.map((score) => score.questions));
+  const average = mean(scores, ({ right }) => right) ?? 0;
+  const wrongAnswers = countWrongAnswers(rows.flatMap(({ answers }) => answers));
+  const { version, exercise } = rows[0]?.result ?? {};
+  const facts = [
+    words.handedIn(rows.length),
+    questions > 0 && words.average(average.toFixed(1), questions),
+    // An exercise's heading already tells its versions apart.
+    version !== undefined && exercise === undefined && words.versionName(version),
+  ];
+  // Only results from earlier releases can have a code word.
+  const hasCodeWord = rows.some(({ result }) => result.word !== '');
+  return (
+    <section className="stack">
+      <h2 className="section-title">{heading}</h2>
+      <div className="row">
+        <p>{facts.filter((fact) => fact !== false).join(' · ')}</p>
+        <SaveCsvButton rows={rows} label={words.save} />
+      </div>
+      {wrongAnswers.length > 0 && (
+        <div>
+          <h3>{words.wrongAnswers}</h3>
+          <ul>
+            {wrongAnswers.slice(0, MAX_WRONG_ANSWERS).map(([text, count]) => (
+              <li key={text}>
+                <b>{count} ×</b> {text}
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      <div className="wide">
+        <table className="data-table" aria-label={heading}>
+          <thead>
+            <tr>
+              {words.columns.map(
+                (column, i) =>
+                  (hasCodeWord || i !== 1) && (
+                    <th key={column} scope="col">
+                      {column}
+                    </th>
+                  ),
+              )}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <StudentRow key={row.line} row={row} hasCodeWord={hasCodeWord} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </section>
+  );
+}
+
+/** Formats a time with the month's name, in the browser's regional form of the page's language. */
+function formatSubmissionTime(seconds: number, language: string): string {
+  const browserLocale = new Intl.DateTimeFormat().resolvedOptions().locale;
+  const locale = browserLocale.startsWith(language) ? browserLocale : language;
+  return new Date(seconds * 1000).toLocaleString(locale, {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+  });
+}
+
+function StudentRow({
+  row,
+  hasCodeWord,
+}: {
+  readonly row: ResultRow;
+  readonly hasCodeWord: boolean;
+}): Markup {
+  const words = useLessonWords().check;
+  const language = useAppState((state) => state.preferences.language);
+  const { result, solution, answers, note, attempts } = row;
+  const { who, word, at, run, minutes } = result;
+  const { right, questions } = scoreLessonResult(result);
+  const steps = solution?.steps ?? null;
+  const stepCount = steps === null ? null : words.steps(steps);
+  const scoreParts = [run === null ? `${right}/${questions}` : stepCount, note];
+  return (
+    <tr>
+      <td>
+        {answers.length > 0 ? (
+          <AnswerList who={who} answers={answers} />
+        ) : (
+          <span translate="no">{who}</span>
+        )}
+      </td>
+      {hasCodeWord && <td translate="no">{word}</td>}
+      <td>{scoreParts.filter((one) => one !== null).join(', ')}</td>
+      <td>
+        {at !== undefined && formatSubmissionTime(at, language)}{' '}
+        {attempts > 1 && <small>{words.attempts(attempts)}</small>}
+      </td>
+      <td>{run === null && minutes}</td>
+    </tr>
+  );
+}
+
+/** A student's name, which opens each question with the chosen answer, its mark and the correct answer. */
+function AnswerList({
+  who,
+  answers,
+}: {
+  readonly who: string;
+  readonly answers: readonly DescribedAnswer[];
+}) {
+  const words = useLessonWords();
+  const { openLogs } = useCatalogWords(logExerciseWords).check;
+  return (
+    <details>
+      <summary translate="no" aria-label={words.check.answers(who)}>
+        {who}
+      </summary>
+      <ol>
+        {answers.map(({ key, question, answer, correctAnswer, isRight, logs }) => (
+          <li key={key}>
+            {question} <b>{answer ?? words.unknown}</b>{' '}
+            {isRight === true && <Check size={14} role="img" aria-label={words.isRight} />}
+            {isRight === false && <X size={14} role="img" aria-label={words.check.wrong} />}
+            {correctAnswer !== null && (
+              <p className="note">
+                {words.check.correctAnswer(correctAnswer)}{' '}
+                {logs && (
+                  <a
+                    href={`${pageBaseUrl()}${formatLogSheetHash({ question: logs, hidden: [] })}`}
+                    target="_blank"
+                    rel="noreferrer"
+                  >
+                    {openLogs}
+                  </a>
+                )}
+              </p>
+            )}
+          </li>
+        ))}
+      </ol>
+    </details>
+  );
+}

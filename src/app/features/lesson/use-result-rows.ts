@@ -1,0 +1,95 @@
+import { use } from 'react';
+import { scoreLessonResult, type LessonResult } from '../../../formats/lesson-result.js';
+import { formatExerciseTitle, logExerciseWords } from '../../../i18n/catalogs/log-exercise.js';
+import { scenarioTitle, scenarioWords } from '../../../i18n/catalogs/scenarios.js';
+import { parseAssignment } from '../../../teaching/log-questions/exercises/exercise-assignment.js';
+import { SCENARIO_NAMES } from '../../../teaching/scenarios/scenario-names.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import {
+  latestSubmissions,
+  findTaskMismatches,
+  findLessonOfResult,
+  describeAnswers,
+  findStudentWithSameRun,
+  type LatestSubmission,
+  type DescribedAnswer,
+} from './analyze-student-results.js';
+import { withCorrectAnswerTexts } from './class-summary.js';
+import { describeExerciseAnswers } from './describe-exercise-answers.js';
+import type { ParsedResults } from './parse-results.js';
+import { loadCourseLessons, loadCourseTests } from './syllabus.js';
+import { useLessonWords, useLocalizer } from './words.js';
+
+/** Matches the name of a lesson without a title. Its results carry the first question in the title's place. */
+const UNTITLED_LESSON = /^(untitled-\w+)?$/;
+
+/** A student's latest result, ready to be shown. */
+export interface ResultRow extends LatestSubmission {
+  /** The assignment's name as students saw it. */
+  readonly heading: string;
+  /** The assignment's name and version in the CSV file. */
+  readonly title: string;
+  readonly answers: readonly DescribedAnswer[];
+  readonly note: string | null;
+}
+
+export function useResultRows({ submissions, original }: ParsedResults): readonly ResultRow[] {
+  const words = useLessonWords().check;
+  const exerciseWords = useCatalogWords(logExerciseWords);
+  const scenarios = useCatalogWords(scenarioWords);
+  const localize = useLocalizer();
+  // Results in the first format contain no texts, so a custom lesson that is open on the page supplies them.
+  const openSubject = useAppState(({ subject }) => subject);
+  const subjects = [
+    ...use(loadCourseLessons()),
+    ...use(loadCourseTests()),
+    ...(openSubject === null ? [] : [openSubject]),
+  ];
+  function headingOf({ about, exercise, run, version = '' }: LessonResult, title: string): string {
+    if (exercise !== undefined) {
+      const assignment = parseAssignment(version);
+      return assignment === null
+        ? words.version(title, version)
+        : formatExerciseTitle(exerciseWords, assignment);
+    }
+    if (run !== null) {
+      const challenge = SCENARIO_NAMES.find((name) => name === about);
+      return challenge === undefined ? title : scenarioTitle(challenge, scenarios);
+    }
+    if (!UNTITLED_LESSON.test(about)) return title;
+    const { untitledLesson } = scenarios.card;
+    return title === about ? untitledLesson : words.withFirstQuestion(untitledLesson, title);
+  }
+  const mismatches = findTaskMismatches(submissions, original);
+  const rows = latestSubmissions(submissions).map((latest) => {
+    const { result, solution, line, attempts, earliest, ownership = 'own' } = latest;
+    const { about, run, version, restarts, exercise } = result;
+    const subject = findLessonOfResult(result, subjects);
+    const title =
+      exercise === undefined
+        ? localize(subject?.title ?? result.title ?? about)
+        : exerciseWords.title;
+    const copiedFrom = findStudentWithSameRun(latest, submissions);
+    const mismatch = mismatches.get(line);
+    const firstScore = scoreLessonResult(earliest);
+    const notes = [
+      restarts !== undefined && words.restarted(restarts),
+      run === null && attempts > 1 && words.earliest(firstScore.right, firstScore.questions),
+      run !== null && solution?.steps == null && words.notDone,
+      copiedFrom !== null && words.copied(copiedFrom),
+      mismatch !== undefined && words[mismatch],
+      ownership !== 'own' && exerciseWords.check[ownership],
+    ].filter((note) => note !== false);
+    return {
+      ...latest,
+      heading: headingOf(result, title),
+      title: version === undefined ? title : words.version(title, version),
+      answers:
+        exercise === undefined
+          ? describeAnswers(result, subject, localize, words)
+          : describeExerciseAnswers(result, exerciseWords),
+      note: notes.length === 0 ? null : notes.join(', '),
+    };
+  });
+  return withCorrectAnswerTexts(rows);
+}
