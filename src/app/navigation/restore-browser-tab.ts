@@ -4,6 +4,7 @@ import { parseRunFile } from '../../formats/run-file.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { loadWithProgress } from '../store/runs/load-with-progress.js';
 import { openRunDocumentWithProgress } from '../store/runs/run-document.js';
+import { LESSON_EDITOR_OPEN } from '../store/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import type { SavedBrowserTab } from '../store/runs/saved-browser-tab.js';
 import { restoreStoredDetour } from './stored-detour.js';
@@ -67,12 +68,15 @@ export async function restoreSavedBrowserTab(
     openOwnRunOf(tab) === null ? await reopen(raftarium, parseStoredFile(run), false) : hasOwnRun;
   if (!isOpen) return false;
   const { subject } = raftarium.store.getState();
-  if (subject?.lesson !== undefined) (await loadLesson()).resumeLesson(raftarium, subject);
+  const wasEditing = raftarium.drafts.read(LESSON_EDITOR_OPEN) === true;
+  if (subject?.lesson !== undefined && !wasEditing)
+    (await loadLesson()).resumeLesson(raftarium, subject);
   else {
     if (detour !== null) await restoreStoredDetour(raftarium, detour);
     if (leaderAttempt) raftarium.restoreLeaderAttempt(leaderAttempt);
     if (playing) raftarium.play();
   }
+  if (wasEditing) raftarium.toggleSheet('make');
   return true;
 }
 

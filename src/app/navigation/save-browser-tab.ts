@@ -9,13 +9,15 @@ import {
   type SavedBrowserTab,
   type StoredOwnRuns,
 } from '../store/runs/saved-browser-tab.js';
+import { LESSON_EDITOR_OPEN } from '../store/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { detourToStore } from './stored-detour.js';
 
 /** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
 export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
-  const { playing, previousRun, leaderAttempt, branch } = raftarium.store.getState();
+  const { playing, previousRun, leaderAttempt, branch, sheet } = raftarium.store.getState();
+  raftarium.drafts.write(LESSON_EDITOR_OPEN, sheet === 'make' ? true : undefined);
   // A recorded run can only be restored from its files.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
   const open = raftarium.runToCover();

@@ -11,7 +11,7 @@ export interface DraftKey<Value> {
   readonly name: string;
   /** Checks a stored value. One that fails counts as missing. */
   readonly validate: Validator<Value>;
-  /** Set for long work of the user's own, which a new tab then offers too. */
+  /** Set for long work of the user's own, which a new tab then offers too. Tabs follow each other's edits of it. */
   readonly outlastsTab?: true;
 }
 
@@ -36,6 +36,9 @@ export const choiceDraftKey = <Value>(
 export const checkboxDraftKey = (name: string): DraftKey<boolean> =>
   choiceDraftKey(name, [true, false]);
 
+/** True if the lesson editor was open when the tab was saved for a reload. */
+export const LESSON_EDITOR_OPEN: DraftKey<boolean> = checkboxDraftKey('lesson-editor-open');
+
 /** What the user has entered into sheets and forms. */
 export interface Drafts {
   /** The draft, which keeps its identity until the next write; undefined if there is none. */
@@ -47,6 +50,9 @@ export interface Drafts {
 
 const STORAGE_PREFIX = 'raftarium.draft.';
 
+/** Marks a draft that did not fit into local storage, where the tab would otherwise take an older version for a newer one. */
+const UNSHARED_PREFIX = `${STORAGE_PREFIX}unshared.`;
+
 /**
  * Drafts are in session storage, so each tab has its own, and students' names and results end with the tab. Frames
  * share that storage with their tab, so an embed keeps its drafts only in memory.
@@ -54,31 +60,55 @@ const STORAGE_PREFIX = 'raftarium.draft.';
 export function createDrafts(isEmbed: () => boolean): Drafts {
   const values = new Map<string, unknown>();
   const listeners = new Set<() => void>();
+  const unshared = new Map<string, boolean>();
+  const isUnshared = (name: string): boolean =>
+    unshared.get(name) ?? readStored('session', UNSHARED_PREFIX + name) === true;
   return {
     read<Value>(key: DraftKey<Value>): Value | undefined {
       if (!values.has(key.name) && !isEmbed()) values.set(key.name, readStoredDraft(key));
+      if (key.outlastsTab && !isEmbed() && !isUnshared(key.name))
+        values.set(key.name, newestVersion(key, values.get(key.name)));
       return values.get(key.name) as Value | undefined;
     },
     write({ name, outlastsTab }, value): void {
-      if (outlastsTab && !isEmbed())
-        replaceSharedDraft(
-          name,
-          values.get(name) ?? readStored('session', STORAGE_PREFIX + name),
-          value,
-        );
+      if (outlastsTab && !isEmbed()) {
+        const before = values.get(name) ?? readStored('session', STORAGE_PREFIX + name);
+        const isShared = replaceSharedDraft(name, before, value);
+        unshared.set(name, !isShared);
+        writeStored('session', UNSHARED_PREFIX + name, isShared ? undefined : true);
+      }
       values.set(name, value);
       if (!isEmbed()) writeStored('session', STORAGE_PREFIX + name, value);
       for (const listener of listeners) listener();
     },
     subscribe(listener): () => void {
       listeners.add(listener);
-      return () => listeners.delete(listener);
+      globalThis.addEventListener?.('storage', listener);
+      return () => {
+        listeners.delete(listener);
+        globalThis.removeEventListener?.('storage', listener);
+      };
     },
   };
 }
 
-function readStoredDraft<Value>({ name, validate }: DraftKey<Value>): Value | undefined {
-  const stored = readStored('session', STORAGE_PREFIX + name) ?? sharedDrafts(name).at(-1);
+function readStoredDraft<Value>(key: DraftKey<Value>): Value | undefined {
+  const stored = readStored('session', STORAGE_PREFIX + key.name) ?? sharedDrafts(key.name).at(-1);
+  return validateDraft(key, stored);
+}
+
+/** Returns this tab's version of a draft, or the latest shared draft if another tab has replaced that version. */
+function newestVersion(key: DraftKey<unknown>, own: unknown): unknown {
+  if (own === undefined) return undefined;
+  const shared = sharedDrafts(key.name);
+  const isCurrent = shared.some((one) => JSON.stringify(one) === JSON.stringify(own));
+  return isCurrent ? own : (validateDraft(key, shared.at(-1)) ?? own);
+}
+
+function validateDraft<Value>(
+  { name, validate }: DraftKey<Value>,
+  stored: unknown,
+): Value | undefined {
   if (stored === undefined) return undefined;
   const result = tryValidate((ctx) => validate(stored, name, ctx));
   return result.ok ? result.value : undefined;
@@ -90,8 +120,12 @@ function sharedDrafts(name: string): readonly unknown[] {
   return Array.isArray(stored) ? stored : [];
 }
 
-/** Replaces only the version that this tab had, so that the drafts of other tabs stay. */
-function replaceSharedDraft(name: string, before: unknown, value: unknown): void {
+/** Replaces only the version that this tab had, so that the drafts of other tabs stay. Returns whether it was stored. */
+function replaceSharedDraft(name: string, before: unknown, value: unknown): boolean {
   const others = sharedDrafts(name).filter((one) => JSON.stringify(one) !== JSON.stringify(before));
-  writeStored('local', STORAGE_PREFIX + name, value === undefined ? others : [...others, value]);
+  return writeStored(
+    'local',
+    STORAGE_PREFIX + name,
+    value === undefined ? others : [...others, value],
+  );
 }

@@ -21,6 +21,7 @@ import { SETUP_DRAFT, setupDraftOf } from '../../../src/app/features/settings/se
 import { textDraftKey, type DraftKey } from '../../../src/app/store/drafts.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { RunSubject } from '../../../src/teaching/scenarios/scenario-document.js';
+import { MemoryStorage } from '../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const stored = new Map<string, string>();
@@ -63,6 +64,31 @@ it('The lessons of two tabs both outlast them', () => {
     expect(drafts.read(LESSON_DRAFT)).toBe(expected);
     drafts.write(LESSON_DRAFT, undefined);
   }
+  vi.unstubAllGlobals();
+});
+
+it('gives an old tab the lesson as another tab has continued it, also after a reload', () => {
+  vi.stubGlobal('localStorage', new MemoryStorage());
+  const [old, oldSession] = [loadPage().drafts, sessionStorage];
+  old.write(LESSON_DRAFT, 'begun');
+  vi.stubGlobal('sessionStorage', new MemoryStorage());
+  const { drafts } = loadPage();
+  drafts.write(LESSON_DRAFT, `${drafts.read(LESSON_DRAFT)}, continued`);
+  vi.stubGlobal('sessionStorage', oldSession);
+  for (const tab of [loadPage().drafts, old])
+    expect(tab.read(LESSON_DRAFT)).toBe('begun, continued');
+  vi.unstubAllGlobals();
+});
+
+it('keeps the newer lesson of a tab when local storage is full', () => {
+  vi.stubGlobal('localStorage', new MemoryStorage());
+  const { drafts } = loadPage();
+  drafts.write(LESSON_DRAFT, 'short');
+  vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new Error('full');
+  });
+  drafts.write(LESSON_DRAFT, 'longer');
+  for (const tab of [drafts, loadPage().drafts]) expect(tab.read(LESSON_DRAFT)).toBe('longer');
   vi.unstubAllGlobals();
 });
 
