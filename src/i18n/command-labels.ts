@@ -22,6 +22,7 @@ type RunEditName =
   | 'correct-run'
   | 'rename-branch'
   | 'delete-branch'
+  | 'remove-step'
   | 'change-run';
 
 export type RunEditLabels = Readonly<Record<RunEditName, string>>;

@@ -43,8 +43,8 @@ const FORMS: readonly (readonly [name: string, open: Opener, ...fields: Field[]]
   [
     'The lesson editor',
     openLessonEditor,
-    ['label input', 0, 'What now?'],
-    ['label input', 1, 'Nothing'],
+    ['li label input', 0, 'What now?'],
+    ['li label input', 1, 'Nothing'],
     ['[type=radio]', 0, true],
   ],
   ['The lecture', sheet('lessons', sheets.class), ['select', 0, 3]],

@@ -27,7 +27,7 @@ test('A question takes at most six clicks, and a phone shows its outcome and fee
   }
   await sheet.getByRole('radio', { name: make.right }).nth(1).click();
   await sheet.getByRole('button', { name: words.share.copy }).click();
-  await expect(sheet.getByText(words.share.lesson.copied)).toBeVisible();
+  await expect(sheet.getByText(make.copied)).toBeVisible();
   await expect(sheet.locator('.log-row').last()).toBeInViewport();
   expect(await page.evaluate('window.clicks')).toBeLessThanOrEqual(6);
 
@@ -46,4 +46,31 @@ test('A question takes at most six clicks, and a phone shows its outcome and fee
     await expect(student.locator(`.answer-feedback ${answer}`)).toBeInViewport({ ratio: 0.95 });
   await expect(leader).toBeInViewport();
   await expect(student.locator('.log-row').last()).toBeInViewport();
+});
+
+test('The editor keeps a question through a reload, a removal with Undo, and an edit in another tab', async ({
+  app,
+  page,
+  context,
+}) => {
+  await app.openPaused();
+  await app.openDoor('lessons');
+  await page.getByRole('button', { name: words.page.sheets.make }).click();
+  const question = page.getByLabel(make.ask, { exact: true });
+  await question.fill('Begun');
+  await page.reload();
+  await page.getByRole('button', { name: make.remove }).click();
+  await expect(question).toHaveValue('');
+  await page.keyboard.press('Control+z');
+  await expect(question).toHaveValue('Begun');
+
+  const other = await context.newPage();
+  await other.goto('/#scenario=split-vote');
+  await other.getByRole('button', { name: words.page.sheets.lessons, exact: true }).click();
+  await other.getByRole('button', { name: words.page.sheets.make }).click();
+  await other.getByRole('button', { name: make.continueDraft }).click();
+  await other.getByLabel(make.ask, { exact: true }).fill('Continued');
+  await other.close();
+  await page.getByRole('button', { name: make.continueDraft }).click();
+  await expect(question).toHaveValue('Continued');
 });

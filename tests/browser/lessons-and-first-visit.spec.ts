@@ -203,15 +203,14 @@ test('A teacher picks a moment in the lesson editor, and shares the lesson from 
   await sheet.getByRole('button', { name: words.page.sheets.make }).click();
   const { make } = words.lesson;
   await sheet.getByRole('button', { name: words.page.playback.step }).click();
-  await sheet.getByText(make.description).click();
   await sheet.getByLabel(make.title).fill('My lesson');
   await sheet.getByRole('button', { name: make.begin }).click();
   await sheet.getByText(make.moreOfStep).click();
   await sheet.getByLabel(make.say).fill('Watch the timers.');
-  await sheet.getByRole('button', { name: words.page.share.title }).click();
+  await app.openDoor('share');
   // The step has nothing to do or to answer.
-  await sheet.getByRole('button', { name: make.shareAnyway }).click();
-  const link = sheet.getByRole('textbox', { name: words.share.link });
+  await page.getByRole('button', { name: make.shareAnyway }).click();
+  const link = page.getByRole('textbox', { name: words.share.link });
   await expect(link).toHaveValue(/#run=/);
   const student = await page.context().newPage();
   await student.goto(await link.inputValue());

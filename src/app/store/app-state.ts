@@ -219,12 +219,14 @@ export interface UndoableAction {
   readonly before: CoveredRun;
   /** The point at which the user took the action back, if they ever did. */
   readonly after?: CoveredRun;
+  /** Reverses and repeats an action that did not edit the run. The run then stays as it is. */
+  readonly change?: { readonly undo: () => void; readonly redo: () => void };
 }
 
 /** Undo and Redo move the last action of one list to the end of the other. */
 export interface UndoHistory {
   readonly done: readonly UndoableAction[];
-  readonly undone: readonly Required<UndoableAction>[];
+  readonly undone: readonly (UndoableAction & { readonly after: CoveredRun })[];
 }
 
 /** The events of a branch from the user's last action to the result of Make leader. */

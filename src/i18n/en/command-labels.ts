@@ -44,5 +44,6 @@ export const enRunEditLabels: RunEditLabels = {
   'correct-run': 'Run again with correct Raft',
   'rename-branch': 'Rename a branch',
   'delete-branch': 'Delete a branch',
+  'remove-step': 'Remove a step',
   'change-run': 'Change the run',
 };

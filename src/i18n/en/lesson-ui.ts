@@ -55,26 +55,36 @@ export const enLessonUi = {
   make: {
     intro:
       'Write a question and its answers, and tick the correct one to get a link. Whoever opens it answers, and then watches what happens.',
-    unsaved: 'Your lesson exists only in this browser. Keep the link to edit it later.',
+    unsaved:
+      'Keep this link. To edit the lesson later, open the link and choose Lessons, then “Write or edit a lesson”.',
     link: 'Link to your lesson',
+    copied: 'Copied.',
     thisMoment: 'Ask about this moment',
-    question: (from: string, to: string) => `Asked at ${from} ms, then plays to ${to} ms`,
     moreOfStep: 'Feedback and more (optional)',
-    description: 'Title and stops (optional)',
+    description: 'Description (optional)',
     from: 'Start the step here',
-    title: 'Title',
+    title: 'Title, shown to students and in their results',
     watch: 'What it is about',
     mark: 'Add a stop here',
     unmark: 'Remove this stop',
     begin: 'Make a step of each action',
-    add: 'Add a step up to this moment',
-    draft: 'Your draft',
+    add: 'Ask another question at this moment',
+    draft: 'Your latest draft',
     continueDraft: 'Continue the draft',
     take: 'Try it',
     faulty: 'Students would notice these mistakes in your lesson:',
     shareAnyway: 'Share it anyway',
-    step: (number: number, ms: string, action: string) =>
-      `Step ${number}, up to ${ms} ms${action && `: ${action}`}`,
+    step: (number: number, from: string, to: string, action: string) =>
+      `Step ${number}, from ${from} ms to ${to} ms${action && `: ${action}`}`,
+    scenario: 'Make a scenario without questions',
+    refusals: {
+      'other-branch':
+        'The lesson’s steps are on another branch of the run. Click a step to return to that branch, and pick a moment there.',
+      'no-start':
+        'A step must start after any actions at 0 ms. If it has a button, that button’s action must be the next one.',
+      'too-many-parts':
+        'A lesson can jump to another moment at most nine times. Let a step end where the next one starts, and try again.',
+    },
     say: 'Background',
     ask: 'Question',
     answer: (number: number) => `Answer ${number}`,

@@ -425,7 +425,7 @@ export const en = {
     help: 'Help',
     scenarios: 'Scenarios',
     lessons: 'Lessons',
-    make: 'Turn this run into a lesson',
+    make: 'Write or edit a lesson',
     assign: 'Set an exercise on logs',
     exercise: 'Exercise',
     results: 'Check a class’s results',

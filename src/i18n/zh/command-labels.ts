@@ -42,5 +42,6 @@ export const zhRunEditLabels: RunEditLabels = {
   'correct-run': '用正确的 Raft 重新运行',
   'rename-branch': '重命名分支',
   'delete-branch': '删除分支',
+  'remove-step': '删除步骤',
   'change-run': '修改运行',
 };

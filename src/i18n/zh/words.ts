@@ -401,7 +401,7 @@ export const zh: Words = {
     help: '帮助',
     scenarios: '场景',
     lessons: '课程',
-    make: '把这次运行做成课程',
+    make: '编写或修改课程',
     assign: '布置日志练习',
     exercise: '练习',
     results: '查看全班的结果',

@@ -10,6 +10,8 @@ import type { LessonStep, StepEndCondition } from './lesson-steps.js';
 /** The start, action and end of a step, in events since the run began. */
 export interface LessonStepRange {
   readonly begins: number;
+  /** The time of the event at which the step begins, in ms. */
+  readonly beginsAt: number;
   /** The event of the learner's action; null if there is none. */
   readonly acts: number | null;
   /** The event at which the result is visible. */
@@ -122,7 +124,15 @@ export function computeStepRanges({
       event.kind === 'command' &&
       (named === undefined || played.at(-1)?.number === named);
     if (step.do !== undefined && !advanceUntil(isActionEvent, deadline))
-      return { begins: start, acts: null, ends: start, at: time, lacks: 'do', commands: [] };
+      return {
+        begins: start,
+        beginsAt: time,
+        acts: null,
+        ends: start,
+        at: time,
+        lacks: 'do',
+        commands: [],
+      };
     const acts = step.do === undefined ? null : moment.world.events;
     // The actions of removed steps have already happened when this one begins.
     const begins = acts !== null && nextActionEvent(start) < acts ? acts - 1 : start;
@@ -130,6 +140,7 @@ export function computeStepRanges({
     const hasEnded = step.until === undefined || advanceToEnd(step.until, deadline);
     const { events: ends, time: at } = moment.world;
     const commands = played.filter(({ event }) => event >= (acts ?? Infinity));
-    return { begins, acts, ends, at, lacks: hasEnded ? null : 'until', commands };
+    const beginsAt = begins === start ? time : run.at(id, begins).world.time;
+    return { begins, beginsAt, acts, ends, at, lacks: hasEnded ? null : 'until', commands };
   });
 }

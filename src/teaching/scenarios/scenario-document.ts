@@ -160,7 +160,7 @@ export function documentForLesson(description: RunSubject, lesson: Lesson): Scen
 
 export const MARK_LETTERS: readonly string[] = 'abcdefghi'.split('');
 
-const MAX_LATER_PARTS = 9;
+export const MAX_LATER_PARTS = 9;
 
 const time = integerRangeValidator(0, SCENARIO_LIMITS.time);
 

@@ -7,72 +7,35 @@ import {
   parseScenario,
   scenarioToJson,
   type LessonPart,
+  type RunSubject,
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { openRunDocument, toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { lessonIdOf } from '../../../src/app/features/lesson/progress-storage.js';
-import type { LessonStep } from '../../../src/teaching/scenarios/lesson-steps.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import {
   addStepAtPlayhead,
   stepsFromUserActions,
   setLessonSteps,
   playheadTimeMs,
-  removeStep,
-  startLessonAtPlayhead,
+  currentPartSteps,
+  startStepAtPlayhead,
   updateStep,
-  withStepEndingAt,
 } from '../../../src/app/features/lesson/lesson-editing.js';
+import { removeStep } from '../../../src/app/features/lesson/lesson-editing-removal.js';
+import { editorSteps, showStepStart } from '../../../src/app/features/lesson/lesson-editing-run.js';
+import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
 import { cachedStepRanges } from '../../../src/app/features/lesson/step-lookup.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
-const steps: readonly LessonStep[] = [
-  { ask: 'Who leads?', until: { at: 300 } },
-  { do: 'Crash S1', until: { at: 900 }, seen: 'S2 leads.' },
-];
-const ranges = [
-  { begins: 5, acts: null, ends: 10, at: 300, lacks: null },
-  { begins: 10, acts: 15, ends: 30, at: 900, lacks: null },
-];
-
-it('Inserting a step splits an existing one, and its action stays in the part where it happens', () => {
-  const insert = (time: number, events: number) =>
-    withStepEndingAt(steps, ranges, { time, events });
-  const [first, second] = steps;
-  expect(insert(200, 7)).toEqual([{ until: { at: 200 } }, first, second]);
-  expect(insert(400, 12)).toEqual([first, { until: { at: 400 } }, second]);
-  expect(insert(600, 20)).toEqual([
-    first,
-    { ...second, until: { at: 600 } },
-    { until: { at: 900 } },
-  ]);
-  expect(insert(1000, 40)).toEqual([first, second, { until: { at: 1000 } }]);
-});
-
-it('Adding a step that ends before the first action makes the lesson begin earlier', () => {
-  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  raftarium.seekBy(600);
-  raftarium.dispatch({ do: 'kill', node: 'S1' });
-  raftarium.seekBy(400);
-  setLessonSteps(
-    raftarium,
-    stepsFromUserActions(raftarium, () => 'Crash S1'),
-  );
-  const part = () => raftarium.store.getState().subject!.lesson!.parts[0]!;
-  expect(part().from).toBeGreaterThan(400);
-  raftarium.seekTime(400);
-  addStepAtPlayhead(raftarium);
-  expect(part().from).toBeLessThan(400);
-  expect(part().steps[0]).toEqual({ until: { at: 400 } });
-  const [first, second] = cachedStepRanges(part());
-  expect(second).toMatchObject({ begins: first!.ends, lacks: null });
-});
-
 /** The lesson as its recipient gets it. */
-function sharedPart(raftarium: Raftarium): LessonPart {
+function sharedSubject(raftarium: Raftarium): RunSubject {
   const read = parseScenario(JSON.parse(JSON.stringify(scenarioToJson(toRunDocument(raftarium)))));
   if (!read.ok || read.ignored) throw new Error(JSON.stringify(read));
-  return read.value.subject!.lesson!.parts[0]!;
+  return read.value.subject!;
 }
+
+const sharedParts = (raftarium: Raftarium): readonly LessonPart[] =>
+  sharedSubject(raftarium).lesson!.parts;
 
 /** The world after each number of events, up to the end of the lesson. */
 function worldsOf(part: LessonPart): readonly World[] {
@@ -101,7 +64,7 @@ const anyAction = fc.record({
 const EDITS = {
   remove: removeStep,
   add: addStepAtPlayhead,
-  start: startLessonAtPlayhead,
+  start: startStepAtPlayhead,
   end: (raftarium, step) =>
     updateStep(raftarium, step, { until: { at: playheadTimeMs(raftarium) } }),
   branch(raftarium, step) {
@@ -133,21 +96,22 @@ it('A step carries out the action on its button and no other, in any run and aft
         stepsFromUserActions(raftarium, (command) => command.do),
       );
       for (const { name, step, time } of edits) {
-        const { length } = sharedPart(raftarium).steps;
+        const { length } = editorSteps(raftarium);
         raftarium.seekTime(time);
         if (name !== 'remove' || length > 1) EDITS[name](raftarium, step % length);
       }
-      const part = sharedPart(raftarium);
-      const worlds = worldsOf(part);
-      for (const [i, { begins, acts, ends }] of cachedStepRanges(part).entries()) {
-        const label = part.steps[i]!.do;
-        if (label === undefined) continue;
-        const carriedOut = worlds
-          .slice(begins + 1, ends + 1)
-          .flatMap(({ event, events }) =>
-            event.kind === 'command' && event.by === 'you' ? [[event.command.do, events]] : [],
-          );
-        expect(carriedOut).toEqual([[label, acts]]);
+      for (const part of sharedParts(raftarium)) {
+        const worlds = worldsOf(part);
+        for (const [i, { begins, acts, ends }] of cachedStepRanges(part).entries()) {
+          const label = part.steps[i]!.do;
+          if (label === undefined) continue;
+          const carriedOut = worlds
+            .slice(begins + 1, ends + 1)
+            .flatMap(({ event, events }) =>
+              event.kind === 'command' && event.by === 'you' ? [[event.command.do, events]] : [],
+            );
+          expect(carriedOut).toEqual([[label, acts]]);
+        }
       }
     },
   );
@@ -166,7 +130,9 @@ it('Removing a step of a written lesson leaves the other buttons their commands,
   if (read.ok) openRunDocument(raftarium, read.value);
   removeStep(raftarium, 1);
   expect(
-    cachedStepRanges(sharedPart(raftarium)).map(({ commands }) => commands[0]?.command),
+    sharedParts(raftarium)
+      .flatMap(cachedStepRanges)
+      .map(({ commands }) => commands[0]?.command),
   ).toMatchObject([{ node: 'S1' }, { node: 'S3' }]);
   expect(scenarioToJson(toRunDocument(raftarium))).toMatchObject({ raftarium: 4 });
 });
@@ -186,7 +152,7 @@ it.each([
   ['a moment between two actions of one pause', 1],
 ])('A question about %s begins exactly there, and plays until its outcome', (_, eventsBack) => {
   const raftarium = askAfterCrash(eventsBack);
-  const part = sharedPart(raftarium);
+  const part = sharedParts(raftarium)[0]!;
   expect(cachedStepRanges(part)).toMatchObject([
     { begins: raftarium.playhead().moment.world.events },
   ]);
@@ -198,4 +164,77 @@ it('Two questions without a title do not share their progress', () => {
     lessonIdOf(askAfterCrash(back).store.getState().subject!),
   );
   expect(first).not.toBe(second);
+});
+
+function pictureOf(page: Raftarium): unknown {
+  const { events, time, servers } = page.playhead().moment.world;
+  return { events, time, servers: JSON.stringify(servers) };
+}
+
+it('asks every question at the moment at which it was written, after any sequence of edits', () => {
+  const anyMove = fc.record({
+    name: fc.constantFrom(
+      'ask',
+      'ask',
+      'ask',
+      'act',
+      'act',
+      'remove',
+      'end',
+      'button',
+      'undo',
+      'redo',
+    ),
+    ms: fc.constantFrom(0, 0, 7, 90, 300, -60, -250),
+    choice: fc.nat(20),
+    action: anyAction,
+  });
+  const property = fc.property(fc.array(anyMove, { minLength: 5, maxLength: 10 }), (moves) => {
+    const author = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    author.seekBy(179);
+    const pictures = new Map<unknown, unknown>([['first', pictureOf(author)]]);
+    updateStep(author, 0, { ask: 'first' });
+    const refusals: unknown[] = [];
+    for (const [i, { name, ms, choice, action }] of moves.entries()) {
+      if (ms !== 0) author.seekBy(Math.max(ms, 1 - author.playhead().time));
+      const { length } = editorSteps(author);
+      if (name === 'ask') {
+        pictures.set(`${i}`, pictureOf(author));
+        const index = addStepAtPlayhead(author);
+        refusals.push(
+          typeof index === 'number' ? updateStep(author, index, { ask: `${i}` }) : index,
+        );
+      } else if (name === 'act') author.dispatch(action.command);
+      else if (name === 'button') updateStep(author, choice % length, { do: 'Go' });
+      else if (name === 'undo' || name === 'redo') author[name]();
+      else if (length > 1) EDITS[name](author, choice % length);
+    }
+    expect(refusals.filter((one) => one !== null && one !== 'other-branch')).toEqual([]);
+    const subject = sharedSubject(author);
+    const student = createRaftarium({ seed: 2 }, returningVisitorPreferences);
+    for (const [i, { ask }] of currentPartSteps(subject).entries()) {
+      openLessonStep(student, subject, i);
+      expect(pictureOf(student)).toEqual(pictures.get(ask));
+      showStepStart(author, i);
+      expect(pictureOf(author)).toEqual(pictures.get(ask));
+    }
+  });
+  fc.assert(property, { numRuns: 60 });
+});
+
+it('restores a removed step on Undo, and keeps the run and any text typed since', () => {
+  const page = askAfterCrash(0);
+  const questions = (): unknown => editorSteps(page).map(({ step }) => step.ask);
+  page.seekBy(300);
+  addStepAtPlayhead(page);
+  removeStep(page, 0);
+  updateStep(page, 0, { ask: 'Typed since' });
+  page.undo();
+  expect(questions()).toEqual(['Who leads next?', 'Typed since']);
+  expect(page.branch().actions).toHaveLength(2);
+  page.redo();
+  removeStep(page, 0);
+  expect(questions()).toEqual([]);
+  page.undo();
+  expect(questions()).toEqual(['Typed since']);
 });

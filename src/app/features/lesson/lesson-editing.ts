@@ -1,15 +1,11 @@
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-validators.js';
 import { resultChecksum } from '../../../formats/lesson-result.js';
 import { findOutcomeTime } from '../../../teaching/scenarios/outcome-time.js';
-import {
-  isAtNumberedCommand,
-  type LessonStepRange,
-} from '../../../teaching/scenarios/lesson-step-ranges.js';
+import { isAtNumberedCommand } from '../../../teaching/scenarios/lesson-step-ranges.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
-import type { World } from '../../../core/simulation/world.js';
 import {
   MARK_LETTERS,
-  type Lesson,
+  MAX_LATER_PARTS,
   type MarkTimes,
   type LessonPart,
   type RunSubject,
@@ -22,7 +18,18 @@ import {
 import { toRunDocument } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { EMPTY_DESCRIPTION, saveEditedSubject } from './lesson-draft.js';
-import { cachedStepRanges } from './step-lookup.js';
+import {
+  divideIntoParts,
+  editedParts,
+  placeSteps,
+  type EditorStep,
+  type PlacedStep,
+  type StepStart,
+} from './lesson-editing-parts.js';
+import { branchFitsSteps, editorSteps } from './lesson-editing-run.js';
+
+/** The reason why an edit was not made. Each of these edits would have moved a question. */
+export type EditRefusal = 'other-branch' | 'no-start' | 'too-many-parts';
 
 /** The run's description for editing. Of a library scenario, only the marks are kept. An edit outdates the outline. */
 export function editableRunDescription(subject: RunSubject | null): RunSubject {
@@ -37,98 +44,111 @@ const currentDescription = ({ store }: Raftarium): RunSubject =>
 
 export function updateRunDescription(raftarium: Raftarium, changes: Partial<RunSubject>): void {
   const subject = { ...currentDescription(raftarium), ...changes };
-  if (subject.lesson === undefined) saveEditedSubject(raftarium, subject);
-  else setPart(raftarium, editablePart(raftarium), subject);
+  saveParts(raftarium, editedParts(subject.lesson), subject);
 }
 
 export const currentPartSteps = ({ lesson }: RunSubject): readonly LessonStep[] =>
-  lesson?.parts[lesson.part]?.steps ?? [];
+  editedParts(lesson).flatMap(({ steps }) => steps);
 
 /** A lesson made from a run begins this long before the first action. */
 const LEAD_IN_MS = 20;
 
-/** The lesson's current part, or a new one. It moves to the current branch, unless that would change what a button does. */
-function editablePart(raftarium: Raftarium): LessonPart {
+/** Creates a part without steps that plays the open branch. */
+function partOnOpenBranch(raftarium: Raftarium): LessonPart {
   const { lesson, marks } = currentDescription(raftarium);
+  const { view = RUN_FILE_DEFAULTS.view, expect = [] } = lesson?.parts[lesson.part] ?? {};
   const {
     run,
     view: { branch },
   } = toRunDocument(raftarium);
-  const part = lesson?.parts[lesson.part];
-  if (part === undefined) {
-    const from = Math.max(0, (raftarium.branch().actions[0]?.timed.at ?? 0) - LEAD_IN_MS);
-    return { run, view: { ...RUN_FILE_DEFAULTS.view, branch }, from, steps: [], expect: [], marks };
-  }
-  if (branch === part.view.branch && isSameJson(run, part.run)) return part;
-  const moved = { ...part, run, view: { ...part.view, branch } };
-  const keepsButtons = cachedStepRanges(part).every(
-    ({ commands: [command] }, i) =>
-      command === undefined || isSameJson(command, cachedStepRanges(moved)[i]?.commands[0]),
-  );
-  return keepsButtons ? moved : part;
+  return { run, view: { ...view, branch, events: 0, time: 0 }, from: 0, steps: [], expect, marks };
 }
 
-const isSameJson = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
-
-/** Replaces the current part. Without steps, the run is no longer a lesson. */
-function setPart(
+/** Replaces the parts that the editor shows. Without any part, the run is no longer a lesson. */
+function saveParts(
   raftarium: Raftarium,
-  changed: LessonPart,
+  changed: readonly LessonPart[],
   { lesson, ...subject }: RunSubject = currentDescription(raftarium),
-): void {
-  const {
-    parts: before,
-    part,
-    test,
-  }: Omit<Lesson, 'name'> = lesson ?? { parts: [changed], part: 0, test: false };
-  if (changed.steps.length === 0 && before.length === 1) {
-    saveEditedSubject(raftarium, subject);
-    return;
-  }
-  // The start may have been picked on a longer branch.
-  const events = Math.min(
-    changed.view.events,
-    changed.run.branches[changed.view.branch]?.events ?? 0,
+): EditRefusal | null {
+  const { parts: before = [], test = false } = lesson ?? {};
+  const replaced = editedParts(lesson);
+  const part = replaced[0] === undefined ? 0 : before.indexOf(replaced[0]);
+  // The open run needs a part, even an empty one, as long as other runs have steps.
+  const kept = changed.length > 0 ? changed : [partOnOpenBranch(raftarium)];
+  const marked = kept.map((one) =>
+    one.marks === subject.marks ? one : { ...one, marks: subject.marks },
   );
-  const parts = before.with(part, {
-    ...changed,
-    view: { ...changed.view, events },
-    marks: subject.marks,
-  });
+  const parts = before.toSpliced(part, replaced.length, ...marked);
+  if (parts.length > 1 + MAX_LATER_PARTS) return 'too-many-parts';
   // A changed lesson no longer belongs to the course. Its title identifies its progress and results, if it has one.
   const name = subject.title === null ? `untitled-${resultChecksum(JSON.stringify(parts))}` : null;
-  saveEditedSubject(raftarium, { ...subject, lesson: { name, parts, part, test } });
+  const hasSteps = parts.some(({ steps }) => steps.length > 0);
+  saveEditedSubject(
+    raftarium,
+    hasSteps ? { ...subject, lesson: { name, parts, part, test } } : subject,
+  );
+  return null;
 }
 
-/** The part with each button tied to its command, so that steps can move or go. */
-function partWithNamedCommands(raftarium: Raftarium): LessonPart {
-  const part = editablePart(raftarium);
-  const steps = part.steps.map((step, i) => {
-    const command = cachedStepRanges(part)[i]?.commands[0]?.number ?? null;
-    return command === null ? step : { ...step, command };
-  });
-  return { ...part, steps };
+function saveStepsIn(
+  raftarium: Raftarium,
+  base: LessonPart,
+  steps: readonly PlacedStep[],
+): EditRefusal | null {
+  const parts = divideIntoParts(base, steps);
+  return parts === null ? 'no-start' : saveParts(raftarium, parts);
 }
 
+function saveStepsOnOpenBranch(
+  raftarium: Raftarium,
+  steps: readonly PlacedStep[],
+): EditRefusal | null {
+  if (!branchFitsSteps(raftarium.branch(), editorSteps(raftarium))) return 'other-branch';
+  return saveStepsIn(raftarium, partOnOpenBranch(raftarium), steps);
+}
+
+/** Replaces the editor's steps. The lesson follows the open branch, unless that would change a question's moment or a button. */
+export function saveSteps(raftarium: Raftarium, steps: readonly PlacedStep[]): EditRefusal | null {
+  const part = editorSteps(raftarium)[0]?.part;
+  const refusal = saveStepsOnOpenBranch(raftarium, steps);
+  return refusal === null || part === undefined ? refusal : saveStepsIn(raftarium, part, steps);
+}
+
+/** Ties a step's button to its command, so that other steps can be added or removed. */
+export function withNamedCommand(placed: EditorStep): EditorStep {
+  const command = placed.range.commands[0]?.number ?? null;
+  return command === null ? placed : { ...placed, step: { ...placed.step, command } };
+}
+
+/** Starts a lesson with these steps, shortly before the run's first action. */
 export function setLessonSteps(raftarium: Raftarium, steps: readonly LessonStep[]): void {
-  setPart(raftarium, { ...editablePart(raftarium), steps });
+  const from = Math.max(0, (raftarium.branch().actions[0]?.timed.at ?? 0) - LEAD_IN_MS);
+  saveParts(raftarium, [{ ...partOnOpenBranch(raftarium), from, steps }]);
 }
 
 /** Undefined removes a field. */
 export type LessonStepChanges = { readonly [Key in keyof LessonStep]: LessonStep[Key] | undefined };
 
-/** In a run without steps, this creates the first one: from the current moment until its outcome. */
-export function updateStep(raftarium: Raftarium, index: number, changes: LessonStepChanges): void {
+function withChanges({ step, start }: PlacedStep, changes: LessonStepChanges): PlacedStep {
+  const fields = Object.entries({ ...step, ...changes }).filter(([, one]) => one !== undefined);
+  return { step: Object.fromEntries(fields), start };
+}
+
+/** Changes a step. In a run without steps, it creates the first one, from the current moment until its outcome. */
+export function updateStep(
+  raftarium: Raftarium,
+  index: number,
+  changes: LessonStepChanges,
+): EditRefusal | null {
   const canMoveButtons = 'until' in changes || 'do' in changes;
-  let part = canMoveButtons ? partWithNamedCommands(raftarium) : editablePart(raftarium);
-  if (part.steps.length === 0) {
-    raftarium.pause();
-    part = { ...startingAtPlayhead(raftarium, part), steps: [untilOutcome(raftarium)] };
-  }
-  const fields = Object.entries({ ...part.steps[index], ...changes }).filter(
-    ([, one]) => one !== undefined,
+  const steps: PlacedStep[] = editorSteps(raftarium).map((one) =>
+    canMoveButtons ? withNamedCommand(one) : one,
   );
-  setPart(raftarium, { ...part, steps: part.steps.with(index, Object.fromEntries(fields)) });
+  if (steps.length === 0) {
+    raftarium.pause();
+    steps.push({ step: untilOutcome(raftarium), start: startAtPlayhead(raftarium) });
+  }
+  return saveSteps(raftarium, steps.with(index, withChanges(steps[index]!, changes)));
 }
 
 function untilOutcome(raftarium: Raftarium): LessonStep {
@@ -142,28 +162,42 @@ function untilOutcome(raftarium: Raftarium): LessonStep {
   return { until: { at } };
 }
 
-/** Uses the view, because `from` cannot tell the events of one millisecond apart. */
-function startingAtPlayhead(raftarium: Raftarium, part: LessonPart): LessonPart {
-  const { moment, time } = raftarium.playhead();
-  return { ...part, from: 0, view: { ...part.view, events: moment.world.events, time } };
+/** Returns the start of a step at the playhead. Only a first step starts between events; others start at the latest event. */
+function startAtPlayhead(raftarium: Raftarium, others: readonly PlacedStep[] = []): StepStart {
+  const { world } = raftarium.playhead().moment;
+  const isFirst = others.every(({ start }) => start.events > world.events);
+  const time = isFirst ? playheadTimeMs(raftarium) : world.time;
+  // A lesson opens after the commands at 0 ms, so the part decides where the step really starts.
+  const part = partOnOpenBranch(raftarium);
+  const view = { ...part.view, events: world.events, time };
+  return placeSteps({ ...part, view, steps: [{}] })[0]!.start;
 }
 
-/** A first step that would be over by then lasts until the outcome of the new moment. */
-export function startLessonAtPlayhead(raftarium: Raftarium): void {
-  const part = startingAtPlayhead(raftarium, partWithNamedCommands(raftarium));
-  const [first] = cachedStepRanges(part);
-  const isEmpty = first !== undefined && first.begins === first.ends;
-  const steps = isEmpty
-    ? part.steps.with(0, { ...part.steps[0], ...untilOutcome(raftarium) })
-    : part.steps;
-  setPart(raftarium, { ...part, steps });
+const countStepsUpTo = (steps: readonly PlacedStep[], { events }: StepStart): number =>
+  steps.findLastIndex(({ start }) => start.events <= events) + 1;
+
+const endingAt = (placed: PlacedStep, { time }: StepStart): PlacedStep =>
+  withChanges(placed, { until: { at: Math.floor(time) } });
+
+/** Inserts a step in the order of the run. The step before it and the step itself each play up to the next question. */
+export function withStepInserted(
+  steps: readonly PlacedStep[],
+  added: PlacedStep,
+): readonly PlacedStep[] {
+  const index = countStepsUpTo(steps, added.start);
+  const next = steps[index];
+  return steps
+    .map((one, i) => (i === index - 1 ? endingAt(one, added.start) : one))
+    .toSpliced(index, 0, next === undefined ? added : endingAt(added, next.start));
 }
 
-export function removeStep(raftarium: Raftarium, index: number): void {
-  const part = partWithNamedCommands(raftarium);
-  // The lesson then begins where its second step did.
-  const from = index === 0 ? (cachedStepRanges(part)[0]?.at ?? 0) : part.from;
-  setPart(raftarium, { ...part, from, steps: part.steps.toSpliced(index, 1) });
+/** Moves a step to the current moment. If it would be over by then, it lasts until the outcome of that moment. */
+export function startStepAtPlayhead(raftarium: Raftarium, index: number): EditRefusal | null {
+  const others = editorSteps(raftarium).map(withNamedCommand);
+  const { step, range } = others.splice(index, 1)[0]!;
+  const start = startAtPlayhead(raftarium, others);
+  const moved = range.ends > start.events ? step : { ...step, ...untilOutcome(raftarium) };
+  return saveStepsOnOpenBranch(raftarium, withStepInserted(others, { step: moved, start }));
 }
 
 /**
@@ -193,39 +227,27 @@ export function stepsFromUserActions(
 export const playheadTimeMs = (raftarium: Raftarium): number =>
   Math.floor(raftarium.playhead().time);
 
-/** Adds a step that ends at the current moment. The lesson begins earlier if it has to. */
-export function addStepAtPlayhead(raftarium: Raftarium): void {
-  let part = partWithNamedCommands(raftarium);
-  const time = playheadTimeMs(raftarium);
-  const { events } = raftarium.playhead().moment.world;
-  if (time <= Math.max(part.from, part.view.time))
-    part = {
-      ...part,
-      from: Math.max(0, time - LEAD_IN_MS),
-      view: { ...part.view, events: 0, time: 0 },
-    };
-  const steps = withStepEndingAt(part.steps, cachedStepRanges(part), { time, events });
-  setPart(raftarium, { ...part, steps });
-}
-
-/**
- * Adds a step that ends at a time in ms. A time inside an existing step splits that step, and its action stays in the
- * part where it happens.
- */
-export function withStepEndingAt(
-  steps: readonly LessonStep[],
-  ranges: readonly Pick<LessonStepRange, 'acts' | 'ends' | 'at'>[],
-  { time, events }: Pick<World, 'time' | 'events'>,
-): readonly LessonStep[] {
-  const until = { at: time };
-  const i = ranges.findIndex(({ ends }) => ends > events);
-  const step = steps[i];
-  const range = ranges[i];
-  if (step === undefined || range === undefined) return [...steps, { until }];
-  const isAfterAction = range.acts !== null && range.acts <= events;
-  if (!isAfterAction) return steps.toSpliced(i, 0, { until });
-  const rest = { until: step.until ?? { at: range.at } };
-  return steps.toSpliced(i, 1, { ...step, until }, rest);
+/** Adds a step for a question about the current moment, and returns its index. No written question moves. */
+export function addStepAtPlayhead(raftarium: Raftarium): number | EditRefusal {
+  raftarium.pause();
+  const steps = editorSteps(raftarium).map(withNamedCommand);
+  const start = startAtPlayhead(raftarium, steps);
+  const index = countStepsUpTo(steps, start);
+  const previous = steps[index - 1];
+  let others: readonly PlacedStep[] = steps;
+  let added: PlacedStep = { step: untilOutcome(raftarium), start };
+  if (previous !== undefined && (previous.range.acts ?? 0) > start.events) {
+    // The previous step's action is still to come, so its button belongs after the new question.
+    const { ask, answers, do: label, command, until, seen } = previous.step;
+    if ((ask ?? answers) === undefined)
+      return startStepAtPlayhead(raftarium, index - 1) ?? index - 1;
+    added = withChanges(added, { do: label, command, until, seen });
+    others = others.with(
+      index - 1,
+      withChanges(previous, { do: undefined, command: undefined, seen: undefined }),
+    );
+  }
+  return saveStepsOnOpenBranch(raftarium, withStepInserted(others, added)) ?? index;
 }
 
 /** Adds a stop at a time in ms, with the first free letter. */

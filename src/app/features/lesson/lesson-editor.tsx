@@ -1,5 +1,6 @@
 import { BookmarkPlus, Plus, Trash2 } from 'lucide-react';
-import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { commandLabel } from '../../../i18n/command-labels.js';
 import { SCENARIO_LIMITS } from '../../../teaching/scenarios/expectation-validators.js';
@@ -21,7 +22,9 @@ import { formatMs } from '../../ui/formatting.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { keepLatestResult } from '../../ui/keep-latest-result.js';
+import { LocalLinkNote } from '../../ui/local-link-note.js';
 import { createRunLink } from '../../urls/create-run-link.js';
+import { pageBaseUrl } from '../../urls/page-urls.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { LogPanel } from '../../diagrams/log/log-panel.js';
 import { Stage } from '../../diagrams/stage/stage.js';
@@ -36,8 +39,10 @@ import {
   currentPartSteps,
   updateRunDescription,
   withMark,
+  type EditRefusal,
 } from './lesson-editing.js';
-import { StepFields } from './lesson-editor-step.js';
+import { editedParts, placeSteps } from './lesson-editing-parts.js';
+import { RefusalNote, StepFields } from './lesson-editor-step.js';
 import {
   discardLessonDraft,
   findClosedLessonDraft,
@@ -51,15 +56,11 @@ import { findCustomLessonProblems } from './open-lesson.js';
 import { useLessonWords, useLocalizer } from './words.js';
 import './lesson-editor.css';
 
-interface Props {
-  readonly shareMenu: ReactNode;
-}
-
 /**
  * Turns a run into a scenario, with a title and stops, or into a lesson, with steps. The result is shared like
  * any run.
  */
-export function LessonEditorSheet({ shareMenu }: Props) {
+export function LessonEditorSheet() {
   const { raftarium } = useApp();
   useLayoutEffect(() => reattachLessonDraft(raftarium), [raftarium]);
   const [file, setFile] = useDraft(LESSON_DRAFT);
@@ -74,11 +75,7 @@ export function LessonEditorSheet({ shareMenu }: Props) {
   return (
     <div className="lesson-editor">
       <div className="lesson-fields scrolling stack">
-        {closed === undefined ? (
-          <LessonFields shareMenu={shareMenu} />
-        ) : (
-          <ClosedDraft draft={closed} />
-        )}
+        {closed === undefined ? <LessonFields /> : <ClosedDraft draft={closed} />}
         <p className="row">
           <DiscardDraftButton draft={file} usesRun={closed !== undefined} onChange={changeDraft} />
         </p>
@@ -120,39 +117,53 @@ function MomentPreview() {
   );
 }
 
-function LessonFields({ shareMenu }: Props) {
+function LessonFields() {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
   const subject = useAppState((state) => state.subject);
   const isRecorded = useIsRecorded();
   const draft = editableRunDescription(subject);
-  const steps = currentPartSteps(draft);
+  const steps = editedParts(draft.lesson).flatMap(placeSteps);
   const isReady = steps.length > 0 && !isRecorded && findCustomLessonProblems(draft).length === 0;
   const { commandLabels } = useWords();
-  const initialSteps = () =>
-    stepsFromUserActions(raftarium, (command) => commandLabel(commandLabels, command));
+  const [refusal, setRefusal] = useState<EditRefusal | null>(null);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
-    // After the sheet has taken the focus.
-    if (mayTakeFocus()) queueMicrotask(() => list.current?.querySelector('input')?.focus());
-  }, []);
+    // Focusing a written step would leave the moment that the author has just picked.
+    if (raftarium.store.getState().subject?.lesson !== undefined) return;
+    // The sheet takes the focus first.
+    if (mayTakeFocus()) queueMicrotask(() => focusQuestion(list.current, 0));
+  }, [raftarium]);
+  function addStepsForActions(): void {
+    const added = stepsFromUserActions(raftarium, (command) =>
+      commandLabel(commandLabels, command),
+    );
+    flushSync(() => setLessonSteps(raftarium, added));
+    focusQuestion(list.current, 0);
+  }
+  function addQuestion(): void {
+    const result = flushSync(() => addStepAtPlayhead(raftarium));
+    if (typeof result === 'number') focusQuestion(list.current, result);
+    else setRefusal(result);
+  }
   return (
     <>
+      <LocalizedTextField
+        label={words.title}
+        maxLength={SCENARIO_LIMITS.title}
+        value={draft.title}
+        onChange={(title) => updateRunDescription(raftarium, { title: title ?? null })}
+      />
       <ol className="stack" ref={list}>
         {Array.from({ length: Math.max(1, steps.length) }, (_, i) => (
           <li key={i}>
-            <StepFields index={i} />
+            <StepFields index={i} placed={steps[i]} />
           </li>
         ))}
       </ol>
-      {isReady && subject !== null ? (
-        <LessonLink subject={subject} />
-      ) : (
-        <p className="note">{words.intro}</p>
-      )}
       <p className="row">
         {steps.length === 0 ? (
-          <button type="button" onClick={() => setLessonSteps(raftarium, initialSteps())}>
+          <button type="button" onClick={addStepsForActions}>
             <Plus size={16} aria-hidden="true" /> {words.begin}
           </button>
         ) : (
@@ -163,20 +174,39 @@ function LessonFields({ shareMenu }: Props) {
             <button
               type="button"
               disabled={steps.length >= LESSON_LIMITS.steps}
-              onClick={() => addStepAtPlayhead(raftarium)}
+              onClick={addQuestion}
+              onBlur={() => setRefusal(null)}
             >
               <Plus size={16} aria-hidden="true" /> {words.add}
             </button>
           </>
         )}
-        {shareMenu}
       </p>
+      <RefusalNote refusal={refusal} />
+      {isReady && subject !== null ? (
+        <LessonLink subject={subject} />
+      ) : (
+        <p className="note">{words.intro}</p>
+      )}
       <details>
-        <summary>{words.description}</summary>
+        <summary>{steps.length === 0 ? words.scenario : words.description}</summary>
         <DescriptionFields draft={draft} />
       </details>
     </>
   );
+}
+
+/** Focuses a step's question, which also shows its moment. The step scrolls to the top, to make room for its answers. */
+function focusQuestion(list: HTMLOListElement | null, index: number): void {
+  const step = list?.children[index];
+  step?.querySelector('input')?.focus();
+  if (index > 0) step?.scrollIntoView({ block: 'start' });
+}
+
+/** Scrolls to the link if it has appeared because the author ticked the last question's correct answer. */
+function revealLink(link: HTMLElement | null): void {
+  if (link?.ownerDocument.activeElement?.matches('li:last-child [type=radio]') === true)
+    link.scrollIntoView({ block: 'nearest' });
 }
 
 const createLessonLink = async (subject: RunSubject): Promise<string | null> =>
@@ -191,7 +221,7 @@ function LessonLink({ subject }: { readonly subject: RunSubject }) {
   useEffect(() => void trackLatest(createLessonLink(subject)), [trackLatest, subject]);
   if (link === null) return <p className="note">{words.noLink}</p>;
   return (
-    <>
+    <div className="stack" ref={revealLink}>
       <CopyableTextField
         label={make.link}
         value={link}
@@ -200,10 +230,11 @@ function LessonLink({ subject }: { readonly subject: RunSubject }) {
       >
         {words.copy}
       </CopyableTextField>
+      <LocalLinkNote link={link === '' ? pageBaseUrl() : link} />
       <p className="note" role="status">
-        {copied === link ? words.lesson.copied : make.unsaved}
+        {copied === link && <strong>{make.copied}</strong>} <span>{make.unsaved}</span>
       </p>
-    </>
+    </div>
   );
 }
 
@@ -215,26 +246,22 @@ function DescriptionFields({ draft }: { readonly draft: RunSubject }) {
   return (
     <div className="stack">
       <LocalizedTextField
-        label={words.title}
-        maxLength={SCENARIO_LIMITS.title}
-        value={draft.title}
-        onChange={(title) => updateRunDescription(raftarium, { title: title ?? null })}
-      />
-      <LocalizedTextField
         label={words.watch}
         value={draft.watch}
         onChange={(watch) => updateRunDescription(raftarium, { watch: watch ?? null })}
       />
       <p className="row">
-        <button
-          type="button"
-          disabled={marks.length === MARK_LETTERS.length}
-          onClick={() =>
-            updateRunDescription(raftarium, { marks: withMark(draft.marks, currentTime()) })
-          }
-        >
-          <BookmarkPlus size={16} aria-hidden="true" /> {words.mark}
-        </button>
+        {draft.lesson === undefined && (
+          <button
+            type="button"
+            disabled={marks.length === MARK_LETTERS.length}
+            onClick={() =>
+              updateRunDescription(raftarium, { marks: withMark(draft.marks, currentTime()) })
+            }
+          >
+            <BookmarkPlus size={16} aria-hidden="true" /> {words.mark}
+          </button>
+        )}
         {marks.map(([letter, time]) => (
           <button
             key={letter}

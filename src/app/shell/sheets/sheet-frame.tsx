@@ -16,7 +16,6 @@ import {
 } from '../../features/log-questions/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
-import { ShareMenu } from '../../features/share/share-menu.js';
 import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
@@ -26,7 +25,7 @@ import './sheets.css';
 
 const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => Markup>> = {
   lessons: LessonListSheet,
-  make: () => <LessonEditorSheet shareMenu={<ShareMenu />} />,
+  make: LessonEditorSheet,
   class: LecturePlaylistEditor,
   results: StudentResultsChecker,
   scenarios: ScenarioGallery,

@@ -39,6 +39,12 @@ export function createSeekActions(controller: PlayheadController) {
     /** Goes to the moment after a number of events. Throws a RangeError if this branch has fewer. */
     seekEvent: (events: number) => controller.goToEvent(events),
 
+    /** Goes to a time in ms that lies between an event and the next one. */
+    seekAfterEvent(events: number, time: number): void {
+      controller.goToEvent(events);
+      controller.moveTo({ ...controller.playhead, time });
+    },
+
     seekStart: () => controller.goToEvent(0),
 
     seekEnd: () => controller.goToEvent(controller.latestBranch.tip.world.events),

@@ -44,10 +44,10 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
       const action = done.at(-1);
       if (action === undefined) return;
       const after = toUndoPoint(runToCover(controller));
-      revertTo(action.before, {
-        done: done.slice(0, -1),
-        undone: [...undone, { ...action, after }],
-      });
+      const history = { done: done.slice(0, -1), undone: [...undone, { ...action, after }] };
+      if (action.change === undefined) return revertTo(action.before, history);
+      set({ undoHistory: history });
+      action.change.undo();
     },
 
     /** Returns to the point at which the user pressed Undo, and pauses. */
@@ -55,7 +55,10 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
       const { done, undone } = get().undoHistory;
       const action = undone.at(-1);
       if (action === undefined) return;
-      revertTo(action.after, { done: [...done, action], undone: undone.slice(0, -1) });
+      const history = { done: [...done, action], undone: undone.slice(0, -1) };
+      if (action.change === undefined) return revertTo(action.after, history);
+      set({ undoHistory: history });
+      action.change.redo();
     },
   };
 }

@@ -1,0 +1,87 @@
+import type { LessonStepRange } from '../../../teaching/scenarios/lesson-step-ranges.js';
+import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
+import type { Lesson, LessonPart } from '../../../teaching/scenarios/scenario-document.js';
+import { cachedStepRanges } from './step-lookup.js';
+
+/*
+ * In a lesson file, a step begins where the previous step ends, and only a part has a start of its own. In the editor,
+ * every step has its own start. This module converts between the two forms.
+ */
+
+/** The moment at which a step's question is asked: the number of events so far, and the time in ms. */
+export interface StepStart {
+  readonly events: number;
+  readonly time: number;
+}
+
+export interface PlacedStep {
+  readonly step: LessonStep;
+  readonly start: StepStart;
+}
+
+export interface EditorStep extends PlacedStep {
+  readonly part: LessonPart;
+  readonly range: LessonStepRange;
+}
+
+export const isSameJson = (a: unknown, b: unknown): boolean =>
+  a === b || JSON.stringify(a) === JSON.stringify(b);
+
+/** Returns the parts that the editor shows: the open part, and its neighbours that play the same run. */
+export function editedParts(lesson: Lesson | undefined): readonly LessonPart[] {
+  if (lesson === undefined) return [];
+  const { parts, part } = lesson;
+  const runs = parts.map(({ run, view, expect, marks }) => [run, view.branch, expect, marks]);
+  const differs = runs.map((run) => !isSameJson(run, runs[part]));
+  const end = differs.indexOf(true, part);
+  return parts.slice(differs.lastIndexOf(true, part) + 1, end === -1 ? undefined : end);
+}
+
+/** Lists the steps of a part, each with the moment at which students get it. */
+export function placeSteps(part: LessonPart): readonly EditorStep[] {
+  return cachedStepRanges(part).map((range, i) => {
+    const time = i === 0 ? Math.max(range.beginsAt, part.from, part.view.time) : range.beginsAt;
+    return { step: part.steps[i]!, start: { events: range.begins, time }, part, range };
+  });
+}
+
+/**
+ * Divides steps into parts that play the run of `base`. A new part begins wherever a step would otherwise miss its start.
+ * Returns null if a step cannot begin at its start, for example because that is after its own action.
+ */
+export function divideIntoParts(
+  base: LessonPart,
+  steps: readonly PlacedStep[],
+): readonly LessonPart[] | null {
+  // A part can only start at an event that its saved run has reached.
+  const lastStart = Math.max(...steps.map(({ start }) => start.events));
+  const branches = base.run.branches.map((branch, i) =>
+    i === base.view.branch ? { ...branch, events: Math.max(branch.events, lastStart) } : branch,
+  );
+  const extended = { ...base, run: { ...base.run, branches } };
+  const parts: LessonPart[] = [];
+  for (let rest = steps; rest.length > 0;) {
+    const part = longestPart(extended, rest);
+    if (part === null) return null;
+    rest = rest.slice(part.steps.length);
+    parts.push(rest[0] === undefined ? part : endingBefore(part, rest[0].start));
+  }
+  return parts;
+}
+
+/** Builds a part from as many of the first steps as keep their starts in it. */
+function longestPart(base: LessonPart, steps: readonly PlacedStep[]): LessonPart | null {
+  const view = { ...base.view, ...steps[0]?.start };
+  const part = { ...base, from: 0, view, steps: steps.map(({ step }) => step) };
+  const moved = placeSteps(part).findIndex(({ start }, i) => !isSameJson(start, steps[i]?.start));
+  if (moved === -1) return part;
+  return steps.length === 1 ? null : longestPart(base, steps.slice(0, Math.max(1, moved)));
+}
+
+/** Ends a part 1 ms earlier if its last millisecond would reveal what follows the next question. */
+function endingBefore(part: LessonPart, next: StepStart): LessonPart {
+  const { step, range } = placeSteps(part).at(-1)!;
+  if (range.at !== next.time || range.ends <= next.events) return part;
+  const until = { at: Math.max(0, next.time - 1) };
+  return { ...part, steps: part.steps.toSpliced(-1, 1, { ...step, until }) };
+}

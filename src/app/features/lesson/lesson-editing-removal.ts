@@ -1,0 +1,62 @@
+import { toUndoPoint, withNewAction } from '../../store/undo/undo-history.js';
+import type { Raftarium } from '../../store/store.js';
+import { findClosedLessonDraft, reattachLessonDraft, saveEditedSubject } from './lesson-draft.js';
+import { isSameJson } from './lesson-editing-parts.js';
+import { branchFitsSteps, editorSteps } from './lesson-editing-run.js';
+import {
+  saveSteps,
+  withNamedCommand,
+  withStepInserted,
+  type EditRefusal,
+} from './lesson-editing.js';
+
+/** Removes a step, and lets Undo put it back. Text that is typed in the meantime is kept. */
+export function removeStep(raftarium: Raftarium, index: number): EditRefusal | null {
+  const { start } = editorSteps(raftarium)[index]!;
+  let restore = takeOutStep(raftarium, index);
+  if (typeof restore === 'string') return restore;
+  const change = {
+    undo(): void {
+      if (reopenDraft(raftarium) && typeof restore !== 'string') restore();
+    },
+    redo(): void {
+      const isInPlace =
+        reopenDraft(raftarium) && isSameJson(editorSteps(raftarium)[index]?.start, start);
+      restore = isInPlace ? takeOutStep(raftarium, index) : 'no-start';
+    },
+  };
+  const before = toUndoPoint(raftarium.runToCover());
+  raftarium.store.setState(({ undoHistory }) => ({
+    undoHistory: withNewAction(undoHistory, { name: 'remove-step', before, change }),
+  }));
+  return null;
+}
+
+/** Gives the open run its draft back. Returns false if the draft is another one by now, which must not be replaced. */
+function reopenDraft(raftarium: Raftarium): boolean {
+  reattachLessonDraft(raftarium);
+  return findClosedLessonDraft(raftarium) === undefined;
+}
+
+/** Removes a step, and returns a function that puts it back. */
+function takeOutStep(raftarium: Raftarium, index: number): EditRefusal | (() => void) {
+  const { getState } = raftarium.store;
+  const before = getState().subject!;
+  const steps = editorSteps(raftarium).map(withNamedCommand);
+  const removed = steps.splice(index, 1)[0]!;
+  const previous = steps[index - 1];
+  // The previous step plays on through the gap, unless its button would then carry out two actions.
+  if (previous !== undefined && (previous.step.do === undefined || removed.step.do === undefined))
+    steps[index - 1] = { ...previous, step: { ...previous.step, until: { at: removed.range.at } } };
+  const refusal = saveSteps(raftarium, steps);
+  const after = getState().subject;
+  function restore(): void {
+    const current = editorSteps(raftarium).map(withNamedCommand);
+    const isMerged =
+      getState().subject !== after &&
+      branchFitsSteps(raftarium.branch(), [removed]) &&
+      saveSteps(raftarium, withStepInserted(current, removed)) === null;
+    if (!isMerged) saveEditedSubject(raftarium, before);
+  }
+  return refusal ?? restore;
+}

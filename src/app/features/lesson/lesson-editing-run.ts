@@ -1,0 +1,39 @@
+import type { Branch } from '../../../core/history/run-source.js';
+import { SavedRunReplayer } from '../../../core/history/saved-run-replayer.js';
+import { documentForLesson } from '../../../teaching/scenarios/scenario-document.js';
+import { openRunDocument } from '../../store/runs/run-document.js';
+import type { Raftarium } from '../../store/store.js';
+import { editedParts, isSameJson, placeSteps, type EditorStep } from './lesson-editing-parts.js';
+import { seekOnBranch } from './lesson-runner.js';
+
+/** Lists the steps that the editor shows. */
+export const editorSteps = ({ store }: Raftarium): readonly EditorStep[] =>
+  editedParts(store.getState().subject?.lesson).flatMap(placeSteps);
+
+/** Checks that a branch has the same history as the steps' own run, up to their last question or button. */
+export function branchFitsSteps(branch: Branch, steps: readonly EditorStep[]): boolean {
+  const part = steps[0]?.part;
+  if (part === undefined) return true;
+  const lastEvent = Math.max(...steps.map(({ range }) => range.acts ?? range.begins));
+  const historyOf = ({ actions }: Branch): unknown =>
+    actions.filter(({ after }) => after < lastEvent).map(({ after, timed }) => [after, timed]);
+  const { run } = SavedRunReplayer.of(part.run);
+  return isSameJson(historyOf(branch), historyOf(run.branches[part.view.branch] ?? run.branch(0)));
+}
+
+/** Shows the moment at which students get a step. If the open run no longer has it, the lesson's own run is opened. */
+export function showStepStart(raftarium: Raftarium, index: number): void {
+  const { subject, sheet, liveSource } = raftarium.store.getState();
+  const steps = editorSteps(raftarium);
+  const start = steps[index]?.start;
+  const isSimulated = liveSource === null && !raftarium.run().isRecorded;
+  if (start === undefined || subject?.lesson === undefined || !isSimulated) return;
+  const branches = [raftarium.branch(), ...raftarium.run().branches];
+  const branch = branches.find((one) => branchFitsSteps(one, steps));
+  if (branch === undefined) {
+    raftarium.showProblems(openRunDocument(raftarium, documentForLesson(subject, subject.lesson)));
+    raftarium.store.setState({ sheet });
+  }
+  seekOnBranch(raftarium, (branch ?? raftarium.branch()).id, start.events);
+  raftarium.seekAfterEvent(start.events, start.time);
+}
