@@ -39,6 +39,7 @@ export function TopBar() {
           {kind === 'for-presenter' ? (
             <>
               <ValuesButton />
+              <LearningButtons />
               <PresenterButtons />
             </>
           ) : (

@@ -325,6 +325,8 @@ export interface AppState extends RunState {
   /** 'parts' if the address names the parts to show, in a frame or not. */
   readonly embedding: 'none' | 'frame' | 'parts';
   readonly presenting: boolean;
+  /** What was open when presenter mode began; null if that was the user's own run. */
+  readonly beforePresenting: Pick<AppState, 'subject' | 'liveSource'> | null;
   /** The lecturer's second window, with controls and notes. */
   readonly presenterWindow: WindowProxy | null;
   readonly lecture: Lecture | null;

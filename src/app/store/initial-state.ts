@@ -37,6 +37,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     isPanelExpanded: false,
     embedding: 'none',
     presenting: false,
+    beforePresenting: null,
     lecture: null,
     presenterWindow: null,
     pausedWhileHidden: false,

@@ -19,6 +19,7 @@ import type {
   MainViewName,
   TimeWindow,
 } from './app-state.js';
+import { isFreePlay } from './modes/mode-stack.js';
 
 export function visibleSenderNote({ senderNote, branch, moment }: AppState): string | null {
   const isHere = senderNote?.branch === branch.id && senderNote.events === moment.world.events;
@@ -170,7 +171,9 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
     setPresenting(presenting: boolean): void {
       // The question about logs is the only sheet that is shown to a class.
       const sheet = get().sheet === 'logs' ? 'logs' : null;
-      set({ presenting, sheet });
+      const { subject, liveSource } = get();
+      const beforePresenting = presenting && !isFreePlay(get()) ? { subject, liveSource } : null;
+      set({ presenting, sheet, ...(presenting !== get().presenting && { beforePresenting }) });
       if (!presenting) {
         get().presenterWindow?.close();
         set({ presenterWindow: null });

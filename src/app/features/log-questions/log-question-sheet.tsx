@@ -151,11 +151,12 @@ function SheetFooter({
 }) {
   const words = useLogSheetWords();
   const { raftarium } = useApp();
+  const presenting = useAppState((state) => state.presenting);
   const { leader, crashed = [] } = sheet.question;
   const dropped = droppedSetupParts(ownWorldOf(raftarium)).map((part) => words.setupParts[part]);
   return (
     <footer className="row">
-      <ExerciseButtons />
+      {!presenting && <ExerciseButtons />}
       <ToggleSwitch
         checked={sheet.hidden.length > 0}
         onChange={(hides) =>

@@ -1,6 +1,7 @@
 import type { AppState, StackedMode } from '../app-state.js';
 import { isOnDetour } from './detour.js';
 import { findMode } from './mode-stack.js';
+import { isSameSubject } from './same-subject.js';
 
 const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean =>
   findMode(modeStack, name) !== undefined;
@@ -30,7 +31,18 @@ const MODES = Object.keys(IS_ACTIVE) as readonly PageMode[];
 
 /** The innermost mode, or null in free play. */
 export const currentPageMode = (state: AppState): PageMode | null =>
-  MODES.find((mode) => IS_ACTIVE[mode](state)) ?? null;
+  MODES.find(
+    (mode) =>
+      IS_ACTIVE[mode](state) && !(mode === 'presenting' && wasRunOpenedWhilePresenting(state)),
+  ) ?? null;
+
+/** Returns whether Exit leaves the open run before presenter mode. A planned class is left as a whole instead. */
+function wasRunOpenedWhilePresenting(state: AppState): boolean {
+  const { beforePresenting: before, subject, liveSource, lecture } = state;
+  if (IS_ACTIVE.live(state)) return liveSource !== before?.liveSource;
+  if (!IS_ACTIVE.subject(state) || lecture !== null) return false;
+  return before === null || !isSameSubject(subject, before.subject);
+}
 
 /** The number of modes between the page and free play. */
 export const countActivePageModes = (state: AppState): number =>

@@ -154,7 +154,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
 
     /** Leaves a scenario, lesson or recording for the user's own run. It plays on if it was playing. */
     returnToFreePlay(): void {
-      set({ lecture: null });
+      set({ lecture: null, beforePresenting: null });
       uncover(ownRunOf(runToCover(controller)));
     },
 

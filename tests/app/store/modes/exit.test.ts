@@ -47,6 +47,25 @@ describe('Exit', () => {
     expect(modes).toEqual(['tool', 'detour', 'presenting', 'subject', null, null]);
   });
 
+  it.each([null, 'replication'] as const)(
+    'leaves a scenario before presenter mode if it was opened later (over %s)',
+    (first) => {
+      const raftarium = openFreePlay();
+      if (first !== null) openScenario(raftarium, first);
+      raftarium.setPresenting(true);
+      openScenario(raftarium, 'figure-8');
+      // Opening the lecturer's window does this again.
+      raftarium.setPresenting(true);
+      handleEscapeKey(raftarium);
+      expect(modeOf(raftarium)).toBe('subject');
+      raftarium.exit();
+      expect(raftarium.store.getState()).toMatchObject({ presenting: true, subject: null });
+      expect(raftarium.playhead().time).toBe(500);
+      raftarium.exit();
+      expect(modeOf(raftarium)).toBeNull();
+    },
+  );
+
   it.each([true, false])(
     'returns from scenarios to the free play that was left (playing: %s)',
     (playing) => {
