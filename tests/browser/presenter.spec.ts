@@ -228,3 +228,33 @@ test('An open panel stays when the clicker goes to the next stop', async ({ app,
   await expect(app.pauseButton).toBeVisible();
   await expect(app.panel).toBeVisible();
 });
+
+test('The lecturer’s window opens a server’s menu beside the server, and not on the projector', async ({
+  app,
+  page,
+}) => {
+  await app.open('/?present=yes&play=no');
+  await app.advance(600);
+  const [popup] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.getByRole('button', { name: words.page.top.presenterWindow }).click(),
+  ]);
+  await expect(popup.getByRole('region', { name: words.page.log.title })).toBeInViewport();
+  const server = popup.locator('.node > [data-node="S2"]');
+  await server.click();
+  const menu = popup.locator('.selection-menu');
+  await expect(menu).toBeInViewport({ ratio: 1 });
+  await expect(menu).toBeVisible();
+  await expect(page.locator('.selection-menu')).toHaveCount(0);
+  const [a, b] = [await boundingBoxOf(server), await boundingBoxOf(menu)];
+  expect(
+    Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height),
+  ).toBeLessThan(70);
+  await menu.getByRole('button', { name: words.page.actions.names.crash }).first().click();
+  await expect(app.headlineRegion).toContainText(factPattern('you-crashed'));
+
+  await popup.getByRole('button', { name: words.page.actions.more }).click();
+  await expect
+    .poll(async () => (await boundingBoxOf(popup.locator('.menu:popover-open'))).x)
+    .toBeGreaterThan(100);
+});

@@ -8,7 +8,7 @@ import { TabList } from '../ui/tab-list.js';
 const VIEWS = ['cluster', 'space-time'] as const;
 
 /** The left column's picture of the run: the cluster, or the space-time diagram. */
-export function MainView() {
+export function MainView({ hasMenus }: { readonly hasMenus: boolean }) {
   const words = useWords().view;
   const { raftarium } = useApp();
   const id = useId();
@@ -24,7 +24,7 @@ export function MainView() {
         onSelect={(name) => raftarium.showView(name)}
       />
       <Suspense>{view === 'cluster' ? <Stage /> : <SpaceTimeDiagram />}</Suspense>
-      {hasSelection && <SelectionMenuLoader />}
+      {hasMenus && hasSelection && <SelectionMenuLoader />}
     </div>
   );
 }

@@ -4,7 +4,14 @@ import { presenterWords } from '../../i18n/catalogs/presenter.js';
 import { isOnDetour } from '../store/modes/detour.js';
 import { useHeadlineContent } from '../diagrams/headline/use-headline-content.js';
 import { headlineForMoment } from '../diagrams/headline/headline-content.js';
-import { AppProvider, useApp, useWords, useAppState, useCatalogWords } from '../ui/app-context.js';
+import {
+  AppProvider,
+  useApp,
+  useWords,
+  useAppState,
+  useCatalogWords,
+  useIsRecorded,
+} from '../ui/app-context.js';
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { RunTitle } from '../features/scenarios/index.js';
 import { useStopHeadline } from '../features/scenarios/stop-headline.js';
@@ -12,7 +19,6 @@ import { StoryItemText } from '../features/story/story-row.js';
 import { localizeText } from '../../i18n/localized-text.js';
 import { nextStop } from '../store/playback/scenario-stops.js';
 import { ActionBar } from '../features/actions/action-bar.js';
-import { ServerActionMenus } from '../features/actions/server-action-menus.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { PageModeBar } from './page-mode-bar.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
@@ -25,13 +31,19 @@ import { NextPlaylistItemTitle } from '../features/presenter/playlist-view.js';
 import { PresenterNotes } from '../features/presenter/presenter-notes.js';
 import { lessonProgressOf } from '../store/app-state.js';
 import { installUndoKeys } from './undo-keys.js';
+import { chooseHeadlineKind } from '../diagrams/headline/headline-kind.js';
+import { PartitionHeadline } from '../features/faults/lazy.js';
+import { senderOfDropOffer } from '../store/drop-offer.js';
+import { DropMessagesButton } from './headline/drop-messages-button.js';
+import { LogView } from './log-view.js';
+import { MainView } from './main-view.js';
 import './layout/presenter-window.css';
 
 const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
 
 /**
- * The lecturer's popup: the controls, what comes next, and notes. It is a portal of the projector's page, so it needs
- * no network.
+ * The lecturer's popup: the cluster, the logs, the controls and notes. It is a portal of the projector's page, so it
+ * needs no network.
  */
 export function PresenterWindow({ popup }: { readonly popup: Window }) {
   const { raftarium, ...app } = useApp();
@@ -39,6 +51,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
   const { theme, language, text } = useAppState((state) => state.preferences);
   const { sheets } = useWords();
   const sheet = useAppState((state) => state.sheet);
+  const nodes = useAppState((state) => state.moment.world.servers.length);
   const [container, setContainer] = useState<HTMLElement | null>(null);
   const { document: popupDocument } = popup;
   const popupApp = useMemo(
@@ -101,12 +114,13 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
             </div>
             <PageModeBar />
           </header>
-          <main inert={sheet !== null}>
+          <main inert={sheet !== null} style={{ '--nodes': nodes }}>
             <Suspense>
               <NowAndNext />
             </Suspense>
             <PresenterNotes />
-            <ServerActionMenus />
+            <MainView hasMenus />
+            <LogView />
             <ActionBar />
           </main>
           {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}
@@ -136,6 +150,10 @@ function NowAndNext() {
   const hasEnded = useAppState((state) => state.lastStop?.place === 'end');
   const language = useAppState((state) => state.preferences.language);
   const tool = useAppState((state) => state.tool?.name);
+  const isRecorded = useIsRecorded();
+  const sender = useAppState((state) =>
+    chooseHeadlineKind(state) === 'run' ? senderOfDropOffer(state, isRecorded) : null,
+  );
   function nextText(): ReactNode {
     if (coming?.title !== undefined) return localizeText(coming.title, language);
     if (coming !== null) return <StoryItemText item={coming} />;
@@ -143,6 +161,12 @@ function NowAndNext() {
     const next = raftarium.peekNextStep();
     return headlineForMoment(next, pageWords, next.world.event.facts).title;
   }
+  if (tool === 'partition')
+    return (
+      <header className="now-and-next sentence">
+        <PartitionHeadline />
+      </header>
+    );
   return (
     <header className="now-and-next">
       {isLesson && <h1>{isOver ? end : <RunTitle />}</h1>}
@@ -157,9 +181,9 @@ function NowAndNext() {
           <span className="note">{presenterWindow.next}</span> <Suspense>{nextText()}</Suspense>
         </p>
       )}
-      {tool === 'partition' && <p className="presenter-tool">{presenterWindow[tool]}</p>}
-      {coming !== null && (
-        <p className="presenter-stop">
+      {sender !== null && <DropMessagesButton sender={sender} />}
+      {coming !== null && sender === null && (
+        <p className="headline-actions">
           <button type="button" onClick={() => raftarium.goToStop(coming)}>
             {presenterWindow.skip}
           </button>

@@ -9,6 +9,7 @@ import {
   type ToggleEvent,
 } from 'react';
 import { useApp } from './app-context.js';
+import { createResizeObserver } from './resize-observer.js';
 import './menu.css';
 
 /** In px, between a menu and its button or the edge of the window. */
@@ -40,7 +41,7 @@ export function MenuButton({ label, button, buttonLabel, className, children }: 
   useLayoutEffect(() => {
     const { current: opener } = anchor;
     if (!isOpen || menu === null || opener === null) return undefined;
-    const observer = new ResizeObserver(() => placeMenu(menu, opener));
+    const observer = createResizeObserver(menu, () => placeMenu(menu, opener));
     observer.observe(menu);
     return () => observer.disconnect();
   }, [isOpen, menu]);

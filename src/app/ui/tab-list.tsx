@@ -50,7 +50,7 @@ function onKeyDown(event: KeyboardEvent<HTMLButtonElement>): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const { currentTarget } = event;
   const tabs = [...(currentTarget.parentElement?.children ?? [])].filter(
-    (tab): tab is HTMLElement => tab instanceof HTMLElement && isVisible(tab),
+    (tab): tab is HTMLElement => 'focus' in tab && isVisible(tab),
   );
   const to = tabIndexForKey(tabs.indexOf(currentTarget), tabs.length, event.key);
   if (to === null) return;

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { createResizeObserver } from './resize-observer.js';
 
 export interface Size {
   readonly width: number;
@@ -17,7 +18,7 @@ export function useElementSize<E extends Element>(): readonly [RefObject<E | nul
       setSize((old) => (old.width === width && old.height === height ? old : { width, height }));
     };
     measure();
-    const observer = new ResizeObserver(measure);
+    const observer = createResizeObserver(element, measure);
     observer.observe(element);
     return () => observer.disconnect();
   }, []);

@@ -23,7 +23,6 @@ export const enPresenter = {
     question: 'Question',
     answer: 'Answer',
     whatItShows: 'What it shows',
-    partition: 'On the projector, click the servers to move, then confirm the partition.',
     skip: 'Skip to the next stop',
     alone:
       'The projector window is loading or was closed. These controls will work again once it is open.',

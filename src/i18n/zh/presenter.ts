@@ -24,7 +24,6 @@ export const zhPresenter: PresenterWords = {
     question: '问题',
     answer: '答案',
     whatItShows: '说明',
-    partition: '请在投影页面上点击要移动的服务器，再确认分区。',
     skip: '跳到下一站',
     alone: '投影页面正在加载或已关闭。页面恢复后，这个窗口可以继续使用。',
     order: '这堂课',

@@ -3,6 +3,7 @@ import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { NamedText } from '../../ui/named-text.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { fitHeadline } from './fit-headline.js';
+import { createResizeObserver } from '../../ui/resize-observer.js';
 
 /** A headline and its reason, always whole. A long text wraps, and takes room from the cluster. */
 export function HeadlineText({
@@ -28,7 +29,7 @@ export function HeadlineText({
     const refit = () => fitHeadline(element);
     refit();
     // Fitting can change the observed height, which an observer's callback must not do.
-    const resizeObserver = new ResizeObserver(() => requestAnimationFrame(refit));
+    const resizeObserver = createResizeObserver(element, () => requestAnimationFrame(refit));
     const mutationObserver = new MutationObserver(refit);
     const region = element.parentElement ?? element;
     resizeObserver.observe(region);

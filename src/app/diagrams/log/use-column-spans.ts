@@ -1,5 +1,6 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { ColumnSpan, LogGeometry } from './mark-geometry.js';
+import { createResizeObserver } from '../../ui/resize-observer.js';
 
 const NO_SPAN: ColumnSpan = { left: 0, width: 0 };
 
@@ -13,7 +14,7 @@ export function useColumnSpans(track: RefObject<HTMLElement | null>): LogGeometr
     const cells = track.current;
     if (cells === null) return undefined;
     const sibling = (selector: string) => cells.parentElement?.querySelector<HTMLElement>(selector);
-    const observer = new ResizeObserver(() =>
+    const observer = createResizeObserver(cells, () =>
       setSpans({
         term: spanOf(sibling('.log-term')),
         vote: spanOf(sibling('.log-vote')),

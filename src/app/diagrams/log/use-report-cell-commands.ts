@@ -10,15 +10,17 @@ export function useReportCellCommands(
   servers: readonly RaftServer[],
   space: CellSpace | null,
 ): void {
-  const { store } = useApp().raftarium;
+  const { raftarium, root } = useApp();
+  const { store } = raftarium;
   const newest = greatest(servers, ({ node }) => node.log.length)?.node.log.last();
   const isHidden =
     newest !== undefined &&
     space !== null &&
     layOutCell(shortCommand(newest.command), newest.term, space).className.includes('term-only');
   useLayoutEffect(() => {
-    if (!isHidden) return undefined;
+    // The class reads the projector's cells, and not those in the lecturer's window.
+    if (!isHidden || root.ownerDocument !== document) return undefined;
     store.setState({ cellsShowCommands: false });
     return () => store.setState({ cellsShowCommands: true });
-  }, [store, isHidden]);
+  }, [store, root, isHidden]);
 }

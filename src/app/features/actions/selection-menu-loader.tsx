@@ -42,7 +42,7 @@ function endsChoice({ moment }: AppState): boolean {
 function actionableSelection(state: AppState): DiagramSelection | null {
   const { selection, tool, viewpoint } = state;
   // The menu would float above the sheet.
-  if (state.sheet !== null && state.presenterWindow === null) return null;
+  if (state.sheet !== null) return null;
   const awaitsPrediction = tool?.name === 'predict' && tool.prediction.pending?.answer === null;
   const isChoosing = tool?.name === 'partition' || tool?.name === 'members' || awaitsPrediction;
   const hasArrived =

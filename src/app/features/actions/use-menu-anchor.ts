@@ -2,6 +2,7 @@ import { useEffect, useRef, type RefObject } from 'react';
 import type { Box } from '../../diagrams/stage/geometry.js';
 import type { DiagramSelection } from '../../store/app-state.js';
 import { placeMenuBeside } from './menu-placement.js';
+import { createResizeObserver } from '../../ui/resize-observer.js';
 
 /** The selected element, in the cluster or in the space-time diagram. */
 const ANCHOR_SELECTORS: Readonly<Record<DiagramSelection['kind'], string>> = {
@@ -44,7 +45,7 @@ export function useMenuAnchor(
         (element) => element.getClientRects().length > 0,
       ) ?? null;
     let opener: SVGElement | null = null;
-    const observer = new ResizeObserver(() => {
+    const observer = createResizeObserver(menu, () => {
       const anchor = findAnchor();
       if (anchor === null) return;
       moveBeside(menu, anchor, region);

@@ -4,7 +4,7 @@ const WINDOW_NAME = 'raftarium-desk';
 
 /** Browsers only allow a popup right after a click, so nothing may be fetched before this call. */
 export function openPresenterWindow(raftarium: Raftarium): void {
-  const popup = window.open('', WINDOW_NAME, 'popup,width=900,height=700');
+  const popup = window.open('', WINDOW_NAME, 'popup,width=1100,height=700');
   if (popup === null) return;
   raftarium.setPresenting(true);
   raftarium.setPresenterWindow(popup);

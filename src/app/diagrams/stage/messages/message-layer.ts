@@ -88,10 +88,10 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       return { ...old, flight };
     });
     for (const { element, trail, flight } of previous.values()) {
-      if (element === document.activeElement) {
+      if (element === root.ownerDocument.activeElement) {
         // The focus stays on a message that is drawn again, or goes on to the node that it has reached.
         const redrawn = drawn.find((message) => message.flight.key === flight.key)?.element;
-        (redrawn ?? findNodeElement(flight.to.id))?.focus();
+        (redrawn ?? findNodeElement(root.ownerDocument, flight.to.id))?.focus();
       }
       element.remove();
       trail.remove();
@@ -198,12 +198,12 @@ function isSameView(a: MessageView, b: MessageView): boolean {
 
 /** Where a crowd has too little room, the message in front stays whole. Moving an element would take its focus. */
 function bringToFront(element: SVGGElement): void {
-  if (element.nextSibling !== null && document.activeElement !== element)
+  if (element.nextSibling !== null && element.ownerDocument.activeElement !== element)
     element.parentNode?.append(element);
 }
 
-function findNodeElement(node: string): SVGElement | null {
-  return document.querySelector<SVGElement>(`[data-node="${node}"]`);
+function findNodeElement(page: Document, node: string): SVGElement | null {
+  return page.querySelector<SVGElement>(`[data-node="${node}"]`);
 }
 
 const isDeepEqual = (x: unknown, y: unknown) => x === y || JSON.stringify(x) === JSON.stringify(y);
