@@ -253,3 +253,60 @@ test('A browser without popovers is told that it is too old, also in the element
   );
   await expect(page.frameLocator('iframe').getByText('This browser is too old')).toBeInViewport();
 });
+
+const element = (attributes: string): string =>
+  `<!doctype html><body style="margin: 16px"><script src="https://raftarium.example/element.js"></script><raftarium-run ${attributes}></raftarium-run>`;
+
+for (const attributes of ['scenario="figure-8"', 'lesson="majority"']) {
+  test(`On a phone, an element with ${attributes} needs no scrolling, and its author’s height wins`, async ({
+    page,
+    serve,
+  }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.goto(await serve(element(attributes)));
+    const frame = page.frameLocator('iframe');
+    await expect(frame.locator('.headline-actions .primary')).toBeInViewport({ ratio: 1 });
+    expect(
+      await frame.locator('main').evaluate((main) => main.scrollHeight - main.clientHeight),
+    ).toBe(0);
+    await page.addStyleTag({ content: 'raftarium-run { height: 400px }' });
+    await expect(page.locator('iframe')).toHaveCSS('height', '400px');
+  });
+}
+
+for (const [address, leavingKeys] of Object.entries({
+  'scenario=figure-8': ['Shift+N'],
+  'lesson=majority': ['Shift+N'],
+  'exercise=occur.elect.safe-5-1-m7q2-v2': ['?'],
+  'logs=1,1/1/1': ['?', '?'],
+})) {
+  test(`Exit and the logo return to an embedded ${address}`, async ({ page, serve }) => {
+    await page.goto(await serve(element(`run="#${address}"`)));
+    const frame = page.frameLocator('iframe');
+    await page.waitForFunction(`document.querySelector('raftarium-run').state !== null`);
+    const [name, logo, exit] = [
+      frame.locator('.mode-name'),
+      frame.locator('.brand'),
+      frame.locator('.exit'),
+    ];
+    await expect(name.locator('b').first()).not.toBeEmpty();
+    const title = (await name.textContent()) ?? '';
+    await expect(exit).toHaveCount(0);
+    for (const wayBack of [exit, logo]) {
+      for (const key of leavingKeys) await logo.press(key);
+      await expect(exit).toBeVisible();
+      await wayBack.click();
+      await expect(name).toHaveText(title);
+      await expect(exit).toHaveCount(0);
+    }
+  });
+}
+
+test('Whole page opens an embedded exercise', async ({ page, serve }) => {
+  await page.goto(await serve(element('run="#exercise=occur.elect.safe-5-1-m7q2-v2"')));
+  const [fullPage] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.frameLocator('iframe').getByRole('link', { name: words.page.top.wholePage }).click(),
+  ]);
+  await expect(fullPage.getByLabel(words.exercise.name)).toBeVisible();
+});

@@ -19,10 +19,15 @@ export interface RunState {
 /** Attributes that become parameters of the page's address (docs/reference/embed.md). */
 const URL_PARAMETERS = ['lang', 'theme', 'speed', 'play', 'present', 'parts'] as const;
 
+/**
+ * Below a width of 500 px, the spacer makes the element 620 px high, which the phone layout needs. Unlike `min-height`,
+ * it has no effect if the author sets a height. A percentage in its padding refers to the element's width.
+ */
 const STYLE = `
-  :host { display: block; aspect-ratio: 800 / 580; max-width: 100%; }
+  :host { position: relative; display: block; aspect-ratio: 800 / 580; max-width: 100%; }
   :host([hidden]) { display: none; }
-  iframe { display: block; width: 100%; height: 100%; border: 0; }
+  .spacer { width: 0; padding-top: clamp(0px, (500px - 100%) * 10000, 620px); }
+  iframe { position: absolute; top: 0; left: 0; box-sizing: border-box; padding: inherit; width: 100%; height: 100%; border: 0; }
   p { margin: 0; padding: 1em; border: 1px solid; font: inherit; }
   @media print {
     :host { container-type: inline-size; overflow: clip; break-inside: avoid; }
@@ -64,7 +69,7 @@ interface PendingCall {
 }
 
 /**
- * `<raftarium-run scenario="figure-8" parts="stage,log">` shows a run in a frame, which pauses when it goes out of
+ * `<raftarium-run scenario="figure-8">` shows a run in a frame, which pauses when it goes out of
  * view. A `moment` event fires when the run has advanced; its `detail` is the new `state`.
  */
 export class RaftariumRun extends BaseElement {
@@ -173,7 +178,9 @@ export class RaftariumRun extends BaseElement {
       this.#frame.allow = 'clipboard-write; fullscreen';
       this.#frame.loading = 'lazy';
       this.#frame.src = url;
-      root.replaceChildren(style, this.#frame);
+      const spacer = document.createElement('div');
+      spacer.className = 'spacer';
+      root.replaceChildren(style, spacer, this.#frame);
     }
     this.#frame.title = this.title || 'Raft, live';
   }

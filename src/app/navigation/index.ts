@@ -1,3 +1,3 @@
 export { LoadProblemsBanner, LoadProgressBanner, LoadWarningsBanner } from './load-banners.js';
-export { openInitialRun } from './open-url.js';
+export { openInitialRun, openRunFromUrl } from './open-url.js';
 export { syncRunWithBrowser } from './run-url-and-storage-sync.js';

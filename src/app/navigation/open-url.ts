@@ -90,18 +90,29 @@ export function offerAttachFromHash(raftarium: Raftarium, hash: string): void {
     raftarium.offerToAttach(hash.slice(ATTACH_HASH_PREFIX.length).replaceAll(/%2C/gi, ','));
 }
 
-/** A run is removed from the address once it is open, since it will soon differ from the link. */
+/** Opens what an address names, and returns whether there was anything. */
 export async function openRunFromUrl(
   raftarium: Raftarium,
   url: URL | Location = window.location,
 ): Promise<boolean> {
-  const { hash, pathname, search } = url;
+  const isOpen = await openContentOfUrl(raftarium, url);
+  if (isOpen && isEmbedded()) raftarium.markEmbeddedContent();
+  return isOpen;
+}
+
+/** Removes a run from the address, since it will soon differ from the link. A frame has no other copy, so it keeps it. */
+function removeRunFromAddress({ pathname, search }: URL | Location): void {
+  if (!isEmbedded()) window.history.replaceState(window.history.state, '', `${pathname}${search}`);
+}
+
+async function openContentOfUrl(raftarium: Raftarium, url: URL | Location): Promise<boolean> {
+  const { hash } = url;
   if (hash.startsWith(RUN_HASH_PREFIX)) {
-    window.history.replaceState(window.history.state, '', `${pathname}${search}`);
+    removeRunFromAddress(url);
     return openRunLink(raftarium, hash.slice(RUN_HASH_PREFIX.length));
   }
   if (hash.startsWith(TRACE_HASH_PREFIX)) {
-    window.history.replaceState(window.history.state, '', `${pathname}${search}`);
+    removeRunFromAddress(url);
     return openFilesFromUrls(
       raftarium,
       hash.slice(TRACE_HASH_PREFIX.length).split(',').map(decodeIfEncoded),

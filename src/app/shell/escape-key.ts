@@ -2,7 +2,7 @@ import type { AppState } from '../store/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { controlsDisplayOf } from '../store/modes/story-layout.js';
-import { canExitPageMode } from './can-exit-page-mode.js';
+import { canExitPageMode, exitPageMode } from './exit-page-mode.js';
 
 /** Some clickers send Escape. In front of a class, it leaves only these modes, so the lecture is never lost. */
 const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
@@ -32,7 +32,7 @@ export function handleEscapeKey(raftarium: Raftarium): void {
     raftarium.selectTab(state.baseTab);
     raftarium.setPanelExpanded(false);
   } else if (mayExit && canExitPageMode(state)) {
-    raftarium.exit();
+    exitPageMode(raftarium);
   }
 }
 

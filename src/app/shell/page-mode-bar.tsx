@@ -15,7 +15,7 @@ import { branchDisplayName } from '../ui/branch-name.js';
 import { pageModeLabel } from '../ui/page-mode-label.js';
 import { ActiveBugBadge } from './active-bug-badge.js';
 import { FaultBadge } from './fault-badge.js';
-import { canExitPageMode } from './can-exit-page-mode.js';
+import { canExitPageMode, exitPageMode } from './exit-page-mode.js';
 
 /** The middle of the top bar: the name of the sheet or mode, an active bug, and Exit. */
 export function PageModeBar() {
@@ -30,7 +30,7 @@ export function PageModeBar() {
   );
   const hasExit = useAppState(canExitPageMode);
   return (
-    <div className={mode === null ? 'mode-bar' : 'mode-bar in-mode'}>
+    <div className={mode === null && !hasExit ? 'mode-bar' : 'mode-bar in-mode'}>
       <ModeName />
       <Suspense>{isInClass && <LectureMenu />}</Suspense>
       {isRunVisible && <ActiveBugBadge />}
@@ -40,7 +40,7 @@ export function PageModeBar() {
           type="button"
           className="exit"
           aria-describedby="mode-name"
-          onClick={() => raftarium.exit()}
+          onClick={() => exitPageMode(raftarium)}
         >
           <X size="1em" aria-hidden="true" /> {words.top.exit}
         </button>

@@ -12,6 +12,7 @@ import { MenuButton } from '../ui/menu.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { AppearanceSettings } from './appearance-settings.js';
 import { PageModeBar } from './page-mode-bar.js';
+import { goHome } from './exit-page-mode.js';
 
 /** One button for each feature, and Exit. `top-bar.css` moves the buttons that do not fit into ☰. */
 export function TopBar() {
@@ -43,10 +44,7 @@ export function TopBar() {
               <PresenterButtons />
             </>
           ) : (
-            <>
-              <LearningButtons />
-              <ToolButtons />
-            </>
+            <PageMenuButtons />
           )}
         </OverflowMenu>
       </div>
@@ -54,16 +52,34 @@ export function TopBar() {
   );
 }
 
+/** The buttons in ☰. A frame that was given its content does not lead away from it. */
+function PageMenuButtons(): Markup {
+  const { sheets } = useWords();
+  const hasEmbeddedContent = useAppState((state) => state.embeddedContent !== null);
+  return hasEmbeddedContent ? (
+    <>
+      <ShareMenu />
+      <SheetToggleButton sheet="help">{sheets.help}</SheetToggleButton>
+    </>
+  ) : (
+    <>
+      <LearningButtons />
+      <ToolButtons />
+    </>
+  );
+}
+
 function HomeButton() {
   const { raftarium } = useApp();
-  const { home } = useWords().top;
+  const { top } = useWords();
+  const home = useAppState((state) => state.embeddedContent === null) ? top.home : top.embedHome;
   return (
     <button
       type="button"
       className="brand"
       aria-label={home}
       title={home}
-      onClick={() => raftarium.exitAll()}
+      onClick={() => goHome(raftarium)}
     >
       <BrandLogo />{' '}
       <span className="brand-name" translate="no">

@@ -324,6 +324,8 @@ export interface AppState extends RunState {
   readonly isPanelExpanded: boolean;
   /** 'parts' if the address names the parts to show, in a frame or not. */
   readonly embedding: 'none' | 'frame' | 'parts';
+  /** What the address of a frame has opened; null outside a frame, and if the address names nothing. */
+  readonly embeddedContent: Pick<AppState, 'subject' | 'sheet' | 'comparison'> | null;
   readonly presenting: boolean;
   /** What was open when presenter mode began; null if that was the user's own run. */
   readonly beforePresenting: Pick<AppState, 'subject' | 'liveSource'> | null;

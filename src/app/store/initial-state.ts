@@ -36,6 +36,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     sheet: null,
     isPanelExpanded: false,
     embedding: 'none',
+    embeddedContent: null,
     presenting: false,
     beforePresenting: null,
     lecture: null,

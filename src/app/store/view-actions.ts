@@ -163,6 +163,12 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ embedding });
     },
 
+    /** Records what is open now as the content that the author of a frame chose. */
+    markEmbeddedContent(): void {
+      const { subject, sheet, comparison } = get();
+      set({ embeddedContent: { subject, sheet, comparison } });
+    },
+
     setPanelExpanded(isPanelExpanded: boolean): void {
       set({ isPanelExpanded });
     },

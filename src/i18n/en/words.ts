@@ -45,6 +45,7 @@ export const en = {
   top: {
     exit: 'Exit',
     home: 'Raftarium: back to free play',
+    embedHome: 'Raftarium: back to the original content',
     appearance: 'Language and appearance',
     bugCount: (count: number) => `${count} bugs`,
     edited: (count: number) => (count === 1 ? '1 line changed' : `${count} lines changed`),

@@ -46,6 +46,7 @@ export const zh: Words = {
   top: {
     exit: '退出',
     home: 'Raftarium：回到自由探索',
+    embedHome: 'Raftarium：回到最初的内容',
     appearance: '语言与外观',
     bugCount: (count) => `${count} 个错误`,
     edited: (count) => `改动了 ${count} 行`,

@@ -3,10 +3,11 @@ import { useState, type MouseEvent } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
-import { pageBaseUrl } from '../../urls/page-urls.js';
+import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../urls/page-urls.js';
 import { createShareLink } from '../share/use-share-link.js';
+import { visibleExerciseCode } from '../../store/modes/log-sheet-actions.js';
 
-/** Opens the frame's run at the same moment, or its lesson, in a new tab. */
+/** Opens the frame's run at the same moment, or its lesson or exercise, in a new tab. */
 export function OpenFullPageLink() {
   const { wholePage } = useWords().top;
   const words = useCatalogWords(shareWords);
@@ -15,7 +16,11 @@ export function OpenFullPageLink() {
   const [blockedLink, setBlockedLink] = useState<string | null>(null);
   async function open(event: MouseEvent): Promise<void> {
     event.preventDefault();
-    const link = (await createShareLink(raftarium)) ?? pageBaseUrl();
+    const exercise = visibleExerciseCode(raftarium.store.getState());
+    const link =
+      exercise === null
+        ? ((await createShareLink(raftarium)) ?? embeddedContentUrl())
+        : `${pageBaseUrl()}${EXERCISE_HASH_PREFIX}${exercise}`;
     const tab = window.open(link, '_blank');
     if (tab === null) setBlockedLink(link);
     else if (window.origin !== 'null') tab.opener = null;
@@ -24,7 +29,7 @@ export function OpenFullPageLink() {
     <>
       <a
         className="to-whole"
-        href={pageBaseUrl()}
+        href={embeddedContentUrl()}
         target="_blank"
         rel="noopener"
         title={wholePage}
@@ -54,6 +59,13 @@ export function OpenFullPageLink() {
       )}
     </>
   );
+}
+
+/** Returns the frame's address without the options that hide parts of the page. */
+function embeddedContentUrl(): string {
+  const url = new URL(window.location.href);
+  for (const option of ['parts', 'present']) url.searchParams.delete(option);
+  return url.href;
 }
 
 function showAsPopover(element: HTMLElement | null): void {

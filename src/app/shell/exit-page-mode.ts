@@ -1,0 +1,53 @@
+import { loadNavigation } from '../navigation/lazy.js';
+import type { AppState } from '../store/app-state.js';
+import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
+import { isSameSubject } from '../store/modes/same-subject.js';
+import type { Raftarium } from '../store/store.js';
+import { isEmbedded } from '../ui/is-embedded.js';
+
+/** In these modes, nothing is open over the run. */
+const OUTER_MODES: ReadonlySet<PageMode | null> = new Set([null, 'subject', 'presenting']);
+
+/** Returns whether the page offers Exit. A frame keeps the content and the presenter mode that its author chose. */
+export function canExitPageMode(state: AppState): boolean {
+  const mode = currentPageMode(state);
+  const content = state.embeddedContent;
+  if (content === null) return mode === 'presenting' ? !isEmbedded() : mode !== null;
+  if (mode === 'sheet' || mode === 'comparison') return state[mode] !== content[mode];
+  return !OUTER_MODES.has(mode) || hasLeftEmbeddedContent(state);
+}
+
+/** Returns whether another run has taken the place of a frame's content, as after "Next lesson". */
+function hasLeftEmbeddedContent(state: AppState): boolean {
+  const { embeddedContent: content, subject, lecture } = state;
+  if (content === null || lecture !== null || !OUTER_MODES.has(currentPageMode(state)))
+    return false;
+  return (content.sheet ?? content.comparison) !== null || !isSameSubject(subject, content.subject);
+}
+
+/** Leaves the innermost mode. In a frame, the last Exit leads to the embedded content instead of free play. */
+export function exitPageMode(raftarium: Raftarium): void {
+  const { getState } = raftarium.store;
+  if (hasLeftEmbeddedContent(getState())) {
+    goHome(raftarium);
+    return;
+  }
+  raftarium.exit();
+  // One sheet replaces another, so closing Help does not uncover an embedded exercise.
+  if (getState().embeddedContent?.sheet != null && hasLeftEmbeddedContent(getState()))
+    goHome(raftarium);
+}
+
+/** Returns to free play, or opens a frame's content again. */
+export function goHome(raftarium: Raftarium): void {
+  if (raftarium.store.getState().embeddedContent === null) raftarium.exitAll();
+  else void reopenEmbeddedContent(raftarium);
+}
+
+async function reopenEmbeddedContent(raftarium: Raftarium): Promise<void> {
+  const { openRunFromUrl } = await loadNavigation();
+  raftarium.toggleSheet(null);
+  raftarium.setComparison(null);
+  await openRunFromUrl(raftarium);
+  raftarium.pause();
+}
