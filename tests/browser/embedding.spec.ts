@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from '@playwright/test';
 import { factPattern, words } from '../support/words.js';
 import { expect, test as base } from './support/fixtures.js';
+import { boundingBoxOf } from './support/bounding-box.js';
 
 /** The example page in docs/reference/embed.md, whose frames come from `https://raftarium.example/`. */
 const EXAMPLE =
@@ -309,4 +310,31 @@ test('Whole page opens an embedded exercise', async ({ page, serve }) => {
     page.frameLocator('iframe').getByRole('link', { name: words.page.top.wholePage }).click(),
   ]);
   await expect(fullPage.getByLabel(words.exercise.name)).toBeVisible();
+});
+
+test.describe('With a finger', () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
+
+  test('a swipe over an embed’s timeline scrolls the page, and only a tap seeks', async ({
+    page,
+    serve,
+  }) => {
+    await page.goto(await serve(`${element('scenario="figure-8"')}<p style="height: 2000px">`));
+    const scrubber = page.frameLocator('iframe').locator('.scrubber');
+    await expect(scrubber).toBeVisible();
+    const frame = page.frames()[1] as Frame;
+    await waitForRun(frame);
+    const [before, box] = [await timeIn(frame), await boundingBoxOf(scrubber)];
+    const session = await page.context().newCDPSession(page);
+    for (let step = 0; step < 8; step++)
+      await session.send('Input.dispatchTouchEvent', {
+        type: step === 0 ? 'touchStart' : 'touchMove',
+        touchPoints: [{ x: box.x + box.width / 2, y: box.y + 10 - 20 * step }],
+      });
+    await session.send('Input.dispatchTouchEvent', { type: 'touchCancel', touchPoints: [] });
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(50);
+    expect(await timeIn(frame)).toBe(before);
+    await scrubber.tap();
+    await expect.poll(() => timeIn(frame)).toBeGreaterThan(before);
+  });
 });

@@ -17,6 +17,8 @@ export function useScrubbing(
 ): DOMAttributes<HTMLElement> {
   const { raftarium } = useApp();
   const pressed = useRef<PlacedItem | null>(null);
+  // A finger seeks only once it has moved sideways or is lifted, because it may be scrolling the page around a frame.
+  const touchStartX = useRef<number | null>(null);
   return {
     onPointerDown(event) {
       if (event.buttons !== 1) return;
@@ -25,17 +27,23 @@ export function useScrubbing(
       const near = marks.filter((mark) => isAtMarks && Math.abs(mark.x - x) <= HIT_RADIUS_PX);
       event.currentTarget.setPointerCapture(event.pointerId);
       pressed.current = least(near, (mark) => Math.abs(mark.x - x)) ?? null;
-      if (pressed.current === null) raftarium.seekTime(scale.invert(x));
+      touchStartX.current = event.pointerType === 'touch' ? x : null;
+      if (pressed.current === null && touchStartX.current === null)
+        raftarium.seekTime(scale.invert(x));
     },
     onPointerMove(event) {
       if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
       const [x] = pointer(event);
-      if (pressed.current !== null && Math.abs(x - pressed.current.x) <= HIT_RADIUS_PX) return;
+      const startX = pressed.current?.x ?? touchStartX.current;
+      if (startX !== null && Math.abs(x - startX) <= HIT_RADIUS_PX) return;
+      touchStartX.current = null;
       pressed.current = null;
       raftarium.seekTime(scale.invert(x));
     },
     onPointerUp() {
       if (pressed.current !== null) onPress(pressed.current.item);
+      else if (touchStartX.current !== null) raftarium.seekTime(scale.invert(touchStartX.current));
+      touchStartX.current = null;
       pressed.current = null;
     },
     onWheel(event) {
