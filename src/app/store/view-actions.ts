@@ -4,7 +4,7 @@ import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../teaching/explain/causes/causal-chain.js';
-import { findMode, withMode } from './modes/mode-stack.js';
+import { findMode, isFreePlay, withMode } from './modes/mode-stack.js';
 import type { Preferences } from './preferences.js';
 import { controlsDisplayOf } from './modes/story-layout.js';
 import type {
@@ -19,7 +19,6 @@ import type {
   MainViewName,
   TimeWindow,
 } from './app-state.js';
-import { isFreePlay } from './modes/mode-stack.js';
 
 export function visibleSenderNote({ senderNote, branch, moment }: AppState): string | null {
   const isHere = senderNote?.branch === branch.id && senderNote.events === moment.world.events;
