@@ -324,7 +324,13 @@ test.describe('With a finger', () => {
     await expect(scrubber).toBeVisible();
     const frame = page.frames()[1] as Frame;
     await waitForRun(frame);
-    const [before, box] = [await timeIn(frame), await boundingBoxOf(scrubber)];
+    await frame.evaluate('raftarium.advance(1000)');
+    const clock = frame.getByRole('timer');
+    await expect(clock).toContainText('1,030');
+    const box = await boundingBoxOf(scrubber);
+    await scrubber.tap({ position: { x: box.width / 4, y: 10 } });
+    await expect(clock).not.toContainText('1,030');
+    const tapped = await clock.textContent();
     const session = await page.context().newCDPSession(page);
     for (let step = 0; step < 8; step++)
       await session.send('Input.dispatchTouchEvent', {
@@ -333,8 +339,6 @@ test.describe('With a finger', () => {
       });
     await session.send('Input.dispatchTouchEvent', { type: 'touchCancel', touchPoints: [] });
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(50);
-    expect(await timeIn(frame)).toBe(before);
-    await scrubber.tap();
-    await expect.poll(() => timeIn(frame)).toBeGreaterThan(before);
+    expect(await clock.textContent()).toBe(tapped);
   });
 });
