@@ -148,7 +148,8 @@ export class RaftariumRun extends BaseElement {
         url.searchParams.set('lesson', new URL(name, document.baseURI).href);
       else if (name !== null) {
         const path = `/${kind}/${encodeURIComponent(name)}/`;
-        url.pathname = url.pathname.replace(/(?:\/index\.html|\/)?$/, path);
+        // Some hosts serve nothing at a folder's address, so an `index.html` in `src` is kept.
+        url.pathname = url.pathname.replace(/(?:\/(index\.html)?)?$/, `${path}$1`);
       }
     }
     for (const name of URL_PARAMETERS) {
