@@ -88,8 +88,8 @@ function ForwardButton({
 }
 
 /**
- * Opens the next lesson or, after the last, the list with the tests. A custom lesson ends with its result, so there the
- * button is not the primary one.
+ * Opens the next lesson or, after the last, the list with the tests. A custom lesson has no such button, because
+ * it would lead students away before they hand in their result.
  */
 function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
   const { raftarium } = useApp();
@@ -98,6 +98,7 @@ function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
   const course = use(loadCourseLessons());
   const next = adjacentLesson(course, subject, 1);
   const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(subject));
+  if (isCustomLesson && lecture === null) return null;
   function openNext(): void {
     if (lecture !== null) lecture.stepToItem(1);
     else if (next === undefined) raftarium.toggleSheet('lessons');
@@ -115,11 +116,7 @@ function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
           {words.secondPart}
         </button>
       )}
-      <button
-        type="button"
-        className={isCustomLesson ? undefined : 'primary'}
-        onClick={ignoreDoubleClick(openNext)}
-      >
+      <button type="button" className="primary" onClick={ignoreDoubleClick(openNext)}>
         {lecture === null ? courseLabel : words.goOn} <ArrowRight size="1em" aria-hidden="true" />
       </button>
     </>
