@@ -17,15 +17,18 @@ import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { futureLeaders } from '../log-questions/solver/future-rounds.js';
 
-/** A world with what is remembered of its commits. */
+/** A world together with the record of its past commits. */
 export type CommitState = Pick<Moment, 'world' | 'safety' | 'commits'>;
 
-/** The servers whose logs show an entry, also those that are down. */
+/** Returns the servers whose logs contain an entry, including crashed servers. */
 export function holdersOf({ servers }: World, index: number, entry: Entry): readonly NodeId[] {
   return servers.filter(({ node }) => hasEntryAt(node.log, index, entry)).map(({ id }) => id);
 }
 
-/** True if any server has ever marked an entry as committed. The safety check does not follow a recording. */
+/**
+ * True if any server has ever marked an entry as committed. Also checks the current logs, because recordings have no
+ * safety history.
+ */
 export function wasMarkedCommitted(
   { world, safety }: CommitState,
   index: number,
@@ -60,11 +63,11 @@ export function isEntryCommitted(state: CommitState, index: number, entry: Entry
   return hasSeenItsLeader || canLeaderLack(world, index, entry) ? false : null;
 }
 
-/** In a recording, a negative term stands for an unknown one. */
+/** True if every server is reachable and its last log term is known. Recordings use a negative term for "unknown". */
 const areAllLogsKnown = ({ servers }: World) =>
   servers.every(({ status, node }) => status !== 'unreachable' && lastLogTerm(node.log) >= 0);
 
-/** A committed entry is on a majority, and in the log of every server that can win. */
+/** True if a future leader could lack the entry: it is not on a majority, or a server without it can win. */
 function canLeaderLack(world: World, index: number, entry: Entry): boolean {
   const holders = holdersOf(world, index, entry);
   return world.servers.some(({ id, node }) =>
@@ -72,7 +75,10 @@ function canLeaderLack(world: World, index: number, entry: Entry): boolean {
   );
 }
 
-/** §5.4.1: a voter compares the last terms, then the lengths. Crashed servers can return and vote. */
+/**
+ * True if a server's log is up to date enough to win a majority (§5.4.1). Crashed servers count as voters, since they
+ * can restart.
+ */
 export function couldWinElection(world: World, id: NodeId): boolean {
   const candidate = findServer(world, id)?.node;
   if (candidate === undefined) return false;
@@ -95,7 +101,10 @@ export function lastCommittedEntry({ safety, commits }: CommitState): {
     : { index: committed.length, entry: committed.last()?.entry ?? null };
 }
 
-/** False if a log lacks an entry that a majority once had from its creator. Its snapshot has only marked entries. */
+/**
+ * True if a log has every entry that was replicated to a majority in the entry's own term. A snapshot is assumed to
+ * cover only entries that were marked as committed.
+ */
 export function hasAllReplicatedEntries({ safety, commits }: CommitState, log: Log): boolean {
   const termAt = (index: number) => {
     if (log.has(index)) return log.at(index).term;
@@ -120,7 +129,7 @@ export type EntryRisk =
   /** `rival` lacks the entry, and leads or can become leader. */
   | { readonly kind: 'at-risk'; readonly rival: NodeId };
 
-/** Null where the logs do not decide it. */
+/** Classifies an entry as safe, lost or at risk. Returns null if the logs alone do not determine this. */
 export function findEntryRisk(state: CommitState, index: number, entry: Entry): EntryRisk | null {
   const { world } = state;
   if (!isPlainRaft(state)) return null;
@@ -135,7 +144,9 @@ export function findEntryRisk(state: CommitState, index: number, entry: Entry): 
   return canOthersStillAct(world, leaders) ? null : { kind: 'safe' };
 }
 
-/** False with bugs or without disks, after a broken safety rule, and for a recording of another implementation. */
+/**
+ * True for a simulation of correct Raft: no bugs, valid persistent disks and no safety violation. False for recordings.
+ */
 export function followsCorrectRules(state: CommitState): boolean {
   const { world, safety } = state;
   const hasBugs = Object.keys({ ...world.edits, ...world.oddities.mistakes }).length > 0;
@@ -162,11 +173,11 @@ export function isPlainRaft(state: CommitState): boolean {
 export const areCommitsSafe = (state: CommitState): boolean =>
   followsCorrectRules(state) && areCommitsIntact(state);
 
-/** The safety check does not follow a recording, whose logs and links can be unknown. */
+/** True for a recorded run, whose logs and links can be unknown. It is recognized by its empty safety checker state. */
 export const isRecording = ({ safety }: CommitState): boolean =>
   safety.leaders.length + safety.stored.length === 0;
 
-/** False once lost disks have left a committed entry with a minority, or have let a server lead without it. */
+/** True unless disk losses have left a committed entry on a minority, or allow a server to lead without it. */
 function areCommitsIntact(state: CommitState): boolean {
   const { index, entry } = lastCommittedEntry(state);
   if (entry === null) return true;
@@ -182,7 +193,7 @@ function areCommitsIntact(state: CommitState): boolean {
   );
 }
 
-/** The terms of all entries. Those in a snapshot are committed. */
+/** Returns the term of every entry. Terms of compacted entries come from the record of committed entries. */
 const termsOf = (log: Log, { safety }: CommitState): readonly number[] => [
   ...safety.committed.slice(1, log.start).map(({ entry }) => entry.term),
   ...log.slice(log.start + 1).map(({ term }) => term),
@@ -190,7 +201,7 @@ const termsOf = (log: Log, { safety }: CommitState): readonly number[] => [
 
 const isActive = ({ leadership, candidacy }: RaftNode) => (leadership ?? candidacy) !== null;
 
-/** A leader, a candidate or a message in flight can date from a time when the logs were different. */
+/** True if a leader or candidate outside `leaders`, or an old AppendEntries in flight, could still change the logs. */
 function canOthersStillAct(world: World, leaders: readonly NodeId[]): boolean {
   const hasOldEntriesInFlight = world.exchanges.some((exchange) => {
     if (exchange.path !== '/append_entries' || exchange.phase !== 'request') return false;

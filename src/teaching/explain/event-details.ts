@@ -6,7 +6,7 @@ import type { AppendExchange } from '../../core/simulation/exchange.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 
-/** Each kind of main fact has only some of these details. */
+/** Extra details of an event. Which fields are set depends on the kind of its main fact. */
 export interface EventDetails {
   /** The time of a timer's event, in ms. */
   readonly timerAt?: number;
@@ -56,7 +56,7 @@ function appendRequestsSentBy(leader: NodeId, world: World): readonly AppendExch
   );
 }
 
-/** Returns the requests whose commitIndex is news to a running follower. */
+/** Returns the requests whose leaderCommit is above the commitIndex of their running receiver. */
 const requestsWithNewCommit = (
   requests: readonly AppendExchange[],
   world: World,

@@ -9,7 +9,7 @@ import { findEventDetails, type EventDetails } from './event-details.js';
 export interface EventSummary extends EventDetails {
   readonly mainFact: Fact;
   readonly facts: readonly Fact[];
-  /** The entry that the leader does not mark as committed is committed already. */
+  /** True if the entry that the leader declines to mark as committed is in fact already committed. */
   readonly isWithheldCommitted: boolean;
   /** A server that cannot forward a request, because it knows of no leader. */
   readonly withoutLeader: NodeId | null;
@@ -49,13 +49,13 @@ export interface StoredEntries {
   readonly to: number;
   /** Its commitIndex before and after the event; null if that stays the same. */
   readonly learned: { readonly from: number; readonly to: number } | null;
-  /** The leader had committed entries without it, and it now has them all. */
+  /** True if the follower lacked committed entries and now has them all. */
   readonly isCatchUp: boolean;
   /** The leader has committed entries that this message did not bring. */
   readonly isStillBehind: boolean;
 }
 
-/** Null if no follower stores an entry in this event. */
+/** Returns the entries that a follower stores in an event, or null if there are none. */
 export function findStoredEntries(facts: readonly Fact[]): StoredEntries | null {
   const accepted = facts.find((fact) => fact.kind === 'append-accepted');
   if (accepted === undefined || accepted.stored === 0) return null;

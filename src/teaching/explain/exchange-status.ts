@@ -20,7 +20,7 @@ export interface ExchangeStatus {
   readonly status: 'not-sent' | 'open' | 'over';
   /** The end of the request: it arrived, was lost, or reached nobody. Null while it is in flight. */
   readonly received: MessageArrival | null;
-  /** The end of the reply, at the sender of the request. */
+  /** The arrival or loss of the reply; null until then. */
   readonly heard: MessageArrival | null;
   /** The previous exchange with the same link and path, if it was recent. */
   readonly before: Exchange | null;
@@ -89,7 +89,7 @@ class ExchangeTracker {
 
   #recordArrival(arrived: Exchange, arrival: MessageArrival): void {
     const isSameId = arrived.id === this.exchange.id;
-    // The reply to a duplicated request has the number of the first one.
+    // The reply to a duplicated request has the ID of the original exchange.
     if (arrived.id > this.exchange.id || !isSameRequest(arrived, this.exchange)) return;
     if (arrivalTimeOf(arrived) > arrival.at) return;
     if (arrival.facts.some(({ kind }) => kind === 'message-held')) return;

@@ -4,7 +4,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import type { TimedFact } from '../../core/history/moment.js';
 import { hasFactPurpose, factTrait, type FactTopic } from '../../core/history/fact-traits.js';
 
-/** Null selects everything. */
+/** Filters the event feed by node and topic. A null field matches everything. */
 export interface FeedFilter {
   readonly node: NodeId | null;
   readonly topic: FactTopic | null;
@@ -39,7 +39,7 @@ export interface FeedLine {
   readonly times: number;
 }
 
-/** A part of the feed, the newest first, and the position from which to continue the search. */
+/** A page of feed lines, newest first, and the position from which to continue the search. */
 export interface FeedPage {
   readonly lines: readonly FeedLine[];
   readonly rest: number;

@@ -56,7 +56,7 @@ function fieldsOfRule(check: RpcRuleCheck, log: Log): FieldChecks {
   }
 }
 
-/** The indexes are compared only if both logs end in the same term (§5.4.1). */
+/** Returns the field checks for the up-to-date rule. Indexes are compared only if the last terms are equal (§5.4.1). */
 function upToDateChecks(holds: boolean, lastTerm: number, log: Log): FieldChecks {
   return lastTerm === lastLogTerm(log)
     ? { lastLogTerm: true, lastLogIndex: holds }
@@ -68,18 +68,20 @@ function preVoteChecks(request: RequestVote, facts: readonly Fact[], log: Log): 
   if (decision?.kind !== 'pre-vote-granted' && decision?.kind !== 'pre-vote-refused') return {};
   if ('reason' in decision && decision.reason !== 'log-behind')
     return { term: decision.reason !== 'stale-term' };
-  // The correct result, as for a vote. A bug can lead to a different reply.
+  // Report what correct Raft would decide, even if a bug led to a different reply.
   const lead = request.lastLogTerm - lastLogTerm(log) || request.lastLogIndex - log.length;
   return { term: true, ...upToDateChecks(lead >= 0, request.lastLogTerm, log) };
 }
 
-/** A reply's term passes if it is the receiver's own. That of a pre-vote can also be earlier. */
+/**
+ * Returns the field checks of a reply. Its term must equal the receiver's term; for a pre-vote it may also be lower.
+ */
 function replyChecks(exchange: Exchange, facts: readonly Fact[], before: World): FieldChecks {
   if (exchange.path === '/request' || exchange.reply?.body == null) return {};
   const { body } = exchange.reply;
   const ownTerm = findServer(before, exchange.from)?.node.currentTerm ?? 0;
   const term = exchange.path === '/pre_vote' ? body.term <= ownTerm : body.term === ownTerm;
-  // The request's term decides that a reply is late, so the reply's own term earns no tick.
+  // A stale reply is detected by the request's term, so the reply's own term is not shown as passed.
   if (facts.some((fact) => fact.kind === 'reply-ignored' && fact.reason === 'older-term'))
     return { 'request.term': exchange.request.term === ownTerm, ...(!term && { term }) };
   if (!facts.some((fact) => hasFactPurpose(fact, 'uses reply')))

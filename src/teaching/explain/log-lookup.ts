@@ -1,13 +1,13 @@
 import { termAt, type Entry, type Log } from '../../core/raft/node.js';
 
-/** Null past the end of the log, and in its snapshot. */
+/** Returns the entry at an index, or null if it is compacted or past the end of the log. */
 export const entryOrNullAt = (log: Log, index: number): Entry | null =>
   log.has(index) ? log.at(index) : null;
 
-/** Null outside the log. A snapshot keeps the term of its last entry. */
+/** Returns the term at an index, or null outside the log. The term of the snapshot's last entry is available. */
 export const termOrNullAt = (log: Log, index: number): number | null =>
   index >= log.start && index <= log.length ? termAt(log, index) : null;
 
-/** With a term of null, only a snapshot counts. */
+/** True if the snapshot covers the index, or the entry there has the given term. */
 export const hasEntryOrSnapshotAt = (log: Log, index: number, term: number | null): boolean =>
   index <= log.start || (log.has(index) && log.at(index).term === term);

@@ -1,7 +1,7 @@
 import { mostImportantFact } from '../../core/history/fact-priority.js';
 import type { Fact } from '../../core/simulation/facts.js';
 
-/** A fact of these kinds is only the cause or the consequence of a decision, if its event has one of the listed kinds. */
+/** Maps a kind of fact to the decisions that replace it as the main fact when they occur in the same event. */
 const DECISIONS_BY_KIND: Partial<Record<Fact['kind'], readonly Fact['kind'][]>> = {
   'term-adopted': ['vote-granted', 'vote-refused', 'entries-deleted'],
   'client-answered': ['entries-deleted'],
@@ -11,7 +11,7 @@ const DECISIONS_BY_KIND: Partial<Record<Fact['kind'], readonly Fact['kind'][]>> 
 export function mainFactOf(facts: readonly Fact[]): Fact | undefined {
   const fact = mostImportantFact(facts) ?? facts[0];
   if (fact === undefined) return undefined;
-  // A follower that hears from its leader for the first time does what it does for any heartbeat.
+  // Describe the first message from a new leader like any other heartbeat.
   const isFirstContact = fact.kind === 'leader-recognised' && fact.rule === 'followers-1';
   const decisions = isFirstContact ? ['append-accepted'] : DECISIONS_BY_KIND[fact.kind];
   return facts.find(({ kind }) => decisions?.includes(kind)) ?? fact;

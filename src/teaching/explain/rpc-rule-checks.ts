@@ -101,7 +101,9 @@ export function listRpcRuleChecks(
   }
 }
 
-/** The first rule of each RPC. If the node has just learned the term, it was in an earlier one before. */
+/**
+ * Returns the term check that begins each RPC. It uses the receiver's term from before it adopted the request's term.
+ */
 function termCheck(
   rule: RuleId,
   decision: { readonly term: number; readonly currentTerm?: number },
@@ -137,7 +139,7 @@ function voteChecks(
   const last = { index: request.lastLogIndex, term: request.lastLogTerm };
   const votedFor = decision.kind === 'vote-granted' ? decision.votedFor : null;
   const despite = 'despite' in decision ? decision.despite : undefined;
-  // The correct result. A bug can lead to a different reply.
+  // Report what correct Raft would decide, even if a bug led to a different reply.
   const isUpToDate = despite === 'up-to-date' || (own === null && despite !== 'log-behind');
   return [
     term,

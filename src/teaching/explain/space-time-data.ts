@@ -32,7 +32,7 @@ export interface ElectionTimerSpan {
   /** The time when it was reset or stopped; Infinity if it still runs at the end of the window. */
   readonly to: number;
   readonly deadline: number;
-  /** Null if it was set before the window, or for a reason without a name. */
+  /** Why the timer was set; null if that was before the window or for an unlisted reason. */
   readonly cause: TimerResetCause | null;
 }
 
@@ -64,7 +64,7 @@ export interface SpaceTimeData {
   readonly partitions: readonly PartitionSpan[];
 }
 
-/** Later events of the window are left out. */
+/** The maximum number of events replayed for a window. Later events are omitted. */
 const MAX_WINDOW_EVENTS = 5000;
 
 /** The last result for each branch, by its newest moment. */
@@ -201,7 +201,7 @@ function flightsByKey({ exchanges }: World): Map<string, MessageFlight> {
   return new Map(flights.map((flight) => [messageKeyOf(flight.exchange), flight]));
 }
 
-/** A request and its reply have different keys. */
+/** Returns a key for the exchange's current message. A request and its reply have different keys. */
 export function messageKeyOf({ id, phase }: Exchange): string {
   return `${id} ${phase}`;
 }

@@ -8,7 +8,10 @@ export const UNKNOWN_VALUE = '?';
 
 export type VariableValue = number | string;
 
-/** In the order of Figure 2. `field` names the variable in the glossary, and among a recording's unknown fields. */
+/**
+ * The variables of every server, in the order of Figure 2. `field` is the key in the glossary and in a recording's
+ * unknown fields.
+ */
 const SERVER_VARIABLES = [
   { name: 'currentTerm', field: 'currentTerm', isPersistent: true },
   { name: 'votedFor', field: 'votedFor', isPersistent: true },
@@ -109,5 +112,5 @@ function readVariable(
   }
 }
 
-/** An entry that a recording leaves out has a negative term. */
+/** Returns a term for display, or `?` for the negative term of an entry that a recording omits. */
 export const termOrUnknown = (term: number): VariableValue => (term < 0 ? UNKNOWN_VALUE : term);

@@ -35,7 +35,10 @@ export function downVotersNeededForQuorum(
   return [...new Set(down)];
 }
 
-/** The first unmarked entry of a leader's own term; null if there is none. Copies of older ones commit nothing (§5.4.2). */
+/**
+ * Returns the index of the leader's first entry after commitIndex from its own term, or null. Copies of older entries
+ * commit nothing (§5.4.2).
+ */
 export function firstCountedIndex({ log, commitIndex, currentTerm }: RaftNode): number | null {
   for (let index = commitIndex + 1; log.has(index); index++)
     if (log.at(index).term >= currentTerm) return index;

@@ -1,4 +1,7 @@
-/* A server is its position in `logs`: 0 is S1. Entries are counted from 1, as in the paper. */
+/*
+ * Types for questions about given logs. Servers are identified by position in `logs` (0 is S1). Log indexes start at 1,
+ * as in the paper.
+ */
 
 /** The term of each entry of a log. */
 export type TermLog = readonly number[];
@@ -86,19 +89,19 @@ export type ImpossibleReason = {
   | { readonly kind: 'low-term' }
 );
 
-/** Two logs alone, as if nothing were known about the other servers. */
+/** The result of checking two logs in isolation from the other servers. */
 export interface LogPair {
   readonly servers: readonly [number, number];
-  /** Null if the two can occur together. */
+  /** Why the two logs cannot occur together; null if they can. */
   readonly reason: ImpossibleReason | null;
 }
 
 export interface ImpossibleLogs {
   readonly possible: false;
   readonly reason: ImpossibleReason;
-  /** False only with six or seven servers whose currentTerms differ. */
+  /** True if the impossibility is proven. It can be false only with six or seven servers whose currentTerms differ. */
   readonly isCertain: boolean;
-  /** The leader's log (or S1's) beside each other log that has entries. Empty unless that says more than `reason`. */
+  /** Checks of the leader's log (or S1's) against each other non-empty log. Empty if they add nothing to `reason`. */
   readonly pairs: readonly LogPair[];
 }
 
@@ -123,21 +126,26 @@ export interface LogVote {
 /** The result if this server is the only candidate in a new term. */
 export interface LogElection {
   readonly candidate: number;
-  /** One for each server. */
+  /** Each server's vote. */
   readonly votes: readonly LogVote[];
   readonly granted: number;
   readonly wins: boolean;
-  /** For a winner whose next term is too low for a majority of voters, the lowest term that is not. */
+  /**
+   * The lowest term in which the candidate wins, if its next term is too low for a majority of voters; otherwise null.
+   */
   readonly termToReach: number | null;
 }
 
-/** Assumes that no message is in flight, that no deposed leader still acts, and that crashed servers return. */
+/**
+ * Whether an entry can still be lost. Assumes that no message is in flight, no deposed leader still acts, and crashed
+ * servers restart.
+ */
 export type EntrySafety = 'safe' | 'may-be-lost' | 'will-be-lost';
 
 export interface EntryVerdict extends EntryId {
   readonly holders: readonly number[];
   readonly safety: EntrySafety;
-  /** Never certain, because the replies to the leader can be lost. */
+  /** True if a leader may have committed the entry. This is never certain, because replies can be lost. */
   readonly mayBeCommitted: boolean;
   /** A later term whose leader was elected without the entry, if the logs show one. */
   readonly termWonWithout: number | null;
@@ -147,11 +155,11 @@ export interface EntryVerdict extends EntryId {
 
 export interface PossibleLogs {
   readonly possible: true;
-  /** One way from empty logs to these. */
+  /** A sequence of rounds that produces these logs from empty logs. */
   readonly rounds: readonly Round[];
   /** The term of the next election: above all rounds and all given currentTerms. */
   readonly nextTerm: number;
-  /** One for each server. */
+  /** The election result with each server as the candidate. */
   readonly elections: readonly LogElection[];
   /** The servers that can become leader with the log that they have now, in the next election or a later one. */
   readonly futureLeaders: readonly number[];

@@ -47,7 +47,7 @@ export interface ReceiverLogAndTime {
   readonly now: number;
 }
 
-/** A candidate has voted for itself, and states the end of its log. */
+/** Records what RequestVote reveals: the sender has voted for itself, and where its log ends. */
 export function learnFromRequestVote(
   peer: PeerKnowledge,
   { from, request }: VoteExchange,
@@ -62,7 +62,7 @@ export function learnFromRequestVote(
   };
 }
 
-/** A node that asks for pre-votes states the end of its log. It is in the term before the one it asks about. */
+/** Records what PreVote reveals: where the sender's log ends, and that its term is the requested term minus 1. */
 export function learnFromPreVote(
   peer: PeerKnowledge,
   { request }: Exchange<'/pre_vote'>,
@@ -76,7 +76,7 @@ export function learnFromPreVote(
   };
 }
 
-/** A reply that states its sender's term and nothing else. */
+/** Records the peer's term from a reply that reveals nothing else. */
 export function learnFromReplyTerm(
   peer: PeerKnowledge,
   { reply }: Exchange<'/pre_vote' | '/timeout_now'>,
@@ -85,7 +85,7 @@ export function learnFromReplyTerm(
   return term === null ? peer : withTermAndRole(peer, term, null);
 }
 
-/** TimeoutNow only shows that its sender leads this term. */
+/** Records what TimeoutNow reveals: the sender leads this term. */
 export function learnFromTimeoutNow(
   peer: PeerKnowledge,
   { request, from }: Exchange<'/timeout_now'>,
@@ -93,7 +93,10 @@ export function learnFromTimeoutNow(
   return { ...withTermAndRole(peer, request.term, 'leader'), votedFor: from };
 }
 
-/** A leader states the entry before those that it sends. During its term, its log only grows (§5.3). */
+/**
+ * Records what AppendEntries reveals about the leader's log. Earlier knowledge from the same term stays valid, because
+ * a leader's log only grows (§5.3).
+ */
 export function learnFromAppendEntries(
   peer: PeerKnowledge,
   { from, request }: AppendExchange,
@@ -119,7 +122,7 @@ export function learnFromAppendEntries(
   };
 }
 
-/** A snapshot is the committed beginning of the leader's log. */
+/** Records what InstallSnapshot reveals: a committed prefix of the leader's log. */
 export function learnFromInstallSnapshot(
   peer: PeerKnowledge,
   { from, request }: Exchange<'/install_snapshot'>,
@@ -136,7 +139,7 @@ export function learnFromInstallSnapshot(
   };
 }
 
-/** A follower that replies to a snapshot in the same term has everything that it covers. */
+/** Records that a follower has all entries of a snapshot, if it replied in the same term. */
 export function learnFromSnapshotReply(
   peer: PeerKnowledge,
   { request, reply }: Exchange<'/install_snapshot'>,
@@ -151,7 +154,7 @@ export function learnFromSnapshotReply(
     : { ...updated, log, reaches: { index: log.length, exactly: false } };
 }
 
-/** A granted vote shows the voter's choice. A rejection only shows that it is not this candidate. */
+/** Records a voter's term, and its vote if granted. A rejection does not reveal whom it voted for. */
 export function learnFromVoteReply(
   peer: PeerKnowledge,
   { from, request, reply }: VoteExchange,
@@ -161,7 +164,7 @@ export function learnFromVoteReply(
   return voteGranted ? { ...updated, votedFor: from } : updated;
 }
 
-/** A follower that accepts a request has everything that the request covers. */
+/** Records a follower's term and, on success, that it has all entries up to the end of the request. */
 export function learnFromAppendReply(
   peer: PeerKnowledge,
   { request, reply }: AppendExchange,
@@ -177,7 +180,7 @@ export function learnFromAppendReply(
   return { ...updated, log: knownLog, reaches: { index, exactly: false } };
 }
 
-/** The vote and the role from another term no longer hold. */
+/** Sets a peer's known term and role. Clears the known vote if the term has changed. */
 function withTermAndRole(peer: PeerKnowledge, term: number, role: Role | null): PeerKnowledge {
   const isSameTerm = peer.term === term;
   return { ...peer, term, role, votedFor: isSameTerm ? peer.votedFor : null };

@@ -78,7 +78,7 @@ function replayMessages(
   return knowledge;
 }
 
-/** A node that is down knows nothing. For a running node, earlier messages are unknown. */
+/** Creates the initial knowledge for a replay. It is complete only at the start of the run or if the node is down. */
 function emptyKnowledge(node: NodeId, world: World): NodeKnowledge {
   const { time, events, servers } = world;
   const isUp = findServer(world, node)?.status !== 'down';
@@ -170,7 +170,7 @@ const withContactTime = (
   silent: null,
 });
 
-/** Clients' commands tell nothing about a node. */
+/** Updates the knowledge about a peer from a request or reply. Client requests reveal nothing and are ignored. */
 function learnFromExchange(
   leg: 'request' | 'reply',
   peer: PeerKnowledge,

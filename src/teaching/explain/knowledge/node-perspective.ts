@@ -75,7 +75,9 @@ function worldFromKnowledge(world: World, { node, others }: NodeKnowledge): Worl
   };
 }
 
-/** A node without messages so far, or without a known role, counts as unreachable. */
+/**
+ * Builds a server from what is known about a peer. It is unreachable if it was never heard from or its role is unknown.
+ */
 function serverFromKnowledge(
   { id, node: { peers, firstConfiguration } }: RaftServer,
   peer: PeerKnowledge,

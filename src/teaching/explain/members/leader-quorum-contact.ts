@@ -14,13 +14,13 @@ interface Countdown {
 export interface LeaderQuorumContact {
   /** The majority that it has heard from most recently, and within how many ms; null if there is none yet. */
   readonly majority: { readonly ids: readonly NodeId[]; readonly ago: number } | null;
-  /** Null without lease reads. */
+  /** The time left on the lease; null without lease reads. */
   readonly lease: Countdown | null;
-  /** Once this runs out, it steps down at its next heartbeat. */
+  /** The CheckQuorum countdown. After it runs out, the leader steps down at its next heartbeat. */
   readonly stepDownTimeout: Countdown;
 }
 
-/** Null unless the node leads with CheckQuorum or a lease. */
+/** Returns a leader's latest contact with a majority, or null unless it leads with CheckQuorum or a lease. */
 export function leaderQuorumContact(
   world: World,
   node: RaftNode,

@@ -74,7 +74,8 @@ export function planMembershipChange(
       phases.push({ kind: 'joint', ids: [], voters: [old, target.voters] });
     phases.push({ kind: 'new', ids: [], voters: [target.voters] });
   } else {
-    // A silent voter only enlarges the majority, and one that replies helps to reach it. The leader goes last.
+    // Remove unresponsive voters first and add responsive ones next, to keep a majority reachable. Remove the leader
+    // last.
     const orderOf = (id: NodeId) => {
       if (joining.includes(id)) return responsive.includes(id) ? 1 : 2;
       if (id === leader.id) return 4;

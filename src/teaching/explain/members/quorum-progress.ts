@@ -23,11 +23,13 @@ export function indexAwaitingCommit({ log, commitIndex, currentTerm }: RaftNode)
   return commitIndex < log.length ? null : log.length;
 }
 
-/** Nodes that need both sets come first, and among those a leader. */
+/** Ranks nodes for display: those with a joint configuration first, and then leaders before candidates. */
 const priorityOf = (node: RaftNode) =>
   2 * configurationOf(node).voters.length + Number(node.leadership !== null);
 
-/** The most important count in a set of voters; null if no leader or candidate counts in it. */
+/**
+ * Returns the highest-priority count of votes or copies in a voter set, or null if no leader or candidate uses the set.
+ */
 export function quorumProgressIn(
   voterSet: NodeIds,
   { world, votes }: Moment,

@@ -14,7 +14,7 @@ export interface QuorumQuiz {
   readonly change: VoterChange;
 }
 
-/** Null unless a leader with a joint configuration waits for an entry of its term. */
+/** Returns a quiz if a leader with a joint configuration has an uncommitted entry from its term, and otherwise null. */
 export function findQuorumQuiz(world: World): QuorumQuiz | null {
   const leader = findLeader(world);
   if (leader?.status !== 'up') return null;
@@ -38,7 +38,10 @@ function combinations(ids: NodeIds, size: number): readonly NodeIds[] {
 
 const MAX_EXAMPLES = 6;
 
-/** Groups with the leader that would just be a majority if both sets were one. If possible, some are enough and some not. */
+/**
+ * Returns example answers: groups that include the leader and are a bare majority of all voters combined. If possible,
+ * it mixes groups that satisfy both majorities with groups that do not.
+ */
 export function quizExampleGroups({ leader, change }: QuorumQuiz): readonly NodeIds[] {
   const all = allVotersOfChange(change);
   const groups = combinations(withoutNodes(all, [leader]), tallyVoterSet(all, []).needed - 1).map(
@@ -88,8 +91,8 @@ export function commandsToTryQuizAnswer(
 }
 
 /**
- * `stuck` means that all selected servers have the entry and it is still uncommitted; `helped`, that other servers got
- * it too.
+ * Returns the result of trying an answer. `stuck`: all selected servers have the entry, but it is uncommitted.
+ * `helped`: it was committed, but other servers received it too.
  */
 export function quizOutcome(
   { leader, term, index, change }: QuorumQuiz,

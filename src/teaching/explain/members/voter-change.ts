@@ -34,7 +34,9 @@ export const areSameVoterSets = (a: VoterSets, b: VoterSets): boolean =>
 
 const latestVoters = (node: RaftNode) => newestVoterSet(configurationOf(node));
 
-/** Servers can disagree about the members, so diagrams follow the leader or, without one, the most up-to-date log. */
+/**
+ * Returns the node whose configuration the diagrams show: the leader, or else the member with the most up-to-date log.
+ */
 function findReferenceNode(world: World): RaftNode | undefined {
   const members = world.servers.filter(
     (server) => !wasNeverReached(server) && latestVoters(server.node).length > 0,

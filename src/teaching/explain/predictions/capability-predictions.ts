@@ -41,7 +41,7 @@ export const CAPABILITY_PREDICTION_OPTIONS = {
 
 type Outcomes = typeof CAPABILITY_PREDICTION_OPTIONS;
 
-/** `fact` shows the outcome, and `given` has the values that the question's text mentions. */
+/** Builds a decision. `fact` records the outcome, and `given` has the values for the question's text. */
 const makeDecision = <D extends keyof Outcomes, Given extends object>(
   decision: D,
   outcome: Outcomes[D][number],
@@ -84,7 +84,9 @@ function snapshotDecision(world: World, { commitIndex }: RaftNode) {
   return makeDecision('snapshot', outcome, fact, given);
 }
 
-/** Every server decides the same, so the question is only asked for the leader. */
+/**
+ * Returns whether a session's command is executed or skipped. Only the leader is asked about, since all servers agree.
+ */
 function sessionDecision(world: World, { log }: RaftNode) {
   const commit = findFact(world, 'committed');
   const { session, command = '' } = entryOrNullAt(log, commit?.to ?? 0) ?? {};
@@ -227,7 +229,7 @@ function timeoutNowDecision(world: World) {
   return makeDecision('takeOver', outcome, fact, event.exchange.request);
 }
 
-/** Asks once for each voter that falls silent. */
+/** Returns the leader's CheckQuorum decision when it steps down, or when another voter has just become overdue. */
 function checkQuorumDecision(world: World, nodeBefore: RaftNode) {
   const { capabilities, seed, settings, time, oddities } = world;
   const fact = findFact(world, 'stepped-down', 'heartbeat-sent');

@@ -18,7 +18,9 @@ import { findRpcDecision } from '../rpc-rule-checks.js';
 const MESSAGE_OUTCOMES = {
   /** A voter replies to a candidate (RequestVote 1 and 2). */
   vote: ['granted', 'stale-term', 'already-voted', 'log-behind'],
-  /** The same, in a cluster whose nodes ignore candidates while they hear from a leader (D§4.2.3). */
+  /**
+   * A voter replies to a candidate, in a cluster whose nodes ignore candidates while they hear from a leader (D§4.2.3).
+   */
   voteWithLeaderCheck: ['granted', 'stale-term', 'already-voted', 'log-behind', 'has-leader'],
   /** A node says whether it would vote (D§9.6). */
   preVote: ['granted', 'stale-term', 'log-behind', 'has-leader'],
@@ -40,7 +42,7 @@ export type PerOutcome<T> = {
   readonly [D in DecisionKind]: Readonly<Record<(typeof OUTCOMES_BY_DECISION)[D][number], T>>;
 };
 
-/** The decision of a caller that learns of a higher term from the reply. Other calls raise no questions. */
+/** For each RPC, the decision to ask about when its reply has a higher term. Other RPCs produce no questions. */
 const HIGHER_TERM_DECISIONS = {
   '/request_vote': 'election',
   '/append_entries': 'refusal',
@@ -65,7 +67,7 @@ export interface MessagePredictionQuestion {
   readonly fact: Fact;
 }
 
-/** Capabilities also decide when a timer runs out or a client asks, so there may be no message. */
+/** A question for Predict. `exchange` is null if a timer or client request triggered a capability's decision. */
 export type PredictionQuestion =
   | MessagePredictionQuestion
   | (CapabilityDecision &
@@ -140,7 +142,7 @@ function decisionOnRequest(facts: readonly Fact[], world: World): MessageDecisio
   }
 }
 
-/** The last fact about the reply is the most informative. */
+/** Returns the decision that a reply caused. Searches the facts backwards, since the last is the most informative. */
 function decisionOnReply(
   path: QuestionPath,
   facts: readonly Fact[],

@@ -10,7 +10,9 @@ import {
   type PseudocodeProcedure,
 } from './pseudocode-line.js';
 
-/** An edited rule can count a leader as heard although none was. */
+/**
+ * Formats an elapsed time. Returns '' if it is infinite, as when an edited rule claims a leader that was never heard.
+ */
 const formatAgo = (ms: number): string => (Number.isFinite(ms) ? `${Math.round(ms)} ms ago` : '');
 
 /** The procedures that Figure 2 does not have. Each belongs to a capability. */

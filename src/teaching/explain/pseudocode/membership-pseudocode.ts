@@ -19,7 +19,7 @@ const rejectionLine = (text: string, ...reasons: readonly MembershipChangeRefusa
     reasons.includes(f.reason) ? '' : null,
   );
 
-/** §6 and D§4. */
+/** The pseudocode for membership changes (§6 and D§4). */
 export const MEMBERSHIP_PROCEDURES: readonly PseudocodeProcedure[] = [
   {
     id: 'members',

@@ -13,7 +13,7 @@ export interface LineExecution {
   readonly values: string;
 }
 
-/** A line ran if a fact cites one of its rules and `markFor` returns a mark for that fact. */
+/** A line of pseudocode. It ran if a fact cites one of its rules and yields a `LineExecution`. */
 export interface PseudocodeLine {
   readonly depth: number;
   readonly text: string;
@@ -21,7 +21,7 @@ export interface PseudocodeLine {
   readonly markFor: (fact: RaftFact) => LineExecution | null;
   /** The line is shown only if the cluster has one of these capabilities. */
   readonly requires?: readonly CapabilityName[];
-  /** A capability that does something else here by design, and has its own line for that. */
+  /** A capability that intentionally replaces this line's behaviour with a line of its own. */
   readonly replacedBy?: CapabilityName;
   /** The rules that the user can edit at this line. */
   readonly editable?: readonly EditableLineName[];
@@ -57,8 +57,8 @@ export type ProcedureId =
   | 'learners';
 
 /**
- * A line that runs with certain kinds of facts. `describe` returns its values, null if the line did not run after all,
- * or a mark if the node did something else.
+ * Creates a line that runs for certain kinds of facts. `describe` returns the values to show, null if the line did not
+ * run, or a `LineExecution` if the node may have deviated from it.
  */
 export function codeLine<K extends RaftFactKind>(
   depth: number,
@@ -80,7 +80,6 @@ export function codeLine<K extends RaftFactKind>(
   };
 }
 
-/** A mark with values. They belong to the line only if the node did what it says. */
 export function lineExecution(asWritten: boolean, values: string): LineExecution {
   return { asWritten, values };
 }
@@ -118,7 +117,9 @@ export function structuralLine(depth: number, text: string): PseudocodeLine {
   return { depth, text, rules: [], markFor: () => null };
 }
 
-/** The mark of a line for an event; null if it did not run. A node that did something else takes precedence. */
+/**
+ * Returns how a line was executed in an event, or null if it did not run. A deviation from the line takes precedence.
+ */
 export function lineExecutionForFacts(
   { rules, markFor }: PseudocodeLine,
   facts: readonly Fact[],

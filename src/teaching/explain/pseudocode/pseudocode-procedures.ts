@@ -483,7 +483,7 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
   ...MEMBERSHIP_PROCEDURES,
 ];
 
-/** Leaves out the lines of capabilities that the cluster lacks. */
+/** Returns the pseudocode for a cluster, without the lines of capabilities that it lacks. */
 export function proceduresForCapabilities(
   capabilities: readonly CapabilityName[],
 ): readonly PseudocodeProcedure[] {

@@ -21,7 +21,7 @@ import type { ClusterSituation, CandidateTally } from './situation-types.js';
 
 const rule = 'members';
 
-/** Null if Figure 2 alone describes the world. */
+/** Returns a situation caused by a capability or membership change, or null if Figure 2 alone describes the world. */
 export function findCapabilitySituation(world: World): ClusterSituation | null {
   const isFixed = world.servers.every(({ node }) => hasFixedMembers(node));
   if (isFixed && world.capabilities.length === 0) return null;
@@ -46,7 +46,7 @@ export function findCapabilitySituation(world: World): ClusterSituation | null {
   );
 }
 
-/** Elections then work as in Figure 2. */
+/** True if every configuration has all servers as its voters, so that elections work as in Figure 2. */
 function areAllServersVoters({ servers }: World): boolean {
   const ids = servers.map(({ id }) => id);
   return servers.every(({ node }) => areSameVoterSets(configurationOf(node).voters, [ids]));
@@ -59,7 +59,7 @@ function canElectLeader(running: readonly RaftNode[]): boolean {
   );
 }
 
-/** Null if a real election is in progress. */
+/** Describes a pre-vote in progress. Returns null if there is no candidate or a real election has started. */
 function preVoteSituation(candidates: readonly RaftNode[]): ClusterSituation | null {
   const [first] = candidates;
   if (first?.candidacy == null || !candidates.every(isPreCandidate)) return null;

@@ -69,7 +69,10 @@ export function classifySituation(
   };
 }
 
-/** A real server that the page cannot reach may be running. Null if there is a majority without such servers. */
+/**
+ * Describes a live cluster whose majority depends on servers that the page cannot reach, which may still be running.
+ * Returns null otherwise.
+ */
 function partlySeenSituation(world: World): ClusterSituation | null {
   const unseen = world.servers.filter(({ status }) => status === 'unreachable').map(({ id }) => id);
   if (unseen.length === 0) return null;

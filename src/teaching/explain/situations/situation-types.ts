@@ -31,7 +31,7 @@ export type CapabilitySituation = { readonly rule: RuleId } & (
       readonly kind: 'campaign-among-voters';
       readonly candidates: readonly NodeId[];
     })
-  /** It has one of two majorities. The voters of the other set have rejected it or not replied. */
+  /** A candidate has only one of two majorities. The voters of the other set have rejected it or not replied. */
   | (CandidateTally & {
       readonly kind: 'one-majority';
       readonly refused: readonly NodeId[];
@@ -61,7 +61,7 @@ export type ClusterSituation =
   | (HasTerm & {
       readonly kind: 'split';
       readonly candidates: readonly NodeId[];
-      /** Includes those that have crashed or given up since. */
+      /** The nodes that voted for themselves, including those that have since crashed or given up. */
       readonly selfVoters: readonly NodeId[];
       /** The crashed or cut-off nodes that have not voted, if their votes could decide the election. */
       readonly without?: readonly NodeId[];
@@ -98,12 +98,12 @@ export type ClusterSituation =
   | (HasTerm & {
       readonly kind: 'withheld';
       readonly index: number;
-      /** By the leader's count. */
+      /** True if the leader has counted a majority of copies. */
       readonly isOnMajority: boolean;
       readonly command: string;
       readonly entryTerm: number;
       readonly leader: NodeId;
-      /** It is committed already, which this leader cannot know. */
+      /** True if the entry is already committed, which this leader cannot know. */
       readonly isCommitted: boolean;
     })
   | (HasTerm & {
@@ -121,6 +121,6 @@ export type ClusterSituation =
       readonly nodes: number;
     });
 
-/** Such servers force one election after another, so the cause matters more than each winner. */
+/** True if non-members are forcing repeated elections. That cause then matters more than each winner. */
 export const isCausedByNonMembers = ({ kind }: ClusterSituation): boolean =>
   kind === 'removed' || kind === 'change-undone';

@@ -25,7 +25,7 @@ export type EvidenceStep =
       readonly votes: number;
       readonly voters: number;
       readonly nodes: number;
-      /** Its own count, if the members can change. */
+      /** The fact with the leader's own vote count. It is set only if the members can change. */
       readonly fact?: FactOfKind<'became-leader'>;
     }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly loses: readonly DiskLoss[] }
@@ -103,7 +103,7 @@ export function electionWonEvidenceStep(
   };
 }
 
-/** Correct Raft loses nothing that was on its disk. */
+/** Builds the step for a crash, with any persistent state that it lost. Correct Raft loses none. */
 export function crashEvidenceStep(node: NodeId, before: World, after: World): EvidenceStep {
   const previous = findServer(before, node)?.node;
   const current = findServer(after, node)?.node;
@@ -112,7 +112,7 @@ export function crashEvidenceStep(node: NodeId, before: World, after: World): Ev
   return { kind: 'crash', node, loses };
 }
 
-/** Either the whole log or its newest part. */
+/** True if a crash lost the whole log or its newest entries. */
 export function crashLosesEntries({ loses }: Extract<EvidenceStep, { kind: 'crash' }>): boolean {
   return loses.some((lost) => lost === 'log' || typeof lost === 'object');
 }

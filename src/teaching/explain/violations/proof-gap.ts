@@ -34,11 +34,11 @@ export type ProofGap =
   | { readonly kind: 'miscounted'; readonly node: NodeId }
   /** Two nodes each had a majority, but of different voters. */
   | { readonly kind: 'other-voters'; readonly nodes: readonly NodeId[] }
-  /** A leader answered a read without asking, or before its first commit. */
+  /** A leader answered a read without confirming its leadership, or before its first commit. */
   | { readonly kind: 'by-lease' | 'unconfirmed' | 'read-early'; readonly node: NodeId }
   /** The entries were the same, but the states differ. */
   | { readonly kind: 'other-state' }
-  /** Only the property itself can be stated. */
+  /** No specific gap was found, so only the violated property is stated. */
   | { readonly kind: 'plain' };
 
 type StepOfKind<K extends EvidenceStep['kind']> = Extract<EvidenceStep, { kind: K }>;

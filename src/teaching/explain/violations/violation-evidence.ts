@@ -139,7 +139,10 @@ class EvidenceCollector {
     return before === candidate ? null : { kind: 'vote', node, candidate, term, before };
   }
 
-  /** If logs have the same index and term but differ, the entry before tells them apart. */
+  /**
+   * Returns an event's steps at the violation's indexes. Log Matching also needs the previous index, where the logs
+   * differ.
+   */
   #entrySteps(before: World, after: World): readonly EvidenceStep[] {
     const { index, property, first } = this.#violation;
     if (index === null) return [];
@@ -257,7 +260,7 @@ function selectEntryEvidence(
             other.step.node === step.node,
         );
       case 'loss':
-        // The crash explains it already.
+        // Omit the loss if a crash in the same event already explains it.
         return !evidence.some((other) => other.event === event && other.step.kind === 'crash');
       case 'apply':
         return property === 'state-machine-safety' && nodes.includes(step.node);

@@ -9,7 +9,7 @@ import { findServer } from '../../../core/simulation/world.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { entryOrNullAt } from '../log-lookup.js';
 
-/** A section with D is in the dissertation. */
+/** The section that explains each safety property. The prefix D refers to the dissertation. */
 export const PAPER_SECTION_BY_PROPERTY: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': '§5.2',
   'leader-append-only': '§5.3',

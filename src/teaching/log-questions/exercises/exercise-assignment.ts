@@ -1,10 +1,10 @@
 import { TASK_KINDS, type TaskKind } from './exercise-task.js';
 
-/** Seven logs are tedious to solve by hand, and the solver needs much longer to refute them. */
+/** The cluster sizes for exercises. Seven logs are tedious to solve by hand and slow for the solver to refute. */
 export const SERVER_COUNTS = [3, 5] as const;
 export const TASKS_PER_KIND = [1, 2, 3] as const;
 
-/** A link names its generator, so that it gives a student the same logs for ever. Other logs need a new one. */
+/** Generator versions. A link must always give a student the same logs, so any change in output needs a new version. */
 const GENERATOR_VERSIONS = [1, 2] as const;
 export const LATEST_GENERATOR = 2;
 
@@ -30,7 +30,7 @@ export const formatAssignment = ({
     '-',
   );
 
-/** Null unless the code is one that a teacher can get. */
+/** Parses an assignment code. Returns null if it is invalid or not in canonical form. */
 export function parseAssignment(code: string): Assignment | null {
   const [kindNames = '', serverCount, taskCount, id = '', version = 'v1'] = code.split('-');
   const kinds = TASK_KINDS.filter((kind) => kindNames.split('.').includes(kind));

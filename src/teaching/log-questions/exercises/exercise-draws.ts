@@ -8,9 +8,12 @@ import {
   type TermLogs,
 } from '../term-logs.js';
 
-/* Random logs for exercises. Any change to the rolls gives students other logs, and needs a new generator. */
+/*
+ * Generates random logs for exercises. Changing the sequence of random draws changes students' logs, and so requires a
+ * new generator version.
+ */
 
-/** Longer logs are tedious to solve by hand, and do not fit on a phone. */
+/** The maximum log length. Longer logs are tedious to solve by hand, and do not fit on a phone. */
 const MAX_ENTRIES = 6;
 
 /** The rarest kind of logs takes a few thousand draws on average, so in practice this limit is never reached. */

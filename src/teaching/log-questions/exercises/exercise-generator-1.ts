@@ -1,4 +1,4 @@
-/* The first generator. Links that were set with it must keep giving each student the same logs. */
+/* Generator version 1. Existing links that use it must keep giving each student the same logs. */
 import { answerLogQuestion } from '../solver/answer-log-question.js';
 import { formatAssignment, type Assignment } from './exercise-assignment.js';
 import { createDice, drawUntil, type Dice } from './exercise-draws.js';
@@ -12,7 +12,7 @@ import {
 import type { TaskKind } from './exercise-task.js';
 import { hasEntry, highestTermOf, lastTermOf, type TermLogs } from '../term-logs.js';
 
-/** Each is true of logs on which one rule of thumb gives the wrong answer. */
+/** For each kind of task, predicates that match logs on which a rule of thumb gives the wrong answer. */
 const TRAPS: Record<TaskKind, readonly ((logs: TermLogs) => boolean)[]> = {
   occur: [breaksMajorityBinding],
   elect: [
@@ -28,14 +28,14 @@ const TRAPS: Record<TaskKind, readonly ((logs: TermLogs) => boolean)[]> = {
   ],
 };
 
-/** `position` counts the questions of this kind. */
+/** Generates the logs for one task. `position` is the task's index among those of its kind. */
 export function drawWithGenerator1(
   roll: Dice,
   assignment: Assignment,
   kind: TaskKind,
   position: number,
 ): TermLogs {
-  // The whole class meets the same traps.
+  // Seed from the assignment alone, so that all students get the same kinds of misleading logs.
   const firstTrap = createDice(formatAssignment(assignment))(2);
   return kind === 'occur' && roll(2) === 0
     ? drawImpossibleLogs(roll, assignment.servers)

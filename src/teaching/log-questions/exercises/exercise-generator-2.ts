@@ -1,4 +1,7 @@
-/* Draws logs whose answer does not show in their looks, so that a rule of thumb does no better than a guess. */
+/*
+ * Generator version 2. It generates logs without superficial clues, so that a rule of thumb does no better than a
+ * guess.
+ */
 import { answerLogQuestion } from '../solver/answer-log-question.js';
 import type { Assignment } from './exercise-assignment.js';
 import { drawUntil, type Dice } from './exercise-draws.js';
@@ -29,7 +32,7 @@ const DRAWS = { occur: drawLookAlike, elect: drawElection, safe: drawSafety };
 export const drawWithGenerator2 = (roll: Dice, { servers }: Assignment, kind: TaskKind): TermLogs =>
   DRAWS[kind](roll, servers);
 
-/** Draws logs that can occur and have a twin that cannot, and tosses a coin between the two. */
+/** Generates possible logs and a similar impossible "twin", and returns one of the two at random. */
 function drawLookAlike(roll: Dice, servers: number): TermLogs {
   // Logs with fewer branches hardly ever have such a twin.
   const hasTwin = (logs: TermLogs) =>
@@ -42,7 +45,7 @@ function drawLookAlike(roll: Dice, servers: number): TermLogs {
   return logs.map((log) => log.map((term) => (term === 1 ? term : term + skipped)));
 }
 
-/** The same logs with two terms swapped, so that some leader cannot have had enough votes. */
+/** Returns the variants of the logs in which swapping two terms leaves some leader without enough votes. */
 function impossibleTwinsOf(logs: TermLogs): TermLogs[] {
   const terms = [...new Set(logs.flat())].filter((term) => term < highestTermOf(logs));
   const swap = (a: number, b: number) =>
@@ -60,7 +63,10 @@ function impossibleTwinsOf(logs: TermLogs): TermLogs[] {
 const countBranches = (logs: TermLogs): number =>
   new Set(logs.filter((log) => !isExtended(logs, log)).map(String)).size;
 
-/** Three logs are too few to defeat every rule at once, so the dice choose whether terms or lengths mislead. */
+/**
+ * Generates logs on which rules of thumb predict the wrong winners. Three logs cannot defeat all rules at once, so a
+ * random choice decides whether terms or lengths mislead.
+ */
 function drawElection(roll: Dice, servers: number): TermLogs {
   const spared: readonly RuleOfThumbName[] =
     roll(2) === 0
@@ -75,8 +81,8 @@ function drawElection(roll: Dice, servers: number): TermLogs {
 }
 
 /**
- * The safe entries are always those with at least some number of copies, from a majority to all servers. So the logs
- * have entries with each of these numbers, and the dice choose the one that is enough.
+ * Generates logs for "Which entries are safe?". Safe entries are always those with at least some threshold of copies.
+ * So the logs have entries with every count from a majority to all servers, and the threshold is random.
  */
 function drawSafety(roll: Dice, servers: number): TermLogs {
   const choices = Math.ceil(servers / 2);
@@ -90,7 +96,7 @@ function drawSafety(roll: Dice, servers: number): TermLogs {
     const [newest = []] = logs.toSorted((a, b) => compareLogs(b, a));
     const unsafe = entriesOnMajority(logs).slice(safe.length);
     if (unsafe.length > 0 && !unsafe.some((entry) => hasEntry(newest, entry))) return false;
-    // Partial sends must make no difference.
+    // The answer must be the same if leaders can send only part of their log.
     const answer = answerLogQuestion({ logs, currentTerms: highestTermOf(logs) });
     return (
       answer.possible &&

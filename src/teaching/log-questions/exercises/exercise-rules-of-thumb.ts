@@ -57,7 +57,7 @@ const winnersIf = (logs: TermLogs, grants: (voter: TermLog, candidate: TermLog) 
 /** A belief that is tempting but wrong. */
 interface RuleOfThumb {
   readonly kind: TaskKind;
-  /** The ticks of a student who believes it; none if it says nothing about these logs. */
+  /** Returns the options that a student with this belief would tick; empty if it does not apply to these logs. */
   readonly ticks: (logs: TermLogs) => readonly string[];
 }
 
@@ -112,7 +112,10 @@ const RULES_OF_THUMB = {
 
 export type RuleOfThumbName = keyof typeof RULES_OF_THUMB;
 
-/** Generator 2 avoids logs on which a rule about elections is right, so a new such rule needs a new generator. */
+/**
+ * Returns the answer that each rule of thumb gives. Generator 2 filters logs by the election rules, so adding such a
+ * rule requires a new generator version.
+ */
 export const ticksByRules = (
   kind: TaskKind,
   logs: TermLogs,

@@ -41,7 +41,10 @@ export function taskOptions({ kind, logs }: ExerciseTask): string[] {
     : distinctEntries(logs).map(entryOption);
 }
 
-/** Null if the task asks about the future of logs that cannot occur. Only a forged result has such a task. */
+/**
+ * Returns the options of the correct answer. Returns null for an election or safety task about impossible logs, which
+ * only a forged result contains.
+ */
 export function correctOptions(task: ExerciseTask): string[] | null {
   const answer = answerLogQuestion(questionOfTask(task));
   if (task.kind === 'occur') return [answer.possible ? 'yes' : 'no'];
@@ -51,11 +54,11 @@ export function correctOptions(task: ExerciseTask): string[] | null {
     : answer.entries.filter(({ safety }) => safety === 'safe').map(entryOption);
 }
 
-/** `expected` has no option twice. */
+/** True if both lists have the same options in any order. `expected` must have no duplicates. */
 export const isSameTicks = (expected: readonly string[], ticked: readonly string[]): boolean =>
   expected.length === ticked.length && expected.every((one) => ticked.includes(one));
 
-/** There are no marks for a partly correct answer. */
+/** True if the answer is exactly right. There is no partial credit. */
 export function isTaskSolved(task: ExerciseTask): boolean {
   const correct = correctOptions(task);
   return correct !== null && isSameTicks(correct, task.ticked);

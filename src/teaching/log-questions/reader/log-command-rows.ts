@@ -1,4 +1,4 @@
-/* A slide may have a row of commands under each row of terms. */
+/* Detects rows of commands, which lecture slides often put under each row of terms. */
 import { ASSIGNMENT, checkSameCommands, isBlank, RAFT_WORD, termIn } from './log-entries.js';
 import { hasWord, isFreeName, isServerName } from './log-labels.js';
 import { statesFact } from './log-remarks.js';
@@ -24,7 +24,10 @@ const isCommand = (cell: string): boolean =>
   Number.isNaN(termIn(cell)) &&
   !hasWord(RAFT_WORD, cell);
 
-/** Under `Ann,1`, the row `Bob,` is an empty log. Under `S1,1`, the row `add,` is not. */
+/**
+ * True if `row` may be another log instead of the commands of `log`. For example, `Bob,` under `Ann,1` is an empty log,
+ * but `add,` under `S1,1` is not.
+ */
 function mayBeNextLog(log: Row, row: Row): boolean {
   const { text, name, indent } = row;
   if (name === '') return false;

@@ -4,35 +4,35 @@ import { LOG_QUESTION_LIMITS, type LogNote, type TermLog } from '../log-question
 import { SEVERAL_TERMS, UnreadableLogs, type Row } from './log-rows.js';
 
 export const isBlank = (cell: string): boolean => /^(?:[-–—−_.·∅]*|empty|none|空)$/i.test(cell);
-/** `2`, `t2`, or a spreadsheet's `2.0`. Anything else is NaN. */
+/** Parses a term written as `2`, `t2` or a spreadsheet's `2.0`. Returns NaN for anything else. */
 export const termIn = (cell: string): number => Number(/^t?(\d+)(?:\.0+)?$/i.exec(cell)?.[1]);
 const isTerm = (cell: string) => termIn(cell) >= 1 && termIn(cell) <= LOG_QUESTION_LIMITS.maxTerm;
 
-/** `x←3`, `x=3` */
+/** Matches a command such as `x←3` or `x=3`. */
 export const ASSIGNMENT = String.raw`(?<!\p{L})\p{L}\w* *(?:←|<-|:?=) *-?\w+`;
-/** The `add` in `1(add)`, `1:add` and `(1, add)` */
+/** Matches a command after a term: the `add` in `1(add)`, `1:add` and `(1, add)`. */
 const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\(\d+, ?)(?!t\d)\p{L}[^(),:\t]*?(?=[),\t]| +t?\d+ ?:|$)`;
-/** `term=2` and `1 (leader)` say more than a command. */
+/** Matches Raft keywords, so that `term=2` and `1 (leader)` are not mistaken for commands. */
 export const RAFT_WORD = String.raw`\w*(?:term|index|commit|vote|leader|follower|crashed|down)`;
 const COMMAND = new RegExp(`(?!${RAFT_WORD})(?:${ASSIGNMENT}|${WORDS_AFTER_TERM})`, 'giu');
-/** Stands in for a command. No row contains a line break. */
+/** The placeholder for a removed command. It is unambiguous because no row contains a line break. */
 const MARK = '\n';
 const MARK_BESIDE_TERM = /(?<=\d)[ ,:]*\(?\n\)?|\n[ :]*(?=t?\d)/g;
 
 const BRACKET = /[()[\]{}<>⟨⟩【】]/g;
 const GROUP = /[([{<⟨【][^()[\]{}<>⟨⟩【】]*[)\]}>⟩】]/g;
-/** `3.1`, `3:1` or `3(1)` */
+/** Matches two joined numbers, such as `3.1`, `3:1` or `3(1)`. */
 const JOINED_NUMBERS = /(?:^|[\s,(])\d+(?:[:/@^-]\d|\.0*[1-9]| ?\(\d+\))/;
-/** `[(1,2)]` */
+/** Matches a pair nested in a list, such as `[(1,2)]`. */
 const PAIR_IN_LIST = /[([{] *[([{<⟨] *\d+[, ]+\d+[, ]*[)\]}>⟩][, ]*[)\]}]/;
 
-/** `1(t1)`, `1[1]`, `1:t1`, `1(term 1)` or `1 [1] 2 [1]` */
+/** Matches an index with its term: `1(t1)`, `1[1]`, `1:t1`, `1(term 1)` or `1 [1] 2 [1]`. */
 const INDEX_WITH_TERM =
   /\d[([{<⟨【:/@](?:t|term|任期)?[ =]?\d+(?![\d ,]*[ ,]\d)|(?:\d+ [([{<⟨【](?:t|term|任期)?[ =]?\d+[)\]}>⟩】][\s,]*){2}/i;
-/** `1 t1, 2 t1` or `t1 (1) t1 (2)` */
+/** Matches alternating indexes and terms: `1 t1, 2 t1` or `t1 (1) t1 (2)`. */
 const ALTERNATING = /^\W*(?:(?:\d+\W+t\d+\b\W*)+|(?:t\d+\W+\d+\b\W*)+)$/i;
 const PAIRS = [PAIR_IN_LIST, JOINED_NUMBERS, INDEX_WITH_TERM, ALTERNATING];
-/** `B=[` or `1: [` among the entries */
+/** Matches the start of a named list among the entries, such as `B=[` or `1: [`. */
 const NAMED_LIST = /\w *[:=] *[[{]/;
 /** `->` or `→` between two terms */
 const ARROW = /(?<=\d[\s\])]*)(?:[-=]+>|→)(?=[\s[(]*t?\d)/i;
@@ -51,7 +51,7 @@ function checkNoGroups(row: Row, terms: string): void {
   if (hasLists || PAIRS.some((form) => form.test(terms))) throw new UnreadableLogs('pairs', row);
 }
 
-/** A table has one term in each column, or the whole log in one. */
+/** True if a row has a whole log in one column and further numbers in another, which is ambiguous. */
 function hasOtherColumns(terms: string): boolean {
   const columns = terms.split('\t').filter((column) => /\d/.test(column));
   return columns.length > 1 && columns.some((column) => SEVERAL_TERMS.test(column));
@@ -76,7 +76,7 @@ export const lengthOf = (row: Row): number => cellsOf(row).filter((cell) => !isB
 
 const LONE_NUMBER = /^[ –—-]*(\d[\d_]+) *$/;
 
-/** The first `margin` cells of each row are layout. */
+/** Parses rows into logs, skipping the first `margin` cells of each row. */
 export function readLogs(
   rows: readonly Row[],
   margin: number,
@@ -94,21 +94,25 @@ export function readLogs(
   return { logs, notes: notes.filter(isFirstOfKind) };
 }
 
-/** A lone `112` is three entries, unless it has a 0 or another log begins with that term. */
+/**
+ * Interprets a row with a single number. `112` is three entries, unless the number contains a 0 or is another log's
+ * first term.
+ */
 function readLoneNumber(text: string, firstTerms: readonly number[]) {
   const isOneTerm = text.includes('0') || firstTerms.includes(Number(text));
   const note: LogNote = { kind: isOneTerm ? 'read-as-one-term' : 'read-as-digits', text };
   return { cells: isOneTerm ? [text] : text.split(''), note };
 }
 
-/** Returns the refusal of a row that ends with a role or a current term, or else null. */
+/** Returns an error for a row that ends with a role or a current term, and otherwise null. */
 function findStateAfterTerms(row: Row): UnreadableLogs | null {
   const state = /^\W*t?\d/i.test(row.body) && STATE_AFTER_TERMS.exec(row.body)?.[0];
   return state ? new UnreadableLogs('after-terms', row, state) : null;
 }
 
 function termsOf(row: Row, cells: readonly string[]): TermLog {
-  // Digits that are typed beyond the limit run together. The limits then refuse the log for its length, which is the cause.
+  // Digits typed beyond the entry limit merge into one large number. Accept it here, so that the error reports the
+  // log's length.
   if (cells.length > LOG_QUESTION_LIMITS.maxEntries && cells.every((cell) => termIn(cell) >= 1))
     return cells.map(termIn);
   const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
@@ -118,7 +122,7 @@ function termsOf(row: Row, cells: readonly string[]): TermLog {
   return cells.map(termIn);
 }
 
-/** Every entry has a command, or none has. */
+/** Throws if only some entries have commands, or if the commands conflict. */
 function checkCommands(rows: readonly Row[], logs: readonly TermLog[]): void {
   const table = rows.map((row, server) => ({
     row,
@@ -132,7 +136,7 @@ function checkCommands(rows: readonly Row[], logs: readonly TermLog[]): void {
   checkSameCommands(table);
 }
 
-/** One index and term mean one command. */
+/** Throws if two entries with the same index and term have different commands. */
 export function checkSameCommands(
   table: readonly { row: Row; commands: readonly string[]; terms: TermLog }[],
 ): void {

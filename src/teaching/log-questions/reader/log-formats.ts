@@ -26,7 +26,7 @@ export function splitIntoRows(allLines: readonly Line[]): Reading {
 
 function chooseFormat(lines: readonly Line[]): Format {
   if (isTable(lines)) return readTableRow;
-  // An address or a list of lists holds all the logs. Only titles, indexes and settings stand beside it.
+  // The URL format and a list of lists each hold all the logs. Other lines can only be titles, indexes or settings.
   const [logs = '', ...otherLogs] = lines
     .flatMap(partsOf)
     .filter((part) => STARTS_WITH_LOG.test(part));
@@ -80,7 +80,9 @@ function readTableRow(line: Line): Reading {
   };
 }
 
-/** `S1: 1 | S2: 1` and `1 1 | term: 4`, but not the heading `Server | Index 1` */
+/**
+ * True if the parts between bars are whole rows, as in `S1: 1 | S2: 1` and `1 1 | term: 4`, but not `Server | Index 1`.
+ */
 function areWholeRows([first, ...others]: readonly Row[]): boolean {
   const startsWithName = first?.label === first?.text || /^\p{L}+$/u.test(first?.text ?? '');
   return (
@@ -95,7 +97,7 @@ const isNamedRow = ([first, ...cells]: readonly Row[]) =>
   first.label === first.text &&
   cells.every(({ label }) => label === '');
 
-/** Bars on several lines separate cells, unless whole logs or settings stand between them. */
+/** True if the bars separate table cells instead of whole logs or settings. */
 function isTable(lines: readonly Line[]): boolean {
   const table = lines
     .filter(({ text }) => BAR.test(text))
@@ -109,7 +111,7 @@ function isTable(lines: readonly Line[]): boolean {
   return hasWords || new Set(columnsWithLogs).size < 2;
 }
 
-/* An address: `1,1,2/1,1/1,3` */
+/* The URL format: `1,1,2/1,1/1,3` */
 
 const SLASHED_PAIRS = /^\d+\/\d+(?:,\d+\/\d+)*$/;
 const isAddress = (text: string) =>
@@ -132,7 +134,7 @@ const isListOfLists = (text: string) => LIST_OF_LISTS.test(text.trim());
 const areIndexes = (text: string): boolean =>
   SEVERAL_TERMS.test(text) && countsUp(text.trim().split(/[\s,]+/));
 
-/** Line breaks mean nothing in a JSON array. */
+/** Joins a JSON array of logs that spans several lines into one line. */
 function withListsJoined(lines: readonly Line[]): readonly Line[] {
   const start = lines.findIndex(({ text }) => /^\s*\[/.test(text));
   const end = lines.findLastIndex(({ text }) => /\]\s*$/.test(text)) + 1;

@@ -1,11 +1,11 @@
-/* Tells layout from missing entries. Closing a gap would move entries to other indexes. */
+/* Distinguishes indentation from missing entries. Ignoring a real gap would shift entries to other indexes. */
 import { cellsOf, lengthOf } from './log-entries.js';
 import type { LogNote } from '../log-question.js';
 import { UnreadableLogs, wordsOf, type Row } from './log-rows.js';
 
 const TAB_WIDTH = 8;
 
-/** The margin is the number of cells before every log that are only layout. */
+/** Finds the margin: the number of leading cells in every log that are only layout. Throws if it detects a gap. */
 export function readMargin(
   rows: readonly Row[],
   heading?: Row,
@@ -27,7 +27,9 @@ export function readMargin(
 const emptyCellsOf = ({ body }: Row) =>
   body.split(/,\t|[\t,]/).findIndex((cell) => cell.trim() !== '');
 
-/** One dash is a bullet in `- 1 2`, and ends the name in `S1 - 1 2`. In `S1: - 2`, it is a missing entry. */
+/**
+ * Counts a row's leading layout cells. The dash is layout in `- 1 2` and `S1 - 1 2`, but a missing entry in `S1: - 2`.
+ */
 function marginOf(log: Row): number {
   const cells = cellsOf(log);
   const empty = cells.findIndex((cell) => cell !== '');
@@ -68,7 +70,7 @@ const startOf = (row: Row) => spansOf(row)[0]?.start ?? NaN;
 const areApart = (a: Span, b: Span) => a.end < b.start || b.end < a.start;
 const overlap = (a: Span, b: Span) => a.start < b.end && b.start < a.end;
 
-/** In a table that is aligned with spaces, each term must stand under its own index. */
+/** Returns a log that skips an index column in a space-aligned table, if there is one. */
 function findSpacedGap(logs: readonly Row[], heading: Row): Row | undefined {
   const indexes = spansOf(heading);
   const labelsFit = logs.every(

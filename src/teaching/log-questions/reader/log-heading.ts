@@ -1,4 +1,4 @@
-/* The heading of a table lists its indexes, or names the column of the logs. */
+/* Detects a table's heading row, which lists the indexes or names the column of logs. */
 import { lengthOf } from './log-entries.js';
 import { isFreeName } from './log-labels.js';
 import { isRoleName, withLabelsJoined } from './log-names.js';
@@ -60,7 +60,7 @@ function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | '
   if (!spansLogs || numbers.length < minIndexes) return 'log';
   if (isFreeName(first.name)) throw new UnreadableLogs('no-name', top);
   if (first.label !== '') return 'log';
-  // Few logs start 1 2 3 4, and the other rows are a cluster without it.
+  // Few logs start with 1 2 3 4, so assume a heading if enough other rows remain for a cluster.
   const isLikelyHeading =
     startsAtOne && numbers.length > 3 && logs.length >= LOG_QUESTION_LIMITS.minServers;
   return isLikelyHeading && !first.text.startsWith('[') ? 'heading' : 'probably-log';
