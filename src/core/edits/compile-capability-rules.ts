@@ -2,7 +2,10 @@ import { termAt } from '../raft/node.js';
 import { MAX_TERM } from '../raft/term-and-role-changes.js';
 import { clampToInteger, type RuleBuilders } from './rule-builders.js';
 
-/** A line can switch off a part of a capability, but cannot switch it on in a cluster without it. */
+/**
+ * Evaluates a line only if its capability is enabled. An edit can switch off part of a capability, but cannot switch it
+ * on.
+ */
 const ifEnabled = (isEnabled: boolean, line: () => boolean) => () => isEnabled && line();
 
 export const CAPABILITY_RULE_BUILDERS: RuleBuilders = {

@@ -23,7 +23,7 @@ const CONSTANTS: ReadonlyMap<string, TypedValue> = new Map([
   ['null', typedValue('node', () => null)],
 ]);
 
-/** The index of a server in `count`, which no line can name otherwise. */
+/** The variable that ranges over the servers inside `count(...)`. */
 const COUNT_VARIABLE = 'i';
 
 /**
@@ -177,7 +177,7 @@ class Compiler {
     const list = this.#scope.findIndex(([, type]) => type === 'indexes');
     if (list < 0)
       throw new ExpressionException(tree, { kind: 'unknown', name: 'count', known: this.#names() });
-    // Each level would multiply the time by the number of servers.
+    // Nested `count` calls are rejected, because each level multiplies the running time by the number of servers.
     if (this.#isInCount)
       throw new ExpressionException(tree, { kind: 'unexpected', symbol: 'count' });
     this.#isInCount = true;
@@ -257,7 +257,7 @@ const ARITHMETIC = {
 const mismatchReason = (left: ExpressionType, right: ExpressionType) =>
   ({ kind: 'type-mismatch', left, right }) as const;
 
-/** Compares from the left: negative, 0 or positive. */
+/** Compares two tuples lexicographically. Returns a negative number, 0 or a positive number. */
 function compareTuples(a: readonly number[], b: readonly number[]): number {
   for (let i = 0; i < a.length; i++) {
     const difference = (a[i] as number) - (b[i] as number);

@@ -85,7 +85,7 @@ const RULE_BUILDERS: RuleBuilders = {
         if (!conflicts(i, lastNewIndex, newTerm, termLookupOf(stored), stored.length)) continue;
         const to = clampToInteger(deleteTo(i, stored.length));
         if (to >= stored.length) stored = stored.truncate(i - 1);
-        // Entries after a gap keep their places, so the new ones fill it.
+        // Entries after the deleted range keep their indexes, so fill the gap with the new entries.
         for (let gap = i; gap <= Math.min(to, lastNewIndex, stored.length); gap++) {
           stored = stored.with(gap, newEntry(gap));
         }
@@ -186,7 +186,7 @@ const RULE_BUILDERS: RuleBuilders = {
         id,
         clampToInteger(first(match), 0),
       ]);
-      // A leader begins with 0 anyway.
+      // A new leader's matchIndex defaults to 0, so return null if all values are 0.
       return matches.some(([, match]) => match !== 0) ? Object.fromEntries(matches) : null;
     };
   },
@@ -204,7 +204,7 @@ const RULE_BUILDERS: RuleBuilders = {
   ...CAPABILITY_RULE_BUILDERS,
 };
 
-/** The rules that have at least one edited line. Throws an `ExpressionException` if a line is invalid. */
+/** Compiles the rules that have at least one edited line. Throws an `ExpressionException` if a line is invalid. */
 export function compileEditedRules(
   edits: LineEdits,
   base: Rules = FIGURE_2_RULES,
@@ -231,7 +231,7 @@ function linesUsedBy(
   return names;
 }
 
-/** A line as a function. Without an edit, it has the text from Figure 2. */
+/** Compiles a line into a function, from its edited text or else its default text. */
 function compileLine(
   name: EditableLineName,
   edited: string | undefined,

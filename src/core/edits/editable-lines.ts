@@ -193,18 +193,21 @@ export const EDITABLE_LINES = {
 
 export type EditableLineName = keyof typeof EDITABLE_LINES;
 
-/** The names that a line can use. `n` is the number of servers, except in the lines that count voters and define it. */
+/**
+ * Returns the variables that a line can use. Adds `n`, the number of servers, unless the line defines its own `n` to
+ * count voters.
+ */
 export function scopeOfLine(name: EditableLineName): ExpressionScope {
   const { scope } = EDITABLE_LINES[name];
   return scope.some(([word]) => word === 'n') ? scope : [...scope, ['n', 'number']];
 }
 
-/** Changed lines, each as text. */
+/** The text of each edited line, keyed by the line's name. */
 export type LineEdits = Readonly<Partial<Record<EditableLineName, string>>>;
 
 /**
- * The capabilities that edited lines belong to. Of two that exclude each other, the first counts. For a line that two
- * capabilities use, an enabled one is preferred.
+ * Returns the capabilities that the edited lines need. If two are incompatible, only the first is kept. If a line works
+ * with either of two capabilities, the enabled capability is preferred.
  */
 export function capabilitiesNeededByEdits(
   edits: LineEdits,

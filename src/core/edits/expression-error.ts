@@ -1,6 +1,6 @@
 import type { ExpressionType } from './expression-types.js';
 
-/** Plain data, so that it can be translated. */
+/** Why an expression is invalid. It is plain data, so that it can be translated. */
 export type ExpressionErrorReason =
   | { readonly kind: 'empty' }
   | { readonly kind: 'too-long'; readonly most: number }
@@ -20,9 +20,9 @@ export type ExpressionErrorReason =
       readonly left: ExpressionType;
       readonly right: ExpressionType;
     }
-  /** Only numbers have an order. */
+  /** An ordering operator such as `<` is applied to a type that has no order. */
   | { readonly kind: 'no-order'; readonly found: ExpressionType }
-  /** `a < b < c`. */
+  /** A chained comparison, such as `a < b < c`. */
   | { readonly kind: 'one-comparison' };
 
 /** An error with its place in the text: from one character up to, but not including, another. */

@@ -1,6 +1,9 @@
 import type { Entry, NodeId } from '../raft/node.js';
 
-/** The values of each type. Several of them have no literals, so they can only be named. */
+/**
+ * Maps each type of the expression language to its JavaScript type. Several types have no literals and occur only as
+ * variables.
+ */
 export interface ExpressionValueByType {
   readonly number: number;
   readonly boolean: boolean;

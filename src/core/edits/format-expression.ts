@@ -22,11 +22,11 @@ const PRECEDENCE: Readonly<Record<string, number>> = {
 
 const ATOM_PRECEDENCE = 7;
 
-/** An expression in the paper's notation, with only the parentheses that it needs. */
+/** Formats an expression in the paper's notation, with only the necessary parentheses. */
 export function formatExpression(tree: ExpressionTree): string {
   switch (tree.kind) {
     case 'number':
-      // The language has no exponents.
+      // Avoid exponent notation such as 1e21, which the parser does not accept.
       return tree.value.toLocaleString('en', { useGrouping: false, maximumFractionDigits: 20 });
     case 'name':
       return tree.name;
@@ -41,7 +41,7 @@ function formatOperation({
   operator,
   parts,
 }: Extract<ExpressionTree, { kind: 'operation' }>): string {
-  // Each part only once, or the time would double with every operator.
+  // Format each operand only once, or the running time would double with every operator.
   const texts = parts.map((part) => formatExpression(part));
   const list = texts.join(', ');
   switch (operator) {

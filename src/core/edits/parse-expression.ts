@@ -24,7 +24,7 @@ export type ExpressionTree = { readonly from: number; readonly to: number } & (
     }
 );
 
-/** Operators between two values. Those further down bind more tightly. */
+/** The binary operators, from lowest to highest precedence. */
 const PRECEDENCE_LEVELS = [
   ['or'],
   ['and'],
@@ -47,7 +47,7 @@ const CLOSING_BRACKETS: Readonly<Record<string, string>> = {
 
 const OPERATOR_BY_BRACKET = { '{': 'set', '⌊': 'floor', '⌈': 'ceil', '|': 'size' } as const;
 
-/** Throws an `ExpressionException` for a syntax error. */
+/** Parses an expression into a syntax tree. Throws an `ExpressionException` for a syntax error. */
 export function parseExpression(text: string): ExpressionTree {
   return new Parser(tokenizeExpression(text)).parseAll();
 }
@@ -111,7 +111,7 @@ class Parser {
     return operators.find((operator) => this.#accept(operator) !== null) ?? null;
   }
 
-  /** A value without operators around it. */
+  /** Parses an operand: a number, a name, a negation or a bracketed expression. */
   #parseAtom(): ExpressionTree {
     const { kind, text, from, to } = this.#peek();
     this.#position++;
@@ -135,7 +135,7 @@ class Parser {
     return { kind: 'operation', operator, parts, from, to: end };
   }
 
-  /** A name, a function with its values, or an item of a list. */
+  /** Parses a variable, a function call or an indexed access such as `log[i].term`. */
   #parseName(name: string, from: number, to: number): ExpressionTree {
     const operator = EXPRESSION_FUNCTIONS.find((one) => one === name);
     if (operator !== undefined && this.#accept('(') !== null) {
@@ -155,7 +155,10 @@ class Parser {
     return { kind: 'item', list, index, field: field.text, from, to: field.to };
   }
 
-  /** Values with commas between them. Only parentheses and braces can have several. */
+  /**
+   * Parses comma-separated expressions up to the closing bracket. Only parentheses and braces can contain more than
+   * one.
+   */
   #parseList(
     symbol: string,
     from: number,

@@ -12,7 +12,10 @@ export type RuleBuilders = {
   readonly [Rule in keyof Rules]?: (getLine: CompiledLineLookup, base: Rules) => Rules[Rule];
 };
 
-/** An edited line can return any number, but an index, term or time must be an integer. */
+/**
+ * Rounds down and clamps to a range. An edited line can return any number, but an index, term or time must be an
+ * integer.
+ */
 export function clampToInteger(
   value: number,
   min = Number.MIN_SAFE_INTEGER,

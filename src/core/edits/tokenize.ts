@@ -2,13 +2,13 @@ import { ExpressionException } from './expression-error.js';
 
 export interface ExpressionToken {
   readonly kind: 'number' | 'name' | 'symbol' | 'end';
-  /** In the paper's spelling. */
+  /** The token's text, normalized to the paper's notation, such as `≥` for `>=`. */
   readonly text: string;
   readonly from: number;
   readonly to: number;
 }
 
-/** In characters. */
+/** The maximum length of an expression, in characters. */
 export const MAX_EXPRESSION_LENGTH = 200;
 
 /** Alternative spellings of the paper's symbols, from ordinary keyboards and programming languages. */
@@ -46,7 +46,7 @@ export function tokenizeExpression(text: string): readonly ExpressionToken[] {
   if (text.length > MAX_EXPRESSION_LENGTH)
     throw new ExpressionException(fullSpan, { kind: 'too-long', most: MAX_EXPRESSION_LENGTH });
   const tokens: ExpressionToken[] = [];
-  // A sticky pattern remembers its position, so each call has its own.
+  // A sticky regular expression keeps its position in `lastIndex`, so each call creates its own.
   const pattern = new RegExp(TOKEN_PATTERN, 'uy');
   let from = 0;
   while (from < text.length) {

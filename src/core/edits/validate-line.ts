@@ -19,7 +19,7 @@ export function validateEditedLine(
     const tree = parseExpression(typed);
     compileExpression(tree, scopeOfLine(name), EDITABLE_LINES[name].type);
     const text = formatExpression(tree);
-    // Formatting adds spaces, which must not make the line too long to be read again.
+    // Formatting adds spaces. Keep the typed text if the formatted text would exceed the parser's length limit.
     return { ok: true, text: text.length > MAX_EXPRESSION_LENGTH ? typed : text };
   } catch (error) {
     if (error instanceof ExpressionException) return { ok: false, error: error.detail };

@@ -4,12 +4,12 @@ import { compileEditedRules } from './compile-rules.js';
 
 export const NO_EDITS: LineEdits = {};
 
-/** By edits, base rules and cluster size. */
+/** Caches compiled rules, keyed by edits, base rules and cluster size. */
 const rulesCache = new WeakMap<LineEdits, Map<Rules, Rules[]>>();
 
 /**
- * A set of rules with edited lines. They are compiled once, so the result is the same object each time. Throws if a
- * line is invalid. `clusterSize` is the value of `n`, which known bugs do not need.
+ * Returns the rules with the edited lines applied. The result is cached, so it is the same object each time. Throws if
+ * a line is invalid. `clusterSize` is the value of `n`, which the known bugs do not need.
  */
 export function withEdits(rules: Rules, edits: LineEdits, clusterSize = 0): Rules {
   if (edits === NO_EDITS) return rules;

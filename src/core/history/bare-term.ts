@@ -1,2 +1,5 @@
-/** A bare term gets a command that depends only on it and on its index, as Log Matching requires (§5.3). */
+/**
+ * Generates the command for an entry that is given only by its term. It depends only on the index and term, as Log
+ * Matching requires (§5.3).
+ */
 export const commandOfBareTerm = (index: number, term: number): string => `SET k${index} = ${term}`;

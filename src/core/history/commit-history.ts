@@ -16,9 +16,9 @@ export interface TermReplication {
   /** The leader's last log and voters in this term. */
   readonly log: Log;
   readonly voters: VoterSets;
-  /** For each server, the last of these entries that it stored while it was in this term. */
+  /** For each server, the highest index from this term that it stored while it was in this term. */
   readonly storedUpTo: Readonly<Record<NodeId, number>>;
-  /** The last of these entries that a majority stored; 0 if there is none. */
+  /** The highest index from this term that a majority stored, or 0 if there is none. */
   readonly committedUpTo: number;
   /** Set if a server had left this term before the run began, so that its copies are not known. */
   readonly isPartlyKnown?: true;
@@ -27,7 +27,10 @@ export interface TermReplication {
 /** One item for each leader, in the order of their elections. */
 export type CommitHistory = PersistentList<TermReplication>;
 
-/** The history at the start of a cluster, with the copies that its leader has made before. */
+/**
+ * Returns the commit history at the start of a cluster, including entries that its initial leader has already
+ * replicated.
+ */
 export function initialCommitHistory(world: World): CommitHistory {
   const nodes = world.servers.map(({ node }) => node);
   const replicationOf = (leader: RaftNode): TermReplication => ({
@@ -38,7 +41,7 @@ export function initialCommitHistory(world: World): CommitHistory {
   return nodes.reduce(withLogOf, PersistentList.of(started));
 }
 
-/** The history after an event. */
+/** Updates the commit history with the elections and log changes of one event. */
 export function withReplication(
   history: CommitHistory,
   before: World,
@@ -66,7 +69,10 @@ const startReplication = (leader: RaftNode): TermReplication => ({
   committedUpTo: 0,
 });
 
-/** A server in a later term has got the entry from a later leader, and such a copy commits nothing (§5.4.2). */
+/**
+ * Records how far a node has stored entries from its current term. Entries from earlier terms are ignored, because a
+ * copy made by a later leader commits nothing (§5.4.2).
+ */
 function withLogOf(history: CommitHistory, node: RaftNode): CommitHistory {
   const { id, log, currentTerm } = node;
   const last = log.last();
@@ -99,7 +105,7 @@ function lastIndexOnMajority({ voters, storedUpTo }: TermReplication): number {
 export const hasEntryAt = (log: Log, index: number, entry: Entry): boolean =>
   log.has(index) && isSameEntry(log.at(index), entry);
 
-/** The latest leader that passes a test; null if there is none. */
+/** Returns the latest replication record that matches a predicate, or null. */
 export function findLastReplication(
   history: CommitHistory,
   isWanted: (replication: TermReplication) => boolean,

@@ -66,11 +66,11 @@ export function findCorrectionForRerun({ origin }: Run, broken: Moment): RunCorr
 }
 
 /**
- * Repeats a branch with correct Raft, as a new branch. It leaves just before the problem was introduced, and repeats
- * all commands at the same times, including the script's. It becomes as long as the original. Null if there is nothing
- * to correct.
+ * Replays a branch with correct Raft, as a new branch of the same duration. It forks just before the problem was
+ * introduced, and repeats all user and scripted commands at their original times. Returns null if there is nothing to
+ * correct.
  *
- * Works event by event, and yields the progress from 0 to 1. If it is stopped early, it leaves no branch.
+ * Yields its progress from 0 to 1. If the generator is stopped early, no branch is left behind.
  */
 export function* rerunWithCorrectRaft(
   run: Run,
@@ -114,8 +114,8 @@ export function* rerunWithCorrectRaft(
 }
 
 /**
- * The original of a rerun: it continues with a bug, or with memory-only nodes, where the rerun continues without. If
- * there are several, the newest one with a violation. Null if the branch is not a rerun.
+ * Returns the id of the faulty branch that a corrected rerun repeats, or null if `branch` is not a rerun. If several
+ * branches qualify, the newest with a safety violation is chosen.
  */
 export function findOriginalOfRerun(run: Run, branch: number): number | null {
   const { parent, fork, actions } = run.branch(branch);
@@ -138,7 +138,10 @@ const isCorrection = (command: SimulationCommand) =>
   (command.do === 'mistake' && command.mistake === null) ||
   (command.do === 'cluster' && command.preset === 'figure-2');
 
-/** True if the correction replaces the event before this world, which introduced the problem. */
+/**
+ * True if this world has the problem that the correction removes: edited lines, a bug just switched on, or a new
+ * memory-only cluster.
+ */
 function isCorrectedBy(
   { event, events, edits, preset, servers }: World,
   correction: SimulationCommand,
@@ -150,7 +153,10 @@ function isCorrectedBy(
   return isClusterStart && preset === 'memory-only' && servers.length === correction.nodes;
 }
 
-/** A command from the user or the script; null for automatic events and for bugs. */
+/**
+ * Returns the event's user or scripted command, which a rerun repeats. Returns null for automatic events, bugs and
+ * edits.
+ */
 function commandToRepeat({ agenda }: World, { event }: World): SimulationCommand | null {
   if (event.kind !== 'command') return null;
   if (event.command.do === 'mistake' || event.command.do === 'edit') return null;
@@ -203,7 +209,7 @@ export interface RerunDifference {
   readonly isInRerun: boolean;
 }
 
-/** Null if no difference can be found. */
+/** Returns the first fact in which a corrected rerun differs from its original, or null if none is found. */
 export function firstRerunDifference(
   run: Run,
   broken: number,
@@ -219,7 +225,7 @@ export function firstRerunDifference(
   return removed && { timedFact: removed, isInRerun: false };
 }
 
-/** The events after a position, without commands and deviations. */
+/** Returns the facts after a position in the feed, excluding commands and deviations. */
 function factsAfter({ feed }: Moment, after: number): readonly TimedFact[] {
   return feed.slice(after + 1).filter(({ fact }) => !('by' in fact) && fact.kind !== 'deviated');
 }
@@ -244,7 +250,7 @@ function firstMissingFact(
   return null;
 }
 
-/** The events at a time in ms, in a list that reaches it at `from`. */
+/** Returns the consecutive facts with time `at` (in ms), starting at index `from`. */
 function factsAt(list: readonly TimedFact[], from: number, at: number): readonly TimedFact[] {
   let to = from;
   while (list[to]?.at === at) to++;

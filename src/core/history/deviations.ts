@@ -6,7 +6,7 @@ import { replayEvent, withoutEdits } from '../simulation/replay-event.js';
 import { findServer, startsNewCluster, type World } from '../simulation/world.js';
 import { compareConduct } from './server-conduct.js';
 
-/** What is remembered of the steps in which a cluster's servers left the unedited rules. */
+/** A summary of the deviations so far. A deviation is a step whose result would differ without the edited rules. */
 export interface Deviations {
   /** The deviation in the last event, if it had one. */
   readonly current: DeviationFact | null;
@@ -14,7 +14,7 @@ export interface Deviations {
   readonly lines: readonly EditableLineName[];
   /** Each server's last deviation. */
   readonly latest: Readonly<Record<NodeId, DeviationFact>>;
-  /** The last vote that each server has lost through an edit. */
+  /** For each server, the last vote that it forgot because of an edit. */
   readonly lostVotes: Readonly<Record<NodeId, LostVote>>;
 }
 
@@ -57,7 +57,10 @@ export function withDeviation(known: Deviations, before: World, after: World): D
   };
 }
 
-/** Leaves out what changes with every heartbeat: the time, and the peer of something left undone. */
+/**
+ * Returns a key for detecting repeated deviations. It omits what changes with every heartbeat: the time, and the peer
+ * of a skipped action.
+ */
 const repetitionKey = ({ bug, actual }: Difference): string =>
   JSON.stringify({
     ...actual,
@@ -66,7 +69,10 @@ const repetitionKey = ({ bug, actual }: Difference): string =>
     ...(!('index' in actual || 'term' in actual) && { peer: null }),
   });
 
-/** The first server that acts otherwise when the event is played again without the edits. */
+/**
+ * Replays the event without the edits, and returns the difference for the first server that behaves differently, or
+ * null.
+ */
 function findDifference(before: World, after: World): Difference | null {
   const { edits, oddities, servers } = before;
   if (isEmpty(edits) && isEmpty(oddities.mistakes)) return null;
@@ -87,7 +93,10 @@ function findDifference(before: World, after: World): Difference | null {
 const isNamedIn = ({ event }: World, id: NodeId): boolean =>
   event.facts.some((fact) => 'node' in fact && fact.node === id);
 
-/** A vote in the term of a lost one. Playing it again finds nothing, because the server's record is already wrong. */
+/**
+ * Detects a second vote in a term whose first vote the server forgot. Replaying the event cannot detect this, because
+ * the server's state is already wrong.
+ */
 function findSecondVote({ lostVotes }: Deviations, { event }: World): Difference | null {
   const vote = event.facts.find((fact) => fact.kind === 'vote-granted');
   const lost = vote && lostVotes[vote.node];

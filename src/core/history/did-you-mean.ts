@@ -3,7 +3,7 @@ import type { ExpressionError } from '../edits/expression-error.js';
 /** Longest name that is compared and shown in full. */
 const MAX_NAME_LENGTH = 40;
 
-/** Similarity from which two names count as alike; 1 means equal. */
+/** The minimum similarity for suggesting a name, on a scale from 0 to 1. */
 const MIN_SIMILARITY = 0.625;
 
 /** Names for the same thing in other commands. */

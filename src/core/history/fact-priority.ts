@@ -2,7 +2,7 @@ import type { Fact } from '../simulation/facts.js';
 import { factTrait } from './fact-traits.js';
 
 /**
- * Facts that every heartbeat causes. Most events have no others, and nothing is recorded for them, because no term,
+ * True for facts that every heartbeat causes. Most events have only such facts and are not recorded, because no term,
  * role, log or commit has changed.
  */
 export function isRoutineFact(fact: Fact): boolean {
@@ -14,7 +14,7 @@ export function factPriority(fact: Fact): number {
   return factTrait(fact, 'priority') ?? 0;
 }
 
-/** Null if no fact of the event is worth mentioning. */
+/** Returns the fact with the highest priority, or null if none is worth mentioning. */
 export function mostImportantFact(facts: readonly Fact[]): Fact | null {
   let best: Fact | null = null;
   for (const fact of facts) {

@@ -5,18 +5,21 @@ import type { Fact, FactOfKind } from '../simulation/facts.js';
 /** Everything that the headline, the Story, the timeline and the explanations need to know about a fact. */
 interface FactTraits {
   /**
-   * Its importance for a viewer. 0 if it changes nothing or follows from another fact of the event. Null if it is
-   * routine: every heartbeat causes it, and it is not recorded.
+   * How important the fact is to a viewer. It is 0 if the fact changes nothing or follows from another fact of the
+   * event. It is null for routine heartbeat facts, which are not recorded.
    */
   readonly priority: number | null;
   readonly topic: FactTopic;
-  /** Its kind in the Story and on the timeline; null if it is not a main event. */
+  /** The fact's category in the Story and on the timeline, or null if it is not a main event. */
   readonly story: StoryEventKind | null;
-  /** Its part in the headline of a playing run; null if it neither opens nor advances an episode. */
+  /**
+   * The fact's role in an episode (such as a write or an election) that the headline follows during playback. It is
+   * null if the fact neither starts nor advances an episode.
+   */
   readonly episode: EpisodePart | null;
   /** The entries that it is about. For a rejection, that is the index of the missing or conflicting entry. */
   readonly entries: NodeEntryRange | null;
-  /** Its purposes in an explanation. */
+  /** The roles that the fact can play in an explanation. */
   readonly does: readonly FactPurpose[];
 }
 
@@ -60,23 +63,26 @@ export interface NodeEntryRange {
 }
 
 export type FactPurpose =
-  /** Decides about a request. An event has at most one such fact. */
+  /** The fact is a server's decision about a request. An event has at most one such fact. */
   | 'decides'
   /** Shows the reaction to a reply, or its consequences. */
   | 'reacts'
-  /** Acts on the yes or no of a reply. */
+  /** The fact shows a server acting on a reply's success or rejection. */
   | 'uses reply'
   /** Leads to the reply to a client's request that another node forwarded. */
   | 'answers'
-  /** Causes requests. */
+  /** The fact causes RPC requests to this path. */
   | `sends ${Exchange['path']}`
   /** Explains the value of this field. If several facts of an event do, the last one counts. */
   | `sets ${ExplainableField}`
-  /** Follows from any client's request, so the clock does not wait for it while requests are automatic. */
+  /** Every client request causes this fact, so playback does not pause for it while requests are automatic. */
   | 'serves clients'
-  /** Has a sentence, but is too frequent for a step to stop at it. */
+  /** The fact has a description, but is so frequent that stepping does not stop at it. */
   | 'passes'
-  /** Happens again with each heartbeat or retry, as long as nothing else changes. The list of events then counts it. */
+  /**
+   * The fact repeats with each heartbeat or retry until something changes. The event list shows a count of the
+   * repetitions.
+   */
   | 'recurs';
 
 export type ExplainableField =
@@ -90,12 +96,15 @@ export type ExplainableField =
 
 type Kind = Fact['kind'];
 
-/** All traits but `does` can depend on the fact itself. */
+/** A row of the traits table. Each trait except `does` can be a function of the fact. */
 type Row<F extends Fact> = Pick<FactTraits, 'does'> & {
   readonly [T in Exclude<keyof FactTraits, 'does'>]: FactTraits[T] | ((fact: F) => FactTraits[T]);
 };
 
-/** `priority`, `story` and `episode` have no default, so that each new fact needs a decision. */
+/**
+ * The default traits. `priority`, `story` and `episode` have no default, so that they must be chosen for each new kind
+ * of fact.
+ */
 const defaults = { entries: null, does: [] } as const;
 const election = { ...defaults, topic: 'elections' } as const;
 const log = { ...defaults, topic: 'log' } as const;
@@ -276,7 +285,7 @@ const TRAITS = {
     ...log,
     story: ({ stored }) => (stored > 0 ? 'store' : null),
     episode: null,
-    // As high as a learned commit, which comes later in the same event.
+    // Storing entries has the same priority as learning of a commit, which comes later in the same event.
     priority: ({ stored, despite }) => {
       if (stored > 0) return 6;
       return despite === undefined ? null : 0;
@@ -354,7 +363,7 @@ const TRAITS = {
     story: null,
     episode: null,
     priority: ({ answer }) => {
-      // A success only repeats what the commit said.
+      // A successful reply adds nothing to the fact about the commit.
       if ('index' in answer) return 0;
       // This follows from stepping down or installing a snapshot.
       return 'error' in answer && answer.error === 'outcome-unknown' ? 8 : 10;
@@ -527,7 +536,7 @@ const TRAITS = {
     ...fault,
     story: null,
     episode: null,
-    // The cut itself was reported. Its lost messages would hide everything else.
+    // The cut link was already reported. Reporting each message that it drops would hide all other facts.
     priority: ({ loss }) => (loss === 'cut' ? 0 : 4),
     does: ['decides', 'reacts', 'passes', 'recurs'],
   },
@@ -554,7 +563,10 @@ const TRAITS = {
   },
 } as const satisfies { readonly [K in Kind]: Row<FactOfKind<K>> };
 
-/** A counted vote is only worth showing if it leaves the candidate with one of two majorities. */
+/**
+ * Returns the priority of a counted vote. It is worth showing only in joint consensus, when the candidate has exactly
+ * one of the two majorities.
+ */
 function voteCountPriority(fact: FactOfKind<'vote-counted' | 'pre-vote-counted'>): number {
   if (fact.old === undefined) return 0;
   const hasOldMajority = fact.old.count >= fact.old.needed;

@@ -5,7 +5,7 @@ import { factTrait, type StoryEventKind } from './fact-traits.js';
 const hasStoryKind = (fact: Fact, ...kinds: readonly (StoryEventKind | null)[]): boolean =>
   kinds.includes(factTrait(fact, 'story'));
 
-/** The server that a fact stops, or null. */
+/** Returns the server that crashed in a fact, or null for other facts. */
 export const crashedNodeOf = (fact: Fact): NodeId | null =>
   hasStoryKind(fact, 'crash') && 'node' in fact ? fact.node : null;
 

@@ -19,9 +19,11 @@ export interface ImportedTraceBranch {
   readonly after: (moment: Moment) => Moment | null;
   /** The time of the last moment, in ms. */
   readonly end: number;
-  /** A moment from which the simulation can continue. Unknown timers start at `at`, in ms. */
+  /**
+   * Converts a recorded moment into one from which the simulation can continue. Unknown timers start at `at`, in ms.
+   */
   readonly toResumable: (moment: Moment, at: number) => Moment;
-  /** Unknown parts, whose values in the moments mean nothing. */
+  /** The fields that the recording lacks. Their values in the moments are meaningless. */
   readonly unknownFields: ReadonlySet<PossiblyUnknownField>;
 }
 

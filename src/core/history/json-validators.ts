@@ -5,14 +5,17 @@ import type { ExpectedValueKind, ValidationProblem } from './validation-problem.
 export interface ValidationContext {
   /** Collects the unknown fields. */
   readonly ignored: IgnoredField[];
-  /** Set if several validators share an object. Each adds its fields, and the outermost one reports all others. */
+  /**
+   * The field names that are known to the validators of one object. Each validator adds its own, and the outermost
+   * reports the remaining fields as unknown.
+   */
   readonly knownFields?: Set<string>;
 }
 
 /** Turns the value at a path into a `T`, or throws a `ValidationError`. */
 export type Validator<T> = (value: unknown, path: string, ctx: ValidationContext) => T;
 
-/** A field that the releases of the file's version ignore; `nearest` is the one that was probably meant. */
+/** A field that is unknown in the file's format version. `nearest` is the name that was probably meant. */
 export interface IgnoredField {
   readonly path: string;
   readonly nearest: string | null;
@@ -139,7 +142,10 @@ export const enumValidator =
     words.find((word) => word === value) ??
     throwUnexpectedValue(path, expected, nearestWord(value, words));
 
-/** The most similar of the longer words. Node names are too short to compare. */
+/**
+ * Returns the allowed word that is most similar to a value, or null. Values of up to 3 characters, such as node names,
+ * are too short to compare.
+ */
 function nearestWord(value: unknown, words: readonly string[]): string | null {
   return typeof value === 'string' && value.length > 3
     ? findSimilarName(value, words, MIN_WORD_SIMILARITY)
@@ -189,7 +195,7 @@ function validateObjectParts<T>(
     for (const one of unknownFields) ignored.push(one);
     return result.value;
   }
-  // An unknown name may stand for the missing one.
+  // Report unknown fields too, because one may be a misspelling of the missing field.
   const unknown = unknownFields
     .slice(0, MAX_PROBLEMS)
     .map((one) => ({ kind: 'unknown', ...one }) as const);
@@ -207,12 +213,12 @@ function findUnknownFields(
   const missing = names.length === 1 && absent.length === 1 ? absent[0] : undefined;
   return names.map((name, i) => ({
     path: childJsonPath(path, formatUntrustedName(name)),
-    // A file can have thousands, and nobody reads more of them.
+    // A file can have thousands of unknown fields, so suggest names only for the first few.
     nearest: missing ?? (i < MAX_PROBLEMS ? findSimilarName(name, absent) : null),
   }));
 }
 
-/** An object with these required fields. */
+/** Creates a validator for an object from a validator for each field. */
 export const objectValidator =
   <T extends object>(validators: { readonly [Key in keyof T]: Validator<T[Key]> }): Validator<T> =>
   (value, path, ctx) => {
@@ -243,7 +249,7 @@ export const mergeValidators =
     return Object.assign({}, ...parts) as A & B;
   };
 
-/** An object with optional fields. */
+/** Creates a validator for an object whose fields are all optional. */
 export const optionalFieldsValidator =
   <T extends object>(validators: { readonly [Key in keyof T]: Validator<T[Key]> }): Validator<
     Partial<T>

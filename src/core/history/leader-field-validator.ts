@@ -12,7 +12,7 @@ import {
 /** The first file version that has `cluster.leader`. */
 export const LEADER_FIELD_VERSION = 5;
 
-/** A value that is not text becomes a name that no server has. */
+/** Reads the optional `leader` field. A non-string value becomes an empty name, which matches no server. */
 const leaderFieldValidator = optionalFieldsValidator<{ leader: NodeId }>({
   leader: (value) => (typeof value === 'string' ? value : ''),
 });

@@ -44,7 +44,7 @@ export interface Moment {
   readonly clientFacts: PersistentList<TimedFact>;
   /** The number of clients' requests so far. */
   readonly requestCount: number;
-  /** The open exchanges that were duplicated on purpose, and their copies. */
+  /** The ids of open exchanges that were duplicated on purpose, and of their copies. */
   readonly duplicated: readonly number[];
   readonly deviations: Deviations;
 }
@@ -81,7 +81,7 @@ export function momentAfterCommand(moment: Moment, timed: TimedCommand): Moment 
   return momentFromNextWorld(moment, applyUserCommand(moment.world, timed));
 }
 
-/** The moment of the world that follows this one's, with its safety check. */
+/** Builds the next moment from the next world, and runs the safety check. */
 export function momentFromNextWorld(moment: Moment, world: World): Moment {
   if (world === moment.world) return moment;
   const safety = startsNewCluster(world)
@@ -90,7 +90,7 @@ export function momentFromNextWorld(moment: Moment, world: World): Moment {
   return momentFromWorldAndSafety(moment, world, safety);
 }
 
-/** The same for a world whose safety has been checked already. */
+/** Builds the next moment from a world whose safety has already been checked. */
 export function momentFromWorldAndSafety(
   moment: Moment,
   world: World,
@@ -145,7 +145,10 @@ export function momentFromWorldAndSafety(
   };
 }
 
-/** Random faults duplicate too many messages to follow each one. */
+/**
+ * Returns the ids of open exchanges that were duplicated on purpose. Duplicates from random faults are too numerous to
+ * track.
+ */
 function duplicatedExchanges(before: Moment, { event, exchanges }: World): readonly number[] {
   const fact = event.facts.find((one) => one.kind === 'message-duplicated');
   if (fact !== undefined && fact.by !== 'weather')
@@ -161,7 +164,10 @@ export function isAtDuplicatedMessage({ feed, world }: Moment): boolean {
   return last?.event === world.events && last.isDuplicated === true;
 }
 
-/** Without a spread, which would make each of these many objects larger. */
+/**
+ * Adds the time and event number to a fact. It avoids object spread, which would increase the memory of these numerous
+ * objects.
+ */
 function toTimedFact(world: World, fact: Fact, isDuplicated: boolean): TimedFact {
   const { time: at, events: event } = world;
   if (isDuplicated) return { at, event, isDuplicated, fact };

@@ -54,8 +54,8 @@ function withoutDefaults<T extends object>(
 }
 
 /**
- * A run as JSON that people can read and write (docs/reference/run-file.md). Defaults are left out, and the time of the
- * view has a precision of 0.001 ms.
+ * Serializes a run as human-readable JSON (docs/reference/run-file.md). Defaults are omitted, and the view's time has a
+ * precision of 0.001 ms.
  */
 export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object {
   const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(run.origin);
@@ -80,7 +80,7 @@ export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object
   return { raftarium: fileVersionOfRun(run), seed, ...rest };
 }
 
-/** The oldest version whose releases play this run as we do. */
+/** Returns the oldest file version whose releases replay this run exactly as this release does. */
 export function fileVersionOfRun(run: RunData): number {
   if (run.origin.leader !== undefined) return LEADER_FIELD_VERSION;
   if (needsVersion3(run)) return 3;
@@ -93,7 +93,8 @@ const timedCommandsOf = ({ origin, branches }: RunData): readonly TimedCommand[]
 ];
 
 /**
- * The releases of version 2 do not know the command `send`. They also let a change of members go on during a transfer.
+ * True if a run needs file version 3. Releases of version 2 lack the `send` command, and let a membership change
+ * continue during a leadership transfer.
  */
 function needsVersion3(run: RunData): boolean {
   const commands = timedCommandsOf(run);
@@ -180,7 +181,7 @@ export function parseRunDocument(value: unknown): ValidationResult<RunWithSavedV
 
 const versionValidator = objectValidator({ raftarium: integerRangeValidator(1, RUN_FILE_VERSION) });
 
-/** The same as a `Validator`, for files that contain a run. */
+/** Validates a run document. Unlike `parseRunDocument`, it throws, and can be combined with other validators. */
 export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, ctx) => {
   checkRunFileVersion(value);
   const validate = mergeValidators(
@@ -207,7 +208,9 @@ export function checkRunFileVersion(
     throwValidationProblems({ kind: 'newer', version: version as number });
 }
 
-/** The largest cluster in a run, at its start or after a command. The maximum if that cannot be determined. */
+/**
+ * Returns the largest cluster size in a run, at its start or after a command. Falls back to the maximum allowed size.
+ */
 export function maxClusterSizeIn(value: object): number {
   const cluster = ownField(value, 'cluster') ?? {};
   const first = isJsonObject(cluster)

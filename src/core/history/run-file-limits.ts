@@ -2,20 +2,20 @@ import { MAX_TERM } from '../raft/term-and-role-changes.js';
 
 /** Limits for a document. Times in ms; ranges include both ends. */
 export const RUN_FILE_LIMITS = {
-  /** For all branches together, with shared events counted once. */
+  /** The maximum number of events in all branches together, with shared events counted once. */
   events: 10_000_000,
-  /** For all branches together, and for the agenda. */
+  /** The maximum number of actions in all branches together. The same limit applies to scripted commands. */
   actions: 10_000,
   branches: 200,
-  /** For a term on a node's disk. */
+  /** The highest term on a node's disk. */
   term: MAX_TERM,
-  /** For entries on a node's disk. */
+  /** The maximum number of entries on a node's disk. */
   entries: 1000,
-  /** Characters of a name. */
+  /** The maximum length of a name. */
   characters: 200,
-  /** For the number of a message. */
+  /** The highest exchange id. */
   exchange: 1e9,
-  /** Keeps sums of times within safe integers. */
+  /** The latest time. The limit keeps sums of times within safe integers. */
   time: 1e11,
   speed: [1 / 1000, 20],
 } as const;

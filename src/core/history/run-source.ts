@@ -28,15 +28,15 @@ export interface Branch {
 
 /** A sequence of moments: a simulated `Run`, or live processes. Times in ms. */
 export interface RunSource {
-  /** A live cluster has only one branch. */
+  /** All branches. A live cluster has only one. */
   readonly branches: readonly Branch[];
   branch(id: number): Branch;
   /** The moment after a number of events, or the first one still available. Throws a RangeError past the end. */
   at(id: number, events: number): Moment;
-  /** The last moment at a time; the newest one if the branch is shorter. */
+  /** Returns the last moment at or before a time, or the branch's newest moment if it ends earlier. */
   atTime(id: number, time: number): Moment;
   /** The time of the next moment; Infinity if none is known. */
   nextAt(id: number, moment: Moment): number;
-  /** The next moment; the same one if none is known. */
+  /** Returns the next moment, or `moment` itself if none is known. */
   next(id: number, moment: Moment): Moment;
 }

@@ -67,9 +67,9 @@ import { withOptionalLeaderField } from './leader-field-validator.js';
 export interface SavedPlaybackPosition {
   /** The position of the branch in the run's list. */
   readonly branch: number;
-  /** The number of events before it. */
+  /** The number of events before the saved position. */
   readonly events: number;
-  /** The playhead in ms; has a fraction between events. */
+  /** The playhead's time in ms, which can be fractional between events. */
   readonly time: number;
   /** Simulated ms per real ms. */
   readonly speed: number;
@@ -94,7 +94,7 @@ const nullByDefault = <T>(validate: Validator<T>): Validator<T | null> =>
 
 const shortTextValidator = boundedStringValidator(RUN_FILE_LIMITS.characters);
 
-/** A client's command that the key-value store knows. */
+/** Validates and parses a command for the key-value store. */
 export const kvCommandValidator: Validator<KvCommand> = (value, path, ctx) => {
   const written = boundedStringValidator(MAX_TYPED_COMMAND_LENGTH, 'command')(value, path, ctx);
   const parsed = parseKvCommand(written);
@@ -104,7 +104,7 @@ export const kvCommandValidator: Validator<KvCommand> = (value, path, ctx) => {
   return throwValidationProblems({ kind: 'too-many', path, of: 'characters', count, most });
 };
 
-/** The same, but as the author wrote it, so that every release can read the run after it is saved again. */
+/** Validates a key-value command and returns its text in a form that every release can parse. */
 const commandTextValidator: Validator<string> = (value, path, ctx) => {
   kvCommandValidator(value, path, ctx);
   return toBackwardCompatibleKvText(value as string);
@@ -154,7 +154,7 @@ export const withOptionalMembersField =
       : throwUnexpectedValue(childJsonPath(path, 'members'), 'members');
   };
 
-/** A client's name and number: both or neither. */
+/** Validates a client's name and sequence number. Either both or neither must be present. */
 const clientSequenceValidator: Validator<Partial<ClientIdAndSequence>> = (value, path, ctx) => {
   const fields = {
     client: boundedStringValidator(MAX_CLIENT_NAME_LENGTH, 'client'),
@@ -186,7 +186,7 @@ const diskValidator: Validator<InitialDisk> = (value, path, ctx) => {
   return parsed;
 };
 
-/** The highest term that a disk's log gives as a bare number; 0 if there is none. */
+/** Returns the highest term among the log entries that are written as plain numbers, or 0 if there are none. */
 function highestBareTermIn(disk: unknown): number {
   const log = isJsonObject(disk) ? ownField(disk, 'log') : null;
   return (Array.isArray(log) ? log : []).reduce<number>(
@@ -213,7 +213,7 @@ const logValidator: Validator<readonly Entry[]> = (value, path, ctx) => {
   );
 };
 
-/** The disks of a cluster. They must agree on committed entries. */
+/** Validates the disks of a cluster, which must agree on committed entries. */
 const disksValidator: Validator<readonly InitialDisk[]> = (value, path, ctx) => {
   const parsed = listValidator(SETTING_LIMITS.nodes[1], diskValidator)(value, path, ctx);
   const committed: Entry[] = [];
@@ -227,7 +227,7 @@ const disksValidator: Validator<readonly InitialDisk[]> = (value, path, ctx) => 
   return parsed;
 };
 
-/** Edited lines of Figure 2, in the paper's notation. Lines that equal the paper's are left out. */
+/** Validates edited lines and converts them to the paper's notation. Lines that equal the paper's are omitted. */
 const editsValidator: Validator<LineEdits> = (value, path, ctx) => {
   if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
   const parsed = Object.entries(value).map(([name, typed]: [string, unknown]) => {
@@ -244,7 +244,7 @@ const editsValidator: Validator<LineEdits> = (value, path, ctx) => {
   return Object.fromEntries(parsed.filter(([name, line]) => line !== EDITABLE_LINES[name].text));
 };
 
-/** The starting point of a run. */
+/** Creates a validator for a run's starting point. */
 export const originValidatorFor = (fileVersion: number) =>
   objectValidator({
     seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
@@ -279,7 +279,7 @@ type CommandValidators = {
 export const nodeIdsForSize = (nodes: number): readonly NodeId[] =>
   Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
 
-/** A command in a cluster of at most this size. */
+/** Creates a validator for commands in a cluster of at most `nodes` servers. */
 export function commandValidatorFor(nodes: number): Validator<SimulationCommand> {
   const ids = nodeIdsForSize(nodes);
   const node = enumValidator(ids, 'node');
@@ -373,7 +373,7 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
   return unionValidator(Object.fromEntries(validators), (...object) => commandKind(...object).do);
 }
 
-/** The commands and the view of a run whose clusters have at most this size. */
+/** Creates a validator for the commands and view of a run with at most `nodes` servers. */
 export function commandsAndViewValidatorFor(nodes: number) {
   const command = commandValidatorFor(nodes);
   const node = enumValidator(nodeIdsForSize(nodes), 'node');
@@ -415,7 +415,7 @@ export function commandsAndViewValidatorFor(nodes: number) {
   });
 }
 
-/** A link's own latency and loss, with the same limits as the network's. */
+/** Creates a validator for one link's latency and loss, with the same limits as the network settings. */
 function linkQualityValidator(
   ends: Validator<{ from: NodeId; to: NodeId }>,
 ): Validator<Omit<Extract<SimulationCommand, { do: 'link' }>, 'do'>> {

@@ -28,7 +28,7 @@ import {
 /** Everything that must be saved of a run. The rest can be computed. */
 export interface RunData {
   readonly origin: Origin;
-  /** Only the first has no parent. Parents come before their children. */
+  /** The branches, with parents before their children. Only the first has no parent. */
   readonly branches: readonly BranchData[];
 }
 
@@ -37,7 +37,7 @@ export interface BranchData {
   /** The position of its parent in the list. */
   readonly parent: number | null;
   readonly fork: number;
-  /** Without its parent's actions. */
+  /** The branch's own actions, excluding those inherited from its parent. */
   readonly actions: readonly UserCommandAtEvent[];
   /** Its length in events, including those shared with its parent. */
   readonly events: number;
@@ -49,9 +49,12 @@ export interface BranchData {
  */
 export class Run implements RunSource {
   readonly origin: Origin;
-  /** Called before each change to the actions, the branches or their names. Playing on is no such change. */
+  /**
+   * Called before each change to the actions, the branches or their names. It is not called when playback extends a
+   * branch.
+   */
   onBeforeEdit: (() => void) | null = null;
-  /** Parents come before their children. */
+  /** The branches by id, with parents before their children. */
   #branches = new Map<number, MutableBranch>();
   #nextId = 0;
   #revision = 0;
@@ -102,7 +105,7 @@ export class Run implements RunSource {
     return moment;
   }
 
-  /** The last moment of a branch at a time in ms; the newest one if the branch is shorter. */
+  /** Returns a branch's last moment at or before a time in ms, or its newest moment if it ends earlier. */
   atTime(id: number, time: number): Moment {
     const branch = this.#get(id);
     this.#extendRecorded(branch, ({ world }) => world.time <= time);
@@ -131,7 +134,7 @@ export class Run implements RunSource {
     return action === undefined ? due : Math.max(world.time, Math.min(action.timed.at, due));
   }
 
-  /** The next moment of a branch. At its end, the branch grows. */
+  /** Returns the next moment of a branch, and extends the branch if `moment` is its last. */
   next(id: number, moment: Moment): Moment {
     const branch = this.#get(id);
     if (moment.world.events < branch.tip.world.events) return this.#nextMoment(branch, moment);
@@ -139,7 +142,7 @@ export class Run implements RunSource {
     return branch.tip;
   }
 
-  /** The next moment without user commands. The branch does not grow. */
+  /** Computes the next moment without extending the branch. */
   peek(id: number, moment: Moment): Moment {
     return this.#nextMoment(this.#get(id), moment);
   }
@@ -169,8 +172,8 @@ export class Run implements RunSource {
   }
 
   /**
-   * Carries out a user's command, after all script commands at the time of this moment, such as a bug that is there
-   * from the start. In the past, this starts a new branch. Returns the current branch.
+   * Executes a user's command and returns the branch that contains it. A command in the past starts a new branch.
+   * Scripted commands that are due at this moment, such as an initial bug, run first.
    */
   addAction(id: number, moment: Moment, timed: TimedCommand): Branch {
     this.onBeforeEdit?.();
@@ -180,7 +183,7 @@ export class Run implements RunSource {
     return toReadonlyBranch(branch);
   }
 
-  /** The same, in place of the script's commands from this time on. */
+  /** Like `addAction`, but does not first run the scripted commands that are due. */
   addActionInsteadOfScript(id: number, moment: Moment, timed: TimedCommand): Branch {
     this.onBeforeEdit?.();
     const branch = this.#branchToContinue(id, moment);
@@ -188,13 +191,13 @@ export class Run implements RunSource {
     return toReadonlyBranch(branch);
   }
 
-  /** Starts a branch that shares this number of events. */
+  /** Starts a new branch that shares its first `events` events with branch `id`. */
   fork(id: number, events: number): Branch {
     this.onBeforeEdit?.();
     return toReadonlyBranch(this.#fork(this.#get(id), events));
   }
 
-  /** Ends a branch at one of its own moments, unless another branch shares a later one. */
+  /** Discards the part of a branch after `tip`. Does nothing if a child branch forks later than that. */
   truncate(id: number, tip: Moment): void {
     const branch = this.#get(id);
     const { events } = tip.world;
@@ -227,7 +230,7 @@ export class Run implements RunSource {
     if (heir === undefined) return;
     const inherited = branch.checkpoints.filter(({ world }) => world.events < heir.fork);
     heir.checkpoints = [...inherited, ...heir.checkpoints];
-    // In a hand-written run, a branch can leave before its parent begins.
+    // In a hand-written run, a branch can fork earlier than its parent does.
     heir.fork = Math.min(heir.fork, branch.fork);
     heir.parent = branch.parent;
     for (const other of others) other.parent = heir;
@@ -243,7 +246,7 @@ export class Run implements RunSource {
     this.#revision++;
   }
 
-  /** An independent run with the present branches, or with saved ones. */
+  /** Returns an independent copy of the run, with the current branches or the given saved branches. */
   copy(saved = this.saveBranches()): Run {
     const copy = new Run(this.origin, this.#recording);
     copy.revertTo(saved.map(withOwnLists));
@@ -285,8 +288,8 @@ export class Run implements RunSource {
   }
 
   /**
-   * The branch that continues from a moment: the same one at its end, otherwise a new one. A recorded branch never
-   * continues.
+   * Returns the branch to extend from a moment: the same branch if the moment is its last, otherwise a new fork. A
+   * recorded branch is always forked.
    */
   #branchToContinue(id: number, { world: { events } }: Moment): MutableBranch {
     const branch = this.#get(id);
@@ -327,7 +330,10 @@ export class Run implements RunSource {
     }
   }
 
-  /** A moment from which the simulation can continue at a time in ms: by default, that of the action that follows. */
+  /**
+   * Converts a recorded moment so that the simulation can continue at `at` (in ms), which defaults to the time of the
+   * next action. Simulated moments are returned unchanged.
+   */
   #toResumable(branch: MutableBranch, moment: Moment, at?: number): Moment {
     const { events, time } = moment.world;
     if (this.#recording === null || !this.#isRecorded(branchOwningEvent(branch, events)))
@@ -336,7 +342,10 @@ export class Run implements RunSource {
     return this.#recording.toResumable(moment, Math.max(time, start));
   }
 
-  /** Starts the timers of a branch that leaves a recording at its first action, so that none expires before it. */
+  /**
+   * Starts the timers of a branch that forks from a recording. They start at the time of its first action, so that none
+   * expires earlier.
+   */
   #resumeAt(branch: MutableBranch, at: number): void {
     const recorded = this.at(branch.id, branch.fork);
     const due = nextEventAt(this.#toResumable(branch, recorded, at).world);

@@ -17,9 +17,9 @@ export interface ReplayEventCountMismatch extends SavedPosition {
 }
 
 interface ReplayedBranch {
-  /** Its number in the run. */
+  /** The branch's id in the run. */
   readonly id: number;
-  /** All saved actions that lead to it. The run's actions have the same positions. */
+  /** All saved actions that lead to this branch's end, at the same indexes as the replayed branch's actions. */
   readonly saved: readonly UserCommandAtEvent[];
 }
 
@@ -35,7 +35,7 @@ export class SavedRunReplayer {
   #playedEvents = 0;
   readonly #maxEvents: number;
 
-  /** Continues a run that has only begun, up to a limit of events. */
+  /** Takes a newly created run to replay into, and the maximum number of events to play. */
   constructor(run: Run, maxEvents: number = RUN_FILE_LIMITS.events) {
     this.run = run;
     this.#maxEvents = maxEvents;
@@ -48,7 +48,7 @@ export class SavedRunReplayer {
     return replay;
   }
 
-  /** The first known difference from the saved run, by the number of events; null if there is none. */
+  /** The first position at which the event count differs from the saved run's, or null. */
   get difference(): ReplayEventCountMismatch | null {
     return this.#difference;
   }
@@ -69,7 +69,7 @@ export class SavedRunReplayer {
     }
   }
 
-  /** The moment of the saved view. Without a time, the number of events decides. */
+  /** Finds the moment of the saved view by its time, or by its event count if the time is 0. */
   *findViewMoment({ branch, time, events }: SavedPlaybackPosition): Generator<number, Moment> {
     const replayed = this.#branch(branch);
     const moment =
@@ -168,7 +168,9 @@ export class SavedRunReplayer {
     }
   }
 
-  /** The number of events by which an action came later than when it was saved; 0 before the first. */
+  /**
+   * Returns how many events later the last completed action came than in the saved run, or 0 before the first action.
+   */
   #shiftOf({ id, saved }: ReplayedBranch, actionsDone: number): number {
     const before = saved[actionsDone - 1];
     return before === undefined
@@ -180,7 +182,10 @@ export class SavedRunReplayer {
     if (events !== saved) this.#difference ??= { time, events, saved };
   }
 
-  /** Counts an event, because saved times can lead past the limit. Returns the progress. */
+  /**
+   * Counts a replayed event and returns the progress. Throws past the event limit, which a saved time can require
+   * exceeding.
+   */
   #countEvent(): number {
     if (++this.#playedEvents > this.#maxEvents)
       throw new RangeError(`more than ${this.#maxEvents} events`);

@@ -7,7 +7,7 @@ import { stateInSnapshot } from '../server/state-machine-state.js';
 import type { Conduct, DeviationFact } from '../simulation/deviation-fact.js';
 import type { World } from '../simulation/world.js';
 
-/** A server's part in an event, under one set of rules. */
+/** A server's state and the world before and after an event, under one set of rules. */
 export interface ServerChange {
   readonly was: RaftServer;
   readonly is: RaftServer;
@@ -15,7 +15,10 @@ export interface ServerChange {
   readonly after: World;
 }
 
-/** Returns what a server did in one respect; null if that does not apply. `other` is the change to compare it with. */
+/**
+ * Describes one aspect of a server's step, such as its role or vote, or returns null if it does not apply. `other` is
+ * the same step under the other rules.
+ */
 type Aspect = (own: ServerChange, other: ServerChange) => Conduct | null;
 
 const status: Aspect = ({ is }) => ({ does: is.panic === null ? 'run' : 'panic' });
@@ -95,7 +98,10 @@ const storing: Aspect = ({ was, is, after }) => {
   return isOld ? { does: 'store-nothing' } : { does: 'store', index: log.length, term: last.term };
 };
 
-/** The first follower for which two versions of a leader have different numbers, with the first one's number. */
+/**
+ * Finds the first follower whose value, such as its matchIndex, differs between two versions of a leader. Returns the
+ * follower and its value in `own`.
+ */
 function findDifferentPeer(
   own: ServerChange,
   other: ServerChange,
@@ -241,7 +247,10 @@ const contact: Aspect = (own, other) => {
   return { does: leadership.beyond ? 'track-contact' : 'track-no-contact' };
 };
 
-/** A cause comes before its effects, such as a counted copy before the commit. */
+/**
+ * The aspects in the order in which they are compared. Causes come before effects, such as matchIndex before
+ * commitIndex.
+ */
 const ASPECTS: readonly Aspect[] = [
   status,
   reply,
@@ -268,7 +277,10 @@ const ASPECTS: readonly Aspect[] = [
   contact,
 ];
 
-/** The first respect in which two versions of a server's step differ; null if they differ at most in bookkeeping. */
+/**
+ * Returns the first aspect in which a server's step differs with and without edits, or null if only bookkeeping
+ * differs.
+ */
 export function compareConduct(
   edited: ServerChange,
   unedited: ServerChange,

@@ -3,8 +3,8 @@ import { hasQuorum } from '../raft/quorum.js';
 import type { Ballot, TermVotes } from './vote-history.js';
 
 /**
- * True if no candidate can win the term without the absent nodes. `nodes` and `needed` apply to candidates
- * that count all nodes.
+ * True if no candidate can win the term without the absent nodes. `nodes` and `needed` are the cluster size and
+ * majority, for candidates whose voters are all nodes.
  */
 export function isSplitVote(
   { ballots, leader, voters, absent = [] }: TermVotes,

@@ -10,11 +10,11 @@ import {
 } from '../server/raft-server.js';
 import { findAllLeaders, startsNewCluster, type World } from '../simulation/world.js';
 
-/** A period in which a node kept its term and role. It lasts until the next one in its lane. */
+/** A period in which a node kept its term and role. It lasts until that node's next period. */
 export interface RolePeriod {
   readonly from: number;
   readonly term: number;
-  /** `absent` if the current cluster has no such node. */
+  /** The node's role or status, or `absent` if the current cluster has no such node. */
   readonly role: RoleOrStatus | 'absent';
 }
 
@@ -63,7 +63,10 @@ function extendLanes(lanes: RunTimeline['lanes'], world: World): RunTimeline['la
   return extended;
 }
 
-/** A period begins when most nodes have reached its term. Terms of a minority are not shown. */
+/**
+ * Updates the term periods after an event. A period begins when a majority has reached its term, so terms of a minority
+ * are not shown.
+ */
 function extendTermPeriods(
   periods: PersistentList<TermPeriod>,
   world: World,

@@ -14,7 +14,7 @@ import { isStaleRead } from './stale-reads.js';
 
 /** A client of the cluster, with its request and the result so far. */
 export interface TrackedClientRequest {
-  /** Counted from 0, in order of arrival. */
+  /** The request's position in order of arrival, counted from 0. */
   readonly number: number;
   readonly call: number;
   readonly node: NodeId;
@@ -22,15 +22,15 @@ export interface TrackedClientRequest {
   readonly askedAt: number;
   /** Number of attempts at this request. */
   readonly tries: number;
-  /** The name that it gave, if any. */
+  /** The client's name, if it sent one. */
   readonly name?: string;
-  /** Its own name and number, in a cluster with sessions. */
+  /** The client's name and sequence number, in a cluster with sessions. */
   readonly session?: ClientIdAndSequence;
-  /** What it sent besides the command. A retry sends the same. */
+  /** The request's fields other than the command. A retry sends the same fields. */
   readonly options?: Omit<ClientRequest, 'command'>;
   /** Set for a read that needs no log entry. */
   readonly skipsLog?: true;
-  /** Null while it waits. */
+  /** The request's result, or null while the client is waiting. */
   readonly end: TrackedClientResult | null;
 }
 
@@ -46,17 +46,17 @@ export interface TrackedClientResult {
 
 type ErrorReply = Exclude<ClientReply, { index: number }>;
 
-/** In simulated time, which is shown slowed down. */
+/** How long a client stays visible after its reply, in simulated ms. Playback is usually much slower than real time. */
 const VISIBLE_AFTER_REPLY_MS = 150;
-/** Time in ms within which the same request after a failure counts as the same client. */
+/** If a failed request is repeated within this many ms, it counts as a retry by the same client. */
 export const RETRY_WINDOW_MS = 1500;
-/** A request without an answer can be of any age, so this many older facts are read too. */
+/** How many facts before the recent time window are also read, because an unanswered request can be of any age. */
 const OLDER_FACTS = 40;
 
 /**
- * The clients at each node, in order of arrival: those that wait, those that finished in the last `visibleMs`, and
- * the latest one if it got no answer.
- * Derived from open calls and recent events, so that a moment always shows the same clients.
+ * Returns the requests to display, in order of arrival: pending requests, those that finished in the last `visibleMs`,
+ * and the latest request if it got no answer. They are derived from the moment alone, so it always shows the same
+ * clients.
  */
 export function visibleClientRequests(
   moment: Moment,
@@ -83,7 +83,7 @@ export function visibleClientRequests(
   );
 }
 
-/** The name and number of the latest request, if it has this command and got no answer. */
+/** Returns the client name and sequence number of the latest request, if it has this command and got no answer. */
 export function findUnansweredSession(
   moment: Moment,
   command: string,
@@ -99,13 +99,13 @@ function factsSince(facts: Moment['clientFacts'], since: number, older = 0): rea
   return facts.slice(Math.max(1, first - older));
 }
 
-/** True if the call has ended with no word on whether the command took effect. */
+/** True if the call ended without the client learning whether the command took effect. */
 function isUnanswered({ end }: TrackedClientRequest): boolean {
   if (end === null || end.answer === 'done') return false;
   return 'failure' in end.answer || ['outcome-unknown', 'unreachable'].includes(end.answer.error);
 }
 
-/** The calls in these facts, numbered after the earlier ones. */
+/** Builds the client requests from these facts, numbering them from `earlierRequests`. */
 function buildClientCalls(
   facts: readonly TimedFact[],
   earlierRequests: number,
@@ -113,7 +113,7 @@ function buildClientCalls(
 ): readonly TrackedClientRequest[] {
   const rules = rulesOf(moment.world);
   const clients = new Map<number, TrackedClientRequest>();
-  /** The latest attempt with each name and number. */
+  /** The latest attempt for each client name and sequence number. */
   const bySession = new Map<string, TrackedClientRequest>();
   /** The client that failed last with each command. */
   const lastFailedByCommand = new Map<string, TrackedClientRequest>();
@@ -185,7 +185,7 @@ function buildClientCalls(
 const sessionIn = ({ client, sequence }: ClientRequest): ClientIdAndSequence | null =>
   client === undefined || sequence === undefined ? null : { client, sequence };
 
-/** The numbered requests to the current cluster since a time in ms, oldest first. */
+/** Returns the current cluster's requests that have a sequence number, since a time in ms, oldest first. */
 export function sessionRequestsSince(
   { clientFacts }: Moment,
   since: number,
@@ -198,8 +198,8 @@ export function sessionRequestsSince(
 }
 
 /**
- * The name and number for a user's next command. A client has one open command at a time (D§6.3), so this is the first
- * that neither waits nor has scripted commands to come.
+ * Returns the client name and sequence number for the user's next command. A client has one open command at a time
+ * (D§6.3), so this picks the first client with no pending or scripted requests.
  */
 export function nextClientSequence(moment: Moment): ClientIdAndSequence {
   const { agenda, servers } = moment.world;

@@ -51,7 +51,7 @@ export type JsonSyntaxErrorKind =
   | 'quotes'
   /** Punctuation from a Chinese or Japanese keyboard. */
   | 'full-width'
-  /** A space that JSON does not know, as web pages and word processors write it. */
+  /** A space character that is invalid in JSON, often pasted from a web page or word processor. */
   | 'space'
   | 'comment'
   /** A line of backticks, copied from Markdown with the file. */
@@ -72,7 +72,7 @@ export type ValidationProblem =
   | { readonly kind: 'newer'; readonly version: number }
   /** Not readable at all: a part is missing, or characters have changed. */
   | { readonly kind: 'damaged' }
-  /** Not JSON from this place on. */
+  /** The text has a JSON syntax error at this line and column. */
   | ({ readonly kind: 'no-json'; readonly mistake?: JsonSyntaxErrorKind } & LineAndColumn)
   | { readonly kind: 'too-large'; readonly most: number }
   /** The browser's storage cannot keep the current run. Nothing was opened. */
@@ -86,7 +86,7 @@ export type ValidationProblem =
       /** The known word that was probably meant. */
       readonly nearest?: string;
     }
-  /** A line of Figure 2 that was edited, and cannot be read. */
+  /** An edited line of Figure 2 is not a valid expression. */
   | {
       readonly kind: 'line';
       readonly path: string;
@@ -129,11 +129,14 @@ export type ValidationProblem =
       readonly kind: 'too-many-servers';
       readonly count: number;
       readonly most: number;
-      /** The number of wrong steps, although they cannot be drawn, and the line of the worst one. */
+      /**
+       * The number of steps that violate Raft, which is reported although the run cannot be drawn. `line` locates the
+       * worst step.
+       */
       readonly wrong: number;
       readonly line: number | null;
     }
   /** Files that were open before a reload, but could not be kept in the tab. */
   | { readonly kind: 'not-kept'; readonly files: string }
-  /** An address that returned nothing. */
+  /** A URL could not be fetched. */
   | { readonly kind: 'not-fetched'; readonly address: string };

@@ -21,14 +21,17 @@ export interface TermVotes {
   readonly down?: readonly NodeId[];
   /** The nodes that no candidate could reach, at the last event of the open election. */
   readonly absent?: readonly NodeId[];
-  /** The voter sets that each candidate used. Left out for candidates that count all nodes. */
+  /** The voter sets that each candidate used. A candidate is omitted if all nodes are its voters. */
   readonly voters?: Readonly<Record<NodeId, VoterSets>>;
 }
 
 /** All votes by term, for terms with at least one candidate. */
 export type VoteHistory = PersistentList<TermVotes>;
 
-/** The election of the leader that a run starts with; empty unless the disks still show its majority. */
+/**
+ * Returns the vote history at the start of a run. It contains the initial leader's election if the disks still show a
+ * majority of votes for it.
+ */
 export function initialVoteHistory(world: World): VoteHistory {
   const leader = initialLeaderOf(world);
   if (leader === undefined) return PersistentList.empty;
@@ -128,7 +131,7 @@ function markVoteArrived(
   { node: candidate, from: voter }: { readonly node: NodeId; readonly from: NodeId },
   at: number,
 ): VoteHistory {
-  // Almost always the last one.
+  // Search from the end, because the term is almost always the latest.
   let i = votes.length;
   while (i > 0 && votes.at(i).term !== term) i--;
   const termVotes = i > 0 ? votes.at(i) : undefined;

@@ -3,7 +3,7 @@
  */
 export type KvCommand =
   | { readonly do: 'SET'; readonly key: string; readonly value: string }
-  /** `value` is a whole number. Unlike the others, this command shows if it was executed twice. */
+  /** Adds the integer `value` to a key. It is not idempotent, so executing it twice has a visible effect. */
   | { readonly do: 'ADD'; readonly key: string; readonly value: string }
   | { readonly do: 'GET'; readonly key: string }
   | { readonly do: 'DEL'; readonly key: string };
@@ -44,7 +44,7 @@ export function parseKvCommand(text: string): KvParseResult {
   return parseStrictly(isAssignment ? `SET ${normalized}` : normalized);
 }
 
-/** A command as it was typed, or in log form if the first releases could not parse it. */
+/** Returns a command as typed, or in its canonical form if the first releases could not parse the typed text. */
 export function toBackwardCompatibleKvText(text: string): string {
   const parsed = parseKvCommand(text);
   return !parsed.ok || parseStrictly(text).ok ? text : formatKvCommand(parsed.command);
@@ -88,7 +88,7 @@ function parseVerb(word: string): KvCommand['do'] | null {
   return VERBS.find((verb) => verb === word.toUpperCase()) ?? null;
 }
 
-/** The only form in which a command is stored: `SET x = 5`, `ADD x 1`, `GET x`, `DEL x`. */
+/** Formats a command in the canonical form that logs store: `SET x = 5`, `ADD x 1`, `GET x`, `DEL x`. */
 export function formatKvCommand(command: KvCommand): string {
   if (command.do === 'ADD') return `ADD ${command.key} ${command.value}`;
   return command.do === 'SET'

@@ -6,7 +6,7 @@ export type KvState = PersistentMap<string>;
 
 export const EMPTY_KV_STATE: KvState = PersistentMap.empty;
 
-/** The value that was read, written or deleted; null if there was none. */
+/** The state after a command. `result` is the value that was read, written or deleted, or null if there was none. */
 export interface KvApplyResult {
   readonly machine: KvState;
   readonly result: string | null;

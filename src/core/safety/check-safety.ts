@@ -25,8 +25,8 @@ export {
 } from './safety-state.js';
 
 /**
- * The initial state of the check: entries on the nodes' disks, which of them were already committed, and what has been
- * applied if the run continues a recorded one.
+ * Builds the checker's initial state from the entries on the nodes' disks, including which are committed and, if the
+ * run continues a recording, applied.
  */
 export function initialSafetyState(
   world: World,
@@ -45,8 +45,8 @@ export function initialSafetyState(
 }
 
 /**
- * Marks the first entries of a node's log as committed, by its current term at the latest, so that all later leaders
- * must have them.
+ * Extends a list of committed or applied entries to the first `count` entries of a node's log. They are recorded with
+ * the node's current term, so all later leaders must have the committed entries.
  */
 function withFirstSeenEntries(
   firstSeen: PersistentList<FirstSeenEntry>,
@@ -58,7 +58,7 @@ function withFirstSeenEntries(
     .reduce((all, entry) => all.append({ entry, node, term }), firstSeen);
 }
 
-/** Checks an event, given the worlds before and after it and everything earlier. */
+/** Checks the safety properties for one event, and returns the updated checker state with any new violations. */
 export function checkSafety(
   safety: SafetyCheckerState,
   before: SafetyCheckedCluster,
@@ -155,14 +155,14 @@ function checkElection(
   return { ...state, leaders: withLeader(state, { node: id, term, log }) };
 }
 
-/** The leaders from a term on. */
+/** Returns the leaders that were elected in `term` or later. */
 function leadersSince({ leaders }: SafetyCheckerState, term: number): readonly ElectedLeader[] {
   let position = leaders.length;
   while (position > 0 && leaders.at(position).term >= term) position--;
   return leaders.slice(position + 1);
 }
 
-/** Inserts by term: a buggy Raft can elect a leader for a term that is over. */
+/** Inserts a leader in term order, because a buggy Raft can elect a leader for a term that is over. */
 function withLeader(
   safety: SafetyCheckerState,
   leader: ElectedLeader,
@@ -173,7 +173,10 @@ function withLeader(
   return PersistentList.of([...leaders.slice(1, leaders.length - later.length), leader, ...later]);
 }
 
-/** By Log Matching, a node that has the last of these entries has them all. */
+/**
+ * Returns the last index that was committed before a term. By Log Matching, a node with that entry has all earlier
+ * entries.
+ */
 function lastCommittedBefore({ committed }: SafetyCheckerState, term: number): number {
   let index = committed.length;
   while (index > 0 && committed.at(index).term >= term) index--;
@@ -238,7 +241,7 @@ function checkLogMatching(
   return state;
 }
 
-/** Searches from the end, where logs differ. */
+/** Returns the length of two logs' common prefix. It searches from the end, where logs usually differ. */
 function sharedLength(a: Log, b: Log): number {
   let index = Math.min(a.length, b.length);
   const start = Math.max(a.start, b.start);

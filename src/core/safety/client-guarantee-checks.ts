@@ -19,8 +19,8 @@ const withClientHistory = (
 });
 
 /**
- * With snapshots and sessions, the same entries no longer imply the same state, so the states are compared too.
- * `before` is the safety state from before the server applied its latest entries.
+ * Checks that servers have the same key-value state at the same index. With snapshots and sessions, equal entries do
+ * not guarantee this. `before` is the checker's state before the server applied its latest entries.
  */
 export function checkSameKvState(
   safety: SafetyCheckerState,
@@ -49,7 +49,9 @@ export function checkSameKvState(
   });
 }
 
-/** D§6.3: a retry is not executed again. If it is, the server's session names its index. */
+/**
+ * Checks that a retried command is not executed again (D§6.3). If it was, the server's session holds the retry's index.
+ */
 function checkExactlyOnce(
   safety: SafetyCheckerState,
   from: number,
@@ -71,7 +73,7 @@ function checkExactlyOnce(
   }, safety);
 }
 
-/** D§6.4: a read is at least as new as every reply that was given before it began. */
+/** Checks that a read is at least as new as every reply that was sent before it began (D§6.4). */
 export function checkFreshReads(
   safety: SafetyCheckerState,
   fact: Fact,

@@ -1,7 +1,7 @@
 import type { NodeId } from '../raft/node.js';
 import type { InitialDisk, Origin } from '../simulation/world.js';
 
-/** A reason why correct Raft cannot leave the disks that a run starts from. `disk` is the position in `disks`. */
+/** A reason why correct Raft cannot produce a run's initial disks. `disk` is the index in `disks`. */
 export type DiskProblem = { readonly disk: number; readonly node: NodeId } & (
   | { readonly kind: 'falling-term'; readonly index: number; readonly term: number }
   | { readonly kind: 'current-term-too-low'; readonly currentTerm: number; readonly term: number }
@@ -22,7 +22,10 @@ interface NamedDisk extends InitialDisk {
   readonly node: NodeId;
 }
 
-/** At most one problem of each kind for a disk. Without problems, the disks may still be impossible. */
+/**
+ * Finds reasons why correct Raft cannot produce the initial disks, at most one of each kind per disk. An empty result
+ * does not prove that they are possible.
+ */
 export function findDiskProblems({ disks = [], nodes = 3, members }: Origin): DiskProblem[] {
   const named = disks.slice(0, nodes).map((one, disk) => ({ ...one, disk, node: `S${disk + 1}` }));
   const voters = named.filter(({ node }) => members?.includes(node) ?? true);
@@ -39,7 +42,7 @@ export function findDiskProblems({ disks = [], nodes = 3, members }: Origin): Di
     const term = highestTermIn(one);
     if (currentTerm < term)
       problems.push({ kind: 'current-term-too-low', disk, node, currentTerm, term });
-    // A currentTerm that is too low has its own problem, so it counts as corrected here.
+    // A currentTerm that is too low is reported separately, so use the log's highest term in that case.
     const hasReachedTerm = (voter: NamedDisk) =>
       Math.max(voter.currentTerm, highestTermIn(voter)) >= term;
     if (term > 0 && !holdsForMajority(hasReachedTerm)) {
@@ -58,7 +61,7 @@ export function findDiskProblems({ disks = [], nodes = 3, members }: Origin): Di
 
 const highestTermIn = ({ log }: InitialDisk): number => Math.max(0, ...log.map(({ term }) => term));
 
-/** From the first index at which two logs differ, they cannot have a term in common (§5.3). */
+/** Reports a problem if two logs have a term in common at or after their first difference, which §5.3 rules out. */
 function compareLogs({ disk, node, log }: NamedDisk, other: NamedDisk): DiskProblem | null {
   const at = log.findIndex(
     ({ term, command }, i) => term !== other.log[i]?.term || command !== other.log[i]?.command,

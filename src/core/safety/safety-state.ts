@@ -44,14 +44,17 @@ export interface SafetyViolation {
   readonly term: number;
   /** The log index; null for Election Safety. For a stale read, that of the write that it missed. */
   readonly index: number | null;
-  /** For a stale read, and for states that differ after the same entries: a key and its value at each of the nodes. */
+  /**
+   * A key and its value at each of the two nodes. It is set for a stale read, and for states that differ after the same
+   * entries.
+   */
   readonly differs?: {
     readonly key: string;
     readonly values: readonly [string | null, string | null];
   };
-  /** The first node's entry at the index. Only a recording has it, because it keeps no other state of the check. */
+  /** The first node's entry at the index. It is set only in recordings, which keep no other checker state. */
   readonly entry?: Entry | null;
-  /** For a command that was executed twice: the index of the first time. */
+  /** The index at which a command was first executed, if it was executed twice. */
   readonly first?: number;
 }
 
@@ -73,7 +76,10 @@ export interface FirstSeenEntry {
   readonly entry: Entry;
   readonly node: NodeId;
   readonly term: number;
-  /** With capabilities: the node's keys and values, if this was the last entry that it applied in that event. */
+  /**
+   * The node's key-value state after this entry. It is stored only if the cluster has capabilities and this was the
+   * last entry applied in its event.
+   */
   readonly machine?: ReplicatedState['machine'];
 }
 
@@ -83,12 +89,12 @@ export interface ClientReplyAtIndex {
   readonly node: NodeId;
 }
 
-/** The part of the past that concerns the guarantees to clients. */
+/** The history that is needed to check fresh reads and exactly-once execution. */
 export interface ClientGuaranteeState {
   readonly newest: ClientReplyAtIndex;
   /** Open reads, each with the newest reply at its start. */
   readonly reads: readonly (ClientReplyAtIndex & { readonly call: number })[];
-  /** For each client: its highest applied number, and the index of that entry. */
+  /** Each client's highest applied sequence number, and the index of that entry. */
   readonly numbers: PersistentMap<{ readonly sequence: number; readonly index: number }>;
 }
 
@@ -96,7 +102,7 @@ export interface ClientGuaranteeState {
 export interface SafetyCheckerState {
   /** True if the cluster started from disks that correct Raft cannot produce. Raft then guarantees nothing. */
   readonly hasImpossibleDisks: boolean;
-  /** In order of their terms. */
+  /** All leaders so far, sorted by term. */
   readonly leaders: PersistentList<ElectedLeader>;
   readonly stored: PersistentList<readonly EntryWithPreviousTerm[]>;
   readonly committed: PersistentList<FirstSeenEntry>;

@@ -9,12 +9,12 @@ import {
 } from './safety-state.js';
 
 /**
- * For an applied entry, a log that is known to match everything applied up to it. A cache: restarted nodes apply their
- * log from the start, and comparing all of it each time would slow down long runs.
+ * Caches, for an applied entry, a log that is known to match everything applied up to it. Restarted nodes reapply their
+ * whole log, and comparing it each time would slow down long runs.
  */
 const verifiedLogs = new WeakMap<FirstSeenEntry, Log>();
 
-/** Number of applied entries in which to look for such a log. */
+/** How many applied entries to search backwards for a log in `verifiedLogs`. */
 const MAX_LOOKBACK_ENTRIES = 256;
 
 /** The number of entries of a log that are known to agree with what was applied. */

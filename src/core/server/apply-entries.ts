@@ -65,7 +65,7 @@ function replyForClient(
   entry: Entry,
   { result, skippedBy }: EntryExecutionResult,
 ): ReplyToWaitingClient {
-  // An entry from another term took its place: the client's own was lost with the old leader.
+  // The client's entry was overwritten by an entry from another term.
   if (term !== entry.term) return { call, status: 503, body: { error: 'overwritten' } };
   if (skippedBy === null) return { call, status: 200, body: { index, term, result } };
   const { sequence, ...firstReply } = skippedBy;
