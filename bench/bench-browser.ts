@@ -12,14 +12,17 @@ export interface BenchBrowser {
   readonly folder: string;
 }
 
-/** Loads Playwright only here, because it slows down all other measurements in this process. */
+/**
+ * Builds and serves the page, and calls `measure` with a browser. Playwright is imported only here, because it slows
+ * down all other measurements in this process.
+ */
 export async function withBenchBrowser(
   measure: (bench: BenchBrowser) => Promise<readonly Measurement[]>,
 ): Promise<readonly Measurement[]> {
   const { chromium } = await import('@playwright/test');
   const { build, preview } = await import('vite');
   const { findChromium, launchOptions } = await import('../scripts/browser.mjs');
-  // A folder of its own, in case another build or bench runs at the same time.
+  // Build into a temporary folder, in case another build or benchmark runs at the same time.
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-bench-'));
   reportProgress('building the page');
   await build({ build: { outDir: folder, emptyOutDir: true }, logLevel: 'warn' });
@@ -38,7 +41,7 @@ export async function withBenchBrowser(
   }
 }
 
-/** Waits until the page has finished its setup, of which the console's functions are the last step. */
+/** Waits until the page has started up. Its last step is to expose the console API as `window.raftarium`. */
 export async function waitForConsole(page: Pick<Page, 'waitForFunction'>): Promise<void> {
   await page.waitForFunction(() => 'raftarium' in window, null, { polling: 20 });
 }

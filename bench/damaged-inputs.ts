@@ -13,10 +13,13 @@ import { buildRunWithCommands } from './link-length.js';
 
 const INPUTS_PER_TRACE = 500;
 const ANSWER_TIMEOUT_MS = 30_000;
-/** With more, the page is probably broken for every input. */
+/** The number of faults at which the benchmark gives up, because the page is probably broken for every input. */
 const MAX_FAULTS = 20;
 
-/** `stopped`: cancelled while it was opening. `lost`: refused or stopped, but the page's run is gone. */
+/**
+ * What the page did with an input. `stopped` means that opening it was cancelled. `lost` means that it was refused or
+ * cancelled, but the page's previous run is gone.
+ */
 type Outcome = 'opened' | 'refused' | 'stopped' | 'lost' | 'thrown';
 
 /**
@@ -62,7 +65,7 @@ export async function measureDamagedInputs(
   ];
 }
 
-/** The page, and a promise that resolves at its first error. */
+/** Opens a tab. Returns the page, and a promise that resolves at its first error. */
 async function openWatchedTab({
   browser,
   url,
@@ -144,7 +147,7 @@ function createDamagedInput(documents: ValidDocuments, seed: number): DamagedInp
   const text = isFile
     ? values.map((value) => JSON.stringify(value)).join('\n')
     : deflateRawSync(JSON.stringify(runLinkCodec.pack(values[0]))).toString('base64url');
-  // Some arrive incomplete.
+  // Truncate one input in ten.
   return { isFile, text: randomBelow(10) === 0 ? text.slice(0, randomBelow(text.length)) : text };
 }
 
@@ -172,7 +175,10 @@ interface BrowserTrace {
   }[];
 }
 
-/** The page's longest uninterrupted main-thread task in ms, independent of other programs. */
+/**
+ * Returns the duration in ms of the page's longest main-thread task. It is CPU time, so other programs do not affect
+ * it.
+ */
 function longestTaskMs(trace: Buffer): number {
   const { traceEvents } = JSON.parse(trace.toString()) as BrowserTrace;
   const main = traceEvents.filter(({ args }) => args.name === 'CrRendererMain');
@@ -191,7 +197,7 @@ async function openInput({ isFile, text }: DamagedInput): Promise<Outcome> {
     '.banner progress + button',
   ];
   const raftarium = Reflect.get(window, 'raftarium') as ConsoleApi;
-  // Only this function is sent to the page.
+  // The helpers must be nested, because only this function is sent to the page.
   /* oxlint-disable unicorn/consistent-function-scoping */
   const find = (selector: string) => document.querySelector<HTMLElement>(selector);
   const waitFor = (schedule: (done: () => void) => unknown) =>

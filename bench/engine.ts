@@ -21,7 +21,7 @@ function measureMessages(workload: Workload, { rounds, messages }: typeof FULL_S
   return { name: `engine.${name}.us_per_message`, value, unit: 'µs' };
 }
 
-/** A message must not cost more in a long run than in a short one. */
+/** Measures the cost of a message with a long log, relative to a short log. It must not grow with the log. */
 function measureLongLog(size: typeof FULL_SIZE): Measurement {
   const workload = writeEvery70Ms(3);
   const few = runWorkload(createWorld({ seed: 1 }), workload, hasEntries(size.fewEntries));

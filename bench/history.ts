@@ -19,7 +19,7 @@ import { buildRun } from './workload.js';
 /**
  * Measures time travel: the memory of a run, and the time to seek and to draw the timeline. The runs have 3 nodes and a
  * user command every 1.6 s: four client writes, then an election timeout. A million events are about five hours, with
- * 9,400 log entries, 2,400 terms and 21,000 marks.
+ * 9,400 log entries, 2,400 terms and 21,000 timeline markers.
  */
 
 const FULL_SIZE = { runLengths: [10_000, 100_000, 1_000_000], seeks: 4000 };
@@ -84,15 +84,15 @@ function timeSeek(run: Run, event: number): number {
 }
 
 /**
- * Upper limit for the main thread's time in ms: the smaller of CPU time, which includes background threads, and elapsed
- * time, which includes other processes.
+ * Returns an upper bound in ms for the main-thread time of `work`. It is the smaller of CPU time, which includes
+ * background threads, and elapsed time, which includes other processes.
  */
 function measureMs(work: () => void): number {
   const start = performance.now();
   return Math.min(cpuTimeOf(work) / 1000, performance.now() - start);
 }
 
-/** Drags back from an event, one to twenty events at a time. */
+/** Times each seek of a backward drag on the timeline, which moves one to twenty events at a time. */
 function timeDrag(run: Run, event: number): readonly number[] {
   const step = 1 + Math.floor(Math.random() * 20);
   return Array.from({ length: SEEKS_PER_DRAG }, (_, i) =>

@@ -7,9 +7,9 @@ import { LocalCluster, findFreeEndpoints } from '../src/node/http/local-cluster.
 import { median, percentile99, type Measurement } from './measurements.js';
 
 /**
- * Measures consensus over HTTP: commands that three processes commit, by number of simultaneous clients, compared with
- * the same clients at a server that only echoes, and at three processes with disks.
- * Clients and nodes share the machine.
+ * Measures how fast three processes commit commands over HTTP, for several numbers of concurrent clients. For
+ * comparison, the same clients also call an echo server, and three processes that write to disk. Clients and nodes
+ * share the machine.
  */
 
 const FULL_SIZE = { clientCounts: [1, 8, 64], rounds: 7, measureMs: 1500 };
@@ -21,7 +21,7 @@ export async function measureHttp(size = FULL_SIZE): Promise<readonly Measuremen
   const echoUrl = echoEndpoint?.url as string;
   const echo = fork(echoFile, [new URL(echoUrl).port], { execArgv: [] });
   const cluster = new LocalCluster(cliFile, endpoints.slice(0, 3));
-  // Not in the system's temporary folder, which may be in memory.
+  // Avoid the system's temporary folder, which may be in memory.
   const folder = mkdtempSync('node_modules/.cache/disks-');
   const durable = new LocalCluster(cliFile, endpoints.slice(3), [], folder);
   try {
@@ -53,7 +53,7 @@ async function leaderUrl(cluster: LocalCluster): Promise<string> {
 
 type Round = Readonly<Record<'echo' | 'raft' | 'disk', LoadResult>>;
 
-/** Results of a number of clients, each with one request at a time. Times in ms. */
+/** The throughput and latency (in ms) of a load test, in which each client sends one request at a time. */
 interface LoadResult {
   readonly perSecond: number;
   readonly median: number;

@@ -51,7 +51,10 @@ function prepareRestart(count: number, writes: Writes): () => RaftServer {
   };
 }
 
-/** One write in each step, with the state that a real process keeps for its events. */
+/**
+ * Returns a function that applies one write per step. After each, it encodes the node's state, as a real process does
+ * for its events.
+ */
 function prepareWrites(count: number, writes: Writes): () => void {
   const restarted = prepareRestart(count, writes)();
   return () => {
@@ -63,7 +66,10 @@ function prepareWrites(count: number, writes: Writes): () => void {
   };
 }
 
-/** With sessions, the cluster also takes snapshots, and the safety check compares the servers' states. */
+/**
+ * Returns a function that simulates `count` scripted writes. If they use sessions, the cluster also takes snapshots,
+ * and the safety check compares the servers' states.
+ */
 function prepareScenario(count: number, writes: Writes): () => void {
   const agenda = Array.from({ length: count }, (_, n) => {
     const { command, session } = writes(n);

@@ -6,7 +6,7 @@ import { median, reportProgress, type Measurement } from './measurements.js';
 /** `ms` is the length of the short runs. The long ones have 1,000 s of random faults, or 3,000 actions. */
 const FULL_SIZE = { ms: { faults: 100_000, lecture: 60_000 }, rounds: 30, frames: 30 };
 const LENGTH_FACTOR = 10;
-/** Simulated time between rounds, so that they meet different states of the cluster. */
+/** Simulated time between rounds, so that each round measures a different state of the cluster. */
 const ROUND_MS = 170;
 const WORKLOADS = { faults: runRandomFaults, lecture: runLecture };
 const OPERATIONS = ['action', 'undo', 'step_back', 'step', 'frame'] as const;

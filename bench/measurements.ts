@@ -13,14 +13,17 @@ export function cpuTimeMicros(): number {
   return user + system;
 }
 
-/** In µs. Never 0, because ratios divide by it, and some systems count CPU time in ticks of several ms. */
+/**
+ * Returns the CPU time of `work` in µs. The result is at least 1, because ratios divide by it, and some systems count
+ * CPU time in ticks of several ms.
+ */
 export function cpuTimeOf(work: () => unknown): number {
   const before = cpuTimeMicros();
   work();
   return Math.max(1, cpuTimeMicros() - before);
 }
 
-/** Repeats a measurement, after some more rounds that warm up the compiler. */
+/** Returns the median of `rounds` measurements. Extra rounds run first to warm up the compiler. */
 export function medianOfRounds(rounds: number, measure: () => number): number {
   const warmUpRounds = Math.ceil(rounds / 3);
   return median(Array.from({ length: warmUpRounds + rounds }, measure).slice(warmUpRounds));

@@ -59,7 +59,7 @@ async function openTab({ browser }: PageBench, url: string): Promise<Tab> {
   return { page, session };
 }
 
-/** Plays the default run, after a function has run in the page. Options in the address keep the greeting away. */
+/** Opens the default run, and calls `prepare` in the page. The URL parameter suppresses the first-visit greeting. */
 async function openRun(
   bench: PageBench,
   speed: string,
@@ -189,7 +189,9 @@ async function measureFrames(bench: PageBench): Promise<readonly Measurement[]> 
   ];
 }
 
-/** Runs in the page. A write to five servers takes about as long as one measurement, with all its beats. */
+/**
+ * Runs in the page: starts a write to five servers. With its animations, this takes about as long as one measurement.
+ */
 async function startWrite(raftarium: ConsoleApi): Promise<void> {
   raftarium.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2' });
   await raftarium.advance(1500);
@@ -269,21 +271,21 @@ async function measureLoading({ browser, url, loads }: PageBench): Promise<reado
   ];
 }
 
-/** Runs in the page before any other script: marks when the controls are painted, and when they have a run. */
+/** Runs in the page before any other script: records when the controls are painted, and when the cluster is drawn. */
 function markControlTimes(): void {
   const marks = { controls: '.transport .play', ready: '.stage svg' };
   for (const [name, selector] of Object.entries(marks)) {
     requestAnimationFrame(function checkFrame() {
       if (document.querySelector(selector) === null) requestAnimationFrame(checkFrame);
-      // A frame is painted by the next task.
+      // The frame has been painted by the time the next task runs.
       else setTimeout(() => performance.mark(name));
     });
   }
 }
 
 /**
- * Compressed sizes of the page, scripts and styles: loaded until the stage is visible, in a window and in a frame;
- * loaded by itself when the page is idle; and in total.
+ * Measures the compressed size of the HTML, scripts and styles: what loads before the stage is visible (in a window and
+ * in an iframe), what loads when the page is idle, and the total.
  */
 async function measureDownloadSizes({
   browser,

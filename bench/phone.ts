@@ -12,7 +12,7 @@ const LONG_FRAME_MS = 100;
 const SETTLE_MS = 1000;
 const POLLING = { polling: 250, timeout: 120_000 };
 
-/** In ms. */
+/** The times from a tap to the next paint, in ms. */
 type TapTimes = Readonly<Record<'send' | 'step', readonly number[]>>;
 
 /**
@@ -78,7 +78,7 @@ async function timeTaps(page: Page): Promise<TapTimes> {
   return { send, step };
 }
 
-/** Plays a write and an election. */
+/** Plays a write and an election, and returns the durations of the slow frames. */
 async function timeSlowFrames(page: Page): Promise<readonly number[]> {
   const tapSend = await prepareTap(page, 'Send x');
   const tapCrash = await prepareTap(page, 'Crash leader');
@@ -94,7 +94,7 @@ async function timeSlowFrames(page: Page): Promise<readonly number[]> {
 
 /** Returns a function that taps the button, and resolves to the ms from lifting the finger to the next paint. */
 async function prepareTap(page: Page, name: string): Promise<() => Promise<number>> {
-  // The search takes the page's time, so it is done before the measurement.
+  // Finding the button uses the page's main thread, so it is done before the measurement.
   const button = await page.getByRole('button', { name }).first().elementHandle();
   return async () => {
     const box = await button?.boundingBox();
@@ -105,11 +105,14 @@ async function prepareTap(page: Page, name: string): Promise<() => Promise<numbe
   };
 }
 
-/** Runs in the page. The promise is in an object, so that Playwright does not wait for it. */
+/**
+ * Runs in the page: measures the time from the next click to its paint. The promise is wrapped in an object, so that
+ * Playwright does not await it.
+ */
 function timeNextClick(): { readonly ms: Promise<number> } {
   const ms = new Promise<number>((resolve) => {
     const onClick = ({ timeStamp }: Event) =>
-      // A frame is painted by the next task.
+      // The frame has been painted by the time the next task runs.
       requestAnimationFrame(() => {
         void scheduler.postTask(() => resolve(performance.now() - timeStamp), {
           priority: 'user-blocking',

@@ -10,7 +10,7 @@ import { cpuTimeMicros, type Measurement } from './measurements.js';
 
 const MAX_SEARCH_SECONDS = 10;
 
-/** The search has no slow clocks, which this bug needs. */
+/** The search cannot find this bug, because it does not simulate slow clocks. */
 const UNREACHABLE_BUG: BugName = 'lease-trusts-clock';
 
 const VIOLATIONS = new Set<string>([...checkedProperties(CAPABILITY_NAMES), 'panic']);
@@ -31,7 +31,7 @@ export function measureSearch(bugs: readonly BugName[] = SAFETY_BUGS): readonly 
 
 const isInFigure2 = (bug: BugName) => (BUG_REPROS[bug].capabilities ?? []).length === 0;
 
-/** Infinity if the search ends without a counterexample. */
+/** Returns the CPU time that the search needs to find a counterexample, or Infinity if it finds none. */
 function secondsToFind(bug: BugName): number {
   const { capabilities = [] } = BUG_REPROS[bug];
   const start = cpuTimeMicros();

@@ -4,7 +4,7 @@ import { CPU_SLOWDOWN, measureInTurn } from './comparison.js';
 import { median, type Measurement } from './measurements.js';
 
 const CHANGED_FRAMES = 10;
-/** In bytes per second and ms. */
+/** The emulated network. Throughput is in bytes per second, and latency in ms. */
 const NETWORK = { downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8, latency: 60 };
 
 /** Measures the time from navigation to the tenth frame in which the drawing has changed, with an empty cache. */

@@ -39,7 +39,7 @@ export async function measureTraces(size = FULL_SIZE): Promise<readonly Measurem
   ];
 }
 
-/** The trace begins with one line for each server. */
+/** Simulates writes, and returns the first `count` lines of their trace. It begins with one line for each server. */
 function recordTraceLines(from: World, count: number): readonly string[] {
   const writer = new SimulationTraceWriter();
   const lines = [...writer.linesOf(from)];

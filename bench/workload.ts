@@ -41,7 +41,7 @@ export function runWorkload(
   return world;
 }
 
-/** A run with a user's commands, which are counted from 1 and end once `isDone`. */
+/** Builds a run by adding `nthCommand(1)`, `nthCommand(2)` and so on, until `isDone` returns true. */
 export function buildRun(
   nthCommand: (n: number) => TimedCommand,
   isDone: (world: World, commands: number) => boolean,

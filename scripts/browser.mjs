@@ -30,12 +30,12 @@ export const launchOptions = {
     '--disable-component-update',
     '--disable-sync',
     '--disable-quic',
-    // Text must be as wide as in a browser with windows.
+    // This makes text as wide as in a browser that is not headless.
     '--font-render-hinting=none',
   ],
 };
 
-/** The path of a working browser, or null: CHROMIUM_PATH, then an installed one, then Playwright's. */
+/** Returns the path of a Chromium, or null. It tries CHROMIUM_PATH, then installed browsers, then Playwright's. */
 export function findChromium() {
   if (env.CHROMIUM_PATH) return env.CHROMIUM_PATH;
   return (
@@ -71,8 +71,8 @@ function candidatesOnPath(/** @type {string[]} */ names) {
 }
 
 /**
- * A file with that name can be a stub or lack its libraries. On Windows, asking Chrome for its version would open a
- * window.
+ * Checks that the browser starts, because the file can be a stub or lack its libraries. On Windows, the file only has
+ * to exist, because asking Chrome for its version would open a window.
  */
 function isWorkingBrowser(/** @type {string} */ path) {
   return existsSync(path) && (platform === 'win32' || spawnSync(path, ['--version']).status === 0);

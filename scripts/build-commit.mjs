@@ -27,7 +27,7 @@ export function buildSite(/** @type {string} */ source, /** @type {string} */ si
   return site;
 }
 
-/** Builds with the packages that are installed now, and keeps the site for the next comparison. */
+/** Builds the page at a commit with the currently installed packages, and returns its folder. The build is cached. */
 export function buildCommit(/** @type {string} */ commit) {
   const site = join(FOLDER, commit);
   if (existsSync(site)) return site;

@@ -23,7 +23,7 @@ const CACHE = 'node_modules/.cache/programs';
  * @returns {Promise<string[]>}
  */
 export async function bundleForNode(entries, outDir, { includeLibraries }) {
-  // Loading Vite takes longer than most programs run.
+  // Vite is imported on demand, because loading it takes longer than most programs run.
   const { build } = await import('vite');
   /** @type {string[]} */
   let moduleIds = [];
@@ -70,7 +70,7 @@ export async function buildProgram(entry) {
   // Each build gets its own folder, because a running cluster restarts its nodes from the old one.
   const folder = resolve(CACHE, randomUUID());
   const startedAt = Date.now();
-  // Nodes start faster without looking up their libraries.
+  // Raft nodes start faster if their libraries are bundled.
   const includeLibraries = resolve(entry) === resolve(CLI_ENTRY);
   const imported = await bundleForNode({ [name]: entry }, folder, { includeLibraries });
   const file = join(folder, `${name}.js`);
@@ -85,7 +85,10 @@ function isUpToDate(/** @type {BuildRecord} */ { file, startedAt, sources }) {
   return existsSync(file) && sources.every((source) => changedAt(source) < startedAt);
 }
 
-/** Uses `ctime`, because a file that was moved or restored keeps its old `mtime`. */
+/**
+ * Returns when a file last changed, or Infinity if it is missing. It uses `ctime`, because a moved or restored file
+ * keeps its old `mtime`.
+ */
 function changedAt(/** @type {string} */ file) {
   return statSync(file, { throwIfNoEntry: false })?.ctimeMs ?? Infinity;
 }

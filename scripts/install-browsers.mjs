@@ -17,7 +17,10 @@ function downloadChromium() {
   run(execPath, [cli, 'install', '--no-shell', 'chromium'], 10 * MINUTE_MS);
 }
 
-/** Installs one group at a time, because other distributions lack some. */
+/**
+ * Installs packages with apt-get, if run as root. Each group is installed separately, because some distributions lack
+ * some of the packages.
+ */
 function installDebianPackages(/** @type {readonly (readonly string[])[]} */ groups) {
   if (groups.length === 0 || getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return;
   console.log(`Installing browsers for the tests with apt-get: ${groups.flat().join(' ')}`);

@@ -30,7 +30,7 @@ const entries = {
   'exports/judge': 'src/api/judge.ts',
   'exports/element': 'src/api/element/element.ts',
 };
-// The package has no dependencies.
+// Libraries are bundled, so that the package has no dependencies.
 await bundleForNode(entries, FOLDER, { includeLibraries: true });
 
 const tsc = ['node_modules/typescript/bin/tsc', '-b', 'src/api'];

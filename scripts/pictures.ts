@@ -27,7 +27,7 @@ const OPENING = 440;
 try {
   if (site !== '') await takePictures(parseSiteUrl(site));
 } catch (error) {
-  // The page itself is built and complete.
+  // This is not fatal, because the page itself is already built.
   console.log(
     `Links will be shown without pictures: ${error instanceof Error ? error.message : ''}`,
   );
@@ -65,12 +65,12 @@ async function takePictures(siteUrl: string): Promise<void> {
   }
 }
 
-/** Photographs a page of the site at a time of its run, in ms. */
+/** Takes a screenshot of a page at `time`, in simulated ms. */
 async function takePicture(page: Page, url: string, folder: string, time: number): Promise<void> {
   await page.goto(`${url}${folder}?parts=sentence,stage,log`);
   await page.waitForFunction(() => 'raftarium' in window);
   await page.evaluate(`raftarium.seek(${time})`);
-  // Presenter mode, because the picture will be small.
+  // Switch to presenter mode, because the picture will be displayed small.
   await page.keyboard.press('p');
   await page.evaluate(async () => {
     await document.fonts.ready;
@@ -81,7 +81,7 @@ async function takePicture(page: Page, url: string, folder: string, time: number
   await page.screenshot({ path: `dist/${folder}picture.png` });
 }
 
-/** Names the preview picture in the built page of a folder. */
+/** Adds the preview picture's meta tags to the `index.html` in a folder. */
 function addPictureTags(folder: string, pictureUrl: string): void {
   const file = `dist/${folder}index.html`;
   const picture = `<meta property="og:image" content="${pictureUrl}" />`;
@@ -90,7 +90,7 @@ function addPictureTags(folder: string, pictureUrl: string): void {
   writeFileSync(file, html.replace('</title>', `</title>\n    ${picture}\n    ${card}`));
 }
 
-/** A time in ms at which a scenario shows its subject: when half of its expectations have been met. */
+/** Returns the time in ms for a scenario's preview picture, which is when half of its expectations have been met. */
 function telling(name: ScenarioName): number {
   const { from = 0 } = loadScenario(name);
   const times = expectationsFromMetadata({ name, title: null, watch: null, expect: null })

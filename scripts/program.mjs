@@ -29,7 +29,7 @@ for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
 const [exitCode, signal] = /** @type {[number | null, NodeJS.Signals]} */ (
   await once(program, 'exit')
 );
-// Shells report a signal in the same way.
+// Like a shell, report termination by a signal as 128 plus its number.
 exit(exitCode ?? 128 + constants.signals[signal]);
 
 /** Returns the page's URL. */

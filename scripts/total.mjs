@@ -7,7 +7,7 @@ const VITEST_REPORTS = ['test-results/unit.json', 'test-results/slow.json'];
 
 /** @typedef {{ fullName: string, status: string, failureMessages: string[] }} UnitTest */
 
-/** A runner that could not start leaves no report. */
+/** Parses a JSON report. Returns an empty object if there is none, as when the test runner could not start. */
 function readReport(/** @type {string} */ path) {
   return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {};
 }
@@ -27,8 +27,8 @@ export function formatFailedUnitTests() {
 }
 
 /**
- * `12 passed, 0 failed, 3 skipped`. A script that failed without a failing test, such as the linter, counts as one
- * failure, so that a failed run never ends with `0 failed`.
+ * Returns a line such as `12 passed, 0 failed, 3 skipped`. A script that failed without a failing test, such as the
+ * linter, counts as one failure, so that a failed run never ends with `0 failed`.
  */
 export function formatTotals(/** @type {readonly string[]} */ failedScripts) {
   const [unit, slow] = VITEST_REPORTS.map(readReport);

@@ -15,7 +15,7 @@ const BREAKPOINTS: Readonly<Record<string, string>> = {
   '--one-column': '(--narrow) or (--upright)',
   '--two-columns': 'not (--one-column)',
   '--phone': '(--narrow) and (--upright)',
-  // In px, because a projector in presenter mode is as low in rem.
+  // This uses px, because in rem a projector in presenter mode would be as short as a phone.
   '--sideways-phone': '(--two-columns) and (height < 400px) and (width < 1000px)',
   '--tablet': '(not (--narrow)) and (--upright) and (--tall)',
   '--small-frame': '(width >= 30rem) and (--narrow) and (not (--upright))',
@@ -23,7 +23,7 @@ const BREAKPOINTS: Readonly<Record<string, string>> = {
   '--wide': 'width >= 72rem',
   '--very-wide': 'width >= 80rem',
   '--very-wide-in-px': 'width >= 1120px',
-  // Too little room for one part of the page
+  // Each of the following matches when one part of the page has too little room.
   '--low-for-headline': 'height < 24rem',
   '--low-for-many-logs': 'height < 26rem',
   '--low-for-full-size': 'height < 36rem',

@@ -1,8 +1,8 @@
 import { build, type Plugin } from 'vite';
 
 /**
- * `element.js` beside the page: a script tag with its address brings `<raftarium-run>` to any other page
- * (docs/embed.md). It works as a module and as a classic script, which cannot have exports.
+ * Builds `element.js`, which defines `<raftarium-run>` in any page that loads it (docs/embed.md). It works as a module
+ * and as a classic script, which cannot have exports.
  */
 export const elementScriptPlugin: Plugin = {
   name: 'element',
@@ -12,7 +12,7 @@ export const elementScriptPlugin: Plugin = {
       configFile: false,
       logLevel: 'warn',
       build: {
-        // Lower than the page's target, because an older browser must get as far as the page's notice.
+        // This is lower than the page's target, so that an old browser can still show the page's "too old" notice.
         target: 'es2017',
         write: false,
         copyPublicDir: false,

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { runnerImport, type Plugin, type Rolldown } from 'vite';
 
-/** Only the markup is drawn here. The page's own build has the styles. */
+/** Replaces CSS imports with empty modules, because prerendering needs only the markup. */
 const withoutStyles: Plugin = {
   name: 'without-styles',
   enforce: 'pre',
@@ -34,10 +34,7 @@ const prerenderPlugin: Plugin = {
   },
 };
 
-/**
- * Names the files with each language's text in its template, so that they load together with the script that needs
- * them.
- */
+/** Lists each language's text chunks in its template, so that they load in parallel with the script that needs them. */
 const preloadWordsPlugin: Plugin = {
   name: 'preload-words',
   apply: 'build',
@@ -46,7 +43,7 @@ const preloadWordsPlugin: Plugin = {
     handler: (html, { bundle = {} }) =>
       html.replaceAll(/data-words="(\w+)"/g, (_, language: string) => {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
-        // In the single file, the words are part of the entry.
+        // The single-file build has no such chunk, because its texts are part of the entry chunk.
         const wordsChunk = chunks.find(
           ({ isEntry, moduleIds }) =>
             !isEntry && moduleIds.some((id) => id.endsWith(`/src/i18n/${language}/words.ts`)),

@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto';
 import { minifySync, type Plugin } from 'vite';
 
-/** Vite leaves classic scripts and comments in the page as they are. These scripts share their top-level names. */
+/**
+ * Minifies the HTML and its inline classic scripts, which Vite leaves as they are. Top-level names are not mangled,
+ * because the scripts share them.
+ */
 export const minifyHtmlPlugin: Plugin = {
   name: 'minify-html',
   apply: 'build',
@@ -19,8 +22,8 @@ export const minifyHtmlPlugin: Plugin = {
 };
 
 /**
- * Puts the opening styles into the page, so that the first paint does not wait for another file. Paths in a style sheet
- * are relative to that file.
+ * Inlines the initial style sheets, so that the first paint does not wait for another file. Paths in a style sheet are
+ * relative to that file.
  */
 export const inlineStylesPlugin: Plugin = {
   name: 'inline-styles',
@@ -72,7 +75,10 @@ export const securityPolicyPlugin: Plugin = {
   },
 };
 
-/** Hashes of the code in the page. If a letter changes, the browser ignores that code. */
+/**
+ * Returns the Content Security Policy hashes of inline scripts or styles. The browser blocks code that changes
+ * afterwards.
+ */
 function hashInlineCode(html: string, inline: RegExp): string {
   return Array.from(html.matchAll(inline), ([, text = '']) => {
     const hash = createHash('sha256').update(text).digest('base64');

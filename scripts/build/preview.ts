@@ -7,7 +7,7 @@ export const BLANK_PAGE_PATH = '/blank';
 export const previewPlugin: Plugin = {
   name: 'preview',
   configurePreviewServer({ middlewares }) {
-    // These files have a hash in their name.
+    // These files are safe to cache, because their names contain a hash.
     middlewares.use('/assets', (_, response, next) => {
       response.setHeader('cache-control', 'max-age=3600');
       next();

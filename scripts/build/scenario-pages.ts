@@ -15,9 +15,8 @@ import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 const LESSONS_FOLDER = 'src/teaching/scenarios/lessons';
 
 /**
- * Adds the page's own location, so that it finds its files whatever the address bar says. Also creates an addressable
- * page for every scenario and lesson, with a title and description for link previews. `404.html` handles unknown
- * addresses, as on GitHub Pages.
+ * Adds a `<base>` tag, so that the page finds its files at any URL. Also emits an HTML file for every scenario and
+ * lesson, with a title and description for link previews. `404.html` handles unknown URLs, as on GitHub Pages.
  */
 export const scenarioPagesPlugin: Plugin = {
   name: 'scenario-pages',

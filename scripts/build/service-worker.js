@@ -13,8 +13,8 @@ addEventListener('install', (event) => {
 });
 
 /**
- * Bypasses the browser's HTTP cache, which may still have the previous release's page. If the page names files of
- * another release, nothing is stored, and the browser tries again on the next visit.
+ * Caches this release's files. It bypasses the HTTP cache, which may still have the previous release's page. If the
+ * page refers to files of another release, nothing is stored, and the browser tries again on the next visit.
  */
 async function storeFiles() {
   const cache = await caches.open(cacheName);
@@ -25,7 +25,8 @@ async function storeFiles() {
     await caches.delete(cacheName);
     throw new Error('the page is of another release');
   }
-  // An older worker answers until its last tab is closed. It takes the page from its own cache, and scripts from any.
+  // Older caches get the new page too, because an older worker stays active until its last tab is closed.
+  // That worker reads the page from its own cache, and scripts from any cache.
   for (const name of [cacheName, ...(await otherCacheNames())]) {
     const target = await caches.open(name);
     await target.put(scope, page.clone());
@@ -58,8 +59,8 @@ function isOwnPage(url) {
 }
 
 /**
- * The site's page, or the stored one if there is no reply in time. The browser's HTTP
- * cache must not answer for the site, because it may have a release's page without its scripts.
+ * Fetches the page from the network, or returns the cached page if that fails or times out.
+ * The HTTP cache must be revalidated, because it may have a release's page without its scripts.
  */
 async function fetchPage(request) {
   try {
@@ -78,7 +79,7 @@ function timeout(ms) {
   });
 }
 
-/** Named after their content, these files never change. */
+/** Returns a file from the cache, or else fetches it. Assets have a content hash in their name, so they never change. */
 async function fetchAsset(request) {
   return (await caches.match(request, { ignoreVary: true })) ?? fetch(request);
 }

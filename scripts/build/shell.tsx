@@ -11,7 +11,10 @@ import { HeadlineBar } from '../../src/app/shell/headline/headline-bar.js';
 import { startGreeting } from '../../src/app/diagrams/headline/start-greeting.js';
 import { PlaybackBar } from '../../src/app/features/playback/playback-bar.js';
 
-/** Opening states: for a newcomer, or with a run that only the scripts can read. */
+/**
+ * The prerendered states: `first` is a first visit, and `other` is any visit whose run is unknown until the scripts
+ * load.
+ */
 const START_KINDS = ['first', 'other'] as const;
 
 const languages = Object.keys(LANGUAGE_NAMES) as Language[];

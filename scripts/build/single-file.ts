@@ -26,7 +26,7 @@ export const singleFilePlugin: Plugin = {
           const script = bundle[name];
           if (script?.type !== 'chunk') return link;
           delete bundle[name];
-          // Only its closing tag could end a script early.
+          // Escape `</script`, which would end the inline script early.
           const code = script.code.replaceAll('</script', '<\\/script');
           return `<script type="module">${code}</script>`;
         });

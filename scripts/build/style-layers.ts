@@ -1,6 +1,9 @@
 import type { Plugin } from 'postcss';
 
-/** The cascade's layers, weakest first, each with the folder of its sheets. The deepest folder counts. */
+/**
+ * The CSS cascade layers, lowest priority first, each with the folder of its style sheets. The deepest matching folder
+ * wins.
+ */
 const LAYERS = {
   base: 'src/app/ui/styles/',
   ui: 'src/app/ui/',

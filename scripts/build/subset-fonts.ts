@@ -23,7 +23,7 @@ const SUBSET_OPTIONS = { variationAxes: { wght: USED_WEIGHTS }, keepFeatures: US
 
 const CACHE_FOLDER = 'node_modules/.cache/fonts';
 
-/** Cached, because it takes a third of a build's time. */
+/** Returns the subset of a font. The result is cached on disk, because subsetting takes a third of a build's time. */
 async function subsetFontCached(font: Buffer): Promise<Buffer> {
   const hash = createHash('sha256')
     .update(font)
@@ -32,7 +32,7 @@ async function subsetFontCached(font: Buffer): Promise<Buffer> {
   if (existsSync(path)) return readFileSync(path);
   const small = await subsetFont(font, USED_CHARACTERS, SUBSET_OPTIONS);
   mkdirSync(CACHE_FOLDER, { recursive: true });
-  // Another build may read it at any moment.
+  // Write atomically, because another build may read the file at any time.
   writeFileSync(`${path}.${pid}`, small);
   renameSync(`${path}.${pid}`, path);
   return small;

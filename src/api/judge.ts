@@ -20,7 +20,7 @@ export interface TraceFile {
 /** A step that Figure 2 does not allow, or would not take. */
 export interface WrongStep {
   readonly file: string;
-  /** From 1. */
+  /** The line number, counted from 1. */
   readonly line: number;
   readonly node: string;
   /** The rule in Figure 2, such as `request-vote-2`. */

@@ -50,7 +50,7 @@ const literal =
     throw new TypeError(`${path}: one of "${allowed.join('", "')}" is needed here.`);
   };
 
-/** The bodies of each RPC. */
+/** Validators for the request and reply bodies of each RPC. */
 const rpcValidators: {
   readonly [Path in Request['path']]: {
     readonly request: Validator<Extract<Request, { path: Path }>['body']>;

@@ -41,7 +41,7 @@ export type Send = Request & { readonly to: string; readonly sentAt: number };
 
 /** Everything that can happen to a node. */
 export type Input =
-  /** Its deadline has passed. */
+  /** The node's `deadline` has passed. */
   | { readonly kind: 'timeout' }
   /** A client's command; only a leader stores it. */
   | { readonly kind: 'command'; readonly command: string }
@@ -53,7 +53,7 @@ export interface Time {
   readonly now: number;
   /** Used if this step resets the election timer. Draw it at random for every step. */
   readonly electionTimeout: number;
-  /** 100 by default. */
+  /** The time between a leader's heartbeats. The default is 100. */
   readonly heartbeatInterval?: number;
 }
 

@@ -2,23 +2,23 @@
 export interface Entry {
   readonly term: number;
   readonly command: string;
-  /** With sessions: the client and its number for the command. */
+  /** The client's ID and the command's sequence number, if client sessions are used. */
   readonly session?: { readonly client: string; readonly sequence: number };
 }
 
-/** A Raft node in the names of Figure 2, as plain values. */
+/** The state of a Raft node as plain values, named as in Figure 2. */
 export interface NodeState {
   readonly id: string;
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly currentTerm: number;
   readonly votedFor: string | null;
-  /** `log[0]` has index 1, or the one after the snapshot's last. */
+  /** The log entries. `log[0]` has index 1, or the first index after the snapshot if there is one. */
   readonly log: readonly Entry[];
   readonly commitIndex: number;
   readonly lastApplied: number;
   /** The leader of `currentTerm`, once this node has heard from it. */
   readonly leaderId: string | null;
-  /** By follower; null unless this node leads. */
+  /** The next index to send to each follower. Like `matchIndex`, it is null unless this node is a leader. */
   readonly nextIndex: Readonly<Record<string, number>> | null;
   readonly matchIndex: Readonly<Record<string, number>> | null;
   /** When its next timer runs out, in ms; Infinity if none runs. */

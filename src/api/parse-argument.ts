@@ -6,7 +6,7 @@ import {
 import { enFileProblems } from '../i18n/en/file-problems.js';
 import { formatFileProblem } from '../i18n/catalogs/file-problems.js';
 
-/** Throws a TypeError that names each wrong field. */
+/** Validates an argument and returns its parsed value. Throws a TypeError that names each wrong field. */
 export function parseArgument<T>(name: string, validate: Validator<T>, value: unknown): T {
   const result = tryValidate((ctx) => validate(value, name, ctx));
   if (result.ok) return result.value;
@@ -15,7 +15,7 @@ export function parseArgument<T>(name: string, validate: Validator<T>, value: un
   );
 }
 
-/** Without this, a misspelled option would silently have no effect. */
+/** Makes a validator reject unknown fields. Otherwise a misspelled option would silently have no effect. */
 export const rejectUnknownFields =
   <T>(validate: Validator<T>): Validator<T> =>
   (value, path) => {

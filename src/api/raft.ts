@@ -32,11 +32,11 @@ export interface Step {
 export interface Node {
   readonly state: NodeState;
   step(input: Input, time: Time): Step;
-  /** The node after a crash and a restart, with what Figure 2 keeps on disk. */
+  /** Returns the node after a crash and a restart. Only the persistent state of Figure 2 survives. */
   restart(time: Time): Node;
 }
 
-/** A node that has just been started as a follower. Like `step`, it throws a TypeError that names each wrong field. */
+/** Creates a node and starts it as a follower. Like `step`, it throws a TypeError that names each wrong field. */
 export function createNode(options: NodeOptions, time: Time): Node {
   const { id, peers, ...disk } = parseArgument('options', nodeOptionsValidator, options);
   if (peers.includes(id)) throw new TypeError(`options.peers: ${id} cannot be its own peer.`);
@@ -60,7 +60,7 @@ function wrapServer(server: RaftServer): Node {
       const { node: next, sends, reply } = step(node, raftInput, timing, FIGURE_2_RULES);
       return {
         node: next === node ? this : wrapServer({ ...server, node: next }),
-        // Figure 2 only has the two RPCs that `Send` and `Reply` know.
+        // The casts are safe, because `Send` and `Reply` cover both RPCs of Figure 2.
         sends: sends.map((send) => ({ ...send, sentAt: time.now }) as Send),
         reply: reply as Reply | null,
         applied: entriesAppliedSince(node, next),

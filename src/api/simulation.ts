@@ -31,29 +31,32 @@ export type { Entry, NodeState };
 /** A range in ms, both ends included. */
 export type Range = readonly [min: number, max: number];
 
-/** Times in ms. */
+/** The settings of a simulated cluster. Times are in ms. */
 export interface Settings {
-  /** 100 by default. */
+  /** The time between a leader's heartbeats. The default is 100. */
   readonly heartbeatInterval?: number;
-  /** `[150, 300]` by default; each election timeout is drawn from it. */
+  /** The range from which each election timeout is drawn. The default is `[150, 300]`. */
   readonly electionTimeout?: Range;
-  /** `[10, 25]` by default, one way. */
+  /** The one-way delay of a message. The default is `[10, 25]`. */
   readonly latency?: Range;
   /** The fraction of messages that get lost, 0 to 0.9. 0 by default. */
   readonly loss?: number;
-  /** With snapshots: the number of applied entries after which a node takes one. 20 by default, 0 for never. */
+  /**
+   * The number of applied entries after which a node takes a snapshot, if snapshots are enabled. The default is 20, and
+   * 0 means never.
+   */
   readonly snapshotAfter?: number;
 }
 
 export interface WorldOptions {
   /** The same seed and the same commands give the same run. */
   readonly seed: number;
-  /** 1 to 9; 3 by default. */
+  /** The number of servers, from 1 to 9. The default is 3. */
   readonly nodes?: number;
   readonly settings?: Settings;
   /** Additions to Figure 2, such as `pre-vote`; none by default. */
   readonly capabilities?: readonly string[];
-  /** The first voters; all nodes by default. */
+  /** The voters of the initial configuration. By default, all nodes vote. */
   readonly members?: readonly string[];
 }
 
@@ -61,7 +64,7 @@ export interface WorldOptions {
 export interface ServerState extends NodeState {
   readonly status: 'up' | 'paused' | 'down';
   readonly data: Readonly<Record<string, string>>;
-  /** The last entry that its snapshot replaces; both are 0 without one. */
+  /** The index and term of the last entry that the snapshot replaces. Both are 0 if there is no snapshot. */
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
   /** The voters in its latest configuration: one set, or the old and the new one. */
@@ -72,7 +75,7 @@ export interface ServerState extends NodeState {
 /** A message in flight. */
 export interface Message {
   readonly id: number;
-  /** A server, or `client`. */
+  /** The sender: a server's ID, or `client`. */
   readonly from: string;
   readonly to: string;
   readonly path:
@@ -85,7 +88,7 @@ export interface Message {
   readonly kind: 'request' | 'reply';
   /** The JSON body; empty for a reply that only says that the call failed. */
   readonly body: Readonly<Record<string, unknown>>;
-  /** In ms. */
+  /** The simulated time at which the message was sent, in ms. */
   readonly sentAt: number;
   readonly arrivesAt: number;
 }
@@ -98,7 +101,7 @@ export interface Command {
 
 /** A cluster with its network and its clock. It never changes: each call returns the next world. */
 export interface World {
-  /** In ms since the run began. */
+  /** The simulated time since the run began, in ms. */
   readonly time: number;
   /** The number of events so far. */
   readonly events: number;
@@ -131,7 +134,7 @@ export function createWorld(options: WorldOptions): World {
   return wrapWorld(world, world.time);
 }
 
-/** `time` can be later than the last event. */
+/** Wraps an engine world in the public API. `time` can be later than its last event. */
 function wrapWorld(world: EngineWorld, time: number): World {
   let servers: readonly ServerState[] | null = null;
   let messages: readonly Message[] | null = null;
@@ -162,7 +165,7 @@ function wrapWorld(world: EngineWorld, time: number): World {
 
 function toServerState({ node, status, machine }: RaftServer): ServerState {
   const { voters, learners } = configurationOf(node);
-  // Only real processes can be out of reach.
+  // A simulated server is never `unreachable`, so the public type omits that status.
   return {
     ...toNodeState(node),
     status: status === 'unreachable' ? 'down' : status,

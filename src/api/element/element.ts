@@ -3,7 +3,7 @@ export interface RunState {
   readonly time: number;
   readonly events: number;
   readonly playing: boolean;
-  /** The page's sentence for this moment, and the reason for it. */
+  /** The current headline. `why` holds its explanation. */
   readonly sentence: string;
   readonly why: string;
   readonly leader: string | null;
@@ -40,13 +40,13 @@ const NO_PAGE_MESSAGE =
 
 const CLOSED_MESSAGE = 'The run was closed before this was done.';
 
-/** Node.js has no elements, but a site that is built there may import this file. */
+/** Falls back to `Object` in Node.js, which has no `HTMLElement` but may import this file while it builds a site. */
 const BaseElement = globalThis.HTMLElement ?? (Object as unknown as typeof HTMLElement);
 
 /** The script tag that fetched this file, if it is not a module. */
 const currentScript = globalThis.document?.currentScript ?? null;
 
-/** The page in the script's folder; null if a bundler has included this file. */
+/** Returns the URL of the folder that `element.js` was loaded from, or null if a bundler has included this file. */
 function findPageBesideScript(): string | null {
   const tags =
     currentScript instanceof HTMLScriptElement ? [currentScript] : Array.from(document.scripts);
@@ -54,7 +54,10 @@ function findPageBesideScript(): string | null {
   return tag === undefined ? null : new URL('./', tag.src).href;
 }
 
-/** Without `URL.canParse`, so that a browser that is too old still opens the page, which tells the visitor so. */
+/**
+ * Parses a URL, or returns null. It avoids `URL.canParse`, so that an old browser still opens the page and shows its
+ * "too old" notice.
+ */
 function parseUrl(address: string): URL | null {
   try {
     return new URL(address, document.baseURI);
@@ -156,7 +159,7 @@ export class RaftariumRun extends BaseElement {
       const value = this.getAttribute(name);
       if (value !== null) url.searchParams.set(name, value);
     }
-    // A link from Share, or only the part after its #.
+    // The attribute holds a link from Share, or only the part after its #.
     const run = this.getAttribute('run');
     if (run !== null) url.hash = run.slice(run.indexOf('#') + 1);
     return url.href;
@@ -205,7 +208,10 @@ export class RaftariumRun extends BaseElement {
     this.#pendingCalls.clear();
   }
 
-  /** Scripts have drawn the run for its size on the screen, so on paper it keeps that size and is scaled to fit. */
+  /**
+   * Freezes the iframe's size before printing. Scripts laid out the run for the screen, so on paper it is scaled to
+   * fit.
+   */
   readonly #fixPrintSize = (): void => {
     this.#frame?.style.setProperty('--width', `${this.clientWidth}px`);
     this.#frame?.style.setProperty('--height', `${this.clientHeight}px`);

@@ -18,7 +18,10 @@ type StageLayer<Props> = Layer<Props & { geometry: StageGeometry }>;
 type SpaceTimeLayer<Props> = Layer<Props & { layout: SpaceTimeLayout; x: (ms: number) => number }>;
 type LogRowLayer<Props> = Layer<Props & { node: NodeId; columns: LogColumns }>;
 
-/** What the features draw in the diagrams, and how they explain what is pressed there. The shell provides it. */
+/**
+ * The components and functions that features contribute to the diagrams. The shell provides them, so that a diagram
+ * imports no feature.
+ */
 export interface DiagramLayers {
   readonly CapabilityStage: () => Markup;
   readonly ClickableNetworkLinks: Layer<NetworkLinksProps>;

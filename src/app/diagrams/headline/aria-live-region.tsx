@@ -2,8 +2,9 @@ import { useEffect, useRef } from 'react';
 import { useApp } from '../../ui/app-context.js';
 
 /**
- * The element through which the announcer speaks. It stands outside all regions, because lessons and frames hide those,
- * and a hidden element is not read. Dialogs have their own status, because the page behind them is inert.
+ * The ARIA live region for screen reader announcements. It is outside the page's regions, because lessons and embeds
+ * hide those, and a hidden element is not read. Dialogs have their own status element, because the page behind them is
+ * inert.
  */
 export function AriaLiveRegion() {
   const { announcer } = useApp();

@@ -15,7 +15,10 @@ import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { headlineForMoment, notableFactsOf } from './headline-content.js';
 import { leaderAttemptHeadline } from './leader-attempt-headline.js';
 
-/** The run's own headline. While playing, it follows episodes or stops; when paused, it explains one event. */
+/**
+ * Returns the headline that describes the run. While playing, it follows the current episode or the scenario's stops.
+ * When paused, it explains one event.
+ */
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const step = currentGreetingStep(state);
   if (step !== null) return greetingHeadline(step, state.playing, words);
@@ -58,7 +61,7 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
 export function headlineEventOf({ moment, beat }: AppState): World | null {
   if (moment.deviations.current || notableFactsOf(moment).length > 0) return moment.world;
   if (beat === null || isNamedSubject(beat.latest.fact)) return null;
-  // After a jump, the beat has a replayed copy of the playhead's world.
+  // After a seek, the highlight holds a replayed copy of the playhead's world, so compare event numbers.
   return beat.latest.after.events === moment.world.events ? moment.world : beat.latest.after;
 }
 
@@ -72,7 +75,7 @@ const HEADLINE_FIELDS = [
   'cellsShowCommands',
 ] as const;
 
-/** Heartbeats do not change the headline of a playing run, so it need not be worked out for each of them. */
+/** Returns true if a playing run's headline cannot have changed. This avoids recomputing it for every heartbeat. */
 export const hasSameHeadline = (before: AppState, now: AppState): boolean =>
   before.playing &&
   now.playing &&

@@ -11,7 +11,7 @@ import {
   type Phrase,
 } from '../../../i18n/phrases.js';
 
-/** What a server does beside the event's main fact, which is therefore told first. */
+/** Actions that only accompany an event. For these, the headline describes the event's main fact first. */
 const SIDE_EFFECTS: ReadonlySet<Conduct['does']> = new Set([
   'lose-term',
   'adopt-term',
@@ -37,7 +37,10 @@ const SIDE_EFFECTS: ReadonlySet<Conduct['does']> = new Set([
   'assume-no-leader',
 ] as const);
 
-/** What a server did through an edit, and what it would do without it. `facts` are those of the event. */
+/**
+ * Describes what a server did because of an edited rule, and what it would have done without the edit. `facts` are the
+ * event's facts.
+ */
 export function deviationHeadline(
   deviation: DeviationFact,
   facts: readonly Fact[],
@@ -52,7 +55,9 @@ export function deviationHeadline(
   };
 }
 
-/** The phrases about the rest of the event; none if the deviation says it all. */
+/**
+ * Returns phrases about the event in which the deviation occurred, or none if the deviation describes the whole event.
+ */
 function occasionPhrases(deviation: DeviationFact, facts: readonly Fact[]): readonly Phrase[] {
   const { does } = deviation.actual;
   const commit = facts.find((fact) => fact.kind === 'committed');

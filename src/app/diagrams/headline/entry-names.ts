@@ -4,9 +4,9 @@ import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/p
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 
 /**
- * Returns the phrase with its entry named as its cell shows it: by its index where the cell has no command. A phrase
- * is about an entry if it has a `command` and an `index`. `keepsCommand` gives both names, for an answer to a
- * question that named a client's command.
+ * Makes a phrase name its entry as the log cell does: by index if the cell shows no command. This applies to phrases
+ * with a `command` and an `index`. `keepsCommand` uses both names, for an answer to a question that named a client's
+ * command.
  */
 export function withEntryAsShown(
   table: PhraseTemplates,

@@ -51,9 +51,9 @@ export function closedEpisodePhrases(episode: ClosedEpisode): HeadlinePhrases {
 }
 
 /**
- * The headline of a playing run. The title names the latest action, and the state supplies the rest. The second line
- * gives any lasting cause and the latest side effect, or else one reason. At a high speed
- * there is no time for questions or random faults.
+ * Returns the phrases of a playing run's headline. The title names the latest action and the cluster's state. The
+ * second line gives any lasting cause and the latest side effect, or else one reason. At high speed, questions and
+ * individual random faults are omitted.
  */
 export function episodePhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
   const { episode, action, noOpCommitter } = report;
@@ -117,10 +117,10 @@ const statePhrases = (episode: Episode): HeadlinePhrases =>
     ? { title: openingPhrases(episode.opening, null), why: openingReasons(episode.opening) }
     : closedEpisodePhrases(episode);
 
-/** True once the state is the result of an action, and takes its place in the title. */
+/** Returns true once the action has a result, which then replaces the action in the title. */
 function isAnswered(action: LatestAction, episode: Episode): boolean {
   if (action.isSettled) return true;
-  // A server's own timeout only introduces a question about the winner.
+  // A timeout that the user did not force stays in the title only while its election is undecided.
   if (factTrait(action.fact, 'episode') === null)
     return episode.phase !== 'open' || episode.opening.kind !== 'election';
   if (episode.phase === 'open') return false;
@@ -164,13 +164,15 @@ function phrasesAfterAction(
     : { title: [...named, status], why: [...reasons, ...state.why] };
 }
 
-/** Says what an event's own facts do not show: the setting behind a timeout, or what a commit means to its client. */
+/**
+ * Returns context that an event's facts lack: the setting that caused a timeout, or what a commit means to its client.
+ */
 export const eventNotePhrases = (moment: Moment, facts: readonly Fact[]): readonly Phrase[] => [
   ...disagreementPhrases(findClientDisagreement(moment, facts)),
   ...(facts.some((fact) => isAttemptToLead(moment.world, fact)) ? settingsPhrases(moment) : []),
 ];
 
-/** Says the same about a run that is paused between events. */
+/** Like `eventNotePhrases`, but for a run that is paused between events. */
 export const presentNotePhrases = (moment: Moment): readonly Phrase[] => [
   ...disagreementPhrases(findLatestDisagreement(moment)),
   ...settingsPhrases(moment),

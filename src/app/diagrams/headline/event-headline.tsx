@@ -13,7 +13,7 @@ export function CurrentEventHeadline() {
   const verdict = useAppState((state) => describeVerdict(state, words));
   const showsValues = useAppState((state) => state.logView === 'values');
   const isRecorded = useIsRecorded();
-  // At the crash, this matters more than the usual reason. Later events keep their own.
+  // Right after a crash, a note that the server's messages are still in flight replaces the usual reason.
   const sender = useAppState((state) =>
     senderOfDropOffer(state, isRecorded) === null ? null : justCrashedSender(state.moment.world),
   );

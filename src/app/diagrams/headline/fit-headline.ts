@@ -1,7 +1,10 @@
 /** Minimum size of a one-line headline, in rem. Below that, it wraps and becomes larger again. */
 const MIN_ONE_LINE_REM = 1.2;
 const WRAPPED_REM = 1.3;
-/** The borders of names do not shrink with the text, so the line needs some slack. */
+/**
+ * The fraction of the line that the text may fill. It needs slack, because the borders around names do not shrink with
+ * it.
+ */
 const LINE_SHARE = 0.98;
 
 /** Shrinks a headline to one line if it stays large enough, so that the picture below keeps its room. */

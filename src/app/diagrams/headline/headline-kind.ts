@@ -6,7 +6,7 @@ import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 
 export type HeadlineKind = ReturnType<typeof chooseHeadlineKind>;
 
-/** The conditions are ordered by urgency. */
+/** Chooses what the headline area shows. The conditions are checked in order of priority. */
 export function chooseHeadlineKind(state: AppState) {
   const { loadProgress, problems, loadNotes, moment, tool, viewpoint, causalChain } = state;
   if (loadProgress !== null) return 'load-progress';
@@ -19,7 +19,7 @@ export function chooseHeadlineKind(state: AppState) {
   const isInvestigating = viewpoint !== null || causalChain !== null;
   if (isLessonTool && isNarratedByLesson(state) && !isInvestigating) return 'lesson';
   const stop = currentStop(state);
-  // The author's text explains a violation, too.
+  // A scenario stop takes priority over a safety violation, because its author's text explains the violation.
   if (stop?.title !== undefined && !isInvestigating) return 'stop';
   if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
   if (tool?.name === 'partition') return 'tool';

@@ -5,7 +5,7 @@ import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { fitHeadline } from './fit-headline.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
 
-/** A headline and its reason, always whole. A long text wraps, and takes room from the cluster. */
+/** Renders a headline and its reason without truncating them. A long text wraps, and takes room from the cluster. */
 export function HeadlineText({
   title,
   why = '',
@@ -17,7 +17,10 @@ export function HeadlineText({
   readonly why?: string | undefined;
   /** The section of the paper. */
   readonly cite?: string | undefined;
-  /** False for the run's own headlines, which are announced with their events. */
+  /**
+   * Whether to announce the text to screen readers. Headlines about the run do not need this, because they are
+   * announced with their events.
+   */
   readonly isAnnounced?: boolean;
   /** Buttons that belong to the message. */
   readonly children?: ReactNode;
@@ -57,7 +60,7 @@ export function HeadlineText({
 
 const ABBREVIATION = /\b(?:i\.e|e\.g|vs|cf|approx|et al|fig|prof|dr)\.\s+$/i;
 
-/** Other abbreviations can end a sentence, but not before a word in lower case. */
+/** Matches abbreviations that can end a sentence. They do so unless the next word is in lower case. */
 const FINAL_ABBREVIATION = /\b(?:etc|incl|resp|[a-z]\.[a-z])\.\s+$/i;
 
 /**

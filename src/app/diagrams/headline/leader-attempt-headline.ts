@@ -9,7 +9,9 @@ import { isConnectedToMajority } from '../../../teaching/explain/reachable-nodes
 import type { AppState } from '../../store/app-state.js';
 import { presentHeadline, type HeadlineContent } from './episode-headline.js';
 
-/** What Make leader waits for, or why it has failed; null where the usual headline will do. */
+/**
+ * Describes what the "Make leader" action is waiting for, or why it failed. Returns null if the usual headline applies.
+ */
 export function leaderAttemptHeadline(state: AppState, words: Words): HeadlineContent | null {
   const { leaderAttempt, branch, moment, playing } = state;
   const { world } = moment;
@@ -35,10 +37,11 @@ function lossHeadline(state: AppState, candidate: NodeId, words: Words): Headlin
   if (lost?.candidate === candidate) {
     const headline = presentHeadline(moment, words, state.cellsShowCommands);
     if (!isLogTooOld || lost.reason === 'log-behind') return playing ? null : headline;
-    // Voters check the term first, so their refusals can hide why another timeout would not help.
+    // Also mention the outdated log. Voters check the term first, so their rejections can hide why another timeout
+    // would not help.
     return { ...headline, why: joinSentences(words.facts, [headline.why ?? '', logReason]) };
   }
-  // Another election or a commit has begun a new episode, but the run has paused for this one.
+  // Another election or a commit has begun a new episode, but playback paused to show the result of this attempt.
   if (playing || (hasMajority && !isLogTooOld)) return null;
   const title = phrase('not-elected', { candidate });
   return hasMajority

@@ -21,8 +21,8 @@ import { userActionLabel } from '../../ui/user-action-label.js';
 type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
 
 /**
- * Describes the moment that the user went to or paused at, or the user's action while the run plays. Null if nothing is
- * new; empty to withdraw a pending announcement.
+ * Describes the moment that the user went to or paused at, or the user's action while the run plays. Returns null if
+ * nothing is new, or an empty string to cancel a pending announcement.
  */
 export function describeMomentChange(now: AppState, before: AppState, words: Words): string | null {
   const { moment, playing } = now;
@@ -30,7 +30,7 @@ export function describeMomentChange(now: AppState, before: AppState, words: Wor
   const isUserAction = hasMoved && isAtUserAction(now);
   // The run of a lesson's next step opens shortly before the step itself.
   if (isNarratedByLesson(now) && !isUserAction) return isNarratedByLesson(before) ? null : '';
-  // An event of a playing run can wait, unless the user caused it.
+  // During playback, only the user's own actions are announced immediately.
   const shouldAnnounce = playing ? isUserAction : hasMoved || playing !== before.playing;
   if (!shouldAnnounce) return null;
   if (playing)
@@ -54,7 +54,7 @@ export function describeNewHeadline(before: AppState, now: AppState, words: Word
   return joinSentences([isNewTitle ? title : [], why ?? []].flat()) || null;
 }
 
-/** False for a command that a scenario planned. */
+/** Returns true if the last event is the user's latest action, as opposed to a scenario's scripted command. */
 const isAtUserAction = ({ branch, moment }: AppState) =>
   branch.actions.at(-1)?.after === moment.world.events - 1;
 
@@ -72,7 +72,7 @@ export function describeUndoOrRedo(
   return done !== undefined && done === before.undone.at(-1) ? aloud.redone(nameOf(done)) : null;
 }
 
-/** Null if nothing new is selected. */
+/** Describes what the user has just selected, or returns null if nothing new is selected. */
 export function describeSelectionChange(
   { selection, tool, moment: { world } }: AppState,
   before: AppState,
@@ -95,7 +95,7 @@ export function describeSelectionChange(
       const { exchange } = selection;
       const previous = before.selection;
       const isSame = previous?.kind === 'message' && previous.exchange.id === exchange.id;
-      // A question about the message names it already.
+      // In Predict, the question already names the message.
       return isSame || predictionStateOf(tool) !== undefined
         ? null
         : describeMessageInFlight(exchange, world.time, words);
@@ -105,7 +105,7 @@ export function describeSelectionChange(
   }
 }
 
-/** Only for shortcuts, because a control announces its own state. */
+/** Describes what a keyboard shortcut changed. Controls do not need this, because they announce their own state. */
 export function describeShortcutEffects(
   now: AppState,
   before: AppState,
@@ -127,7 +127,7 @@ export function describeShortcutEffects(
   ].filter((sentence) => typeof sentence === 'string');
 }
 
-/** A new view, and the mode that the page has entered or left. */
+/** Describes a change of view, and any mode that the page has entered or left. */
 export function describeViewAndModeChanges(
   now: AppState,
   before: AppState,
@@ -145,7 +145,10 @@ export function describeViewAndModeChanges(
   ].filter((sentence) => typeof sentence === 'string');
 }
 
-/** A sheet takes the focus, and a scenario and a detour have announcements of their own. */
+/**
+ * Returns true if entering or leaving the current mode needs an announcement. A sheet takes the focus instead, and
+ * scenarios and detours announce themselves.
+ */
 function isAnnounced(state: AppState): boolean {
   const mode = currentPageMode(state);
   return mode !== 'sheet' && mode !== 'subject' && mode !== 'detour';
@@ -154,7 +157,9 @@ function isAnnounced(state: AppState): boolean {
 const hasHighlight = ({ selection, causalChain }: AppState) =>
   selection !== null || causalChain !== null;
 
-/** A failed election is not an event of its own. It is announced with the vote that decided it. */
+/**
+ * Describes a split vote that has just occurred. It has no event of its own, so it is announced with the deciding vote.
+ */
 function describeNewSplitVote(moment: Moment, before: AppState, words: Words): readonly string[] {
   const situation = classifySituation(moment.world);
   if (situation.kind !== 'split' || classifySituation(before.moment.world).kind === 'split')
@@ -162,7 +167,7 @@ function describeNewSplitVote(moment: Moment, before: AppState, words: Words): r
   return [formatSituationHeadline(words.facts, situation).title];
 }
 
-/** The reply to the user's own request; null if none has arrived since. */
+/** Describes a new reply to the user's request, or returns null if none has arrived since `before`. */
 export function describeNewReply(
   before: AppState,
   { clientRequest }: AppState,

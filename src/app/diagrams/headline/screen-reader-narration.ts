@@ -17,7 +17,7 @@ import {
   describeUndoOrRedo,
 } from './screen-reader-announcements.js';
 
-/** Controls announce their own state when a key changes it. */
+/** Matches controls, which announce their own state when a key changes it. */
 const CONTROL_SELECTOR = 'button, input, select, textarea, [role="tab"]';
 
 /** Announces the user's actions, and the headlines of a playing run. */

@@ -2,7 +2,10 @@ import { findLeader } from '../../../core/simulation/world.js';
 import { GREETING_RUN_ORIGIN, GREETING_TIME_MS } from '../../store/runs/default-run.js';
 import type { Raftarium } from '../../store/store.js';
 
-/** Greets a newcomer, in a page with the greeting's run. Any action ends the greeting, except a crash of the first leader. */
+/**
+ * Starts the first-visit greeting, whose run must already be open. Any action ends it, except crashing the first
+ * leader.
+ */
 export function startGreeting(raftarium: Raftarium): void {
   const { store } = raftarium;
   raftarium.showGreetingAt(GREETING_TIME_MS);

@@ -2,7 +2,7 @@ import { visibleCausalChain } from '../../ui/use-causal-chain.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { useDiagramLayers } from '../diagram-layers.js';
 
-/** Asks for the causes of the event at the playhead. */
+/** A button that shows the causes of the event at the playhead. */
 export function WhyButton() {
   const words = useWords();
   const { raftarium } = useApp();
@@ -10,7 +10,7 @@ export function WhyButton() {
   const isAvailable = useAppState(
     ({ playing, moment }) => !playing && moment.world.event.facts.length > 0,
   );
-  // A click on a mark only highlights its causes, so the button is still needed to list them.
+  // A click in a diagram only highlights causes, so the button stays until the Inspect tab lists them.
   const showsCauses = useAppState(
     (state) => state.tab === 'inspect' && visibleCausalChain(state) !== null,
   );

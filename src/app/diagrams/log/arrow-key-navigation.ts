@@ -8,8 +8,8 @@ const DIRECTIONS: Readonly<Record<string, readonly [across: number, down: number
 };
 
 /**
- * The log is one stop in the tab order. From there, the arrow keys lead to its newest entry, from cell to cell, and to
- * the legend below the last row.
+ * Moves the focus within the logs on an arrow key. The logs are one tab stop, from which the arrows lead to the newest
+ * entry, from cell to cell, and to the legend below the last row.
  */
 export function focusAdjacentCell(event: KeyboardEvent<HTMLElement>): void {
   const direction = DIRECTIONS[event.key];
@@ -31,7 +31,10 @@ export function focusAdjacentCell(event: KeyboardEvent<HTMLElement>): void {
   else nearestCell(rows[rowIndex + down] ?? [], focused)?.focus();
 }
 
-/** By position on screen, since a snapshot fills many columns. */
+/**
+ * Returns the cell of `row` that lines up with the focused cell. It compares screen positions, because a snapshot spans
+ * many columns.
+ */
 function nearestCell(row: readonly HTMLElement[], focused: HTMLElement): HTMLElement | undefined {
   const { left } = focused.getBoundingClientRect();
   return row.find((cell) => cell.getBoundingClientRect().right > left) ?? row.at(-1);

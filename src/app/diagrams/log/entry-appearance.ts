@@ -19,7 +19,10 @@ export interface EntryAppearance {
   readonly description: string;
 }
 
-/** With `showsNumbers`, a cell begins with its client and sequence number, which a narrow cell shows in place of the command. */
+/**
+ * Returns a function that gives the appearance of a server's entry by index. With `showsNumbers`, a cell begins with
+ * its client and sequence number, which a narrow cell shows in place of the command.
+ */
 export function entryAppearancesOf(
   server: RaftServer,
   moment: Moment,

@@ -15,7 +15,10 @@ const indexesOf = ({ id, commitIndex, lastApplied }: RaftNode, leader: RaftNode 
   lastApplied,
 });
 
-/** The indexes of Figure 2 that a stop or a step's result names, with their values for the servers that it marks. */
+/**
+ * Returns labels with the highlighted servers' values of the Figure 2 indexes that the current scenario stop or lesson
+ * step mentions.
+ */
 export function namedIndexValues(state: AppState): readonly VerdictText[] {
   const beat = visibleBeat(state);
   if (beat?.latest.fact.kind !== 'servers-named' || hasOpenLessonQuestion(state)) return [];

@@ -37,15 +37,21 @@ export function logCellState(server: RaftServer, index: number): CellState {
   return index <= server.node.commitIndex ? 'committed' : 'stored';
 }
 
-/* In em: the largest font size, and the narrowest cell of each form. */
+/* The largest font size, and the minimum width of each cell layout, in em. */
 const LARGE_TEXT_EM = 1.1;
 const MIN_WIDTH_EM = { beside: 4.25, above: 2, term: 1.6 } as const;
-/** The gap, border and padding of a cell, and beside the request also the term's “t”. A wide cell has room for a tick. */
+/**
+ * The width in a cell that text cannot use: gap, border and padding, plus the term's “t” if it is beside the command. A
+ * wide cell also reserves room for a tick.
+ */
 const SPARE_EM = { wide: 2, narrow: 1.45, above: 0.44 } as const;
 
 const smallWidthEm = (text: string): number => textWidth(text, SMALL_TEXT_EM, 'mono');
 
-/** A cell's CSS class and its request: beside the term, above it, or hidden, which leaves the term or only its number. */
+/**
+ * Chooses a cell's CSS class and command text. The command goes beside the term, above it, or is hidden, which leaves
+ * the term or only its number.
+ */
 export function layOutCell(
   text: string,
   term: number,
@@ -74,11 +80,13 @@ export function layOutCell(
   };
 }
 
-/** No picture has room for more commands in a row. */
+/** How many of each log's newest entries are measured. No picture has room for more commands in a row. */
 const MEASURED_ENTRIES = 20;
 const WIDTH_STEP_EM = 0.1;
 
-/** The width in em from which on cells show the newest commands whole, as far as the widest cell does. */
+/**
+ * Returns the smallest cell width in em that shows the newest commands in full, capped at about the maximum cell width.
+ */
 export function cellWidthForCommands(servers: readonly RaftServer[], isTall: boolean): number {
   const entries = servers.flatMap(({ node: { log } }) =>
     log.slice(Math.max(log.start, log.length - MEASURED_ENTRIES) + 1),
@@ -102,7 +110,7 @@ export function LogCell({ node, entry, index, state, room, appearance }: Props) 
     entry.term,
     room,
   );
-  // This command only stands in for an entry that was given as a term.
+  // An entry that was specified only by its term has a placeholder command.
   const isBareTerm = entry.command === commandOfBareTerm(index, entry.term);
   const label = words.log.cell(
     index,

@@ -5,12 +5,12 @@ export interface IndexRange {
   readonly to: number;
 }
 
-/** The columns that all rows share. A column with more than one index is a fold. */
+/** The columns that all rows share. A column with more than one index shows collapsed entries. */
 export interface LogColumns {
   readonly ranges: readonly IndexRange[];
-  /** The right edge of an index, in px. The indexes of a fold share its width. */
+  /** Returns the right edge of an index, in px. Collapsed entries share the width of their column. */
   readonly x: (index: number) => number;
-  /** Equal for equal layouts, so that a row can skip rendering. */
+  /** A string that identifies the layout, so that a row can skip rendering if it is unchanged. */
   readonly key: string;
 }
 
@@ -18,11 +18,11 @@ export interface LogColumns {
 export interface LogLandmarks {
   /** Length of the longest log. */
   readonly length: number;
-  /** No log has an entry up to this index, because snapshots replace them all. */
+  /** The last index that snapshots have replaced in every log. */
   readonly compacted: number;
-  /** Indexes that are never folded. */
+  /** Indexes that are never collapsed. */
   readonly pinned: readonly number[];
-  /** Indexes after which a fold should end if there is room, the most important first. */
+  /** Indexes after which a collapsed range should end if there is room, the most important first. */
   readonly breaks: readonly number[];
 }
 
@@ -30,15 +30,15 @@ export interface LogLandmarks {
 export const CELL_WIDTH_EM = { max: 6, besideFolds: 2.3, min: 1.72, figure: 1.15 } as const;
 /** The paper's Figure 7 has 12 indexes. It is only recognizable whole, so a log of that length may shrink further. */
 const FIGURE_LENGTH = 12;
-/** Widths in cells, enough for the labels. */
+/** The widths of a collapsed range and of a snapshot, in cells. They leave room for the labels. */
 const SLOTS = { fold: 2, snapshot: 2 } as const;
-/** A narrow page gives up the wider cells before it has fewer slots than this. */
+/** If fewer cells than this would fit in a row, narrower cells are used. */
 const MIN_SLOTS = 9;
 const MIN_COLUMNS = 3;
 
 /**
- * Fits the logs into `width` px: cells shrink first, then runs of entries fold. `opened` is the first index of the fold
- * that the user opened. The cost depends on the width, not on the length of the logs.
+ * Fits the logs into `width` px: cells shrink first, then ranges of entries collapse. `opened` is the first index of
+ * the range that the user expanded. The cost depends on the width, not on the length of the logs.
  */
 export function layOutColumns(
   landmarks: LogLandmarks,
@@ -65,7 +65,7 @@ export function layOutColumns(
       ? Math.min(tightest, Math.max(countFitting(CELL_WIDTH_EM.besideFolds), MIN_SLOTS))
       : tightest;
   const ranges = foldToFit(landmarks, opened, capacity, slotsOf);
-  // If even the pinned entries are too many, the folds give up their labels.
+  // If even the pinned entries do not fit, collapsed ranges shrink to one cell and lose their labels.
   return placeColumns(
     ranges,
     sum(ranges, slotsOf) > Math.max(tightest, FIGURE_LENGTH) ? () => 1 : slotsOf,
@@ -75,7 +75,9 @@ export function layOutColumns(
 
 const singleIndex = (index: number): IndexRange => ({ from: index, to: index });
 
-/** Starts with the entries that must be visible, and adds detail while there is room. */
+/**
+ * Chooses which entries to collapse. It starts with those that must be visible, and adds detail while there is room.
+ */
 function foldToFit(
   { length, compacted, pinned, breaks }: LogLandmarks,
   opened: number | null,
@@ -97,7 +99,7 @@ function foldToFit(
   for (const edge of wanted) {
     if (sum(rangesBetween([...edges, edge]), slotsOf) <= capacity) edges = [...edges, edge];
   }
-  // A fold of two entries would be as wide as the entries themselves.
+  // Collapsing two entries would save no space.
   return rangesBetween(edges).flatMap((column) =>
     column.to === column.from + 1 && column.to > compacted
       ? [singleIndex(column.from), singleIndex(column.to)]

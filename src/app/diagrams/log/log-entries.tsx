@@ -25,12 +25,12 @@ interface Props {
   /** The content of a column after the end of the log. */
   readonly renderMissing?: (column: IndexRange, widthEm: number) => ReactNode;
   readonly onOpenFold?: ((index: number) => void) | undefined;
-  /** The marks of a running beat for this row. */
+  /** The annotations that are being animated in this row. */
   readonly moving?: readonly Mark[];
   readonly struck?: readonly PlacedStruckEntry[];
 }
 
-/** A log in its columns: the snapshot, then cells and folds. */
+/** Renders a log in its columns: the snapshot, then single and collapsed entries. */
 export function LogEntries(props: Props) {
   const { server, columns, isTall, log = server.node.log, renderMissing, onOpenFold } = props;
   const { moving = [], struck = [] } = props;
@@ -144,10 +144,13 @@ function isEntryNamed({ command, term }: Entry, name: PointedName | null): boole
   return name?.kind === 'term' && term === name.term;
 }
 
-/** The share of a beat in which a range turns solid, and its start: at once, or after a check or a count. */
+/**
+ * When committed entries turn solid, in fractions of the highlight animation. `lateStart` applies if a comparison,
+ * count or deletion is drawn first.
+ */
 const FILL = { length: 0.35, start: 0.1, lateStart: 0.5 } as const;
 
-/** The part of the beat in which some indexes of a range turn solid. */
+/** Returns CSS variables for the interval of the animation in which `part` of a committed range turns solid. */
 function fillPhaseOf(part: IndexRange, { from, to }: IndexRange, isLate: boolean): CSSProperties {
   const progressAt = (index: number) =>
     (isLate ? FILL.lateStart : FILL.start) +

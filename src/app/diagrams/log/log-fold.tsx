@@ -9,13 +9,13 @@ import type { IndexRange } from './log-columns.js';
 interface Props extends IndexRange {
   readonly node: string;
   readonly log: Log;
-  /** The state of the last entry, so a fold only looks committed if all of it is. */
+  /** The state of the last entry, so that the range looks committed only if all of its entries are. */
   readonly state: CellState;
   readonly widthEm: number;
   readonly onOpen: ((index: number) => void) | undefined;
 }
 
-/** A run of entries in one box. It is grey if they are from several terms. */
+/** Renders collapsed entries as one box. It is grey if they are from several terms. */
 export function LogFold({ node, log, from, to, state, widthEm, onOpen }: Props) {
   const words = useWords().log;
   const [first, last] = [log.at(from).term, log.at(to).term];

@@ -4,7 +4,7 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
 import type { LogLandmarks } from './log-columns.js';
 
-/** More folds than this do not fit on any screen. */
+/** The maximum number of term boundaries to find. No screen has room for more collapsed ranges. */
 const MAX_TERM_BREAKS = 12;
 
 /** Finds the entries that must stay in view, besides those at the `mentioned` indexes. */
@@ -52,7 +52,7 @@ export function firstConflictOf(a: Log, b: Log): number | null {
   return index < end ? index : null;
 }
 
-/** The newest first. */
+/** Returns the last index of each of the log's earlier terms, newest first. */
 function lastIndexesOfTerms(log: Log): readonly number[] {
   const indexes: number[] = [];
   for (let last = log.length; last > log.start && indexes.length < MAX_TERM_BREAKS;) {

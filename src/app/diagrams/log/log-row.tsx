@@ -27,10 +27,10 @@ import { layOutStruckEntries } from './struck-layout.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 
 interface Props extends LogRowProps {
-  /** The number of entries that the log is said to be behind; 0 for no such note. */
+  /** The number of missing entries to show in a label. 0 hides the label. */
   readonly behind?: number;
   readonly isSpotted?: boolean;
-  /** The event of a running beat, if it moves something in this row. */
+  /** The event being animated, if it moves something in this row. */
   readonly moving?: MarkedEvent | undefined;
   readonly strike?: StrikeMark | undefined;
 }

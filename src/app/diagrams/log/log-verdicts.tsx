@@ -31,7 +31,7 @@ function VerdictWords({ text, compared }: VerdictText) {
   );
 }
 
-/** A screen reader cannot see the row, so it gets the server's name. */
+/** Renders a verdict in its server's row. It is labelled with the server's name for screen readers. */
 export function RowVerdict({ box, ...verdict }: VerdictInRow) {
   const { tone, node } = verdict;
   return (
@@ -41,7 +41,7 @@ export function RowVerdict({ box, ...verdict }: VerdictInRow) {
   );
 }
 
-/** `gap` is the unused height under the last row, in px. */
+/** Renders verdicts under the logs. `gap` is the unused height under the last row, in px. */
 export function VerdictsBelowRows({
   verdicts,
   gap,

@@ -13,7 +13,7 @@ interface Props {
   readonly ariaLabel: (set: readonly string[], count: number, needed: number) => string;
 }
 
-/** A tally for each set of voters: one field per server, and a post after those that make a majority. */
+/** Renders a tally for each set of voters, with one box per server and a divider at the majority. */
 export function MajorityTallies({ voters, counted, singleSetLabel, ariaLabel }: Props) {
   const names = useCatalogWords(votesAndLogMarksWords).sets;
   return voters.map((set, i) => {

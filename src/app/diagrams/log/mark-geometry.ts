@@ -23,13 +23,13 @@ export interface LogGeometry {
   readonly em: number;
 }
 
-/** A sign at the edge of a place. */
+/** A tick, cross or dot at the edge of a cell, term or vote. */
 export interface Badge extends Point {
   readonly sign: SignedPlace['sign'];
   readonly radius: number;
 }
 
-/** The marks of one event, in px. */
+/** The shapes of one event's annotations, in px. */
 interface DrawnMarks {
   readonly spots: readonly Box[];
   /** Compared slots that have no entry. */
@@ -40,18 +40,23 @@ interface DrawnMarks {
 
 export interface PlacedBeat {
   readonly checkedColumn: Box | null;
-  /** The marks of each event, by its number. Only those of the latest one move. */
+  /** The annotations of each event, with its number. Only those of the latest event are animated. */
   readonly events: readonly (DrawnMarks & { readonly event: number; readonly isLatest: boolean })[];
 }
 
-/** More checks than this become one yellow column. */
+/** If more comparisons than this are at one index, they are drawn as one yellow column. */
 const MAX_JOINED_CHECKS = 3;
-/** In a narrower cell, a badge at the side would cover its text, so it moves to the corner. In em. */
+/**
+ * The minimum cell width for a badge at the side, in em. In a narrower cell it would cover the text, so it moves to the
+ * corner.
+ */
 export const WIDE_CELL_EM = 5;
 const BADGE_RADIUS_EM = { side: 0.56, corner: 0.46, dot: 0.22 } as const;
 const BALLOT_WIDTH_EM = 2.1;
 
-/** The box of a place; null if its row or column is not drawn. An empty log is shown by its first slot. */
+/**
+ * Returns the box of a server's cell, term or vote, or null if it is not drawn. The first slot represents an empty log.
+ */
 function boxOf({ node, column }: RowPlace, geometry: LogGeometry): Box | null {
   const { logs, rows, columns, spans, em } = geometry;
   const row = logs.findIndex((log) => log.node === node);
@@ -107,9 +112,11 @@ function checkedColumnOf(beat: Beat, geometry: LogGeometry): Box | null {
   return box && { x: box.x - 2, width: box.width + 4, y: 0, height: logs.length * rows.row };
 }
 
-/** The marks of an event that are drawn on the logs. Those that move an entry are part of its row. */
+/**
+ * Positions the annotations that an event draws on the logs. Those that move an entry are rendered by its row instead.
+ */
 function placeMarks(event: MarkedEvent, geometry: LogGeometry): DrawnMarks {
-  // The verdicts are about the contradiction, so any other sign would go unexplained.
+  // If there is a contradiction, draw only that, because the verdicts would not explain any other annotation.
   const contradiction = contradictionOf(event);
   const marks = contradiction ? [contradiction] : event.marks;
   const { logs } = geometry;
@@ -150,7 +157,7 @@ export function placeBeat(beat: Beat, geometry: LogGeometry): PlacedBeat {
   };
 }
 
-/** The indexes that a beat points at. They are never folded. */
+/** Returns the log indexes that a highlight refers to. They are never collapsed. */
 export function markedIndexesOf({ events }: Beat): readonly number[] {
   const columns = events
     .flatMap(({ marks }) => marks)

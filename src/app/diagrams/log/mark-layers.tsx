@@ -5,7 +5,7 @@ import type { Badge, PlacedBeat } from './mark-geometry.js';
 
 type EventMarks = PlacedBeat['events'][number];
 
-/** The yellow behind the compared and counted places. */
+/** Draws yellow backgrounds (spots) behind the values that are compared or counted. */
 export function SpotLayer({ checkedColumn, events }: PlacedBeat) {
   return (
     <svg className="log-layer" aria-hidden="true">
@@ -18,7 +18,7 @@ export function SpotLayer({ checkedColumn, events }: PlacedBeat) {
   );
 }
 
-/** A spot reaches this far above and below its place, in px. */
+/** How far a yellow background extends above and below its cell, in px. */
 const SPOT_MARGIN_PX = 3;
 
 function EventSpots({ spots, isLatest }: EventMarks) {
@@ -65,7 +65,7 @@ function EventLines({ lines, isLatest }: EventMarks) {
   );
 }
 
-/** The narrowest slot with room for the word in it, in em. */
+/** The minimum width of an empty slot that has room for its label, in em. */
 const SLOT_WORD_EM = 4;
 
 function EventBadges({ badges, emptySlots, isLatest }: EventMarks) {

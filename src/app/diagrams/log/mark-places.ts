@@ -1,36 +1,39 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Mark, RowPlace } from '../../../teaching/marks/mark-types.js';
 
-/** A `dot` is the other end of a comparison, and a `hollow` tick counts for nothing yet. */
+/**
+ * A position in a row, with the symbol drawn there. A `dot` is the other end of a comparison, and a `hollow` tick does
+ * not count yet.
+ */
 export interface SignedPlace extends RowPlace {
   readonly sign: 'tick' | 'hollow' | 'cross' | 'dot';
 }
 
-/** The parts of the logs that a mark uses. */
+/** The parts of the logs that an annotation uses. */
 interface MarkPlaces {
-  /** These places get a spot and a sign, and a line joins them. */
+  /** Positions that get a yellow background and a symbol, and are joined by a line. */
   readonly signs: readonly SignedPlace[];
-  /** These get only a spot. */
+  /** Positions that get only a yellow background. */
   readonly spots?: readonly RowPlace[];
-  /** These columns are never folded. */
+  /** Columns that must not be collapsed. */
   readonly columns: readonly RowPlace['column'][];
 }
 
 type MarkByKind = { readonly [Kind in Mark['kind']]: Mark & { readonly kind: Kind } };
 
-/** For the marks of `server-beat-marks.tsx` and `stage-labels.ts`. */
+/** Handles annotations that are drawn on the stage, and so use no part of the logs. */
 const drawnOnStage: (mark: MarkByKind['ring' | 'crown' | 'tally']) => MarkPlaces = () => ({
   signs: [],
   columns: [],
 });
 
-/** For the marks with which `log-row.tsx` moves an entry or a pointer. */
+/** Handles annotations that `log-row.tsx` draws by animating an entry or a pointer. */
 const drawnByRow = (mark: MarkByKind['land' | 'fill' | 'next-index']): MarkPlaces => ({
   signs: [],
   columns: [mark.kind === 'next-index' ? mark.index : mark.to],
 });
 
-/** How each kind of mark is drawn. `rows` lists the servers from top to bottom. */
+/** How each kind of annotation is drawn. `rows` lists the servers from top to bottom. */
 const MARK_PLACES: {
   readonly [Kind in Mark['kind']]: (mark: MarkByKind[Kind], rows: readonly NodeId[]) => MarkPlaces;
 } = {

@@ -15,7 +15,7 @@ interface FollowerProps {
 /** The narrowest gap that has room for words, in em. */
 const BEHIND_WORDS_EM = 4.2;
 
-/** Spans the entries that a short log lacks, where a fold hides how many they are. */
+/** Shows how many entries a short log lacks, for when collapsed columns hide that number. */
 export function MissingEntriesLabel({
   length,
   behind,
@@ -62,7 +62,8 @@ export function MatchAndNextIndexMarks(props: MatchAndNextProps) {
     index > length
       ? columns.x(length) + PAST_END_EM * em
       : (columns.x(index - 1) + columns.x(index)) / 2;
-  // The triangle stands beside a deleted entry that hangs in its place, or is left out if the slot is too narrow.
+  // If a deleted entry is drawn in the triangle's place, the triangle moves beside it, or is hidden if the slot is too
+  // narrow.
   const hanging = struck?.find(({ index, form }) => index === next && form === 'hanging');
   const x = hanging ? hanging.box.left + BESIDE_STRUCK_EM * em : xOf(next);
   const earlierX = slidesFrom === undefined ? x : xOf(slidesFrom);
@@ -96,7 +97,7 @@ function NextTriangle() {
   );
 }
 
-/** Names the two marks. */
+/** The legend for the matchIndex line and the nextIndex triangle. */
 export function MatchAndNextKey() {
   const { match, next } = useWords().log;
   return (

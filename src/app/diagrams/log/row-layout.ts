@@ -8,13 +8,16 @@ export interface RowLayout {
   readonly isTall: boolean;
 }
 
-/* In em. Below `min`, the text would not fit, and the rows scroll. */
+/* Row heights in em. Below `min`, the text would not fit, so the rows scroll instead. */
 const ROW_EM = { min: 1.1, tall: 3.3, max: 5.2 } as const;
 const CELL_EM = { twoLines: 2.1, max: 2.9 } as const;
 /** The gap of a tall row in em, and the largest share of a short row that its cell takes. */
 const [TEXT_GAP_EM, CELL_SHARE] = [1.2, 0.78];
 
-/** Shares `height` px among the servers. The result never depends on the logs or the marks, so rows keep their places. */
+/**
+ * Divides `height` px among the servers' rows. The result never depends on the logs or annotations, so rows do not
+ * shift.
+ */
 export function layOutRows(height: number, em: number, servers: number): RowLayout {
   const row = Math.max(ROW_EM.min, Math.min(ROW_EM.max, height / em / servers));
   const isTall = row >= ROW_EM.tall;

@@ -15,7 +15,7 @@ export function SafetyMenu() {
   const holds = broken.length === 0;
   const warning = useAppState(({ moment }) => {
     if (moment.safety.hasImpossibleDisks) return safety.impossibleDisks;
-    // Figure 3 says nothing about reads, but a tick would seem to approve of this one.
+    // Warn about a stale read. Figure 3 says nothing about reads, but a tick would suggest that all is well.
     return visibleClientRequests(moment).some(({ end }) => end?.isStale) ? safety.staleRead : null;
   });
   const holding = { Icon: warning === null ? Check : TriangleAlert, text: warning ?? safety.hold };

@@ -5,8 +5,8 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { executeEntry } from '../../../core/server/state-machine-state.js';
 
 /**
- * Tells which entries a server skipped as duplicates. For a correct server, this follows from its log. One with a bug
- * may have done otherwise, so its facts decide.
+ * Returns a function that checks whether a server skipped an entry as a duplicate. For a correct server, this follows
+ * from its log. A server with a bug may behave differently, so its recorded facts are used.
  */
 export function createIsSkippedDuplicate(
   { id, node }: RaftServer,
