@@ -12,15 +12,15 @@ interface HistoryEntry {
 export const isOwnHistoryEntry = (state: unknown): state is HistoryEntry =>
   typeof state === 'object' && state !== null && 'at' in state;
 
-/** A menu comes before the menus inside it. */
+/** Returns the open menus, outermost first. */
 const openMenus = (): readonly HTMLElement[] => [
   ...document.querySelectorAll<HTMLElement>('.menu:popover-open'),
 ];
 
 /**
- * Makes the browser's Back close a menu or do what Exit does, by keeping an entry for each open menu and each mode. The
- * mode in which the page opened has none, so Back returns to the page that linked to it.
- * `updateAddress` corrects the address of an older entry.
+ * Makes the browser's Back button close a menu or act like Exit, by pushing a history entry for each open menu and
+ * mode. The mode in which the page opened has no entry, so Back returns to the referring page. `updateAddress` corrects
+ * the URL of an older entry.
  */
 export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () => void): void {
   const { store } = raftarium;
@@ -53,7 +53,7 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
     if (!isOwnHistoryEntry(state)) {
       at++;
       lastModeEntry = at;
-      // The mark waits, because `hashchange` only opens addresses without one.
+      // Tag the entry as ours only after `hashchange`, whose handler ignores tagged entries.
       window.addEventListener('hashchange', () => history.replaceState({ at }, ''), { once: true });
       return;
     }
@@ -67,7 +67,7 @@ export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () =
       menu.hidePopover();
       updateAddress();
     } else if (leftMenuEntry || countActivePageModes(store.getState()) === 0) {
-      // The menu or the mode was left in another way, so this press is meant for the entry before.
+      // This entry's menu or mode was already closed in another way, so go back one more entry.
       history.back();
     } else {
       raftarium.exit();

@@ -32,16 +32,16 @@ import { loadLogQuestions } from '../features/log-questions/lazy.js';
 import { loadLesson } from '../features/lesson/lazy.js';
 
 /**
- * After a reload, opens the run that was open; otherwise the run in the address, or the last one of this tab. Returns
- * whether there was one. Real nodes in the address are offered as well.
+ * Opens the page's first run, and returns whether there was one. After a reload, it is the run that was open.
+ * Otherwise, it is the run in the URL or this tab's last run. Also offers to connect to any real nodes in the URL.
  */
 export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
   if (isEmbedded()) return openRunFromUrlOrTab(raftarium, null);
-  // Opening a run closes any sheet, and can change the address.
+  // Read the hash first, because opening a run closes any sheet and can change the URL.
   const { hash } = window.location;
   const savedTab = takeSavedBrowserTab();
   const isOpen = await openRunFromUrlOrTab(raftarium, savedTab);
-  // A second reload can come before the page has begun to save its runs.
+  // Save the tab again, because a second reload can come before the page has begun to save its runs.
   if (isOpen && savedTab !== null) writeSavedBrowserTab(savedTab);
   offerAttachFromHash(raftarium, hash);
   return isOpen;
@@ -61,7 +61,7 @@ async function openRunFromUrlOrTab(
     return true;
   }
   if (savedTab === null) return false;
-  // Problems with the address are also shown beside the previous run.
+  // Keep any errors about the URL visible after the previous run is restored.
   const { problems, sheet } = raftarium.store.getState();
   const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
   const isOpen = await restoreSavedBrowserTab(raftarium, savedTab, hasOwnRun);
@@ -69,7 +69,7 @@ async function openRunFromUrlOrTab(
   if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.toggleSheet(sheet);
   if (isOpen && recording !== undefined)
     (await loadScenarios()).showRecordingDescription(raftarium, recording);
-  // A run without an address was handed over by another tab, so its description is new.
+  // A run saved without a URL came from another tab, so show its description, which the user has not seen.
   if (isOpen && savedTab.url === '') raftarium.selectTab('story');
   const { hash } = window.location;
   if (isOpen && hash.startsWith(PLAYLIST_HASH_PREFIX))
@@ -90,7 +90,7 @@ export function offerAttachFromHash(raftarium: Raftarium, hash: string): void {
     raftarium.offerToAttach(hash.slice(ATTACH_HASH_PREFIX.length).replaceAll(/%2C/gi, ','));
 }
 
-/** Opens what an address names, and returns whether there was anything. */
+/** Opens the content that a URL refers to, and returns whether anything was opened. */
 export async function openRunFromUrl(
   raftarium: Raftarium,
   url: URL | Location = window.location,
@@ -100,7 +100,10 @@ export async function openRunFromUrl(
   return isOpen;
 }
 
-/** Removes a run from the address, since it will soon differ from the link. A frame has no other copy, so it keeps it. */
+/**
+ * Removes the run from the URL, since the run will soon differ from the link. An iframe keeps its URL, because it has
+ * no other copy of the run.
+ */
 function removeRunFromAddress({ pathname, search }: URL | Location): void {
   if (!isEmbedded()) window.history.replaceState(window.history.state, '', `${pathname}${search}`);
 }
@@ -148,7 +151,7 @@ async function openContentOfUrl(raftarium: Raftarium, url: URL | Location): Prom
 
 function canRestore({ url, run }: SavedBrowserTab): boolean {
   if (url !== window.location.href) return false;
-  // A recording that was not saved in time is still at its address.
+  // A recording whose files were not saved in time can still be loaded from its URL.
   if (typeof run !== 'string') return run.packed !== null;
   // A lesson from another server may have been corrected, so it is fetched again.
   return !(isLesson(run) && remoteLessonUrl() !== null);

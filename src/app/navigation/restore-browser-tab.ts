@@ -17,7 +17,7 @@ function parseStoredFile(file: SavedBrowserTab['run'] | null | undefined): Scena
   return result?.ok === true ? result.value : null;
 }
 
-/** Returns whether there is a document, and it was opened. */
+/** Opens a saved run, if there is one. Returns whether it was opened. */
 async function reopen(
   raftarium: Raftarium,
   document: ScenarioDocument | null,
@@ -36,8 +36,8 @@ function openOwnRunOf({ run, detour, ownRuns }: SavedBrowserTab): ScenarioDocume
 }
 
 /**
- * Restores the user's own run with those that Undo, Redo and Setup lead to, before the page opens any other. Returns whether
- * there was an own run.
+ * Restores the user's own run, and the runs that Undo, Redo and Setup can return to. Call it before opening any other
+ * run. Returns whether the user had a run of their own.
  */
 export async function restoreOwnRuns(raftarium: Raftarium, tab: SavedBrowserTab): Promise<boolean> {
   const { ownRuns } = tab;
@@ -48,7 +48,7 @@ export async function restoreOwnRuns(raftarium: Raftarium, tab: SavedBrowserTab)
   let hasOwnRun = false;
   for (const document of [replaced, openOwnRunOf(tab) ?? parseStoredFile(ownRuns?.covered)]) {
     if (!(await reopen(raftarium, document, true))) continue;
-    // The first one has replaced the default run, which the user never saw.
+    // The first restored run replaces the default run, which the user never saw, so Undo must not return to it.
     if (!hasOwnRun) raftarium.clearUndoHistory();
     hasOwnRun = true;
   }
@@ -56,7 +56,10 @@ export async function restoreOwnRuns(raftarium: Raftarium, tab: SavedBrowserTab)
   return hasOwnRun;
 }
 
-/** Opens the last run again, playing if it was, after `restoreOwnRuns` with its result. Returns whether it is open. */
+/**
+ * Reopens the tab's last run, and resumes playback if it was playing. Call `restoreOwnRuns` first, and pass its result
+ * as `hasOwnRun`. Returns whether the run is open.
+ */
 export async function restoreSavedBrowserTab(
   raftarium: Raftarium,
   tab: SavedBrowserTab,
@@ -114,7 +117,7 @@ async function restoreTraceFiles(
   raftarium.goToBranch(run.branches[branch]?.id ?? 0);
   raftarium.seekEvent(events);
   if (detour !== null) await restoreStoredDetour(raftarium, detour);
-  // That tab shows the difference from the recorded run.
+  // The Inspect tab shows how the branch differs from the recorded run.
   if (branch > 0) raftarium.selectTab('inspect');
   return true;
 }

@@ -60,8 +60,8 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
 }
 
 /**
- * Saves the run after each action, and warns once if it is too long to reopen. When the page is left, it would be too late
- * to learn that, or that storage is full.
+ * Saves the run after each action, and warns once if it is too long to reopen or storage is full. A warning when the
+ * page unloads would come too late.
  */
 function saveAfterActions(raftarium: Raftarium): void {
   let warnedRun: Run | null = null;
@@ -76,7 +76,7 @@ function saveAfterActions(raftarium: Raftarium): void {
       const run = raftarium.run();
       if (run === warnedRun) return;
       const saved = saveBrowserTab(raftarium);
-      // Files of a recorded run are as long as they were when they were opened.
+      // A recording needs no check, because its files have not grown since they were opened.
       const problems = typeof saved === 'string' ? findReopenProblems(saved) : [];
       if (problems.length === 0) return;
       warnedRun = run;
@@ -93,7 +93,7 @@ function hashOf(state: AppState): string | null {
   return exerciseCode === null ? coverHashOf(state) : `${EXERCISE_HASH_PREFIX}${exerciseCode}`;
 }
 
-/** Shows the address of what covers the run, or else of its scenario, or else the page's base URL. */
+/** Sets the URL to the open sheet or comparison, or else to the run's scenario, or else to the page's base URL. */
 function showScenarioInUrl(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const { subject, liveSource, lecture } = state;

@@ -30,7 +30,7 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
     detour: detourToStore(raftarium),
     leaderAttempt: leaderAttempt?.branch === branch.id ? leaderAttempt : null,
   };
-  // With too little room, the runs that matter least are left out.
+  // If storage is full, retry without the least important runs.
   const isSaved =
     writeSavedBrowserTab({ ...tab, ownRuns, previousRun: fileOf(previousRun) }) ||
     writeSavedBrowserTab({ ...tab, ownRuns: { ...ownRuns, replaced: null, undone: null } }) ||
@@ -46,7 +46,9 @@ function fileOf(covered: CoveredRun | null | undefined): string | null {
   return document ? formatRunFile(document) : null;
 }
 
-/** Each run is replayed when the page opens, so only one is kept for Undo, and one for Redo. */
+/**
+ * Serializes the user's own runs. Each is replayed when the page opens, so only one is kept for Undo, and one for Redo.
+ */
 function ownRunsToStore(open: CoveredRun): StoredOwnRuns {
   const own = ownRunOf(open);
   const isWorthKeeping = ({ position, branches }: CoveredRun): boolean =>
@@ -59,7 +61,10 @@ function ownRunsToStore(open: CoveredRun): StoredOwnRuns {
   };
 }
 
-/** The user's own run before each action, oldest first. Under a scenario, that run has a history of its own. */
+/**
+ * Returns the user's own run as it was before each action, oldest first. A run that a scenario suspended has its own
+ * Undo history, which is included.
+ */
 function earlierOwnRuns({ state }: CoveredRun): readonly CoveredRun[] {
   const runs = new Set(state.undoHistory.done.map(({ before }) => ownRunOf(before)));
   return [...runs].flatMap((own) => [...earlierOwnRuns(own), own]);

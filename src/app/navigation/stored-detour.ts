@@ -45,7 +45,7 @@ export async function restoreStoredDetour(
   const branch = run.branches[branchIndex];
   if (branch === undefined || branch.tip.world.events < events) return;
   const playhead = { moment: run.at(branch.id, events), time };
-  // A lesson's detour is saved without its subject.
+  // A lesson's detour is saved without the run description, so the lesson is restored separately.
   if (lesson !== null) await resumeStoredLesson(raftarium, lesson, branch.id);
   raftarium.markAsDetour({ branch: branch.id, playhead, tab: panelTabFromStored(tab) });
 }

@@ -64,7 +64,7 @@ function ThemeSwitch() {
 
 const TEXT_SCALES = [1, 1.15, 1.3, 1.5, 1.75] as const;
 
-/** The reader's own text size. */
+/** The buttons that make the text smaller or larger. */
 function TextSizeSwitch() {
   const words = useWords().top.text;
   const { raftarium } = useApp();

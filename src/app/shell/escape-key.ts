@@ -4,7 +4,7 @@ import type { Raftarium } from '../store/store.js';
 import { controlsDisplayOf } from '../store/modes/story-layout.js';
 import { canExitPageMode, exitPageMode } from './exit-page-mode.js';
 
-/** Some clickers send Escape. In front of a class, it leaves only these modes, so the lecture is never lost. */
+/** The modes that Escape exits in presenter mode. Some clickers send Escape, and it must never end the lecture. */
 const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
   'sheet',
   'tool',
@@ -13,7 +13,10 @@ const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
   'demonstration',
 ]);
 
-/** Escape does what Exit does, but first clears a selection, and puts away a story's controls or the phone's panel. */
+/**
+ * Handles Escape. It first clears a selection, or hides a story's controls or the phone's panel. Otherwise, it acts
+ * like Exit.
+ */
 export function handleEscapeKey(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const isRunInView = state.sheet === null && state.comparison === null;

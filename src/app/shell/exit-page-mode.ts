@@ -8,7 +8,10 @@ import { isEmbedded } from '../ui/is-embedded.js';
 /** In these modes, nothing is open over the run. */
 const OUTER_MODES: ReadonlySet<PageMode | null> = new Set([null, 'subject', 'presenting']);
 
-/** Returns whether the page offers Exit. A frame keeps the content and the presenter mode that its author chose. */
+/**
+ * Returns whether the page offers Exit. In an iframe, the user cannot exit the content or the presenter mode that its
+ * author chose.
+ */
 export function canExitPageMode(state: AppState): boolean {
   const mode = currentPageMode(state);
   const content = state.embeddedContent;
@@ -33,12 +36,12 @@ export function exitPageMode(raftarium: Raftarium): void {
     return;
   }
   raftarium.exit();
-  // One sheet replaces another, so closing Help does not uncover an embedded exercise.
+  // Sheets replace each other, so an embedded exercise must be reopened after Help closes.
   if (getState().embeddedContent?.sheet != null && hasLeftEmbeddedContent(getState()))
     goHome(raftarium);
 }
 
-/** Returns to free play, or opens a frame's content again. */
+/** Returns to free play or, in an iframe, reopens the embedded content. */
 export function goHome(raftarium: Raftarium): void {
   if (raftarium.store.getState().embeddedContent === null) raftarium.exitAll();
   else void reopenEmbeddedContent(raftarium);

@@ -5,7 +5,7 @@ import * as faults from '../features/faults/lazy.js';
 import * as nodeKnowledge from '../features/node-knowledge/lazy.js';
 import { SafetyPropertyList } from '../features/safety/lazy.js';
 
-/** Each layer is loaded when a diagram first shows it. */
+/** The layers that features draw in the diagrams. Each is loaded when a diagram first shows it. */
 export const FEATURE_LAYERS: DiagramLayers = {
   CapabilityStage,
   ClickableNetworkLinks: faults.ClickableNetworkLinks,

@@ -33,7 +33,7 @@ export function installFocusRecovery(): void {
     (field ?? fallback.region).focus({ preventScroll: true });
   }
 
-  /** After the user leaves a control, there is nothing to restore. */
+  /** Stops tracking a control that the user has left, since there is no focus to restore. */
   function stopWatching(): void {
     fallbacks = [];
     observer.disconnect();

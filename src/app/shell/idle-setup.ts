@@ -15,8 +15,8 @@ import { loadEmbed } from '../features/embed/lazy.js';
 import { loadScenarios } from '../features/scenarios/lazy.js';
 
 /**
- * Everything that is not needed to open the page, started when it is idle. From now on, the run is announced and saved,
- * and reacts to its address, the console and the page around a frame.
+ * Starts everything that the first render does not need, once the page is idle. From then on, the run is saved and
+ * announced to screen readers, and responds to the URL, the console and an embedding page.
  */
 export async function finishSetupWhenIdle(
   raftarium: Raftarium,

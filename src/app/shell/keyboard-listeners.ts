@@ -45,7 +45,10 @@ export function installKeyboardShortcuts(
     if (action !== null) runShortcut(event, action);
   }
 
-  /** Space presses a control only if the keyboard led there. An empty request has no use for it, or for ← and →. */
+  /**
+   * Returns whether a key should control playback although a control has the focus. This applies to Space on a control
+   * focused by pointer, and to Space, ← and → in an empty request field.
+   */
   function isPlaybackKeyAtControl(key: string, target: EventTarget | null): boolean {
     if (store.getState().sheet !== null) return false;
     if (matches(target, '.client-form input:placeholder-shown'))
@@ -68,7 +71,7 @@ export function installKeyboardShortcuts(
     if (action !== null) runShortcut(event, action);
   }
 
-  /** In a lecture, the next key after a command comes from the clicker. */
+  /** Blurs the text field after a submit in presenter mode, because the next key will come from the clicker. */
   function blurAfterSubmit({ target }: MouseEvent): void {
     if (!matches(target, '[type="submit"], [type="submit"] *')) return;
     if (store.getState().presenting && isTextField(page.activeElement)) blur(page.activeElement);
@@ -80,7 +83,7 @@ export function installKeyboardShortcuts(
 
   const listeners = new AbortController();
   const { signal } = listeners;
-  // Every input acts on the result of the last step. Screen readers send a click without a pointer or key event.
+  // Finish the step animation before any input is handled. Screen readers send a click without a pointer or key event.
   for (const type of ['keydown', 'pointerdown', 'click', 'wheel'])
     page.defaultView?.addEventListener(type, () => raftarium.finishStepAnimation(), {
       capture: true,
@@ -96,7 +99,7 @@ export function installKeyboardShortcuts(
   return () => listeners.abort();
 }
 
-/** In an open menu, only the keys that it shows work. */
+/** Returns the action of the menu item that has this shortcut, or null. No other shortcuts work in an open menu. */
 function menuActionFor(menu: Element, key: string): (() => void) | null {
   const item = menu.querySelector<HTMLElement>(`[aria-keyshortcuts="${CSS.escape(key)}" i]`);
   return item && (() => item.click());
@@ -108,17 +111,26 @@ function runShortcut(event: KeyboardEvent, action: () => void): void {
   action();
 }
 
-/** Safari ends a composition before it reports the key that ended it. Only this code identifies that key. */
+/**
+ * The `keyCode` of a key handled by an input method. Safari ends a composition before it reports the key that ended it,
+ * so only this code identifies that key.
+ */
 const INPUT_METHOD_KEY_CODE = 229;
 
-/** While text is composed, as in Chinese, Enter, Escape and the arrows choose characters. No field may act on them. */
+/**
+ * Stops key events while an input method composes text, as in Chinese. Enter, Escape and the arrows then choose
+ * characters, so fields must not act on them.
+ */
 function leaveKeyToInputMethod(event: KeyboardEvent): void {
   const { isComposing, keyCode, target } = event;
   if (isTextField(target) && (isComposing || keyCode === INPUT_METHOD_KEY_CODE))
     event.stopImmediatePropagation();
 }
 
-/** Works for elements of any window, unlike `instanceof`. */
+/**
+ * Returns whether the target is an element that matches a selector. Unlike `instanceof`, this works for elements of any
+ * window.
+ */
 function matches(target: EventTarget | null, selector: string): target is HTMLElement {
   return target !== null && 'matches' in target && (target as Element).matches(selector);
 }
@@ -148,12 +160,12 @@ function blur(target: EventTarget | null): void {
 }
 
 /**
- * After a mouse click, a button loses the focus, so the space bar plays the run instead of pressing the button
- * again. A frame returns the focus to the page around it, so a clicker still moves its slides.
+ * Blurs a button after a mouse click, so that Space plays the run instead of pressing the button again. An iframe
+ * returns the focus to its parent page, so that a clicker still moves the slides.
  */
 function blurAfterClick({ detail, target }: MouseEvent): void {
   if (detail === 0 || !matches(target, '*')) return;
-  // A button that opens fields keeps the focus, so it can return there.
+  // A button that opens a popover keeps the focus, so that the focus returns to it when the popover closes.
   target.closest<HTMLElement>('button:not([popovertarget]), [role="button"]')?.blur();
   const needsKeys = isTextField(document.activeElement) || isChoiceField(document.activeElement);
   if (isEmbedded() && !needsKeys) window.parent.focus();

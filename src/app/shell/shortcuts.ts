@@ -18,7 +18,7 @@ import { loadPredict } from '../features/predict/lazy.js';
 /** Distance of a step with Shift and an arrow key, in ms. */
 const SHIFT_ARROW_STEP_MS = 10;
 
-/** No other key may change the run behind a sheet. */
+/** The shortcuts that work while a sheet is open. Other keys must not change the run behind it. */
 const KEYS_IN_SHEETS: ReadonlySet<string> = new Set(['escape', '?', 'm', 'p', 'b', '.']);
 
 /** The action of a keyboard shortcut; null for a key without one, or if it does not apply now. */
@@ -124,7 +124,10 @@ export function shortcutActionFor(
   }
 }
 
-/** A clicker reveals the answers about logs one by one, and pages through long ones. Its keys scroll if there is no class and nothing to reveal. */
+/**
+ * Returns a clicker key's action in the logs sheet, which reveals the answers one by one and pages through long ones.
+ * Outside presenter mode, it returns null once all are revealed, so that the key scrolls.
+ */
 function logAnswerActionFor(raftarium: Raftarium, key: string): (() => void) | null {
   const { presenting, logSheet } = raftarium.store.getState();
   if (!presenting && logSheet?.hidden.length === 0) return null;
@@ -144,7 +147,8 @@ const playerOf = (raftarium: Raftarium): PlaybackTarget => ({
   stepByStop(direction) {
     const state = raftarium.store.getState();
     const isInClass = state.presenting && state.lecture !== null;
-    // Outside a class, the end of a scenario leads where its black button does, and the next one's start leads back.
+    // Outside a lecture, stepping past a scenario's end opens the suggested sequel, and stepping back from the sequel's
+    // start returns.
     const place = isInClass ? undefined : currentStop(state)?.place;
     if (direction === 1 && place === 'end')
       void loadScenarios().then(({ openSequel }) => openSequel(raftarium));

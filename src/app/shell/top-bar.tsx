@@ -52,7 +52,9 @@ export function TopBar() {
   );
 }
 
-/** The buttons in ☰. A frame that was given its content does not lead away from it. */
+/**
+ * The buttons in the ☰ menu. An iframe with embedded content offers only Share and Help, which do not navigate away.
+ */
 function PageMenuButtons(): Markup {
   const { sheets } = useWords();
   const hasEmbeddedContent = useAppState((state) => state.embeddedContent !== null);
@@ -215,7 +217,7 @@ function OverflowMenu({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** The first stop of the keyboard. One press leads to the playback controls. */
+/** The first element in the tab order. It moves the focus to the playback controls. */
 function SkipLink() {
   return (
     <button

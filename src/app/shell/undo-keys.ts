@@ -2,9 +2,12 @@ import { isRunPausedBySheet } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { shortcutKeyOf } from '../ui/shortcut-key.js';
 
-/** Handles Ctrl+Z and ⌘Z, which redo with Shift, and Ctrl+Y. Returns a function that removes them. */
+/**
+ * Installs Ctrl+Z and ⌘Z for Undo, and the same keys with Shift, or Ctrl+Y, for Redo. Returns a function that removes
+ * the listeners.
+ */
 export function installUndoKeys(raftarium: Raftarium, page: Document = document): () => void {
-  // A field keeps the keys only for text that has been typed into it, and not sent yet.
+  // A text field keeps its native undo only while it has typed text that has not been sent.
   let hasUnsentText = false;
 
   function onKeyDown(event: KeyboardEvent): void {

@@ -37,7 +37,7 @@ export function editedParts(lesson: Lesson | undefined): readonly LessonPart[] {
   return parts.slice(differs.lastIndexOf(true, part) + 1, end === -1 ? undefined : end);
 }
 
-/** Lists the steps of a part, each with the moment at which students get it. */
+/** Lists the steps of a part, each with the moment at which it starts. */
 export function placeSteps(part: LessonPart): readonly EditorStep[] {
   return cachedStepRanges(part).map((range, i) => {
     const time = i === 0 ? Math.max(range.beginsAt, part.from, part.view.time) : range.beginsAt;
@@ -69,7 +69,10 @@ export function divideIntoParts(
   return parts;
 }
 
-/** Builds a part from as many of the first steps as keep their starts in it. */
+/**
+ * Builds a part from the longest prefix of `steps` in which no step's start moves. Returns null if even the first step
+ * would move.
+ */
 function longestPart(base: LessonPart, steps: readonly PlacedStep[]): LessonPart | null {
   const view = { ...base.view, ...steps[0]?.start };
   const part = { ...base, from: 0, view, steps: steps.map(({ step }) => step) };

@@ -32,7 +32,10 @@ export function removeStep(raftarium: Raftarium, index: number): EditRefusal | n
   return null;
 }
 
-/** Gives the open run its draft back. Returns false if the draft is another one by now, which must not be replaced. */
+/**
+ * Reattaches the lesson draft to the open run. Returns false if the draft now belongs to another run, and so must not
+ * be replaced.
+ */
 function reopenDraft(raftarium: Raftarium): boolean {
   reattachLessonDraft(raftarium);
   return findClosedLessonDraft(raftarium) === undefined;

@@ -21,7 +21,9 @@ export function branchFitsSteps(branch: Branch, steps: readonly EditorStep[]): b
   return isSameJson(historyOf(branch), historyOf(run.branches[part.view.branch] ?? run.branch(0)));
 }
 
-/** Shows the moment at which students get a step. If the open run no longer has it, the lesson's own run is opened. */
+/**
+ * Seeks to the start of a step. If the open run no longer contains that moment, the lesson's own run is opened first.
+ */
 export function showStepStart(raftarium: Raftarium, index: number): void {
   const { subject, sheet, liveSource } = raftarium.store.getState();
   const steps = editorSteps(raftarium);

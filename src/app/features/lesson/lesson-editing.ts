@@ -31,7 +31,10 @@ import { branchFitsSteps, editorSteps } from './lesson-editing-run.js';
 /** The reason why an edit was not made. Each of these edits would have moved a question. */
 export type EditRefusal = 'other-branch' | 'no-start' | 'too-many-parts';
 
-/** The run's description for editing. Of a library scenario, only the marks are kept. An edit outdates the outline. */
+/**
+ * Returns an editable run description. A library scenario keeps only its lettered stops. The outline is dropped,
+ * because an edit invalidates it.
+ */
 export function editableRunDescription(subject: RunSubject | null): RunSubject {
   if (subject?.name !== null)
     return { ...EMPTY_DESCRIPTION, ...(subject?.marks && { marks: subject.marks }) };
@@ -126,7 +129,7 @@ export function setLessonSteps(raftarium: Raftarium, steps: readonly LessonStep[
   saveParts(raftarium, [{ ...partOnOpenBranch(raftarium), from, steps }]);
 }
 
-/** Undefined removes a field. */
+/** Changes to a step's fields. A value of undefined removes the field. */
 export type LessonStepChanges = { readonly [Key in keyof LessonStep]: LessonStep[Key] | undefined };
 
 function withChanges({ step, start }: PlacedStep, changes: LessonStepChanges): PlacedStep {
@@ -201,8 +204,8 @@ export function startStepAtPlayhead(raftarium: Raftarium, index: number): EditRe
 }
 
 /**
- * A step for each action in the run, which lasts until just before the next one. There is at least one step, up to
- * the end of the run.
+ * Creates a step for each action in the run, lasting until just before the next action. A run without actions gets one
+ * step that lasts until its end.
  */
 export function stepsFromUserActions(
   raftarium: Raftarium,
@@ -223,11 +226,13 @@ export function stepsFromUserActions(
   });
 }
 
-/** Rounded down, as the page shows it. */
+/** Returns the playhead's time in ms, rounded down as on the page. */
 export const playheadTimeMs = (raftarium: Raftarium): number =>
   Math.floor(raftarium.playhead().time);
 
-/** Adds a step for a question about the current moment, and returns its index. No written question moves. */
+/**
+ * Adds a step for a question about the current moment, and returns its index. Existing questions keep their moments.
+ */
 export function addStepAtPlayhead(raftarium: Raftarium): number | EditRefusal {
   raftarium.pause();
   const steps = editorSteps(raftarium).map(withNamedCommand);
@@ -256,7 +261,7 @@ export function withMark(marks: MarkTimes = {}, at: number): MarkTimes {
   return letter === undefined ? marks : { ...marks, [letter]: at };
 }
 
-/** Changes a text in one language; undefined if no text is left. */
+/** Returns a localized text with one language's version replaced, or undefined if no text is left. */
 export function withTranslation(
   wording: LocalizedText | undefined,
   language: string,

@@ -27,7 +27,9 @@ import { useLessonWords, useLocalizer } from './words.js';
 
 const EMPTY_ANSWER: LessonAnswer = { say: '', right: false, reply: '' };
 
-/** A step's question and answers, with its optional fields folded away. The first step need not exist yet. */
+/**
+ * The form for a step's question and answers, with the optional fields collapsed. The first step need not exist yet.
+ */
 export function StepFields({
   index,
   placed,
@@ -43,7 +45,7 @@ export function StepFields({
   const update = (changes: LessonStepChanges): void =>
     setRefusal(updateStep(raftarium, index, changes));
   function showStart({ target }: SyntheticEvent): void {
-    // The buttons use the moment that the author has picked, so reaching them must not change it.
+    // The buttons act on the moment that the author has picked, so focusing a button must not move the playhead.
     if ((target as Element).closest('button, summary') === null) showStepStart(raftarium, index);
   }
   function updateAnswer(i: number, changes: Partial<LessonAnswer>): void {

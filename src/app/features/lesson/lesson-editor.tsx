@@ -64,7 +64,7 @@ export function LessonEditorSheet() {
   const { raftarium } = useApp();
   useLayoutEffect(() => reattachLessonDraft(raftarium), [raftarium]);
   const [file, setFile] = useDraft(LESSON_DRAFT);
-  // Whether the draft is open depends on the subject.
+  // Render again when the run description changes, because it determines whether the draft is open.
   useAppState(({ subject }) => subject);
   const closed = findClosedLessonDraft(raftarium)?.subject;
   function changeDraft(restored: string | undefined): void {
@@ -86,7 +86,10 @@ export function LessonEditorSheet() {
   );
 }
 
-/** Takes the place of the fields, since typing into them would replace the draft. */
+/**
+ * Offers to continue a draft that is not open. It is shown instead of the editor's fields, since typing into them would
+ * overwrite the draft.
+ */
 function ClosedDraft({ draft }: { readonly draft: RunSubject }): Markup {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
@@ -105,7 +108,7 @@ function ClosedDraft({ draft }: { readonly draft: RunSubject }): Markup {
   );
 }
 
-/** The sheet covers the page, so it shows the chosen moment itself. */
+/** Previews the chosen moment inside the editor, which hides the rest of the page. */
 function MomentPreview() {
   const nodes = useAppState(({ moment }) => moment.world.servers.length);
   return (
@@ -129,9 +132,9 @@ function LessonFields() {
   const [refusal, setRefusal] = useState<EditRefusal | null>(null);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
-    // Focusing a written step would leave the moment that the author has just picked.
+    // Focusing an existing step would move the playhead away from the moment that the author has just picked.
     if (raftarium.store.getState().subject?.lesson !== undefined) return;
-    // The sheet takes the focus first.
+    // Wait for a microtask, because the sheet focuses itself first.
     if (mayTakeFocus()) queueMicrotask(() => focusQuestion(list.current, 0));
   }, [raftarium]);
   function addStepsForActions(): void {

@@ -5,7 +5,10 @@ import { headlineOfStep, headlineOfText, type StepHeadline } from './step-headli
 import { useActiveStep } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from './words.js';
 
-/** The step's text, and then its result. The lesson's card announces it, together with the answers. */
+/**
+ * Shows the step's text, and later its result, as the headline. The lesson's card announces this text to screen
+ * readers, together with the answers.
+ */
 export function LessonHeadline() {
   const localize = useLocalizer();
   const title = useAppState(({ subject }) => subject?.title ?? '');

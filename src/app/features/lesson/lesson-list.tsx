@@ -109,7 +109,7 @@ function LessonButton({
   isNext,
 }: {
   readonly subject: RunSubject;
-  /** Null for a test. */
+  /** The lesson's number in the list, or null for a test. */
   readonly number: number | null;
   readonly isNext: boolean;
 }) {

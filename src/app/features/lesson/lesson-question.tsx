@@ -100,8 +100,8 @@ function AnswerButtons({
 }
 
 /**
- * The chosen answer with its feedback, and the correct answer as soon as the run has shown it. If nobody chose, as
- * in front of a class, all answers stay until then.
+ * Shows the chosen answer with its feedback, and the correct answer once the run has shown it. If no answer was chosen,
+ * as in a lecture, all answers stay visible until then.
  */
 function AnswerFeedback({
   answers,
@@ -145,7 +145,7 @@ function AnswerFeedback({
             <Icon size={17} strokeWidth={3} role="img" aria-label={label} />
             <div>
               <b>
-                {/* On a phone, the wrong answer above it may have scrolled away. */}
+                {/* Label the correction, because on a phone the wrong answer above it may have scrolled out of view. */}
                 {given !== null && !chosen.includes(option) && (
                   <span className="correction" aria-hidden="true">
                     {words.correction}

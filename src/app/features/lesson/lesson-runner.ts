@@ -1,3 +1,11 @@
+/*
+ * Plays a lesson. Each step covers a range of events on one branch of a saved run. A step can ask a question, wait for
+ * the learner's action, and then play to the end of its range.
+ *
+ * The lesson installs a `Tool` in the store. Its callbacks pause playback at these points, and handle the learner's
+ * keys and commands. The tool holds the step's index, the branch and the answers. The step's phase is computed from
+ * these and the playhead (`lessonStepPhase`).
+ */
 import { applyUserCommand } from '../../../core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
@@ -73,7 +81,7 @@ export function openLessonStep(raftarium: Raftarium, subject: RunSubject, step: 
     raftarium.showProblems(problems);
     if (problems.length > 0) return;
     path = raftarium.branch().id;
-    // An author who tries a lesson returns to the editor from each of its runs.
+    // If an author is previewing the lesson, Exit must still return to the editor after another run opens.
     const trial = progress && findMode(modeStack, 'demonstration');
     if (trial !== undefined) raftarium.showDemonstration(trial.returnTo, trial.leftSheet);
   }
@@ -102,7 +110,10 @@ export function resumeLessonOnDetour(
   raftarium.selectTab('story');
 }
 
-/** `answerIndex` counts from 0. Null reveals the correct answer. */
+/**
+ * Saves the answer to the current question, and continues. `answerIndex` counts from 0; pass null to reveal the correct
+ * answer without choosing.
+ */
 export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number | null): void {
   const current = activeStepAtPlayhead(raftarium);
   if (current?.phase !== 'awaiting-answer') return;
@@ -149,15 +160,18 @@ function playIfStepNeedsIt(raftarium: Raftarium): void {
 const isActionNext = ({ phase, range, events }: ActiveLessonStep) =>
   phase === 'awaiting-action' && events + 1 === range.acts;
 
-/** True if the step has an answer or an action already. If so, going back leads to its beginning first. */
+/** Returns whether the step has been answered or its action performed. Going back then restarts the step. */
 const hasStepStarted = ({ progress, range: { acts }, events }: ActiveLessonStep) =>
   progress.said[progress.step] !== undefined || (acts !== null && events >= acts);
 
-/** Only the end of a test is final. */
+/** Returns whether the learner may go back, which is allowed everywhere except at the end of a test. */
 export const canGoToPreviousStep = ({ lesson, phase }: ActiveLessonStep) =>
   !lesson.test || phase !== 'complete';
 
-/** Opens a step. After the last one, the next lesson follows; before the first one, the end of the previous lesson. */
+/**
+ * Opens a step. An index past the last step opens the next lesson, and a negative index opens the end of the previous
+ * lesson.
+ */
 async function openStepOrAdjacentLesson(
   raftarium: Raftarium,
   subject: RunSubject,
@@ -283,7 +297,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
   };
 }
 
-/** A world without the last event and the planned commands. */
+/** Serializes a world for comparison, without its last event and its scheduled commands. */
 const comparableJson = (world: World) => JSON.stringify({ ...world, agenda: null, event: null });
 
 /** True if a command has the same effect as the one that the step waits for. */

@@ -35,7 +35,8 @@ export function LessonStepContent({
     if (phase === 'complete' || progress.said[progress.step] !== undefined)
       end.current?.scrollIntoView({ block: 'nearest' });
     else end.current?.closest('.panel')?.scrollTo(0, 0);
-    // In a low panel, the tick of the correct answer alone would look like success.
+    // Keep the wrong answer in view. If a short panel showed only the ticked correct answer, it would look like
+    // success.
     text.current?.querySelector('.wrong')?.scrollIntoView({ block: 'nearest' });
   }, [phase, progress, text]);
   const isDone = phase === 'complete' && progress.step === countLessonSteps(current.lesson) - 1;
@@ -62,7 +63,7 @@ export function LessonStepContent({
       </div>
       {step.points === undefined && <ClientTable />}
       {progress.step === 0 && <UnsavedProgressWarning />}
-      {/* Before the summary, which would push the feedback out of view. */}
+      {/* This scroll target precedes the summary, because scrolling to the summary would hide the feedback. */}
       <div className="step-end" ref={end} />
       {isDone && <LessonSummary subject={subject} />}
       {isDone && subject.lesson?.test === true && (
@@ -87,7 +88,7 @@ function LessonSummary({ subject }: { readonly subject: RunSubject }) {
   useEffect(() => saveResultSeen(subject), [subject]);
   return (
     <div className="lesson-summary">
-      {/* The feedback on a single question is its score. */}
+      {/* A lesson with a single question needs no score, because the feedback already gives the result. */}
       {!isSingleQuestion && (
         <p ref={score}>
           {words.finished}
@@ -98,7 +99,7 @@ function LessonSummary({ subject }: { readonly subject: RunSubject }) {
         </p>
       )}
       <SubmitResultForm result={{ ...result, run: null }} isFolded={isSingleQuestion} />
-      {/* It takes two presses, so that an accidental one erases nothing. */}
+      {/* Starting over takes two clicks, so that an accidental click erases nothing. */}
       <details className="start-over">
         <summary>{words.startOver}</summary>
         <button

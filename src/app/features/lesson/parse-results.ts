@@ -26,7 +26,10 @@ async function readOpenChallenge(raftarium: Raftarium): Promise<OriginalChalleng
   return task == null ? null : { about, task, ...(version !== undefined && { version }) };
 }
 
-/** Null if `isCurrent` turns false. Checking a class's exercises takes too long to do without a break. */
+/**
+ * Parses and checks the results that a teacher has pasted. The work is slow, so it runs in time slices. Returns null if
+ * `isCurrent` turns false meanwhile.
+ */
 export async function parseResults(
   text: string,
   raftarium: Raftarium,
@@ -50,7 +53,10 @@ export async function parseResults(
   };
 }
 
-/** Returns the readable lines. The marks that an exercise claims are replaced by those that its logs give. */
+/**
+ * Returns the lines that could be parsed. Exercises are graded again from their logs, instead of trusting the submitted
+ * scores.
+ */
 function* markExercises(lines: readonly SubmittedResultLine[]) {
   const readable: Omit<CheckedSubmission, 'solution'>[] = [];
   for (const { result, ...line } of lines) {

@@ -73,7 +73,10 @@ export function lessonIdOf({ title, lesson }: RunSubject): string {
 const storageKeyOf = (subject: RunSubject) =>
   lessonVersionKey(lessonIdOf(subject), subject.version);
 
-/** A lesson that was rewritten begins at its first step, but stays finished. */
+/**
+ * Loads the learner's progress in a lesson. A new version of the lesson starts at its first step, but still counts as
+ * finished if an earlier version was.
+ */
 export function loadLessonProgress(subject: RunSubject): StoredProgress {
   const name = lessonIdOf(subject);
   const legacy = findLegacyLesson(name);
@@ -92,7 +95,7 @@ export function loadLessonProgress(subject: RunSubject): StoredProgress {
   return { step: 0, began: Date.now(), done, answers: {} };
 }
 
-/** Empty for a run that is not a lesson. */
+/** Returns a lesson's multiple-choice questions, or an empty list if the run is not a lesson. */
 export const questionsOf = ({ lesson }: RunSubject): readonly MultipleChoiceQuestion[] =>
   lesson === undefined ? [] : listLessonQuestions(lesson);
 
@@ -101,7 +104,7 @@ const currentLayout = (subject: RunSubject): LegacyLessonLayout => ({
   asked: questionsOf(subject).map(({ step }) => step),
 });
 
-/** Questions and answers get their old positions as ids. */
+/** Converts progress from the old format. The old positions of questions and answers become their ids. */
 function migrateProgress(
   { step, began, first }: LegacyProgress,
   { steps, asked }: LegacyLessonLayout,
@@ -119,13 +122,13 @@ export function saveCurrentStep(subject: RunSubject, step: number): void {
   saveProgress(subject, { ...progress, step, done, reached });
 }
 
-/** Going back does not change it. */
+/** Returns the highest step that the learner has reached, even if they have gone back since. */
 export function furthestStepReached(subject: RunSubject): number {
   const { step, reached = 0 } = loadLessonProgress(subject);
   return Math.max(step, reached);
 }
 
-/** Called while the learner types. */
+/** Saves a written answer. It is called as the learner types. */
 export function saveFreeTextAnswer(subject: RunSubject, step: number, text: string): void {
   const progress = loadLessonProgress(subject);
   saveProgress(subject, { ...progress, wrote: { ...progress.wrote, [step]: text } });
@@ -175,7 +178,10 @@ export function saveResultSeen(subject: RunSubject): void {
   saveProgress(subject, { ...loadLessonProgress(subject), sawResult: true });
 }
 
-/** Restarts are counted, because the learner now knows the correct answers. */
+/**
+ * Clears the learner's progress. The restart is counted if there were any answers, because the learner now knows the
+ * correct ones.
+ */
 export function resetLessonProgress(subject: RunSubject): void {
   const { answers, wrote = {}, restarts: before = 0 } = loadLessonProgress(subject);
   const restarts = before + Number(Object.keys({ ...answers, ...wrote }).length > 0);

@@ -6,13 +6,16 @@ export interface StepHeadline {
   readonly why: string;
 }
 
-/** The first sentence of a text, and the others. */
+/** Splits a text into a headline: the first sentence is the title, and the rest is the explanation. */
 export function headlineOfText(text: string): StepHeadline {
   const [first = '', ...rest] = splitSentences(text);
   return { title: first.trim(), why: rest.join('') };
 }
 
-/** A step's question or else its first sentence, and the rest of its text. Null if the step has no words. */
+/**
+ * Builds a step's headline. The title is its question, or else its first sentence. Returns null if the step has no
+ * text.
+ */
 export function headlineOfStep(
   { ask, say, do: action }: LessonStep,
   localize: (text: LocalizedText) => string,

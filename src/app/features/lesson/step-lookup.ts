@@ -24,7 +24,7 @@ export function cachedStepRanges(part: LessonPart): readonly LessonStepRange[] {
 export const countLessonSteps = ({ parts }: Lesson): number =>
   parts.reduce((sum, { steps }) => sum + steps.length, 0);
 
-/** `index` counts through all parts of the lesson. Returns null after the last step. */
+/** Finds a step by its index, counted across all parts of the lesson. Returns null if there is no such step. */
 export function locateLessonStep({ parts }: Lesson, index: number): LocatedLessonStep | null {
   let stepsBefore = 0;
   for (const [i, part] of parts.entries()) {
@@ -38,7 +38,10 @@ export function locateLessonStep({ parts }: Lesson, index: number): LocatedLesso
   return null;
 }
 
-/** 'running' means that the run has not reached the step's end, and 'other-branch' that the learner is trying something. */
+/**
+ * The state of the current step. 'running' means that playback has not reached the step's end. 'other-branch' means
+ * that the learner has left the lesson's branch to experiment.
+ */
 export type LessonStepPhase =
   | 'awaiting-answer'
   | 'awaiting-action'

@@ -3,7 +3,10 @@ import { holdersOf } from '../../../teaching/explain/entry-status.js';
 import type { MarkSubject } from '../../../teaching/scenarios/mark-subject.js';
 import type { LessonStepPhase, LocatedLessonStep } from './step-lookup.js';
 
-/** What a step marks before and after it plays. Undefined leaves the marks to the run's events. */
+/**
+ * Returns what a step highlights before or after it plays. Returns undefined if the run's events should decide the
+ * highlight.
+ */
 export function subjectOfStep(
   { step: { about, seenAbout }, range }: LocatedLessonStep,
   phase: LessonStepPhase,
@@ -15,7 +18,10 @@ export function subjectOfStep(
   return isBeforePlay && about ? withoutVerdict(about, world) : undefined;
 }
 
-/** An entry's own mark says whether it is committed, which is often the question. */
+/**
+ * Replaces an entry as the highlight target with the servers that have it. The entry's own annotation would reveal
+ * whether it is committed, which is often the question.
+ */
 function withoutVerdict(about: MarkSubject, world: World): MarkSubject {
   if (!('entry' in about)) return about;
   const { entry: index, on } = about;

@@ -11,7 +11,7 @@ import { useResultRows } from './use-result-rows.js';
 import { useLessonWords } from './words.js';
 import './student-results-checker.css';
 
-/** For teachers: a class's results, with one table for each assignment. No data leaves the page. */
+/** Shows a class's results to the teacher, with one table for each assignment. No data leaves the page. */
 export function StudentResultsChecker() {
   const words = useLessonWords().check;
   const { raftarium } = useApp();

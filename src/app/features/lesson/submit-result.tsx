@@ -114,14 +114,14 @@ export function SubmitResultForm({
   );
 }
 
-/** Warns that a reload would erase the answers. A lecturer has none to lose. */
+/** Warns that a reload would erase the answers, because they could not be saved. It is hidden in presenter mode. */
 export function UnsavedProgressWarning() {
   const { unsaved } = useLessonWords();
   const presenting = useAppState((state) => state.presenting);
   return isProgressSaved() || presenting ? null : <p className="note">{unsaved}</p>;
 }
 
-/** A solved challenge is submitted as a run. The teacher's page replays it and checks the goal. */
+/** The form for submitting a solved challenge as a run. The teacher's page replays the run and checks the goal. */
 export function SubmitChallengeForm({
   about,
   steps,
@@ -134,7 +134,7 @@ export function SubmitChallengeForm({
   const version = useAppState(({ subject }) => subject?.version);
   const [run, setRun] = useState<string | null>();
   useEffect(() => {
-    // Once when the goal is reached, even if the run plays on, and again wherever it pauses.
+    // Encode the run when the goal is reached, even if playback continues, and again whenever it pauses.
     const updateRun = () => void encodeRunLink(toRunDocument(raftarium)).then(setRun);
     updateRun();
     return raftarium.store.subscribe(({ playing, moment }, before) => {

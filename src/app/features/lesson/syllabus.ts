@@ -61,7 +61,10 @@ export function adjacentLesson(
   return index < 0 ? undefined : sameGroup[index + direction];
 }
 
-/** The lesson that was split off this one, unless a lecture's items include it. Older lectures expect both parts. */
+/**
+ * Returns the lesson that was split off from this one, unless the lecture's `items` already include it. Lectures
+ * planned before the split expect both parts.
+ */
 export function unplannedSecondPart(
   course: readonly RunSubject[],
   subject: RunSubject,

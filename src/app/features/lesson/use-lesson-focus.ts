@@ -2,8 +2,8 @@ import { useLayoutEffect } from 'react';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 
 /**
- * If the focus is nowhere else, it goes to the button to press next. With a question, or while the run continues, it
- * goes to the step itself, from which the space bar continues.
+ * Focuses the lesson's primary button, unless the user has focused something else. During a question or playback, it
+ * focuses the step's card instead, where Space continues the lesson.
  */
 export function useLessonFocus(): void {
   useLayoutEffect(() => {

@@ -47,13 +47,19 @@ export function WrongAnswersReview({ subject }: { readonly subject: RunSubject }
   );
 }
 
-/** As in the score, each correct answer counts, and a question without one is left out. */
+/**
+ * Returns whether the learner chose none of the correct answers. As in the score, a question without a correct answer
+ * is ignored.
+ */
 function isAnsweredWrongly({ answerId, answers }: AnsweredQuestion): boolean {
   const correct = answers.filter(({ right }) => right);
   return correct.length > 0 && correct.every(({ id }) => id !== answerId);
 }
 
-/** Both tests of the page ask about the same topics in the same order. Tests made by users have no reasons. */
+/**
+ * Returns whether this is one of the two built-in tests. They cover the same topics in the same order, so they share
+ * their explanations. Custom tests have none.
+ */
 const isBuiltInTest = ({ lesson }: RunSubject) => lesson?.name?.startsWith('test-') === true;
 
 function Reason({ question }: { readonly question: number }) {

@@ -22,7 +22,7 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
   const words = useLiveClusterWords();
   const { sheets } = useWords();
   const { raftarium } = useApp();
-  // A link's addresses have a draft of their own, so that the field shows what is tried.
+  // Addresses from a link use a separate draft, so that the field shows the addresses being connected to.
   const [text = initialAddresses, setText] = useDraft(textDraftKey(`connect.${initialAddresses}`));
   const [busy, setBusy] = useState<'looking' | 'permission' | null>(null);
   const [problem, setProblem] = useState<AttachProblem | null>(null);

@@ -8,7 +8,10 @@ import { useClusterAttachment } from './use-cluster-attachment.js';
 import { useLiveClusterWords } from './words.js';
 import './live-cluster.css';
 
-/** Beside the headline while the page shows real servers. Live is black whenever the user has left the present. */
+/**
+ * The buttons beside the headline while the page shows real servers. The Live button is emphasized while the user is
+ * viewing the past.
+ */
 export function LiveClusterButtons() {
   const attachment = useClusterAttachment();
   return attachment === null ? null : <Buttons attachment={attachment} />;

@@ -8,7 +8,7 @@ export function SaveRecordingButton() {
   const { share } = useLiveClusterWords();
   const attachment = useClusterAttachment();
   if (attachment === null) return null;
-  // The page judges every file that it opens.
+  // A run with inferred state cannot be saved, because the page checks every opened recording against Raft's rules.
   if (attachment.isInferred) return <p className="note">{share.notSaved}</p>;
 
   const save = () => {

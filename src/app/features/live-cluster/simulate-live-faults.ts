@@ -33,9 +33,12 @@ export function simulateLiveFaultsInNewTab(
   else if (!openTab(file)) attachment.showNotice({ kind: 'no-tab' });
 }
 
-/** Hands the run over in session storage, which a new tab inherits and which holds longer runs than a link. */
+/**
+ * Opens a run in a new tab. The run is passed in session storage, which the tab inherits and which holds longer runs
+ * than a link.
+ */
 function openTab(file: string): boolean {
-  // It opens paused, so that the headline says what it is.
+  // Open the run paused, so that the headline shows its description.
   const saved = { playing: false, run: file, url: '', previousRun: null, detour: null };
   if (!writeSavedBrowserTab(saved)) return false;
   const tab = window.open(`${pageBaseUrl()}${window.location.search}`);

@@ -1,7 +1,10 @@
-/** A press scrolls by this share of the view, so that a line that was cut off is whole on the next page. */
+/**
+ * The fraction of the viewport that a key press scrolls. It is below 1, so that a line that was cut off is fully
+ * visible afterwards.
+ */
 const PAGE_SHARE = 0.8;
 
-/** A shorter distance only uncovers a section's padding, and is not worth a press. */
+/** The shortest scroll that is worth a key press. A shorter one would only reveal a section's padding. */
 const MIN_SCROLL_PX = 6;
 
 /** Returns the top and bottom of the part of the sheet that its footer does not cover. */

@@ -37,7 +37,7 @@ export function AnswerSection({
     wasHidden.current = isHidden;
   }, [announcer, isHidden, summary]);
   function reveal(): void {
-    // The button is about to disappear.
+    // Move the focus to the heading, because the button is about to disappear.
     heading.current?.focus({ preventScroll: true });
     onReveal();
   }

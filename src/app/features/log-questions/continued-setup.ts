@@ -3,7 +3,10 @@ import type { World } from '../../../core/simulation/world.js';
 import { ownRunOf } from '../../store/modes/covered-run.js';
 import type { Raftarium } from '../../store/store.js';
 
-/** The world whose setup "Continue from here" keeps. A scenario's timing only suits its script. */
+/**
+ * Returns the world of the user's own run, whose setup "Continue from here" keeps. A scenario's setup is not used,
+ * because its timing only suits its script.
+ */
 export const ownWorldOf = (raftarium: Raftarium): World =>
   ownRunOf(raftarium.runToCover()).position.playhead.moment.world;
 

@@ -7,7 +7,7 @@ import type {
 import { parseLogs } from '../../../teaching/log-questions/reader/parse-logs.js';
 import { logOf, writtenName } from '../../../teaching/log-questions/term-logs.js';
 
-/** Clicks reach at least this term before they start again at 1. */
+/** Clicking an entry raises its term to at least this value before it wraps around to 1. */
 const HIGHEST_DIGIT = 9;
 
 export const withLog = (question: LogQuestion, server: number, log: TermLog): LogQuestion => ({
@@ -25,7 +25,10 @@ export function withRaisedTerm(question: LogQuestion, { server, index }: LogCell
 
 export const isOneRow = (text: string): boolean => !/[\n\r\v\u2028\u2029|;/]/.test(text.trim());
 
-/** One log that is pasted into a server's row replaces that row. Any other text replaces the whole question. */
+/**
+ * Applies pasted text to a question. A single log pasted into a server's row replaces that row, and any other text
+ * replaces the whole question.
+ */
 export function withPastedText(
   question: LogQuestion,
   text: string,
@@ -45,7 +48,7 @@ export function withPastedText(
   };
 }
 
-/** The servers after it move up, and keep their terms and roles. */
+/** Removes a server from a question. Later servers are renumbered, and keep their terms and roles. */
 export function withoutServer(question: LogQuestion, server: number): LogQuestion {
   const { logs, currentTerms, leader, crashed = [], names } = question;
   const renumber = (other: number) => (other > server ? other - 1 : other);
@@ -67,7 +70,7 @@ interface QuestionFields {
   readonly names?: readonly string[] | undefined;
 }
 
-/** Leaves out the fields that say nothing. */
+/** Builds a `LogQuestion` without undefined or empty fields. */
 export function questionOf({
   logs,
   currentTerms,
@@ -84,6 +87,9 @@ export function questionOf({
   };
 }
 
-/** Reads one currentTerm for all servers, or one for each; undefined for none. */
+/**
+ * Converts typed numbers to `currentTerms`: a single term for all servers, a term for each server, or undefined if the
+ * list is empty.
+ */
 export const currentTermsOf = (terms: readonly number[]): LogQuestion['currentTerms'] =>
   terms.length > 1 ? terms : terms[0];

@@ -48,7 +48,7 @@ export function ElectAnswer({ question, answer }: PossibleQuestion) {
   );
 }
 
-/** A ballot has room for three characters. */
+/** Returns the name to print on a ballot, or an empty string if it exceeds the three characters that fit. */
 const ballotName = (name: string) => (name.length <= 3 ? name : '');
 
 function ballotStateOf({ isGranted, reason }: LogVote) {
@@ -109,7 +109,7 @@ function VoteTable({
   );
 }
 
-/** The result is also the button that lists the reason for each vote. */
+/** Shows a candidate's result as a button that reveals the reason for each vote. */
 function ElectionResult({
   question,
   answer,

@@ -36,11 +36,12 @@ const ASSIGNMENT_DRAFT: DraftKey<
   }),
 };
 
-/** For teachers: the kinds and size of an exercise, and the link for the class. */
+/** Lets a teacher choose an exercise's kinds of question and its size, and get a link for the class. */
 export function AssignmentSheet() {
   const exerciseWords = useCatalogWords(logExerciseWords);
   const { assign: words, questions } = exerciseWords;
-  // Only the choices are kept. Next week's exercise needs other tasks, and so another link.
+  // The draft keeps the teacher's choices but not the assignment's id, so the next exercise gets new tasks and a new
+  // link.
   const [fresh] = useState(() => newAssignment(2));
   const [choices, setChoices] = useDraft(ASSIGNMENT_DRAFT);
   const assignment = { ...fresh, ...choices };

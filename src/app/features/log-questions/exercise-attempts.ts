@@ -21,7 +21,7 @@ import { readStored, writeStored } from '../../store/browser-storage.js';
 
 const STORAGE_KEY = 'raftarium.exercises';
 
-/** Stands in for the code of an assignment. Practice has no name and no result to submit. */
+/** The assignment code used for practice, which needs no student name and has no result to submit. */
 export const PRACTICE_CODE = 'practice';
 
 export const MAX_NAME_LENGTH = 60;
@@ -31,7 +31,7 @@ export interface ExerciseAttempt {
   readonly code: string;
   readonly who: string;
   readonly exercise: SubmittedExercise;
-  /** In ms since 1970. `finished` is null until the student asks for the solution. */
+  /** The start and finish times, in ms since 1970. `finished` is null until the student asks for the solution. */
   readonly began: number;
   readonly finished: number | null;
 }
@@ -80,7 +80,7 @@ function saveAttempt(attempt: ExerciseAttempt): ExerciseAttempt {
   return attempt;
 }
 
-/** Several students can share a browser. This is the attempt of the last one. */
+/** Returns the most recent attempt at an assignment. There can be several if students share a browser. */
 export const latestAttempt = (code: string): ExerciseAttempt | null =>
   loadAttempts().findLast((one) => one.code === code) ?? null;
 
@@ -102,7 +102,7 @@ const randomAssignmentId = (): string =>
     .toString(36)
     .padStart(4, '0');
 
-/** Every kind of question for five servers, with new logs. */
+/** Creates an assignment with every kind of question, five servers and new random logs. */
 export const newAssignment = (tasksPerKind: number): Assignment => ({
   kinds: TASK_KINDS,
   servers: 5,
@@ -111,7 +111,7 @@ export const newAssignment = (tasksPerKind: number): Assignment => ({
   generator: LATEST_GENERATOR,
 });
 
-/** Replaces the previous practice. */
+/** Starts a practice exercise, which replaces the previous one. */
 export function startPractice(): ExerciseAttempt {
   return saveAttempt(createAttempt({ code: PRACTICE_CODE, who: '' }, newAssignment(1)));
 }
@@ -138,6 +138,6 @@ export const saveTicks = (
     },
   }));
 
-/** `finished` is in ms since 1970. */
+/** Records that an attempt ended at `finished`, in ms since 1970. */
 export const finishAttempt = (attempt: ExerciseAttempt, finished: number): ExerciseAttempt =>
   updateAttempt(attempt, () => ({ finished }));

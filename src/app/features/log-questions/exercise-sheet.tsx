@@ -81,7 +81,7 @@ function Exercise({ code }: { readonly code: string }) {
   );
 }
 
-/** Each stage removes the button that led to it, and must be read from its top. */
+/** Focuses the top of a new screen of the exercise, because the button that led to it has been removed. */
 function takeFocus(element: HTMLElement | null): void {
   if (mayTakeFocus()) element?.focus();
 }
@@ -131,7 +131,10 @@ function NameForm({
   );
 }
 
-/** Every task has something to tick, so a task without a tick was overlooked. */
+/**
+ * The button that finishes the exercise. Every task has a correct option, so a task without a tick counts as
+ * unanswered.
+ */
 function FinishButton({
   attempt,
   onFinish,

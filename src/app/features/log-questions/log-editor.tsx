@@ -34,7 +34,10 @@ import './log-editor.css';
 const { minServers, maxServers } = LOG_QUESTION_LIMITS;
 const EXAMPLE_NAMES = Object.keys(EXAMPLE_LOGS) as readonly (keyof typeof EXAMPLE_LOGS)[];
 
-/** The question, to type, paste or click. A change beyond the limits is refused with a sentence. */
+/**
+ * The editor in which the user types, pastes or clicks together a question's logs. A change that exceeds the limits is
+ * rejected with a message.
+ */
 export function LogEditor({
   input,
   markCell,
@@ -75,7 +78,7 @@ export function LogEditor({
     const text = event.clipboardData?.getData('text/plain') ?? '';
     if (server === null || text.trim() === '') return;
     event.preventDefault();
-    // The page would try to open the text as a run.
+    // Stop the page's own paste handler from opening the text as a run.
     event.stopPropagation();
     onChange(withPaste(input, text, server === undefined ? null : Number(server)));
   });
@@ -171,7 +174,7 @@ function ExampleMenu({ onChoose }: { readonly onChoose: (question: LogQuestion) 
   );
 }
 
-/** Why the last edit was refused, or how its text was read. Otherwise, how to edit. */
+/** Shows why the last edit was rejected or how its text was interpreted. Otherwise, it shows editing instructions. */
 function EditFeedback({
   input,
   onDiscard,

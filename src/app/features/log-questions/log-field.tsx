@@ -23,7 +23,10 @@ const caretAt = (at: number, mode: TypingMode = 'digits'): Selection => ({
   mode,
 });
 
-/** One log as a text field. Its text is invisible, and the entries and the caret are drawn over it. A draft is plain text. */
+/**
+ * Edits one log in a text field. The text is invisible, and the entries and the caret are drawn over it. Input that
+ * cannot be drawn as entries (`draft`) is shown as plain text.
+ */
 export function LogField({
   question,
   server,
@@ -40,12 +43,12 @@ export function LogField({
   readonly draft: string | undefined;
   readonly markCell: CellMarker;
   readonly onChange: (question: LogQuestion) => void;
-  /** Takes the field's whole text, if that cannot be drawn as entries. */
+  /** Called with the field's whole text if it cannot be drawn as entries. */
   readonly onDraft: (text: string) => void;
-  /** Takes a text that a phone's keyboard inserts at once. */
+  /** Called with text that a phone's keyboard inserts all at once. */
   readonly onText: (text: string) => void;
   readonly onFinish: () => void;
-  /** Moves the focus to the next or previous log. Enter or a bar also asks for a new log after the last one. */
+  /** Moves the focus to the next or previous log. Enter and `|` set `addsLog`, which adds a log after the last one. */
   readonly onLeave: (direction: 1 | -1, addsLog?: boolean) => void;
 }) {
   const words = useLogSheetWords();
@@ -106,7 +109,7 @@ export function LogField({
     event.preventDefault();
   }
 
-  /** Follows the browser's own commands, such as Select all. */
+  /** Updates the selected entries when the browser changes the text selection, as with Select all. */
   function onSelect({ currentTarget }: { currentTarget: HTMLInputElement }): void {
     const { value, selectionStart, selectionEnd } = currentTarget;
     const [from = 0, to = 0] = [selectionStart, selectionEnd].map(

@@ -10,7 +10,7 @@ import { isOneRow, withLog, withoutServer, withPastedText } from './edit-questio
 /** The last accepted question, and the user's input that is not part of it. */
 export interface LogInput {
   readonly question: LogQuestion;
-  /** By server, the text of a row that cannot be drawn as entries. It stays in view until it is corrected. */
+  /** Each server's raw text, if its row cannot be drawn as entries. The text stays visible until it is corrected. */
   readonly drafts: readonly (string | undefined)[];
   /** Why the last edit was refused, unless it left a draft. */
   readonly refusal: LogProblem | null;
@@ -24,7 +24,10 @@ export const inputOf = (question: LogQuestion): LogInput => ({
   notes: [],
 });
 
-/** While there is a problem, the answers to `question` do not apply to what the user has entered. */
+/**
+ * Returns the first problem with the input, or null. While there is a problem, the answers to `question` do not apply
+ * to what the user has entered.
+ */
 export function findInputProblem({ question, drafts, refusal }: LogInput): LogProblem | null {
   const problems = drafts.flatMap((text, server) => {
     const parsed = text === undefined ? null : parseDraft(question, server, text);
@@ -33,7 +36,10 @@ export function findInputProblem({ question, drafts, refusal }: LogInput): LogPr
   return refusal ?? problems[0] ?? null;
 }
 
-/** The fixed label keeps a typed word from being skipped as a label or a title. */
+/**
+ * Parses a row's raw text. It is prefixed with `S1:`, so that the parser does not skip a typed word as a label or a
+ * title.
+ */
 function parseDraft(question: LogQuestion, server: number, text: string): ParsedLogs {
   const terms = text.replace(/^\s*S\d\s*[:：]/i, '').replaceAll(/[-_]+/g, ' $& ');
   return withPastedText(question, `S1: ${terms}`, server);
@@ -54,7 +60,7 @@ export function withQuestion(input: LogInput, question: LogQuestion): LogInput {
   return withParsed(input, problem === null ? { question, notes: [] } : { problem });
 }
 
-/** The row turns back into entries once its text is only valid terms. */
+/** Sets a row's text. The row is drawn as entries again once the text contains only valid terms. */
 export function withRowText(input: LogInput, server: number, text: string): LogInput {
   const parsed = parseDraft(input.question, server, text);
   if ('problem' in parsed) return withDraft({ ...input, refusal: null, notes: [] }, server, text);

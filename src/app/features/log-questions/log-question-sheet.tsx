@@ -100,7 +100,10 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
 const safetyPhrases = ({ question, answer }: PossibleQuestion) =>
   entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(question, answer, range)[0]);
 
-/** An entry shows its safety, or that it is at fault, only while that answer is visible. */
+/**
+ * Returns the CSS class that shows an entry's safety, or that it makes the logs impossible. The class is empty while
+ * that answer is hidden.
+ */
 function markOf(
   { server, index }: LogCell,
   { question, hidden }: LogSheet,

@@ -11,7 +11,10 @@ const MIN_COLUMNS = 8;
 /** The classes for an entry: its safety, or `at-fault`. */
 export type CellMarker = (cell: LogCell) => string;
 
-/** A question's logs below their indexes. `renderLog` replaces a plain row, such as by a field. */
+/**
+ * Shows a question's logs below their indexes. `renderLog` can render each row differently, for example as an input
+ * field.
+ */
 export function LogRows({
   question,
   markCell,

@@ -8,7 +8,7 @@ export function LogSheetButton() {
   function open(): void {
     loadLogQuestions().then(
       ({ openLogSheetForRun }) => openLogSheetForRun(raftarium),
-      // The sheet reports that it could not be loaded.
+      // If loading fails, open the sheet anyway, because it displays the error.
       () => raftarium.toggleSheet('logs'),
     );
   }

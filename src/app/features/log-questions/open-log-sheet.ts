@@ -20,9 +20,9 @@ import {
 import { currentTermsOf, questionOf } from './edit-question.js';
 
 export interface LogsDraft {
-  /** The question, as in its address. */
+  /** The question, encoded as a URL hash. */
   readonly hash: string;
-  /** By server, the text of a row that cannot be drawn as entries; otherwise null. */
+  /** Each server's raw text if its row cannot be drawn as entries, or else null. */
   readonly rows: readonly (string | null)[];
 }
 
@@ -40,7 +40,10 @@ export const LOGS_DRAFT: DraftKey<LogsDraft> = {
   }),
 };
 
-/** Opens the sheet with the user's draft, or else the run's logs. If those make no question, it shows the last one, or an example. */
+/**
+ * Opens the sheet with the user's draft, or else the run's logs. If those logs are unsuitable, it shows the previous
+ * question or an example.
+ */
 export function openLogSheetForRun(raftarium: Raftarium): void {
   const { logSheet } = raftarium.store.getState();
   const { question = EXAMPLE_LOGS['figure-8'], hidden = [] } = logSheet ?? {};
@@ -52,7 +55,10 @@ export function openLogSheetForRun(raftarium: Raftarium): void {
   raftarium.showLogSheet({ question: own ?? question, hidden });
 }
 
-/** Null if all logs agree, or if they need more than a question has: snapshots, changing members, or more room. */
+/**
+ * Builds a question from the servers' logs. Returns null if all logs are equal, involve snapshots or membership
+ * changes, or exceed the size limits.
+ */
 export function questionAboutWorld({ servers }: World): LogQuestion | null {
   const isPlain = servers.every(
     ({ node: { log, firstConfiguration } }) =>
@@ -67,7 +73,7 @@ export function questionAboutWorld({ servers }: World): LogQuestion | null {
   return allAgree || findLogProblem(question) !== null ? null : question;
 }
 
-/** Returns whether the hash could be read. */
+/** Opens the question in a URL hash, or shows an error. Returns whether the hash was valid. */
 export function openLogSheetFromHash(raftarium: Raftarium, hash: string): boolean {
   const logSheet = parseLogSheetHash(hash);
   const problem = findLogProblem(logSheet.question);

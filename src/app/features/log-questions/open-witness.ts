@@ -14,7 +14,9 @@ import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { ownWorldOf } from './continued-setup.js';
 
-/** Plays how the logs occur, or how they lead on to a goal. Exit returns to the sheet. */
+/**
+ * Plays a run that produces the question's logs, and then reaches `goal` if one is given. Exit returns to the sheet.
+ */
 export async function openWitness(
   raftarium: Raftarium,
   question: LogQuestion,

@@ -8,10 +8,10 @@ import { useLogSheetWords } from './words.js';
 import { withOptionToggled } from './toggle-option.js';
 import '../../ui/check.css';
 
-/** Any other word gives NaN, which is refused. */
+/** Parses numbers separated by spaces or commas. Any other word becomes NaN, which validation rejects. */
 const numbersIn = (text: string) => (text.normalize('NFKC').match(/[^\s,]+/g) ?? []).map(Number);
 
-/** The logs lie between the options and their button. */
+/** Focuses the options and scrolls to them, because the logs separate them from the button that opens them. */
 function reveal(options: HTMLElement | null): void {
   options?.focus({ preventScroll: true });
   options?.scrollIntoView({ block: 'nearest' });
@@ -23,7 +23,7 @@ export function QuestionOptions({
   onChange,
 }: {
   readonly question: LogQuestion;
-  /** Returns false if the change is refused. */
+  /** Applies a change, and returns false if it is rejected. */
   readonly onChange: (question: LogQuestion) => boolean;
 }) {
   const words = useLogSheetWords();

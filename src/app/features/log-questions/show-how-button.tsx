@@ -17,7 +17,7 @@ export function ShowHowButton({
   about,
 }: PossibleQuestion & {
   readonly goal?: WitnessGoal;
-  /** The sentence that the run shows. It tells the buttons apart for screen readers. */
+  /** The claim that the run demonstrates. It gives each button a distinct label for screen readers. */
   readonly about: string;
 }) {
   const { raftarium } = useApp();

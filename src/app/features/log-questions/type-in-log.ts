@@ -1,8 +1,8 @@
 import type { TermLog } from '../../../teaching/log-questions/log-question.js';
 
 /**
- * Each digit is an entry, as in `112`, until the user types a separator. From then on, digits that follow each other
- * form one term, as in `9 11 12`.
+ * How typed digits are grouped. Each digit is an entry, as in `112`, until the user types a separator. From then on,
+ * consecutive digits form one term, as in `9 11 12`.
  */
 export type TypingMode = 'digits' | 'after-space' | 'after-comma' | 'in-number';
 
@@ -37,12 +37,12 @@ export function readTypedLog(
   // A Chinese keyboard can send wide characters.
   const character = typed.normalize('NFKC').replace('、', ',');
   if (character === '') {
-    // Backspace has deleted the space after a term, and means the whole term.
+    // Backspace has deleted the space after a term, so delete the whole term.
     if (/\d$/.test(beforeCaret)) terms.pop();
     return result('digits');
   }
   if (character === ' ') return result(mode === 'after-comma' ? mode : 'after-space');
-  // Two commas enclose a gap.
+  // Two commas in a row denote a missing entry, so return the raw text.
   if (character === ',')
     return mode === 'after-comma' ? `${beforeCaret},${afterCaret}` : result('after-comma');
   if (!/^\d$/.test(character)) return beforeCaret + afterCaret;

@@ -17,8 +17,9 @@ export function useLogAnswer(question: LogQuestion): AnsweredQuestion | null {
 }
 
 /**
- * Answers in a worker, because a hard question takes many frames. Of the questions that arrive meanwhile, only the
- * last is answered. A page opened from a file has no workers, so it answers by itself.
+ * Creates an object that answers questions in a worker, because a hard question takes many frames. Of the questions
+ * that arrive meanwhile, only the last is answered. A page opened from a file has no workers, so it uses the main
+ * thread.
  */
 function createAnswerer(onAnswer: (answered: AnsweredQuestion) => void) {
   let worker: Worker | null = null;
@@ -35,7 +36,7 @@ function createAnswerer(onAnswer: (answered: AnsweredQuestion) => void) {
 
   function answerInPage(): void {
     hasWorkers = false;
-    // The typed entry is drawn first.
+    // Defer the work, so that the typed entry is rendered first.
     setTimeout(() => running !== null && finish(answerLogQuestion(running)));
   }
 

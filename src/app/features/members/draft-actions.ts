@@ -1,3 +1,10 @@
+/*
+ * Starts membership changes from the page. The user first edits a draft, which does not affect the run.
+ *
+ * Confirming the draft sends a `reconfigure` command. If the change needs more servers, the run is first replayed with
+ * spare servers. If that would alter the run's past, or if a capability is missing, a new cluster is started instead,
+ * and the committed writes are repeated in it where possible.
+ */
 import {
   replayWithSpareServer,
   type RunWithSpareServer,
@@ -138,8 +145,8 @@ function hasCommittedAll(world: World): boolean {
 }
 
 /**
- * A simulated cluster has a fixed number of processes, so the run is repeated with more. Returns null if the user
- * gives up meanwhile, or if the run's past would change; the draft then says so.
+ * Replays the run with `size` servers, because a simulated cluster cannot grow. Returns null if the user cancels, or if
+ * the run's past would change, which sets the draft's `changesHistory`.
  */
 async function replayWithMoreServers(
   raftarium: Raftarium,

@@ -20,7 +20,7 @@ import {
 } from './draft-plan.js';
 import { useMembershipChangeWords } from './hooks.js';
 
-/** A draft in words. `button` is null if the change cannot start. */
+/** The texts that describe a drafted membership change. `button` is null if the change cannot start. */
 interface DraftSummary {
   readonly title: string;
   readonly why: string;

@@ -63,7 +63,7 @@ export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraf
             <input
               type="checkbox"
               checked={wanted.learners.includes(id)}
-              // Unchecked, a new server is a voter again, and a learner leaves.
+              // Unchecking makes a new server a voter again, and removes an existing learner.
               onChange={({ target }) =>
                 toggleSelectedMember(raftarium, id, target.checked || members.learners.includes(id))
               }

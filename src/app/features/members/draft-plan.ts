@@ -54,7 +54,7 @@ export function placeholderServersForDraft(runSize: number, size: number): reado
   });
 }
 
-/** The number of servers that the run needs for a draft. A new server that was clicked away again is left out. */
+/** Returns the number of servers that the run needs for a draft, ignoring new servers that the user has deselected. */
 export function requiredServerCount({ servers }: World, { wanted }: MembershipDraft): number {
   const numbers = [...wanted.voters, ...wanted.learners].map((id) => Number(id.slice(1)));
   return Math.max(servers.length, ...numbers);
@@ -91,7 +91,10 @@ export function capabilitiesForDraft(
   ]);
 }
 
-/** True if the draft has new voters that can be learners first. That alone is no reason to give up the user's cluster. */
+/**
+ * Returns whether the draft adds voters that can catch up as learners first. The user's cluster is never replaced just
+ * to enable learners.
+ */
 export function canCatchUp(world: World, draft: MembershipDraft): boolean {
   const voters = newestVoterSet(displayedConfiguration(world));
   const addsVoter = draft.wanted.voters.some((id) => !voters.includes(id));
@@ -109,8 +112,8 @@ export function runningLeader(world: World): RaftNode | null {
 const MAX_REPEATED_WRITES = 100;
 
 /**
- * The requests that give a new cluster this one's data: its committed requests or, if there are too many or a snapshot
- * has replaced some, its values. Null if even those are too many.
+ * Returns the commands that copy this cluster's data to a new cluster. These are the committed requests or, if there
+ * are too many or some were compacted, a SET for each key. Returns null if even those are too many.
  */
 export function writesToRepeat({ servers }: World): readonly string[] | null {
   const server = greatest(servers, ({ node }) => node.commitIndex);
@@ -118,7 +121,7 @@ export function writesToRepeat({ servers }: World): readonly string[] | null {
   const { log, commitIndex } = server.node;
   const entries =
     log.start === 0 && commitIndex <= MAX_REPEATED_WRITES ? log.slice(1, commitIndex) : null;
-  // Without their numbers, requests that were skipped as duplicates would be executed.
+  // Requests with sessions are not replayed, because without their serial numbers, duplicates would be executed.
   const commands = entries?.every(({ session }) => session === undefined)
     ? entries.map(({ command }) => command).filter((command) => parseKvCommand(command).ok)
     : Object.entries(server.machine.toRecord()).map(([key, value]) => `SET ${key} = ${value}`);

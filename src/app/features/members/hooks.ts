@@ -10,7 +10,7 @@ import { useCatalogWords } from '../../ui/app-context.js';
 export const useMembershipChangeWords = (): MembershipChangeWords =>
   useCatalogWords(membershipChangeWords);
 
-/** A finished change stays in view this long. Live nodes run in real time, so they need longer. */
+/** How long a finished change stays visible, in ms. Live nodes run in real time, so they need longer. */
 const [LINGER_MS, LIVE_LINGER_MS] = [80, 4000];
 
 export const visibleMembershipChange = ({ moment, liveSource }: AppState): VoterChange | null =>

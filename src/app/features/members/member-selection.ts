@@ -180,7 +180,7 @@ export function startQuorumQuiz(raftarium: Raftarium, question: QuorumQuiz): voi
   startMembersTool(raftarium, createQuorumGuess(question, start));
 }
 
-/** Enough for an election and for a learner to catch up. */
+/** The most events that `stepRunUntil` plays. It is enough for an election and for a learner to catch up. */
 const MAX_SKIPPED_EVENTS = 400;
 
 /** Steps a simulated run until the condition holds, or gives up after `MAX_SKIPPED_EVENTS`. */

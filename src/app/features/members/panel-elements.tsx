@@ -6,7 +6,7 @@ import { useApp } from '../../ui/app-context.js';
 import { toggleSelectedMember } from './member-selection.js';
 import './members-panel.css';
 
-/** Takes the focus when it appears, because the button that opened it is gone. */
+/** A section that takes the focus when it appears, because the button that opened it is gone. */
 export function FocusedSection({
   label,
   children,

@@ -22,14 +22,17 @@ import type { MemberSelection } from './member-selection.js';
 import { useMembershipChangeWords } from './hooks.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 
-/** The old and the new set of voters, each with one count. `choice` is the user's draft or guess, which the counts are then about. */
+/**
+ * Returns the old and the new set of voters, each with a count. If `choice` holds the user's draft or guess, the counts
+ * refer to that.
+ */
 export function useVoterSetGroups(
   change: VoterChange | null,
   choice: MemberSelection,
 ): readonly ServerGroup[] {
   const words = useMembershipChangeWords();
   const knowsCopies = !useUnrecordedFields().has('matchIndex');
-  // A count shows which set the leader uses, and that is what lessons ask.
+  // Hide the counts during a lesson's question, because they reveal which set the leader uses.
   const hidesCounts = useAppState(hasOpenLessonQuestion);
   return useDeepEqualSlice(({ moment }) =>
     (change ?? []).map((set, i): ServerGroup => {
@@ -49,7 +52,7 @@ export function useVoterSetGroups(
         forms: [
           ...[title, name].map((text) => {
             const lines = [plainLine(text), verdictLine(count), plainLine(ending)];
-            // The note keeps its size when the ending comes and goes.
+            // Reserve space for the text after the count, so that the note's size does not change with that text.
             return {
               ...noteFormOf(lines, later.map(verdictLine)),
               lines: ending === '' ? lines.slice(0, -1) : lines,
@@ -63,7 +66,10 @@ export function useVoterSetGroups(
   );
 }
 
-/** The count of a set and the words after it. If nobody is counting, it is the size of a majority, unless the leader does not use the set. */
+/**
+ * Returns a voter set's count and the text after it. If no votes or copies are being counted, it gives the size of a
+ * majority, or says that the leader does not use the set.
+ */
 export function describeVoterSetCount(
   set: NodeIds,
   choice: MemberSelection,
@@ -83,7 +89,7 @@ export function describeVoterSetCount(
   const formatCopies = progress === null ? words.copies : words.confirmed;
   const formatCount = progress?.index === null ? words.votes : formatCopies;
   const counted = formatCount(tally.count, tally.size);
-  // The ending would give away the quiz's answer.
+  // The text after the count would give away the quiz's answer.
   if (choice?.kind === 'guess' && !choice.isChecked) return [counted, ''];
   if (progress?.index === null) return [counted, words.votesFor(progress.by)];
   return [counted, tally.count >= tally.needed ? words.enough : words.needs(tally.needed)];

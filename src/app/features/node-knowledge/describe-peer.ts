@@ -10,7 +10,7 @@ export function useNodeViewWords(): NodeKnowledgeWords {
   return useCatalogWords(nodeKnowledgeWords);
 }
 
-/** The age of the last message from another node in ms, or that there was none. */
+/** Describes how many ms ago a peer was last heard from, or says that it has not been. */
 export function describeLastContact(
   { heard, silent }: PeerKnowledge,
   { since, isComplete }: NodeKnowledge,
@@ -23,7 +23,7 @@ export function describeLastContact(
   return isComplete ? words.never : words.neverLately(ago(since));
 }
 
-/** The same for the label beside a server. */
+/** A short form of `describeLastContact`, for the label beside a server. */
 export function describeLastContactBriefly(
   { heard, silent }: PeerKnowledge,
   time: number,

@@ -63,7 +63,7 @@ export function NodeViewLogRow({
   );
 }
 
-/** A known position with an unknown entry, or entries that the viewing server cannot know. */
+/** Draws log positions whose entries the viewing server does not know, though it may know that they exist. */
 function UnknownEntries({
   known: { reaches },
   server: { node },

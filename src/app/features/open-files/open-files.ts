@@ -62,7 +62,7 @@ interface InputFile {
   readonly arrayBuffer: () => Promise<ArrayBuffer>;
 }
 
-/** For all files together. Their parsed content needs several times as much memory. */
+/** The size limit for all opened files together. Their parsed content needs several times as much memory. */
 export const MAX_OPENED_BYTES = 100_000_000;
 
 /**
@@ -137,13 +137,13 @@ export async function openRemoteLesson(raftarium: Raftarium, file: string): Prom
   return isOpen;
 }
 
-/** Fetches a file without sending any other information. Null if there is none. */
+/** Fetches a file without credentials or a referrer. Returns null if the request fails. */
 async function fetchFile(url: string): Promise<InputFile | null> {
   try {
     const response = await fetch(url, {
       credentials: 'omit',
       referrerPolicy: 'no-referrer',
-      // Corrections take effect at once.
+      // Revalidate the cache, so that an author's corrections take effect at once.
       cache: 'no-cache',
     });
     if (!response.ok) return null;

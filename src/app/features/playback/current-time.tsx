@@ -4,7 +4,7 @@ import { TEXT_UPDATE_INTERVAL_MS, writeText, skipUnchanged } from '../../ui/fram
 import { formatMs } from '../../ui/formatting.js';
 
 /**
- * The frame loop updates the text, because it changes with the playhead. The layout only changes with the number of
+ * Shows the playhead's time. The frame loop updates the text directly, and the layout only changes with the number of
  * digits.
  */
 export function CurrentTime() {
@@ -16,7 +16,7 @@ export function CurrentTime() {
     if (number.current === null) return undefined;
     const element = number.current;
     const reserveWidth = skipUnchanged((placeholder: string) => {
-      // Not an attribute, because WebKit does not always notice a change of `attr()`.
+      // Use a CSS property instead of an attribute, because WebKit does not always notice a change of `attr()`.
       time.current?.style.setProperty('--room', `'${placeholder}'`);
     });
     const write = skipUnchanged((ms: number) => {

@@ -2,7 +2,7 @@
 export interface PlaybackTarget {
   readonly toggle: () => void;
   readonly step: (direction: 1 | -1) => void;
-  /** A clicker's step, if it differs from `step`. */
+  /** Handles a presentation clicker's keys. It defaults to `step`. */
   readonly stepByStop?: (direction: 1 | -1) => void;
   readonly toStart: () => void;
   readonly toEnd: () => void;

@@ -13,7 +13,9 @@ export function stopMarkLabel(
   return event === undefined ? localizeText(name, language) : eventMarkLabel(event, words);
 }
 
-/** Two or three words for a main event; empty if it needs a whole sentence. */
+/**
+ * Returns a main event's timeline label of two or three words, or an empty string if the event needs a whole sentence.
+ */
 export function eventMarkLabel(event: StoryEvent, words: Words['playback']['marks']): string {
   const { kind, fact, count, nodes, entries } = event;
   const [node] = nodes;

@@ -3,7 +3,10 @@ import { useApp, useAppState, useIsLive, useWords } from '../../ui/app-context.j
 import type { UndoableAction } from '../../store/app-state.js';
 import { userActionLabel } from '../../ui/user-action-label.js';
 
-/** Redo appears with the first Undo, and stays until the next action, so that it never leaves under the pointer. */
+/**
+ * The Undo and Redo buttons. Redo appears with the first Undo and stays until the next action, so that it never
+ * vanishes from under the pointer.
+ */
 export function UndoButtons() {
   const words = useWords();
   const { undo, redo, withAction } = words.playback;

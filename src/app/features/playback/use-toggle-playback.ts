@@ -10,7 +10,7 @@ export function useTogglePlayback(): (event: MouseEvent) => void {
   const pausedAt = useRef(-Infinity);
   useEffect(() => {
     const listening = new AbortController();
-    // A pause that the user caused is no surprise. The window hears of the input after its effects.
+    // Ignore pauses that the user caused. These window listeners run after the handlers that pause the run.
     for (const type of ['click', 'keyup'])
       window.addEventListener(type, () => (pausedAt.current = -Infinity), {
         signal: listening.signal,

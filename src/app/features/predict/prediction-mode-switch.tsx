@@ -2,7 +2,10 @@ import { useActiveToolTab, useApp, useIsLive, useWords } from '../../ui/app-cont
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { loadPredict } from './lazy.js';
 
-/** Real servers cannot be paused for a question, and another tool's choices would be lost, so both hide the switch. */
+/**
+ * The switch that turns Predict on. It is hidden for real servers, which cannot pause for a question, and while another
+ * tool is active, whose choices would be lost.
+ */
 export function PredictionModeSwitch() {
   const { raftarium } = useApp();
   const { tabs } = useWords();

@@ -1,3 +1,8 @@
+/*
+ * Predict asks the user what a server will decide. It installs a `Tool` whose `stopAt` callback looks one event ahead,
+ * and pauses playback if that event contains a decision. Answering plays the event and updates the score. After a
+ * correct answer, equivalent questions (see `questionKey`) are skipped for the rest of the run.
+ */
 import {
   OUTCOMES_BY_DECISION,
   predictionQuestionFor,
@@ -70,7 +75,10 @@ function masteredKeys(
   return run === raftarium.run() ? masteredQuestions : [];
 }
 
-/** Questions with this key have the same answer, such as a request to several nodes, or their replies. */
+/**
+ * Returns a key that equivalent questions share, such as those about one request sent to several nodes, or about their
+ * replies.
+ */
 function questionKey(question: PredictionQuestion): string {
   if ('given' in question) return `${question.decision} ${question.outcome}`;
   const { decision, outcome, exchange } = question;
@@ -79,7 +87,7 @@ function questionKey(question: PredictionQuestion): string {
   return [decision, outcome, request.term, from, index].join(' ');
 }
 
-/** During a joint change, the question is which servers are enough. The quiz takes the place of this tool. */
+/** Replaces Predict with the quorum quiz, which asks which servers are enough during a joint membership change. */
 async function askQuorumQuiz(raftarium: Raftarium): Promise<void> {
   const { startQuorumQuiz } = await loadMembers();
   const { tool, moment } = raftarium.store.getState();
@@ -104,7 +112,7 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
     stopAt(moment) {
       const { pending } = prediction;
       if (pending?.moment === moment) {
-        // Continuing without an answer shows it.
+        // Continuing without an answer reveals the outcome.
         if (pending.answer === null) setPending({ ...pending, answer: 'shown' });
         return 'after';
       }

@@ -40,7 +40,7 @@ export function PredictionPanel() {
       <div ref={text}>
         {question !== null && (
           <>
-            {/* The headline shows it. */}
+            {/* This copy of the question is for screen readers. The headline displays it. */}
             <p className="in-words">{words.ask(question)}</p>
             <OutcomeButtons question={question} />
           </>
@@ -82,7 +82,7 @@ function OutcomeButtons({ question: { decision } }: { readonly question: Predict
   );
 }
 
-/** Scrolling to the button would hide the result above it. */
+/** Focuses a button without scrolling, which would hide the result above it. */
 const focusInPlace = (button: HTMLButtonElement | null): void =>
   button?.focus({ preventScroll: true });
 

@@ -25,7 +25,7 @@ export function blackOutScreen(raftarium: Raftarium): void {
     event.preventDefault();
     event.stopPropagation();
     for (const target of windows) target.removeEventListener('keydown', restore, { capture: true });
-    // Closing it returns the focus.
+    // Closing the dialog before removing it restores the previous focus.
     overlay.close();
     overlay.remove();
     note.remove();

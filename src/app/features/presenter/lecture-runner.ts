@@ -40,7 +40,7 @@ export function resumeLectureFromHash(raftarium: Raftarium, hash: string): void 
   const { items, at } = parsePlaylistHash(hash);
   const item = items[at];
   if (item === undefined) return;
-  // A comparison is not saved with the run that it covers.
+  // An open comparison is not saved with the run, so open it again.
   if ('comparison' in item) raftarium.setComparison(item.comparison);
   setLecturePosition(raftarium, items, at);
 }
@@ -101,7 +101,7 @@ function leaveComparison(
   setLecturePosition(raftarium, items, at, raftarium.store.getState());
 }
 
-/** Goes to the end of a scenario, which states its point. A lesson has its own conclusion. */
+/** Goes to a scenario's last stop, which sums it up. A lesson has its own conclusion. */
 function showSummary(raftarium: Raftarium, items: readonly PlaylistItem[], at: number): void {
   const end = raftarium.store.getState().subject?.outline?.stops.at(-1);
   if (end !== undefined) raftarium.goToStop(end);
@@ -129,7 +129,7 @@ async function openItem(
   const opensAtEnd = direction === -1 && !isComparison(item);
   if (opensAtEnd) showSummary(raftarium, items, at);
   else setLecturePosition(raftarium, items, at);
-  // A hash alone would lose the options before it, because the page has a base address.
+  // Include the path and query, because a bare hash would be resolved against the page's base URL and lose them.
   const { pathname, search } = window.location;
   const url = `${pathname}${search}${formatPlaylistHash({ items, at })}`;
   window.history.replaceState(window.history.state, '', url);

@@ -27,7 +27,10 @@ import { openLectureFromHash } from './lecture-runner.js';
 import { usePlaylistTitleLookup } from './use-playlist-titles.js';
 import './playlist-editor.css';
 
-/** A new tab starts with the playlist that was last edited in any tab, but then keeps its own. */
+/**
+ * The draft key of the playlist. A new tab starts with the playlist last edited in any tab, and then keeps its own
+ * copy.
+ */
 const PLAYLIST_DRAFT: DraftKey<readonly string[]> = {
   name: 'playlist',
   validate: listValidator(Infinity, boundedStringValidator(Infinity)),
@@ -84,7 +87,7 @@ function Editor() {
         {items.map((item, i) => {
           const title = titleFor(item);
           return (
-            // An item can occur twice, and only its position tells them apart.
+            // An item can occur twice, so the key includes its position.
             <li key={`${i} ${playlistItemName(item)}`}>
               <span>{title}</span>
               <button

@@ -2,7 +2,10 @@ import type { Raftarium } from '../../store/store.js';
 
 const WINDOW_NAME = 'raftarium-desk';
 
-/** Browsers only allow a popup right after a click, so nothing may be fetched before this call. */
+/**
+ * Opens the lecturer's popup. Browsers only allow a popup right after a click, so nothing may be fetched before this
+ * call.
+ */
 export function openPresenterWindow(raftarium: Raftarium): void {
   const popup = window.open('', WINDOW_NAME, 'popup,width=1100,height=700');
   if (popup === null) return;
@@ -18,7 +21,7 @@ export function keepPresenterWindowForReload({ document: page }: Window, note: s
   try {
     sessionStorage.setItem(WINDOW_NAME, 'open');
   } catch {
-    // Then the top bar's button connects the window again.
+    // Without storage, the user reconnects the window with the button in the top bar.
   }
 }
 

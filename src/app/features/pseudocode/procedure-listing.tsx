@@ -9,7 +9,7 @@ import type {
 } from '../../../teaching/explain/pseudocode/pseudocode-line.js';
 import type { PseudocodeWords } from '../../../i18n/en/pseudocode.js';
 
-/** A procedure with a mark for each line; null for lines that did not run. */
+/** A procedure with a record of how each line was executed, or null for lines that did not run. */
 export interface ProcedureWithLineMarks {
   readonly procedure: PseudocodeProcedure;
   readonly marks: readonly (LineExecution | null)[];

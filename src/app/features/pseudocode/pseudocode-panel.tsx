@@ -28,10 +28,10 @@ export function PseudocodePanel() {
   const panel = useRef<HTMLDivElement>(null);
   const hasScrolled = useRef(false);
   const playing = useAppState((state) => state.playing);
-  // While the run plays, the lines change faster than they can be heard.
+  // Announce the status only while paused, because playback changes it faster than a screen reader can speak.
   const statusRef = useAnnouncedRef<HTMLParagraphElement>(useAppState((state) => !state.playing));
 
-  // While the run plays, the panel does not scroll away from the reader.
+  // During playback, scroll at most once, so that the text stays still for reading.
   useEffect(() => {
     if (playing && hasScrolled.current) return;
     hasScrolled.current = true;
@@ -80,7 +80,7 @@ function scrollToProcedure(section: HTMLElement): void {
   const { top, bottom } = section.getBoundingClientRect();
   if (top >= start && bottom <= outer.bottom) return;
   const fits = line.getBoundingClientRect().bottom - top < height * (2 / 3);
-  // A whole line comes first, so that the status line cuts none in half.
+  // Scroll to the start of a line, so that the status line does not cover half of it.
   const first = fits ? section : (line.previousElementSibling ?? line);
   scroller.scrollTop += first.getBoundingClientRect().top - start;
 }

@@ -35,7 +35,7 @@ interface ChallengeDetails {
   readonly fewest: number | null;
   readonly goals: readonly Expectation[];
   readonly begin: () => void;
-  /** Offered once it is solved, with the number of that event. */
+  /** A component shown once the challenge is solved. `solvedAt` is the number of the event that solved it. */
   readonly FollowUp?: (props: { readonly solvedAt: number }) => Markup;
 }
 
@@ -94,7 +94,7 @@ export function CustomChallengeCard({
   return (
     <>
       <ChallengeCard task={task} />
-      {/* Its author may have several goals, and their text need not name them all. */}
+      {/* List the goals if there are several, because the author's text may not name them all. */}
       {task.goals.length > 1 && <GoalChecklist expectations={task.goals} />}
     </>
   );

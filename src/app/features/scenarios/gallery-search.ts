@@ -4,7 +4,10 @@ import { createTextSearch } from '../../../i18n/search/text-search.js';
 import { loadLesson } from '../lesson/lazy.js';
 import { searchEntriesOf, type SearchEntry } from './search-entries.js';
 
-/** A question has a direct answer, while a stop or a bug only has the same words. */
+/**
+ * The ranking weight of each kind of result. A question has a direct answer, while a stop or a bug only contains the
+ * same words.
+ */
 const WEIGHT_BY_KIND: Readonly<Record<SearchEntry['kind'], number>> = {
   question: 2,
   scenario: 1,
@@ -16,7 +19,7 @@ const WEIGHT_BY_KIND: Readonly<Record<SearchEntry['kind'], number>> = {
 };
 
 const MAX_RESULTS = 12;
-/** People read this many results, and get no more if none of them answers. */
+/** The number of results that people read. If none of these answers the query, no more are shown. */
 const FIRST_RESULTS = 3;
 
 interface SearchOutcome {

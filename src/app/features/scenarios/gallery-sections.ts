@@ -7,14 +7,20 @@ import {
 
 export type NonChallengeScenarioName = Exclude<ScenarioName, ChallengeName>;
 
-/** The scenarios of the topic `beyond` are the halves of the comparisons, and have no cards of their own. */
+/**
+ * A topic that the gallery lists. `beyond` is excluded, because its scenarios are the halves of comparisons and have no
+ * cards of their own.
+ */
 export type ListedTopic = Exclude<ScenarioTopic, 'beyond'>;
 
 export const LISTED_TOPICS = (Object.keys(SCENARIOS_BY_TOPIC) as ScenarioTopic[]).filter(
   (topic): topic is ListedTopic => topic !== 'beyond',
 );
 
-/** In this order, they make a talk. Figure 8 needs the refused vote and the overwrite that come before it. */
+/**
+ * The introductory scenarios, in an order that suits a talk. Figure 8 builds on the refused vote and the overwrite
+ * before it.
+ */
 export const STARTER_SCENARIOS = [
   'first-election',
   'replication',
@@ -32,7 +38,7 @@ export const REAL_SYSTEMS = ['real-etcd', 'own', 'connect'] as const;
 
 export type RealSystem = (typeof REAL_SYSTEMS)[number];
 
-/** The basics come before the extensions. */
+/** The gallery's sections in display order, with the basics before the extensions. */
 export const GALLERY_SECTIONS = [
   'questions',
   'start',

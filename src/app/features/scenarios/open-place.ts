@@ -34,7 +34,7 @@ function openStop(raftarium: Raftarium, place: ScenarioPlace): void {
 export function showAnswer(raftarium: Raftarium, question: QuestionName): void {
   const place = PLACE_BY_QUESTION[question];
   if (place === null) return;
-  // One answer takes the place of another.
+  // Close any answer that is already being shown.
   if (demonstratedQuestion(raftarium.store.getState()) !== null)
     raftarium.returnFromDemonstration();
   const covered = raftarium.runToCover();

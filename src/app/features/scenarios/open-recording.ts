@@ -47,9 +47,9 @@ export function showRecordingDescription(raftarium: Raftarium, name: BuiltInTrac
   const { from, stops, end } = RECORDING_STOPS[name];
   const outline = { script: [], stops: numberStops(from, stops, end) };
   raftarium.setSubject({ name: null, recording: name, title, watch, expect: null, outline });
-  // Finds the playhead's place among the stops.
+  // Seek to the same time, so that the store finds the current stop in the new outline.
   raftarium.seekTime(raftarium.playhead().time);
-  // Its messages take 300 ms.
+  // Play in real time, because the recording's messages take 300 ms.
   raftarium.setSpeed(1);
   return true;
 }

@@ -3,8 +3,8 @@ import type { Raftarium } from '../../store/store.js';
 import { openScenario } from './open-scenario.js';
 
 /**
- * Opens a scenario that the current one links to. A lecture moves along if that is its next or previous item. Moving
- * any further would skip the items in between.
+ * Opens a scenario that the current one links to. If it is the lecture's next or previous item, the lecture's position
+ * moves too. Moving any further would skip items.
  */
 export function openRelatedScenario(raftarium: Raftarium, name: ScenarioName): void {
   const { lecture, presenting } = raftarium.store.getState();

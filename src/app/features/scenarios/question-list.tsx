@@ -10,10 +10,10 @@ import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { showAnswer } from './open-place.js';
 
-/** With more, the scenarios would begin below the first screen. */
+/** The questions that are listed at first. Any more would push the scenarios below the first screen. */
 const COMMON_QUESTIONS = QUESTION_NAMES.slice(0, 8);
 
-/** The most common questions, and all of them on request. One at a time shows its answer. */
+/** Lists the most common questions, or all of them on request. Only one answer is open at a time. */
 export function QuestionList() {
   const words = useCatalogWords(questionWords);
   const isOtherOpen = useAppState(

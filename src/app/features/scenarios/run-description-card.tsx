@@ -33,7 +33,10 @@ export function RunDescriptionCard({ isNotes = false }: { readonly isNotes?: boo
   );
 }
 
-/** Written stops take the place of the description, except in the lecturer's notes. */
+/**
+ * Shows a scenario's description. If its stops have texts of their own, the description appears only in the lecturer's
+ * notes.
+ */
 function ScenarioCard({
   subject,
   isNotes,
@@ -59,7 +62,7 @@ function ScenarioCard({
   );
 }
 
-/** Leads from one half of a comparison to both. */
+/** A button that opens the comparison of which this scenario is one half. */
 function CompareButton({ name }: Pick<RunSubject, 'name'>) {
   const { raftarium } = useApp();
   const { buttons } = useScenarioWords();

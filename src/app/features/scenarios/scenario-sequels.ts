@@ -20,7 +20,7 @@ type WatchNextSuggestion =
   | { readonly kind: 'comparison'; readonly name: CapabilityName }
   | { readonly kind: 'other-ending' | 'next'; readonly name: NonChallengeScenarioName };
 
-/** Null for the last scenario of the gallery. */
+/** Returns what to watch after a scenario, or null after the gallery's last scenario. */
 export function watchNextSuggestionFor(name: NonChallengeScenarioName): WatchNextSuggestion | null {
   const capability = comparedCapabilityOf(name);
   if (capability !== null) return { kind: 'comparison', name: capability };
@@ -35,7 +35,10 @@ export function watchNextSuggestionFor(name: NonChallengeScenarioName): WatchNex
   return next === undefined ? null : { kind: 'next', name: next };
 }
 
-/** The suggestion for the open scenario. A class has its own order. */
+/**
+ * Returns what to watch after the open scenario. In a lecture, no next scenario is suggested, because the lecture has
+ * its own order.
+ */
 export function sequelOf({ subject, presenting, lecture }: AppState): WatchNextSuggestion | null {
   const name = subject?.name ?? null;
   if (name === null || isBuiltInChallenge(name)) return null;

@@ -26,14 +26,20 @@ import type { Place } from './open-place.js';
 /** Something that the search can find. */
 export interface SearchEntry {
   readonly kind: 'question' | 'scenario' | 'stop' | 'comparison' | 'lesson' | 'bug' | 'definition';
-  /** Such as `question/paxos`. A scenario shares it with its stops and its comparison, and only their best match is shown. */
+  /**
+   * The key that groups results, such as `question/paxos`. A scenario shares it with its stops and its comparison, and
+   * only the group's best match is shown.
+   */
   readonly subject: string;
-  /** Null if its text says all. */
+  /** Where the result leads, or null if its text is the whole answer. */
   readonly place: Place | null;
   readonly textsIn: (language: Language) => EntryTexts;
 }
 
-/** `lessons` are in the order of their names. All languages must be loaded. */
+/**
+ * Lists everything that the search can find. `lessons` must be in the order of `LESSON_NAMES`, and all languages must
+ * be loaded.
+ */
 export const searchEntriesOf = (lessons: readonly RunSubject[]): readonly SearchEntry[] => [
   ...questionEntries(),
   ...Object.values(SCENARIOS_BY_TOPIC).flat().flatMap(scenarioEntries),
@@ -113,7 +119,10 @@ function comparisonEntries(): readonly SearchEntry[] {
   }));
 }
 
-/** A lesson is found by its title, and by the open question that sums it up. */
+/**
+ * Returns the search entries for lessons. A lesson is found by its title, and by the free-text question that sums it
+ * up.
+ */
 function lessonEntries(lessons: readonly RunSubject[]): readonly SearchEntry[] {
   return LESSON_NAMES.flatMap((name, i) => {
     const { title, watch, lesson } = lessons[i] ?? {};
@@ -148,7 +157,10 @@ function bugEntries(): readonly SearchEntry[] {
   }));
 }
 
-/** The names of the paper. The glossary's other entries explain the page's own controls and replies. */
+/**
+ * The searchable glossary entries, which are the terms from the paper. The others explain the page's own controls and
+ * replies.
+ */
 const DEFINED_FIELDS: readonly GlossaryId[] = [
   'currentTerm',
   'votedFor',

@@ -12,7 +12,7 @@ export function showChallengeCardWhenSolved(raftarium: Raftarium, subject: RunSu
   const unsubscribe = store.subscribe((state) => {
     if (state.subject !== subject) return unsubscribe();
     if (state.liveSource !== null) return;
-    // Starting again opens another run with the same subject.
+    // Restarting the challenge opens another run with the same run description.
     const isSameRun = attempt.run === raftarium.run();
     if (!isSameRun) attempt = trackAttempt(raftarium, subject);
     const wasUnsolved = isSameRun && !wasSolved;

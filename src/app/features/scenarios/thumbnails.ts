@@ -28,7 +28,10 @@ const entry = (label: string, term: number, width: number): ThumbnailPart => ({
 });
 const entries = (length: number): Thumbnail => Array.from({ length }, () => entry('', 1, 1));
 
-/** `tests/app/features/scenario-gallery.test.ts` checks the leaders and terms against the runs. */
+/**
+ * The pictures on the starter scenarios' cards. `tests/app/features/scenario-gallery.test.ts` checks their leaders and
+ * terms against the runs.
+ */
 export const SCENARIO_THUMBNAILS: Readonly<Record<StarterScenarioName, Thumbnail>> = {
   'first-election': [gap(3), election(1), leader('S3', 1, 5)],
   replication: [entry('x = 5', 1, 2), gap(3)],

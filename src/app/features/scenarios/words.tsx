@@ -26,7 +26,10 @@ export function useRunTitle(subject: RunSubject | null): string {
   return title ?? (subject.name === null ? general : scenarioTitle(subject.name, words));
 }
 
-/** The title of the run, which is also the title of the document. A recording's title does not fit its branches. */
+/**
+ * Shows the run's title, and sets the document's title to match. A simulated branch of a recording gets a title of its
+ * own.
+ */
 export function RunTitle() {
   const { title: defaultTitle, modes } = useWords();
   const subjectTitle = useRunTitle(useAppState((state) => state.subject));

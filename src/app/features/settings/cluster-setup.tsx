@@ -24,7 +24,7 @@ import { openLastVisitRun, readLastVisitRun } from '../../store/runs/last-visit-
 import { withInitialLogs } from '../../store/runs/setup-of.js';
 import './cluster-setup.css';
 
-/** A draft of the cluster: its size, its timing, and the kind of Raft that it runs. */
+/** The Setup form, which edits a draft of the cluster's size, timing and Raft variant. */
 export function ClusterSetupForm() {
   const words = useClusterSetupWords();
   const capabilityTexts = useCatalogWords(capabilityWords);

@@ -2,7 +2,7 @@ import { min, sort } from 'd3';
 import type { ClusterSetupWords } from '../../../i18n/en/cluster-setup.js';
 import { hasCrash, type CrashTrial, type Trial } from '../../../teaching/timeouts/crash-trials.js';
 
-/** The trials with a crash. Those that gave up come last. */
+/** Returns the trials in which a leader was crashed, sorted by duration. Those that elected no successor come last. */
 export const fastestFirst = (trials: readonly Trial[]): readonly CrashTrial[] =>
   sort(
     trials.filter(hasCrash),
@@ -10,7 +10,7 @@ export const fastestFirst = (trials: readonly Trial[]): readonly CrashTrial[] =>
     ({ duration }) => duration,
   );
 
-/** The plot in words. */
+/** Summarizes the plotted trials in a few sentences. */
 export function describeTrials(
   trials: readonly Trial[],
   words: ClusterSetupWords['newLeader'],

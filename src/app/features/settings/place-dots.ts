@@ -3,9 +3,9 @@ import type { SimulationSettings } from '../../../core/simulation/settings.js';
 import type { CrashTrial } from '../../../teaching/timeouts/crash-trials.js';
 import type { Size } from '../../ui/use-element-size.js';
 
-/** In px. */
+/** The plot's margins, in px. */
 const MARGIN = { left: 6, bottom: 24, beforeLonger: 26 } as const;
-/** The runs beyond the axis stand in a block that is this many dots wide. */
+/** The width, in dots, of the block for trials that took longer than the axis shows. */
 const LONGER_COLUMNS = 5;
 
 /** Stacks the trials, which come fastest first, in columns above an axis in ms. */
@@ -18,10 +18,10 @@ export function placeDots(
   const longerX = width - (LONGER_COLUMNS / 2 + 1) * pitch;
   const axisRight = longerX - (LONGER_COLUMNS / 2) * pitch - MARGIN.beforeLonger;
   const axisY = height - MARGIN.bottom;
-  // The axis depends on the settings, and not on chance. It has room for about three elections.
+  // The axis is sized from the settings instead of the random results. It has room for about three elections.
   const scale = scaleLinear([0, 3 * (electionTimeout[1] + latency[1])], [MARGIN.left, axisRight]);
   const [, roundEnd = 0] = scale.nice(5).domain();
-  // A trial that gave up is only known to take longer than it waited.
+  // End the axis no later than where a trial timed out, because that trial's real duration is unknown.
   const waited = min(trials, ({ successor, duration }) => (successor === null ? duration : null));
   const end = Math.min(roundEnd, waited ?? Infinity);
   scale.domain([0, end]);

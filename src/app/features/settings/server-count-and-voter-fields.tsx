@@ -41,7 +41,7 @@ export function ServerCountAndVoterFields({
         <div className="row" role="group" aria-label={words.members}>
           <b>{words.members}</b>
           {ids.map((id) => {
-            // The outsiders after a press on this server.
+            // These servers would start outside the cluster if this server were toggled.
             const outsiders = ids.filter((one) =>
               one === id ? voters.includes(one) : !voters.includes(one),
             );

@@ -71,7 +71,10 @@ export function allowsMembershipChanges(capabilities: readonly CapabilityName[])
   return rules.changesVoters() !== null || rules.hasLearners();
 }
 
-/** Servers only start outside if the cluster can add them later, and if a member is left. */
+/**
+ * Returns the servers that start as voters. The draft's `outsiders` are excluded only if the cluster can add them
+ * later, and if a member is left.
+ */
 export function initialVotersOfDraft(draft: SetupDraft): readonly NodeId[] {
   const ids = serverIdsOf(draft);
   const members = ids.filter((id) => !draft.outsiders.includes(id));
@@ -85,7 +88,7 @@ export const toleratedFailures = (draft: SetupDraft): number =>
 export function runOriginOfDraft(draft: SetupDraft): Origin {
   const { seed, nodes, preset, capabilities, settings } = draft;
   const members = initialVotersOfDraft(draft);
-  // Without the two lists, earlier releases can still read the run.
+  // The capabilities and members are omitted where possible, so that earlier releases can still read the run.
   return {
     seed,
     nodes,

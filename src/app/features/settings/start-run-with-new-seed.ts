@@ -3,7 +3,7 @@ import type { Raftarium } from '../../store/store.js';
 
 export const randomSeed = (): number => Math.floor(Math.random() * 1_000_000);
 
-/** The cluster and its settings stay the same, unless they came from a scenario. */
+/** Starts a run with a random seed. It keeps the cluster and its settings, unless they came from a scenario. */
 export function startRunWithNewSeed(raftarium: Raftarium): void {
   const { moment, subject } = raftarium.store.getState();
   const keptSetup = subject === null ? setupOf(moment.world) : {};

@@ -119,7 +119,9 @@ interface RangeProps {
   readonly onChange: (range: NumberRange) => void;
 }
 
-/** Each end moves the other one if necessary, but not while its number is half typed. */
+/**
+ * Two inputs for a range. If one end passes the other, it moves that end too, but not while the user is still typing.
+ */
 function RangeInputs({ name, value: [min, max], limit, onChange }: RangeProps) {
   const words = useClusterSetupWords();
   return (

@@ -20,11 +20,11 @@ const STEP_BY_KEY: Readonly<Record<string, number>> = {
   End: Infinity,
 };
 
-/** In px. */
+/** The approximate distance between the axis's ticks, in px. */
 const TICK_DISTANCE = 90;
 
 interface TrialPlotProps {
-  /** Fastest first. */
+  /** The trials to plot, fastest first. */
   readonly trials: readonly CrashTrial[];
   readonly settings: SimulationSettings;
   /** True while the trials are those of an earlier draft. */
@@ -33,7 +33,7 @@ interface TrialPlotProps {
   readonly onWatch: (trial: CrashTrial, position: number) => void;
 }
 
-/** A dot for each trial. Dots are too small for a finger, so the plot is one target that chooses the nearest. */
+/** Plots a dot for each trial. Dots are too small to tap, so a press anywhere on the plot selects the nearest dot. */
 export function TrialPlot({ trials, settings, isStale, summaryId, onWatch }: TrialPlotProps) {
   const words = useClusterSetupWords().newLeader;
   const [plot, size] = useElementSize<HTMLDivElement>();
@@ -42,7 +42,7 @@ export function TrialPlot({ trials, settings, isStale, summaryId, onWatch }: Tri
   const [wanted, setWanted] = useState(watched ?? 0);
   useEffect(() => {
     drafts.write(WATCHED_TRIAL_DRAFT, undefined);
-    // After a run, the keyboard continues at its dot, unless the user has moved on.
+    // When the user returns from watching a trial, focus the plot again, unless the focus has moved elsewhere.
     if (watched !== undefined && plot.current?.closest('.sheet')?.matches(':focus') === true)
       plot.current.focus();
   }, [drafts, plot, watched]);

@@ -19,7 +19,10 @@ export function useCrashTrials(draft: SetupDraft): DraftTrials | null {
   return latest;
 }
 
-/** Returns a function that cancels the work. A page opened from a file has no workers, so it works in slices. */
+/**
+ * Runs the trials in a worker, and returns a function that cancels them. A page opened from a file has no workers, so
+ * it runs them in time slices.
+ */
 function startTrials(origin: Origin, onDone: (trials: readonly Trial[]) => void): () => void {
   let worker: Worker | null = null;
   let isWanted = true;

@@ -9,7 +9,7 @@ import { openRunDocumentWithProgress } from '../../store/runs/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { WATCHED_TRIAL_DRAFT } from './setup-draft.js';
 
-/** In simulated ms. */
+/** How long before the crash playback starts, in simulated ms. */
 const TIME_BEFORE_CRASH = 30;
 /** A long run plays faster, so that it takes about this many real ms at most. */
 const MAX_WATCHING_TIME = 60_000;

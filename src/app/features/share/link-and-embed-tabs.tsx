@@ -27,7 +27,7 @@ export function ShareLinkTab({
   onNote,
 }: {
   readonly note: string;
-  /** Null if the link cannot carry a note. */
+  /** Called when the user edits the note. It is null if the link cannot carry a note. */
   readonly onNote: ((note: string) => void) | null;
 }) {
   const words = useCatalogWords(shareWords);
@@ -35,7 +35,7 @@ export function ShareLinkTab({
   const ofRun = useExplanations();
   const { title } = useWords();
   const { raftarium } = useApp();
-  // These cover the run, and are shared in its place.
+  // An open question or comparison hides the run, and is shared instead of it.
   const ofCover = useAppState((state) => {
     if (state.sheet === 'logs') return words.logs;
     if (visibleQuestion(state) !== null) return words.question;
@@ -67,7 +67,7 @@ export function ShareLinkTab({
           aria-label={words.yourNote}
           placeholder={words.yourNote}
           onChange={(event) => {
-            // The run pauses, so the note stays with its moment.
+            // Pause, so that the link points to the moment that the note is about.
             raftarium.pause();
             onNote(event.target.value);
           }}

@@ -9,7 +9,7 @@ import { pageBaseUrl, scenarioUrl } from '../../urls/page-urls.js';
 import { createRunLink } from '../../urls/create-run-link.js';
 
 interface ShareLink {
-  /** Undefined until the link is ready; null if the run has none. */
+  /** The link to share. It is undefined until it is ready, and null if the run cannot be shared as a link. */
   readonly link: string | null | undefined;
   /** The link at this instant. While the run plays, `link` is only updated by this function. */
   readonly latestLink: () => Promise<string | null>;
@@ -32,12 +32,15 @@ export function useShareLink(note: string): ShareLink {
   return { link, latestLink };
 }
 
-/** Null for a run that is too long, and for a recording from the user's own files. */
+/**
+ * Creates a link to what the page shows. Returns null for a run that is too long, and for a recording from the user's
+ * own files.
+ */
 export async function createShareLink(raftarium: Raftarium, note = ''): Promise<string | null> {
   const { liveSource, subject } = raftarium.store.getState();
   const coverHash = coverHashOf(raftarium.store.getState());
   if (coverHash !== null) return `${pageBaseUrl()}${coverHash}`;
-  // While the page is attached to real nodes, its address names them.
+  // While the page is attached to real nodes, its URL already lists them.
   if (liveSource !== null) return window.location.href;
   if (!raftarium.run().isRecorded) return createRunLink(runDocumentWithSenderNote(raftarium, note));
   return subject?.recording === undefined ? null : scenarioUrl(subject.recording);

@@ -10,7 +10,7 @@ import { useCatalogWords } from '../../ui/app-context.js';
 /** Maximum number of keys, and of clients. */
 const MAX_ITEMS = 40;
 
-/** A recording can mention a snapshot without containing its data. */
+/** Returns whether a snapshot's data is missing. A recording can mention a snapshot without containing its data. */
 export const isSnapshotContentUnknown = (snapshot: Snapshot | null): boolean =>
   snapshot !== null && (snapshot.data ?? UNKNOWN_SNAPSHOT_DATA) === UNKNOWN_SNAPSHOT_DATA;
 

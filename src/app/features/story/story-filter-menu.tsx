@@ -13,7 +13,10 @@ interface Props {
   readonly onChange: (filter: StoryFilter) => void;
 }
 
-/** Chooses the rows of the Story. A server and a topic can be combined; pressing one again drops it. */
+/**
+ * The menu that filters the Story's rows. A server and a topic can be combined, and pressing an active filter clears
+ * it.
+ */
 export function StoryFilterMenu({ filter, onChange }: Props) {
   const words = useCatalogWords(storyWords);
   const ids = useNodeIds();

@@ -14,7 +14,7 @@ import { useReachedItemCount } from './use-reached-item-count.js';
 import './story.css';
 
 const ROWS_PER_PAGE = 60;
-/** Per page of rows. A long run has too many facts to scan while it plays. */
+/** The most facts that are scanned for one page of rows. A long run has too many to scan during playback. */
 const MAX_FACTS_SCANNED = 5000;
 
 interface Props {
@@ -50,7 +50,7 @@ function Items({ items, follows }: Props & { readonly items: readonly StoryItem[
       onEarlier={start > 0 ? () => setPages(pages + 1) : null}
     >
       {items.slice(start, reached + ROWS_PER_PAGE).map((item, i) => (
-        // Rows are only added or merged at the end, so their positions last.
+        // Rows are only added or merged at the end, so their positions are stable keys.
         <StoryItemRow
           key={start + i}
           item={item}
@@ -110,7 +110,7 @@ function Rows({
     return () => observer.disconnect();
   }, [followedRow, playing]);
   return (
-    // Screen readers hear each event once, with the headline.
+    // `aria-live` is off, because each event is already announced with the headline.
     <div className="story" ref={list} role="log" aria-live="off" aria-label={words.title}>
       {onEarlier !== null && (
         <button type="button" className="earlier" onClick={onEarlier}>
@@ -131,7 +131,7 @@ function scrollToCurrentRow(panel: Element, playing: boolean): void {
   const { top, bottom } = panel.getBoundingClientRect();
   const isReadingAbove = playing && row.top > bottom + row.height && panel.matches(':hover');
   if (isReadingAbove) return;
-  // The next row shows what comes next.
+  // Keep the following row in view too.
   const end = item?.nextElementSibling?.getBoundingClientRect().bottom ?? row.bottom;
   if (row.top < top) panel.scrollTop += row.top - top;
   else if (end > bottom) panel.scrollTop += Math.ceil(Math.min(end - bottom, row.top - top));

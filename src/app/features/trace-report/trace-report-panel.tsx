@@ -34,7 +34,7 @@ export function TraceReportPanel() {
   return run === null ? null : <TraceReport run={run} />;
 }
 
-/** Replaces the report, which says nothing about a simulated branch. `since` is a time in ms. */
+/** A note shown instead of the report, which does not apply to a simulated branch. `since` is a time in ms. */
 function SimulatedBranchNote({ since }: { readonly since: number }) {
   const { simulated } = useCatalogWords(traceReportWords);
   return (
@@ -118,7 +118,10 @@ function ClusterPicker({ run }: RunProps) {
   );
 }
 
-/** Offered if a server has lost something in a restart. */
+/**
+ * The switch for checking the recording as if its servers had no disks. It is offered if a server lost state in a
+ * restart.
+ */
 function NoDiskSwitch({ run }: RunProps) {
   const words = useCatalogWords(traceReportWords).verdict;
   const { raftarium } = useApp();

@@ -11,7 +11,10 @@ import { DropMessagesButton } from './drop-messages-button.js';
 import { HeadlineOfKind } from './headline-of-kind.js';
 import { LessonControls } from '../../features/lesson/lazy.js';
 
-/** While an author's text loads, the event's headline would flash up and say something else. */
+/**
+ * The kinds of headline that an author writes. While they load, the event's headline is not used as a fallback, because
+ * different text would flash up.
+ */
 const WRITTEN_KINDS: ReadonlySet<HeadlineKind> = new Set([
   'description',
   'stop',
@@ -20,8 +23,8 @@ const WRITTEN_KINDS: ReadonlySet<HeadlineKind> = new Set([
 ]);
 
 /**
- * The headline: what is happening now, and why. Anything more urgent replaces it for a while, so nothing ever covers
- * anything else.
+ * Shows what is happening now, and why. More urgent messages replace the headline temporarily instead of overlapping
+ * it.
  */
 export function HeadlineBar() {
   const { label } = useWords().headline;

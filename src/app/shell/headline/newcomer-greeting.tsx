@@ -7,7 +7,10 @@ import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 
 const FIRST_LESSON: LessonName = 'one-two';
 
-/** Tells a newcomer what Raft is for and what to watch, asks for a crash, and follows it to its outcome. */
+/**
+ * The first-visit introduction. It explains what Raft is for and what to watch, asks the user to crash the leader, and
+ * describes the outcome.
+ */
 export function NewcomerGreeting() {
   const { title, why } = useHeadlineContent();
   return (

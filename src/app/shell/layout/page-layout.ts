@@ -7,19 +7,19 @@ import { storyNeedsUserInput } from '../panel/story-tab.js';
 
 /** Which regions the page has. The style sheets of this folder arrange them. */
 export type PageLayout =
-  /** All regions */
+  /** Shows all regions. */
   | 'full'
-  /** No panel */
+  /** Hides the panel. */
   | 'story'
-  /** A prediction or a list of causes, which needs no actions */
+  /** Shows a prediction or a list of causes, which needs no action buttons. */
   | 'explanation'
-  /** The cluster, the logs and the step's card */
+  /** Shows the cluster, the logs and the lesson step's card. */
   | 'lesson'
-  /** No logs yet */
+  /** Shows a lesson step before the logs are introduced. */
   | 'lesson-cluster'
-  /** No logs yet, and no question either */
+  /** Shows a lesson's opening step, which has neither logs nor a question. */
   | 'lesson-opening'
-  /** Only the card: a test, logs of its own, or an answer to write */
+  /** Shows only the step's card. It is used for a test, a step with its own figure of logs, or a free-text question. */
   | 'lesson-card';
 
 export function pageLayoutOf(state: AppState, isRecorded: boolean): PageLayout {
@@ -35,7 +35,7 @@ export function pageLayoutOf(state: AppState, isRecorded: boolean): PageLayout {
 function lessonLayoutOf(state: AppState): PageLayout {
   const step = currentLessonStep(state) ?? {};
   if (state.subject?.lesson?.test === true || step.points !== undefined) return 'lesson-card';
-  // The run has other servers than the figure, or would give the answer away.
+  // Hide the run if its servers differ from the figure's, or if it would give the answer away.
   const hasNothingToWatch = hasOpenLessonQuestion(state) || (step.do ?? step.until) === undefined;
   if (step.figure !== undefined && hasNothingToWatch) return 'lesson-card';
   const hidden = partsHiddenByLesson(state);
@@ -52,7 +52,10 @@ export function diagramOfStep(state: AppState): 'cluster' | 'logs' {
   return isAboutServers ? 'cluster' : 'logs';
 }
 
-/** The panel's form where it has no column of its own. Choices and causes appear without a tap. */
+/**
+ * Returns how the panel is displayed when it has no column of its own. Choices and causes are shown inline, without a
+ * tap.
+ */
 export function panelFormOf(state: AppState): 'expanded' | 'inline' | 'closed' {
   if (state.isPanelExpanded) return 'expanded';
   return showsCauses(state) || storyNeedsUserInput(state) ? 'inline' : 'closed';

@@ -49,7 +49,7 @@ export function Regions({ isCovered, children }: Props) {
 
 const flag = (isSet: boolean) => (isSet ? '' : undefined);
 
-/** All that the style sheets of this folder know of the state. */
+/** Returns the data attributes through which this folder's style sheets read the app's state. */
 function layoutAttributes(
   state: AppState,
   isRecorded: boolean,
@@ -59,7 +59,7 @@ function layoutAttributes(
   const hasManyServers = moment.world.servers.length >= MANY_SERVERS;
   const isCrowded =
     layout === 'story' || hasManyServers || showsCauses(state) || activeToolTab(state) !== null;
-  // Their line has the way back from Values, and reports a broken rule.
+  // The row of log tabs is needed to return from Values, and to report a safety violation.
   const needsLogTabs = state.logView !== 'logs' || moment.safety.violations.length > 0;
   const isChallenge = subject !== null && hasChallengeGoal(subject);
   return {

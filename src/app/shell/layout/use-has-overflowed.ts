@@ -1,8 +1,8 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
 /**
- * True once the element's children have not fitted into it. It stays true after the caller has made room, until
- * `content` or the element's size changes. Null content is not watched.
+ * Returns true once the element's children have overflowed it. The result stays true after the caller has made room,
+ * until `content` or the element's size changes. Pass null as `content` to turn the check off.
  */
 export function useHasOverflowed(
   ref: RefObject<HTMLElement | null>,

@@ -13,7 +13,7 @@ import { useStoryFilter } from './use-story-filter.js';
 
 const TABS = ['story', 'inspect', 'votes', 'rules'] as const;
 
-/** The one panel, below the logs. */
+/** The tabbed panel below the logs. */
 export function DetailsPanel({ canHide }: { readonly canHide: boolean }) {
   const { raftarium } = useApp();
   const id = useId();
@@ -43,7 +43,7 @@ export function DetailsPanel({ canHide }: { readonly canHide: boolean }) {
           )}
         </div>
         <section
-          // Each tab starts at the top.
+          // The key resets the scroll position when the tab changes.
           key={tab}
           className="panel"
           role="tabpanel"

@@ -1,7 +1,7 @@
 import { ChevronUp } from 'lucide-react';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 
-/** Stands for the panel where it has no room, and opens it. */
+/** The button that expands and collapses the panel on screens that have no room for it. */
 export function PanelButton({ controls }: { readonly controls: string }) {
   const { raftarium } = useApp();
   const name = useWords().tabs[useAppState((state) => state.tab)];

@@ -24,7 +24,7 @@ interface Props {
   readonly isFilterPicked: boolean;
 }
 
-/** The card of the current tool or subject, above the run's stops or events. */
+/** Shows the card of the current tool or run description, above the run's stops or events. */
 export function StoryTab({ filter, isFilterPicked }: Props) {
   const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
   const hasChoices = useAppState(storyNeedsUserInput);

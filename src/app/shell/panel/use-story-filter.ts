@@ -10,7 +10,10 @@ interface StoryFilterState {
   readonly pick: (filter: StoryFilter) => void;
 }
 
-/** The user's choice lasts until another scenario or lesson opens. */
+/**
+ * Returns the Story's filter and a function that sets it. The user's choice lasts until another scenario or lesson
+ * opens.
+ */
 export function useStoryFilter(): StoryFilterState {
   const subject = useAppState((state) => state.subject);
   const [choice, setChoice] = useState<{ filter: StoryFilter; subject: AppState['subject'] }>();

@@ -48,7 +48,7 @@ export function SheetFrame({ sheet }: { readonly sheet: SheetName }) {
   const Content = CONTENT_BY_SHEET[sheet];
   return (
     <section className="sheet scrolling" aria-label={words[sheet]} ref={section} tabIndex={-1}>
-      {/* The sheet covers the headline, where these are shown otherwise. */}
+      {/* Show load errors here, because the sheet hides the headline, where they normally appear. */}
       <Suspense>{hasProblems && <LoadProblemsBanner />}</Suspense>
       <Suspense>
         <Content />
@@ -57,7 +57,10 @@ export function SheetFrame({ sheet }: { readonly sheet: SheetName }) {
   );
 }
 
-/** Moves the focus to a newly opened part of the page, and back once it closes, or on to the lesson or scenario that it opened. */
+/**
+ * Focuses a newly opened sheet. The returned cleanup function restores the focus, or moves it to the lesson or scenario
+ * that the sheet opened.
+ */
 function moveFocusIntoSheet(sheet: HTMLElement | null, { store }: Raftarium): () => void {
   const { subject } = store.getState();
   const previousFocus = document.activeElement;
