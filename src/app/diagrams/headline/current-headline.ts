@@ -1,3 +1,12 @@
+/*
+ * The headline is the sentence that says what is happening in the run. It is derived from the app state, and the first
+ * of these sources that applies is used:
+ * 1. The first-visit greeting, or the progress of a "Make leader" action.
+ * 2. The facts of one event, while paused or while animating a step that an edited rule changed.
+ * 3. A line that says what to watch for (`watchLineOf`).
+ * 4. The current episode, such as a write or an election.
+ * Before that, `chooseHeadlineKind` decides whether to show something else, such as an error or a lesson.
+ */
 import { isNamedSubject } from '../../../teaching/marks/mark-types.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';

@@ -13,10 +13,10 @@ interface Props {
   readonly press?: { readonly label: string; readonly action: () => void };
 }
 
-/** The narrowest block with each part of its label, in em. */
+/** The minimum width of the block for each part of its label, in em. */
 const MIN_WIDTH_EM = { name: 4.7, term: 6.8, range: 11 } as const;
 
-/** A snapshot as a bound block, as wide as the entries that it replaces. */
+/** Draws a snapshot as a book-shaped block, as wide as the entries that it replaces. */
 export function SnapshotBlock({ log: { snapshot, start }, x, press }: Props) {
   const words = useCatalogWords(votesAndLogMarksWords);
   const widthEm = x(start) / useRootFontSizePx();

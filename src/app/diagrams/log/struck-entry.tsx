@@ -3,7 +3,7 @@ import { termColorClass } from '../../ui/formatting.js';
 import type { PlacedStruckEntry } from './struck-layout.js';
 
 interface Props extends PlacedStruckEntry {
-  /** False once its beat has ended, also while a later one moves the row. */
+  /** True while this deletion is being animated. It is false during later animations in the same row. */
   readonly isMoving: boolean;
 }
 

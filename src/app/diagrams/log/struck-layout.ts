@@ -9,7 +9,9 @@ export interface PlacedStruckEntry {
   readonly entry: Entry;
   /** Its slot, in px. */
   readonly box: { readonly left: number; readonly width: number };
-  /** It stays in an empty slot. Otherwise it hangs under the new entry, stands before it, or is only a red corner. */
+  /**
+   * How it is drawn: in its slot if that is empty, or else under the new entry, as a tag before it, or as a red corner.
+   */
   readonly form: 'in-slot' | 'hanging' | 'tag' | 'corner';
   readonly text: string;
   /** The part of the slot's width that the new entry gives up, in px. */

@@ -7,7 +7,7 @@ const NO_SPAN: ColumnSpan = { left: 0, width: 0 };
 const spanOf = (element: HTMLElement | null | undefined): ColumnSpan =>
   element ? { left: element.offsetLeft, width: element.offsetWidth } : NO_SPAN;
 
-/** Measures the axis, whose columns are those of the rows. `track` is its part above the cells. */
+/** Measures the positions of the rows' columns on the axis. `track` is the part of the axis above the cells. */
 export function useColumnSpans(track: RefObject<HTMLElement | null>): LogGeometry['spans'] {
   const [spans, setSpans] = useState({ term: NO_SPAN, vote: NO_SPAN, cells: NO_SPAN });
   useLayoutEffect(() => {

@@ -5,7 +5,10 @@ import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { useApp } from '../../ui/app-context.js';
 import { layOutCell, type CellSpace } from './log-cell.js';
 
-/** Lets the headline name entries as the cells do. `space` is that of the newest cell; null if it is not on the page. */
+/**
+ * Sets `cellsShowCommands` in the store, so that the headline names entries as the cells do. `space` is the size of the
+ * newest cell, or null if it is not on the page.
+ */
 export function useReportCellCommands(
   servers: readonly RaftServer[],
   space: CellSpace | null,
@@ -18,7 +21,7 @@ export function useReportCellCommands(
     space !== null &&
     layOutCell(shortCommand(newest.command), newest.term, space).className.includes('term-only');
   useLayoutEffect(() => {
-    // The class reads the projector's cells, and not those in the lecturer's window.
+    // Ignore the lecturer's window, because the audience sees the cells on the projector.
     if (!isHidden || root.ownerDocument !== document) return undefined;
     store.setState({ cellsShowCommands: false });
     return () => store.setState({ cellsShowCommands: true });

@@ -10,7 +10,7 @@ export interface VerdictText extends Pick<Verdict, 'node' | 'tone'> {
 }
 
 export interface VerdictInRow extends VerdictText {
-  /** In px. */
+  /** The position, size and font size, in px. */
   readonly box: Readonly<Record<'left' | 'top' | 'width' | 'height' | 'fontSize', number>>;
 }
 
@@ -28,7 +28,7 @@ interface VerdictLayout {
 const ROOM_EM = { gap: 1, commit: 1 } as const;
 /** Font sizes in em. A verdict takes the first that fits. */
 const FONT_EM = { verdict: [1.25, 1.1, 1], compared: 0.9 } as const;
-/** As a share of the font size. */
+/** The line height, as a multiple of the font size. */
 const LINE_HEIGHT = 1.1;
 const MAX_LINES = 2;
 
@@ -48,7 +48,10 @@ function heightOf(text: string, fontSize: number, font: Font, width: number): nu
 const isSameText = (a: VerdictText, b: VerdictText): boolean =>
   a.text === b.text && a.compared === b.compared;
 
-/** Under the rows, there is room for the halves of a violation, or for one verdict: the newest words, preferably of a server that said no. */
+/**
+ * Chooses what to show under the rows: both parts of a safety violation, or else the newest verdict, preferring a
+ * rejection.
+ */
 function chooseBelow(
   all: readonly VerdictText[],
   { logs }: LogGeometry,
@@ -62,7 +65,10 @@ function chooseBelow(
   return [{ ...chosen, nodes: logs.map(({ node }) => node).filter((node) => sharing.has(node)) }];
 }
 
-/** Puts each verdict in its server's row, right of the logs and the `marked` indexes. Without room there, one stands under the rows. */
+/**
+ * Puts each verdict in its server's row, to the right of the logs and the highlighted indexes. If there is no room, one
+ * verdict is shown under the rows.
+ */
 export function layOutVerdicts(
   all: readonly VerdictText[],
   geometry: LogGeometry,

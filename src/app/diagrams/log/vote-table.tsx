@@ -90,7 +90,10 @@ export function VoteTable() {
   );
 }
 
-/** With membership changes, each candidate counts its votes in the voter sets of its own configuration. */
+/**
+ * Renders each candidate's tallies. With membership changes, a candidate counts votes in the voter sets of its own
+ * configuration.
+ */
 function VoterSetTallyRows({
   votes: { voters, ballots },
   columns,

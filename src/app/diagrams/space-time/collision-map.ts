@@ -43,7 +43,7 @@ export class CollisionMap {
 
   readonly #bounds: Box;
 
-  /** Everything is placed within this box. */
+  /** `bounds` is the area in which boxes may be placed. */
   constructor(bounds: Box) {
     this.#bounds = bounds;
   }
@@ -56,7 +56,7 @@ export class CollisionMap {
     this.#lines.push(line);
   }
 
-  /** True if a box overlaps no other box. */
+  /** Returns true if a box is within the bounds and overlaps no other box. */
   isFree(box: Box): boolean {
     const { x, y, width, height } = this.#bounds;
     const inside =

@@ -69,7 +69,7 @@ const NO_STEP: StepEmphasis = { partOf: () => null, causeLabel: '' };
 const MAX_MESSAGES = 150;
 /** The fraction of its path at which a lost message stops. */
 const LOST_AT_FRACTION = 0.8;
-/** Room for two short entries. */
+/** The maximum width of a message's glyph, enough for two short entries. */
 const GLYPH_ROOM_PX = 66;
 /** Height of a line and size of the largest labels' font, in em. */
 const LINE_HEIGHT_EM = 1.15;
@@ -81,7 +81,7 @@ const EDGE_MARGIN_EM = 1.5;
 /** Space around a label, in em. */
 const LABEL_PADDING_EM = 0.3;
 
-/** A refused or reset connection is not a message: nothing comes back from a crashed server. */
+/** Removes refused and reset connections from the traffic, because a crashed server sends no message. */
 export function withoutConnectionErrors(traffic: SpaceTimeData): SpaceTimeData {
   const flights = traffic.flights.filter(({ exchange }) => !isConnectionError(exchange));
   return { ...traffic, flights };
@@ -92,7 +92,10 @@ export function hasTooManyMessages({ flights }: SpaceTimeData): boolean {
   return flights.length > MAX_MESSAGES;
 }
 
-/** Finds a place for everything. The places of marks are fixed, then come glyphs, then labels. Glyphs and labels stay to the right of `labelsLeft`, and bands show up to `bandsRight`, both in px. */
+/**
+ * Positions everything in the diagram: first the event markers, which are fixed, then message glyphs, then labels.
+ * Glyphs and labels stay to the right of `labelsLeft`, and partition bands are visible up to `bandsRight`, both in px.
+ */
 export function placeSpaceTimeElements(
   traffic: SpaceTimeData,
   layout: SpaceTimeLayout,
@@ -104,7 +107,7 @@ export function placeSpaceTimeElements(
 ): SpaceTimePlacement {
   const flightsWith = (...parts: readonly (PartInStep | null)[]): readonly MessageFlight[] =>
     traffic.flights.filter(({ exchange }) => parts.includes(partOf(exchange)));
-  // The messages of a step have the first choice of places.
+  // The current step's messages are placed first, so that they get the best positions.
   const shown = [
     ...flightsWith('cause'),
     ...flightsWith('effect'),
@@ -158,7 +161,7 @@ export function placeSpaceTimeElements(
   const flights: PlacedMessage[] = [];
   for (const [i, { flight, part, line, endsAtBand }] of lines.entries()) {
     const glyph = glyphs[i] ?? null;
-    // One label is enough for all lost messages, and a band has its own.
+    // Label only one lost message. A partition's band has its own label.
     const repeatsLoss = flight.lost && flights.some((one) => one.flight.lost && one.label !== null);
     const text =
       endsAtBand || repeatsLoss || part === 'unrelated' || part === 'cause'
@@ -185,7 +188,7 @@ export function placeSpaceTimeElements(
   return { flights, events, timers, bands, bandLabel };
 }
 
-/** The label stands at the visible start of the first band that is long enough. */
+/** Places the partition label at the visible start of the first band that is long enough. */
 function placeBandLabel(
   bands: readonly Box[],
   text: string,
@@ -237,7 +240,7 @@ interface Mark {
   readonly box: Box;
 }
 
-/** The marks of the events. If two fall on the same time and lane, the later one is placed beside the earlier one. */
+/** Places the event markers. If two share a time and lane, the later marker moves beside the earlier one. */
 function placeEventMarks(
   events: readonly SpaceTimeNodeEvent[],
   layout: SpaceTimeLayout,
@@ -274,7 +277,7 @@ export function isDrawnAsPlainLine(exchange: Exchange): boolean {
   return isHeartbeat(exchange) && (exchange.phase === 'request' || hasPositiveReply(exchange));
 }
 
-/** The glyph is that of a crowded cluster. */
+/** Returns a message's glyph in the compact form that a crowded cluster diagram uses. */
 export const spaceTimeGlyphOf = (exchange: Exchange): MessageGlyph =>
   messageGlyphOf(exchange, GLYPH_ROOM_PX);
 
@@ -313,10 +316,9 @@ function placeGlyph(
 }
 
 /**
- * The label of an event is placed above its lane, on the side of what it describes: after a mark that starts
- * something, such as a leader's term, and before a mark that ends something. If that space is taken, it goes right
- * above the mark or below the lane. It never covers another mark of the same lane, since it would seem to belong to
- * that one.
+ * Places an event's label above its lane: after a marker that starts something, such as a leader's term, and before a
+ * marker that ends something. If that space is taken, it goes right above the marker or below the lane. It never covers
+ * another marker of the same lane, since it would seem to describe that marker.
  */
 function placeEventLabel(
   marks: readonly Mark[],

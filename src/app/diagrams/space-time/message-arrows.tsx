@@ -130,7 +130,7 @@ function pathOf({ from, to }: LineSegment): string {
   return `M${from.x},${from.y}L${to.x},${to.y}`;
 }
 
-/** The transform that puts a mark at the end of a line, in its direction. */
+/** Returns the transform that puts a shape at the end of a line, rotated in the line's direction. */
 function transformAtEnd({ from, to }: LineSegment): string {
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   return `translate(${to.x},${to.y}) rotate(${angle})`;

@@ -17,8 +17,8 @@ interface Props {
 }
 
 /**
- * A lane for each node, with the rest of its election timer below. Colour shows the term, and thickness shows the
- * role.
+ * Draws a lane for each node, with its election timer's remaining time below. Colour shows the term, and thickness
+ * shows the role.
  */
 export const NodeLanes = memo(function NodeLanes({
   lanes,
@@ -84,7 +84,7 @@ interface VisibleRange extends RolePeriod {
   readonly to: number;
 }
 
-/** Each range lasts until the next one begins. */
+/** Returns a node's role periods, clipped to a time window. Each lasts until the next begins. */
 export function roleRangesInWindow(
   lane: PersistentList<RolePeriod>,
   [start, end]: TimeWindow,
@@ -94,7 +94,7 @@ export function roleRangesInWindow(
   for (let i = lane.length; i > 0 && to > start; i--) {
     const range = lane.at(i);
     const from = Math.max(start, range.from);
-    // An election begins a term. A node that only asks for pre-votes stays in its own, and keeps a thin lane.
+    // A candidate whose term has not changed is only asking for pre-votes, so it keeps a follower's thin lane.
     const isPreCandidate =
       range.role === 'candidate' && i > 1 && lane.at(i - 1).term === range.term;
     if (from < to)

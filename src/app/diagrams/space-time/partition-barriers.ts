@@ -5,7 +5,9 @@ import type { Box } from '../stage/geometry.js';
 import { lineFractionAtBox, type LineSegment } from './collision-map.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 
-/** The middle of a band and its height, as fractions of the distance between lanes. The timers hang above it. */
+/**
+ * The centre and height of a partition's band, as fractions of the distance between lanes. Timers are drawn above it.
+ */
 const BAND_MIDDLE = 0.6;
 const BAND_HEIGHT = 0.3;
 const MAX_BAND_HEIGHT_EM = 1.3;
@@ -30,7 +32,10 @@ export function groupLanesBySide(
   return { ...layout, middles: ids.map((id) => middles[order.indexOf(id)] ?? 0) };
 }
 
-/** Splits each block of lanes by side, upwards or downwards, whichever separates more sides. */
+/**
+ * Splits each block of lanes by partition side. The sides go in forward or reverse order, whichever separates more of
+ * them.
+ */
 function splitBySide(blocks: Sides, sides: Sides): Sides {
   const notYetAdded = blocks.flat().filter((id) => !sides.flat().includes(id));
   const options = [sides, sides.toReversed()].map((ordered) =>
@@ -43,7 +48,7 @@ function splitBySide(blocks: Sides, sides: Sides): Sides {
   return greatest(options, (option) => rowsAboveBarriers(option.flat(), sides).length) ?? blocks;
 }
 
-/** The rows at which one side ends while no other continues across, so that no message passes below them. */
+/** Returns the rows under which a partition's band can be drawn, because no side has lanes both above and below it. */
 function rowsAboveBarriers(order: readonly NodeId[], sides: Sides): readonly number[] {
   const spans = sides.map((side) => ({
     first: order.findIndex((id) => side.includes(id)),

@@ -1,7 +1,7 @@
 import type { SpaceTimeData } from '../../../teaching/explain/space-time-data.js';
 import { describeLaneEvent, describeMessageFlight, useSpaceTimeWords } from './diagram-words.js';
 
-/** Only this many items are listed, the newest ones. Nobody listens to hundreds. */
+/** The maximum length of a list. Only the newest items are read out. */
 const MAX_ITEMS = 40;
 
 /** The picture as text lists for screen readers. */

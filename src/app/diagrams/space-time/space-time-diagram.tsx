@@ -42,7 +42,7 @@ import { useSpaceTimeWords } from './diagram-words.js';
 import { useDiagramLayers } from '../diagram-layers.js';
 import './space-time-diagram.css';
 
-/** In a window longer than this, in ms, only the lanes are drawn. Other marks could not be told apart. */
+/** In a window longer than this, in ms, only the lanes are drawn. Messages and events would be too dense to read. */
 const MAX_DETAILED_WINDOW_MS = 4000;
 const NO_TRAFFIC: SpaceTimeData = { flights: [], timers: [], events: [], partitions: [] };
 

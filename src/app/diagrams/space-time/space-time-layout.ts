@@ -21,7 +21,9 @@ export interface SpaceTimeLayout {
   readonly thin: number;
   /** Height of a full election timer below its lane. */
   readonly timerHeight: number;
-  /** Scale of marks, where 1 suits text of 14 px; and whether the letters in glyphs are legible. */
+  /**
+   * The scale of event markers, where 1 suits text of 14 px. `hasGlyphs` is true if message glyphs would be legible.
+   */
   readonly scale: number;
   readonly hasGlyphs: boolean;
   /** Top of the numbers on the time axis. */
@@ -39,7 +41,7 @@ const MAX_LANE_THICKNESS_EM = 1.15;
 const MAX_TIMER_HEIGHT_EM = 2.7;
 /** If the lanes are closer than this, messages have no glyphs. */
 const MIN_GLYPH_PITCH_EM = 2.6;
-/** Scale of marks, compared with a large diagram. */
+/** The scale of event markers, relative to a large diagram. */
 const MARK_SCALE = 0.78;
 /** Space above the first lane, as a fraction of the height at most. */
 const MAX_TOP_FRACTION = 0.12;

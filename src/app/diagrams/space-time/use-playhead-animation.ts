@@ -17,7 +17,10 @@ export interface AnimatedElementRefs {
   readonly playhead: RefObject<HTMLDivElement | null>;
 }
 
-/** Width of the past compared with the picture, so it always starts to the left of the picture. */
+/**
+ * The width of the `past` clip element, as a multiple of the picture's width. It ensures that the element starts left
+ * of the picture.
+ */
 export const PAST_CLIP_WIDTH_FACTOR = 3;
 /** Minimum time between two drawings of the picture while the run plays, in real ms. */
 const REDRAW_INTERVAL_MS = 80;
@@ -47,7 +50,7 @@ export function usePlayheadAnimation(
     return frames.add(({ moment, time }) => {
       const { branch, moment: published, playing } = raftarium.store.getState();
       keepInView(time);
-      // Only published moments can be drawn.
+      // React can only draw moments that the store has published.
       const latestDrawable = moment === published ? Infinity : published.world.time + OVERDRAW_MS;
       const wanted = quantizeRenderTime(Math.min(time, latestDrawable), playing);
       const mayDraw = !playing || performance.now() - drawnAt >= REDRAW_INTERVAL_MS;

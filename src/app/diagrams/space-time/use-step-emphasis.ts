@@ -8,7 +8,7 @@ import {
 } from '../stage/messages/step-messages.js';
 import type { StepEmphasis } from './element-placement.js';
 
-/** Returns each message's part in the current step, and the label of its cause. */
+/** Returns how each message relates to the current step, and the label of the message that caused the step. */
 export function useStepEmphasis(): StepEmphasis {
   const { raftarium } = useApp();
   const words = useWords();

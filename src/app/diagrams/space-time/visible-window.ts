@@ -7,7 +7,7 @@ const EM_PER_MS = 0.25;
 const WINDOW_LENGTH_LIMITS_MS = [110, 300] as const;
 /** The fraction of the visible part that lies before the playhead. */
 const PAST_FRACTION = 0.81;
-/** While the run plays, the picture is drawn for steps of this many ms and moved in between. */
+/** During playback, the picture is rendered again after this many simulated ms. In between, it only slides. */
 const RENDER_STEP_MS = 20;
 /** The picture extends this many ms beyond its edges, so it can be moved that far. */
 export const OVERDRAW_MS = 40;

@@ -13,7 +13,7 @@ export interface CaptionLayout {
   readonly status: TextPosition;
   /** A narrow caption has smaller letters. */
   readonly isNarrow: boolean;
-  /** The status continues at this height; null if it has only one line. */
+  /** The y coordinate of the status's second line, or null if it has only one line. */
   readonly secondLineY: number | null;
   /** False if the caption ends after the role. */
   readonly hasStatus: boolean;
@@ -21,11 +21,14 @@ export interface CaptionLayout {
 
 const ROLE_LINE_HEIGHT_EM = 1.15;
 
-/** A role above "heartbeat in 100 ms", the same with the number on a line of its own, and a role alone. */
+/**
+ * The sizes of a server's caption. `wide` has the role above "heartbeat in 100 ms", `narrow` moves the number to a
+ * third line, and `role` has only the role.
+ */
 export const CAPTION_SIZES_EM = {
   wide: { width: 9.1, height: 2.5, minHeight: ROLE_LINE_HEIGHT_EM },
   narrow: { width: 5, height: 3.1, minHeight: ROLE_LINE_HEIGHT_EM },
-  /** For a note beside the top server of a small ring, where three lines would come too near the next server. */
+  /** A two-line size for the top server of a small ring, where three lines would come too near the next server. */
   flat: { width: 7.8, height: 2.05, minHeight: ROLE_LINE_HEIGHT_EM },
   role: { width: 5, height: ROLE_LINE_HEIGHT_EM },
 } as const;

@@ -34,7 +34,7 @@ import { StageScreenReaderLists } from './screen-reader-lists.js';
 const NO_SERVERS: readonly RaftServer[] = [];
 const NO_GROUPS: readonly ServerGroup[] = [];
 
-/** All props are for clusters with capabilities. */
+/** These props are only needed by clusters with capabilities, such as membership changes. */
 interface Props {
   /** Servers that a draft would add to the run. */
   readonly draftServers?: readonly RaftServer[];
@@ -192,7 +192,7 @@ export function ClusterDiagram({
   );
 }
 
-/** The node that knows its own timers and messages. A stopped node knows none. */
+/** Returns the ID of the node whose view is shown. Returns '' if it is stopped, so that no timers or messages match. */
 function runningViewerId({ knowledge: { node }, world }: NodePerspective): string {
   const server = findServer(world, node);
   return server !== undefined && isServerRunning(server) ? node : '';

@@ -37,7 +37,7 @@ interface CountdownForm {
   readonly isHeartbeat: boolean;
   /** False if the leader's label shows its lease instead. */
   readonly hasText: boolean;
-  /** The ms by which a timer that is estimated from outside can expire early. */
+  /** How many ms early the timer may expire, if it is only estimated by observing the server. */
   readonly unsure: number;
   /** The ms that a full circle stands for. */
   readonly longestTimeout: number;
@@ -65,8 +65,8 @@ const formOf = (
 });
 
 /**
- * The countdowns, in a group that only this layer writes to: an arc for the election timer, dots for the heartbeat
- * timer, and the remaining ms in words.
+ * Creates the frame callbacks that draw the countdowns in `root`: an arc for the election timer, dots for the heartbeat
+ * timer, and the remaining ms as text. No other code may write to `root`.
  */
 export function createCountdownLayer(
   root: SVGGElement,

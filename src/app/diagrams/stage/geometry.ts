@@ -24,7 +24,10 @@ export interface NodePlacement extends Point {
 /** The boxes of one kind of label, for the servers that have one. */
 export type LabelBoxes = Readonly<Partial<Record<NodeId, LabelBox>>>;
 
-/** In a larger cluster, only the selected server shows its countdown in words, and followers have no caption. */
+/**
+ * The largest cluster with full captions. Above this, only the selected server shows its countdown as text, and
+ * followers have no caption.
+ */
 export const MAX_LABELLED_SERVERS = 5;
 
 /** The cluster's layout for a given space. All lengths are in px. */

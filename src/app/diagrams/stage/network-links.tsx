@@ -23,21 +23,21 @@ import {
 export interface NetworkLinksProps {
   readonly world: World;
   readonly geometry: StageGeometry;
-  /** The sides that have a band. */
+  /** The sides of a partition that are drawn with a background band. */
   readonly sides: readonly NetworkSide[];
 }
 
 interface LinkAppearance {
   readonly a: NodePlacement;
   readonly b: NodePlacement;
-  /** True if messages from `a` to `b` are cut off, and those from `b` to `a`. */
+  /** True if the link is cut from `a` to `b`. `back` is the opposite direction. */
   readonly there: boolean;
   readonly back: boolean;
   readonly faultThere: LinkFault | null;
   readonly faultBack: LinkFault | null;
-  /** True if one of its ends does not run. */
+  /** True if the server at either end is not running. */
   readonly isIdle: boolean;
-  /** True for a cut that the bands already show. */
+  /** True if the link runs between the sides of a partition, whose bands already show the cut. */
   readonly isBetweenSides: boolean;
 }
 
@@ -47,7 +47,8 @@ export function networkLinksOf({
   geometry,
   sides,
 }: NetworkLinksProps): readonly LinkAppearance[] {
-  // Each direction is a cut. Leaving out the only cut link would not tidy the picture, but hide what happened.
+  // One cut link counts as two cuts, one per direction. If it is the only one, it is always drawn, to show what
+  // happened.
   const isSingleLink = world.cuts.length <= 2;
   const groups = sides.length === 0 || isSingleLink ? null : findPartitionGroups(world);
   return nodePairs(geometry).flatMap(([a, b]) => {
@@ -73,7 +74,7 @@ export function networkLinksOf({
 export const linksClassName = ({ spots }: StageGeometry): string =>
   spots.length > MAX_LABELLED_SERVERS ? 'links many' : 'links';
 
-/** The links, whole or cut, until the ones that can be pressed are loaded. */
+/** Draws non-interactive links, as a placeholder until the code for clickable links has loaded. */
 export function StaticNetworkLinks(props: NetworkLinksProps) {
   return (
     <g className={linksClassName(props.geometry)} aria-hidden="true">
@@ -145,7 +146,7 @@ export interface FaultyLineProps {
   readonly isOneWay?: boolean;
 }
 
-/** Dots with slashes for a cut, waves for a slow link, and gaps for a lossy one. */
+/** Draws a faulty link. A cut link is dotted and crossed by slashes, a slow link is wavy, and a lossy link has gaps. */
 export function FaultyLine({ lane, fault, em, isOneWay = false }: FaultyLineProps): Markup {
   const end = pointOnLane(lane, 1);
   return (

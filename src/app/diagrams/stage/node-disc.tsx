@@ -46,7 +46,9 @@ interface Props extends NodeDecoration {
   readonly caption?: LabelBox | undefined;
   readonly selected: boolean;
   readonly words: Words;
-  /** What has happened to it in the current beat. This replaces its countdown or, if there is none, its role. */
+  /**
+   * What happened to the server in the highlighted event. This replaces its countdown or, if there is none, its role.
+   */
   readonly eventWord?: string | undefined;
   readonly onSelect: (id: string) => void;
 }
@@ -100,7 +102,7 @@ const HALO_WIDTH_EM = 0.4;
 /** Number of dashes in a candidate's rim. */
 const CANDIDATE_DASH_COUNT = 16;
 
-/** The shape shows the role, and the colour shows the term. The caption repeats the role. */
+/** Draws a server's disc. Its shape shows the role, and its colour shows the term. */
 export function NodeShape({ server, spot, geometry, words, crown }: ShapeProps) {
   const write = useAppState((state) =>
     partsHiddenByLesson(state).includes('log') ? latestWriteLabel(server.node, state.moment) : '',
@@ -172,7 +174,7 @@ function termTextThatFits(term: number, width: number, size: number, words: Word
   return textWidth(fullText, size, 'bold') < 0.9 * width ? fullText : `t${term}`;
 }
 
-/** A server's role in a word, and a text in place of a countdown that does not run. */
+/** Renders a server's role, and a status text if its countdown is not running. */
 function Caption({
   server,
   caption,

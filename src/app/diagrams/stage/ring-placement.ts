@@ -9,7 +9,10 @@ import {
   type StageGeometry,
 } from './geometry.js';
 
-/** All lengths here are in em, so the same places work on a phone, on a projector and in a zoomed window. */
+/**
+ * The positions and size of the servers. All lengths in this file are in em, so they work on a phone, on a projector
+ * and in a zoomed window.
+ */
 interface RingLayout extends Pick<StageGeometry, 'disc' | 'captionSize'> {
   readonly points: readonly Point[];
 }
@@ -25,21 +28,23 @@ const FLAT_HALF_WIDTH_EM = 8;
 /** Radii of discs, from large to small. */
 const DISC_RADII_EM = range(3.6, 0.95, -0.1);
 
-/** Larger discs and longer links are not worth a worse place for the labels. */
+/** The disc radius and link length that are large enough. Beyond these, good label positions matter more. */
 const [AMPLE_DISC_EM, AMPLE_LINK_EM] = [2.4, 8];
 /** Countdowns in words need this width or this height around three servers, and both around more. */
 const MIN_ROOM_FOR_COUNTDOWNS_EM: Size = { width: 29, height: 13 };
 /** Radii of discs without countdowns. */
 const SMALL_DISC_RADII_EM = range(1.35, 0.3, -0.05);
-/** A narrower stage has only room for a client's figure beside its ring. */
+/**
+ * The minimum stage width for role captions, and the room for a client's figure that a narrower stage leaves instead.
+ */
 const [MIN_WIDTH_FOR_ROLES_EM, FIGURE_ROOM_EM] = [24, 2.2];
 /** The least room that a role needs on its two sides together. */
 const ROLE_MARGINS_EM = 0.6;
 
-/** In a lower stage, the servers stand in a row. */
+/** The minimum stage height for a ring. Below it, the servers are placed in a row. */
 const MIN_RING_HEIGHT_EM = 3;
 
-/** Extra space at the sides, by the stage's width, so that a client does not stand at the window's edge. */
+/** Maps the stage's width to extra side padding, which keeps clients away from the window's edge. */
 const sidePaddingEm = scaleLinear([40, 48], [0, 0.8]).clamp(true);
 
 /** The room that a ring leaves for its labels. */
@@ -111,7 +116,7 @@ export function placeServersOnRing(count: number, room: Size, tabs: Box): RingLa
     return { layout, score: Math.min(layout.disc, AMPLE_DISC_EM) * link * weight };
   });
   const best = greatest(options, ({ score }) => score)?.layout;
-  // Countdowns are not worth a link through the middle of a disc.
+  // Drop the countdowns if making room for them would run a link through the middle of a disc.
   if (best !== undefined && !isFlatTriangle(best, -best.disc)) return best;
   return (
     layoutsWithoutCountdowns(count, room, tabs).find(fits) ?? {
@@ -131,7 +136,10 @@ function placeServersInRow(count: number, { width, height }: Size): RingLayout {
   };
 }
 
-/** A small stage has small discs, and gives the ring all the width that the roles leave. */
+/**
+ * Lists the candidate layouts for a small stage. They have small discs, and use all the width that the role captions
+ * leave.
+ */
 function layoutsWithoutCountdowns(count: number, room: Size, tabs: Box): readonly RingLayout[] {
   return cross(
     count <= MAX_LABELLED_SERVERS

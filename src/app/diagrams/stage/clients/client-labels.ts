@@ -35,8 +35,8 @@ export function describeClientStatus(
 }
 
 /**
- * The texts for a client's bubble, from long to short: its command or, after a success, its result. A value is whole or
- * left out, because a part of it would read as another value.
+ * Returns the possible texts of a client's bubble, from long to short: its command or, after a success, its result. A
+ * value is never truncated, because it would look like another value.
  */
 export function clientBubbleTexts(
   client: TrackedClientRequest,

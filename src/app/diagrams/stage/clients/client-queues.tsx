@@ -30,9 +30,9 @@ const [COMMAND_EM, BUBBLE_PADDING_EM, SIGN_SIZE_EM] = [0.95, 0.9, 0.95];
 /** Height of a bubble, without and with its remark. */
 const [BUBBLE_HEIGHT_EM, HEIGHT_WITH_REMARK_EM] = [1.65, 2.8];
 const MAX_QUEUE_SLOTS = 4;
-/** A narrower place has only a figure. */
+/** The minimum width for a speech bubble. With less, only the client's figure is drawn. */
 const MIN_BUBBLE_WIDTH_EM = 5;
-/** In a narrower place, a second figure would leave no room for the command. */
+/** The minimum width for a queue. With less, a second figure would leave no room for the command. */
 const MIN_QUEUE_WIDTH_EM = 8;
 
 /** Room for a figure with "x=100", with "x=1", and alone. */
@@ -40,7 +40,7 @@ export const SMALL_CLIENT_SIZES_EM: readonly Size[] = [6.9, 5.6, FIGURE_PITCH_EM
   width,
   height: BUBBLE_HEIGHT_EM,
 }));
-/** The larger sizes have room for a remark, or for both "x=1 done" and a figure. */
+/** The sizes of a client label, from large to small. The larger ones fit a remark, or both "x=1 done" and a figure. */
 export const CLIENT_SIZES_EM: readonly Size[] = [
   ...[9.1, 7.4].map((width) => ({ width, height: HEIGHT_WITH_REMARK_EM })),
   { width: 8.6, height: BUBBLE_HEIGHT_EM },
@@ -62,8 +62,8 @@ const bubbleWidthEm = (text: string, hasSign: boolean) =>
   textWidth(text, COMMAND_EM, 'mono') + BUBBLE_PADDING_EM + (hasSign ? SIGN_SIZE_EM : 0);
 
 /**
- * The clients beside a node. The first one has a bubble, and the others queue behind it as far as there is room. If
- * not all waiting clients fit, the last place counts the others. If there is only one place, its figure has the count.
+ * Draws the clients beside a node. The first has a speech bubble, and the others queue behind it. If they do not all
+ * fit, the last slot shows how many more are waiting. If there is only one slot, its figure shows the count.
  */
 export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   const words = useCatalogWords(clientStatusWords);
@@ -91,7 +91,7 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
 
   const waiting = clients.filter(({ end }) => end === null).length;
   const roomEm = room.width / em - BUBBLE_GAP_EM;
-  // Without a figure, the bubble would seem to be the server's.
+  // Keep room for at least one figure, or the bubble would seem to belong to the server.
   const minSlots = waiting > 1 && room.width >= MIN_QUEUE_WIDTH_EM * em ? 2 : 1;
   const maxBubbleEm = roomEm - minSlots * FIGURE_PITCH_EM;
   const textOf = (client: TrackedClientRequest) =>
@@ -164,7 +164,10 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
   );
 }
 
-/** A second outline behind the bubble stands for earlier attempts. Its tail points at the figure. */
+/**
+ * Draws a speech bubble whose tail points at the client's figure. A second outline behind it indicates earlier
+ * attempts.
+ */
 function Bubble({
   client,
   text,
@@ -259,7 +262,7 @@ function bubblePath(x: number, y: number, width: number, height: number, to: 1 |
   ].join('');
 }
 
-/** A shorter line would look like a speck. */
+/** The minimum length of the line from a client to its server. A shorter line would look like a speck. */
 const MIN_CONNECTION_EM = 0.8;
 
 /** A line from the nearest point of a client to the ring of its server. */

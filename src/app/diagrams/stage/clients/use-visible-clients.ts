@@ -9,7 +9,7 @@ import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
 /** Real nodes run at real speed, so the result of a request stays visible for this time, in ms. */
 const LIVE_RESULT_DISPLAY_MS = 2000;
 
-/** The present clients. The list keeps its identity until one of them changes. */
+/** Returns the visible clients. It returns the same array until one of them changes. */
 export function useVisibleClients(): readonly TrackedClientRequest[] {
   return useDeepEqualSlice(visibleClients);
 }

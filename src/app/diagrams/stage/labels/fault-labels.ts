@@ -35,7 +35,7 @@ function linkLabel(world: World, a: NodeId, b: NodeId, words: Words): NoteLabel 
   const isCut = world.cuts.includes(linkName(a, b)) || world.cuts.includes(linkName(b, a));
   const brokenAt = (separator: RegExp) => directions.flatMap((text) => text.split(separator));
   const parts = brokenAt(/[,:] |，/);
-  // The loss alone or, without one, the latency.
+  // The shortest form shows only the loss, or the latency if there is no loss.
   const shortest = there === back ? [parts.slice(-1)] : [];
   return {
     kind: 'link',
@@ -48,7 +48,9 @@ function linkLabel(world: World, a: NodeId, b: NodeId, words: Words): NoteLabel 
   };
 }
 
-/** Empty if this direction uses the network's latency and loss. */
+/**
+ * Describes the latency and loss of one direction of a link. Returns an empty string if it uses the network's settings.
+ */
 function describeQuality(
   { oddities, settings }: World,
   from: NodeId,

@@ -18,24 +18,26 @@ import {
 } from '../messages/message-lanes.js';
 import { nodePairs } from '../network-links.js';
 
-/** A label stands beside one of these servers, on the ring of one, or on the link between two. */
+/**
+ * What a label belongs to. It is placed beside one of these servers, on a server's ring, or on the link between two.
+ */
 export interface LabelOwner {
   readonly at: 'server' | 'ring' | 'link' | 'cut-link';
   readonly ids: readonly NodeId[];
 }
 
-/** In em. */
+/** A label's size, in em. */
 export interface LabelSize extends Size {
-  /** The height of its first line, if the rest can give way to other labels. */
+  /** The height of its first line, if the rest may be hidden to make room for other labels. */
   readonly minHeight?: number;
 }
 
 /** A possible place for a label, in px. */
 export interface LabelCandidate {
   readonly box: LabelBox;
-  /** The part of the box that cannot give way. */
+  /** The part of the box that no other label may cover. */
   readonly minBox: LabelBox;
-  /** About its distance from the ideal place, in em. */
+  /** Roughly the distance from the ideal position, in em. */
   readonly cost: number;
 }
 
@@ -43,10 +45,10 @@ export interface LabelCandidate {
 const [GAPS_EM, STEP_EM] = [[0.35, 1, 1.9], { x: 0.8, y: 0.3 }] as const;
 /** Free space at the stage's edges, and for messages on both sides of a link. */
 const [EDGE_EM, LANE_CLEARANCE_EM] = [{ x: 0.2, y: 0.06 }, 0.8];
-/** Other servers are at least this much further from a label than its own, and preferably more. */
+/** How much nearer a label must be to its own server than to any other: at least `min`, and preferably `ample`. */
 const LEAD_EM = { min: 0.4, ample: 2 } as const;
 const WORD_EM: Size = { width: 5, height: 1.2 };
-/** The rays of a timeout stand on top of a ring. */
+/** The size of the rays that are drawn above a server's ring when its timer expires. */
 export const RAYS_EM = { width: 1.6, height: 0.8 } as const;
 
 /** The places where a label clearly belongs to its owner, the cheapest first. They ignore other labels. */
@@ -88,7 +90,10 @@ function besideServers(
   return candidates;
 }
 
-/** The best place is close to the server, level with its name, on its outer side, and far from the others. */
+/**
+ * Returns the cost of a label's position. The best is close to the server, level with its name, on its outer side, and
+ * far from other servers.
+ */
 function costBeside(
   spot: Point,
   box: Box,
@@ -98,7 +103,7 @@ function costBeside(
   const middle = middleOf(box);
   const [dx, dy] = [(middle.x - spot.x) / em, (middle.y - spot.y) / em + STEP_EM.y];
   const gap = (distanceToBox(box, spot) - outerRadius) / em;
-  // Of two equal places, the right one wins.
+  // The last term breaks ties in favour of the right-hand side.
   const offset = 0.6 * Math.abs(dy) + 0.1 * Math.abs(dx) - 0.01 * dx;
   const inwards = 1.5 * Math.max(0, dx * unitVector(spot, centre).x);
   // A word that is level with a server's name cannot be taken for another's.
@@ -148,7 +153,10 @@ function boxesAround(
   });
 }
 
-/** The inside of the ring is for messages. The links between neighbours enclose all others. */
+/**
+ * Returns a function that checks whether a box is outside the ring of servers, whose inside is reserved for messages.
+ * Only links between neighbours are checked, because they enclose all others.
+ */
 function createIsOutsideRing({ spots, outerRadius, em }: StageGeometry): (box: Box) => boolean {
   const corners = spots.map(({ x, y }): [number, number] => [x, y]);
   const clearance = LANE_CLEARANCE_EM * em;
@@ -173,7 +181,7 @@ function createIsOutsideRing({ spots, outerRadius, em }: StageGeometry): (box: B
   };
 }
 
-/** Clockwise from the top, in order of preference. */
+/** The angles at which a label can sit on a server's ring, in order of preference. 0 is the top. */
 const RING_DEGREES = [180, 0];
 
 function onRing(

@@ -1,3 +1,11 @@
+/*
+ * Places the stage's stationary labels, such as captions, clients and vote tallies, in two passes.
+ *
+ * The first pass is greedy. Each label in turn takes the form and position with the lowest cost, which grows with the
+ * distance from its owner, with shortening, and with overlapping earlier labels. Absent labels reserve a position too,
+ * so that nothing moves when they appear. The second pass resolves the remaining overlaps: it hides the label with the
+ * lower priority, or cuts a caption down to its first line.
+ */
 import { sum } from 'd3';
 import { boxesCollide, type Box, type LabelBox, type StageGeometry } from '../geometry.js';
 import {
@@ -8,8 +16,9 @@ import {
 } from './label-candidates.js';
 
 /**
- * Labels choose their places by `turn`. Of two that overlap, the one with the higher `priority` is shown. The rest are
- * costs, where 1 equals 1 em of distance: for each step to a `shorter` form, extra for the `shortest`, and for `covering` such a label.
+ * The placement parameters of each kind of label. Labels are placed in order of `turn`. If two overlap, the one with
+ * the higher `priority` is shown. The other fields are costs, where 1 equals 1 em of distance: for each step to a
+ * `shorter` form, extra for the `shortest`, and for `covering` a label of this kind.
  */
 const LABEL_KINDS = {
   caption: { turn: 0, priority: 2, shorter: 5, shortest: 3, covering: 25 },
@@ -20,7 +29,10 @@ const LABEL_KINDS = {
   tally: { turn: 5, priority: 5, shorter: 1.5, shortest: 5, covering: 50 },
 } as const;
 
-/** For covering a countdown, for touching another server's caption, and for a tally in the place of its server's clients. */
+/**
+ * The costs of covering a countdown, of touching another server's caption, and of a tally covering its server's
+ * clients.
+ */
 const COSTS = { countdown: 5.5, touching: 6, sharing: 1.5 } as const;
 /** The space between two labels, and the distance below which they read as one. */
 const [GAP_EM, TOUCHING_EM] = [0.1, 1.1];
@@ -28,14 +40,17 @@ const [GAP_EM, TOUCHING_EM] = [0.1, 1.1];
 export interface WantedLabel {
   readonly kind: keyof typeof LABEL_KINDS;
   readonly owner: LabelOwner;
-  /** From long to short. Their sizes must not change while the label is shown, or it would move. */
+  /**
+   * The sizes of the label's variants, from long to short. They must not change while the label is shown, or it would
+   * move.
+   */
   readonly forms: readonly LabelSize[];
-  /** The label is not there now, but keeps its place, so that nothing moves when it comes. */
+  /** True if the label is hidden but reserves its position, so that nothing moves when it appears. */
   readonly isAbsent?: boolean;
 }
 
 export type PlacedLabel<Label extends WantedLabel> = Label & {
-  /** In px. It keeps its identity while the label stays where it is. */
+  /** The label's box in px. It is the same object as long as the label does not move. */
   readonly box: LabelBox;
   readonly formIndex: number;
 };
@@ -48,7 +63,10 @@ interface Choice<Label = WantedLabel> extends Place {
   readonly label: Label;
 }
 
-/** A place depends only on the label and those before it, so nearly every event repeats earlier searches. */
+/**
+ * A cache of search results, as a trie keyed by the sequence of labels. A position depends only on its label and those
+ * before it, so nearly every event hits the cache.
+ */
 type Searches = Map<string, { readonly place: Place | null; readonly next: Searches }>;
 const searchesByGeometry = new WeakMap<StageGeometry, Searches>();
 
@@ -133,7 +151,7 @@ function costOfMeeting(label: WantedLabel, box: Box, other: Choice, em: number):
       ? COSTS.touching
       : 0;
   if (!boxesCollide(box, other.box, GAP_EM * em)) return touchingCost;
-  // A candidate rarely has clients.
+  // This overlap is cheap, because a candidate rarely has clients.
   if (isSameOwner && label.kind === 'tally' && kind === 'client') return COSTS.sharing;
   const hidesIt = boxesCollide(box, other.minBox, GAP_EM * em);
   return touchingCost + (hidesIt ? LABEL_KINDS[kind].covering : COSTS.countdown);

@@ -4,7 +4,7 @@ import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
 import type { Size } from '../geometry.js';
 import type { WantedLabel } from './label-placement.js';
 
-/** A voter's place in a tally. A place that is still open has no name. */
+/** One slot in a vote tally. `voter` is empty while the slot is pending. */
 export interface TallyBallot {
   readonly voter: NodeId;
   readonly state: 'counted' | 'refused' | 'pending';
@@ -20,7 +20,7 @@ export type NoteLine = NoteTextLine | { readonly ballots: readonly TallyBallot[]
 /** One way to lay out a note beside the ring of servers. All lengths here are in em. */
 export interface NoteForm extends Size {
   readonly lines: readonly NoteLine[];
-  /** A card has a background. */
+  /** True if the note is drawn on a background. */
   readonly isCard?: boolean;
 }
 
@@ -28,9 +28,9 @@ export interface NoteForm extends Size {
 export interface NoteLabel extends WantedLabel {
   readonly forms: readonly NoteForm[];
   readonly className: string;
-  /** For screen readers, unless the stage's lists say the same. */
+  /** The text for screen readers. It is omitted if the stage's screen reader lists already say the same. */
   readonly description?: string;
-  /** The voter whose ballot drops in during the beat. */
+  /** The voter whose ballot drops in during the highlight animation. */
   readonly newestVoter?: NodeId | null;
 }
 
@@ -47,7 +47,7 @@ export const verdictLine = (text: string): NoteTextLine => ({ text, style: 'verd
 export const lineHeightOf = (line: NoteLine): number =>
   'ballots' in line ? BALLOT_EM.rowHeight : LINE_HEIGHT_EM;
 
-/** A note keeps its size while it counts. */
+/** Replaces each digit with the widest one, so that a note's measured size does not change with its count. */
 const withWidestDigits = (text: string): string => text.replaceAll(/\d/g, '4');
 
 export const lineWidthOf = (line: NoteLine): number =>
@@ -59,7 +59,9 @@ export const lineWidthOf = (line: NoteLine): number =>
         FONTS[line.style],
       );
 
-/** A form is also wide enough for the lines that it may show later, so that the note keeps its place. */
+/**
+ * Measures a note's lines. The width also fits the `later` lines, so that the note does not move when its text changes.
+ */
 export function noteFormOf(lines: readonly NoteLine[], later: readonly NoteLine[] = []): NoteForm {
   return {
     lines,

@@ -27,7 +27,7 @@ export interface StageScene {
 
 export type StageLabel = NoteLabel | (WantedLabel & { readonly kind: 'caption' | 'client' });
 
-/** The labels that a scene wants, for `placeLabels`. */
+/** Lists the labels of a scene, as input for `placeLabels`. */
 export function stageLabelsOf(
   scene: StageScene,
   geometry: StageGeometry,
@@ -82,7 +82,10 @@ function groupLabel({ ids, tone, forms }: ServerGroup, all: readonly ServerGroup
   };
 }
 
-/** During an election, any server can become a candidate too, so each keeps a place for a tally. */
+/**
+ * Returns a vote tally label for every server. Those without a tally reserve a position, because they may become
+ * candidates during the election.
+ */
 function tallyLabels({ world, beat, tallies }: StageScene, words: Words): readonly NoteLabel[] {
   const hasPreVote = world.capabilities.includes('pre-vote');
   const forms = tallies.map((tally) =>

@@ -17,7 +17,7 @@ import {
 /** If one of these rules is edited, a candidate may count something that is not a vote in its election. */
 const COUNTING_RULES = ['isCurrentReply', 'countVote', 'isExpectedVoteReply'] as const;
 
-/** The count in each set of voters, and what follows from them. */
+/** Formats the vote count in each set of voters, and the verdict on the election. */
 function describeTally(
   { voters, granted, isPreVote, result }: TallyMark,
   rules: Rules,
@@ -36,7 +36,7 @@ function describeTally(
   return { counts, verdict: result === 'open' ? words.needs(needed) : words[result] };
 }
 
-/** The same in one line. */
+/** Formats a tally's counts and verdict as one line. */
 export function tallyInWords(tally: TallyMark, rules: Rules, words: Words): string {
   const { counts, verdict } = describeTally(tally, rules, words);
   const { open, decided } = words.stage.tally;
@@ -79,7 +79,10 @@ export function tallyForms(
   ];
 }
 
-/** Votes fill the row from the left and refusals from the right, so no ballot ever moves. */
+/**
+ * Lists the ballots of a voter set. Votes fill the row from the left and rejections from the right, so no ballot ever
+ * moves.
+ */
 function ballotsOf(
   set: readonly string[],
   { granted, refused }: TallyMark,

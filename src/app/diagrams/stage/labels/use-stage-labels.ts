@@ -19,13 +19,13 @@ interface StageLabels {
   readonly clients: readonly TrackedClientRequest[];
   readonly clientBoxes: LabelBoxes;
   readonly captions: LabelBoxes;
-  /** The captions that show a countdown. This keeps its identity, since a layer is built from it. */
+  /** The captions that show a countdown. The reference is stable, because a new object rebuilds the countdown layer. */
   readonly countdownCaptions: LabelBoxes;
-  /** The boxes that messages keep clear of. This keeps its identity too. */
+  /** The boxes that messages must avoid. This reference is stable too. */
   readonly texts: readonly Box[];
 }
 
-/** The placed labels, sorted by what draws them. */
+/** Places the stage's labels, and groups them by the component that draws them. */
 export function useStageLabels(
   scene: Omit<StageScene, 'tallies' | 'serversWithClients'>,
   nodeView: NodePerspective | null,

@@ -7,7 +7,10 @@ const GRID_EM = 0.3;
 
 interface PlaceCosts {
   readonly ofDistance: (place: MovableBox) => number;
-  /** This slower part is never negative, so it is skipped for a place that is already too far away. */
+  /**
+   * The cost of flaws such as overlaps. It is slow to compute and never negative, so it is skipped if the distance
+   * already costs too much.
+   */
   readonly ofFaults: (place: MovableBox) => number;
 }
 

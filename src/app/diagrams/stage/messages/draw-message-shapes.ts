@@ -30,7 +30,10 @@ const SIGN_DESIGN_PX = 13;
 const LOST_CROSS_PATH = 'M-5,-5L5,5M5,-5L-5,5';
 const ARROW_PATH = `M${ARROW_PX.gap},-4.5L${ARROW_PX.tip},0L${ARROW_PX.gap},4.5Z`;
 
-/** The term of a message, which determines its colour. A client's command has none, and a pre-vote its sender's. */
+/**
+ * Returns the term that determines a message's colour. It is 0 for a client's command, and the sender's current term
+ * for a pre-vote request.
+ */
 export function messageTerm(exchange: Exchange): number {
   if (exchange.path === '/request') return 0;
   const body = exchange.reply?.body;
@@ -82,7 +85,7 @@ export function messageClassNames(exchange: Exchange): string {
 /** Number of markers so far, for unique names. */
 let markerCount = 0;
 
-/** A marker with a unique name; lines refer to it by `url`. Its unit is a px. */
+/** Appends an SVG `<marker>` with a unique ID, which lines refer to by `url`. Its coordinates are in px. */
 export function appendSvgMarker(group: SvgGroupSelection): {
   readonly marker: SvgGroupSelection;
   readonly url: string;
@@ -196,7 +199,7 @@ function drawEntry(
   drawText(entry, text, 0);
 }
 
-/** A bound block as in the log. Its spine has the term of its last entry. */
+/** Draws a snapshot as a book, as in the logs. Its spine has the colour of the last entry's term. */
 function drawSnapshot(
   group: SvgGroupSelection,
   text: string,

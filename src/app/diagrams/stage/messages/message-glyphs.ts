@@ -44,10 +44,10 @@ export function isHeartbeat(exchange: Exchange): boolean {
   return exchange.path === '/append_entries' && exchange.request.entries.length === 0;
 }
 
-/** Votes are drawn as squares. */
+/** Returns true for a vote or pre-vote exchange. These messages are drawn as squares. */
 export const isAboutVote = ({ request }: Exchange): boolean => 'candidateId' in request;
 
-/** The glyph for a width of `room` px. A glyph exceeds that width rather than lose its sign or its only entry. */
+/** Chooses a message's glyph to fit `room` px. The glyph is wider if its symbol or its only entry would not fit. */
 export function messageGlyphOf(exchange: Exchange, room: number): MessageGlyph {
   const half = room < AMPLE_ROOM_PX ? SIGN_PX.compact : SIGN_PX.whole;
   const signSize = sizeOf(half, half, isAboutVote(exchange) ? 4 : half);

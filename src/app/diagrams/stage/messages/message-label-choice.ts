@@ -12,18 +12,18 @@ export interface LabelCandidate {
   readonly phrase: MessageLabelPhrase;
 }
 
-/** The messages that may be labelled: none, those of the beat and those that carry news, or all. */
+/** Which messages may be labelled. `news` means highlighted messages and those that carry new information. */
 export type LabelReach = 'none' | 'news' | 'all';
 
 /** The ranks of messages, from the most notable. */
 const [REFUSAL, CONTENT, NEWS, ROUTINE, UNHEARD] = [0, 1, 2, 3, 4];
 
-/** Finding a place for a label is too slow to try for every message in a storm. */
+/** How many messages are tried for the label. Placement is too slow to try them all in heavy traffic. */
 const MAX_CANDIDATES = 4;
 
 /**
- * The messages that could get the label, the best first: those of the beat, or else the most notable ones. The later
- * ones are for when the first has no room.
+ * Lists the messages that could get the label, best first: the highlighted ones, or else the most notable. Later
+ * candidates are used if there is no room beside the first.
  */
 export function labelCandidates(
   messages: readonly StageMessage[],

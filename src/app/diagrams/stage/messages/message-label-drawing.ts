@@ -13,8 +13,8 @@ export interface DrawnLabel {
 }
 
 /**
- * Draws a label into its message's group, so it has that message's colour and is hidden with it. The text is a marker,
- * which moves without being laid out again.
+ * Draws a label into its message's group, so it has that message's colour and is hidden with it. The text is an SVG
+ * `<marker>`, which moves without being laid out again.
  */
 export function drawLabel(
   parent: SVGGElement,

@@ -35,11 +35,14 @@ const HALF_HEIGHT_EM = 0.55;
 const DISTANCE_FADE_EM = [1.2, 1.6] as const;
 /** A label that is pushed further than this fades out, before it would jump to the other side of what pushes it. */
 const PUSH_FADE_EM = { byMessages: [0.6, 0.9], byObstacles: [2.8, 3.4] } as const;
-/** The overlap at which a label has vanished. Its box is this much larger than its letters. */
+/** The range of overlap in which a label fades out. Its box is that much larger than its letters. */
 const OVERLAP_FADE_EM = [0.03, 0.15] as const;
 
 const ROUNDS = 4;
-/** The fractions of a flight at which a side is judged. The clock often stands still at the first. */
+/**
+ * The fractions of a flight at which a label's side is evaluated. The start counts twice, because playback often pauses
+ * there.
+ */
 const SAMPLES = [0, 0, 0.25, 0.5, 0.75];
 /** Turns from the direction of travel, in degrees: right, left, and then ahead on each side. */
 const SIDE_TURNS = [90, -90, 45, -45];
@@ -47,8 +50,8 @@ const SIDE_TURNS = [90, -90, 45, -45];
 const COST_PER_EM = 0.08;
 
 /**
- * Chooses the first message whose label can be seen in a picture, and the side with the most room during its flight.
- * That picture is `still` while the run is paused, and otherwise that of the moment when the message was sent.
+ * Chooses the first candidate whose label would be visible, and the side with the most room during its flight.
+ * Visibility is checked in the layout `still` while paused, and otherwise at the time when the message was sent.
  */
 export function chooseLabel(
   candidates: readonly Omit<TravellingLabel, 'side'>[],
@@ -87,7 +90,7 @@ function sideOf({ lane }: StageMessage, turn: number): Point {
   return { x: x * cos - y * sin, y: x * sin + y * cos };
 }
 
-/** Places a label beside its message. It gives way to everything else; `pushedEm` says how far. */
+/** Places a label beside its message, and pushes it clear of everything else. `pushedEm` is how far it was pushed. */
 export function placeLabel(
   { message, text, side }: TravellingLabel,
   placed: readonly PlacedStageMessage[],
@@ -97,7 +100,7 @@ export function placeLabel(
   const own = (placed.find((one) => one.message === message) as PlacedStageMessage).box;
   const gap = SEPARATION_EM * em;
   const [halfWidth, halfHeight] = [textWidth(text, em, 'bold') / 2, HALF_HEIGHT_EM * em];
-  // The box starts on its message, and leaves it towards its side.
+  // Start at the message's centre, and push the box out in the direction of `side`.
   const box = { x: own.x, y: own.y, halfWidth, halfHeight };
   pushApart(box, own, gap, 1, side);
   const moveClearOf = (others: readonly MovableBox[]) => {

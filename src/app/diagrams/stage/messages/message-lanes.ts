@@ -16,15 +16,18 @@ const LINK_END_GAP_EM = 0.35;
 /** Minimum distance of a link from the rings of other nodes. */
 const MIN_CLEARANCE_EM = 1.05;
 
-/** Between nodes that almost touch, a larger gap at each end would reverse the path. */
+/**
+ * The maximum gap at each end of a link, as a fraction of its length. Between nodes that almost touch, more would
+ * reverse the path.
+ */
 const MAX_END_GAP_FRACTION = 0.45;
 
-/** Bends towards the middle of the ring that are tried, in em. */
+/** The bends to try, as fractions of the way from a link's midpoint to the centre of the ring. */
 const BENDS = range(0, 1.6, 0.1);
 /** Number of points on a path that are checked for overlaps with other rings. */
 const SAMPLE_COUNT = 20;
 
-/** Runs from rim to rim. The link is drawn on it. */
+/** Returns the curve on which the link between two servers is drawn, from rim to rim. */
 export function linkCurveBetween(geometry: StageGeometry, a: Point, b: Point): MessageLane {
   return curveBetween(geometry, a, b, 0);
 }
@@ -56,7 +59,10 @@ function curveBetween(geometry: StageGeometry, a: Point, b: Point, offset: numbe
   };
 }
 
-/** A path that would cross a third node bends inwards around it, never outwards, where the labels are. */
+/**
+ * Returns how far a path must bend to avoid other nodes. It only bends inwards, because the labels are outside the
+ * ring.
+ */
 function bendBetween(
   { spots, centre, outerRadius, em }: StageGeometry,
   a: Point,
@@ -116,8 +122,8 @@ export function lanePathData({ from, control, to }: MessageLane, t: number): str
 const SEGMENT_COUNT = 16;
 
 /**
- * The same as points of an SVG polyline, for text that changes on every frame. Path data is a style property, which
- * the browser would have to resolve again each time. The line leans over so that its end is moved by `shift`.
+ * Returns a lane up to the fraction `t` as SVG polyline points, skewed so that its end moves by `shift`. Use this for
+ * lines that change on every frame: path data is a style property, which the browser would have to resolve each time.
  */
 export function lanePolylinePoints(
   lane: MessageLane,

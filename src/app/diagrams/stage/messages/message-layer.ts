@@ -39,7 +39,7 @@ interface DrawnMessage {
 export interface MessageView extends MessageFilter {
   /** Boxes that messages and their label keep clear of. */
   readonly texts: readonly Box[];
-  /** True if messages on the same path are lined up. That is needed while time stands still. */
+  /** True if messages on the same lane are spaced out in a queue. That is needed while time does not advance. */
   readonly linesUp: boolean;
   readonly labelReach: LabelReach;
   /** True if a request's label is the name of its RPC. */
@@ -57,12 +57,13 @@ export interface MessageLayerOptions {
   readonly onDrawn: (messages: readonly PlacedStageMessage[], playhead: Playhead) => void;
 }
 
-/** The part of a beat in which the label of the message that it sends fades in. */
+/** The interval of a highlight animation in which a newly sent message's label fades in. */
 const LABEL_FADE = { from: 0.65, to: 0.9 };
 
 /**
- * The messages in flight, in a group that only this layer writes to. Elements are added and removed when an event
- * changes the traffic. Frames only write positions, which depend on the playhead alone.
+ * Creates the frame callback that draws the messages in flight. No other code may write to `root`. Elements are added
+ * and removed when an event changes the traffic. Other frames only update positions, which depend on the playhead
+ * alone.
  */
 export function createMessageLayer(root: SVGGElement, options: MessageLayerOptions): FrameCallback {
   const { geometry, words, isUnknown } = options;
@@ -96,7 +97,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       element.remove();
       trail.remove();
     }
-    // While the run plays, messages are gone before the next key.
+    // Messages are not tab stops during playback, because they would disappear before the next key press.
     const tabIndex = minFlightMs === 0 ? '0' : '-1';
     for (const { element, trail, flight } of drawn) {
       for (const group of [element, trail]) select(group).attr('data-part', flight.part);
@@ -196,7 +197,7 @@ function isSameView(a: MessageView, b: MessageView): boolean {
   return (Object.keys(a) as (keyof MessageView)[]).every((key) => a[key] === b[key]);
 }
 
-/** Where a crowd has too little room, the message in front stays whole. Moving an element would take its focus. */
+/** Draws a message on top of those that overlap it. A focused element is not moved, because it would lose the focus. */
 function bringToFront(element: SVGGElement): void {
   if (element.nextSibling !== null && element.ownerDocument.activeElement !== element)
     element.parentNode?.append(element);

@@ -7,8 +7,8 @@ import type { StageMessage } from './messages-in-flight.js';
 const MAX_FILL = 0.4;
 
 /**
- * On a crowded lane, the first to arrive of the messages that look alike stands for all of them. The exchange that is
- * `selected` stays by itself, because the user's actions apply to it alone. So does the cause of a step.
+ * Merges messages that look alike on a crowded lane into the one that arrives first. The cause of a step is never
+ * merged. Neither is the `selected` exchange, because the user's actions apply to it alone.
  */
 export function mergeAlikeMessages(
   messages: readonly StageMessage[],
@@ -33,7 +33,10 @@ export function mergeAlikeMessages(
   });
 }
 
-/** A held message already stands for an uncounted queue, so it is not like one in flight. */
+/**
+ * Returns a key that is equal for messages that may be merged. It includes `held`, because a held message already
+ * represents a whole queue.
+ */
 function lookOf({ exchange, glyph }: StageMessage): string {
   return JSON.stringify([messageClassNames(exchange), exchange.path, exchange.held, glyph]);
 }

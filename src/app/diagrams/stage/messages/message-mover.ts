@@ -15,7 +15,7 @@ const HIT_AREA_STEP_PX = 12;
 /** Turning an arrowhead redraws the whole glyph, so it turns in steps of this many degrees. */
 const ARROW_STEP_DEGREES = 3;
 
-/** Moves a message to its place among all. `showsHalo` is true if the area in which it can be pressed may be visible. */
+/** Moves a drawn message to its position. `showsHalo` is true if its clickable area may be visible. */
 export type MessageMover = (
   placed: PlacedStageMessage,
   all: readonly PlacedStageMessage[],

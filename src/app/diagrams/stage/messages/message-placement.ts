@@ -16,13 +16,13 @@ import {
 import { ARROW_PX, COUNT_BADGE_PX, messageBoundingBox } from './message-shape-geometry.js';
 import type { StageMessage } from './messages-in-flight.js';
 
-/** A message at one time. */
+/** A message's position on the stage at one point in time. */
 export interface PlacedStageMessage {
   readonly message: StageMessage;
   /** The fraction of its lane that it has reached, and the direction there in degrees. */
   readonly along: number;
   readonly angle: number;
-  /** The middle of its glyph, and the part of that which comes from moving aside. */
+  /** The centre of its glyph. `shift` is how far it was moved aside to avoid overlaps. */
   readonly position: Point;
   readonly shift: Point;
   /** The box around its glyph and its arrowhead. */
@@ -35,15 +35,21 @@ export interface PlacedStageMessage {
 const LOST_AT_FRACTION = 0.6;
 /** The distance between a cut-off message and the middle of its lane, where the cut is drawn, in em. */
 const CUT_CLEARANCE_EM = 1.5;
-/** A crowd that is still not apart after this many rounds has too little room. */
+/**
+ * The maximum number of iterations that push messages apart. If they still overlap after that, there is too little
+ * room.
+ */
 const MAX_ROUNDS = 24;
 /** A smaller overlap than this, in px, needs no further round. */
 const TOLERANCE_PX = 0.05;
-/** A message that is further than this from its link, in em, would seem to be on another. It overlaps instead. */
+/**
+ * How far a message may be pushed from its link, in em. Beyond that it would seem to be on another link, so it overlaps
+ * instead.
+ */
 const MAX_OFF_LINK_EM = 3.35;
-/** The weight of a message at either end of its flight, where 0.5 is that in the middle. */
+/** A message's resistance to being pushed at either end of its flight. In mid-flight it is 0.5. */
 const MIN_WEIGHT = 0.002;
-/** A message that a step sends looks this far for a free place, in em. */
+/** The search radius for a free position for a message that the current step sent, in em. */
 const FREE_PLACE_REACH_EM = 4;
 /** The cost of covering a px of something, where moving a px aside costs 1. */
 const OVERLAP_COST = { solid: 40, pale: 4 };
@@ -85,7 +91,7 @@ interface MessageBody {
   readonly message: StageMessage;
   readonly box: MovableBox;
   readonly weight: number;
-  /** The side on which it passes a text on its link. */
+  /** The unit vector to the right of its direction of travel. It passes a text on its link on this side. */
   readonly right: Point;
 }
 
@@ -111,7 +117,7 @@ function nearestFreePlace(
   const overlapOf = (gap: number): number => Math.max(0, SEPARATION_EM * em - gap);
   const ofDistance = (place: MovableBox): number => {
     const [dx, dy] = [place.x - box.x, place.y - box.y];
-    // The oncoming lane is on the left.
+    // Penalize moving left, where the oncoming lane is.
     const leftwards = Math.max(0, -dx * right.x - dy * right.y);
     return Math.hypot(dx, dy) + leftwards;
   };
@@ -187,7 +193,7 @@ function passingSide(a: StageMessage, b: StageMessage): Point {
   const offset = offsetAt(time);
   const drift = unitVector(offset, offsetAt(time + 1));
   const { x, y } = drift.x === 0 && drift.y === 0 ? unitVector(a.lane.from, a.lane.to) : drift;
-  // On one lane, the offset across is only a rounding error.
+  // The tolerance is for messages on the same lane, whose sideways offset is only a rounding error.
   return y * offset.x - x * offset.y > TOLERANCE_PX ? { x: y, y: -x } : { x: -y, y: x };
 }
 

@@ -26,8 +26,9 @@ export function gapBetween(a: MovableBox, b: MovableBox): number {
 }
 
 /**
- * Moves two boxes apart until there is a gap between them; `a` does the part `share` of that. If one goes through the
- * other's middle, the direction between them turns at once, so `a` leans towards the unit vector `side` instead.
+ * Moves two boxes apart until they are `gap` px from each other. `a` moves by the fraction `share` of the distance. It
+ * is biased towards the unit vector `side`, so that the direction does not flip when one box passes through the other's
+ * centre.
  */
 export function pushApart(
   a: MovableBox,

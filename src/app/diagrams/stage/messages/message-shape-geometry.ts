@@ -12,16 +12,13 @@ export interface MessageShapeSize {
 /** The distances from a glyph to the base and the tip of its arrowhead, in the glyph's px. */
 export const ARROW_PX = { gap: 3, tip: 10 };
 
-/** The badge with a count on a glyph's upper right corner, and how far it sticks out, in the glyph's px. */
+/** The radius and overhang of the count badge on a glyph's upper right corner, in the glyph's px. */
 export const COUNT_BADGE_PX = { radius: 7, overhang: 6 };
 
 /** In em: distance kept from a node behind a glyph, and from one in front of its arrowhead. */
 const CLEARANCE_BEHIND_EM = 0.15;
 const CLEARANCE_AHEAD_EM = 0.8;
-/**
- * Maximum fraction of the lane that can stay free at an end, since the glyph's movement must remain visible; and the
- * step size of the search.
- */
+/** The maximum fraction of a lane that a glyph may skip at each end, so that it still visibly moves. */
 const MAX_END_FRACTION = 0.4;
 const SEARCH_STEP = 0.01;
 /** Steps of the search for a shape's border. */

@@ -33,7 +33,10 @@ export interface StageMessage {
 /** A glyph may be as wide as this part of its lane, and as this many radii of a disc. */
 const GLYPH_ROOM = { ofLane: 0.9, inRadii: 4 };
 
-/** The glyph of a message on a lane. Small discs are a sign of a crowded stage. */
+/**
+ * Chooses a message's glyph to fit its lane. The server discs' radius also limits it, because small discs mean a
+ * crowded stage.
+ */
 export function glyphOnLane(
   exchange: Exchange,
   lane: MessageLane,
@@ -43,12 +46,15 @@ export function glyphOnLane(
   return messageGlyphOf(exchange, (room * GLYPH_EM_PX) / em);
 }
 
-/** A crashed server sends nothing. The caller's connection error only travels like a reply inside the simulation. */
+/**
+ * Returns true if the reply is a connection error. The simulation delivers it like a reply, although a crashed server
+ * sends nothing.
+ */
 export function isConnectionError({ phase, reply }: Exchange): boolean {
   return phase === 'reply' && reply?.failure != null && reply.failure !== 'bad-answer';
 }
 
-/** The exchanges to draw. A lost message stays crossed out on its link for as long as the beat is about it. */
+/** Returns the exchanges to draw. A lost message stays crossed out on its link for as long as it is highlighted. */
 export function withLostMessages(
   exchanges: readonly Exchange[],
   ofBeat: readonly MessageId[],
@@ -106,7 +112,9 @@ function toStageFlight(exchange: Exchange, geometry: StageGeometry): StageMessag
 
 const lanesByGeometry = new WeakMap<StageGeometry, Map<string, MessageLane>>();
 
-/** Finding a lane's bend is too slow to repeat for every message after every event. */
+/**
+ * Returns the lane between two nodes. It is cached, because finding its bend is too slow to repeat after every event.
+ */
 function cachedLane(geometry: StageGeometry, from: NodePlacement, to: NodePlacement): MessageLane {
   const lanes = lanesByGeometry.get(geometry) ?? new Map<string, MessageLane>();
   const link = `${from.id}>${to.id}`;

@@ -4,14 +4,14 @@ import type { Raftarium } from '../../../store/store.js';
 import type { Point } from '../geometry.js';
 import type { PlacedStageMessage } from './message-placement.js';
 
-/** Aiming and clicking takes a person about 1.2 seconds. In real ms. */
+/** How long a message's earlier positions stay clickable, in real ms. Aiming and clicking takes about 1.2 seconds. */
 const REACTION_MS = 1500;
 
 /** A click counts within this distance from a message's middle. */
 const REACH_PX = 24;
 
 interface Frame {
-  /** In real ms. */
+  /** The time at which the frame was drawn, in real ms. */
   readonly drawnAt: number;
   readonly playhead: Playhead;
   readonly messages: readonly PlacedStageMessage[];
@@ -23,7 +23,10 @@ interface RecentMessages {
   readonly selectAt: (point: Point) => boolean;
 }
 
-/** Remembers where the messages of a playing run were drawn, because a click comes later than the look that aimed it. */
+/**
+ * Remembers where messages were recently drawn during playback, because a message has moved on by the time the user
+ * clicks it.
+ */
 export function createRecentMessages(raftarium: Raftarium): RecentMessages {
   let frames: readonly Frame[] = [];
   let source = raftarium.runSource();
@@ -61,7 +64,8 @@ export function createRecentMessages(raftarium: Raftarium): RecentMessages {
       const findExchange = () =>
         raftarium.playhead().moment.world.exchanges.find((exchange) => exchange.id === id);
       const { liveSource, tool } = raftarium.store.getState();
-      // Going back lets the user drop a message that has arrived meanwhile. A lesson or a quiz would lose its place.
+      // Rewind if the message has arrived meanwhile, so that the user can still drop it. A lesson or quiz is not
+      // rewound, because it would lose its place.
       if (findExchange()?.phase !== phase && liveSource === null && tool === null)
         raftarium.playFrom(nearest.playhead);
       const exchange = findExchange();

@@ -38,7 +38,7 @@ const MAX_UNJOINED_GAP = 0.7;
 const MAX_EFFECT_GAP = 3;
 const TRAIL_HALF_WIDTH = 0.45;
 
-/** The costs of a place for each em of a fault. An em of distance from the message costs 1. */
+/** The cost per em of each flaw in a label's position. An em of distance from the message costs 1. */
 const COST = { covering: 200, coveringUnrelated: 30, onTrail: 3, nearerToOther: 2, offCentre: 0.2 };
 const SECOND_LINE_COST = 1;
 

@@ -20,12 +20,12 @@ import type { Playhead } from '../../../store/playback/playhead.js';
 import { senderAndReceiver } from './message-labels.js';
 import { isConnectionError, type PartInStep } from './messages-in-flight.js';
 
-/** The worlds on both sides of the event at which a step has stopped. */
+/** The worlds before and after the event that the user has stepped to. */
 export type SteppedEvent = Pick<WorldChange, 'before' | 'after'>;
 
 /**
- * Finds the marked event on which a paused playhead stands. There is none while the user delivers messages by hand,
- * because every message on the stage is then one that can still be delivered.
+ * Returns the highlighted event at which playback is paused, or null. It is always null while the user delivers
+ * messages by hand, because the stage must then show only messages that can still be delivered.
  */
 export function findSteppedEvent(state: AppState, { moment, time }: Playhead): SteppedEvent | null {
   const event = visibleBeat(state)?.latest;
@@ -37,7 +37,7 @@ export function findSteppedEvent(state: AppState, { moment, time }: Playhead): S
 /** The message between two servers that caused a step. */
 export interface StepCause {
   readonly exchange: Exchange;
-  /** Set if a call has failed. No message arrives then, so `exchange` is the request that got no reply. */
+  /** Why the call failed, or null if it did not. After a failure, `exchange` is the request that got no reply. */
   readonly failure: 'refused' | 'reset' | 'noReply' | null;
 }
 
@@ -61,7 +61,10 @@ function failureOf(exchange: Exchange, time: number): StepCause['failure'] {
 export const isSameMessage = (a: Exchange, b: Exchange): boolean =>
   a.id === b.id && a.phase === b.phase;
 
-/** Returns a function that tells each message's part in a step. If the step involves no message, none has a part. */
+/**
+ * Returns a function that classifies a message as a step's cause, its effect, or unrelated. That function returns null
+ * if the step involves no message.
+ */
 export function createPartLookup(
   step: SteppedEvent | null,
 ): (message: Exchange) => PartInStep | null {
@@ -96,7 +99,7 @@ export function formatCauseLabel(step: SteppedEvent, words: Words, namesRpcs: bo
   const cause = findStepCause(step);
   if (cause === null) return '';
   const { exchange, failure } = cause;
-  // A heartbeat is named after its news, which the receiver already knows after the step.
+  // Use the world before the step, because a heartbeat's label names what is new to its receiver.
   const label =
     failure === null
       ? formatMessageLabel(exchange, step.before, words, namesRpcs)
