@@ -1,3 +1,11 @@
+/*
+ * The history of a simulation. Because the simulation is deterministic, a branch stores only the user's commands (its
+ * actions), its newest moment (its tip) and periodic checkpoints. Any other moment is recomputed by replaying events
+ * from the checkpoint before it.
+ *
+ * A command at the tip extends the branch. A command in the past forks a new branch, which shares the earlier events
+ * with its parent. In an imported run, the first branch comes from a recording, and its forks are simulated.
+ */
 import type { TimedCommand } from '../simulation/command.js';
 import { nextEventAt, type Origin } from '../simulation/world.js';
 import type { UserCommandAtEvent, Branch, RunSource } from './run-source.js';

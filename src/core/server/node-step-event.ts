@@ -19,14 +19,14 @@ import type { PlainReplicatedState } from './state-machine-state.js';
  * ms by the process's own clock (Unix epoch, with a fraction); the clocks of processes can differ.
  */
 export interface NodeStepEvent {
-  /** Starts at 1 and has no gaps during the life of the process. */
+  /** The step's sequence number. It starts at 1 and has no gaps during the life of the process. */
   readonly seq: number;
-  /** Different for each start of the process, after which `seq` starts again. */
+  /** The boot ID, which changes each time the process starts. `seq` then restarts at 1. */
   readonly boot: string;
   readonly node: NodeId;
   readonly at: number;
   readonly input: NodeStepEventInput;
-  /** Sent requests. Each has a name that its receiver gets too. */
+  /** The requests sent in this step. Each has an exchange name, which its receiver also gets. */
   readonly sends: readonly NodeStepEventRequest[];
   /** Replies to this step's request, or to waiting clients. */
   readonly answers: readonly NodeStepEventReply[];
@@ -41,8 +41,8 @@ export type ClientRequestOptions = Omit<ClientRequest, 'command'>;
 export type AdminInput = Extract<ServerInput, { kind: 'transfer' | 'compact' | 'reconfigure' }>;
 
 /**
- * The input. `exchange` is the caller's name for the call, equal at both ends and never used again: a node's names
- * contain its `boot`.
+ * The input that triggered a step. `exchange` is a unique name for a call, chosen by the caller and reported by both
+ * ends. A node's exchange names contain its `boot`.
  */
 export type NodeStepEventInput =
   | { readonly kind: 'start'; readonly capabilities?: readonly CapabilityName[] }
@@ -98,7 +98,7 @@ export interface NodeStepEventReply {
   readonly arrives?: number;
 }
 
-/** Real systems may not report their timers, which are then null. */
+/** Makes timer fields nullable, because real systems may not report their timers. */
 export type WithNullableTimer<State, Field extends keyof State> = Omit<State, Field> & {
   readonly [Key in Field]: Timer | null;
 };
@@ -117,26 +117,26 @@ export interface NodeStepEventState {
     readonly entries: readonly Entry[];
     /** The last index that its snapshot covers. Default: 0. */
     readonly start?: number;
-    /** Left out if there is none, or if it is unchanged. */
+    /** The log's snapshot. It is omitted if there is none or it is unchanged. */
     readonly snapshot?: Snapshot;
   };
-  /** The members until its log names others. Left out if they cannot change. */
+  /** The initial members, which apply until the log contains a configuration. Omitted if the members cannot change. */
   readonly firstConfiguration?: Configuration;
   readonly commitIndex: number;
   readonly lastApplied: number;
   readonly leaderId: NodeId | null;
   readonly electionTimer: Timer | null;
-  /** Processes of the first release do not report its term, which is their own. */
+  /** The candidate's state. Processes of the first release omit `term`, which then equals currentTerm. */
   readonly candidacy:
     | (WithNullableTimer<Omit<Candidacy, 'term'>, 'retryTimer'> & { readonly term?: number })
     | null;
-  /** The calls themselves show what is in flight to followers. */
+  /** The leader's state. `sent` is omitted, because the reported calls already show what is in flight. */
   readonly leadership:
     | (WithNullableTimer<Omit<LeaderVolatileState, 'sent' | 'beyond'>, 'heartbeatTimer'> & {
         readonly beyond?: LeaderCapabilityState;
       })
     | null;
-  /** Left out if it has not heard from any leader since its start. */
+  /** When the node last heard from a leader. Omitted if it has not heard from one since it started. */
   readonly leaderHeardAt?: number;
   readonly machine: PlainReplicatedState['machine'];
   readonly sessions?: PlainReplicatedState['sessions'] | undefined;

@@ -28,7 +28,9 @@ import {
   type ReplicatedState,
 } from './state-machine-state.js';
 
-/** A client call that waits until the entry at `index` is applied. `call` is the driver's own number for it. */
+/**
+ * A client call that waits until the entry at `index` is applied. `call` is an id chosen by the caller of `stepServer`.
+ */
 export interface WaitingClient {
   readonly call: number;
   readonly index: number;
@@ -39,8 +41,8 @@ export interface WaitingClient {
 export interface RaftServer extends ReplicatedState {
   readonly id: NodeId;
   /**
-   * A paused process keeps its state and does nothing, as after SIGSTOP. An unreachable real process may be up or down;
-   * its node is shown as last seen.
+   * The process's status. A paused process keeps its state and does nothing, as after SIGSTOP. An unreachable real
+   * process may be up or down, and is shown as last seen.
    */
   readonly status: 'up' | 'paused' | 'down' | 'unreachable';
   readonly node: RaftNode;
@@ -56,12 +58,12 @@ export function roleOrStatusOf({ status, node }: RaftServer): RoleOrStatus {
   return status === 'up' || status === 'paused' ? roleOf(node) : status;
 }
 
-/** True for paused processes too. */
+/** True if the process is up or paused. */
 export function isServerRunning({ status }: RaftServer): boolean {
   return status === 'up' || status === 'paused';
 }
 
-/** True also for a real process that the page cannot reach, because its peers may still reach it. */
+/** True if the process is up, or is a real process that the page cannot reach but its peers may. */
 export function mayBeUp(server: RaftServer | undefined): boolean {
   return server?.status === 'up' || server?.status === 'unreachable';
 }
@@ -86,7 +88,7 @@ export type ClientError =
   | 'outcome-unknown'
   /** A real server has rejected the command for a reason of its own, with 409. */
   | 'rejected'
-  /** The client has used a higher number since, so the command is skipped, and its reply is not known. */
+  /** The client has since used a higher sequence number, so the command is skipped and its reply is unknown. */
   | 'old-sequence';
 
 export interface ReplyToWaitingClient {
@@ -98,7 +100,7 @@ export interface ReplyToWaitingClient {
 /** Body of `POST /request`. `client` and `sequence` come together; a cluster without sessions ignores them. */
 export interface ClientRequest extends Partial<ClientIdAndSequence> {
   readonly command: string;
-  /** For a GET. Default: the fastest mode that the cluster has. */
+  /** How to serve a GET. Defaults to the fastest mode that the cluster supports. */
   readonly read?: ReadMode;
 }
 
@@ -118,7 +120,7 @@ export interface ServerStepResult {
   readonly facts: readonly RaftFact[];
 }
 
-/** `forwarded` marks a command from another node, which must not be forwarded again. */
+/** An input to a server. `forwarded` is true for a command from another node, which must not be forwarded again. */
 export type ServerInput =
   | Exclude<RaftInput, { kind: 'command' | 'compact' }>
   | (ClientRequest & {
@@ -136,7 +138,7 @@ export type DiskContents = Omit<PersistentState, 'log'> & {
   readonly snapshot?: Snapshot;
 };
 
-/** A process before its first start, which may find data on its disk. */
+/** Creates a server that has not started yet, optionally with data on its disk. */
 export function createRaftServer(
   id: NodeId,
   peers: readonly NodeId[],
@@ -164,7 +166,7 @@ export function crashServer(
   return stoppedServer(rules.stateAfterCrash(server.node), panic);
 }
 
-/** A crashed process without its newest log entries, which had not reached the disk. */
+/** Removes a crashed server's newest log entries, to simulate writes that had not reached the disk. */
 export function dropNewestEntries(server: RaftServer, entries: number): RaftServer {
   const { node } = server;
   return { ...server, node: { ...node, log: node.log.truncate(node.log.length - entries) } };

@@ -5,14 +5,14 @@ import type { RaftNode } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 
 /**
- * Modes for a GET: through the log like any command, after the leader has confirmed that it still leads, by its lease,
- * or from the state of any node, which may be stale.
+ * The ways to serve a GET: through the log (`log`), after the leader confirms its leadership (`index`), under the
+ * leader's lease (`lease`), or from any node's possibly stale state (`local`).
  */
 export const READ_MODES = ['log', 'index', 'lease', 'local'] as const;
 
 export type ReadMode = (typeof READ_MODES)[number];
 
-/** For a GET, the mode that the client wants, or the fastest that the cluster has. Writes always use the log. */
+/** Returns the requested mode for a GET, or else the fastest that the cluster supports. Writes always use the log. */
 export function chooseReadMode(
   command: string,
   requested: ReadMode | undefined,

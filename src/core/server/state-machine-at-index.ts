@@ -15,8 +15,8 @@ interface Checkpoint {
 }
 
 /**
- * Known checkpoints by their last entry. A cache: without it, a restarted server would have to apply its whole log
- * again, which takes longer the longer a run lasts.
+ * Caches checkpoints, keyed by their last entry. Without it, a restarted server would reapply its whole log, which
+ * slows down long runs.
  */
 const checkpoints = new WeakMap<Entry, Checkpoint>();
 

@@ -4,7 +4,7 @@ import type { Entry, Snapshot } from '../raft/log.js';
 import type { Rules } from '../raft/rules.js';
 import { PersistentMap } from '../util/persistent-map.js';
 
-/** D§6.3: the number of a client's last executed command, and its reply. */
+/** The sequence number and reply of a client's last executed command (D§6.3). */
 export interface ClientSession {
   readonly sequence: number;
   readonly index: number;
@@ -23,7 +23,7 @@ export interface ReplicatedState {
   readonly sessions: SessionsByClient;
 }
 
-/** The same in plain objects, as in the `data` of a snapshot and in JSON. */
+/** A `ReplicatedState` as plain objects, for a snapshot's `data` and for JSON. */
 export interface PlainReplicatedState {
   readonly machine: Readonly<Record<string, string>>;
   readonly sessions: Readonly<Record<string, ClientSession>>;
@@ -34,10 +34,13 @@ export const EMPTY_STATE_MACHINE_STATE: ReplicatedState = {
   sessions: PersistentMap.empty,
 };
 
-/** A cache, so that taking or installing a snapshot does not copy all keys. */
+/** Maps each plain state to its `ReplicatedState`, so that taking or installing a snapshot does not copy all keys. */
 const statesOfPlainStates = new WeakMap<object, ReplicatedState>();
 
-/** Each field is copied only when it is read, which a simulated run does not do. */
+/**
+ * Converts a state to plain objects lazily. Each field is copied only when it is read, which a simulated run never
+ * does.
+ */
 export function toPlainState({ machine, sessions }: ReplicatedState): PlainReplicatedState {
   const plain = {
     get machine() {

@@ -18,7 +18,7 @@ import type {
 
 type ClientInput = Extract<ServerInput, { kind: 'command' }>;
 
-/** Takes a running server through one input. Pure, like `step`. */
+/** Processes one input on a running server. Like `step`, it is a pure function. */
 export function stepServer(
   server: RaftServer,
   input: ServerInput,
@@ -32,8 +32,8 @@ export function stepServer(
 }
 
 /**
- * True if a server has applied `threshold` entries since its last snapshot. Its driver then gives it the input
- * `compact`.
+ * True if a server has applied `threshold` entries since its last snapshot. The caller should then send it the
+ * `compact` input.
  */
 export function isSnapshotDue(
   { status, node: { log, lastApplied } }: RaftServer,
@@ -71,7 +71,7 @@ function completeStep(
     node === server.node ? server : { id, status, node, machine, sessions, waiting, panic };
   const result: ServerStepDraft = { server: next, sends, reply, answers: [], forward: null, facts };
   if (client !== undefined) routeClientCommand(result, client, server.node.log);
-  // A snapshot that comes with a request is the leader's.
+  // If handling a request changed the snapshot, the node has installed the leader's snapshot.
   if (reply !== null && node.log.snapshot !== server.node.log.snapshot) {
     Object.assign(result.server, stateInSnapshot(node.log.snapshot));
     failWaitingClients(result, node.log.start);
@@ -107,8 +107,8 @@ function handleClientInput(
 }
 
 /**
- * A leader's client waits for its entry, a follower forwards the command, and without a known leader the client gets an
- * error at once.
+ * Decides what happens to a client's call. At a leader it waits for its entry, at a follower it is forwarded, and
+ * without a known leader it fails at once.
  */
 function routeClientCommand(result: ServerStepDraft, input: ClientInput, oldLog: Log): void {
   const { call, forwarded } = input;
@@ -117,7 +117,7 @@ function routeClientCommand(result: ServerStepDraft, input: ClientInput, oldLog:
   if (log !== oldLog) {
     server.waiting = [...server.waiting, { call, index: oldLog.length + 1, term }];
   } else if (leadership !== null) {
-    // The node remembers reads itself, and takes no commands while it hands over.
+    // The leader appended nothing: either it queued a read, or it rejected the command during a leadership transfer.
     const successor = leadership.beyond?.transfer?.to;
     if (result.facts.some(({ kind }) => kind === 'not-leader') && successor !== undefined) {
       const body: ClientReply = { error: 'transferring', leader: successor };

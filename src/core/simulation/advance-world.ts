@@ -7,8 +7,8 @@ import { drawRandomFault } from './random-faults.js';
 import { findServerDueForSnapshot, serverDeadline, nextEventAt, type World } from './world.js';
 
 /**
- * The world after the next event. At the same time, commands come first, then snapshots, then messages that arrive or
- * fail to, then timers. Returns the same world if nothing will ever happen.
+ * Returns the world after the next event, or the same world if nothing is scheduled. Simultaneous events are ordered:
+ * commands, snapshots, message arrivals or losses, then timers.
  */
 export function advanceWorldOneEvent(world: World): World {
   const now = nextEventAt(world);
@@ -39,7 +39,7 @@ function fireNextTimer(world: World, draft: WorldDraft): World {
   return draft.toWorld({ kind: 'timer', node: world.servers[index]!.id, facts: draft.facts });
 }
 
-/** Includes the events at exactly `time`. */
+/** Plays all events up to and including `time`. */
 export function advanceWorldToTime(world: World, time: number): World {
   let current = world;
   while (nextEventAt(current) <= time) current = advanceWorldOneEvent(current);
@@ -53,7 +53,9 @@ interface DueCommand {
   readonly by: CommandSource;
 }
 
-/** The next command from the agenda, the automatic requests or the random faults. */
+/**
+ * Takes the next due command from the script, the automatic requests or the random faults. Returns null if none is due.
+ */
 function takeDueCommand(world: World, now: number): DueCommand | null {
   const { agenda, stream, weather } = world;
   const timed = agenda[0];

@@ -84,7 +84,7 @@ export function applyCommand(
 type ClusterCommand = Extract<SimulationCommand, { do: 'cluster' }>;
 type RequestCommand = Extract<SimulationCommand, { do: 'request' }>;
 
-/** The old cluster stays in the run's past; the new nodes know nothing about it. */
+/** Replaces the cluster with new nodes. The old cluster remains only in the run's history. */
 function replaceCluster(
   world: World,
   now: number,
@@ -218,7 +218,7 @@ function sendClientRequest(world: World, draft: WorldDraft, request: RequestComm
   });
 }
 
-/** A client's command in its log form; null if the key-value store does not know it. */
+/** Returns a client's command in the form that the log stores, or null if it is invalid. */
 function toLogCommand({ command, foreign }: RequestCommand): string | null {
   if (foreign === true) return command;
   const parsed = parseKvCommand(command);
@@ -248,7 +248,7 @@ function changeSettings(
   draft.change({ settings });
 }
 
-/** Strength 0 ends the faults, starts every node and repairs every link. */
+/** Sets the strength of random faults. Strength 0 ends them, starts every node and repairs every link. */
 function setRandomFaults(world: World, draft: WorldDraft, strength: number): void {
   if (!isInRange(strength, SETTING_LIMITS.strength)) return draft.refuse('wrong-setting');
   draft.emit({ kind: 'weather-set', by: draft.by, strength });

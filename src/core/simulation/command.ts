@@ -5,7 +5,7 @@ import type { NodeId } from '../raft/node.js';
 import type { ClientRequest } from '../server/raft-server.js';
 import type { RulePresetName, NumberRange, SimulationSettings } from './settings.js';
 
-/** Stands for the node that leads when a request is sent. */
+/** A target name that resolves to whichever node is leader when the request is sent. */
 export const CURRENT_LEADER_ALIAS = 'leader';
 
 /**
@@ -15,7 +15,8 @@ export const CURRENT_LEADER_ALIAS = 'leader';
 export type SimulationCommand =
   // Clients
   /**
-   * A `foreign` command belongs to another state machine: it is stored unchanged, and this state machine ignores it.
+   * Sends a client request. A `foreign` command belongs to another state machine, so it is stored unchanged and the
+   * key-value store ignores it.
    */
   | (ClientRequest & { readonly do: 'request'; readonly to: NodeId; readonly foreign?: true })
   /** Sends `SET x = 1`, `SET x = 2`, … at this interval in ms; null stops it. */
@@ -43,7 +44,7 @@ export type SimulationCommand =
     }
   // Timers
   | { readonly do: 'time-out'; readonly node: NodeId }
-  /** Ends the heartbeat interval: a leader sends heartbeats, a candidate asks again. */
+  /** Expires the heartbeat timer, so that a leader sends heartbeats or a candidate requests votes again. */
   | { readonly do: 'beat'; readonly node: NodeId }
   /** Makes the node's clock run `rate` times as fast. Applies to timers set from now on. */
   | { readonly do: 'clock'; readonly node: NodeId; readonly rate: number }
@@ -54,7 +55,7 @@ export type SimulationCommand =
   // Links
   | ({ readonly do: 'cut' } & NetworkLink)
   | ({ readonly do: 'heal' } & NetworkLink)
-  /** Nodes can only reach others in their group. Nodes that are not named form a group. */
+  /** Partitions the network, so that nodes reach only their own group. Unlisted nodes form one more group. */
   | { readonly do: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly do: 'heal-all' }
   /** Sets a latency and loss for this link alone; null restores those of the network. */

@@ -26,13 +26,13 @@ export function deliverExchange(draft: WorldDraft, exchange: Exchange): void {
   else refuseConnection(draft, exchange);
 }
 
-/** A frozen process reads nothing; its messages queue up. */
+/** Queues a message until its paused receiver resumes. */
 function holdMessage(draft: WorldDraft, exchange: Exchange): void {
   draft.emit({ kind: 'message-held', ...toMessageRef(exchange) });
   draft.replaceExchange(exchange, { ...exchange, held: true });
 }
 
-/** A crashed process refuses connections. */
+/** Fails a request to a crashed process with "connection refused". */
 function refuseConnection(draft: WorldDraft, exchange: Exchange): void {
   draft.emit({ kind: 'call-refused', ...toMessageRef(exchange) });
   draft.replyWith(exchange, failedExchangeOutcome('connection-refused'));
@@ -84,7 +84,7 @@ function relayForwardedReply(
   );
 }
 
-/** A lost message is noticed when it should have arrived; its caller keeps waiting. */
+/** Reports a lost message at the time it should have arrived. The caller keeps waiting until it times out. */
 function loseMessage(draft: WorldDraft, exchange: Exchange, loss: MessageLossReason): void {
   draft.emit({ kind: 'message-lost', loss, ...toMessageRef(exchange) });
   if (exchange.abandoned) draft.removeExchange(exchange);

@@ -1,7 +1,7 @@
 import type { BugName } from '../edits/bugs.js';
 import type { NodeId } from '../raft/node.js';
 
-/** One thing that a server does, or leaves undone, in an event. */
+/** An action that a server takes or omits in an event. It is used to compare edited rules with correct Raft. */
 export type Conduct =
   | { readonly does: PlainConduct }
   | {
@@ -70,11 +70,14 @@ type PlainConduct =
   | 'assume-leader'
   | 'assume-no-leader';
 
-/** A server has acted otherwise than it would under the unedited rules. Only a run's feed has this fact. */
+/**
+ * Records that a server behaved differently than it would under the unedited rules. This fact occurs only in
+ * `Moment.feed`.
+ */
 export interface DeviationFact {
   readonly kind: 'deviated';
   readonly node: NodeId;
-  /** Null for a user's edit, which may be harmless. */
+  /** The known bug that caused the deviation, or null for a user's edit, which may be harmless. */
   readonly bug: BugName | null;
   readonly actual: Conduct;
   readonly correct: Conduct;

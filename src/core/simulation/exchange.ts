@@ -51,7 +51,7 @@ export interface ExchangeOf<Path extends ExchangePath> {
   readonly held: boolean;
   /** True if the caller has timed out or crashed, so that nobody reads the reply. */
   readonly abandoned: boolean;
-  /** For a forwarded client command, the original call. */
+  /** The id of the client's original call if this exchange forwards its command, otherwise null. */
   readonly onBehalfOf: number | null;
 }
 

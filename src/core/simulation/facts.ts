@@ -9,7 +9,7 @@ import type { CommandSource, NetworkLink } from './command.js';
 import type { Exchange, ExchangeFailure, MessageLossReason } from './exchange.js';
 import type { RulePresetName, NumberRange, SimulationSettings } from './settings.js';
 
-/** Names a message without keeping the whole exchange alive. */
+/** Identifies a message without retaining the whole exchange in memory. */
 export interface MessageRef {
   readonly exchange: number;
   readonly from: NodeId;
@@ -44,19 +44,20 @@ export type CommandRefusalReason =
   | 'nothing-to-compact'
   | 'not-applied';
 
-/** Facts about a command name its source. */
+/** The field that facts about a command share: who issued the command. */
 export interface CommandFactFields {
   readonly by: CommandSource;
 }
 
 /**
- * Events around the nodes: processes, network, clients and the user.
+ * Facts from outside the Raft algorithm: processes, network, clients and the user.
  *
- * One `kind` for each variant. `'a' | 'b'` in a variant fails the type check wherever a fact is picked by its kind.
+ * Give each variant a single `kind`. A union such as `'a' | 'b'` fails the type check wherever a fact is selected by
+ * its kind.
  */
 export type WorldFact =
   // Commands that were carried out
-  /** `loses` lists what is lost from its disk; a term and this number of entries remain. */
+  /** A process was crashed. `loses` lists what its disk lost, and `term` and `entries` describe what remains. */
   | (CommandFactFields & {
       readonly kind: 'killed';
       readonly node: NodeId;
@@ -78,7 +79,7 @@ export type WorldFact =
     })
   | (CommandFactFields & { readonly kind: 'wiped'; readonly node: NodeId })
   | (CommandFactFields & { readonly kind: 'frozen'; readonly node: NodeId })
-  /** `waiting` counts its queued messages. */
+  /** A paused process resumed. `waiting` is the number of its queued messages. */
   | (CommandFactFields & {
       readonly kind: 'thawed';
       readonly node: NodeId;
@@ -130,7 +131,7 @@ export type WorldFact =
       readonly kind: 'cluster-begun';
       readonly nodes: number;
       readonly preset: RulePresetName;
-      /** Left out if there are none. */
+      /** The new cluster's capabilities, omitted if there are none. */
       readonly capabilities?: readonly CapabilityName[];
     })
   | (CommandFactFields & {
@@ -156,7 +157,7 @@ export type WorldFact =
   | (CommandFactFields & { readonly kind: 'message-delayed'; readonly ms: number } & MessageRef)
   | (CommandFactFields & { readonly kind: 'message-duplicated' } & MessageRef)
   | (CommandFactFields & { readonly kind: 'weather-set'; readonly strength: number })
-  /** Without edits, Figure 2 is as in the paper again. */
+  /** The rules were edited. Empty `edits` restore the paper's Figure 2. */
   | (CommandFactFields & { readonly kind: 'lines-edited'; readonly edits: LineEdits })
   | (CommandFactFields & {
       readonly kind: 'mistake-set';

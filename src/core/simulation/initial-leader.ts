@@ -6,7 +6,9 @@ import { FIGURE_2_RULES, type Rules } from '../raft/rules.js';
 import { StepContext } from '../raft/step-context.js';
 import type { RaftServer } from '../server/raft-server.js';
 
-/** In ms. A run opens after its events at time 0, and this one should still be to come. */
+/**
+ * The time of an initial leader's first heartbeat, in ms. It is not 0, because a run opens after its events at time 0.
+ */
 const FIRST_HEARTBEAT_AT = 1;
 
 /** The node as a new leader of its term that has sent nothing yet. */
@@ -30,7 +32,7 @@ export function asInitialLeader(
 export const hasVotedFor = (voter: RaftNode, { id, currentTerm }: RaftNode): boolean =>
   voter.currentTerm === currentTerm && voter.votedFor === id;
 
-/** §5.4.1: true if the logs allow this vote. */
+/** True if the candidate's log is at least as up-to-date as the voter's (§5.4.1). */
 export const isUpToDateFor = (candidate: RaftNode, voter: RaftNode): boolean =>
   FIGURE_2_RULES.isUpToDate(
     { index: candidate.log.length, term: lastLogTerm(candidate.log) },
@@ -49,8 +51,8 @@ export type InitialLeaderProblem =
   | 'behind-voters';
 
 /**
- * Returns the reason why the disks do not fit a server's election by others, or null if they fit. A server in a later
- * term no longer shows its vote, so it counts as a voter.
+ * Returns why the disks rule out a server as the initial leader, or null if they allow it. A server in a later term no
+ * longer records its vote, so it is assumed to have voted for the leader.
  */
 export function findInitialLeaderProblem(
   servers: readonly RaftServer[],

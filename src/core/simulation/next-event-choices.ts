@@ -13,7 +13,7 @@ export interface ExpirableTimer {
   readonly command: SimulationCommand;
 }
 
-/** All possible next events, if time did not decide; in each list, the earliest first. */
+/** The events that could happen next if timing were ignored. Each list is sorted by time, earliest first. */
 export interface NextEventChoices {
   /** Messages in flight. Each can arrive (`deliver`) or get lost (`drop`). */
   readonly messages: readonly Exchange[];

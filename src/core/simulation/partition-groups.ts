@@ -11,7 +11,7 @@ export function findPartitionGroups({ servers, cuts }: World): readonly (readonl
   for (const { id } of servers) {
     if (!unvisited.delete(id)) continue;
     const group = [id];
-    // The list grows during the loop.
+    // This is a breadth-first search, so `group` grows during the loop.
     for (const member of group) {
       for (const other of unvisited) {
         if (!isConnected(cuts, member, other)) continue;

@@ -22,7 +22,7 @@ export function runOnExistingServer(
   else action(index, server);
 }
 
-/** The same for a server that has not crashed, even if it is frozen. */
+/** Runs an action on a server that is up or paused, and otherwise refuses the command. */
 function runOnRunningServer(
   draft: WorldDraft,
   id: NodeId,
@@ -34,7 +34,7 @@ function runOnRunningServer(
   });
 }
 
-/** The same for a server that is neither crashed nor frozen. */
+/** Runs an action on a server that is neither crashed nor paused, and otherwise refuses the command. */
 export function runOnActiveServer(
   draft: WorldDraft,
   id: NodeId,
@@ -82,7 +82,7 @@ export function pauseProcess(draft: WorldDraft, id: NodeId): void {
   });
 }
 
-/** Delivers the queued messages in the order of their arrival. Overdue timers expire after that. */
+/** Resumes a paused process. Its queued messages are delivered in order of arrival, and then overdue timers expire. */
 export function resumeProcess(draft: WorldDraft, id: NodeId): void {
   runOnExistingServer(draft, id, (index, server) => {
     if (server.status !== 'paused') return draft.refuse('node-not-paused', id);
@@ -90,7 +90,7 @@ export function resumeProcess(draft: WorldDraft, id: NodeId): void {
     const queued = draft.exchanges.filter(
       ({ held, phase, from, to }) => held && (phase === 'reply' ? from : to) === id,
     );
-    // They were due when they arrived, so they come in that order.
+    // The messages keep their original arrival times, so they are delivered in that order.
     for (const exchange of queued) draft.replaceExchange(exchange, { ...exchange, held: false });
     draft.emit({ kind: 'thawed', by: draft.by, node: id, waiting: queued.length });
   });

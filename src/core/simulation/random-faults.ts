@@ -4,7 +4,7 @@ import { isInFlight } from './exchange.js';
 import { seededRandom, RandomPurpose } from './random.js';
 import type { RandomFaultSchedule, World } from './world.js';
 
-/** At full strength. At a tenth of it, the interval is ten times as long. */
+/** The mean time between faults at strength 1. At strength 0.1, it is ten times as long. */
 const MEAN_FAULT_INTERVAL_MS = 20;
 
 /** Relative frequency of each fault. */
@@ -26,7 +26,7 @@ export function nextFaultAt(seed: number, strength: number, now: number): number
   return now + 1 + Math.floor((random * 2 * MEAN_FAULT_INTERVAL_MS) / strength);
 }
 
-/** The current fault and the time of the next one, from the run's seed. Most nodes are kept running. */
+/** Picks a random fault and the time of the next fault, based on the run's seed. Most nodes are kept running. */
 export function drawRandomFault(
   world: World,
   { strength }: RandomFaultSchedule,
@@ -37,7 +37,7 @@ export function drawRandomFault(
   return { command, next: nextFaultAt(world.seed, strength, now) };
 }
 
-/** `random` is from 0 to 1. */
+/** Picks a fault with a probability proportional to its weight. `random` is from 0 to 1. */
 function pickByWeight(faults: readonly SimulationCommand[], random: number): SimulationCommand {
   let remaining = random * faults.reduce((sum, { do: kind }) => sum + weightOf(kind), 0);
   for (const fault of faults) {

@@ -15,7 +15,7 @@ export const RandomPurpose = {
 } as const;
 export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose];
 
-/** From 0 (included) to 1 (excluded); equal arguments give equal values on every machine. */
+/** Returns a pseudorandom number in [0, 1). Equal arguments give equal values on every machine. */
 export function seededRandom(
   seed: number,
   purpose: RandomPurpose,

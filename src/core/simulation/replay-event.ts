@@ -10,7 +10,7 @@ export const withoutEdits = (world: World): World => ({
   oddities: { ...world.oddities, mistakes: {} },
 });
 
-/** Plays the event that led to a world again, from another world. */
+/** Replays the event that produced `after`, starting from `before`, which may have different rules. */
 export function replayEvent(before: World, after: World): World {
   const { event, time, agenda, stream, weather } = after;
   if (event.kind !== 'command') return advanceWorldOneEvent(before);

@@ -13,7 +13,10 @@ export interface SimulationSettings {
   readonly latency: NumberRange;
   /** Fraction of messages that get lost, from 0 to 1. */
   readonly loss: number;
-  /** With snapshots: the number of applied entries after which a node takes one by itself; 0 for never. */
+  /**
+   * The number of applied entries after which a node takes a snapshot automatically, if snapshots are enabled. 0 means
+   * never.
+   */
   readonly snapshotAfter?: number;
 }
 
@@ -61,7 +64,7 @@ export function findInvalidSetting(settings: SimulationSettings): keyof Simulati
 export const RULE_PRESETS = {
   /** Figure 2: a restart keeps `currentTerm`, `votedFor` and `log`. */
   'figure-2': FIGURE_2_RULES,
-  /** The smallest node. Nothing survives a restart, which is unsafe. */
+  /** A node without a disk. Nothing survives a restart, which is unsafe. */
   'memory-only': MEMORY_ONLY_RULES,
 } as const satisfies Record<string, Rules>;
 

@@ -81,7 +81,7 @@ export class WorldDraft {
     this.facts = this.facts.concat(fact);
   }
 
-  /** Takes effect after this event. */
+  /** Records changes to the world's settings, which take effect after this event. */
   change(changes: CommandWorldChanges): void {
     this.#changes = { ...this.#changes, ...changes };
   }
@@ -147,7 +147,7 @@ export class WorldDraft {
     this.stopServer(index, stopped);
   }
 
-  /** Crashes the process through an error in its own code. */
+  /** Crashes a process whose step threw an error. */
   #panic(index: number, message: string): void {
     const server = this.servers[index] as RaftServer;
     const { id } = server;

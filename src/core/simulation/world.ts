@@ -121,7 +121,7 @@ export interface Origin {
   readonly settings?: Partial<SimulationSettings>;
   /** Initial disks, S1's first. Other nodes start with empty ones. */
   readonly disks?: readonly InitialDisk[];
-  /** Leads the term on its disk from the start. The disks must pass `findInitialLeaderProblem`. */
+  /** The server that starts as leader of the term on its disk. The disks must pass `findInitialLeaderProblem`. */
   readonly leader?: NodeId;
   readonly agenda?: readonly TimedCommand[];
 }
@@ -172,7 +172,7 @@ export function isValidClusterSize(nodes: number): boolean {
   return Number.isInteger(nodes) && isInRange(nodes, SETTING_LIMITS.nodes);
 }
 
-/** True for at least one node of a cluster, each named once, and for the default. */
+/** True if `members` is undefined, or is a non-empty list of distinct nodes of the cluster. */
 export function areValidMembers(members: readonly NodeId[] | undefined, nodes: number): boolean {
   if (members === undefined) return true;
   const named = NODE_IDS.slice(0, nodes).filter((id) => members.includes(id));
@@ -250,7 +250,10 @@ export function nextEventAt(world: World): number {
   return Math.max(world.time, next);
 }
 
-/** A server that is about to take a snapshot by itself. That is an event of its own, so that checks see each entry. */
+/**
+ * Returns a server that is due to take a snapshot. The snapshot is a separate event, so that the safety checks see each
+ * entry first.
+ */
 export function findServerDueForSnapshot({
   capabilities,
   servers,

@@ -46,7 +46,7 @@ export function copyPagedWithItem<T>(
 
 /** True if the first `count` items of two lists are equal. */
 export function haveSamePagedPrefix<T>(a: PagedArray<T>, b: PagedArray<T>, count: number): boolean {
-  // From the end, where logs differ.
+  // Compare from the end, where logs usually differ.
   for (let i = (count - 1) >> PAGE_BITS; i >= 0; i--) {
     if (a[i] === b[i]) continue;
     const length = Math.min(PAGE_SIZE, count - i * PAGE_SIZE);
@@ -56,12 +56,12 @@ export function haveSamePagedPrefix<T>(a: PagedArray<T>, b: PagedArray<T>, count
 }
 
 /**
- * For two pages, the number of first items that are known to be equal. Pages only grow, so it stays true. A cache:
- * comparing two nodes' logs from the start each time would slow down long runs.
+ * Caches the length of the known common prefix of two pages, which stays valid because pages only grow. Comparing two
+ * logs from the start each time would slow down long runs.
  */
 const equalPrefixCache = new WeakMap<object, WeakMap<object, number>>();
 
-/** Comparing this many items is faster than looking them up. */
+/** Prefixes up to this length are not cached, because comparing them is faster than a cache lookup. */
 const MIN_CACHED_ITEMS = 64;
 
 function haveSamePagePrefix(a: readonly unknown[], b: readonly unknown[], length: number): boolean {

@@ -20,7 +20,7 @@ import {
 export class PersistentList<T> implements Iterable<T> {
   static readonly empty: PersistentList<never> = new PersistentList<never>([], 0, undefined);
 
-  /** All items, or all but the last. */
+  /** The storage shared between versions. It holds this list's items, except possibly the last. */
   readonly #items: PagedArray<T>;
   readonly #last: T | undefined;
   readonly length: number;
@@ -35,7 +35,7 @@ export class PersistentList<T> implements Iterable<T> {
     return new PersistentList(toPagedArray(items), items.length, items.at(-1));
   }
 
-  /** Positions from 1 to `length`. Throws a RangeError for others. */
+  /** Returns the item at a position from 1 to `length`. Throws a RangeError for other positions. */
   at(position: number): T {
     const { length } = this;
     if (position < 1 || position > length) {

@@ -1,7 +1,7 @@
 interface Item<Value> {
   readonly key: string;
   readonly value: Value;
-  /** Grows with each added key, and gives the order of the keys. */
+  /** The key's position in insertion order. */
   readonly order: number;
 }
 
@@ -12,7 +12,7 @@ const BITS_PER_LEVEL = 4;
 const CHILDREN = 2 ** BITS_PER_LEVEL;
 const HASH_BITS = 32;
 
-/** A longer list is split, unless all bits of the hash are used up. */
+/** The maximum number of items in a leaf. A larger leaf is split, unless all bits of the hash are used. */
 const MAX_LIST_LENGTH = 8;
 
 /**
@@ -60,8 +60,8 @@ export class PersistentMap<Value> {
   }
 
   /**
-   * The first key, of this map and then of the other, whose values differ (`!==`); null if there is none. Fast for
-   * equal maps if earlier versions of them have been compared.
+   * Returns the first key whose values differ (`!==`) between two maps, or null. It is fast for equal maps whose
+   * earlier versions have been compared.
    */
   findDifferentKey(other: PersistentMap<Value>): string | null {
     if (areIdentical(this.#root, other.#root)) return null;
@@ -69,7 +69,7 @@ export class PersistentMap<Value> {
     return keys.find((key) => this.get(key) !== other.get(key)) ?? null;
   }
 
-  /** A copy, with the keys in the order that the same changes would give them in a plain object. */
+  /** Converts the map to a plain object, adding the keys in insertion order. */
   toRecord(): Readonly<Record<string, Value>> {
     const items = collectItems(this.#root, []).toSorted((a, b) => a.order - b.order);
     return Object.fromEntries(items.map(({ key, value }) => [key, value]));
@@ -97,7 +97,7 @@ function hashOf(key: string): number {
 
 const digitOf = (hash: number, shift: number): number => (hash >>> shift) & (CHILDREN - 1);
 
-/** `shift` is the number of bits of the hash that the levels above have used. */
+/** Builds a trie from items. `shift` is the number of hash bits that the levels above have used. */
 function buildTrie<Value>(items: readonly Item<Value>[], shift: number): Trie<Value> {
   if (items.length <= MAX_LIST_LENGTH || shift >= HASH_BITS) return items;
   const lists: Item<Value>[][] = [];
@@ -106,7 +106,7 @@ function buildTrie<Value>(items: readonly Item<Value>[], shift: number): Trie<Va
   return { children: lists.map((list) => buildTrie(list, shift + BITS_PER_LEVEL)) };
 }
 
-/** Replaces the list to which a hash leads. */
+/** Returns a copy of the trie with `change` applied to the leaf for a hash. */
 function changeList<Value>(
   trie: Trie<Value>,
   hash: number,

@@ -86,7 +86,10 @@ function compareWith(
   return { isJudged, divergences, after };
 }
 
-/** A wrong reply is reported alone, because the rest of the step follows from it. */
+/**
+ * Returns a step's differences from correct Raft. A wrong reply is reported alone, because the rest of the step follows
+ * from it.
+ */
 function divergencesOf(
   comparison: StepComparison,
   outcome: StepResult | null,
@@ -106,7 +109,7 @@ function findWrongAcceptance(
   if (reply === null || outcome?.reply == null) return null;
   if (!isSuccessOrVoteGranted(reply) || isSuccessOrVoteGranted(outcome.reply)) return null;
   const refusal = outcome.facts.find(isRejection);
-  // Its own commands may have extended its log while it led.
+  // If client commands are not recorded, a leader's log may have grown without the trace showing it.
   const dependsOnLog = refusal?.reason !== 'stale-term' && refusal?.reason !== 'already-voted';
   const isUnsure = dependsOnLog && previous.leadership !== null && !recordedFields.has('command');
   if (refusal === undefined || isUnsure) return null;
@@ -116,7 +119,8 @@ function findWrongAcceptance(
 }
 
 /**
- * RequestVote 2: a candidate that asks again for a vote it already has gets it again, as long as there is no leader.
+ * Detects a server that rejects the candidate it already voted for, while the term has no known leader (RequestVote,
+ * rule 2).
  */
 function findWithheldVote({ before, step, previous }: StepComparison): Divergence | null {
   const { event, request, reply } = step;

@@ -1,6 +1,6 @@
 import type { TraceFieldName } from '../traces/trace.js';
 
-/** Aspects that cannot be judged without certain records. */
+/** The aspects of Raft that cannot be checked unless a trace records certain fields. */
 export type UncheckedAspect =
   | 'everything'
   | 'logs'
@@ -13,13 +13,13 @@ export type UncheckedAspect =
   | 'disks'
   | 'matches';
 
-/** An aspect that was not judged, with the records it needs. */
+/** An aspect that was not checked, with the fields that the trace must record for it. */
 export interface TraceCoverageGap {
   readonly aspect: UncheckedAspect;
   readonly record: readonly TraceFieldName[];
 }
 
-/** The records for each aspect, the most important first. */
+/** The fields that each aspect needs, with the most important aspect first. */
 const REQUIRED_RECORDS: readonly TraceCoverageGap[] = [
   { aspect: 'receivers', record: ['request', 'answer'] },
   { aspect: 'logs', record: ['log'] },
@@ -32,7 +32,7 @@ const REQUIRED_RECORDS: readonly TraceCoverageGap[] = [
   { aspect: 'timers', record: ['deadline'] },
 ];
 
-/** At least one of these must be recorded. */
+/** A trace can be judged only if it records at least one of these events. */
 const INPUT_EVENTS: readonly TraceFieldName[] = ['request', 'reply', 'timeout'];
 
 export function isTraceJudgeable(recordedFields: ReadonlySet<TraceFieldName>): boolean {
@@ -44,8 +44,8 @@ export function isTraceJudgeable(recordedFields: ReadonlySet<TraceFieldName>): b
 }
 
 /**
- * Aspects that were not judged because their records never occur in the file. Without findings there, the run can still
- * be wrong.
+ * Returns the aspects that were not checked because the trace lacks their fields. The run may have undetected bugs
+ * there.
  */
 export function findCoverageGaps(
   recordedFields: ReadonlySet<TraceFieldName>,

@@ -5,7 +5,7 @@ import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 
 /** The votes and entries that servers have acknowledged to each other, which must survive a crash. */
 export class AcknowledgementTracker {
-  /** For each pair of servers, how far one has confirmed the other's requests in a term. */
+  /** The highest confirmed index, keyed by replying server, caller, RPC path and term. */
   readonly #confirmedIndexes = new Map<string, number>();
 
   /** Records a reply that has arrived. */
@@ -17,7 +17,7 @@ export class AcknowledgementTracker {
     this.#confirmedIndexes.set(key, Math.max(known, confirmedIndex(request, reply)));
   }
 
-  /** The part of a state that another server has learned from a reply; null if there is none. */
+  /** Returns the part of a step's state that the server acknowledged in a reply that arrived, or null. */
   acknowledgedPart({ event, node, peer, request, reply, state }: TraceStep): TraceNodeState | null {
     if (event !== 'request' || peer === null || request === null || reply === null) return null;
     if (request.path === '/pre_vote') return null;

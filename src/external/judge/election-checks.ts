@@ -4,10 +4,10 @@ import type { StepCheck } from './step-comparison.js';
 import { latestLateVote } from './known-trace-node-state.js';
 import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 
-/** Sources of a higher term. If one of them is never recorded, the term may have come from there. */
+/** The events that can raise a term. If one kind is never recorded, it may explain an unexpected term. */
 export const TERM_CHANGING_EVENTS: readonly TraceFieldName[] = ['request', 'reply', 'timeout'];
 
-/** All servers 2: a term only rises, and only to one that the server has heard of. */
+/** Checks that a term only rises, and only to a term that the server has heard of (All Servers, rule 2). */
 export const checkTerm: StepCheck = (comparison) => {
   const { before, step, previous, expected, actual, recordedFields } = comparison;
   const { currentTerm: term } = actual;
@@ -29,7 +29,9 @@ export const checkTerm: StepCheck = (comparison) => {
   return { kind: 'term-ignored', heard: expected.currentTerm, term };
 };
 
-/** RequestVote 2: one recorded vote per term. A follower may record its leader as its vote. */
+/**
+ * Checks that a server records one vote per term (RequestVote, rule 2). A follower may record its leader as its vote.
+ */
 export const checkVote: StepCheck = ({ step, recordedState, previous, expected }) => {
   const { votedFor } = recordedState;
   const term = expected.currentTerm;
@@ -43,7 +45,7 @@ export const checkVote: StepCheck = ({ step, recordedState, previous, expected }
   return keepsOldVote && votedFor !== step.peer ? { kind: 'vote-kept', term, votedFor } : null;
 };
 
-/** Candidates 2 and 3, All servers 2: winning an election, and stepping down. */
+/** Checks that a server wins elections and steps down correctly (Candidates, rules 2 and 3; All Servers, rule 2). */
 export const checkRole: StepCheck = (comparison) => {
   const { before, step, recordedState, previous, expected, actual, rules } = comparison;
   const { request } = step;
@@ -71,8 +73,8 @@ export const checkRole: StepCheck = (comparison) => {
 };
 
 /**
- * Followers 2: events that reset the election timer, and events that must not. Its duration is free, and so is a reset
- * by a new term.
+ * Checks that the right events reset the election timer (Followers, rule 2). Any duration is allowed, and a reset on a
+ * new term is optional.
  */
 export const checkElectionTimer: StepCheck = (comparison) => {
   const { before, step, recordedState, previous, expected, actual } = comparison;

@@ -20,7 +20,7 @@ const NONE: readonly never[] = [];
 /** All divergences of a step, each cause before its effect. */
 export function findDivergences(comparison: StepComparison): readonly Divergence[] {
   const termDivergence = checkTerm(comparison);
-  // With a wrong term, all other values are meant for another term.
+  // If the term is wrong, comparing the other values is meaningless.
   if (termDivergence !== null) return [termDivergence];
   let divergences: readonly Divergence[] = NONE;
   for (const check of applicableChecks(comparison.recordedFields)) {
@@ -32,7 +32,7 @@ export function findDivergences(comparison: StepComparison): readonly Divergence
 
 const checksCache = new WeakMap<ReadonlySet<TraceFieldName>, readonly StepCheck[]>();
 
-/** The checks for which the file records enough. */
+/** Returns the checks whose required fields the trace records. */
 function applicableChecks(recordedFields: ReadonlySet<TraceFieldName>): readonly StepCheck[] {
   let checks = checksCache.get(recordedFields);
   if (checks === undefined) {
@@ -45,8 +45,8 @@ function applicableChecks(recordedFields: ReadonlySet<TraceFieldName>): readonly
 }
 
 /**
- * Each check lists the kinds of lines that can change the values it compares. If one is not recorded, it may explain a
- * difference.
+ * The checks, each with the events and fields that it needs. A check is skipped if any is missing from the trace,
+ * because an unrecorded event could explain a difference.
  */
 const CHECKS: readonly { readonly check: StepCheck; readonly needs: readonly TraceFieldName[] }[] =
   [

@@ -5,8 +5,8 @@ import type { TraceRpcRequest, TraceStep } from '../traces/trace.js';
 import type { TraceViolation, JudgedProperty } from './violation.js';
 
 /**
- * The worst first: `promise` can break a safety property, `time` only costs time, and `remark` is allowed but unusual.
- * The values appear in the judge's JSON.
+ * The severities, worst first: `promise` can violate a safety property, `time` only delays progress, and `remark` is
+ * allowed but unusual. The values appear in the judge's JSON.
  */
 export const FINDING_SEVERITIES = ['promise', 'time', 'remark'] as const;
 
@@ -29,14 +29,17 @@ export type RejectionFact<Kind extends RaftFact['kind']> = Exclude<
 /** A deviation from correct Raft, with the deciding values. */
 export type Divergence =
   // Replies
-  /** It accepted a request that correct Raft would reject, for this reason. */
+  /** The server accepted a request that correct Raft would reject. `refusal` gives the reason. */
   | { readonly kind: 'vote-given'; readonly refusal: RejectionFact<'vote-refused'> }
   | { readonly kind: 'entries-accepted'; readonly refusal: RejectionFact<'append-refused'> }
-  /** It rejected the candidate that it had voted for. */
+  /** The server rejected the candidate that it had voted for. */
   | { readonly kind: 'vote-withheld'; readonly candidate: NodeId; readonly term: number }
-  /** Its reply has a term that it had left by then. */
+  /** The reply's term is lower than the server's term at the time. */
   | { readonly kind: 'reply-term-outdated'; readonly said: number; readonly term: number }
-  /** `missingIndex` is the request's prevLogIndex if the log ends before it, a likely reason for a panic. */
+  /**
+   * The server sent a blank reply. `missingIndex` is the request's prevLogIndex if the log ends before it, which is a
+   * likely cause of a panic.
+   */
   | { readonly kind: 'reply-empty'; readonly term: number; readonly missingIndex: number | null }
   | { readonly kind: 'panicked'; readonly missingIndex: number | null }
   // Terms and votes
@@ -150,7 +153,7 @@ export type Divergence =
       readonly nextIndex: number;
       readonly confirmed: number;
     }
-  /** After this step, it sends the follower nothing until that starts an election. */
+  /** After this step, the leader sends the follower nothing until the follower starts an election. */
   | {
       readonly kind: 'heartbeats-missing';
       readonly follower: NodeId;
@@ -158,18 +161,18 @@ export type Divergence =
       readonly silenceMs: number;
       readonly timeout: TraceStep;
     }
-  /** It repeats the same request although it is rejected. */
+  /** The leader keeps sending a request that the follower rejects. */
   | { readonly kind: 'refused-again'; readonly follower: NodeId; readonly prevLogIndex: number }
-  /** It repeatedly rejects a request that matches its log. */
+  /** The follower repeatedly rejects a request that matches its log. */
   | { readonly kind: 'refused-needlessly'; readonly leader: NodeId; readonly prevLogIndex: number }
   // Sent messages
-  /** Only a leader sends AppendEntries, and only a candidate asks for votes. */
+  /** The server sent AppendEntries without being leader, or RequestVote without being a candidate. */
   | {
       readonly kind: 'office-misstated';
       readonly path: TraceRpcRequest['path'];
       readonly term: number;
     }
-  /** Its requests repeatedly start after the entry that the follower needs next. */
+  /** The leader's requests repeatedly start after the entry that the follower needs next. */
   | {
       readonly kind: 'entries-skipped';
       readonly follower: NodeId;
@@ -232,7 +235,10 @@ const LOWER_SEVERITIES: { readonly [Kind in Divergence['kind']]?: FindingSeverit
   'commit-lowered': 'remark',
 };
 
-/** The broken rule. For replies, the one by which correct Raft rejects the request. */
+/**
+ * Returns the rule that a divergence breaks. For a wrongly accepted request, it is the rule by which correct Raft
+ * rejects it.
+ */
 function brokenRuleOf(divergence: Divergence): JudgedRuleId {
   switch (divergence.kind) {
     case 'vote-given':

@@ -76,7 +76,7 @@ export function* judgeTraceWithProgress(
   };
 }
 
-/** False if the trace has too little detail for any check, so that an empty list of findings proves nothing. */
+/** True if the trace had enough detail for at least one check. Otherwise, an empty list of findings proves nothing. */
 export function isAnythingChecked(trace: Trace, verdict: TraceVerdict): boolean {
   return hasWrongStep(verdict) || verdict.comparedSteps > 0 || showsOnlyLeaders(trace);
 }

@@ -16,14 +16,14 @@ import { step as stepNode } from '../../core/raft/step.js';
 import type { TraceFieldName, TraceNodeState, TraceStep } from '../traces/trace.js';
 import type { RaftReply } from '../../core/raft/messages.js';
 
-/** The known state of a server after one of its lines. */
+/** The known state of a server after one of its lines in the trace. */
 export interface KnownTraceNodeState {
-  /** As recorded, with missing values as in correct Raft. */
+  /** The recorded node, with unrecorded values filled in from correct Raft. */
   readonly node: RaftNode;
-  /** The state in the line itself. */
+  /** The state as the trace records it. */
   readonly state: TraceNodeState;
   readonly step: TraceStep;
-  /** The highest index that it may commit, whether or not it has done so. */
+  /** The highest index that the server may commit, whether or not it has done so. */
   readonly maxCommitIndex: number;
   /**
    * The term in which an already running server was first seen, or seen again after a gap: the votes and copies it had
@@ -77,7 +77,7 @@ export const isStateFullyKnown = (
 export const isSuccessOrVoteGranted = (reply: RaftReply) =>
   'success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted;
 
-/** The latest vote that arrived too late for a server with this term. */
+/** Returns the latest vote that arrived after its election had ended, while the server was in `term`, or null. */
 export function latestLateVote(
   { node, lateVote }: KnownTraceNodeState,
   step: TraceStep,
@@ -132,7 +132,8 @@ export function withTraceNodeState(
 const NO_LEARNERS: readonly NodeId[] = [];
 
 /**
- * The recorded members apply unless the log has configuration entries. Returns the same object if they are unchanged.
+ * Returns the recorded members as a configuration, unless the log has configuration entries. Reuses the existing object
+ * if they are unchanged.
  */
 function recordedConfiguration(
   { voters, learners = NO_LEARNERS }: TraceNodeState,
@@ -142,7 +143,10 @@ function recordedConfiguration(
   return known?.voters === voters && known.learners === learners ? known : { voters, learners };
 }
 
-/** A leader ignores replies from servers for which it has no indexes, but many files just don't record those. */
+/**
+ * Gives a leader a default nextIndex and matchIndex for a replying peer. Many traces omit them, and without them the
+ * leader would ignore the reply.
+ */
 export function withPeerIndexes(node: RaftNode, { event, peer }: TraceStep): RaftNode {
   const { leadership } = node;
   if (event !== 'reply' || peer === null || leadership === null) return node;
@@ -156,7 +160,9 @@ export function withPeerIndexes(node: RaftNode, { event, peer }: TraceStep): Raf
   return leader;
 }
 
-/** The entries that a follower is known to have, from its replies or the leader's own state. */
+/**
+ * Returns, for each follower, the higher of the index that its replies prove and the index that the leader recorded.
+ */
 function maxIndexes(
   proven: LogIndexByNode = NO_INDEXES,
   recordedIndexes: LogIndexByNode = NO_INDEXES,

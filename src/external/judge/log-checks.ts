@@ -26,14 +26,17 @@ import {
 } from './log-helpers.js';
 import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 
-/** AppendEntries 3 and 4, and for a leader §5.3: it only appends, and only entries from its own term. */
+/**
+ * Checks changes to the log. A follower must obey AppendEntries rules 3 and 4, and a leader may only append entries
+ * from its own term (§5.3).
+ */
 export const checkLog: StepCheck = (comparison) => {
   const { step, recordedState, previous, expected, actual, before, recordedFields } = comparison;
   const { log } = recordedState;
   if (log === undefined || before.state.log === undefined || log === expected.log) return null;
   if (snapshotReceivedIn(step) !== null) return null;
   if (actual.leadership !== null) return checkLeaderLog(previous.log, actual);
-  // Commands may have extended it while it led.
+  // Unrecorded client commands may have extended the log while the server was leader.
   if (previous.leadership !== null && !recordedFields.has('command')) return null;
   if (log.length === expected.log.length && log.extends(expected.log)) return null;
   if (step.event === 'request' && step.request?.path === '/append_entries') {
@@ -92,7 +95,7 @@ function classifyFollowerLogError(
     : { kind: 'entries-foreign', index, term: termAt(actual, index) };
 }
 
-/** Leaders 3: a leader's matchIndex needs a confirmation from its own term. */
+/** Checks that a leader's matchIndex is backed by a reply from its own term (Leaders, rule 3). */
 export const checkMatchIndex: StepCheck = (comparison) => {
   const { before, step, recordedState, previous, expected, actual } = comparison;
   const { matchIndex } = recordedState;
@@ -112,7 +115,7 @@ export const checkMatchIndex: StepCheck = (comparison) => {
     }
     const isFromFollower = confirmation?.follower === follower;
     const isLate = isFromFollower && confirmation.term < actual.currentTerm;
-    // It may have become leader since the previous line.
+    // The server may have become leader since its previous line.
     const confirmed =
       isFromFollower && confirmation.term === actual.currentTerm ? confirmation.confirmed : 0;
     const proven = Math.max(confirmed, expected.leadership?.matchIndex[follower] ?? 0);
@@ -148,7 +151,10 @@ export function maxCommittableIndex(comparison: StepComparison): number {
   );
 }
 
-/** §6: a leader that leaves a joint configuration because of a reply must first commit with both majorities. */
+/**
+ * Returns the voter sets that could justify a commit. A leader that leaves a joint configuration because of a reply
+ * must first commit with both majorities (§6).
+ */
 function votersForCommit(comparison: StepComparison, leader: RaftNode): readonly VoterSets[] {
   const { step, previous, rules } = comparison;
   const candidates = possibleVoterSets(comparison);
@@ -160,7 +166,8 @@ function votersForCommit(comparison: StepComparison, leader: RaftNode): readonly
 }
 
 /**
- * Leaders 4: the last index that a majority in each group of voters has, if its entry is from the leader's own term.
+ * Returns the last index that a majority of each voter set has, if its entry is from the leader's own term (Leaders,
+ * rule 4).
  */
 function majorityMatchIndex(node: RaftNode, voters: VoterSets, rules: Rules): number {
   const { leadership, log, currentTerm } = node;
@@ -183,7 +190,7 @@ function matchIndexesOf(
   );
 }
 
-/** AppendEntries 5 and Leaders 4: entries must not be committed too early. */
+/** Checks that commitIndex neither decreases nor advances too early (AppendEntries, rule 5; Leaders, rule 4). */
 export const checkCommitIndex: StepCheck = (comparison) => {
   const { recordedState, previous, expected, actual, rules } = comparison;
   const { commitIndex: to } = actual;
@@ -191,7 +198,7 @@ export const checkCommitIndex: StepCheck = (comparison) => {
   if (to < previous.commitIndex) return { kind: 'commit-lowered', from: previous.commitIndex, to };
   const allowed = maxCommittableIndex(comparison);
   if (to <= allowed) return null;
-  // It may have received more before it was first seen.
+  // The server may have received more messages before it first appeared in the trace.
   const { firstSeenTerm, state } = comparison.before;
   const isFirstCommitIndex = firstSeenTerm !== null && state.commitIndex === undefined;
   if (firstSeenTerm === actual.currentTerm || isFirstCommitIndex) return null;
@@ -214,7 +221,7 @@ export const checkCommitIndex: StepCheck = (comparison) => {
   return { kind: 'committed-old-term', index: to, entryTerm, term };
 };
 
-/** All servers 1: only committed entries are applied. */
+/** Checks that only committed entries are applied (All Servers, rule 1). */
 export const checkLastApplied: StepCheck = ({ before, recordedState }) => {
   const { lastApplied, commitIndex } = recordedState;
   if (lastApplied === undefined || commitIndex === undefined) return null;

@@ -7,7 +7,7 @@ import type { TraceStepChecker } from './step-checker.js';
 import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 import { wouldReferenceNodeAccept } from './step-reference-node.js';
 
-/** Limit for the compared steps of a kind, enough to tell bugs apart. */
+/** The maximum number of steps to compare for one kind of finding, which is enough to distinguish the bugs. */
 const MAX_COMPARED_STEPS = 500;
 
 /**

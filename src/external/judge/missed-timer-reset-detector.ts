@@ -16,7 +16,7 @@ export class MissedTimerResetDetector {
     if (deadline > at) this.#shortestTimeoutMs = Math.min(this.#shortestTimeoutMs, deadline - at);
   }
 
-  /** Removes findings that may be chance. */
+  /** Removes timer findings that could be coincidences. */
   withoutCoincidences(findings: readonly JudgeFinding[]): readonly JudgeFinding[] {
     const doubtful = findings.filter(({ divergence }) => divergence.kind === 'timer-not-restarted');
     const evidence = new Map<string, number>();

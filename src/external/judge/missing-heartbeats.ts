@@ -8,7 +8,10 @@ import { createFinding, type JudgeFinding } from './finding.js';
  * handled that follower's request at once, and the recording looks complete.
  */
 
-/** A pause can begin right after an election and end right at the next one, but not in this many terms. */
+/**
+ * The number of terms with missing heartbeats that rules out a paused leader. A pause can span exactly one term by
+ * chance, but not this many.
+ */
 const MIN_SILENT_TERMS = 3;
 
 /** The longest usable heartbeat interval, as a share of the election timeout. */
@@ -30,7 +33,7 @@ interface Silence {
   readonly wasRunning: boolean;
 }
 
-/** A server's step, with its previous one since it started. */
+/** Two consecutive steps of one server, with no restart between them. */
 type StepPair = readonly [before: TraceStep, step: TraceStep];
 
 /** Finds leaders that lose their followers because they send too few heartbeats. Needs times and sent requests. */
@@ -49,10 +52,10 @@ export function findMissingHeartbeats(steps: readonly TraceStep[]): readonly Jud
   const leaderships = findLeaderships(pairs);
   const silences = leaderships.flatMap((one) => finalSilence(one, timeouts, timeoutMs) ?? []);
   if (silences.length === 0 || hasUnrecordedSends(leaderships, steps)) return [];
-  // Followers that outlast their timers show that heartbeats arrive without being recorded.
+  // If followers stay followers past their deadlines, heartbeats are arriving without being recorded.
   if (pairs.filter((pair) => isOverdue(pair, timeoutMs)).length >= silences.length) return [];
   const isRepeated = silences.length >= MIN_SILENT_TERMS;
-  // A recording without any heartbeat may just leave them out. If there really are none, few leaders last.
+  // A recording with no heartbeats may simply omit them. If none are really sent, most leaders lose their followers.
   const isCertain = steps.some(isHeartbeatSend)
     ? isRepeated || silences.some(({ wasRunning }) => wasRunning)
     : isRepeated && silences.length > leaderships.length / 2;
@@ -79,7 +82,10 @@ function consecutiveSteps(steps: readonly TraceStep[]): readonly StepPair[] {
   return pairs;
 }
 
-/** In ms, from new deadlines, or else from the time until a server's next election. Infinity if it is unknown. */
+/**
+ * Estimates the shortest election timeout in ms, from recorded deadlines or else from the time until a server's next
+ * election. Returns Infinity if it is unknown.
+ */
 function shortestElectionTimeout(pairs: readonly StepPair[]): number {
   const startedAt = new Map<NodeId, number>();
   let byDeadline = Infinity;
@@ -137,7 +143,7 @@ function finalSilence(
   // The estimate of the timeout can be too high, and the timer may have started with a vote.
   if (silenceMs < 0.6 * timeoutMs || end.at - timeout.at > silenceMs / 4) return null;
   const intervalMs = silenceMs * MAX_HEARTBEAT_SHARE;
-  // At the very end, it may just have resumed.
+  // Ignore steps at the very end of the silence, when the leader may just have resumed from a pause.
   const wasRunning = steps.some(
     ({ at }) => at > start.at + intervalMs && at < start.at + 0.9 * silenceMs,
   );

@@ -4,8 +4,8 @@ import type { VoterSets } from '../traces/trace.js';
 import type { StepComparison } from './step-comparison.js';
 
 /**
- * The voters that a server may have counted in a step: those after it, and those before if they changed. None if the
- * file names voters, but not this server's.
+ * Returns the voter sets that a server may have used in a step: the current sets, and the previous sets if they
+ * changed. The result is empty if the trace records voters, but not for this server.
  */
 export function possibleVoterSets(comparison: StepComparison): readonly VoterSets[] {
   const { before, recordedState, actual, recordedFields } = comparison;
@@ -16,7 +16,10 @@ export function possibleVoterSets(comparison: StepComparison): readonly VoterSet
   return earlier === voters ? [voters] : [voters, earlier];
 }
 
-/** The first group without a majority among the nodes that agree; null if all have one. */
+/**
+ * Finds the first voter set in which `agreed` is not a majority. Returns its agreeing members and the number needed, or
+ * null.
+ */
 export function findQuorumShortfall(
   groups: VoterSets,
   agreed: readonly NodeId[],

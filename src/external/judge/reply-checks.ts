@@ -7,7 +7,9 @@ import {
 import type { Divergence } from './finding.js';
 import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 
-/** Figure 2, results of both RPCs: a reply carries currentTerm, after the request's term has been adopted. */
+/**
+ * Checks that a reply carries currentTerm, after the request's term has been adopted (Figure 2, results of both RPCs).
+ */
 export function checkReplyTerm(step: TraceStep, before: TraceNodeState): Divergence | null {
   const { event, request, reply, state } = step;
   if (event !== 'request' || reply === null || state.currentTerm === undefined) return null;
@@ -22,7 +24,10 @@ export function checkReplyTerm(step: TraceStep, before: TraceNodeState): Diverge
     : { kind: 'reply-term-outdated', said: reply.term, term };
 }
 
-/** Leaders 3: a success moves nextIndex past the confirmed entries. Replies to earlier attempts may be ignored. */
+/**
+ * Checks that a successful reply moves nextIndex past the confirmed entries (Leaders, rule 3). Replies to earlier
+ * attempts may be ignored.
+ */
 export function checkNextIndex(step: TraceStep, before: TraceNodeState): Divergence | null {
   const { event, peer: follower, request, reply, state } = step;
   if (event !== 'reply' || follower === null || request?.path !== '/append_entries') return null;

@@ -54,7 +54,7 @@ export class TraceSafetyMonitor {
       this.#reportViolation(step, violation);
   }
 
-  /** In a file that starts in the middle of a run, earlier commits are unknown. */
+  /** Limits commitIndex to the commits seen so far, because a trace can start in the middle of a run. */
   #capCommitIndex(node: RaftNode): RaftNode {
     const commitIndex = Math.min(node.commitIndex, this.#safety.committed.length);
     return commitIndex === node.commitIndex ? node : { ...node, commitIndex };
@@ -76,7 +76,7 @@ export class TraceSafetyMonitor {
 
   #reportViolation(step: TraceStep, { property, nodes, term, index: last }: SafetyViolation): void {
     const [first = '', other = first] = nodes;
-    // Two leaders in one term are found without their logs.
+    // Election Safety is checked separately, because it needs no logs.
     const brokenProperty = PAPER_SAFETY_PROPERTIES.find((one) => one === property);
     if (last === null || brokenProperty === undefined) return;
     const { committed } = this.#safety;
@@ -109,7 +109,7 @@ export class TraceSafetyMonitor {
     });
   }
 
-  /** Election Safety: only the roles that servers record for themselves count. */
+  /** Checks for two leaders in one term, using only the roles that servers record for themselves. */
   #checkElectionSafety(step: TraceStep): void {
     const { node, state } = step;
     const { role, currentTerm: term } = state;
@@ -149,7 +149,10 @@ export class TraceSafetyMonitor {
 
 const NO_ENTRY = { index: null, entry: null, otherEntry: null } as const;
 
-/** A server that replaces a committed entry now has another one there, so the old commit no longer counts. */
+/**
+ * Lowers commitIndex to before any entries that `log` overwrites, because the old commit does not cover their
+ * replacements.
+ */
 function withoutOverwrittenCommits(node: RaftNode, log: Log): RaftNode {
   if (log.extends(node.log)) return node;
   const commitIndex = Math.min(node.commitIndex, commonPrefixLength(node.log, log));

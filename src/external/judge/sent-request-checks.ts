@@ -39,7 +39,7 @@ export function checkSentRequest(
   return isComplete && log !== undefined ? checkAppendEntries(request.body, log, state) : null;
 }
 
-/** RequestVote, arguments: index and term of the candidate's last log entry (§5.4). */
+/** Checks that RequestVote carries the index and term of the candidate's last log entry (§5.4). */
 function checkRequestVote(
   { lastLogIndex: index, lastLogTerm: term }: RequestVote,
   log: Log,
@@ -49,7 +49,7 @@ function checkRequestVote(
   return { kind: 'last-entry-misstated', said: { index, term }, own };
 }
 
-/** AppendEntries, arguments: entries from the leader's own log, and its commitIndex (§5.3). */
+/** Checks that AppendEntries carries entries from the leader's own log, and its commitIndex (§5.3). */
 function checkAppendEntries(
   { prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries,
   log: Log,

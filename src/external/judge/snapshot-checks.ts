@@ -14,7 +14,10 @@ export function hasUnrecordedSnapshotInstall(comparison: StepComparison): boolea
   return !logHasTermAt(previous.log, start, term) && !logHasTermAt(expected.log, start, term);
 }
 
-/** InstallSnapshot 6 and 7: later entries stay exactly if the log has the snapshot's last entry. */
+/**
+ * Checks that entries after an installed snapshot are kept if and only if the log has its last entry (InstallSnapshot,
+ * rules 6 and 7).
+ */
 export const checkInstalledSnapshot: StepCheck = ({ before, step, recordedState: { log } }) => {
   const snapshot = snapshotReceivedIn(step);
   const previousLog = before.state.log;
@@ -30,7 +33,7 @@ export const checkInstalledSnapshot: StepCheck = ({ before, step, recordedState:
     : null;
 };
 
-/** §7: a server's own snapshot contains only committed entries. */
+/** Checks that a server's own snapshot contains only committed entries (§7). */
 export const checkOwnSnapshot: StepCheck = ({ before, step, recordedState }) => {
   const { log, commitIndex } = recordedState;
   if (step.event !== 'snapshot' || log === undefined || commitIndex === undefined) return null;
@@ -38,7 +41,10 @@ export const checkOwnSnapshot: StepCheck = ({ before, step, recordedState }) => 
   return isCommitted ? null : { kind: 'snapshot-uncommitted', index: log.start, commitIndex };
 };
 
-/** A snapshot that ends before lastApplied is harmless for the log, but not for the state machine. */
+/**
+ * Detects an installed snapshot that ends before lastApplied. It is harmless for the log, but rolls back the state
+ * machine.
+ */
 export const checkSnapshotAgainstApplied: StepCheck = ({ before, step, recordedState }) => {
   const index = snapshotReceivedIn(step)?.lastIncludedIndex;
   const { lastApplied = 0, log: previousLog } = before.state;

@@ -10,10 +10,10 @@ const MIN_REPETITIONS = 3;
 
 /** A series of equal requests by one server, or between two. */
 interface Series {
-  /** Null if the request does not matter. */
+  /** The repeated request, or null if the series does not compare requests. */
   readonly request: AppendEntries | null;
   count: number;
-  /** The last index that the follower confirmed without a record by the leader. */
+  /** The last index that the follower confirmed but the leader did not store in matchIndex. */
   confirmed: number;
   /** Steps that have not been reported yet. */
   readonly unreported: TraceStep[];
@@ -27,8 +27,8 @@ export class StalledReplicationDetector {
   #recordsSends = false;
 
   /**
-   * Leaders 3: the leader goes back after a rejection, and forward after a success. Uses its known state after the
-   * step.
+   * Checks that a leader moves back after a rejection and forward after a success (Leaders, rule 3). Takes the leader's
+   * state after the step.
    */
   checkLeader(step: TraceStep, { node }: KnownTraceNodeState): readonly JudgeFinding[] {
     const { event, request, reply, peer } = step;
@@ -54,7 +54,7 @@ export class StalledReplicationDetector {
     const next = leadership.nextIndex[peer];
     const goesBack = next !== undefined && next <= prevLogIndex;
     const isAlreadyMatched = (leadership.matchIndex[peer] ?? 0) >= prevLogIndex;
-    // It cannot go back into its snapshot.
+    // The leader cannot move back to entries that its snapshot has replaced.
     if (goesBack || isAlreadyMatched || prevLogIndex <= lastUnsendableIndex(step.state))
       return this.#endSeries(key);
     const series = this.#seriesFor(key, body);
@@ -67,7 +67,10 @@ export class StalledReplicationDetector {
     return this.#extendSeries(series, step, isCertain, divergence);
   }
 
-  /** Leaders 3: requests start at nextIndex. Once or twice, it may have been lowered in the meantime. */
+  /**
+   * Checks that requests start at nextIndex (Leaders, rule 3). One or two mismatches are allowed, because nextIndex may
+   * have been lowered meanwhile.
+   */
   #checkSentRequest(
     step: TraceStep,
     follower: NodeId,
@@ -84,7 +87,10 @@ export class StalledReplicationDetector {
     return this.#extendSeries(series, step, true, divergence);
   }
 
-  /** Leaders 3: a leader must record a confirmation, at the latest with the next reply. */
+  /**
+   * Checks that a leader updates matchIndex after a successful reply, at the latest with the next reply (Leaders, rule
+   * 3).
+   */
   #checkSuccessReply(
     step: TraceStep,
     follower: NodeId,
@@ -102,7 +108,10 @@ export class StalledReplicationDetector {
     return this.#extendSeries(series, step, true, divergence);
   }
 
-  /** AppendEntries 2: matching entries must be accepted. `wouldAccept` asks whether correct Raft would. */
+  /**
+   * Checks that a follower does not keep rejecting matching entries (AppendEntries, rule 2). `wouldAccept` returns
+   * whether correct Raft would accept them.
+   */
   checkFollower(step: TraceStep, wouldAccept: () => boolean): readonly JudgeFinding[] {
     const { event, request, reply, node } = step;
     if (event !== 'request' || request?.path !== '/append_entries' || reply === null) return [];

@@ -40,7 +40,7 @@ export interface TraceStepCheckerOptions {
  * it look wrong.
  */
 export class TraceStepChecker {
-  /** In the order of the steps. */
+  /** The findings, in the order of their steps. */
   findings: readonly JudgeFinding[] = [];
   /** True once a server has restarted with nothing, as it does without a disk. */
   hasEmptyRestart = false;
@@ -81,12 +81,12 @@ export class TraceStepChecker {
   }
 
   #finish(steps: readonly TraceStep[]): void {
-    // There may be too few records to find the reason.
+    // Report the violation itself if no finding explains it, because the trace may lack the detail to show its cause.
     const [violation] = this.violations;
     if (violation !== undefined && !this.#found.some(({ weight }) => weight === 'promise')) {
       this.#report(violation.step, { kind: 'promise-broken', violation });
     }
-    // From outside, a rejection is seen when it arrives. A busy leader may repeat its request before it reads that.
+    // An outside observer sees a rejection when it arrives, but a busy leader may repeat its request before reading it.
     const isObservedFromOutside = this.#options.recordedFields.has('estimates');
     const found = this.#found.filter(
       ({ divergence }) => !isObservedFromOutside || divergence.kind !== 'refused-again',
@@ -163,7 +163,7 @@ export class TraceStepChecker {
     const { before, step } = context;
     const { divergences, after } = buildStepComparison(context, this.#options.recordedFields);
     this.comparedSteps.push(context);
-    // The rest of the step is missing.
+    // A step that panicked is incomplete, so its differences are not reported.
     if (step.hasPanicked) return after;
     for (const divergence of divergences) {
       // A follower without a disk does lose entries.
@@ -185,7 +185,7 @@ export class TraceStepChecker {
 
   #remember(known: KnownTraceNodeState): void {
     const { node, firstSeenTerm } = known;
-    // It may have led the term in which it was first seen.
+    // The server may have been leader of the term in which it was first seen.
     const mayHaveLed = node.leadership !== null || firstSeenTerm === node.currentTerm;
     if (mayHaveLed) this.#ledTerms.add(`${node.id} ${node.currentTerm}`);
     this.#known.set(known.node.id, known);
@@ -201,7 +201,7 @@ export class TraceStepChecker {
   }
 }
 
-/** Some findings are noticed later than they happen. */
+/** Sorts findings by their step, because some are detected later than they happen. */
 function sortByStep(
   findings: readonly JudgeFinding[],
   steps: readonly TraceStep[],

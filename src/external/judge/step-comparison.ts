@@ -18,7 +18,7 @@ export interface StepComparison {
   readonly actual: RaftNode;
   /** The fields that occur anywhere in the trace. */
   readonly recordedFields: ReadonlySet<TraceFieldName>;
-  /** Used to count votes and copies. */
+  /** The rules used to count votes and replicated entries. */
   readonly rules: Rules;
 }
 

@@ -16,7 +16,7 @@ interface RuleVariants {
   readonly withoutMajority: Rules;
   /** Rejects everything, which is always safe. */
   readonly alwaysRejecting: Rules;
-  /** Accepts statements that only its log could verify. */
+  /** Skips the checks that need a log, for traces that record none. */
   readonly withoutLogChecks: Rules;
 }
 
@@ -41,8 +41,8 @@ function variantsOf(rules: Rules): RuleVariants {
 }
 
 /**
- * The state of a node with these rules after the message of a step. It rejects what the server rejected, and knows only
- * what the file says. Null without a known message.
+ * Runs a step's input on a reference node with these rules, starting from the state known from the trace. The node
+ * rejects whatever the server rejected. Returns null if the input is unknown or cannot be compared.
  */
 export function stepReferenceNode(
   known: KnownTraceNodeState,
@@ -87,7 +87,10 @@ export function wouldReferenceNodeAccept(
 const followsUnknownEntry = ({ request, state }: TraceStep) =>
   request?.path === '/append_entries' && isEntryUnknown(state, request.body.prevLogIndex);
 
-/** Pre-votes and transfers decide only when an election starts, which is always safe. */
+/**
+ * True for pre-vote and transfer steps. They are not judged, because they only decide when an election starts, which is
+ * always safe.
+ */
 const isPreVoteOrTransfer = ({ event, request, state }: TraceStep) =>
   request?.path === '/pre_vote' ||
   request?.path === '/timeout_now' ||
@@ -101,7 +104,7 @@ function stepWithRules(
   const input = raftInputOfStep(step);
   if (input === null || followsUnknownEntry(step) || isPreVoteOrTransfer(step)) return null;
   const timing = { now: step.at, electionTimeout: 1, heartbeatInterval: 1 };
-  // A candidate no longer leads.
+  // A recorded timeout starts an election, so clear any leadership and expire the timer.
   const prepared =
     input.kind === 'deadline'
       ? { ...node, leadership: null, electionTimer: EXPIRED_TIMER }
@@ -109,7 +112,7 @@ function stepWithRules(
   try {
     return stepNode(prepared, input, timing, rules);
   } catch (error) {
-    // A foreign state can be impossible, with an index past the end of the log.
+    // Another implementation's state can be invalid, such as an index past the end of the log.
     if (error instanceof RangeError) return null;
     throw error;
   }

@@ -2,7 +2,9 @@ import type { RaftInput } from '../../core/raft/messages.js';
 import type { TraceRpcRequest, TraceStep } from '../traces/trace.js';
 import { isSuccessOrVoteGranted } from './known-trace-node-state.js';
 
-/** The message that came with a step; null if there was none or it is unknown. */
+/**
+ * Converts a step's timeout, request or reply to a `RaftInput`. Returns null if it has none or the message is unknown.
+ */
 export function raftInputOfStep({ event, request, reply, peer }: TraceStep): RaftInput | null {
   if (event === 'timeout') return { kind: 'deadline' };
   if (request === null) return null;

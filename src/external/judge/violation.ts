@@ -16,7 +16,7 @@ export interface TraceViolation {
   readonly term: number;
   /** The log index; null if there is none. */
   readonly index: number | null;
-  /** The first node's entry there, and the other node's; null if it has none. */
+  /** The first node's entry at the index, or null if it has none. `otherEntry` is the other node's. */
   readonly entry: Entry | null;
   readonly otherEntry: Entry | null;
 }

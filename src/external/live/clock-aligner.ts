@@ -3,7 +3,7 @@ interface Clock {
   readonly offset: number;
   /** The largest possible offset. With a larger one, an event would arrive before it happened. */
   readonly maxOffset: number;
-  /** True once it has been used. From then on, small errors stay, so that times don't jitter. */
+  /** True once the offset has been used. Small errors are then left uncorrected, so that times don't jitter. */
   readonly isFixed: boolean;
   /** The page's time when its process was last heard. */
   readonly lastHeardAt: number;
@@ -23,11 +23,11 @@ const UNKNOWN_CLOCK: Clock = {
 const SILENCE_LIMIT_MS = 1000;
 
 /**
- * Aligns the clocks of several processes with the page's clock, by the names of their runs (`boot`).
+ * Aligns the clocks of several processes, identified by boot ID, with the page's clock.
  *
- * A clock is set as if its fastest message had taken no time. The error is the travel time of that message, which is
- * similar for all processes and therefore invisible. If a message would still arrive before it was sent, the receiver's
- * clock is set forward. If the first messages were slow because the page was busy, later ones show that a clock is far
+ * A clock is set as if its fastest message had taken no time. The error is that message's travel time, which is similar
+ * for all processes and therefore invisible. If a message would still arrive before it was sent, the receiver's clock
+ * is set forward. If the first messages were slow because the page was busy, later messages show that a clock is far
  * ahead, and it is set back.
  */
 export class ClockAligner {
@@ -50,13 +50,16 @@ export class ClockAligner {
     return at + this.#clockOf(boot).offset;
   }
 
-  /** Fixes a clock at its current offset, unless it is far off. */
+  /** Locks a clock's offset, so that later arrivals change it only if it is far off. */
   fixOffset(boot: string): void {
     const clock = this.#clockOf(boot);
     if (!clock.isFixed) this.#clocks.set(boot, { ...clock, isFixed: true });
   }
 
-  /** Sets a clock forward, so that a process's time is not before one of the page's. Returns true if it moved. */
+  /**
+   * Sets a clock forward, so that the process's time `at` is no earlier than the page's time `notBefore`. Returns true
+   * if it moved.
+   */
   setForward(boot: string, at: number, notBefore: number): boolean {
     const clock = this.#clockOf(boot);
     const wanted = Math.min(notBefore - at, clock.maxOffset + MAX_SKEW_MS);
@@ -66,8 +69,8 @@ export class ClockAligner {
   }
 
   /**
-   * The present on the aligned clocks, at a time of the page's. If all clocks are ahead by some ms, for example after a
-   * busy start, this must not delay the display.
+   * Returns the current time on the aligned clocks. If all of them are ahead of the page, for example after a busy
+   * start, their common lead is added so that it does not delay the display.
    */
   alignedNow(now: number): number {
     const alive = [...this.#clocks.values()].filter(

@@ -9,12 +9,12 @@ import { fromPlainState } from '../../core/server/state-machine-state.js';
 /** Converts a process's time to the run's, in ms. */
 export type RunTimeConverter = (at: number) => number;
 
-/** An unknown timer. The page shows none whose duration is 0. */
+/** A placeholder for an unreported timer. The page does not draw timers with a duration of 0. */
 const UNKNOWN_TIMER: Timer = { deadline: Infinity, duration: 0 };
 
 /**
- * A process after one of its steps, given its previous state since the same start. Null if the step continues an
- * unknown log.
+ * Applies a reported state to the process's previous state from the same boot. Returns null if the log update does not
+ * fit the known log.
  */
 export function serverFromReportedState(
   before: RaftServer,
@@ -49,7 +49,7 @@ export function serverFromReportedState(
     beyond: leadership.beyond === undefined ? null : withRunTimes(leadership.beyond, toRunTime),
   };
   node.leaderHeardAt = state.leaderHeardAt === undefined ? null : toRunTime(state.leaderHeardAt);
-  // The applied entries determine the state machine. An equal one is shared.
+  // Reuse the previous state machine if no entries were applied.
   const isMachineUnchanged =
     isServerRunning(before) && before.node.lastApplied === state.lastApplied;
   const { machine, sessions } = isMachineUnchanged ? before : fromPlainState(state);

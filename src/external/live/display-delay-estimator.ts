@@ -1,20 +1,20 @@
 /**
- * Events arrive late, some later than others. The page shows all of them with this delay in ms, so that their order is
- * known, and with a longer one while events arrive too late for that.
+ * The minimum delay with which live events are shown. Events arrive with varying latency, and the delay allows them to
+ * be sorted. It grows while events arrive later than this.
  */
 export const MIN_DISPLAY_DELAY_MS = 250;
 export const MAX_DISPLAY_DELAY_MS = 2000;
 
-/** Added to the greatest recent lateness, in ms. */
+/** The safety margin that is added to the greatest recent lateness. */
 const MARGIN_MS = 50;
 
-/** A late event counts as recent for one to two windows. */
+/** The length of a measuring window. A late event affects the delay for one to two windows. */
 const WINDOW_MS = 1000;
 
 /** Speed at which the delay shrinks again, in ms per ms: meanwhile, the run plays at double speed. */
 const SHRINK_RATE = 1;
 
-/** The delay of the displayed run, as long as the slowest recent event requires. */
+/** Estimates how far the display must lag behind real time to include the slowest recent event. */
 export class DisplayDelayEstimator {
   #delay = MIN_DISPLAY_DELAY_MS;
   #previousWindowMax = MIN_DISPLAY_DELAY_MS;

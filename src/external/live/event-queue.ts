@@ -6,7 +6,7 @@ import type { ExchangeLookahead } from './rpc-matcher.js';
 /** An event of a process: one of its steps, or the end of its connection. */
 export type LiveEvent =
   | { readonly kind: 'step'; readonly step: NodeStepEvent }
-  /** `at` is the page's time. */
+  /** The connection to a process ended. `at` is on the page's clock. */
   | { readonly kind: 'gone'; readonly node: NodeId; readonly at: number };
 
 export function nodeOfLiveEvent(event: LiveEvent): NodeId {
@@ -17,7 +17,9 @@ const MIN_CAUSE_GAP_MS = 0.01;
 
 const MAX_FINISHED_EXCHANGES = 2000;
 
-/** Correct clocks converge. After this number of tries, the times are taken as they are. */
+/**
+ * The maximum number of clock corrections, after which the times are used as they are. Correct clocks converge sooner.
+ */
 const MAX_CLOCK_CORRECTIONS = 100;
 
 /** Received events whose order is not certain yet. All times are the page's, in ms. */
@@ -52,7 +54,7 @@ export class LiveEventQueue {
     if (outcome !== null) this.#outcomeSteps.set(outcome, step);
   }
 
-  /** Removes the first event up to a time; null if there is none. */
+  /** Removes and returns the earliest event at or before a time, or null if there is none. */
   dequeue(before: number): { readonly event: LiveEvent; readonly at: number } | null {
     const first = this.#earliest();
     if (first === null || first.at > before) return null;

@@ -17,7 +17,7 @@ export function factSchema<Fact extends RaftFact>(
   } as unknown as FieldSchemas<Fact>);
 }
 
-/** The fields of facts that count a majority where members can change. */
+/** The optional quorum fields of facts in a cluster whose members can change. */
 export const JOINT_QUORUM_FIELD_SCHEMAS: FieldSchemas<OldVotersTallyField> = {
   old: v.optional(
     v.object({

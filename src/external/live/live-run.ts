@@ -46,7 +46,7 @@ export class LiveRun implements RunSource {
   #liveEdge = 0;
   #isInferred = false;
 
-  /** `preset` says whether the processes save their state. */
+  /** Creates an empty live run. `preset` says whether the processes persist their state. */
   constructor(
     ids: readonly NodeId[],
     settings: SimulationSettings,
@@ -103,7 +103,8 @@ export class LiveRun implements RunSource {
     if (this.#origin === null && this.#isReadyToBegin(now)) this.#begin();
     if (this.#origin === null) return false;
     const { tip } = this;
-    // Everything between two regular calls has arrived. After a pause of the page, more may be on its way.
+    // Events up to the previous call have arrived. If the page was stalled since then, later events may still be on
+    // their way.
     const present = this.#clocks.alignedNow(now);
     const until = Math.min(
       present - this.#delay.update(now),
@@ -157,7 +158,7 @@ export class LiveRun implements RunSource {
     return this.#moments[Math.max(0, moment.world.events + 1 - this.#firstEventNumber)] ?? moment;
   }
 
-  /** Earlier events have been dropped. */
+  /** The event number of the oldest moment that is still kept. */
   get #firstEventNumber(): number {
     return (this.#moments[0] as Moment).world.events;
   }
@@ -208,7 +209,7 @@ export class LiveRun implements RunSource {
     }
   }
 
-  /** Events from before the connection are not shown as new. */
+  /** True if an event happened before the page connected to its process. Such events are not shown as new. */
   #predatesConnection(event: LiveEvent): boolean {
     if (event.kind === 'gone') return false;
     const { boot, at, node } = event.step;

@@ -88,7 +88,10 @@ const stateFieldsSchema: SchemaOf<NodeStepEventState> = objectSchema({
   cut: nodeIdsSchema,
 });
 
-/** Applied entries must be committed, and committed ones must be in the log, because they are processed one by one. */
+/**
+ * The schema of a node's state. It requires lastApplied ≤ commitIndex ≤ log length, because those entries are read one
+ * by one.
+ */
 export const nodeStateSchema: SchemaOf<NodeStepEventState> = v.pipe(
   stateFieldsSchema,
   v.check(

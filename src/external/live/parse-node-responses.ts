@@ -35,25 +35,25 @@ import { nodeStateSchema } from './node-state-schema.js';
 /** The parts of `GET /state` besides the node's own state. */
 export interface LiveNodeInfo {
   readonly id: NodeId;
-  /** Changes with each start of the process. */
+  /** The boot ID, which changes each time the process starts. */
   readonly boot: string;
   /** The number of its latest step. */
   readonly seq?: number;
   /** Its clock, in ms. */
   readonly now: number;
-  /** Its peers' origins. */
+  /** The URL origin of each peer. */
   readonly peers: Readonly<Record<NodeId, string>>;
   readonly heartbeatInterval: number;
   readonly electionTimeout: readonly [number, number];
   readonly allowsFaults: boolean;
-  /** Missing in the first release. Later ones may have names that are unknown here. */
+  /** The node's capabilities. The first release omits them, and later releases may send unknown names. */
   readonly capabilities?: readonly string[];
   /** Identifies its disk; null if it keeps everything in memory. */
   readonly disk?: string | null;
   readonly snapshotAfter?: number;
-  /** Missing if the members cannot change. */
+  /** The current members, omitted if they cannot change. */
   readonly configuration?: Configuration;
-  /** For a member of etcd: its version, its ID, and the address for its clients. */
+  /** The version, member ID and client address, if the node is an etcd member. */
   readonly etcd?: EtcdMemberInfo;
   /** True if a proxy infers its state from its messages. Such a state proves nothing about the node. */
   readonly inferred?: boolean;
@@ -120,7 +120,7 @@ const nodeInfoSchema: SchemaOf<LiveNodeInfo> = objectSchema({
 
 type ReplyBody = NodeStepEventReply['body'];
 
-/** No limits except the types, so that the page can show what a faulty node sends. */
+/** Field schemas that check only types, so that the page can show what a faulty node sends. */
 const LENIENT_FIELDS: RpcFieldSchemas = {
   term: naturalNumberSchema,
   index: () => naturalNumberSchema,
@@ -207,7 +207,7 @@ const INPUT_SCHEMAS: {
   }),
 };
 
-/** Leaves the facts unchecked, so that an unknown fact does not invalidate its step. */
+/** The schema of a step. Facts are checked separately, so that an unknown fact does not invalidate its step. */
 const stepSchema = v.object({
   seq: naturalNumberSchema,
   boot: v.string(),

@@ -29,7 +29,7 @@ import type { RunTimeConverter } from './convert-reported-state.js';
 export interface ExchangeLookahead {
   /** True if the exchange has arrived or its result is known, so that its sending is reported late. */
   readonly isFinished: (name: string) => boolean;
-  /** The arrival of a request; null if unknown. */
+  /** Returns the time at which a request arrives, or null if it is unknown. */
   readonly arrivalOf: (name: string) => number | null;
   /** When its caller gets the result, and whether it is a reply; null if unknown. */
   readonly outcomeOf: (name: string) => { readonly at: number; readonly answered: boolean } | null;
@@ -66,7 +66,10 @@ export class RpcMatcher {
     this.#lookahead = lookahead;
   }
 
-  /** The messages of a step, and all facts to report. `facts` come before the step's own. */
+  /**
+   * Returns a step's changes to the messages in flight, and all facts to report. `facts` are placed before the step's
+   * own.
+   */
   matchStep(
     { node, input, sends, answers, facts: stepFacts }: NodeStepEvent,
     now: number,
@@ -133,7 +136,7 @@ export class RpcMatcher {
     return (isReply ? this.#lookahead.outcomeOf(name) : this.#lookahead.arrivalOf(name)) !== null;
   }
 
-  /** A client's command. Clients report no events, so its sending is made up here. */
+  /** Synthesizes the sending of a client's request, because clients report no events. */
   #clientRequestTo(node: NodeId, input: NodeStepEventInput): readonly ObservedRequest[] {
     if (input.kind !== 'command' || input.from !== CLIENT_SENDER_ID) return [];
     const request = clientRequestOf(input);
@@ -188,7 +191,7 @@ export class RpcMatcher {
     return { kind: 'request', call };
   }
 
-  /** The result of a call at its caller. */
+  /** Handles the reply or failure that a caller receives. */
   #receiveResult(
     name: string,
     { status, body, failure }: Omit<ObservedExchangeResult, 'call'>,
@@ -226,12 +229,12 @@ export class RpcMatcher {
       this.#facts.push({ kind: 'client-forwarded', ...forwarded });
     }
     if (arrival !== null) return [{ call, arrivesAt: arrival, lost: null, isUnseen: false }];
-    // The messages that an unseen receiver got are unknown.
+    // A receiver that the page cannot reach will not report the message's arrival.
     const isUnseen = loss === null && !this.#isReachable(to);
     return [{ call, arrivesAt: end, lost: loss, isUnseen }];
   }
 
-  /** Uses the arrival time that the sender reports, if there is one. */
+  /** Returns the arrival time that the sender reports, or else an estimate. */
   #expectedArrival(arrives: number | undefined): number {
     return arrives === undefined
       ? this.#now + ASSUMED_LATENCY_MS
@@ -316,7 +319,10 @@ const CLIENT_ERRORS: Readonly<Record<Exclude<ClientError, 'rejected'>, true>> = 
   'outcome-unknown': true,
 };
 
-/** The reply to a client. If a process says anything unexpected, the result of the command is unknown. */
+/**
+ * Converts an HTTP response to a client reply. An unexpected body counts as a timeout, because the command's outcome is
+ * unknown.
+ */
 export function toClientReply(
   status: number,
   body: NodeStepEventReply['body'] | null,

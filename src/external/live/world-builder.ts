@@ -25,10 +25,13 @@ interface KnownProcess {
   /** Its latest boot ID; null if it was never seen. */
   readonly boot: string | null;
   readonly seq: number;
-  /** The times in its state, from its clock to the run's. They stay, so that correcting a clock changes no state. */
+  /**
+   * Caches the times in the state, converted from the process's clock to the run's, so that a clock correction changes
+   * no state.
+   */
   readonly times?: ReadonlyMap<number, number>;
   readonly cut: readonly NodeId[];
-  /** The kind of report for its next appearance; null if it was visible all the time. */
+  /** How to report the process when it next appears, or null if it is already visible. */
   readonly how: Extract<WorldFact, { kind: 'node-seen' }>['how'] | null;
 }
 
@@ -41,7 +44,7 @@ export class LiveWorldBuilder {
   readonly #shownSetups = new Map<NodeId, LiveNodeSetup>();
   readonly #rpcMatcher: RpcMatcher;
 
-  /** A cluster of which only the names and timer settings are known. */
+  /** Starts with a cluster of which only the names and timer settings are known. */
   constructor(
     ids: readonly NodeId[],
     settings: SimulationSettings,
@@ -130,8 +133,8 @@ export class LiveWorldBuilder {
   }
 
   /**
-   * If no process is left, one that starts without its old state begins a new cluster, whose terms and entries cannot be
-   * compared with the old ones.
+   * Resets the world to a new cluster. This happens when no process is left and one starts without its old state, so
+   * its terms and entries cannot be compared with earlier ones.
    */
   #beginNewCluster(): Fact {
     const { servers, preset, capabilities } = this.#world;
@@ -159,7 +162,7 @@ export class LiveWorldBuilder {
     return this.#world;
   }
 
-  /** Links of a node that has cut off another carry nothing in either direction. */
+  /** Returns the cut links. If a node has cut off a peer, both directions are cut. */
   #currentCuts(before: readonly string[]): readonly string[] {
     const links = [...this.#known].flatMap(([id, { cut }]) =>
       cut.flatMap((peer) => [linkName(id, peer), linkName(peer, id)]),
@@ -169,7 +172,10 @@ export class LiveWorldBuilder {
   }
 }
 
-/** A cluster has each capability that one of its processes has, and it has disks unless one of them has none. */
+/**
+ * Derives the cluster's setup from its processes. It has the union of their capabilities, and is memory-only if any of
+ * them has no disk.
+ */
 function withSetups(world: World, setups: readonly LiveNodeSetup[]): World {
   const capabilityNames = new Set(setups.flatMap(({ capabilities = [] }) => capabilities));
   const capabilities = CAPABILITY_NAMES.filter((name) => capabilityNames.has(name));
@@ -191,7 +197,9 @@ function afterDisconnect(known: KnownProcess): KnownProcess {
   };
 }
 
-/** The known state after a step. Unchanged if the step is already known, or continues one that was missed. */
+/**
+ * Returns a process's known state after a step. It is unchanged if the step is a duplicate or follows a missed step.
+ */
 function afterReportedStep(
   known: KnownProcess,
   step: NodeStepEvent,

@@ -12,7 +12,7 @@ import {
   type ObservedRequest,
 } from './open-exchange-tracker.js';
 
-/** The reason for an event. `start` stands for everything that needs neither a timer nor a message. */
+/** What triggered an event. `start` covers every trigger other than a timer or a message. */
 export type ObservedEventTrigger =
   | { readonly kind: 'start' }
   | { readonly kind: 'timer'; readonly node: NodeId }
@@ -22,20 +22,20 @@ export type ObservedEventTrigger =
 /** The changes that an event made to the messages in flight. */
 export interface ObservedExchangeChanges {
   readonly input: ObservedEventTrigger;
-  /** Exchanges that were ended too early, as they were then. */
+  /** Exchanges to reopen because they were removed too early. */
   readonly returns?: readonly Exchange[];
   readonly sends?: readonly ObservedRequest[];
   readonly answers?: readonly ObservedReply[];
-  /** Numbers of exchanges about which nothing more will be known. */
+  /** The ids of exchanges to remove because no more reports about them are expected. */
   readonly ends?: readonly number[];
 }
 
 /**
- * An event of a cluster that runs elsewhere, as far as it is known. All sources are converted to this: real processes
- * while they run, and recordings.
+ * An event of an external cluster, as far as it is known. Both live processes and recordings are converted to this
+ * type.
  */
 export interface ObservedEvent {
-  /** In ms of the run. */
+  /** The time since the start of the run, in ms. */
   readonly at: number;
   /** The process that acted, as it is afterwards; null if only a message was lost. */
   readonly server: RaftServer | null;

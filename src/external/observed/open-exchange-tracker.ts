@@ -66,7 +66,7 @@ export class OpenExchangeTracker {
     this.#put(this.#create(call), { phase, arrivesAt, lost });
   }
 
-  /** Delivers a request. If its sending was not seen, it is known from here on. */
+  /** Delivers a request, and creates its exchange if the sending was not observed. */
   deliverRequest(call: ObservedExchange): Exchange {
     const arrived = withChanges(this.#findOrCreate(call), {
       phase: 'request',

@@ -31,7 +31,7 @@ export const voteRequestSchema = (fields: RpcFieldSchemas, sender: SchemaOf<Node
     transfer: v.exactOptional(fields.onlyTrue),
   });
 
-/** The start of every request from a leader, and the whole body of TimeoutNow. */
+/** The fields that all of a leader's requests share. TimeoutNow has no others. */
 export const termAndLeaderIdSchema = (fields: RpcFieldSchemas, sender: SchemaOf<NodeId>) =>
   v.object({ term: fields.term, leaderId: sender });
 

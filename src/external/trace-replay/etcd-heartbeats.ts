@@ -16,7 +16,10 @@ export function markLogCheckSkipped(fact: RaftFact): RaftFact {
 export const isEtcdTrace = ({ sources, recordedFields }: Trace): boolean =>
   recordedFields.has('estimates') || sources.includes('etcd') || sources.includes('etcd-server');
 
-/** In a recording, a heartbeat looks like the empty request that passes on a new commit index. */
+/**
+ * True if a request could be an etcd heartbeat. In a recording, it is indistinguishable from an empty request that
+ * carries a new commit index.
+ */
 export const mayBeEtcdHeartbeat = (request: TraceRpcRequest | null): boolean =>
   request?.path === '/append_entries' &&
   request.body.entries.length === 0 &&

@@ -10,8 +10,8 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { findServer, linkName, type World } from '../../core/simulation/world.js';
 
 /**
- * The client requests, crashes, restarts and cut links of a recorded run between an event and a time in ms, as commands
- * for a simulated run.
+ * Extracts a recording's client requests, crashes, restarts and cut links as simulation commands, from event `event` to
+ * time `end` in ms.
  */
 export function extractFaultsAndRequests(
   run: Run,
@@ -30,7 +30,7 @@ export function extractFaultsAndRequests(
     detector.observe(after.world);
     before = after;
   }
-  // Messages already in flight are in flight in the other run too.
+  // Skip cuts inferred from messages that were already in flight, because the simulated run inherits those messages.
   const cuts = detector.commands.filter(({ at }) => at > first.world.time);
   return [...commands, ...cuts].toSorted((a, b) => a.at - b.at);
 }

@@ -4,7 +4,7 @@ import type { TraceRpcReply, TraceRpcRequest, TraceStep } from '../traces/trace.
 
 /** A request and its reply, with everything that the file says about them. Times in ms. */
 export interface TraceRpc {
-  /** Must increase in the order of the run, because the search for causes relies on that. */
+  /** The call's id. Ids must increase in the order of the run, because the search for causes relies on that. */
   id: number;
   readonly from: NodeId;
   readonly to: NodeId;

@@ -57,7 +57,7 @@ export function* prepareTraceReplay(
   return new TraceMomentBuilder(recording, analysis);
 }
 
-/** Number of steps after which the run begins without servers that were not seen. */
+/** The maximum number of steps to wait for all servers to appear before the run begins. */
 const MAX_STEPS_BEFORE_START = 100;
 
 /** The step at which all recording servers have been seen, where the run begins. */
@@ -104,7 +104,7 @@ export class TraceMomentBuilder {
     return this.#analysis.events.all.at(-1)?.at ?? 0;
   }
 
-  /** Everything recorded before the run begins becomes its initial state. */
+  /** Builds the first moment by applying all events recorded before the run begins. */
   #initialMoment(emptyWorld: World): Moment {
     const { world, safety } = this.#analysis.events.all
       .slice(0, this.#skippedEvents)
@@ -155,7 +155,7 @@ export class TraceMomentBuilder {
     return momentFromWorldAndSafety(before, after, this.#safetyAfter(before, group, at));
   }
 
-  /** A server after one of its steps; adds the facts to report. */
+  /** Returns a server's state after one of its steps, and appends the resulting facts to `facts`. */
   #applyStep(
     server: RaftServer,
     step: TraceStep,
@@ -196,7 +196,7 @@ export class TraceMomentBuilder {
     return runningServer(replayed.node, this.#timerAfter(electionTimer, step), server);
   }
 
-  /** The election timer, as far as its deadline is recorded. */
+  /** Returns the election timer after a step, or null for a leader or if no deadline is recorded. */
   #timerAfter(before: Timer | null, { at, state }: TraceStep): Timer | null {
     if (state.deadline === undefined || state.role === 'leader') return null;
     const deadline = this.#analysis.toRunTime(state.deadline);
@@ -204,7 +204,7 @@ export class TraceMomentBuilder {
     return { deadline, duration: Math.max(0, deadline - this.#analysis.toRunTime(at)) };
   }
 
-  /** Uses the violations found by the judge. */
+  /** Adds the violations that the judge found in these steps to the safety state. */
   #safetyAfter({ safety }: Moment, group: StepWithSends, at: number): SafetyCheckerState {
     const { violations } = this.#analysis;
     if (violations.length === 0) return safety;

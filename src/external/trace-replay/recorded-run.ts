@@ -18,7 +18,7 @@ export interface TraceFilesAndVerdict {
   readonly verdict: TraceVerdict;
 }
 
-/** Values on the page that a file may not contain. */
+/** The displayed fields that a trace may lack. */
 const DISPLAYED_FIELDS = [
   'currentTerm',
   'votedFor',
@@ -29,7 +29,7 @@ const DISPLAYED_FIELDS = [
   'matchIndex',
 ] as const satisfies readonly PossiblyUnknownField[];
 
-/** A recorded run as the first branch. On all others, nodes with correct Raft continue. */
+/** A run whose first branch is a recording. Its other branches continue with simulated, correct Raft. */
 export class RecordedRun extends Run {
   readonly report: TraceFilesAndVerdict;
   /** The current cluster, since files can contain several. */
@@ -45,7 +45,7 @@ export class RecordedRun extends Run {
     const unknownFields = new Set<PossiblyUnknownField>(
       DISPLAYED_FIELDS.filter((field) => !trace.recordedFields.has(field)),
     );
-    // Most safety properties are about logs.
+    // Safety is unknown without logs, because most safety properties are about them.
     if (unknownFields.has('log') || verdict.gaps.some(({ aspect }) => aspect === 'everything')) {
       unknownFields.add('promises');
     }
