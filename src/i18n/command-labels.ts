@@ -27,5 +27,5 @@ type RunEditName =
 
 export type RunEditLabels = Readonly<Record<RunEditName, string>>;
 
-/** What Undo calls an action. */
+/** The source of an action's label in Undo: the name of an edit, or the commands that were issued. */
 export type UserActionName = RunEditName | readonly SimulationCommand[];

@@ -9,18 +9,21 @@ export interface ScenarioDescription {
   readonly title: string;
   readonly about: string;
   readonly watch: string;
-  /** Where etcd or hashicorp/raft differ from what the run shows. */
+  /** A note on how etcd or hashicorp/raft differ from what the run shows. */
   readonly products?: string;
 }
 
-/** A half of a comparison: its short name, its result as a headline, and the reason. */
+/** The texts for one of a comparison's two runs: its short name, its result as a headline, and the reason. */
 interface HalfOutcome {
   readonly name: string;
   readonly title: string;
   readonly why: string;
 }
 
-/** For each capability, the setup that both runs share, the question that opens either one alone, and the outcome of each. */
+/**
+ * The texts that compare runs with and without each capability: the shared setup, the question shown when either run is
+ * opened alone, and each run's outcome.
+ */
 export type CapabilityComparisonWords = Readonly<
   Record<
     CapabilityName,
@@ -29,7 +32,10 @@ export type CapabilityComparisonWords = Readonly<
   >
 >;
 
-/** The halves of all comparisons as scenarios. Their stops tell the outcome. */
+/**
+ * Builds a scenario description for both runs of every comparison. The outcome is omitted, because the scenario stops
+ * describe it.
+ */
 export function comparisonScenarioDescriptions(
   words: CapabilityComparisonWords,
 ): Readonly<Record<ComparisonScenarioName, ScenarioDescription>> {

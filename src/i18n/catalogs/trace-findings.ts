@@ -13,7 +13,7 @@ import type { Language } from '../languages.js';
 import { zhTraceFindings } from '../zh/trace-findings.js';
 import { storyWords } from './story.js';
 
-/** Loaded with the verdict on a recorded run. */
+/** The texts for the judge's findings. They are loaded with the verdict on a recorded run. */
 export const traceFindingWords: Readonly<Record<Language, TraceFindingWords>> = {
   en: enTraceFindings,
   zh: zhTraceFindings,
@@ -32,7 +32,7 @@ export function formatFindingWithRule(
   );
 }
 
-/** The broken rule, with the sections that explain it. */
+/** Formats the name of the rule that a finding breaks, with the sections of the paper that explain it. */
 export function formatFindingRule({ rule, sections }: JudgeFinding, language: Language): string {
   const words = traceFindingWords[language];
   const name =
@@ -42,7 +42,7 @@ export function formatFindingRule({ rule, sections }: JudgeFinding, language: La
   return words.rule(name, sections);
 }
 
-/** A finding with the deciding values. */
+/** Formats a finding as a sentence that includes the values that decided it. */
 export function formatFinding(
   finding: JudgeFinding,
   language: Language,

@@ -2,7 +2,10 @@ import { enVotesAndLogMarks, type VotesAndLogMarksWords } from '../en/votes-and-
 import type { Language } from '../languages.js';
 import { zhVotesAndLogMarks } from '../zh/votes-and-log-marks.js';
 
-/** Loaded with the table of votes, and with the logs of a cluster that has capabilities. */
+/**
+ * The texts for the table of votes and for the logs of a cluster that has capabilities. They are loaded with either
+ * view.
+ */
 export const votesAndLogMarksWords: Readonly<Record<Language, VotesAndLogMarksWords>> = {
   en: enVotesAndLogMarks,
   zh: zhVotesAndLogMarks,

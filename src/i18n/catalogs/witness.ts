@@ -9,7 +9,7 @@ import { formatPhrases } from '../phrases.js';
 import { zhWitness } from '../zh/witness.js';
 import { logAnswerWords } from './log-answers.js';
 
-/** A round has the same sentences as in the answer. */
+/** Adds `round`, which describes one leader's term with the same sentences as the answer about the logs. */
 const withRounds = (language: Language, words: WitnessWords): WitnessLanguage => ({
   ...words,
   round(round) {
@@ -22,7 +22,10 @@ const withRounds = (language: Language, words: WitnessWords): WitnessLanguage =>
   },
 });
 
-/** A story carries its text in all languages, so that it can be shared. */
+/**
+ * The texts of the run that demonstrates an answer about logs. The run includes all languages, so that it can be
+ * shared.
+ */
 export const witnessWords: Readonly<Record<Language, WitnessLanguage>> = {
   en: withRounds('en', enWitness),
   zh: withRounds('zh', zhWitness),

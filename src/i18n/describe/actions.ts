@@ -3,7 +3,10 @@ import type { LatestAction } from '../../teaching/episodes/latest-action.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 
-/** A short sentence in the past tense for an action and its repeats; null if its fact's own title is one already. */
+/**
+ * Describes an action and its repeats in a short past-tense sentence. Returns null if the title of the action's fact is
+ * already such a sentence.
+ */
 export function actionPhrase({ fact, repeats, leader, request }: LatestAction) {
   const nodes = [
     ...new Set(repeats.flatMap(({ fact: one }) => ('node' in one ? (one.node ?? []) : []))),

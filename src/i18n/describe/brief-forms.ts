@@ -3,8 +3,9 @@ import { clientPhrases } from './clients.js';
 import { phrase, type Phrase } from '../phrases.js';
 
 /**
- * A fact's full sentences give the compared values and the paper's field names, for Why?, Inspect and Story. The
- * headline uses these replacements instead: who did what, the reason in this case, and then Raft's rule.
+ * Maps the key of a full sentence to the keys that replace it in the headline. Full sentences give the compared values
+ * and the paper's field names, for Why?, Inspect and Story. The replacements say who did what, the reason in this case,
+ * and then Raft's rule.
  */
 const BRIEF_FORMS = {
   // Elections
@@ -101,9 +102,10 @@ export type BriefFormOf<Full extends Phrase> =
   | { [Key in keyof Forms]: Replacement<Full, Key> }[keyof Forms]
   | Phrase<'replies-to-several', { readonly node: string; readonly count: number }>;
 
-/** The headline's form of the phrases about a fact. */
+/** Replaces the full phrases about a fact with their brief forms for the headline. */
 export function briefPhrases(fact: Fact, phrases: readonly Phrase[]): readonly Phrase[] {
-  // The verdict on a bug has no reason, and the server did not follow the rule.
+  // Keep the full phrases for a bug: its verdict gives no reason, and the server did not follow the rule that the brief
+  // form states.
   if ('despite' in fact && fact.despite !== undefined) return phrases;
   const forms: Partial<Record<string, readonly string[]>> = BRIEF_FORMS;
   const brief = phrases.flatMap(({ text, values }) =>
@@ -114,7 +116,7 @@ export function briefPhrases(fact: Fact, phrases: readonly Phrase[]): readonly P
 
 const isGeneralRule = ({ text }: Phrase): boolean => text.endsWith('-rule');
 
-/** One sentence for all of an event's replies to clients. */
+/** Describes an event's replies to clients. Several successful replies are combined into one sentence. */
 export function clientReplyPhrases(facts: readonly Fact[]): readonly Phrase[] {
   const endings = facts.filter((fact) => fact.kind === 'client-answered');
   const replies = endings.filter(({ answer }) => !('failure' in answer));

@@ -21,7 +21,7 @@ const withVoterCount = <S extends { readonly counts: readonly VoterSetTally[] }>
   };
 };
 
-/** The voters that would complete a majority: `S4`, `S4 or S5`, `2 of S2, S4 and S5`. */
+/** Names the voters that would complete a majority, such as `S4`, `S4 or S5`, or `2 of S2, S4 and S5`. */
 const missingVotersPhrase = ({ lacking, count, needed }: VoterSetTally) => {
   const [one = '', other = ''] = lacking;
   const values = { lacking, one, other, more: needed - count };
@@ -29,21 +29,21 @@ const missingVotersPhrase = ({ lacking, count, needed }: VoterSetTally) => {
   return phrase(lacking.length === 2 ? 'either' : 'some-of', values);
 };
 
-/** A sentence about some servers, if there are any. */
+/** Returns a phrase about the given servers, or no phrase if `ids` is empty. */
 const phraseAboutServers = <const Key extends string, S>(
   key: Key,
   ids: readonly string[],
   situation: S,
 ) => (ids.length === 0 ? [] : [phrase(key, { ...situation, ids, count: ids.length })]);
 
-/** The leader's count of an entry's copies, and the servers that cannot add to it. */
+/** Describes how many copies of an entry the leader has counted, and which servers are down or do not count. */
 export const replicaCountPhrases = (situation: PendingEntryTally) => [
   phrase('confirmed-by', withVoterCount(situation)),
   ...phraseAboutServers('not-running', situation.down, { node: situation.leader }),
   ...phraseAboutServers('not-counted', situation.uncounted, situation),
 ];
 
-/** The voters for which a leader waits; null if it has every majority. */
+/** Names the voters that a leader is waiting for. Returns null if it has every majority that it needs. */
 const awaitedVotersPhrase = (situation: PendingEntryTally) => {
   const [first, second] = situation.counts.filter(lacksMajority).map(missingVotersPhrase);
   if (first === undefined) return null;

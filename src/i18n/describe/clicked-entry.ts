@@ -30,7 +30,7 @@ function riskPhrases({ risk, ...entry }: ClickedEntry) {
   return [phrase(isLeader ? 'can-be-lost' : 'can-be-lost-to', { ...entry, rival: risk.rival })];
 }
 
-/** Why a server has not marked an entry as committed. */
+/** The phrases for each reason why a server has not marked an entry as committed. */
 const byReason = {
   known: () => [],
   down: (entry: ClickedEntryOf<'down'>) => [phrase('is-down', entry)],
@@ -57,7 +57,7 @@ export type ClickedEntryPhrase = PhrasesReturnedBy<
   typeof byReason & { title: typeof titlePhrase; risk: typeof riskPhrases }
 >;
 
-/** A title, whether the entry can still be lost, and the reasons. */
+/** Describes the log entry that the user clicked: a title, whether the entry can still be lost, and the reasons. */
 export function clickedEntryPhrases(entry: ClickedEntry): readonly ClickedEntryPhrase[] {
   const reasons = byReason[entry.kind] as (entry: ClickedEntry) => readonly ClickedEntryPhrase[];
   return [titlePhrase(entry), ...riskPhrases(entry), ...reasons(entry)];

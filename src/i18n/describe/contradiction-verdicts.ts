@@ -3,7 +3,7 @@ import type { ServerAct } from '../../teaching/marks/mark-types.js';
 import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 
-/** The term is part of the name, because two entries can have the same command. */
+/** Adds a display name for the entry. The name includes the term, because two entries can have the same command. */
 const withName = <Act extends { readonly entry: Entry }>(act: Act) => ({
   ...act,
   name: phrase('entry-with-term', {
@@ -12,7 +12,7 @@ const withName = <Act extends { readonly entry: Entry }>(act: Act) => ({
   }),
 });
 
-/** One half of a contradiction. */
+/** Describes one of the two conflicting server actions that make up a safety violation. */
 export function actVerdict(act: ServerAct) {
   switch (act.did) {
     case 'won-term':

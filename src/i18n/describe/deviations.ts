@@ -2,7 +2,10 @@ import type { Conduct, DeviationFact } from '../../core/simulation/deviation-fac
 import { phrase, type Phrase } from '../phrases.js';
 import { entryRangePhrase } from './phrase-parts.js';
 
-/** The values that sentences need beside a conduct's own. `s` is 1 after a subject, where an English verb ends in s. */
+/**
+ * Extra placeholder values for sentences about what a server does. `s` is 1 where an English verb ends in s ("S1
+ * votes"), and 0 where it does not ("would vote").
+ */
 interface SentenceParts {
   readonly s: number;
   readonly whom: string | Phrase<'itself', object>;
@@ -22,7 +25,10 @@ function conductPhrase(conduct: Conduct, node: string, s: number): ConductPhrase
   }) as ConductPhrase;
 }
 
-/** What the server did, what it would do under the unedited rules, and the name of a known bug. */
+/**
+ * Describes what the server did and what it would do under the unedited rules. Also names the bug, if it is a known
+ * one.
+ */
 export function deviationPhrases({ node, bug, actual, correct }: DeviationFact) {
   const title = phrase('deviates', { node, does: conductPhrase(actual, node, 1) });
   const would = { would: conductPhrase(correct, node, 0) };

@@ -45,7 +45,7 @@ function verdictOnLogs(fact: VoteDecision, { marks }: MarkedEvent) {
 
 function voteVerdict(fact: VoteDecision, event: MarkedEvent) {
   const { alone, withReason } = VOTE_KEYS[fact.kind];
-  // Equal logs do not show what is wrong with a second vote.
+  // For a second vote in one term, cite the earlier vote. Comparing the logs would not show what is wrong.
   if (fact.kind === 'vote-granted' && fact.despite === 'already-voted' && fact.votedFor !== null)
     return [phrase(alone), earlierVote(fact, fact.votedFor)];
   const refusal = 'reason' in fact ? fact : { reason: null };
@@ -67,7 +67,10 @@ function voteVerdict(fact: VoteDecision, event: MarkedEvent) {
   }
 }
 
-/** For each kind of fact, its verdict and then the compared values. The cluster itself shows timeouts and tallies. */
+/**
+ * Maps each kind of election fact to its phrases: the server's decision, then the compared values. Timeouts and vote
+ * counts are omitted, because the cluster diagram shows them.
+ */
 export const electionVerdicts = {
   'vote-granted': voteVerdict,
   'vote-refused': voteVerdict,

@@ -24,7 +24,7 @@ export function electionCausePhrase(cause: ElectionCause | SettingsCause) {
   }
 }
 
-/** Says how a write differs from what its client believes. */
+/** Describes a mismatch between what happened to a write and what its client knows. */
 export function disagreementPhrases(disagreement: ClientDisagreement | null) {
   if (disagreement === null) return [];
   if (disagreement.kind === 'unconfirmed')

@@ -7,7 +7,7 @@ import { countOfVotersPhrase, entryRangePhrase } from './phrase-parts.js';
 
 const followersIn = (requests: readonly AppendExchange[]) => requests.map(({ to }) => to);
 
-/** Says what a round of heartbeats carries. Returns null if it has no news for any follower. */
+/** Describes the entries or the new commit index in a round of heartbeats. Returns null if it carries neither. */
 function heartbeatNewsPhrases(node: NodeId, event: EventSummary) {
   const { timerAt: at, sentRequests: requests = [], sentWithNewCommit: withCommit = [] } = event;
   if (at === undefined) return null;
@@ -52,7 +52,7 @@ function laterTermPhrases({ mainFact, facts }: EventSummary) {
   return isOtherFact && adoption.role !== 'follower' ? [phrase('own-term-ended', adoption)] : [];
 }
 
-/** The circumstances that led to the main fact. */
+/** Describes the circumstances that led to the event's main fact. */
 function causePhrases({
   mainFact,
   facts,
@@ -85,7 +85,7 @@ function causePhrases({
   }
 }
 
-/** Phrases that need more of an event than its main fact. */
+/** Phrases that depend on the whole event, not only on its main fact. */
 export const eventPhrases = {
   /** Returns a title and reasons that replace those of the main fact, or null to keep them. */
   replacement(event: EventSummary) {

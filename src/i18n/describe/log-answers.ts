@@ -18,7 +18,10 @@ import type {
 import type { TermLogs } from '../../teaching/log-questions/term-logs.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 
-/* Each function returns phrases for `logAnswerWords`. Of several, the first is the answer and the others are reasons. */
+/*
+ * Each function returns phrases for `logAnswerWords`. If it returns several, the first is the answer and the others are
+ * reasons.
+ */
 
 type Named = Pick<LogQuestion, 'names'>;
 
@@ -168,7 +171,9 @@ export function logVotePhrase(question: LogQuestion, vote: LogVote) {
   });
 }
 
-/** Names the winners that their voters would reject in their next term. */
+/**
+ * Names the candidates that must reach a later term to win, because their voters would reject them in their next term.
+ */
 function termToReachPhrases(question: Named, elections: readonly LogElection[]) {
   const terms = new Set(elections.flatMap(({ termToReach }) => termToReach ?? []));
   return [...terms].map((term) => {
@@ -192,7 +197,10 @@ export function logElectionPhrases(question: LogQuestion, election: LogElection)
   ];
 }
 
-/** Show it beside the votes, which are true only in a term that no voter has passed. */
+/**
+ * States the term that the displayed votes assume, if the servers' terms differ. The votes hold only in a term that no
+ * voter has passed.
+ */
 export const electionTermPhrases = ({ currentTerms }: LogQuestion, { nextTerm }: PossibleLogs) =>
   new Set([currentTerms].flat()).size > 1 ? [phrase('votes-in-term', { term: nextTerm })] : [];
 
@@ -248,7 +256,9 @@ function commitPhrase(logs: TermLogs, entry: EntryVerdict, count: number) {
     : phrase('on-no-majority', { count });
 }
 
-/** The safety of an entry or of a range of entries, its reason, and whether a leader may have marked it as committed. */
+/**
+ * Describes whether an entry or a range of entries is safe, why, and whether a leader may have marked it as committed.
+ */
 export function entryVerdictPhrases(
   question: LogQuestion,
   answer: PossibleLogs,
@@ -263,7 +273,10 @@ export function entryVerdictPhrases(
   ] as const;
 }
 
-/** Show it beside the answers about the entries: why no other server changes them, and what they assume. */
+/**
+ * Returns the note shown beside the answers about entries: why the other servers do not affect them, and what they
+ * assume.
+ */
 export function safetyNotePhrases(question: LogQuestion, { futureLeaders }: PossibleLogs) {
   const others = namesOf(
     question,
@@ -274,7 +287,10 @@ export function safetyNotePhrases(question: LogQuestion, { futureLeaders }: Poss
   return [...behind, phrase('assumption')];
 }
 
-/** The most surprising thing about the logs. */
+/**
+ * Returns the headline for the logs, which is the first that applies: they are impossible, an entry on a majority is
+ * not safe, or who can be elected.
+ */
 export function logHeadlinePhrases(question: LogQuestion, answer: LogAnswer) {
   if (!answer.possible) return impossiblePhrases(question, answer);
   const { logs } = question;
@@ -289,7 +305,7 @@ export function logHeadlinePhrases(question: LogQuestion, answer: LogAnswer) {
   ];
 }
 
-/** The place, the cause and an example that works. */
+/** Describes an error in the entered logs: its location, its cause and a valid example. */
 export function logProblemPhrase(problem: LogProblem, limits: typeof LOG_QUESTION_LIMITS) {
   const { kind, line, name, text = '', count = 0 } = problem;
   const cause = phrase(kind, { ...limits, count, written: shorten(text.replaceAll(/\s+/g, ' ')) });
@@ -308,7 +324,7 @@ export function logNotePhrase(note: LogNote) {
   });
 }
 
-/** A run has its own names for the servers. */
+/** Lists the names that the servers get in a simulated run (S1, S2, …), if the question uses custom names. */
 export const runNamePhrases = ({ names }: LogQuestion) =>
   names ? [phrase('names-in-run', { servers: namesOf({}, [...names.keys()]) })] : [];
 

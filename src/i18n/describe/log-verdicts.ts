@@ -12,7 +12,7 @@ function heartbeatVerdict(fact: FactOfKind<'append-accepted'>, { before, after }
 }
 
 function acceptedVerdict(fact: FactOfKind<'append-accepted'>, event: MarkedEvent, beat: Beat) {
-  // An earlier heartbeat would distract from the decision that the beat is about.
+  // Only the latest event gets a heartbeat verdict. An earlier one would distract from the highlighted decision.
   if (fact.entries === 0) return event === beat.latest ? heartbeatVerdict(fact, event) : [];
   if (fact.stored === 0) return [phrase('has-them-already', fact)];
   const { marks, exchange } = event;
@@ -54,7 +54,10 @@ function refusedVerdict(fact: FactOfKind<'append-refused'>) {
   return [verdict, phrase('entry-terms', { leader: fact.leader, own: ownTerm, sent: prevLogTerm })];
 }
 
-/** The count covers all of the entry's struck copies that are in view. */
+/**
+ * Describes the deletion of an entry and how many copies remain. The count covers all struck-out copies that are
+ * displayed.
+ */
 function overwriteVerdict(fact: FactOfKind<'entries-deleted'>, event: MarkedEvent, beat: Beat) {
   const strike = event.marks.find((mark) => mark.kind === 'strike');
   const isConflict = fact.leaderTerm !== null && fact.leaderTerm !== fact.ownTerm;
@@ -115,7 +118,7 @@ function namedEntryVerdict(named: NamedEntry) {
   return leader === null ? [verdict] : [verdict, phrase('leader-lacks', { leader })];
 }
 
-/** For each kind of fact, its verdict and then the compared values. */
+/** Maps each kind of log fact to its phrases: the server's decision, then the compared values. */
 export const logVerdicts = {
   'append-accepted': acceptedVerdict,
   'append-acknowledged': acknowledgedVerdict,

@@ -3,7 +3,7 @@ import type { World } from '../../core/simulation/world.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 import { nodeIn } from './phrase-parts.js';
 
-/** The message in flight in a few words, as its sender would say it. */
+/** Returns a short label for a message in flight, written from the sender's point of view. */
 export function messageLabelPhrase(exchange: Exchange, world: World) {
   if (exchange.lost !== null) return phrase('lost');
   if (exchange.reply?.failure != null) return phrase('unreadable');
@@ -41,7 +41,10 @@ const entryRangeOf = ({ request: { prevLogIndex, entries } }: AppendExchange) =>
 const isProbe = ({ from, to, request }: AppendExchange, world: World): boolean =>
   (nodeIn(world, from)?.leadership?.matchIndex[to] ?? Infinity) < request.prevLogIndex;
 
-/** A heartbeat is named after the first thing in it that is news. */
+/**
+ * Labels a heartbeat by the first of its purposes that applies: announcing the leader, probing the log, or announcing a
+ * commit.
+ */
 function heartbeatPhrase(exchange: AppendExchange, world: World) {
   const { from, to, request } = exchange;
   const { term, prevLogIndex, leaderCommit } = request;

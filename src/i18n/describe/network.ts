@@ -7,12 +7,12 @@ import { formatMsRange } from '../format-ms.js';
 const callNamePhrase = (path: ExchangePath) =>
   path === '/request' ? phrase('client-request') : phrase('rpc', { rpc: RPC_NAMES[path] });
 
-/** The sender's name for clients in an exchange. */
+/** The sender ID of a request that comes from a client. */
 const FROM_CLIENT: typeof CLIENT_SENDER_ID = 'client';
 
 const senderPhrase = (from: string) => (from === FROM_CLIENT ? phrase('client') : from);
 
-/** A message with its sender, its receiver, and its name in the paper. */
+/** Describes a message by its sender, its receiver, and its RPC name in the paper. */
 const messagePhrase = ({ path, leg, from, to }: MessageRef) =>
   phrase(leg === 'reply' ? 'reply-to' : 'request-to', {
     sender: senderPhrase(from),

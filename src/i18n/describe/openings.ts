@@ -3,7 +3,10 @@ import type { Opening } from '../../teaching/episodes/opening.js';
 import { phrase } from '../phrases.js';
 import { withShortCommand } from './phrase-parts.js';
 
-/** The question of an open episode. It says “it” only of what the action before it has named. */
+/**
+ * Returns the question that the headline asks while an outcome is pending, such as "Who takes over?". The question uses
+ * "it" only for something that the preceding action sentence has named.
+ */
 export function openingPhrases(opening: Opening, action: LatestAction | null) {
   const takenBy = action?.request?.takenBy ?? null;
   const count = action?.repeats.length ?? 0;

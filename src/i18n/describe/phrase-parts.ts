@@ -12,7 +12,10 @@ export const withShortCommand = <F extends { readonly command: string }>(fact: F
   command: commandInSentence(fact.command),
 });
 
-/** `2 of 3 nodes`, `2 of 3 voters`, or that for both the old and the new voters. */
+/**
+ * Formats a count as `2 of 3 servers` or `2 of 3 voters`. In joint consensus, it gives the counts of both the old and
+ * the new voters.
+ */
 export const countOfVotersPhrase = (
   count: number,
   size: number,
@@ -22,7 +25,10 @@ export const countOfVotersPhrase = (
     ? phrase(ofVoters ? 'of-voters' : 'of-nodes', { count, size })
     : phrase('of-both', { count, size, oldCount: old.count, oldSize: old.size });
 
-/** A reply to a candidate that needs two majorities; null if it needs one. */
+/**
+ * Describes a vote reply in joint consensus, where the candidate needs two majorities. Returns null if it needs only
+ * one.
+ */
 export const jointVoteCountPhrases = ({
   old,
   ...fact
@@ -40,15 +46,15 @@ export const jointVoteCountPhrases = ({
 export const isAmongVoters = ({ ofVoters, old }: OldVotersTallyField): boolean =>
   ofVoters === true || old !== undefined;
 
-/** `entry 4`, or `entries 4 to 6`. */
+/** Formats a range of indexes as `entry 4` or `entries 4 to 6`. */
 export const entryRangePhrase = (first: number, last: number) =>
   phrase(first === last ? 'one-index' : 'indexes', { first, last });
 
-/** `was empty`, or `ended at index 4 in term 2`. */
+/** Describes the end of a log: `was empty` or `ended at index 4 in term 2`. */
 const logEndPhrase = (index: number, term: number) =>
   index === 0 ? phrase('was-empty') : phrase('ended', { index, term });
 
-/** Adds the ends of the candidate's log and of the voter's own. */
+/** Adds phrases for where the candidate's log (`theirs`) and the voter's log (`own`) end. */
 export const withLogEnds = <F extends Extract<Fact, { reason: 'log-behind' }>>(fact: F) => ({
   ...fact,
   theirs: logEndPhrase(fact.lastLogIndex, fact.lastLogTerm),
@@ -56,24 +62,24 @@ export const withLogEnds = <F extends Extract<Fact, { reason: 'log-behind' }>>(f
 });
 
 /**
- * With leases, a node treats its own start like a message from a leader that it has forgotten. `ago` is
- * infinite if it has heard from none, which only an edited rule counts as recent.
+ * Describes when a node last heard from a leader. With leases, the node's own start counts as a message from an unknown
+ * leader. `ago` is infinite if it has never heard from a leader, which only an edited rule counts as recent.
  */
 export const lastHeardPhrase = ({ leader, ago }: { leader: string | null; ago: number }) => {
   if (!Number.isFinite(ago)) return phrase('heard-by-edit');
   return phrase(leader === null ? 'heard-or-started' : 'heard-leader', { ago: Math.round(ago) });
 };
 
-/** The half of §5.4.1 that decided between two logs. */
+/** States which criterion of §5.4.1 decided between two logs: the last term or the length. */
 export const logComparisonPhrase = (logs: {
   readonly lastLogTerm: number;
   readonly ownLastLogTerm: number;
 }) => phrase(logs.lastLogTerm === logs.ownLastLogTerm ? 'longer-log' : 'later-log', logs);
 
-/** `entry 4`, or `entry 4 from term 2`. */
+/** Names an entry as `entry 4` or `entry 4 from term 2`. */
 export const entryByIndexPhrase = (index: number, term?: number) =>
   term === undefined ? entryRangePhrase(index, index) : phrase('index-from-term', { index, term });
 
-/** `x = 2 (entry 4)`. */
+/** Names a command with its index, such as `x = 2 (entry 4)`. */
 export const commandAtIndexPhrase = (command: string, index: number) =>
   phrase('command-at-index', { command, index });

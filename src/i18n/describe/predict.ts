@@ -9,7 +9,7 @@ import { phrase, type Phrase, type PhrasesReturnedBy } from '../phrases.js';
 const logEndPhrase = (index: number, term: number) =>
   index === 0 ? phrase('empty') : phrase('ending', { index, term });
 
-/** The question about a message that is about to arrive. The user can see its contents. */
+/** Returns the prediction question for a message that is about to arrive. The user can see the message's contents. */
 const messageQuestionPhrase = ({ node, exchange }: MessagePredictionQuestion) => {
   if (exchange.path !== '/append_entries') {
     const { from, to, request, reply } = exchange;
@@ -48,7 +48,7 @@ export const predictionQuestionPhrase = (question: PredictionQuestion) => {
   return phrase(question.decision, question.given) as PhraseForQuestion<CapabilityDecision>;
 };
 
-/** The reason why an outcome did not happen. */
+/** Explains why the outcome that the user predicted did not happen. */
 export const wrongPredictionPhrase = (
   { node, exchange }: PredictionQuestion,
   refutation: PredictionRefutation,

@@ -4,7 +4,7 @@ import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 
 type CheckOf<Kind extends RpcRuleCheck['asks']> = Extract<RpcRuleCheck, { asks: Kind }>;
 
-/** The rules that decide a request, each with the values it compared. */
+/** Maps each check that a receiver applies to a request to a phrase with the compared values. */
 const byCheckKind = {
   term: (check: CheckOf<'term'>) => phrase(check.holds ? 'term-current' : 'term-stale', check),
   vote: ({ votedFor, ...check }: CheckOf<'vote'>) =>
@@ -38,7 +38,7 @@ const byCheckKind = {
   },
 };
 
-/** The sender's expected reaction to a reply that has not arrived yet. */
+/** Describes how the sender of a request is expected to react to a reply that is still in flight. */
 export const expectedReplyPhrase = (
   expectation: ExpectedReplyOutcome,
   from: string,

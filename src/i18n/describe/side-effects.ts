@@ -4,7 +4,10 @@ import { phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { withShortCommand } from './phrase-parts.js';
 
-/** The values that name the first of some entries. Another entry can have its index, so they include its term. */
+/**
+ * Returns placeholder values that identify the first of `entries`. They include its term, because another entry can
+ * have the same index.
+ */
 export const olderEntryValues = (entries: readonly IndexedEntry[]) => ({
   command: commandInSentence(entries[0]?.command ?? ''),
   index: entries[0]?.index ?? 0,
@@ -19,7 +22,7 @@ function olderWritePhrases(result: 'committed' | 'lost', entries: readonly Index
   return [phrase(`older-${writes}-${result}`, olderEntryValues(entries))];
 }
 
-/** The second line of a playing headline. */
+/** Describes a consequence of the latest action, for the headline's second line during playback. */
 export function sideEffectPhrases(effect: SideEffect) {
   switch (effect.kind) {
     case 'won':

@@ -2,7 +2,10 @@ import type { ClosedEpisode } from '../../teaching/episodes/episode.js';
 import type { LatestAction } from '../../teaching/episodes/latest-action.js';
 import { phrase } from '../phrases.js';
 
-/** The state in a few words, to follow an action in the title, and then any reason of its own. None if it needs a whole line. */
+/**
+ * Returns a short description of the cluster's state, which follows the action in the title, and then any reason for
+ * that state. Returns no phrases if the state needs a whole line.
+ */
 export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) {
   const { fact, repeats } = action;
   const subject = episode.phase === 'decided' ? episode.outcome : episode.situation;
@@ -11,7 +14,7 @@ export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) 
       return [phrase('too-few-run')];
     case 'still-leads':
     case 'committing':
-      // The reasons why a leader carries on are about faults.
+      // The explanations of why a leader still leads assume a fault, so they do not fit these actions.
       return fact.kind === 'client-asked' || fact.kind === 'timed-out-by-hand'
         ? []
         : [phrase('still-leads', subject)];
@@ -41,7 +44,7 @@ const blockedWritePhrase = ({ request, repeats }: LatestAction) =>
     ? phrase('stored-without-majority', { leader: request.takenBy, count: repeats.length })
     : phrase('waits-for-links');
 
-/** Says where a client's request is, if no leader has taken it; null for any other action. */
+/** Describes where a client's request is while no leader has accepted it. Returns null for any other action. */
 export function untakenRequestPhrase(action: LatestAction) {
   const { fact: request, since, repeats } = action;
   const count = repeats.length;

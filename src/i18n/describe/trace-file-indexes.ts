@@ -1,7 +1,10 @@
 import type { Divergence, JudgeFinding } from '../../external/judge/finding.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 
-/* The judge counts entries from 1, as the paper does. Its sentences use the numbers in the file. */
+/*
+ * Converts the log indexes in findings to the recorded file's numbering for display. The judge itself counts entries
+ * from 1, as the paper does.
+ */
 
 /** Fields that hold a log index, in whichever divergence they occur. */
 const INDEX_FIELDS: ReadonlySet<string> = new Set([
@@ -26,7 +29,7 @@ const INDEX_FIELDS: ReadonlySet<string> = new Set([
 const NESTED_FIELDS: ReadonlySet<string> = new Set(['refusal', 'said', 'own', 'violation']);
 
 function countedFromZero<Values extends object>(values: Values): Values {
-  // Elsewhere, `from` and `to` are indexes or servers.
+  // In `term-lowered`, `from` and `to` are terms. Elsewhere, they are indexes or servers.
   const isAboutTerms = 'kind' in values && values.kind === 'term-lowered';
   const fields = Object.entries(values).map(([name, value]: [string, unknown]) => {
     const isRangeEnd = name === 'from' || name === 'to';

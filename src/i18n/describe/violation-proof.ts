@@ -12,7 +12,7 @@ type StepOf<Kind extends EvidenceStep['kind']> = Extract<EvidenceStep, { kind: K
 
 const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
 
-/** A step that led to a violation. */
+/** Maps each kind of step that can lead to a violation to its phrases. */
 const byStepKind = {
   bug: (step: StepOf<'bug'>) => {
     const values = { ...step, mistake: phrase(step.mistake) };
@@ -54,7 +54,10 @@ const byStepKind = {
       : [phrase('applies', { ...step, entry, named: formatEntry(entry) })],
 };
 
-/** The paper's argument for each property, and where it fails here. `fixedSize` is the number of nodes, unless the members can change. */
+/**
+ * Describes the paper's argument for a safety property, and where it fails in this run. `fixedSize` is the number of
+ * nodes, or null if the members can change.
+ */
 export const safetyArgumentPhrases = (
   property: SafetyProperty,
   gap: ProofGap,
@@ -121,7 +124,10 @@ const readGapPhrases = (gap: ProofGap) =>
 export type ProofStepPhrase = PhrasesReturnedBy<typeof byStepKind>;
 export type SafetyArgumentPhrase = PhrasesReturnedBy<{ argument: typeof safetyArgumentPhrases }>;
 
-/** A step that carries its fact is described by that fact's headline, so it needs the headline texts. */
+/**
+ * Returns true if the step includes its fact. Such a step is described by the fact's headline, so formatting it needs
+ * the headline texts.
+ */
 export const isDescribedByFact = (
   step: EvidenceStep,
 ): step is EvidenceStep & { readonly fact: Fact } => 'fact' in step && step.fact !== undefined;

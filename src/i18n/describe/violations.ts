@@ -1,7 +1,7 @@
 import type { SafetyViolation } from '../../core/safety/check-safety.js';
 import { phrase } from '../phrases.js';
 
-/** For violations in which no two values differ. */
+/** The title key for each property, used when the violation has no pair of differing values to show. */
 const TITLE_KEYS = {
   'election-safety': 'two-leaders',
   'leader-append-only': 'rewrote-log',
@@ -10,7 +10,7 @@ const TITLE_KEYS = {
   'state-machine-safety': 'applied-different',
 } as const;
 
-/** The event, then the rule that it breaks. */
+/** Describes a safety violation: what happened, then the rule that it breaks. */
 export function violationHeadlinePhrases({
   property,
   nodes,

@@ -30,13 +30,13 @@ export interface BugLabWords {
   /** Headings for the rules of Figure 2. */
   readonly situations: Readonly<Record<Situation, string>>;
   readonly groups: Readonly<Record<BugGroupName, string>>;
-  /** Each bug in two sentences. */
+  /** A two-sentence description of each bug. */
   readonly descriptions: Readonly<Record<BugName, string>>;
   readonly needs: string;
-  /** Says what adding a bug does to a cluster that lacks its capability. */
+  /** Explains what happens when a bug is added to a cluster that lacks the capability that the bug needs. */
   readonly restarts: string;
   readonly breaks: (property: string) => string;
-  /** For bugs that break no property of Figure 3. */
+  /** The symptoms of bugs that break no safety property of Figure 3. */
   readonly symptoms: Readonly<Record<Extract<BugSymptom, 'panic' | keyof RunMetrics>, string>>;
   /** Other words with which implementers describe a symptom or a bug. Only the search reads them. */
   readonly symptomKeywords: Readonly<Record<BugSymptom, string>>;

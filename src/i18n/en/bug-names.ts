@@ -1,6 +1,5 @@
 import type { BugName } from '../../core/edits/bugs.js';
 
-/** The names of the bugs. */
 export const enBugNames: Readonly<Record<BugName, string>> = {
   'one-timer': 'one timer for heartbeat and election',
   'log-from-zero': 'log counted from index 0 on one side',

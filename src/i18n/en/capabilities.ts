@@ -12,7 +12,7 @@ export const enCapabilities = {
       `Figure 2 plus ${count} capabilities, as in etcd (used by Kubernetes).`,
   },
   groups: { elections: 'Elections', log: 'The log', clients: 'Clients', members: 'Membership' },
-  /** Each name as it stands inside a sentence. */
+  /** The capability names, written to fit inside a sentence. */
   names: enCapabilityNames,
   does: {
     'no-op': 'A new leader commits an empty entry.',
@@ -38,7 +38,7 @@ export const enCapabilities = {
   headline: (name: string) => `The same run, with and without ${name}.`,
   twice: 'One run, played twice',
   halves: { without: 'without', with: 'with' },
-  /** The headline of one half, for screen readers. */
+  /** Formats the headline of either compared run for screen readers. */
   inHalf: {
     without: (headline: string) => `Without it: ${headline}`,
     with: (headline: string) => `With it: ${headline}`,

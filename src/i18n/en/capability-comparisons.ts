@@ -1,6 +1,9 @@
 import type { CapabilityComparisonWords } from '../comparison-descriptions.js';
 
-/** `tests/teaching/scenarios/capability-comparisons.test.ts` checks these results against the runs. */
+/**
+ * Texts for the runs with and without each capability. `tests/teaching/scenarios/capability-comparisons.test.ts` checks
+ * these results against the runs.
+ */
 export const enCapabilityComparisons: CapabilityComparisonWords = {
   'no-op': {
     setup: 'S1 replicates x = 1, but crashes before the replies arrive. No writes follow.',

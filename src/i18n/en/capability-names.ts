@@ -1,6 +1,6 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 
-/** Written to fit inside a sentence. */
+/** The capability names, written to fit inside a sentence. */
 export const enCapabilityNames: Readonly<Record<CapabilityName, string>> = {
   'no-op': 'no-op entries',
   'fast-backup': 'fast log repair',

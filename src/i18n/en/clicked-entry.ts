@@ -2,7 +2,7 @@ import type { ClickedEntryPhrase } from '../describe/clicked-entry.js';
 import { defineEnglishTemplates } from './grammar.js';
 import { enVoterCounts } from './voter-counts.js';
 
-/** Whether an entry is committed, whether its server knows, and whether it can still be lost. */
+/** Texts that say whether an entry is committed, whether its server knows that, and whether it can still be lost. */
 export const enClickedEntry = defineEnglishTemplates<ClickedEntryPhrase>()({
   uncommitted: '{command} is not committed yet.',
   withheld: '{command} is not committed yet, although a majority of the servers have it.',

@@ -1,4 +1,4 @@
-/** A client's state in a few letters; `tries` counts from 1. */
+/** Short labels for a client's status. `tries` counts from 1. */
 export const enClientStatus = {
   waits: 'waiting',
   done: 'done',

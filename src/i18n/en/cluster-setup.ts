@@ -12,7 +12,7 @@ const inWords = (count: number) => NUMBERS[count] ?? `${count}`;
 const servers = (count: number) =>
   `${inWords(count).replace(/^./, (first) => first.toUpperCase())} server${count === 1 ? '' : 's'}`;
 
-/** Setup, and the fields for a link's latency and loss. */
+/** Texts for the Setup screen, and for a link's latency and loss fields. */
 export const enClusterSetup = {
   headline: {
     cluster: (count: number, kind: string, failures: string) =>

@@ -2,7 +2,6 @@ import type { Stall } from '../../teaching/model-check/confirm-stall.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 
-/** A number of steps, with its noun. */
 const steps = (count: number) => (count === 1 ? '1 step' : `${count} steps`);
 
 const servers = (count: number) => (count === 1 ? '1 server' : `${count} servers`);
@@ -10,7 +9,7 @@ const servers = (count: number) => (count === 1 ? '1 server' : `${count} servers
 const and = (names: readonly string[]) =>
   [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(' and ');
 
-/** Shown between "No." and the number of steps. */
+/** A description of each violated property, shown between "No." and the number of steps. */
 const violations: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': 'One term has two leaders',
   'leader-append-only': 'A leader rewrites its own log',
@@ -45,7 +44,7 @@ const actions: SearchActionWords = {
 
 export const enCounterexampleSearch = {
   undo: 'Undo',
-  /** Between two sentences. */
+  /** The separator between two sentences. */
   space: ' ',
   was: 'Raft says',
   canUse: 'You can use',

@@ -5,7 +5,7 @@ import type {
 } from '../../teaching/scenarios/claim.js';
 import type { RoleOrStatus } from '../../core/server/raft-server.js';
 
-/** An upper limit this high is worded as "or more". */
+/** An upper limit this high is formatted as "or more". */
 export const UNBOUNDED_COUNT = 90;
 
 const formatAmount = (value: CountOrRange): string => {

@@ -1,7 +1,7 @@
 import type { ExpressionErrorReason } from '../../core/edits/expression-error.js';
 import type { ExpressionType } from '../../core/edits/expression-types.js';
 
-/** Written to fit inside a sentence. */
+/** The names of the expression types, written to fit inside a sentence. */
 const types: Readonly<Record<ExpressionType, string>> = {
   number: 'a number',
   boolean: 'true or false',

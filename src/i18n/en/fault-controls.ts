@@ -4,7 +4,7 @@ import { formatMs } from '../format-ms.js';
 export const enFaultControls = {
   gone: 'Select a server or a message.',
   more: {
-    /** A shortcut to Values, where snapshots are taken. */
+    /** The label of a shortcut to the Values tab, where snapshots are taken. */
     snapshots: 'Snapshots',
     startOver: 'Start over',
     stream: 'Automatic requests',

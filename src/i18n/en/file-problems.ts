@@ -79,7 +79,7 @@ export const enFileProblems = {
   notFetched: (address: string) =>
     `Nothing could be loaded from ${address}. Either it does not exist, or that site does not let other pages read it. If it exists, download the file and open it here.`,
   wrong: (path: string, needed: string) => `${path}: ${needed} is needed here.`,
-  /** Added to problems with a word from a fixed list. */
+  /** Appends the closest valid value to an error about a value that must come from a fixed list. */
   didYouMean: (sentence: string, nearest: string) =>
     `${sentence.slice(0, -1)}; did you mean "${nearest}"?`,
   /** Problems with the steps of a lesson. */
@@ -128,7 +128,7 @@ export const enFileProblems = {
     more: (count: number) =>
       `The disks have ${count} more ${count === 1 ? 'problem' : 'problems'}.`,
   },
-  /** An edited line of Figure 2; `column` counts from 1. */
+  /** Formats an error in an edited line of Figure 2. `column` counts from 1. */
   line: (path: string, column: number, error: string) => `${path}, character ${column}: ${error}`,
   expressionError: enExpressionErrors,
   unknown: (path: string, nearest: string | null) =>

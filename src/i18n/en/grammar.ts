@@ -1,6 +1,6 @@
 import { createTemplateDefiner, type DefinePhraseTemplates } from '../phrases.js';
 
-/** `S1, S2 and S3` */
+/** Formats a list as `S1, S2 and S3`. */
 export const formatList = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 

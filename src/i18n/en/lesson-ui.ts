@@ -1,6 +1,6 @@
 const times = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times`;
 
-/** Text around lessons, whose own text is in their files. */
+/** Texts for the lesson interface. The content of each lesson is in the lesson's own file. */
 export const enLessonUi = {
   step: (at: number, of: number) => `Step ${at} of ${of}`,
   steps: 'Steps',
@@ -17,7 +17,7 @@ export const enLessonUi = {
   finished: 'Finished.',
   testOver: 'Here is your result.',
   isRight: 'correct',
-  /** Instead of the result of a step whose end never comes. */
+  /** The error shown instead of a step's result if the run never reaches the end of the step. */
   lost: 'There is a mistake in this lesson: the run never reaches the end of this step. Please tell your teacher.',
   away: 'You are on your own branch now, so try anything you like. Exit takes you back to the lesson.',
   otherBranch: 'This branch is not part of the lesson.',
@@ -38,7 +38,7 @@ export const enLessonUi = {
     isTest
       ? `${right} of ${of} right.`
       : `In this attempt, you got ${right} of ${of} right the first time.`,
-  /** For the next lesson to take. */
+  /** The labels that start or continue the next lesson to take. */
   start: 'Start',
   goOn: 'Continue',
   /** The lesson that explains a question of a test. */
@@ -113,7 +113,7 @@ export const enLessonUi = {
     lines: 'Paste all submitted lines here.',
     marking: 'Marking the results…',
     none: 'There are no results in this text. Each result begins with “R1.”',
-    /** `start` is the beginning of the submitted line. */
+    /** Reports a damaged line among the submitted results. `start` is the beginning of that line. */
     damaged: (at: number, who: string | null, start: string) =>
       `Line ${at}${who === null ? '' : `, from ${who},`} is damaged or incomplete (${start}…). Ask the student to resend it.`,
     damagedCopy: (at: number, who: string, intactAt: number) =>
@@ -123,7 +123,7 @@ export const enLessonUi = {
     average: (right: string, of: number) => `average score ${right} of ${of}`,
     versionName: (version: string) => `version ${version}`,
     columns: ['Name', 'Code word', 'Result', 'Date', 'Minutes'],
-    /** The columns of the file. Those for the questions follow. */
+    /** The first column headings of the saved file. The columns for the questions follow them. */
     saved: [
       'Name',
       'Code word',

@@ -1,7 +1,7 @@
 import type { LogAnswerPhrase } from '../describe/log-answers.js';
 import { defineEnglishTemplates } from './grammar.js';
 
-/** The answers to a question about logs, and what is wrong with its text. */
+/** Texts for the answers to a question about logs, and for errors in the entered logs. */
 export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'empty-log': 'an empty log',
   log: 'the log [{terms}]',

@@ -2,7 +2,7 @@ import type { RuleOfThumbName } from '../../teaching/log-questions/exercises/exe
 import type { TaskKind } from '../../teaching/log-questions/exercises/exercise-task.js';
 import { enLogSheet } from './log-sheet.js';
 
-/** Exercises on logs: setting one, answering it and marking it. */
+/** Texts for creating, answering and grading an exercise on logs. */
 export const enLogExercise = {
   title: 'Exercise on logs',
   assignmentTitle: (id: string, count: number, servers: number) =>

@@ -16,15 +16,15 @@ const withVerb = (ids: Ids, one: string, several: string) =>
 const namesOf = (names: readonly CapabilityName[]) =>
   and(names.map((name) => enCapabilityNames[name]));
 
-/** The sets of a membership change, the draft that starts one, and the quorum quiz. */
+/** Texts for the voter sets of a membership change, for drafting a change, and for the quorum quiz. */
 export const enMembershipChange = {
   sets: { old: 'Old set', new: 'New set', only: 'Voters' },
   count: (count: number, size: number) => `${count} of ${size}`,
-  /** The words around a set's count. */
+  /** Labels for what is counted in a voter set, such as votes or copies. */
   counts: {
     servers: (ids: Ids) => `: ${ids.join(' ')}`,
     votes: (count: number, size: number) => `${count} of ${size} ${size === 1 ? 'vote' : 'votes'}`,
-    /** A leader's count, which lags behind the logs. */
+    /** Formats the number of copies that the leader knows of, which lags behind the actual logs. */
     confirmed: (count: number, size: number) => `${count} of ${size} confirmed`,
     copies: (count: number, size: number) =>
       `${count} of ${size} ${size === 1 ? 'copy' : 'copies'}`,
@@ -73,7 +73,7 @@ export const enMembershipChange = {
     switchOn: 'Switch on and start',
     restart: 'Start a new cluster',
     anyway: 'Try it anyway',
-    /** Beside a server, by the role that it would get. */
+    /** The label beside a server, keyed by the role that the change would give it. */
     effects: {
       voter: 'will join',
       learner: 'as learner',

@@ -10,7 +10,7 @@ import { formatPhrase } from '../phrases.js';
 import { defineEnglishTemplates } from './grammar.js';
 import { formatMs } from '../format-ms.js';
 
-/** The rules that decide a request. */
+/** Texts for the checks that a receiver applies to a request. */
 const checkTexts = defineEnglishTemplates<RpcCheckPhrase>()({
   'term-current': 'term ≥ currentTerm: {term} ≥ {currentTerm}',
   'term-stale': 'term ≥ currentTerm: {term} < {currentTerm}',

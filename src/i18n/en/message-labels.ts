@@ -1,7 +1,7 @@
 import type { MessageLabelPhrase } from '../describe/message-labels.js';
 import { defineEnglishTemplates } from './grammar.js';
 
-/** The words that travel beside one message in the cluster. */
+/** The labels displayed beside a message in flight in the cluster diagram. */
 export const enMessageLabels = defineEnglishTemplates<MessageLabelPhrase>()({
   'asks-vote': 'vote for me?',
   vote: 'I vote yes',

@@ -24,7 +24,10 @@ export const enNodeInspector = {
     variable: 'Variable',
     unknown: 'unknown',
     changed: (old: string, value: string) => `${value}, was ${old}`,
-    /** etcd saves commitIndex, and a buggy server may not save its vote. */
+    /**
+     * Warns that the persisted fields may differ from Figure 2: etcd saves commitIndex, and a buggy server may not save
+     * its vote.
+     */
     diskMayDiffer: '“Disk” follows Figure 2. These servers may differ.',
     noDisk: 'currentTerm, votedFor and the log belong on disk.',
   },

@@ -1,11 +1,11 @@
-/** The cluster as one node knows it. */
+/** Texts for the view that shows only what one node knows about the cluster. */
 export const enNodeKnowledge = {
   title: (id: string) => `The cluster as ${id} sees it.`,
   why: 'You see this server’s state. For the others, you see only what they told it, and how long ago. Anything it cannot know is faded.',
   down: (id: string) => `${id} is down: it knows nothing.`,
   downWhy:
     'What it knew about the others was only in memory. After a restart, it knows only what is on its disk until it hears from the others.',
-  /** Below a node, with little room. */
+  /** A label below a node, where there is little room. */
   heard: (ms: string) => `heard ${ms} ms ago`,
   now: 'heard just now',
   nowShort: 'just now',
@@ -35,7 +35,7 @@ export const enNodeKnowledge = {
       : `knows that the log is committed up to entry ${index}`,
   list: (parts: readonly string[]) => parts.join(', '),
   cell: (index: number) => `index ${index}: an entry it has not seen`,
-  /** Its membership in the viewing node's configuration. */
+  /** Labels for a server's membership, according to the viewing node's configuration. */
   places: {
     voter: 'a voter',
     old: 'only an old voter',

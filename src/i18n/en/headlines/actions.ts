@@ -1,4 +1,4 @@
-/** Texts that name the latest action, and the few words about the state that follow it. */
+/** Texts that describe the latest action, and the short descriptions of the cluster's state that follow it. */
 export const enActionHeadlines = {
   'user-killed': 'You crashed {nodes}.',
   'user-killed-leader': 'You crashed the leader, {nodes}.',

@@ -1,4 +1,4 @@
-/** The paused headline's short titles, the reasons for each case, and Raft's rules. */
+/** Brief texts for the headline while playback is paused: titles, the reason in each case, and Raft's rules. */
 export const enBriefHeadlines = {
   // Elections
   'denies-vote': '{node} refuses to vote for {candidate} in term {term}.',

@@ -1,4 +1,4 @@
-/** The questions of open episodes. */
+/** The questions that the headline asks while the outcome of an election, a write or the like is pending. */
 export const enOpeningHeadlines = {
   'who-is-elected': 'Who will be elected leader?',
   'who-takes-over': 'Who takes over?',

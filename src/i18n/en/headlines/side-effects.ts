@@ -1,4 +1,4 @@
-/** Texts about what has followed the latest action. */
+/** Texts about the consequences of the latest action. */
 export const enSideEffectHeadlines = {
   'has-won': '{node} won the election for term {term}.',
   'has-won-old-term': '{node} won term {term}, but a later term has already begun.',
