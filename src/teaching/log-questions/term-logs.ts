@@ -5,7 +5,7 @@ export type TermLogs = readonly TermLog[];
 
 export const serverName = (server: number): string => `S${server + 1}`;
 
-/** The name in answers. A run always uses `serverName`. */
+/** Returns the user's name for a server, as shown in answers. Simulations always use `serverName`. */
 export const writtenName = ({ names }: LogQuestion, server: number): string =>
   names?.[server] ?? serverName(server);
 
@@ -93,7 +93,7 @@ export interface RoundPlan {
   readonly absent?: readonly number[];
 }
 
-/** The caller checks that the leader can win. */
+/** Builds a round from a plan. The caller must check that the leader can win. */
 export function planRound(logs: TermLogs, plan: RoundPlan): Round {
   const { term, leader, appended = 0, sendUpTo = () => 0, absent } = plan;
   const leaderLog = withAppended(logOf(logs, leader), term, appended);

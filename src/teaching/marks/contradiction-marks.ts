@@ -11,7 +11,10 @@ export const contradictionOf = ({
 }: Pick<MarkedEvent, 'marks'>): ContradictionMark | undefined =>
   marks.find((mark) => mark.kind === 'contradiction');
 
-/** The mark for an event that violates a property of Figure 3. Of several violations, the headline names the last. */
+/**
+ * Returns the annotation for an event that violates a property of Figure 3. Like the headline, it uses the last
+ * violation.
+ */
 export function contradictionMarks(
   before: World,
   { world, safety }: Moment,
@@ -37,7 +40,10 @@ const actsIn = (column: RowPlace['column'], ...acts: [ServerAct, ServerAct]): Ac
   acts,
 });
 
-/** The logs are those of the violation's last server. The first one's act comes from `safety`, as it may have left no trace. */
+/**
+ * Returns the two conflicting actions of a violation. `oldLog` and `log` belong to the second server. The first
+ * server's action comes from `safety`, because its log may have changed since.
+ */
 function findActs(
   { property, term, index, differs, entry: recorded }: SafetyViolation,
   safety: SafetyCheckerState,
@@ -86,7 +92,10 @@ function findActs(
   }
 }
 
-/** Null in a recording, which does not keep what the first server stored. */
+/**
+ * Returns the two actions that violate Log Matching. Returns null for recordings, which lack the history of stored
+ * entries.
+ */
 function mismatchActs(
   { stored }: SafetyCheckerState,
   log: Log,

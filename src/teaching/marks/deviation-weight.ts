@@ -6,10 +6,13 @@ import type { World } from '../../core/simulation/world.js';
 import { withMarkedEvent, type RecentEvents } from './beat.js';
 import { BEAT_MS } from './mark-event.js';
 
-/** A playing run waits at a `decisive` deviation. It passes an `incidental` one, which a coming violation does not need. */
+/**
+ * How much a deviation matters. Playback pauses at a `decisive` one, and skips an `incidental` one, which the coming
+ * violation does not depend on.
+ */
 type DeviationWeight = 'decisive' | 'ordinary' | 'incidental';
 
-/** Enough for every demonstration, and little enough for one frame. */
+/** The look-ahead limit. It covers every demonstration and still fits in one animation frame. */
 const MAX_EVENTS_AHEAD = 400;
 
 function leadsToViolation(from: World, known: SafetyCheckerState): boolean {
@@ -44,7 +47,7 @@ function weighDeviation(before: Moment, { world, safety, deviations }: Moment): 
     : 'ordinary';
 }
 
-/** Adds the event between two moments, with a beat that fits the weight of its deviation. */
+/** Adds the event between two moments, and sets its animation time from the weight of its deviation. */
 export function withWeighedEvent(
   recent: RecentEvents,
   before: Moment,

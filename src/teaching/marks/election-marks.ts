@@ -108,7 +108,10 @@ export function readQuorumMarks(
     : [];
 }
 
-/** The winning tally. The leader has forgotten it, so it is the one before the event, with the event's vote. */
+/**
+ * Returns the tally that won an election. A leader no longer stores it, so it is rebuilt from the previous state and
+ * this event's vote.
+ */
 export function winningTally(
   { node, term, votes }: FactOfKind<'became-leader'>,
   { before, after }: WorldChange,

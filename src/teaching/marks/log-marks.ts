@@ -6,7 +6,7 @@ import { holdersOf, isEntryCommitted } from '../explain/entry-status.js';
 import { compareTerms, hasEntry } from './election-marks.js';
 import type { Mark, WorldChange } from './mark-types.js';
 
-/** The consistency check. It is left out where there is no entry to compare. */
+/** Annotates the AppendEntries consistency check. Returns nothing if there is no entry to compare. */
 export function consistencyCheckMarks(
   fact: FactOfKind<'append-accepted' | 'append-refused'>,
   { after, exchange }: WorldChange,
@@ -24,7 +24,7 @@ export function consistencyCheckMarks(
   return [{ kind: 'compare', node, column: index, other, passes }];
 }
 
-/** The copies that a leader has counted. It is left out if they are not the number in the fact. */
+/** Annotates the copies that a leader counted. Returns nothing if their number differs from the fact's. */
 export function countedCopiesMarks(
   fact: FactOfKind<'committed' | 'commit-withheld'>,
   { after }: WorldChange,
@@ -39,7 +39,7 @@ export function countedCopiesMarks(
   return [{ kind: 'count', node: fact.node, column, counted, isEnough }];
 }
 
-/** Marks the copies that a leader knows of, after a reply that confirms another one. */
+/** Annotates the copies that a leader knows of, after a reply confirms a new copy. */
 export function acknowledgedCopiesMarks(
   { node, matchIndex: column, before }: FactOfKind<'append-acknowledged'>,
   { after }: WorldChange,

@@ -5,14 +5,14 @@ import { findLeader, findServer } from '../../core/simulation/world.js';
 import { holdersOf, isEntryCommitted, wasMarkedCommitted } from '../explain/entry-status.js';
 import type { MarkedEvent } from './mark-types.js';
 
-/** The mark for an entry that a stop is about: all of its copies. Null if the server has no such entry. */
+/** Annotates all copies of the entry that a scenario stop refers to. Returns null if the server has no such entry. */
 export function markEntry(moment: Moment, node: NodeId, index: number): MarkedEvent | null {
   const { world } = moment;
   const holder = findServer(world, node)?.node;
   if (holder?.log.has(index) !== true) return null;
   const entry = holder.log.at(index);
   const isCommitted = isEntryCommitted(moment, index, entry);
-  // Once a safety rule is broken, the page no longer remembers every mark.
+  // After a safety violation, the record of entries marked as committed is incomplete.
   const isUnmarked =
     moment.safety.violations.length === 0 && !wasMarkedCommitted(moment, index, entry);
   const counted = holdersOf(world, index, entry);

@@ -2,10 +2,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
 import type { Beat, MarkedEvent } from './mark-types.js';
 
-/**
- * Yellow spots on some servers or, with an index, on that place in their logs. They point at a subject without
- * saying anything about it.
- */
+/** Builds a highlight that only puts yellow spots on some servers or, given an index, on that slot in their logs. */
 export function beatOfServers(world: World, servers: readonly NodeId[], index?: number): Beat {
   const subjects = index === undefined ? servers : [];
   const latest: MarkedEvent = {

@@ -41,17 +41,17 @@ export interface LogEnd {
   readonly term: number;
 }
 
-/** A server checks something of its own, usually against that of a message's sender. */
+/** A server compares part of its state, usually with that of a message's sender. */
 export interface CompareMark extends RowPlace {
   readonly kind: 'compare';
   readonly other: RowPlace | null;
-  /** Null if the comparison is not a check: the higher term wins. */
+  /** Whether the check passed; null if the server only adopts a higher term. */
   readonly passes: boolean | null;
-  /** Only for a vote. */
+  /** The last entries that a voter compared. Set only for votes. */
   readonly logEnds?: { readonly own: LogEnd; readonly candidate: LogEnd };
 }
 
-/** Entries drop into a log (`land`), or turn solid (`fill`). Both indexes are included. */
+/** An inclusive range of entries that are appended (`land`) or marked as committed (`fill`). */
 export interface RangeMark {
   readonly kind: 'land' | 'fill';
   readonly node: NodeId;
@@ -65,7 +65,7 @@ export interface CountMark {
   readonly node: NodeId;
   readonly column: number | 'term';
   readonly counted: readonly NodeId[];
-  /** False if the count commits or confirms nothing. */
+  /** True if the count commits the entry or confirms the term. */
   readonly isEnough: boolean;
 }
 
@@ -76,7 +76,7 @@ export interface StrikeMark {
   readonly index: number;
   readonly entry: Entry;
   readonly following: readonly Entry[];
-  /** True only with a bug or a lost disk; null if unknown. */
+  /** Whether the deleted entry was committed, which takes a bug or a lost disk; null if unknown. */
   readonly wasCommitted: boolean | null;
   /** The number of logs with this entry, before and after the event. */
   readonly copies: { readonly before: number; readonly after: number };
@@ -92,7 +92,7 @@ export interface NextIndexMark {
   readonly index: number;
 }
 
-/** A place that a text is about. */
+/** A yellow spot on a cell that the displayed text refers to. */
 export interface SpotMark extends RowPlace {
   readonly kind: 'spot';
 }
@@ -116,7 +116,7 @@ export type ServerAct =
 export interface ContradictionMark {
   readonly kind: 'contradiction';
   readonly node: NodeId;
-  /** It can be the same server. */
+  /** The server that acted first. It can equal `node`. */
   readonly other: NodeId;
   /** The act of `other`, then that of `node`. */
   readonly acts: readonly [ServerAct, ServerAct];
@@ -143,13 +143,13 @@ export interface WorldChange {
   readonly exchange: Exchange | null;
 }
 
-/** An entry that a text is about. */
+/** An entry that a scenario's or lesson's text refers to. */
 export interface NamedEntry {
   readonly kind: 'entry-named';
   readonly node: NodeId;
   readonly index: number;
   readonly entry: Entry;
-  /** Null if unknown. */
+  /** Whether the entry is committed; null if unknown. */
   readonly isCommitted: boolean | null;
   /** No server has ever marked it as committed. */
   readonly isUnmarked: boolean;
@@ -159,47 +159,47 @@ export interface NamedEntry {
   readonly leaderWithoutIt: NodeId | null;
 }
 
-/** Takes the place of a fact where an author names what to mark. */
+/** A highlight target chosen by an author, used in place of a fact. */
 type NamedSubject = NamedEntry | { readonly kind: 'servers-named' };
 
 export const isNamedSubject = (fact: Fact | NamedSubject): fact is NamedSubject =>
   fact.kind === 'entry-named' || fact.kind === 'servers-named';
 
-/** An event with its marks. */
+/** An event with its annotations. */
 export interface MarkedEvent extends WorldChange {
-  /** The fact that the marks and the verdict are about. */
+  /** The fact that the annotations and the verdict describe. */
   readonly fact: Fact | NamedSubject;
   /** The servers that get a yellow spot. */
   readonly subjects: readonly NodeId[];
   readonly marks: readonly Mark[];
   /** True if correct Raft would have decided otherwise. */
   readonly isBug: boolean;
-  /** The run's deviations up to this event. Left out for a subject that an author names. */
+  /** The run's deviations up to this event. Omitted for a highlight target chosen by an author. */
   readonly deviations?: Deviations;
   /** True for an event that is only highlighted when the user steps to it, such as the reply to a heartbeat. */
   readonly isBackground?: boolean;
-  /** True if its deviation is the one that leads to the harm. */
+  /** True if playback should emphasize this event's deviation, usually because it leads to a violation. */
   readonly isDecisive?: boolean;
-  /** The time for which the clock stands still at the default speed, in real ms. 0 for a minor event. */
+  /** How long playback pauses for the animation, in real ms at the default speed. It is 0 for a minor event. */
   readonly durationMs: number;
 }
 
-/** One half of an exchange. */
+/** Identifies the request or the reply of an exchange. */
 export interface MessageId {
   readonly exchange: number;
   readonly leg: 'request' | 'reply';
 }
 
-/** The marks on the page: those of one event, and of the events of the same kind just before it. */
+/** The annotations currently shown: those of one event and of similar events just before it. */
 export interface Beat {
-  /** Only this event's marks move. */
+  /** The newest event. Only its annotations are animated. */
   readonly latest: MarkedEvent;
-  /** The oldest first, and `latest` last. */
+  /** All events of the highlight, from the oldest to `latest`. */
   readonly events: readonly MarkedEvent[];
   /** The servers that get a yellow spot; none if there would be more than three. */
   readonly subjects: readonly NodeId[];
   /** The messages that these events sent or that a command changed, the newest first. Some may have arrived. */
   readonly messages: readonly MessageId[];
-  /** The struck entries in view, including those of earlier beats. */
+  /** The visible struck-out entries, including those from earlier highlights. */
   readonly strikes: readonly StrikeMark[];
 }

@@ -35,7 +35,10 @@ export function findNetworkSides(world: World): readonly NetworkSide[] {
     });
 }
 
-/** Null if "a majority" has no single meaning: in a joint configuration, or if running voters disagree about the voters. */
+/**
+ * Returns the voters. Returns null if "a majority" is ambiguous: in a joint configuration, or if running voters
+ * disagree.
+ */
 function findUndisputedVoters(world: World): readonly NodeId[] | null {
   const sets = displayedConfiguration(world).voters;
   const [voters = []] = sets;

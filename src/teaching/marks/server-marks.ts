@@ -4,7 +4,7 @@ import type { World } from '../../core/simulation/world.js';
 import { tallyOf } from './election-marks.js';
 import { isNamedSubject, type Beat, type MarkedEvent, type TallyMark } from './mark-types.js';
 
-/** Something that has happened to a server, and that a word beside it can name. */
+/** The events that are shown as a short label beside a server. */
 export type ServerEventName =
   | FactKindWithPurpose<'sets status'>
   | 'heartbeat-sent'
@@ -21,7 +21,7 @@ const eventNameOf = (fact: MarkedEvent['fact']): ServerEventName | undefined =>
     ? fact.kind
     : undefined;
 
-/** The latest thing that has happened to a server in a beat; null if there is no word for it. */
+/** Returns a server's latest event in a highlight that has a label, or null. */
 export function findServerEvent(beat: Beat | null, id: NodeId): ServerEvent | null {
   for (const event of beat?.events.toReversed() ?? []) {
     const marked = (['crown', 'ring'] as const).find((name) =>
@@ -33,7 +33,7 @@ export function findServerEvent(beat: Beat | null, id: NodeId): ServerEvent | nu
   return null;
 }
 
-/** The tally of each candidate, and of a leader whose election is the beat's subject. */
+/** Returns the tally of each candidate, and of a leader whose election is highlighted. */
 export function visibleTallies(world: World, beat: Beat | null): readonly TallyMark[] {
   const marks = (beat?.events ?? []).flatMap((event) =>
     event.marks.filter((mark) => mark.kind === 'tally'),
@@ -43,12 +43,15 @@ export function visibleTallies(world: World, beat: Beat | null): readonly TallyM
     if (node.leadership !== null) return mark?.result === 'elected' ? [mark] : [];
     if (node.candidacy === null) return [];
     const result = mark?.result === 'split' ? 'split' : 'open';
-    // Replies can be counted after the beat's event, so the numbers come from the candidate.
+    // More replies may have arrived since the highlighted event, so use the candidate's current count.
     return tallyOf(node, result);
   });
 }
 
-/** The server whose reply a candidate counts in the beat's latest event, or the candidate itself as it starts. */
+/**
+ * Returns the voter counted in the highlight's latest event, or the candidate itself if it has just started the
+ * election.
+ */
 export function findNewestVoter(beat: Beat | null, candidate: NodeId): NodeId | null {
   for (const fact of beat?.latest.after.event.facts ?? []) {
     if (!('node' in fact) || fact.node !== candidate) continue;

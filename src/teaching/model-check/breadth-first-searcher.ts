@@ -14,15 +14,15 @@ export interface SearchPath {
 
 interface SearchScope {
   readonly cluster: ModelCluster;
-  /** Runs with more steps are not searched. */
+  /** The maximum number of steps in a searched run. */
   readonly steps: number;
   readonly canBeLate: DelayFilter | null;
 }
 
-/** About 1 ms of work. */
+/** The number of moves to try before yielding, which takes about 1 ms. */
 const MOVES_PER_SLICE = 64;
 
-/** With capabilities, each move takes longer. */
+/** The move budget for one search depth. It is lower with capabilities, which make each move slower. */
 const MAX_MOVES_PER_LEVEL = { figure2: 500_000, withCapabilities: 100_000 };
 
 /**
@@ -40,7 +40,7 @@ export class BreadthFirstSearcher {
     this.#frontier = [{ state: initialModelState(scope.cluster), last: null, before: null }];
   }
 
-  /** False once the runs are as long as they can get. */
+  /** True while there are runs left to extend. */
   get canGrow(): boolean {
     return this.#frontier.length > 0;
   }

@@ -20,7 +20,7 @@ export interface Stall {
   readonly seconds: number;
 }
 
-/** At least 25 of the election timeouts that apply after the steps. */
+/** How long a majority must commit nothing to count as stalled. This spans at least 25 election timeouts. */
 export const STALL_SECONDS = 20;
 
 const WRITE_INTERVAL_MS = 1000;
@@ -29,8 +29,8 @@ const WRITE_INTERVAL_MS = 1000;
 const PAUSE_MS = 10;
 
 /**
- * Plays moves in the simulation, leaves a majority to itself, and sends it writes. Null unless it commits nothing,
- * although it does commit in the same run without the edits.
+ * Plays moves in the simulation, crashes the voters outside a majority, and sends writes. Returns a stall if nothing
+ * commits although the same run commits without the edits; otherwise null.
  */
 export function* confirmStall(
   cluster: ModelCluster,

@@ -10,7 +10,10 @@ export function findDecisiveEdits(before: World, after: World): readonly Editabl
   );
 }
 
-/** Leaves out the entries, because a log can be long and the facts show how it has changed. */
+/**
+ * Serializes an event's outcome for comparison. Entries are omitted, since logs can be long and the facts show their
+ * changes.
+ */
 const fingerprintOf = ({ servers, event }: World) =>
   JSON.stringify([
     event.facts,
@@ -22,7 +25,7 @@ const fingerprintOf = ({ servers, event }: World) =>
 
 type EditVariants = readonly (readonly [EditableLineName, LineEdits])[];
 
-/** A cache, because rules are made once for each object of edits. */
+/** Reuses the variants, because compiled rules are cached by the identity of the edits object. */
 const cache = new WeakMap<LineEdits, EditVariants>();
 
 /** For each edited line, all the other edits. */

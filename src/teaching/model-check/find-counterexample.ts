@@ -1,3 +1,11 @@
+/*
+ * The model checker, which searches for a run in which edited rules violate safety, crash a node or stall.
+ *
+ * It runs the real server code in a simplified model (model-state.ts), where one move is an action plus the messages
+ * that follow from it. Seeded random runs come first, then a breadth-first search of short runs, then more random runs.
+ * A counterexample is reported only if it also occurs in the simulation, with real timers.
+ * The search is bounded, so finding nothing does not prove that the edits are safe.
+ */
 import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import { isValidClusterSize } from '../../core/simulation/world.js';
@@ -85,7 +93,9 @@ class CounterexampleSearch {
   result: ModelCheckResult;
   readonly #randomSearches: readonly RandomSearcher[];
   readonly #exhaustiveSearches: readonly BreadthFirstSearcher[];
-  /** Random runs with a violation in the model but not in the simulation. They count neither way. */
+  /**
+   * The number of random runs whose violation the simulation did not reproduce. They are excluded from `randomRuns`.
+   */
   #unconfirmed = 0;
   #unconfirmedStalls = 0;
   readonly #seenMajorities = new Set<string>();
@@ -94,7 +104,7 @@ class CounterexampleSearch {
     this.result = { searched: { nodes, steps: 0, randomRuns: 0 }, broken: null, stall: null };
     const canBeLate = createDelayFilter(Object.keys(edits) as EditableLineName[], capabilities);
     const clusters = nodes.map((size) => createModelCluster(size, edits, capabilities));
-    // In Figure 2, the small clusters are searched so far that random runs add little.
+    // Without capabilities, the exhaustive search covers small clusters so deeply that random runs add little.
     const minSize = capabilities.length === 0 ? Math.min(BEST_RANDOM_SIZE, Math.max(...nodes)) : 1;
     this.#randomSearches = clusters
       .filter(({ world }) => world.servers.length >= minSize)

@@ -7,7 +7,9 @@ import type { ModelCheckQuery } from './find-counterexample.js';
 /** Metrics for ten seconds of an ordinary workload. Each value is the median of several runs. */
 export type RunPerformance = Pick<RunMetrics, 'committed' | 'leaderless' | 'elections'>;
 
-/** An edit can be safe because nothing ever happens, so its cost is always compared with that of Figure 2. */
+/**
+ * Performance with and without the edits. It exposes edits that are safe only because the cluster makes no progress.
+ */
 export interface EditPerformanceComparison {
   readonly figure2: RunPerformance;
   readonly edited: RunPerformance;
@@ -15,7 +17,7 @@ export interface EditPerformanceComparison {
 
 const RUN_COUNT = 9;
 
-/** A request every 100 ms, a crash, a link that fails and, if the cluster has transfers, one that fails too. */
+/** The workload: a request every 100 ms, a crash, a partition and, if supported, a leadership transfer that fails. */
 const WORKLOAD: readonly TimedCommand[] = [
   { at: 0, command: { do: 'stream', to: 'leader', every: 100 } },
   { at: 3000, command: { do: 'kill', node: 'S1' } },
@@ -42,7 +44,7 @@ export function* measureEditPerformance(
   return { figure2: medians(samples.figure2), edited: medians(samples.edited) };
 }
 
-/** The lab counts elections from the first leader on. With edits there may never be one, so the earlier ones count too. */
+/** Measures a run. It adds the elections before the first leader, because edited rules may never elect one. */
 function* measureCost(origin: Origin): Generator<undefined, RunPerformance> {
   const metrics = yield* measureRunInSlices(origin);
   let { elections } = metrics;

@@ -41,8 +41,8 @@ const isOfKind: { readonly [K in MessageKind]: (message: ModelMessage) => boolea
 export type DelayFilter = (message: ModelMessage) => boolean;
 
 /**
- * Null if there are no capabilities and no edited line decides about messages: faults within a move then make no
- * difference.
+ * Returns a filter for the messages worth delaying. Returns null if faults within a move cannot matter: there are no
+ * capabilities, and no edited line handles messages.
  */
 export function createDelayFilter(
   edited: readonly EditableLineName[],

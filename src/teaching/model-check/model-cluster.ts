@@ -22,7 +22,7 @@ export const hasLeaderStickiness = (rules: Rules): boolean =>
 /** The minimum election timeout of a cluster with leader stickiness. A delayed call must outlast it. */
 export const STICKY_TIMEOUT_MS = 400;
 
-/** The same for every message. */
+/** The fixed latency of every message in the model. */
 export const MODEL_LATENCY_MS = 10;
 
 export function createModelCluster(
@@ -47,7 +47,10 @@ export function createModelCluster(
   return { origin, world: createWorld(origin), rules: withEdits(correct, edits, nodes), correct };
 }
 
-/** The nodes that wait to be added. A small cluster that can change its voters begins by removing some. */
+/**
+ * Returns how many nodes start outside the voters, to be added later. Small clusters that can change voters have no
+ * spares.
+ */
 function countSpareNodes(nodes: number, rules: Rules): number {
   if (rules.changesVoters() !== null) return nodes >= 5 ? 2 : 0;
   return rules.hasLearners() && nodes > 1 ? 1 : 0;

@@ -30,7 +30,7 @@ export interface ModelMove {
 interface MessageDelay {
   /** Its position among the messages of the step. */
   readonly message: number;
-  /** True if it arrives now as well. */
+  /** True if the message is duplicated: it arrives both now and later. */
   readonly isCopy: boolean;
 }
 
@@ -39,7 +39,7 @@ export const isLocalAction = ({ what }: ModelAction): boolean =>
   what === 'restart' || what === 'compact';
 
 /**
- * The request that follows a number of writes. It uses ADD if a command could be executed twice, so that this shows.
+ * Builds the next client request. It uses ADD where a command could run twice, so that a duplicate changes the result.
  */
 export function modelClientRequest(
   what: 'request' | 'retry' | 'read',

@@ -47,7 +47,7 @@ export interface ModelState {
 /** A broken property, or a node that crashes through its own error. */
 export type ModelViolation = SafetyProperty | 'panic';
 
-/** Also the heartbeat interval, after which a leader sends entries again. */
+/** The simulated time per move. It is also the heartbeat interval, after which a leader resends entries. */
 const MOVE_DURATION_MS = 30;
 
 /** A move that exceeds these limits would never end. */
@@ -78,7 +78,7 @@ export function applyMove(
   return new MoveExecution(state, move, rules).run();
 }
 
-/** In the order in which they were sent. */
+/** Returns the messages that a move sends, in order. */
 export function messagesOfMove(state: ModelState, move: ModelMove): readonly ModelMessage[] {
   const execution = new MoveExecution(state, move, state.cluster.rules);
   execution.run();

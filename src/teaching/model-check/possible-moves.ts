@@ -8,7 +8,7 @@ import type { DelayFilter } from './message-delay-filter.js';
 import { isLocalAction, type ModelAction, type ModelMove } from './model-move.js';
 import { messagesOfMove, modelNodeAt, receiverIndexOf, type ModelState } from './model-state.js';
 
-/** At most one message of a run is delayed at a time. */
+/** Lists all moves from a state. At most one message is delayed at a time. */
 export function listPossibleMoves(
   state: ModelState,
   canBeLate: DelayFilter | null,
@@ -44,7 +44,10 @@ export function listPossibleActions(state: ModelState, position: number): readon
   return actions;
 }
 
-/** A timer never runs out early in a sticky cluster: that would be a fast clock, which breaks even a correct lease. */
+/**
+ * Lists the ways in which a node can time out. With leader stickiness, timers never fire early, because a fast clock
+ * breaks even a correct lease.
+ */
 function timeoutActions({ cluster, servers, now }: ModelState, node: RaftNode): ModelAction[] {
   if (node.electionTimer === null) return [];
   const hasRecentLeader = ({ leaderHeardAt }: RaftNode) =>
@@ -67,7 +70,9 @@ function leaderActions(state: ModelState, leader: RaftNode): ModelAction[] {
   return actions;
 }
 
-/** The command `transfer` always goes to the latest leader. */
+/**
+ * Lists a leader's possible transfers. A deposed leader has none, because `transfer` always goes to the latest leader.
+ */
 function transferActions({ servers }: ModelState, leader: RaftNode): readonly ModelAction[] {
   const isReplaced = servers.some(
     ({ node }) => node.leadership !== null && node.currentTerm > leader.currentTerm,
@@ -106,10 +111,7 @@ export function listFaultyVariants(
   return state.late === null ? [...cuts, ...delayedVariants(state, move, canBeLate)] : cuts;
 }
 
-/**
- * With capabilities, one move can go through several phases, such as pre-vote, election and no-op. Each is a round
- * trip.
- */
+/** Counts the round trips of an action: one per phase, such as pre-vote, election and no-op. */
 function countRoundTrips({ what }: ModelAction, rules: Rules): number {
   if (what === 'reconfigure')
     return 1 + Number(rules.hasLearners()) + Number(rules.changesVoters() === 'joint');

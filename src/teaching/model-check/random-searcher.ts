@@ -20,7 +20,7 @@ interface RunBias {
   readonly faultProbability: number;
 }
 
-/** Longer than the runs that the exhaustive search covers. */
+/** The minimum length of a random run, just beyond the depth of the exhaustive search. */
 const MIN_STEPS = 7;
 
 const MAX_STEPS = 14;
@@ -67,7 +67,10 @@ export class RandomSearcher {
     return null;
   }
 
-  /** The risks of capabilities are too varied to list, so with them any effect of an edit counts as one. */
+  /**
+   * Saves a risky state as a starting point for later runs. With capabilities, risks are too varied to list, so any
+   * early effect of an edit counts.
+   */
   #rememberIfRisky(path: SearchPath, before: ModelState, move: ModelMove): void {
     if (path.moves.length >= MAX_STEPS - 1) return;
     const hasCapabilities = this.cluster.world.capabilities.length > 0;

@@ -8,8 +8,8 @@ import type { ModelState } from './model-state.js';
 export type RiskScore = 0 | 1 | 2 | 3;
 
 /**
- * Raft's proof rests on acknowledgements: an acknowledged entry is in the follower's log, and a committed one is on a
- * majority. Runs that continue from a state in which this is false soon violate a property.
+ * Scores how close a state is to a violation. It mainly checks two invariants of Raft's proof: an acknowledged entry is
+ * in the follower's log, and a committed entry is on a majority.
  */
 export function riskScoreOf({ servers, late, safety }: ModelState): RiskScore {
   const nodes = servers.map(({ node }) => node);

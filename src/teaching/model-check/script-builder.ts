@@ -77,7 +77,7 @@ export class SimulationScriptBuilder {
     }, this);
   }
 
-  /** In ms; null unless the node leads. */
+  /** Returns the time of a leader's next heartbeat in ms, or null if the node is not a leader. */
   nextHeartbeatAt(node: number): number | null {
     return this.world.servers[node]?.node.leadership?.heartbeatTimer.deadline ?? null;
   }
@@ -212,7 +212,7 @@ export class SimulationScriptBuilder {
     return new SimulationScriptBuilder({ ...this.#state, late });
   }
 
-  /** Timers can differ. */
+  /** True if the simulated nodes have the same state as the model's, ignoring timers. */
   matchesModel({ servers }: ModelState): boolean {
     return servers.every(
       ({ node }, i) => fingerprintOf(node) === fingerprintOf(this.world.servers[i]?.node),

@@ -16,7 +16,7 @@ export function* shrinkCounterexample(
   return moves;
 }
 
-/** Null if no violation occurs, or if a move is not possible. */
+/** Returns the moves up to the first violation, or null if none occurs or a move is impossible. */
 function movesUntilViolation(
   cluster: ModelCluster,
   moves: readonly ModelMove[],

@@ -4,8 +4,8 @@ import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './model-cluster.js';
 import type { ModelState } from './model-state.js';
 
 /**
- * The hash ignores the names of nodes, so that runs that differ only in names are searched once. With 53 bits,
- * collisions are negligible.
+ * Hashes a state, ignoring node names so that symmetric states are searched once. With 53 bits, collisions are
+ * negligible.
  */
 export function hashModelState(state: ModelState): number {
   const nodes = state.servers.map(({ node }) => node);

@@ -5,7 +5,7 @@ import type { ModelAction } from './model-move.js';
 import { applyMove, modelNodeAt, type ModelState } from './model-state.js';
 import { localKeyOf } from './state-hash.js';
 
-/** Enough to replace an old leader, to catch up with the others' terms, to win and to commit. */
+/** The limit on attempts to commit. It is enough to replace an old leader, catch up on terms, win and commit. */
 const MAX_ROUNDS = 6;
 
 /**
@@ -46,7 +46,10 @@ function sortByLog(state: ModelState, positions: readonly number[]): readonly nu
   });
 }
 
-/** In each round, a leader gets a write and sends heartbeats. Without a leader, the candidate's timer runs out. */
+/**
+ * True if a majority commits a new entry within `MAX_ROUNDS`. In each round, the leader gets a write and sends
+ * heartbeats, or the candidate times out if there is no leader.
+ */
 function canCommit(start: ModelState, majority: readonly number[], candidate: number): boolean {
   const group = majority.reduce((bits, at) => bits | (1 << at), 0);
   const timeOut = hasLeaderStickiness(start.cluster.rules) ? 'silence' : 'time-out';
@@ -57,7 +60,7 @@ function canCommit(start: ModelState, majority: readonly number[], candidate: nu
       leader === undefined ? [{ what: timeOut }] : [{ what: 'request' }, { what: 'beat' }];
     for (const action of actions) {
       state = applyMove(state, { action, node: leader ?? candidate, group, delay: null });
-      // A violation is a verdict of its own.
+      // Violations are reported separately, so this is not a stall.
       if (state.violation !== null) return true;
       if (state.safety.committed.length > start.safety.committed.length) return true;
     }

@@ -5,8 +5,8 @@ import type { LessonStep } from './lesson-steps.js';
 import type { LessonProblemKind } from './validate-lesson.js';
 
 /**
- * Signs that a step does more or other than its button says. They are only warnings, because a label is free text.
- * `labelsOf` gives the editor's own labels for a command, which are the only ones whose meaning is known.
+ * Warns if a lesson step does something other than its button's label says. Labels are free text, so only the editor's
+ * default labels (`labelsOf`) can be checked.
  */
 export function findButtonWarnings(
   { do: label }: LessonStep,

@@ -55,7 +55,7 @@ export const FACT_COUNTER_PREDICATES: Readonly<Record<FactCounterName, (fact: Fa
 export type RunClaim =
   /** This node leads the highest term; `any`: there is a leader; null: there is none. */
   | { readonly leader: NodeId | null; readonly term?: CountOrRange }
-  /** Several leaders at once have different terms. */
+  /** These nodes have this role or status. Simultaneous leaders have different terms. */
   | { readonly role: RoleOrStatus; readonly on?: NodeSelector; readonly term?: CountOrRange }
   /** The exact log, each entry given by its term or command. */
   | { readonly log: readonly (number | string)[]; readonly on?: NodeSelector }
@@ -93,7 +93,7 @@ export type CountClaim = {
   };
 }[FactCounterName];
 
-/** Null if the claim is only about the current moment. */
+/** Returns the counter that a claim refers to, or null if it has none. */
 export function counterNameOf(claim: RunClaim): FactCounterName | null {
   return (
     (Object.keys(FACT_COUNTER_PREDICATES) as FactCounterName[]).find((name) => name in claim) ??
@@ -218,7 +218,7 @@ function longestSplitVoteStreak(votes: VoteHistory, world: World): number {
   let longest = 0;
   let streak = 0;
   for (const term of votes) {
-    // Released files do not expect a vote that fails through cut links to count.
+    // For compatibility with released files, an election that fails because of cut links is not a split vote.
     streak = isSplitVote({ ...term, absent: term.down ?? [] }, nodes, needed) ? streak + 1 : 0;
     longest = Math.max(longest, streak);
   }

@@ -90,14 +90,14 @@ const objectWithOptional = <A extends object, B extends object>(
 
 type Validators<T> = { readonly [Key in keyof T]: Validator<T[Key]> };
 
-/** `nodes` is the size of the run's largest cluster. */
+/** Creates a validator for a list of expectations. `nodes` is the size of the run's largest cluster. */
 export const expectationsValidator = (nodes: number): Validator<readonly Expectation[]> =>
   listValidator(
     SCENARIO_LIMITS.expectations,
     mergeValidators(oneOfByField(TIMING_VALIDATORS, 'when'), claimValidator(nodes)),
   );
 
-/** `nodes` is the size of the run's largest cluster. */
+/** Creates a validator for a claim. `nodes` is the size of the run's largest cluster. */
 export function claimValidator(nodes: number): Validator<RunClaim> {
   const ids = nodeIdsForSize(nodes);
   const nodeList = listValidator(nodes, enumValidator(ids, 'node'));

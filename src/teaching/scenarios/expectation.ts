@@ -78,7 +78,7 @@ export function expectationDeadline(when: ExpectationTiming): number {
   return 'never' in when ? when.never : 0;
 }
 
-/** Each status can depend on that of the previous expectation. */
+/** Maps expectations to statuses, passing each callback the previous expectation's new status. */
 function mapWithPrevious(
   expectations: readonly Expectation[],
   statusOf: (

@@ -87,7 +87,7 @@ const VERSION_2_SCENARIO_NAMES: readonly string[] = [
 
 const VERSION_3_SCENARIO_NAMES: readonly ScenarioName[] = ['catch-up'];
 
-/** A release refuses a file that names a scenario which it does not have. */
+/** Returns the first file version that includes a scenario. Older releases reject files with unknown scenario names. */
 export function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (name === null || VERSION_1_SCENARIO_NAMES.includes(name)) return 1;
   if (VERSION_2_SCENARIO_NAMES.includes(name)) return 2;
@@ -104,7 +104,7 @@ export function lessonStepNeedsFileVersion2({ id, bet, answers = [], until }: Le
   );
 }
 
-/** Earlier releases would give the button the next command instead. */
+/** True if a step sets `command`. Releases before file version 4 would run the next command instead. */
 export const lessonStepNeedsFileVersion4 = ({ command }: LessonStep): boolean =>
   command !== undefined;
 

@@ -1,14 +1,14 @@
 import type { ScenarioName } from './scenario-names.js';
 
-/** Stop 0 is a scenario's start, and its end follows its last stop. */
+/** A position in a scenario. Stop 0 is the start, and the end is numbered after the last stop. */
 export interface ScenarioPlace {
   readonly scenario: ScenarioName;
   readonly stop: number;
 }
 
 /**
- * The questions that learners ask, with the most common ones first. Null if no run can show the answer. Addresses
- * contain the names, so they can never change.
+ * Maps learners' questions, most common first, to the scenario stop that answers them (null if none does). The keys
+ * appear in URLs and must not change.
  */
 export const PLACE_BY_QUESTION = {
   raft: { scenario: 'replication', stop: 5 },

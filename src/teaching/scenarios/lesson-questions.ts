@@ -1,7 +1,7 @@
 import type { Lesson } from './scenario-document.js';
 import type { LessonAnswer, LessonStep } from './lesson-steps.js';
 
-/** The ids of a question and its answers stay the same when they are reworded or moved. */
+/** A scored question. Its id and its answers' ids stay the same when they are reworded or moved. */
 export interface MultipleChoiceQuestion {
   readonly id: number;
   /** The number of its step, counted from 0 through all runs of the lesson. */
@@ -11,7 +11,7 @@ export interface MultipleChoiceQuestion {
   readonly answers: readonly (LessonAnswer & { readonly id: number })[];
 }
 
-/** Only multiple-choice questions are scored, so open questions are left out. */
+/** Lists a lesson's multiple-choice questions. Open questions are omitted because they are not scored. */
 export function listLessonQuestions({
   parts,
 }: Pick<Lesson, 'parts'>): readonly MultipleChoiceQuestion[] {

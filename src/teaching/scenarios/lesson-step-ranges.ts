@@ -27,7 +27,7 @@ export interface LessonStepRange {
 export interface PlayedCommand extends TimedCommand {
   readonly by: CommandSource;
   readonly event: number;
-  /** As in a step's `command`; null for a random fault. */
+  /** The number by which a step's `command` refers to this command; null for a random fault. */
   readonly number: number | null;
 }
 
@@ -38,7 +38,7 @@ export const isAtNumberedCommand = ({ event }: World): boolean =>
 const namedCommandOf = (step: LessonStep): number | undefined =>
   step.do === undefined ? undefined : step.command;
 
-/** In simulated time. */
+/** The maximum length of a step, in simulated ms. */
 const MAX_STEP_DURATION_MS = 10_000;
 
 /**
@@ -67,7 +67,7 @@ export function computeStepRanges({
 
   const commandCount = (): number => played.findLast(({ number }) => number !== null)?.number ?? 0;
 
-  /** Returns false if the next event comes after a time in ms, or is beyond the limit. */
+  /** Plays the next event. Returns false instead if it comes after `deadline` (in ms) or reaches `limit`. */
   function advanceOneEvent(deadline: number): boolean {
     if (run.nextAt(id, moment) > deadline) return false;
     const next = run.next(id, moment);

@@ -1,3 +1,10 @@
+/*
+ * The format of lesson steps (docs/reference/lessons.md).
+ *
+ * A lesson consists of scripted runs, each divided into steps. A step can give background (`say`), ask a question
+ * (`ask`) and wait for a button that plays a scripted command (`do`). The run then plays to `until`, and the headline
+ * shows the result (`seen`). lesson-step-ranges.ts replays the run to find the events of each step.
+ */
 import {
   booleanValidator,
   isJsonObject,
@@ -31,7 +38,7 @@ export interface LessonAnswer {
   readonly id?: number;
   readonly say: LocalizedText;
   readonly right: boolean;
-  /** Empty in a test. */
+  /** The feedback for this answer. It is empty in a test. */
   readonly reply: LocalizedText;
 }
 
@@ -54,7 +61,7 @@ export interface LessonStep {
   /** The last visible part of the page. Later parts are still hidden. */
   readonly shows?: PagePart;
   readonly say?: LocalizedText;
-  /** What is marked until the step plays. Default: the last event. */
+  /** What is highlighted until the step plays. Default: the last event. */
   readonly about?: MarkSubject;
   /** Logs shown instead of the run's. */
   readonly figure?: readonly LogFigureRow[];
@@ -68,11 +75,11 @@ export interface LessonStep {
   readonly do?: LocalizedText;
   /** The number of the button's command in the run, from 1, without random faults. Default: the next command. */
   readonly command?: number;
-  /** Default: the step ends after the learner's action. */
+  /** When the step ends. Default: right after the learner's action. */
   readonly until?: StepEndCondition;
   /** The result, which is the headline at the end of the step. */
   readonly seen?: LocalizedText;
-  /** What is marked then. Default: the last event. */
+  /** What is highlighted at the end of the step. Default: the last event. */
   readonly seenAbout?: MarkSubject;
 }
 
@@ -115,7 +122,7 @@ const figureRow = objectValidator<LogFigureRow>({
   ),
 });
 
-/** `nodes` is the size of the run's largest cluster. */
+/** Creates a validator for lesson steps. `nodes` is the size of the run's largest cluster. */
 export function lessonStepsValidator(nodes: number): Validator<readonly LessonStep[]> {
   const claim = claimValidator(nodes);
   const time = objectValidator({ at: integerRangeValidator(0, SCENARIO_LIMITS.time) });

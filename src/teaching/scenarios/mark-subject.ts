@@ -12,7 +12,7 @@ import { nodeIdsForSize } from '../../core/history/run-validators.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { SCENARIO_LIMITS } from './expectation-validators.js';
 
-/** What the text of a scenario's stop or a lesson's step is about. */
+/** What to highlight at a scenario stop or lesson step. */
 export type MarkSubject =
   /** The main event at an earlier time, in ms */
   | { readonly event: number }
@@ -21,7 +21,7 @@ export type MarkSubject =
   /** Some servers or, with an index, that place in their logs */
   | { readonly servers: readonly NodeId[]; readonly index?: number };
 
-/** `nodes` is the size of the run's largest cluster. */
+/** Creates a validator for a highlight target. `nodes` is the size of the run's largest cluster. */
 export function markSubjectValidator(nodes: number): Validator<MarkSubject> {
   const node = enumValidator(nodeIdsForSize(nodes), 'node');
   const index = integerRangeValidator(1, SCENARIO_LIMITS.time);

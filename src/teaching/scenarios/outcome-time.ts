@@ -3,21 +3,21 @@ import type { Run } from '../../core/history/run.js';
 import { roleOrStatusOf } from '../../core/server/raft-server.js';
 import { SCENARIO_LIMITS } from './expectation-validators.js';
 
-/** Enough for a split vote, an election and the repair of the logs. */
+/** How far to look ahead: enough for a split vote, an election and the repair of the logs. */
 const ELECTION_TIMEOUTS_AHEAD = 4;
 
 /** Keeps the page responsive in a busy cluster. */
 const MAX_EVENTS_AHEAD = 2000;
 
-/** Without the current terms, which rise forever on a server that is cut off. */
+/** Returns a fingerprint of roles and logs. It omits terms, which rise forever on an isolated server. */
 const rolesAndLogsOf = ({ world }: Moment): string =>
   world.servers
     .map((server) => [roleOrStatusOf(server), server.node.log.length, server.node.commitIndex])
     .join();
 
 /**
- * The time in ms by which a run has shown what comes of a moment, and of the next action if there is one: the last
- * change of a role or a log soon afterwards. Without one, a heartbeat interval passes. The branch does not grow.
+ * Returns the time in ms of the last role or log change soon after a moment, or after the next action if there is one.
+ * If nothing changes, it allows one heartbeat interval. It does not extend the branch.
  */
 export function findOutcomeTime(
   run: Pick<Run, 'branch' | 'nextAt' | 'peek'>,

@@ -97,7 +97,7 @@ export interface LessonPart extends RunWithSavedView {
   readonly marks: MarkTimes | undefined;
 }
 
-/** A run with its subject, if it has one. */
+/** A run with its optional description. */
 export interface ScenarioDocument extends RunWithSavedView {
   readonly subject?: RunSubject;
   /** The sender's note on the opening moment. */
@@ -235,7 +235,7 @@ export function scenarioToJson({ run, view, subject, says }: ScenarioDocument): 
   const versionOf = (one: RunData) => ({
     raftarium: Math.max(subjectVersion, fileVersionOfRun(one)),
   });
-  // The library knows the start of its own scenarios. A run never opens before `from`.
+  // Built-in scenarios already define their start time. A run never opens before `from`.
   const from = scenario === null ? (outline?.stops[0]?.at ?? 0) : 0;
   if (lesson === undefined) {
     return {
@@ -264,7 +264,7 @@ const challengeToJson = ({ goal, hint, fewest, from }: CustomChallenge) => ({
   ...(from > 0 && { from }),
 });
 
-/** True if a subject has anything that the first release does not know. */
+/** True if a run description uses anything that file version 1 lacks. */
 function subjectNeedsVersion2({ expect, lesson, challenge, version }: RunSubject): boolean {
   if (challenge !== undefined || version !== undefined) return true;
   if (lesson !== undefined) return lesson.name !== null || lesson.parts.some(partNeedsVersion2);

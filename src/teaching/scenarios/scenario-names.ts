@@ -78,7 +78,7 @@ const UNLISTED_SCENARIOS = [
   'add-first',
 ] as const;
 
-/** These are the shortest known solutions, not proven minimums. */
+/** The number of steps in each challenge's shortest known solution. These are not proven minimums. */
 export const FEWEST_STEPS_BY_CHALLENGE = {
   'two-leaders': 1,
   'three-splits': 3,

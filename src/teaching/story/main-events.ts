@@ -16,7 +16,10 @@ export interface MainEvents {
   readonly checkpoint: Checkpoint;
 }
 
-/** The main events of a shorter feed. Those before its last run never change, so they are not repeated here. */
+/**
+ * A saved state for a prefix of the feed. It stores only the trailing run of mergeable events, since earlier items
+ * never change.
+ */
 interface Checkpoint {
   readonly feed: Feed;
   readonly runStart: number;
@@ -36,8 +39,8 @@ const FACTS_PER_CHECKPOINT = 128;
 const MAX_FACTS_SEARCHED = 200;
 
 /**
- * The main events of a feed. What it shares with the feed of `earlier` is not read again. If it continues that feed,
- * `items` keeps its identity unless a main event changes.
+ * Computes the main events of a feed incrementally, reusing the prefix shared with `earlier`. If the feed has only
+ * grown, `items` keeps its identity unless a main event changes.
  */
 export function mainEventsOf(feed: Feed, earlier: MainEvents = NO_MAIN_EVENTS): MainEvents {
   if (feed === earlier.feed) return earlier;
@@ -47,7 +50,7 @@ export function mainEventsOf(feed: Feed, earlier: MainEvents = NO_MAIN_EVENTS): 
   for (let position = known.feed.length + 1; position <= feed.length; position++) {
     const { fact, event } = feed.at(position);
     const isDue = position > checkpoint.feed.length + FACTS_PER_CHECKPOINT;
-    // Only between events, because an item can depend on the later facts of its event.
+    // Take checkpoints only between events, because an item can depend on later facts of its event.
     if (isDue && feed.at(position - 1).event < event)
       checkpoint = checkpointOf(feed.truncate(position - 1), items ?? known.items, checkpoint);
     const isAppended = fact.kind === 'entry-stored' && fact.rule === 'leaders-2';
@@ -100,14 +103,16 @@ function eventAt(feed: Feed, position: number, items: readonly StoryEvent[]): St
   return { ...event, entries, ...(isCatchUp && { kind: 'catch-up' }) };
 }
 
-/** The facts of an event are neighbours in the feed, and a commit is learned after the entries are stored. */
+/**
+ * Returns the entries stored at a feed position. It also reads the event's next facts, which may advance commitIndex.
+ */
 function storedAt(feed: Feed, position: number) {
   const { event } = feed.at(position);
   const following = feed.slice(position, Math.min(feed.length, position + 3));
   return findStoredEntries(following.filter((one) => one.event === event).map(({ fact }) => fact));
 }
 
-/** True if a follower has been level with its leader since an event. A slow follower is not announced again and again. */
+/** True if a follower has already caught up since an event. This avoids reporting a slow follower repeatedly. */
 function hasKeptUp(feed: Feed, position: number, node: NodeId, since: number): boolean {
   for (let i = position - 1; i > Math.max(0, position - MAX_FACTS_SEARCHED); i--) {
     const { fact, event } = feed.at(i);

@@ -11,7 +11,7 @@ const MERGED_FROM: Readonly<Partial<Record<StoryEventKind, number>>> = {
   election: 5,
 };
 
-/** The last run of events begins after the last event of a kind that is never merged. */
+/** Returns the index at which the trailing run of mergeable events starts. */
 export const runStartOf = (items: readonly StoryEvent[]): number =>
   items.findLastIndex(({ kind }) => MERGED_FROM[kind] === undefined) + 1;
 
@@ -35,11 +35,15 @@ function runWith(run: readonly StoryEvent[], added: StoryEvent): readonly StoryE
   return [...run.filter((item) => !similar.includes(item) && !standsFor(merged, item)), merged];
 }
 
-/** A merged line takes the place of its last event, so it must not pass a commit that it led to. */
+/**
+ * Returns the events after the last commit. Merging earlier events would move them past the commit that they caused.
+ */
 const sinceLastCommit = (run: readonly StoryEvent[]) =>
   run.slice(run.findLastIndex(({ kind }) => kind === 'commit') + 1);
 
-/** Servers share a line if they store the same entries, and entries do if the same servers store them. */
+/**
+ * Adds a store event. It merges with a line that has the same entries, or the same servers and the preceding entries.
+ */
 function runWithStore(run: readonly StoryEvent[], added: StoryEvent): readonly StoryEvent[] {
   if (run.some((item) => standsFor(item, added))) return run;
   const { from = 0, to = 0 } = added.entries ?? {};
@@ -60,7 +64,7 @@ const haveSameLeader = (a: Fact, b: Fact) =>
   a.leader === b.leader &&
   a.term === b.term;
 
-/** A run of commits also stands for the requests and the copies of its entries. */
+/** True if a merged line of commits already covers this request or store event. */
 function standsFor(commits: StoryEvent, { kind, fact, count, entries, appended }: StoryEvent) {
   if (commits.kind !== 'commit' || commits.count === 1 || commits.entries === undefined)
     return false;
@@ -103,7 +107,10 @@ function joinEntries(first: StoryEntries, last: StoryEntries): StoryEntries {
 
 type Appended = NonNullable<StoryEvent['appended']>;
 
-/** Only the requests that the latest leader appended are counted, so a line with any other stays in the Story. */
+/**
+ * Combines two counts of appended requests. Only the latest leader's count is kept, so lines with other requests stay
+ * in the Story.
+ */
 const joinAppended = (earlier: Appended | undefined, later: Appended): Appended =>
   earlier?.leader === later.leader
     ? {

@@ -18,14 +18,14 @@ const MAX_CHOSEN_STOPS = 5;
 /** Without a later expectation, a scenario ends this many of the longest election timeouts after its last command. */
 const TIMEOUTS_AFTER_LAST_COMMAND = 2;
 
-/** Stops are chosen from the first group of events, then from the next. */
+/** Kinds of events to use as automatic stops, grouped by descending priority. */
 const KINDS_BY_IMPORTANCE: readonly (readonly StoryEventKind[])[] = [
   ['crash', 'unreachable', 'cut', 'elected'],
   ['restart', 'heal', 'commit', 'snapshot'],
   ['step-down', 'freeze', 'resume', 'other', 'request', 'election'],
 ];
 
-/** The subject of a document with its outline, unless it is a lesson or a challenge. `run` is the document's run. */
+/** Returns a document's run description, adding an outline unless it is a lesson, challenge or recording. */
 export function subjectWithOutline(saved: ScenarioDocument, run: Run): RunSubject | null {
   const { subject } = saved;
   if (subject === undefined) return null;
@@ -63,7 +63,7 @@ function outlineOf(
 
 type UnnumberedStop = Omit<StoryStop, 'kind' | 'number' | 'place'>;
 
-/** The start at `from` ms, unless a stop is there, then the stops and the end. */
+/** Numbers the stops and the end, and prepends a start at `from` ms unless a stop is already there. */
 export function numberStops(
   from: number,
   between: readonly UnnumberedStop[],
@@ -80,7 +80,7 @@ export function numberStops(
   ];
 }
 
-/** `lastAt` is the time of the last command or stop, in ms. */
+/** Returns the end time of a scenario that specifies none. `lastAt` is the time of its last command or stop, in ms. */
 function defaultEndTime({ subject }: ScenarioDocument, run: Run, lastAt: number): number {
   const deadlines = (subject?.expect ?? [])
     .filter((expectation) => !('never' in expectation))

@@ -12,7 +12,7 @@ export const filterOfScope = (scope: StoryFilter['scope']): StoryFilter => ({
   topic: null,
 });
 
-/** The user's choice as far as it fits the run. By default, a scenario shows its stops. */
+/** Returns the user's filter, adjusted to what the run has. By default, a scenario shows its stops. */
 export function effectiveStoryFilter(
   picked: StoryFilter | null,
   hasStops: boolean,

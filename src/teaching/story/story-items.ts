@@ -6,7 +6,7 @@ import type { World } from '../../core/simulation/world.js';
 import type { LocalizedText } from '../scenarios/lesson-steps.js';
 import type { MarkSubject } from '../scenarios/mark-subject.js';
 
-/** A line of the Story, and a mark on the timeline. */
+/** A line of the Story, which is also a marker on the timeline. */
 export type StoryItem = StoryEvent | StoryStop;
 
 /** One event, or a run of similar events. A run has the time, number and fact of its last event. */
@@ -39,9 +39,9 @@ export interface StoryEntries {
 export interface StoryStop {
   readonly kind: 'stop';
   readonly place: 'start' | 'between' | 'end';
-  /** In ms. */
+  /** The simulated time in ms. */
   readonly at: number;
-  /** 0 for the start. */
+  /** The stop's number, which is 0 for the start. */
   readonly number: number;
   readonly name?: LocalizedText;
   readonly watch?: LocalizedText;
@@ -53,13 +53,13 @@ export interface StoryStop {
 }
 
 export interface ScenarioOutline {
-  /** From the start to the end, at rising times. */
+  /** All stops in time order, including the start and the end. */
   readonly stops: readonly StoryStop[];
   /** The actions in the run that belong to the scenario. Any other action is the visitor's. */
   readonly script: readonly UserCommandAtEvent[];
 }
 
-/** A file's `marks` in the order of their times, named as in the paper's figures: (a). One stop stands for each time. */
+/** Converts a file's `marks` to lettered stops such as (a), in time order and with at most one stop per time. */
 export function stopsFromMarks(marks: Readonly<Record<string, number>>): readonly StoryStop[] {
   return Object.entries(marks)
     .toSorted(([, a], [, b]) => a - b)
@@ -73,7 +73,7 @@ export function stopsFromMarks(marks: Readonly<Record<string, number>>): readonl
     }));
 }
 
-/** True if the item lies at or before this world. A run counts from its first event. */
+/** True if playback has reached an item. Merged events count as reached from their first event. */
 export function isItemReached(
   item: StoryItem,
   { events, time }: Pick<World, 'events' | 'time'>,
@@ -81,7 +81,7 @@ export function isItemReached(
   return item.kind === 'stop' ? item.at <= time : item.first.event <= events;
 }
 
-/** A fact as an item of its own. */
+/** Converts a single fact to a Story event. */
 export function storyEventOf(timedFact: TimedFact): StoryEvent {
   const { fact } = timedFact;
   return {

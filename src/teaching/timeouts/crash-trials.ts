@@ -14,11 +14,11 @@ const WAIT_LIMITS = { events: 1000, ms: SCENARIO_LIMITS.time / 4 } as const;
 
 /** A run in which the leader crashes. Times in ms. */
 export interface CrashTrial {
-  /** Its agenda has the crash, so it is enough to play the run again. */
+  /** The origin that replays this trial. Its agenda includes the crash. */
   readonly origin: Origin;
   readonly crashed: NodeId;
   readonly crashAt: number;
-  /** Null if the trial gave up waiting. */
+  /** The next leader; null if none was elected within the limits. */
   readonly successor: NodeId | null;
   /** From the crash until the successor won, or until the trial gave up. */
   readonly duration: number;
@@ -80,7 +80,7 @@ function runCrashTrial(cluster: Origin): Trial {
 const findWonTermAfter = ({ votes }: Moment, oldTerm: number) =>
   votes.slice(1).find(({ term, leader }) => term > oldTerm && leader !== null);
 
-/** A leader that has missed the election of its successor does not count. */
+/** Returns the leader, or null if there is none or a later term has already been won. */
 function findLatestLeader(moment: Moment) {
   const leader = findLeader(moment.world);
   return leader && findWonTermAfter(moment, leader.node.currentTerm) === undefined ? leader : null;
@@ -88,7 +88,10 @@ function findLatestLeader(moment: Moment) {
 
 const hasLeader = (moment: Moment) => findLatestLeader(moment) !== null;
 
-/** The leader crashes at a random time between two heartbeats (D§9.1), or else as soon as there is one again. */
+/**
+ * Plays until the time to crash the leader: a random time between two heartbeats (D§9.1), or as soon afterwards as
+ * there is a leader.
+ */
 function playUntilCrash(start: Moment) {
   const elected = playUntil(start, hasLeader);
   if (!hasLeader(elected.moment)) return elected;
@@ -101,7 +104,10 @@ function playUntilCrash(start: Moment) {
   return isDue ? { ...later, time: Math.max(later.time, due) } : later;
 }
 
-/** Plays whole milliseconds, because a scripted command comes before all other events of its millisecond. */
+/**
+ * Plays until `isDone` or a limit. It plays whole milliseconds, because a scripted command runs first in its
+ * millisecond.
+ */
 function playUntil(start: Moment, isDone: (moment: Moment) => boolean) {
   let moment = start;
   while (!isDone(moment) && moment.world.events < start.world.events + WAIT_LIMITS.events) {

@@ -9,44 +9,47 @@ export const INDEX_WORD = anyOf('(?:log )?(?:index(?:es)?|indices|idx)', '(?:日
 export const LEADER_WORD = anyOf('leader', '领导者');
 export const CRASHED_WORD = anyOf('crashed', 'down', '宕机');
 export const TERM_WORD = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期');
-/** At the start of a row, `Follower A` and `Follower 1` are names. */
+/** Matches the follower role, except in names such as `Follower A` and `Follower 1` at the start of a row. */
 const FOLLOWER_WORD = anyOf(String.raw`(?<!^)follower|follower(?! ?\d| [a-z]\b)`, '跟随者');
 
 const ROLE = anyOf(LEADER_WORD, CRASHED_WORD, FOLLOWER_WORD) + END_OF_WORD;
-/** `for term 8` or `(term 8)`, but not the first entry in `S1 terms: 1 1 2` */
+/** Matches a server's current term, as in `for term 8` or `(term 8)`, but not the first entry in `S1 terms: 1 1 2`. */
 const OWN_TERM = anyOf(
   String.raw`(?:for|of|in) term \d+`,
   String.raw`${TERM_WORD}[ :=]*\d+(?=[):]|, *\p{L}{2})`,
 );
-/** `(slow)` or `(candidate, term 3)` */
+/** Matches a remark in parentheses, such as `(slow)` or `(candidate, term 3)`. */
 const REMARK = String.raw`\((?=\p{L}{2}|\p{L}\))(?:[\p{L} ,:=-]|(?<=${TERM_WORD}[ :=]*)\d\d?)+\)`;
-/** ` (leader, term 4)`, ` crashed` or `*` */
+/** Matches the roles after a name, such as ` (leader, term 4)`, ` crashed` or `*`. */
 const ROLES = String.raw`(?: *${REMARK}|[ ,(]*${anyOf(ROLE, OWN_TERM)}\)?|\*){0,4}`;
-/** The end of `1 1 2 (leader)`. Without a role, `(term 4)` may be about the last entry. */
+/**
+ * Matches trailing roles, as in `1 1 2 (leader)`. A role is required, because `(term 4)` alone may describe the last
+ * entry.
+ */
 export const ROLES_AFTER_ENTRIES = new RegExp(
   String.raw` *\(${ROLE}(?:[ ,]+${anyOf(ROLE, OWN_TERM)})*\)[\s,]*$`,
   'iu',
 );
-/** The end of `S1 log:`, `S1.log =` and `S1 candidate:` */
+/** Matches the words after the name in `S1 log:`, `S1.log =` and `S1 candidate:`. */
 const WORDS_AFTER_NAME = String.raw`[ .](?:log|terms?)${END_OF_WORD}(?! \d+:)|(?: \p{L}{2,})+(?= *:)`;
 
-/** `Server 2`, `Node b` */
+/** Matches names such as `Server 2` and `Node b`. */
 const WORD_AND_ID = String.raw`${SERVER_WORD} ?(?:#?\d+|[a-z])(?![\p{L}\d])`;
-/** `S1` or `log1`, but not the term `t1` */
+/** Matches names such as `S1` and `log1`, but not the term `t1`. */
 const NUMBERED_WORD = String.raw`(?!t\d)[a-z]+\d+(?![\p{L}\d])`;
-/** `(a)`, `a)`, `a.` */
+/** Matches list letters such as `(a)`, `a)` and `a.`. */
 const LIST_LETTER = String.raw`[([]?[a-z][)\].]`;
-/** `A`, but not in `A quiz` */
+/** Matches a single-letter name such as `A`, but not the article in `A quiz`. */
 const LETTER = String.raw`[a-z](?![\p{L}\d]| +(?!${ROLE}|(?:empty|none) *$)\p{L}{2})`;
 /** `(1)` or `1.` before terms, but not the entries `(1) (1) (2)` */
 const LIST_NUMBER = String.raw`(?:[([]\d[)\]]|\d[.)](?=\s))(?=\s*[^\s,([]|\s*[([]\d+[ ,])`;
 const SERVER_NAME = anyOf(WORD_AND_ID, NUMBERED_WORD, LIST_LETTER, LETTER, LIST_NUMBER);
 const KEYWORD = anyOf(INDEX_WORD, SERVER_WORD, TERM_WORD) + END_OF_WORD;
-/** The rest of `node-1:` and `Server one:` */
+/** Matches the part after the keyword in names such as `node-1:` and `Server one:`. */
 const REST_OF_NAME = String.raw`[_.-]\w+ *[:\t,]| \p{L}+:`;
 const WORDS = String.raw`(?!t\d)\p{L}[\p{L}\d_.-]*(?: \p{L}[\p{L}\d_.-]*)*`;
 
-/** The first form that fits is the label. Any name will do before a colon or in its own cell. */
+/** Label patterns, tried in order. Any name is accepted before a colon or in its own cell. */
 const LABELS = [
   String.raw`(?<name>${SERVER_NAME})(?:[.)](?=[\s:,]|$))?${ROLES}(?:${WORDS_AFTER_NAME})?`,
   String.raw`[([](?<name>${WORD_AND_ID}|${NUMBERED_WORD})[)\]]${ROLES}`,
@@ -107,7 +110,7 @@ export const remarkIn = ({ label, name }: LabelledText): string =>
 
 const PUNCTUATION = /[^\p{L}\d]/gu;
 const SERVER_PREFIX = new RegExp(String.raw`^(?:s|${SERVER_WORD})(?=\d)`);
-/** `(a)` and `A` are one name, and so are `Server 2`, `S2` and `2`. */
+/** Normalizes a name for comparison, so that `(a)` equals `A`, and `Server 2` equals `S2` and `2`. */
 export const keyOf = (name: string): string =>
   name.toLowerCase().replaceAll(PUNCTUATION, '').replace(SERVER_PREFIX, '');
 
@@ -116,5 +119,5 @@ export const isFreeName = (name: string): boolean =>
   name !== '' && !NUMBER_OR_LETTER.test(name.toLowerCase());
 const styleOf = (name: string) =>
   isFreeName(name) ? 'free' : name.toLowerCase().replace(NUMBER_OR_LETTER, '#');
-/** S1 and S2 are alike, and so are (a) and (b), or Alice and Bob. */
+/** True if two names have the same style, such as S1 and S2, (a) and (b), or Alice and Bob. */
 export const areAlike = (name: string, other: string): boolean => styleOf(name) === styleOf(other);

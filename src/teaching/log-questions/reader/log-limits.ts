@@ -6,7 +6,7 @@ const { minServers, maxServers, maxEntries, maxTerm, maxNameLength } = LOG_QUEST
 const isInRange = (value: number, min: number, max: number) =>
   Number.isInteger(value) && value >= min && value <= max;
 
-/** Commas separate the names in an address. */
+/** True for a valid server name. Commas are forbidden because they separate names in the URL. */
 const isName = (name: string) => name.length <= maxNameLength && /^[^\p{C},]+$/u.test(name);
 
 /** Checks a question against `LOG_QUESTION_LIMITS`. */

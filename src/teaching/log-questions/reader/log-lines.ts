@@ -1,4 +1,4 @@
-/* Cuts a text into lines, without the decoration that means nothing in any format. */
+/* Splits the input into lines and strips markup such as bullets, LaTeX and table borders. */
 import type { Line } from './log-rows.js';
 
 const CIRCLED_NUMBER = /[①-⑨]/g;
@@ -11,7 +11,7 @@ const LATEX_LAYOUT = /\\(?:hline|\w+rule|centering)|\\\\(?=\s*(?:\\|$))/g;
 const MARKDOWN_OR_QUOTE = /```.*|\*\*|["'“”‘’`$]/g;
 const INVISIBLE = /\p{Cf}/gu;
 const CONTROL_CHARACTER = /[^\P{Cc}\t]/gu;
-/** The semicolon in `S2;` ends a table's cell, and stays. */
+/** Matches a trailing full stop or semicolon, except the cell separator in `S2;`. */
 const FULL_STOP = /(?<=[\d\])-])(?:[.。]|(?<!^[a-su-z][a-z-]*\d);) *$/i;
 const BULLET = /^\s*(?:[*•◦▪‣+>]\s+|(?:[-–—]|\d[.)]) +(?=\p{L}[^,\t]*[:\d]|\([a-z]))/u;
 
@@ -36,7 +36,7 @@ function withoutMarkup(text: string): string {
 }
 
 const LINE_BREAK = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/;
-/** `---` and `|:-|:-|`, but not the empty logs `- | - | -` */
+/** Matches table borders such as `---` and `|:-|:-|`, but not the empty logs `- | - | -`. */
 const TABLE_RULE = /^(?=.*(?:---|==|:-|-:|--.*[|+])|\s*\|.*-.*\|\s*$)[\s|:+=-]*$/;
 
 /** Excel's `sep=,` names the separator of a CSV file. */
@@ -44,7 +44,7 @@ const SEPARATOR_HINT = /^sep=[,;|\t]+ *$/i;
 
 const cellCountOf = ({ text }: Line): number => text.split('|').length;
 
-/** In a table without names, `| - |` is an empty log, except where Markdown has its rule. */
+/** True if a row like `| - |` is an empty log in a table without names, and not Markdown's header separator. */
 function isEmptyLogInTable(row: Line, lines: readonly Line[]): boolean {
   if (!/^\s*\| +- +\|(?: +(?:- +)?\|)*\s*$/.test(row.text)) return false;
   const [first = row, ...others] = lines.filter(({ text }) => text.includes('|'));

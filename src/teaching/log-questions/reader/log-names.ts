@@ -24,7 +24,7 @@ const numbersIn = (rows: readonly Row[], pattern: RegExp) =>
   rows.flatMap(({ text }) => pattern.exec(text)?.[1] ?? []);
 const areRowNumbers = (numbers: readonly string[]) => numbers.length > 1 && countsUp(numbers);
 
-/** In `follower 1 1 2`, the first number is a term, unless the followers are numbered. */
+/** Returns the rows like `follower 1 1 2` in which the first number is a term, and not the follower's number. */
 function followersWithoutNumbers(rows: readonly Row[]): readonly Row[] {
   const unclear = rows.filter(({ text }) => /^follower \d[\d ,.-]*$/i.test(text));
   if (rows.some(({ label }) => isFollower(label))) return unclear;
@@ -34,7 +34,7 @@ function followersWithoutNumbers(rows: readonly Row[]): readonly Row[] {
   return hasNameCells || areRowNumbers(numbers) ? [] : unclear;
 }
 
-/** `1:1 1 2` starts with a name if such rows count up. Otherwise, `1:1` is a pair. */
+/** Returns the rows like `1:1 1 2` if their first numbers count up, and so are names. Otherwise, `1:1` is a pair. */
 function rowsWithNumbers(rows: readonly Row[]): readonly Row[] {
   const unclear = rows.filter(({ text }) => /^\d:(?:[^:\p{L}]*|empty|空)$/u.test(text));
   return areRowNumbers(numbersIn(unclear, /^(\d)/)) ? unclear : [];
@@ -42,7 +42,7 @@ function rowsWithNumbers(rows: readonly Row[]): readonly Row[] {
 
 const LIST_NUMBER = /^[|\s]*[([]?(\d)[.)\]](?!\d)/;
 
-/** In a numbered list, `(2)` is always a name. If all numbers have brackets, they are terms. */
+/** Treats list numbers such as `(2)` as names. If every number has brackets, they are terms instead. */
 function withListNumbersAsNames(rows: readonly Row[]): readonly Row[] {
   const items = rows.filter(({ text }) => LIST_NUMBER.test(text));
   const hasBareNumber = items.some(({ text }) => /(?<![([])\b\d/.test(text));
@@ -59,12 +59,15 @@ function withNameJoined(row: Row): Row {
   if (row.label.length !== 1 || !/^[|\s]*[a-z] +\d/i.test(row.text)) return row;
   const text = row.text.replace(/(?<=[a-z]) +/i, '');
   const joined = rowOf({ ...row, text }, row.label + row.body);
-  // The terms stay in their columns.
+  // Adjust the indent so that the terms keep their columns.
   const indent = row.indent + row.text.length - text.length;
   return /^[a-z]\d$/i.test(joined.name) ? { ...joined, indent } : row;
 }
 
-/** A PDF turns S₁ into `S 1`. The number belongs to the name if a colon follows, or if it tells the rows apart. */
+/**
+ * Rejoins names such as `S 1`, which result from copying S₁ from a PDF. The number is part of the name if a colon
+ * follows or if it distinguishes the rows.
+ */
 export function readSplitNames(written: readonly Row[]): Reading {
   const names = written.map((row) => withNameJoined(row).name);
   const notes: LogNote[] = [];
@@ -85,7 +88,7 @@ export function readSplitNames(written: readonly Row[]): Reading {
   return { rows, notes };
 }
 
-/** Finds the labels whose end shows only beside the other rows. */
+/** Decides whether each row's first number is part of its label or a term, by comparing the rows. */
 export function readLeadingNumbers(rows: readonly Row[]): Reading {
   const followers = followersWithoutNumbers(rows);
   const numbered = rowsWithNumbers(rows);
@@ -101,7 +104,7 @@ export function readLeadingNumbers(rows: readonly Row[]): Reading {
 
 const isLoneLabel = (row: Row) => row.label !== '' && hasNoEntries(row);
 
-/** A label may stand above its entries, if all labels do. */
+/** Joins each label with the entries on the line below it, if all labels are on lines of their own. */
 export function withLabelsJoined(rows: readonly Row[]): readonly Row[] {
   const isBelowLabel = (i: number) => {
     const [above, row] = [rows[i - 1], rows[i]];
@@ -118,31 +121,33 @@ export function withLabelsJoined(rows: readonly Row[]): readonly Row[] {
 /** `1.`, `(1)` and `s1` all mean S1. */
 const NUMBER_AS_NAME = /^(?:s|\W)?(\d+)\W?$/i;
 const FIRST_WORD = /\p{L}+/u;
-/** A role can stand in for a name, as in Figure 7. */
+/** Returns a row's server name, or its role if it has no name, as in Figure 7. */
 const nameOf = ({ name, label }: Row) =>
   name.replace(NUMBER_AS_NAME, 'S$1') || (FIRST_WORD.exec(label)?.[0] ?? '');
 
 export const isRoleName = (name: string): boolean =>
   isWord('(?:[lfc]|follower|candidate|primary|master|backup|跟随者|候选人)', name);
-/** `S2` or `B` in the second row */
+/** True if a row's name matches its position, such as `S2` or `B` in the second row. */
 const fitsPlace = ({ name }: Row, server: number) =>
   [`${server + 1}`, 'abcdefg'[server]].includes(keyOf(name));
 
-/** Without entries, `S2:` is an empty log, but `Answer:`, `leader:` and `x` may be anything. */
+/**
+ * True for a row without entries that is not clearly an empty log, such as `Answer:`, `leader:` or `x` (unlike `S2:`).
+ */
 function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   if (!hasNoEntries(row) || isFollower(row.label) || isRoleName(row.name) || fitsPlace(row, server))
     return false;
   if (logs.length > 1 && logs.every(({ label }) => label === row.label)) return false;
   // A cluster has a second and a third server anyway.
   if (row.name !== '' && server > 0 && logs.length === LOG_QUESTION_LIMITS.minServers) return false;
-  // A lone letter is a name beside x and y, but not out of turn beside A and B.
+  // A lone letter is a name among letters like x and y, but not if it breaks a sequence like A, B.
   if (row.text.length === 1)
     return logs.length === 1 || logs.some((log, i) => log.name.length !== 1 || fitsPlace(log, i));
   if (row.name !== '') return isFreeName(row.name);
   return server > 0 || logs.some(({ label, name }) => label === '' || keyOf(name) === '1');
 }
 
-/** Among names of another style, `L: 1` is a log, but `Servers: 3` is not. */
+/** True if a row is a log although its name differs in style from the others: `L: 1` is, but `Servers: 3` is not. */
 function isClearlyLog(row: Row, server: number): boolean {
   const mayBeHeading = /^\p{L}+ 1[ ,]+2[ ,]+3/u.test(row.text);
   if (isRoleName(row.name)) return true;
@@ -151,7 +156,7 @@ function isClearlyLog(row: Row, server: number): boolean {
   return (server === 0 || isServerName(row.name)) && SEVERAL_TERMS.test(row.body);
 }
 
-/** A row without a name of its own may continue another log. This refuses it, unless the names rule that out. */
+/** Throws if a row with a missing or repeated name could be the continuation of another log. */
 function checkOneLogPerRow(logs: readonly Row[]): void {
   const names = logs.map(nameOf);
   const lastNameCountsRows = logs.findLastIndex(fitsPlace) === logs.length - 1;
@@ -166,7 +171,7 @@ function checkOneLogPerRow(logs: readonly Row[]): void {
   }
 }
 
-/** `leader: 2` */
+/** True for a row like `leader: 2`, which could be a setting or a one-entry log. */
 const looksLikeSetting = ({ label, body }: Row) =>
   isWord(LEADER_WORD, label) && /^ *\d *$/.test(body);
 

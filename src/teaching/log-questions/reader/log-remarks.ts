@@ -1,4 +1,7 @@
-/* Words around the logs are skipped with a note, unless they state something that the answers would ignore. */
+/*
+ * Handles prose around the logs. It is skipped with a note, or rejected if it states a fact that the solver would
+ * ignore.
+ */
 import { isBlank } from './log-entries.js';
 import {
   areAlike,
@@ -26,7 +29,9 @@ const SERVER = String.raw`(?:s|(?:${SERVER_WORD}|follower) ?)\d|${SERVER_WORD} [
 const FAILURE = String.raw`${CRASHED_WORD}|crashes|fail(?:s|ed)|dead|offline|partitioned|isolated|故障`;
 const NEGATION = 'old|former|previous|ex|deposed|stale|was|not|no|旧|前任';
 
-/** `Assume Node 2 is down` does, and `Can S1 become leader?` does not. */
+/**
+ * True if a row states a fact about the cluster, as `Assume Node 2 is down` does and `Can S1 become leader?` does not.
+ */
 export function statesFact({ text }: Row): boolean {
   const isQuestion = QUESTION.test(text);
   const role = isQuestion
@@ -46,7 +51,7 @@ export function isSentence(row: Row, rows: readonly Row[]): boolean {
   return !wordsOf(row).some((word) => isBlank(word) || nameWords.has(word.toLowerCase()));
 }
 
-/** A title is words in one cell, without terms or a label like those of the logs. */
+/** True for a title: a single cell of words, without terms or a label like those of the logs. */
 export function isTitle(row: Row, logs: readonly Row[]): boolean {
   const { text, label, name, body } = row;
   const isWords = STARTS_WITH_WORD.test(text) && !SEVERAL_CELLS.test(text) && !isBlank(text);
@@ -58,7 +63,7 @@ export function isTitle(row: Row, logs: readonly Row[]): boolean {
   return name !== '' && !isServerName(name) && !isLikeLog;
 }
 
-/** A lone `(a)` names a part of a figure or an exercise, unless it may be one of the servers. */
+/** True for a lone `(a)` that labels part of a figure or exercise and cannot be a server's name. */
 export function isCaption(row: Row, place: number, logs: readonly Row[]): boolean {
   if (!/^(?:[([]?[a-z][)\].]:?|a)$/i.test(row.text.replaceAll(/[\s,;|]/g, ''))) return false;
   const keys = logs.filter((other) => other !== row).map(({ name }) => keyOf(name));
@@ -66,7 +71,10 @@ export function isCaption(row: Row, place: number, logs: readonly Row[]): boolea
   return keys.includes('1') || (place === 0 && keys.length > 1 && !keys.includes('2'));
 }
 
-/** `S1 (slow)` gets a note. `S1 (old leader)` and `S1 (offline)` are refused. */
+/**
+ * Returns a note for an ignored remark, as in `S1 (slow)`. Throws for remarks that matter, such as `(old leader)` or
+ * `(offline)`.
+ */
 export function remarkNotes(log: Row): readonly LogNote[] {
   const text = remarkIn(log);
   if (text === '') return [];

@@ -28,7 +28,7 @@ export type RowsByKind = Readonly<Record<RowKind, readonly Row[]>>;
 
 const WORD_BEFORE_INDEXES = /^\p{L}{2,}(?= +1 +2 +3[\d ]*$)/u;
 
-/** Above the first server's log, any word can label the indexes. */
+/** Treats a row like `slot 1 2 3` as the index heading if it is directly above the first server's log. */
 function withIndexLabel(row: Row, below: Row | undefined): Row {
   const isAboveFirst =
     below !== undefined &&
@@ -92,7 +92,10 @@ function kindOf(row: Row, rows: readonly Row[], possibleLogs: readonly Row[]): R
   throw new UnreadableLogs('not-a-log', row);
 }
 
-/** `leader: S1` and `leader: 1` are settings. `leader: 1 1 2` is a log, and so is `leader: 1` beside `follower: 1`. */
+/**
+ * True if a row is a setting, such as `leader: S1` or `leader: 1`. `leader: 1 1 2` is a log, and so is `leader: 1`
+ * beside `follower: 1`.
+ */
 function isSetting(row: Row, rows: readonly Row[]): boolean {
   if (hasNoEntries(row)) return false;
   if (isWord(TERM_WORD, row.label)) return !areTermRowsLogs(rows);

@@ -13,7 +13,7 @@ export interface Row extends Line, LabelledText {
   readonly rolesAfter?: string;
 }
 
-/** Ends the reading. `parseLogs` catches it. */
+/** Thrown when the input cannot be parsed. `parseLogs` catches it and returns the problem. */
 export class UnreadableLogs extends Error {
   readonly problem: LogProblem;
   constructor(kind: LogProblem['kind'], { line, text }: Line, part = text) {
@@ -32,13 +32,13 @@ export const countsUp = (cells: readonly string[]): boolean =>
   cells.every((cell, i) => /^\d/.test(cell) && Number(cell) === Number(cells[0]) + i);
 
 const POSITION_WORD = '(?:log )?(?:position|slot|entry number)s?|(?:日志)?位置';
-/** `1 2 3 log index`, as in Figure 7, or `7 8 9 <- log position` */
+/** Matches an index row with a trailing label: `1 2 3 log index`, as in Figure 7, or `7 8 9 <- log position`. */
 const LABEL_AFTER_INDEXES = new RegExp(
   String.raw`^(\s*\d[\d\s,]*)(?:(?:<-+|←|--|//|#) *)?\(?(?:${INDEX_WORD}|${POSITION_WORD})\)?\s*$`,
   'i',
 );
 
-/** `cells` is the line's text as its format rewrites it. */
+/** Splits a line into label and entries. `cells` is the line's text after any format-specific rewriting. */
 export function rowOf({ line, text }: Line, cells = text): Row {
   const labelFirst = cells.replace(LABEL_AFTER_INDEXES, 'index: $1').replace(/^ +/, '');
   const indent = text.length - text.trimStart().length;

@@ -40,7 +40,7 @@ function serversWithRole(role: string, { logs, names, settings }: Table): readon
 }
 
 const LIST_SEPARATOR = /[,\t]| and /;
-/** `S2` or `Server 2` */
+/** Matches one name in a list, such as `S2` or `Server 2`. */
 const ONE_NAME = /(?:\p{L}{2,} (?=\d))?\S+/gu;
 
 const indexOfName = (name: string, names: readonly string[]) =>
@@ -50,7 +50,10 @@ const namesIn = (setting: Row, names: readonly string[]): readonly string[] =>
     .split(LIST_SEPARATOR)
     .flatMap((part) => (indexOfName(part, names) >= 0 ? part : (part.match(ONE_NAME) ?? [])));
 
-/** If no log is named S2, then S2 is the second log, unless that one has another number. */
+/**
+ * Returns the position of a named server, or throws. If no log is named S2, S2 means the second log, unless that log
+ * has a different number.
+ */
 function findServer(name: string, setting: Row, names: readonly string[]): number {
   const named = indexOfName(name, names);
   if (named >= 0) return named;
@@ -69,7 +72,10 @@ export function settingNotes({ settings, names }: Table): readonly LogNote[] {
 
 const TERM_IN_LABEL = new RegExp(String.raw`${TERM_WORD}\D*(\d+)`, 'i');
 
-/** No term, one for all servers, or one for each. A missing one is NaN, which the limits refuse. */
+/**
+ * Returns the given current terms: none, one for all servers, or one each. A missing term is NaN and fails validation
+ * later.
+ */
 function currentTermsOf({ logs, settings }: Table, leader = -1): readonly number[] {
   const byServer = logs.map((row) => Number(TERM_IN_LABEL.exec(wholeLabelOf(row))?.[1]));
   const [setting, second] = settings.filter((row) => hasInLabel(TERM_WORD, row));
@@ -80,7 +86,7 @@ function currentTermsOf({ logs, settings }: Table, leader = -1): readonly number
     if (labelsDisagree) throw new UnreadableLogs('given-twice', setting, setting.label);
     return terms;
   }
-  // The leader's term alone stands for all servers.
+  // If only the leader's term is given, it applies to all servers.
   const followersHaveTerms = byServer.some((term, server) => term >= 0 && server !== leader);
   return followersHaveTerms ? byServer : byServer.filter((term) => term >= 0);
 }

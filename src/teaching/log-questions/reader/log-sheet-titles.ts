@@ -1,4 +1,6 @@
-/* A spreadsheet pads a title with empty cells, so `Report,,,` looks like a server with an empty log. */
+/*
+ * Detects spreadsheet titles. They are padded with empty cells, so `Report,,,` looks like a server with an empty log.
+ */
 import { areAlike, isFollower, isFreeName, keyOf } from './log-labels.js';
 import { isRoleName } from './log-names.js';
 import { isTitle } from './log-remarks.js';

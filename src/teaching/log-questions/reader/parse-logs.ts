@@ -1,4 +1,10 @@
-/* Reads logs in three steps: choose a format and cut the text into rows, give each row a kind, and read the logs as one table. */
+/*
+ * The log reader, which turns typed or pasted text into a `LogQuestion` in three steps:
+ * 1. Choose a format and split the text into rows (log-formats.ts).
+ * 2. Classify each row as a log, heading, setting, title or empty row (log-row-kinds.ts).
+ * 3. Parse the logs as one table, with their names and settings.
+ * Ambiguous input either adds a `LogNote` that explains the guess, or is rejected with a `LogProblem`.
+ */
 import { readLogs } from './log-entries.js';
 import { splitIntoRows } from './log-formats.js';
 import { readMargin } from './log-gaps.js';
@@ -44,7 +50,7 @@ export function parseLogs(text: string): ParsedLogs {
   const named = withColons === text ? parsed : readText(withColons);
   if ('problem' in named) return parsed;
   const { names = [] } = named.question;
-  // Under servers such as S1 or A, it is a stray command.
+  // If the first server has a name such as S1 or A, `x=1` is a stray command and not a server.
   if (!/^[u-z]$/.test(names[0] ?? '')) return parsed;
   return { ...named, notes: [...named.notes, { kind: 'read-as-servers', names }] };
 }
@@ -55,7 +61,7 @@ function readText(text: string): ParsedLogs {
     let { question } = read;
     const given = question.logs.length;
     if (given === 0) return { problem: { kind: 'no-logs' } };
-    // An empty log votes for every candidate. So logs that can occur beside any others can occur beside empty ones.
+    // Pad with empty logs. They vote for every candidate, so they never make possible logs impossible.
     while (question.logs.length < minServers) question = withNewServer(question);
     const completed: LogNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
     const problem = findLogProblem(question);

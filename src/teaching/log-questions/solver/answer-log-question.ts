@@ -1,3 +1,10 @@
+/*
+ * The solver for questions about given logs. It models a history as rounds: in each, one leader wins a term, appends
+ * entries and sends prefixes of its log to followers.
+ *
+ * `findHistory` checks the logs' structure, and then searches backwards for rounds that produce them. If it finds some,
+ * `futureLeaders` computes which servers can still lead. An entry is safe if all of those servers have it.
+ */
 import { withEarlyCopies } from './early-copies.js';
 import { futureLeaders } from './future-rounds.js';
 import { findHistory } from './log-history.js';
@@ -27,7 +34,10 @@ import {
 } from '../term-logs.js';
 import { MIN_SERVERS_FOR_VANISHED_ENTRY } from './vanished-entry.js';
 
-/** The question must be within the limits: see `findLogProblem`. */
+/**
+ * Decides whether the logs can occur and, if so, who can be elected and which entries are safe. The question must pass
+ * `findLogProblem`.
+ */
 export function answerLogQuestion(question: LogQuestion): LogAnswer {
   const history = findHistory(question);
   if ('kind' in history) return impossibleLogs(question, history);
@@ -52,7 +62,10 @@ function impossibleLogs(question: LogQuestion, reason: ImpossibleReason): Imposs
   return { possible: false, reason, isCertain: !mayHaveMissedAWay, pairs: pairsOf(question) };
 }
 
-/** Two logs of the right shape can always occur, because the unknown servers may be empty and vote for both. */
+/**
+ * Checks the leader's log against each other log in isolation. Only their structure matters, because the remaining
+ * servers could be empty and vote for both.
+ */
 function pairsOf(question: LogQuestion): readonly LogPair[] {
   const { logs, leader = 0 } = question;
   const pairs = serversOf(logs)
@@ -78,7 +91,10 @@ function voteReason(question: LogQuestion, candidate: number, voter: number): Vo
   return offered.length > own.length ? 'longer-log' : 'shorter-log';
 }
 
-/** currentTerm does not change the votes, because a candidate can time out until its term is the highest. */
+/**
+ * Returns the votes that a candidate would get. They ignore currentTerm, because a candidate can time out until its
+ * term is the highest.
+ */
 function electionOf(question: LogQuestion, candidate: number): LogElection {
   const { logs, crashed = [] } = question;
   const voters = crashed.includes(candidate) ? [] : votersFor(logs, candidate, crashed);
@@ -93,7 +109,10 @@ function electionOf(question: LogQuestion, candidate: number): LogElection {
   return { candidate, votes, granted: voters.length, wins, termToReach };
 }
 
-/** §5.1: a server rejects a request from a term below its own. */
+/**
+ * Returns the term that a candidate needs so that a majority does not reject it as stale (§5.1), or null if its next
+ * term is enough.
+ */
 function findTermToReach(
   question: LogQuestion,
   candidate: number,

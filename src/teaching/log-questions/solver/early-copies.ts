@@ -12,8 +12,8 @@ import {
 } from '../term-logs.js';
 
 /**
- * The search copies entries as late as possible, which looks artificial. In these rounds, a follower gets its entries
- * from the first leader that has them, unless that would change a later election.
+ * Rewrites rounds so that each follower gets its entries from the first leader that has them, unless that would change
+ * a later election. The search copies entries as late as possible, which looks artificial.
  */
 export function withEarlyCopies(question: LogQuestion, found: readonly Round[]): readonly Round[] {
   let rounds = found;

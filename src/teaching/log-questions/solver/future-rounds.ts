@@ -16,7 +16,10 @@ import {
   type TermLogs,
 } from '../term-logs.js';
 
-/** The oldest log to which these leaders can push each other back: one entry past the point where they part. */
+/**
+ * Returns the "floor": the least up-to-date log that these leaders can leave by overwriting each other. It ends one
+ * entry after their common prefix.
+ */
 function floorOf(logs: TermLogs, leaders: readonly number[]): TermLog {
   const [first = [], ...others] = leaders.map((leader) => logOf(logs, leader));
   const common = Math.min(first.length, ...others.map((log) => commonPrefixLength(first, log)));

@@ -45,7 +45,7 @@ function roundsWithLowestTerm(logs: TermLogs): readonly Round[] | null {
   const rewind = createRewinder();
   const search = (term: number) =>
     rewind(logs, term) ?? roundsWithVanishedEntry(logs, term, rewind);
-  // No way needs more terms above the highest than there are servers.
+  // No history needs more extra terms than there are servers.
   if (!search(highestTermOf(logs) + logs.length)) return null;
   for (let term = highestTermOf(logs); ; term++) {
     const rounds = search(term);
@@ -53,7 +53,10 @@ function roundsWithLowestTerm(logs: TermLogs): readonly Round[] | null {
   }
 }
 
-/** Tries a vanished entry only in terms that all servers have reached, so it can miss a way if their terms differ. */
+/**
+ * Finds rounds that respect each server's currentTerm. It tries a vanished entry only in terms that all servers have
+ * reached, so it can miss a history if their terms differ.
+ */
 function roundsWithinTerms(logs: TermLogs, terms: readonly number[]): readonly Round[] | null {
   const commonTerm = Math.min(...terms);
   return (
@@ -64,7 +67,10 @@ function roundsWithinTerms(logs: TermLogs, terms: readonly number[]): readonly R
   );
 }
 
-/** Only the leader can have an entry from its term that no other server has. So add one, search, and remove it. */
+/**
+ * Finds rounds in which `leader` wins its currentTerm. To force that win, it temporarily appends an entry from that
+ * term to the leader's log alone.
+ */
 function roundsWithLeader(question: LogQuestion, leader: number): readonly Round[] | null {
   const { logs } = question;
   const term = currentTermOf(question, leader);

@@ -4,7 +4,7 @@ import { commonPrefixLength, lastTermOf, logOf, serversOf, type TermLogs } from 
 export const currentTermOf = ({ currentTerms }: LogQuestion, server: number): number =>
   (typeof currentTerms === 'number' ? currentTerms : currentTerms?.[server]) ?? Infinity;
 
-/** Cells as pairs of a server and an index. */
+/** Builds a reason's `cells` and `servers` from [server, index] pairs. */
 function atFault(...places: readonly (readonly [number, number])[]) {
   const cells = places.map(([server, index]): LogCell => ({ server, index }));
   return { cells, servers: [...new Set(cells.map(({ server }) => server))] };
@@ -57,7 +57,9 @@ function entryUnknownToLeader(question: LogQuestion, server: number): Impossible
   return { kind: 'leader-lacks', term, servers: [server, leader], cells: [{ server, index }] };
 }
 
-/** The first flaw of these servers' logs that shows without counting votes. Logs without one form a tree. */
+/**
+ * Returns the first structural flaw in these logs (one found without counting votes), or null. Valid logs form a tree.
+ */
 export function findShapeFlaw(
   question: LogQuestion,
   servers: readonly number[] = serversOf(question.logs),

@@ -21,7 +21,10 @@ import {
   type TermLogs,
 } from '../term-logs.js';
 
-/** More terms do not help: each leader that only copies has to fill an empty log with a prefix of its own. */
+/**
+ * Returns the highest term worth searching. Each extra term's leader must copy a prefix of its log to an empty log,
+ * which bounds their number.
+ */
 function lastUsefulTerm(logs: TermLogs): number {
   const copies = logs.filter(
     (log, server) =>
@@ -46,7 +49,10 @@ function undoRound(
 /** Returns rounds up to `term` that lead from empty logs to these and overwrite nothing, or null. */
 export type Rewinder = (logs: TermLogs, term: number) => readonly Round[] | null;
 
-/** A server takes no part in rounds above its currentTerm. The rewinder remembers its failures between calls. */
+/**
+ * Creates a backward search that caches its failures between calls. A server takes no part in rounds above its
+ * currentTerm.
+ */
 export function createRewinder(currentTerms: readonly number[] = []): Rewinder {
   const failures = new Set<string>();
 
@@ -79,7 +85,10 @@ export function createRewinder(currentTerms: readonly number[] = []): Rewinder {
   return rewind;
 }
 
-/** Rewinds as if an unused term could have many leaders. An election that fails even then is the reason. */
+/**
+ * Explains why logs are impossible. It searches backwards, allowing many leaders per unused term, and reports an
+ * election that still fails.
+ */
 export function explainImpossibleElections(
   finalLogs: TermLogs,
   lastTerm = highestTermOf(finalLogs) + finalLogs.length,

@@ -5,7 +5,7 @@ import { createWorld, type Origin, type World } from '../../../core/simulation/w
 
 /** Writes an agenda while it plays it, so that each command can depend on what has happened. */
 export class ScriptRecorder {
-  /** In ms. Commands come first in their millisecond, so its other events have not happened yet. */
+  /** The current time in ms. Commands run first in their millisecond, so its other events have not happened yet. */
   now = 0;
   world: World;
   readonly #start: Origin;

@@ -16,7 +16,7 @@ import {
 /* Times in ms. */
 const LATENCY = 15;
 const ROUND_TRIP = 2 * LATENCY;
-/** Between two steps of the story. Messages in flight arrive within it, and so do their replies. */
+/** The pause between two steps. It is long enough for messages in flight and their replies to arrive. */
 const PAUSE = ROUND_TRIP + 10;
 /** The longest that the settings allow, so that only the script starts elections. */
 const ELECTION_TIMEOUT = 60_000;
@@ -58,7 +58,7 @@ export class WitnessPlayer {
     this.script.wait(PAUSE);
   }
 
-  /** Leads to the question's logs, current terms and crashed servers. */
+  /** Plays the rounds that produce the question's logs, then sets up its current terms and crashed servers. */
   playPast(rounds: readonly Round[]): PlayedRound[] {
     const played = rounds.map((round) =>
       this.#playRound(
@@ -73,7 +73,7 @@ export class WitnessPlayer {
     return played;
   }
 
-  /** A crashed server returns when a round needs it. */
+  /** Plays further rounds, restarting any crashed server that a round needs. */
   playFuture(rounds: readonly Round[]): PlayedRound[] {
     return rounds.map((round) => {
       const needed = this.#servers.filter(
@@ -85,7 +85,7 @@ export class WitnessPlayer {
     });
   }
 
-  /** Returns a time in ms at which nothing changes, for a stop. */
+  /** Inserts a pause, and returns its midpoint in ms for use as a scenario stop. */
   pause(): number {
     this.script.wait(PAUSE);
     const at = this.script.now;
@@ -110,7 +110,7 @@ export class WitnessPlayer {
     return this.script.world.servers[server] as RaftServer;
   }
 
-  /** Only the `listeners` hear of the election. */
+  /** Plays one round. Only `listeners` are connected to the candidate during the election. */
   #playRound(round: Round, listeners: readonly number[]): PlayedRound {
     const { term, leader } = round;
     const logsBefore = this.logs;
@@ -136,7 +136,7 @@ export class WitnessPlayer {
     return { ...round, voters, logsBefore, wonAt, overwrites, cutOff, at: this.pause() };
   }
 
-  /** The leader appends its entries one by one, and loses each follower that has all that it should get. */
+  /** Appends the leader's entries one by one, and disconnects each follower once it has reached its `sentUpTo`. */
   #replicate(round: Round): Overwrite[] {
     const overwrites: Overwrite[] = [];
     const { term, leader, appended, sentUpTo } = round;
@@ -176,7 +176,7 @@ export class WitnessPlayer {
     }
   }
 
-  /** If a request that the follower would accept goes beyond `upTo`, it is lost, and the leader sends a shorter one. */
+  /** Drops a request that would take the follower beyond `upTo`, and makes the leader send a shorter one. */
   #limitRequest(leader: number, follower: number, matching: number, upTo: number): void {
     const [from, to] = [serverName(leader), serverName(follower)];
     const tooLong = this.script.world.exchanges.find(
@@ -193,7 +193,7 @@ export class WitnessPlayer {
     this.script.do({ do: 'send', from, to, upTo });
   }
 
-  /** A server gets above the last term that it heard of through elections that nobody else hears of. */
+  /** Raises each server to its given currentTerm by isolating it and forcing election timeouts. */
   #reachGivenTerms(): void {
     if (this.#question.currentTerms === undefined) return;
     const givenTerm = (server: number) => currentTermOf(this.#question, server);
@@ -203,7 +203,7 @@ export class WitnessPlayer {
     for (const server of late) {
       if (this.node(server).leadership !== null) this.#crashAndRestart(serverName(server));
       this.#timeOutUntil(server, givenTerm(server));
-      // As a candidate, it would keep asking for votes.
+      // Restart the server as a follower, so that it stops requesting votes.
       this.#crashAndRestart(serverName(server));
     }
   }

@@ -17,7 +17,7 @@ import {
 } from '../term-logs.js';
 import { WitnessPlayer, type PlayedRound } from './witness-player.js';
 
-/** The point of a story that goes on from the question's logs. */
+/** What a scenario that continues from the question's logs should demonstrate. */
 export type WitnessGoal =
   | { readonly kind: 'elect'; readonly server: number }
   | { readonly kind: 'lose' | 'keep'; readonly entry: EntryId };
@@ -63,9 +63,9 @@ export interface WitnessWords {
   /** The moment at which the servers hold the question's logs. */
   readonly logs: (elections: number) => StopText;
   readonly elected: (server: string, term: number) => Omit<StopText, 'name'>;
-  /** No log has the entry at the end. */
+  /** The final text when no log has the entry. */
   readonly lost: (entry: EntryId) => Omit<StopText, 'name'>;
-  /** Every log has it. */
+  /** The final text when every log has the entry. */
   readonly kept: (entry: EntryId) => Omit<StopText, 'name'>;
 }
 
@@ -140,7 +140,7 @@ export function scenarioFromRounds(
   };
 }
 
-/** The picture at the end of a round shows the partition that kept the leader's entries from spreading. */
+/** Appends a sentence about the partition that is visible at the end of a round, if there is one. */
 function withCut(words: WitnessWords, { leader, cutOff }: PlayedRound, text: string): string {
   if (cutOff.length === 0) return text;
   return words.join(text, words.cutOff(serverName(leader), cutOff.map(serverName))).trim();
@@ -153,7 +153,7 @@ function titleOf({ titles }: WitnessWords, goal: WitnessGoal | undefined): strin
     : titles[goal.kind](goal.entry);
 }
 
-/** Marks all copies of the entry, while there are any. */
+/** Returns a highlight target for all copies of the entry, or nothing if no log has it. */
 function markOf(entry: EntryId | null, logs: TermLogs): { readonly about?: MarkSubject } {
   const [holder] = entry === null ? [] : holdersOf(logs, entry);
   if (entry === null || holder === undefined) return {};
